@@ -201,7 +201,7 @@ pub(crate) enum Update<'a> {
     Warned(&'a Named, u64, &'a [Detailed]),
     /// The first seed that has come out differently the second time.
     Nondeterministic(&'a Named, u64),
-    Undecided(&'a Named, &'a Finished),
+    Undecided(&'a Named, &'a Finished, &'a NodeStates),
     /// A signal or the time limit has stopped this run, so it does not count.
     Unfinished(&'a Named, u64),
 }
@@ -334,8 +334,8 @@ impl Sweeper<'_> {
             (self.report)(Update::Failed(&named, entry.seed, failure));
         } else if foreign::misfit(&made.outcome).is_some() {
             self.has_misfit.store(true, Ordering::Relaxed);
-        } else if let Some(finished) = &made.undecided {
-            (self.report)(Update::Undecided(&named, finished));
+        } else if let Some((finished, states)) = made.undecided.as_deref() {
+            (self.report)(Update::Undecided(&named, finished, states));
         }
         sweep.made.push(entry);
         if let Some(error) = made.unwritten {

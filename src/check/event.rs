@@ -15,7 +15,7 @@ use crate::check::step::{Inbound, Outbound, SnapshotAnswer, SnapshotFetch, Step}
 use crate::check::warnings::Warnings;
 use crate::check::{Disks, Drill, Examined, FilesAtRest, Handover, Interests, Ledger, State};
 use crate::client::quorum_info::QuorumInfo;
-use crate::history::Operation;
+use crate::history::operation::Operation;
 use crate::ids::{Epoch, Listener, Offset, ReplicaId, ReplicaKey};
 use crate::log::snapshot::Snapshot;
 use crate::log::{Discarded, FileName, FileOp, Recovered, SnapshotId};

@@ -163,7 +163,7 @@ pub struct End<'a> {
     /// The view of every node that is up, by dense number.
     pub views: &'a [Option<View<'a>>],
     pub disks: &'a [DiskView<'a>],
-    /// All operations of all clients.
+    /// The operations of all clients, until the first one that [`Operation`] cannot say.
     pub history: &'a [Operation],
     /// How the run settled; `None` when it was cut short, and liveness is not judged.
     pub settle: Option<Settle>,

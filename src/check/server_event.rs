@@ -1,8 +1,6 @@
-//! The events of a whole key-value server, and the writes in the history of its clients.
+//! The events of a whole key-value server.
 
 use std::time::Duration;
-
-use crate::history::{Completion, Invocation, Operation, Outcome};
 
 /// An event of a whole server. Each `waited` counts from the last progress after the faults.
 #[derive(Clone, Copy, Debug)]
@@ -38,19 +36,4 @@ pub(crate) enum ServerEvent<'a> {
     WatchWaited {
         waited: Duration,
     },
-}
-
-/// The key and the value of a write that has taken effect, or still may.
-pub(super) fn written(operation: &Operation) -> Option<(u32, u64)> {
-    match (&operation.ask, &operation.outcome) {
-        (_, Outcome::Failed) => None,
-        (Invocation::Cas { from, .. }, Outcome::Ok(Completion::Compared { found, .. })) if from != found => None,
-        (&Invocation::Put { key, value } | &Invocation::Cas { key, to: value, .. }, _) => Some((key, value)),
-        _ => None,
-    }
-}
-
-/// Whether `earlier` had returned when `later` was invoked.
-pub(super) fn precedes(earlier: &Operation, later: &Operation) -> bool {
-    earlier.returned.is_some_and(|returned| returned < later.invoked)
 }

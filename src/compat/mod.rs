@@ -26,6 +26,8 @@
 //! Some released types have no successor, and their pages say why: `Api`, which too many released items name, `Note` and
 //! `EventKind`, which are the format of traces, and `FileName`.
 //!
+//! `history::Operation` has a successor, but stays in `history::released` with its conversions, because Kafka's sessions invoke it.
+//!
 //! Live code imports `outcome::older`, which reads released result files, and the types of two released fields:
 //! `Finished::actions` and `Foreign::behind`.
 

@@ -8,15 +8,29 @@
 
 use litemap::LiteMap;
 
-use crate::history::{ClientId, Invocation, Operation, Outcome};
+use crate::history::{ClientId, Invocation, Operation, Outcome, operation as live};
 use crate::time::Instant;
 
-/// All operations of a run, and which of them are still under way.
+/// All operations of Kafka's sessions, and which of them are still under way.
 #[derive(Clone, Debug, Default)]
 pub struct Recorder {
     operations: Vec<Operation>,
-    running: LiteMap<(ClientId, u64), usize>,
+    running: Running,
 }
+
+/// The same for a simulated run, whose clients may have any operation.
+#[derive(Debug, Default)]
+pub(crate) struct RunHistory {
+    operations: Vec<live::Operation>,
+    running: Running,
+    ended: u64,
+    /// The released history, once it has ended at an operation that it cannot say.
+    released: Option<Vec<Operation>>,
+}
+
+/// The index of each operation under way, by client and serial.
+#[derive(Clone, Debug, Default)]
+struct Running(LiteMap<(ClientId, u64), usize>);
 
 impl Recorder {
     /// An empty history.
@@ -27,17 +41,14 @@ impl Recorder {
     /// A client has asked. `serial` names the operation among those of this client; the answer is the operation's
     /// index in the history.
     pub fn invoked(&mut self, at: Instant, client: ClientId, serial: u64, ask: Invocation) -> usize {
-        let index = self.operations.len();
-        let before = self.running.insert((client, serial), index);
-        assert!(before.is_none(), "client {client} gave operation {serial} twice");
+        let index = self.running.begin(client, serial, self.operations.len());
         self.operations.push(Operation { client, ask, invoked: at, returned: None, outcome: Outcome::Open });
         index
     }
 
     /// A client was told how an operation ended. An open operation keeps no time of return: it may yet happen.
     pub fn returned(&mut self, at: Instant, client: ClientId, serial: u64, outcome: Outcome) -> usize {
-        let index = self.running.remove(&(client, serial));
-        let index = index.unwrap_or_else(|| panic!("client {client} ended operation {serial}, which is not under way"));
+        let index = self.running.end(client, serial);
         let operation = &mut self.operations[index];
         operation.returned = (outcome != Outcome::Open).then_some(at);
         operation.outcome = outcome;
@@ -56,8 +67,76 @@ impl Recorder {
 
     /// How many operations are under way.
     pub fn running(&self) -> usize {
-        self.running.len()
+        self.running.0.len()
     }
+}
+
+impl RunHistory {
+    /// As [`Recorder::invoked`].
+    pub fn invoked(&mut self, at: Instant, client: ClientId, serial: u64, ask: live::Invocation) -> usize {
+        if self.released.is_none() && !ask.has_released_form() {
+            self.released = Some(released(self.operations.clone()));
+        }
+        let index = self.running.begin(client, serial, self.operations.len());
+        self.operations.push(live::Operation {
+            client,
+            ask,
+            invoked: at,
+            returned: None,
+            outcome: live::Outcome::Open,
+        });
+        index
+    }
+
+    /// As [`Recorder::returned`].
+    pub fn returned(&mut self, at: Instant, client: ClientId, serial: u64, outcome: live::Outcome) -> usize {
+        self.ended += 1;
+        let index = self.running.end(client, serial);
+        let operation = &mut self.operations[index];
+        operation.returned = (outcome != live::Outcome::Open).then_some(at);
+        operation.outcome = outcome;
+        index
+    }
+
+    /// All operations, in the order of their invocations.
+    pub fn operations(&self) -> &[live::Operation] {
+        &self.operations
+    }
+
+    /// Takes all operations out, at the end of the run, and returns the released history.
+    pub fn take_released(&mut self) -> Vec<Operation> {
+        let operations = std::mem::take(&mut self.operations);
+        self.released.take().unwrap_or_else(|| released(operations))
+    }
+
+    /// The number of operations that have ended.
+    pub fn ended(&self) -> u64 {
+        self.ended
+    }
+
+    /// The number of operations under way.
+    pub fn running(&self) -> usize {
+        self.running.0.len()
+    }
+}
+
+impl Running {
+    fn begin(&mut self, client: ClientId, serial: u64, index: usize) -> usize {
+        let before = self.0.insert((client, serial), index);
+        assert!(before.is_none(), "client {client} gave operation {serial} twice");
+        index
+    }
+
+    fn end(&mut self, client: ClientId, serial: u64) -> usize {
+        let index = self.0.remove(&(client, serial));
+        index.unwrap_or_else(|| panic!("client {client} ended operation {serial}, which is not under way"))
+    }
+}
+
+fn released(operations: Vec<live::Operation>) -> Vec<Operation> {
+    let released =
+        |operation: live::Operation| operation.released().expect("invariant: the released history has not ended");
+    operations.into_iter().map(released).collect()
 }
 
 #[cfg(test)]

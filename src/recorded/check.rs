@@ -19,7 +19,7 @@ use crate::history::format::{Allowance, Dialect, Format, Hints, ParseError, Subj
 use crate::history::model::Start;
 use crate::history::name::NIL;
 use crate::history::objects::{Entry, ObjectHistory};
-use crate::history::{Completion, Invocation, Model, Operation, Outcome};
+use crate::history::{Completion, Invocation, Model, Operation, Outcome, operation as live};
 use crate::recorded::conflict::{CoreOperation, of_log, of_object};
 use crate::recorded::decisions::{Limits, decide_all};
 use crate::recorded::reading::{LoadError, Loaded, Watch, load};
@@ -180,17 +180,21 @@ pub fn facts(checked: &Checked) -> Value {
 /// Checks one history. `hear` is called with the number of its parts that are decided, and the number of all.
 pub fn check(bytes: &[u8], options: &Options, hear: &(dyn Fn(usize, usize) + Sync)) -> Result<Checked, Unreadable> {
     let (watch, cpu) = (Watch::new(options.time_max, None), cpu_time());
-    let (_, checked, _) = read_and_decide(bytes, options, &[], &watch, hear, |_| ()).map_err(Unreadable::Parse)?;
+    let (_, checked, _) = read_and_decide(bytes, options, &[], &watch, hear, None).map_err(Unreadable::Parse)?;
     Ok(checked.measured(&watch, cpu))
 }
 
 /// Checks the history of a simulated run. Its clients know that what failed did not happen, so no failed operation is offered as an
 /// explanation.
 pub fn check_simulated(bytes: &[u8], options: &Options) -> Result<Checked, Unreadable> {
+    check_run(bytes, &[], options)
+}
+
+/// The same with the operations of which the bytes were written. A conflict has their indexes, also if the subject's log lacks them.
+pub(crate) fn check_run(bytes: &[u8], run: &[live::Operation], options: &Options) -> Result<Checked, Unreadable> {
     let (watch, cpu) = (Watch::new(options.time_max, None), cpu_time());
-    let forget_failed = |subject: &mut Subject| subject.objects.iter_mut().for_each(|history| history.failed.clear());
     let (_, checked, _) =
-        read_and_decide(bytes, options, &[], &watch, &|_, _| (), forget_failed).map_err(Unreadable::Parse)?;
+        read_and_decide(bytes, options, &[], &watch, &|_, _| (), Some(run)).map_err(Unreadable::Parse)?;
     Ok(checked.measured(&watch, cpu))
 }
 
@@ -215,7 +219,7 @@ pub(crate) fn check_file_with_refusals(
     let (watch, cpu) = (Watch::new(options.time_max, interrupted), cpu_time());
     let (subject, checked, faults) = match load(file, options.bytes_max, &watch).map_err(Unreadable::Load)? {
         Loaded::Whole(bytes) => {
-            read_and_decide(bytes, options, refusals, &watch, hear, |_| ()).map_err(Unreadable::Parse)?
+            read_and_decide(bytes, options, refusals, &watch, hear, None).map_err(Unreadable::Parse)?
         }
         Loaded::Part { bytes, why } => {
             let reached = format!("after {} bytes", bytes.len());
@@ -226,14 +230,14 @@ pub(crate) fn check_file_with_refusals(
     Ok((subject, checked.measured(&watch, cpu), faults))
 }
 
-/// Reads a history, applies `change` to it, and decides it.
+/// Reads a history and decides it. `run` is `None` unless a simulated run has written it.
 fn read_and_decide(
     bytes: impl AsRef<[u8]>,
     options: &Options,
     refusals: &[String],
     watch: &Watch<'_>,
     hear: &(dyn Fn(usize, usize) + Sync),
-    change: impl FnOnce(&mut Subject),
+    run: Option<&[live::Operation]>,
 ) -> Result<(Subject, Checked, Vec<Fault>), ParseError> {
     let is_over = || watch.is_over();
     let allowance = Allowance::new(options.bytes_max, &is_over);
@@ -249,8 +253,8 @@ fn read_and_decide(
     // Searches may need the memory of the text.
     drop(bytes);
     let left = Options { bytes_max: options.bytes_max.saturating_sub(imported.kept_bytes), ..options.clone() };
-    change(&mut imported.subject);
-    let (verdict, conflict) = verdict(&imported.subject, &left, watch, hear);
+    imported.subject.objects.iter_mut().filter(|_| run.is_some()).for_each(|history| history.failed.clear());
+    let (verdict, conflict) = verdict(&imported.subject, run.unwrap_or_default(), &left, watch, hear);
     let details = conflict.map(|conflict| conflict.details(&verdict));
     let checked = Checked {
         models: imported.models(),
@@ -325,6 +329,7 @@ impl Conflict {
 /// Decides the log first, because that is quick. If it is violated, the operations on keys need not be decided.
 fn verdict(
     subject: &Subject,
+    run: &[live::Operation],
     options: &Options,
     watch: &Watch<'_>,
     hear: &(dyn Fn(usize, usize) + Sync),
@@ -338,8 +343,9 @@ fn verdict(
     };
     let (verdict, conflict) = objects(history, options, watch, hear);
     match verdict {
-        Verdict::NotLinearizable { message, mut core, orders } if !subject.log.is_empty() => {
-            let places = places_in_log(&subject.log, history);
+        Verdict::NotLinearizable { message, mut core, orders } if !(run.is_empty() && subject.log.is_empty()) => {
+            let log = if run.is_empty() { &live::Operation::all_stored(&subject.log) } else { run };
+            let places = places_in_log(log, history);
             core.iter_mut().for_each(|of| of.index = of.index.and_then(|index| places.get(index).copied()));
             (Verdict::NotLinearizable { message, core, orders }, conflict)
         }
@@ -374,15 +380,16 @@ fn log_within(
 
 /// The index in the log of each entry of the history by key. Both come from the same lines, but the history is sorted by the
 /// time of the call, and lacks some operations. Empty if the history has operations from other lines, too.
-fn places_in_log(log: &[Operation], history: &ObjectHistory) -> Vec<usize> {
+fn places_in_log(log: &[live::Operation], history: &ObjectHistory) -> Vec<usize> {
     let of = |are_failed_compared: bool| {
-        let is_kept = |operation: &Operation| match operation.outcome {
-            Outcome::Ok(_) => true,
-            // A compare-and-set that failed may count as one that was refused.
-            Outcome::Failed => are_failed_compared && matches!(operation.ask, Invocation::Cas { .. }),
-            Outcome::Open => !matches!(operation.ask, Invocation::Get { .. }),
+        let of_keys = |&place: &usize| {
+            log[place].ask.on_key().is_some_and(|asked| match log[place].outcome {
+                live::Outcome::Ok(_) => true,
+                // A compare-and-set that failed may count as one that was refused.
+                live::Outcome::Failed => are_failed_compared && asked.command.expects().is_some(),
+                live::Outcome::Open => asked.command.writes().is_some(),
+            })
         };
-        let of_keys = |&place: &usize| log[place].ask.key().is_some() && is_kept(&log[place]);
         let mut places: Vec<usize> = (0..log.len()).filter(of_keys).collect();
         places.sort_by_key(|&place| log[place].invoked);
         places
@@ -515,7 +522,7 @@ mod tests {
         let options = Options { hints, time_max: None, bytes_max: 1 << 20, steps_max: 1_000, jobs: 1 };
         let (text, watch) = (lines.join("\n"), Watch::new(None, None));
         let (subject, checked, _) =
-            read_and_decide(text.as_bytes(), &options, &[], &watch, &|_, _| (), |_| ()).expect("a history");
+            read_and_decide(text.as_bytes(), &options, &[], &watch, &|_, _| (), None).expect("a history");
         match checked.verdict {
             Verdict::NotLinearizable { core, .. } => (subject.log, core),
             other => panic!("{other:?}"),

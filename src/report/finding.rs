@@ -74,7 +74,8 @@ pub(crate) fn with_story(
 pub fn operations(history: &[history::Operation]) -> Vec<Operation> {
     let operation = |operation: &history::Operation| Operation {
         client: words::place(Place::Client(operation.client.0)),
-        what: labels::of_key(operation).unwrap_or_else(|| words::operation(operation)),
+        what: labels::of_key(&history::operation::Operation::of_stored(operation))
+            .unwrap_or_else(|| words::operation(operation)),
         invoked: operation.invoked,
         returned: operation.returned,
         ending: match operation.outcome {

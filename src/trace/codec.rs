@@ -6,9 +6,11 @@
 //! ```
 //!
 //! A place is a tag and, but for the world, a number; a kind is a tag and its fields in the order of their declaration;
-//! a text is its length and UTF-8. In version 2, the `states` of the nodes follow the events.
+//! a text is its length and UTF-8. In version 2, the `states` of the nodes follow the events. A run
+//! with later `operations` has version 3, in which those follow the states.
 //! The decoder trusts nothing: no length makes it allocate, nothing makes it panic.
 
+mod operations;
 pub(crate) mod states;
 
 use std::borrow::Borrow;
@@ -28,6 +30,7 @@ use crate::trace::{Event, EventId, EventKind, Place};
 const MAGIC: &[u8; 4] = b"KBED";
 const VERSION: u8 = 1;
 const VERSION_WITH_STATES: u8 = 2;
+const VERSION_WITH_OPERATIONS: u8 = 3;
 /// Distinct fixed words (property names and reasons) that one trace may hold, and the length of each. They are leaked,
 /// because events hold them as `&'static str`; this bounds the leak of one decoding to 64 KiB.
 const WORDS_MAX: usize = 256;
@@ -67,7 +70,12 @@ pub(crate) fn write(
     out: &mut dyn Write,
 ) -> std::io::Result<()> {
     let mut writer = Writer { bytes: MAGIC.to_vec() };
-    writer.bytes.push(if states.is_some() { VERSION_WITH_STATES } else { VERSION });
+    let later = states.map(|states| &states.operations).filter(|later| !later.0.is_empty());
+    writer.bytes.push(match (states, later) {
+        (None, _) => VERSION,
+        (Some(_), None) => VERSION_WITH_STATES,
+        (Some(_), Some(_)) => VERSION_WITH_OPERATIONS,
+    });
     writer.number(count as u64);
     let (mut id, mut at) = (0, 0);
     for event in events {
@@ -81,6 +89,7 @@ pub(crate) fn write(
         writer.kind(&event.kind);
     }
     states.into_iter().for_each(|states| writer.states(states));
+    later.into_iter().for_each(|later| writer.later_operations(later));
     out.write_all(&writer.bytes)
 }
 
@@ -96,7 +105,7 @@ pub(crate) fn decode_with_states(bytes: &[u8]) -> Result<(Vec<Event>, NodeStates
         return Err(DecodeError { at: 0, what: "magic", found: "other bytes than KBED".into() });
     }
     let version = reader.byte("version")?;
-    if ![VERSION, VERSION_WITH_STATES].contains(&version) {
+    if !(VERSION..=VERSION_WITH_OPERATIONS).contains(&version) {
         return Err(DecodeError { at: MAGIC.len(), what: "version", found: version.to_string() });
     }
     let count = reader.number("count of events")?;
@@ -113,7 +122,10 @@ pub(crate) fn decode_with_states(bytes: &[u8]) -> Result<(Vec<Event>, NodeStates
         let kind = reader.kind()?;
         events.push(Event { id: EventId(id), cause, at: Instant(at), place, kind });
     }
-    let states = if version == VERSION_WITH_STATES { reader.states()? } else { NodeStates::default() };
+    let mut states = if version >= VERSION_WITH_STATES { reader.states()? } else { NodeStates::default() };
+    if version >= VERSION_WITH_OPERATIONS {
+        states.operations = reader.later_operations()?;
+    }
     match reader.bytes.len() - reader.at {
         0 => Ok((events, states)),
         rest => Err(reader.error("end of the trace", format!("{rest} more bytes"))),
@@ -276,9 +288,17 @@ impl Writer {
                 self.optional(*from, Self::number);
             }
         }
-        self.number(operation.invoked.0);
-        self.optional(operation.returned, |writer, at| writer.number(at.0));
-        match &operation.outcome {
+        self.times(operation.invoked, operation.returned);
+        self.outcome(&operation.outcome);
+    }
+
+    fn times(&mut self, invoked: Instant, returned: Option<Instant>) {
+        self.number(invoked.0);
+        self.optional(returned, |writer, at| writer.number(at.0));
+    }
+
+    fn outcome(&mut self, outcome: &Outcome) {
+        match outcome {
             Outcome::Open => self.number(0),
             Outcome::Failed => self.number(1),
             Outcome::Ok(Completion::Appended { offset }) => self.numbers(&[2, *offset]),
@@ -493,10 +513,14 @@ impl<'a> Reader<'a> {
             }
             other => return Err(self.error("question", format!("tag {other}"))),
         };
-        let invoked = Instant(self.number("time")?);
-        let returned = self.optional("time of return", |reader| reader.number("time").map(Instant))?;
+        let (invoked, returned) = self.times()?;
         let outcome = self.outcome()?;
         Ok(Operation { client, ask, invoked, returned, outcome })
+    }
+
+    fn times(&mut self) -> Result<(Instant, Option<Instant>), DecodeError> {
+        let invoked = Instant(self.number("time")?);
+        Ok((invoked, self.optional("time of return", |reader| reader.number("time").map(Instant))?))
     }
 
     fn outcome(&mut self) -> Result<Outcome, DecodeError> {

@@ -8,6 +8,7 @@
 pub mod codec;
 pub(crate) mod core_log;
 pub(crate) mod entry_phrase;
+pub(crate) mod operations;
 pub(crate) mod packed;
 pub(crate) mod phrase;
 pub(crate) mod states;
@@ -71,7 +72,8 @@ pub enum EventKind {
     Started { incarnation: u32, what: String },
     /// A node went down.
     Down { what: String },
-    /// An operation was invoked, or ended. `index` is its number in the history.
+    /// An operation was invoked, or ended. `index` is its number in the history. From the first operation that
+    /// [`Operation`] cannot say, a run has a `State` with the words of each instead.
     Operation { index: usize, operation: Operation },
     /// Role, epoch and the end of the log, after a change of role: `leader@4 end=7`. A node of another core also has
     /// such an event for each change of the end. If that core does not report the end, it is left out. The steps of a

@@ -9,6 +9,7 @@ use std::time::Duration;
 use crate::ids::{Epoch, Offset};
 use crate::time::Instant;
 use crate::trace::codec::states::PackedChanges;
+use crate::trace::operations::LaterOperations;
 use crate::trace::{EventId, Place};
 
 /// The part of a trace that is no event.
@@ -17,6 +18,7 @@ pub(crate) struct NodeStates {
     pub changes: PackedChanges,
     /// Empty unless the run ends in a violation.
     pub waits: Vec<Wait>,
+    pub operations: LaterOperations,
 }
 
 /// A change of one node.
@@ -117,7 +119,8 @@ pub(crate) enum Purpose {
 
 impl NodeStates {
     /// The states of a trace that has only events.
-    pub const NONE: &NodeStates = &NodeStates { changes: PackedChanges::EMPTY, waits: Vec::new() };
+    pub const NONE: &NodeStates =
+        &NodeStates { changes: PackedChanges::EMPTY, waits: Vec::new(), operations: LaterOperations(Vec::new()) };
 }
 
 impl Configuration {

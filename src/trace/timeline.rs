@@ -6,6 +6,7 @@ use std::fmt::Write;
 use serde::Serialize;
 
 use crate::plain;
+use crate::trace::operations::LaterOperations;
 use crate::trace::phrase::SegmentOp;
 use crate::trace::{Event, EventKind, Place, words};
 
@@ -71,6 +72,11 @@ struct EventLine {
 
 /// One event as one line of JSON.
 pub fn json_line(event: &Event) -> String {
+    json_line_with(event, &LaterOperations::default())
+}
+
+/// The same for a run with later operations.
+pub(crate) fn json_line_with(event: &Event, later: &LaterOperations) -> String {
     let mut line = EventLine {
         at_ns: event.at.0,
         cause: event.cause.map(|cause| cause.0),
@@ -89,6 +95,9 @@ pub fn json_line(event: &Event) -> String {
         EventKind::Operation { index, .. } => line.operation = Some(*index),
         EventKind::Violated { property, .. } => line.property = Some((*property).to_owned()),
         _ => {}
+    }
+    if let Some(later) = later.of_event(event.id) {
+        (line.kind, line.operation) = ("operation", Some(later.index));
     }
     serde_json::to_string(&line).expect("invariant: names are keys, and the line is written to a string")
 }

@@ -1,6 +1,8 @@
 //! Events in words: one short line for people.
 
-use crate::history::{Completion, Invocation, NO_OFFSET, Operation, Outcome, value};
+use crate::history::key::{KeyOperation, word};
+use crate::history::operation::{Completion, Invocation, Operation, Outcome};
+use crate::history::{self, value};
 use crate::ids::ReplicaId;
 use crate::raft::note::Note;
 use crate::raft::view::RoleKind;
@@ -29,7 +31,7 @@ pub fn event(event: &Event) -> String {
         EventKind::Started { incarnation: 0, what } => format!("starts: {what}"),
         EventKind::Started { incarnation, what } => format!("starts again (restart {incarnation}): {what}"),
         EventKind::Down { what } => format!("down: {what}"),
-        EventKind::Operation { index, operation: of } => format!("operation {index}: {}", operation(of)),
+        EventKind::Operation { index, operation } => numbered(*index, &Operation::of_stored(operation)),
         EventKind::State { what } => what.clone(),
         EventKind::Violated { property, message } => format!("VIOLATED {property}: {message}"),
     }
@@ -87,7 +89,17 @@ pub fn note(note: &Note) -> String {
 }
 
 /// A client's operation: the invocation, and the answer where there is one.
-pub fn operation(operation: &Operation) -> String {
+pub fn operation(operation: &history::Operation) -> String {
+    of_operation(&Operation::of_stored(operation))
+}
+
+/// The event of an operation, with its index in the history.
+pub(crate) fn numbered(index: usize, operation: &Operation) -> String {
+    format!("operation {index}: {}", of_operation(operation))
+}
+
+/// Any operation of a run, as [`operation`] words a released one.
+pub(crate) fn of_operation(operation: &Operation) -> String {
     let asked = match &operation.ask {
         Invocation::Append { values } => {
             let names: Vec<String> = values.iter().map(|value| value::name(*value)).collect();
@@ -95,10 +107,9 @@ pub fn operation(operation: &Operation) -> String {
         }
         Invocation::Tail => "end of the log".into(),
         Invocation::Read { from } => format!("read {from}"),
-        Invocation::Get { key } => format!("get key {key}"),
-        Invocation::Put { key, value } => format!("put {} under key {key}", value::word(*value)),
-        Invocation::Cas { key, from, to } => {
-            format!("compare-and-set key {key} from {} to {}", held(*from), value::word(*to))
+        Invocation::Key(KeyOperation { key, command }) => {
+            let (verb, rest) = command.words(*key);
+            format!("{verb} {rest}")
         }
     };
     match &operation.outcome {
@@ -109,17 +120,15 @@ pub fn operation(operation: &Operation) -> String {
         Outcome::Ok(Completion::Tail { end }) => format!("{asked} ⇒ {end}"),
         Outcome::Ok(Completion::Read { values, next }) => format!("{asked} ⇒ {} values, next {next}", values.len()),
         Outcome::Ok(Completion::Unreadable { reason }) => format!("{asked} ⇒ unreadable: {reason}"),
-        Outcome::Ok(Completion::Got { value }) => format!("{asked} ⇒ {}", held(*value)),
-        Outcome::Ok(Completion::Put { offset: NO_OFFSET }) => format!("{asked} ⇒ ok"),
-        Outcome::Ok(Completion::Compared { offset: NO_OFFSET, found }) => format!("{asked} ⇒ found {}", held(*found)),
-        Outcome::Ok(Completion::Put { offset }) => format!("{asked} ⇒ at {offset}"),
-        Outcome::Ok(Completion::Compared { offset, found }) => match &operation.ask {
-            Invocation::Cas { from, .. } if from == found => format!("{asked} ⇒ set at {offset}"),
-            _ => format!("{asked} ⇒ refused at {offset}, found {}", held(*found)),
-        },
+        Outcome::Ok(Completion::Got { value }) => format!("{asked} ⇒ {}", word(*value)),
+        Outcome::Ok(Completion::Written { offset: None }) => format!("{asked} ⇒ ok"),
+        Outcome::Ok(Completion::Compared { offset: None, found }) => format!("{asked} ⇒ found {}", word(*found)),
+        Outcome::Ok(Completion::Written { offset: Some(offset) }) => format!("{asked} ⇒ at {offset}"),
+        Outcome::Ok(Completion::Compared { offset: Some(offset), found }) => {
+            match operation.ask.on_key().and_then(|asked| asked.command.expects()) == Some(*found) {
+                true => format!("{asked} ⇒ set at {offset}"),
+                false => format!("{asked} ⇒ refused at {offset}, found {}", word(*found)),
+            }
+        }
     }
-}
-
-fn held(value: Option<u64>) -> String {
-    value.map_or("nil".into(), value::word)
 }

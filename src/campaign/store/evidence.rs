@@ -34,7 +34,7 @@ pub(crate) fn of_failure(plan: &Plan, finished: &Finished, states: &NodeStates) 
     let story = story.map(|(details, past)| story::text::with_logs(&Story::of_past(&past, details), &past, details));
     let told = details.and_then(panics::line).unwrap_or_default()
         + &at_stake
-        + &match (of_clients(plan, finished, violation), story) {
+        + &match (of_clients(plan, finished, states, violation), story) {
             (Some(conflict), Some(story)) => format!("{conflict}\n{story}"),
             (Some(told), None) | (None, Some(told)) => told,
             (None, None) => {
@@ -72,11 +72,11 @@ fn stack(finished: &Finished) -> String {
 }
 
 /// The operations that conflict; `None` if the violation is of another kind.
-fn of_clients(plan: &Plan, finished: &Finished, violation: &Violation) -> Option<String> {
+fn of_clients(plan: &Plan, finished: &Finished, states: &NodeStates, violation: &Violation) -> Option<String> {
     if !check::judging(Subject::History).any(|property| property == violation.property) {
         return None;
     }
-    let checked = check_history(plan, &finished.history).ok()?;
+    let checked = check_history(plan, &states.operations.history(&finished.history)).ok()?;
     let Checked::NotLinearizable { core, orders, .. } = &checked.verdict else { return None };
     let (details, conflict) = (finished.outcome.details.as_ref()?, checked.details.as_ref()?);
     if !details.is_same_conflict(conflict) {

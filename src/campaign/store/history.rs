@@ -4,35 +4,34 @@ use std::path::Path;
 
 use crate::campaign::store::files::{WriteError, put};
 use crate::client::Kind;
-use crate::history::Operation;
+use crate::history;
 use crate::history::format::{Format, Hints, lines};
+use crate::history::operation::Operation;
 use crate::recorded::check;
 use crate::report::schema;
 use crate::report::schema::history::{HistoryVerdict, UnreadableHistory};
 use crate::scenario::drawn::Plan;
 
 /// Writes a history into a file, a line for each operation.
-pub fn write_history(file: &Path, history: &[Operation]) -> Result<(), WriteError> {
-    put(file, history_text(lines::HEADER, history).as_bytes())
-}
-
-fn history_text(header: &str, history: &[Operation]) -> String {
-    let mut text = header.to_owned();
+pub fn write_history(file: &Path, history: &[history::Operation]) -> Result<(), WriteError> {
+    let mut text = lines::HEADER.to_owned();
     history.iter().enumerate().for_each(|(index, operation)| lines::write(index, operation, &mut text));
-    text
+    put(file, text.as_bytes())
 }
 
 /// The content of `history.jsonl`.
 pub(super) fn text_of_run(plan: &Plan, history: &[Operation]) -> String {
     let has_producers = plan.workload.iter().any(|work| work.kind == Kind::Producer);
-    history_text(if has_producers { lines::HEADER_OF_PRODUCERS } else { lines::HEADER }, history)
+    let mut text = if has_producers { lines::HEADER_OF_PRODUCERS } else { lines::HEADER }.to_owned();
+    history.iter().enumerate().for_each(|(index, operation)| lines::write_operation(index, operation, &mut text));
+    text
 }
 
 /// The verdict on a run's history alone, as `check` gives it for `history.jsonl`.
 pub(crate) fn check_history(plan: &Plan, history: &[Operation]) -> Result<check::Checked, check::Unreadable> {
     let hints = Hints { format: Some(Format::Lines), ..Hints::default() };
     let options = check::Options { hints, time_max: None, bytes_max: BYTES_MAX, steps_max: STEPS_MAX, jobs: 1 };
-    check::check_simulated(text_of_run(plan, history).as_bytes(), &options)
+    check::check_run(text_of_run(plan, history).as_bytes(), history, &options)
 }
 
 /// The content of `linearizability.json`.

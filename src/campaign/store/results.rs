@@ -105,8 +105,9 @@ pub(crate) fn fill(
         false => plan.write_decided(&finished.decisions, file),
     })?;
     write_events(&folder, earlier.unwrap_or(&PackedEvents::default()), &outcome.trace, states)?;
-    put(&folder.join("history.jsonl"), text_of_run(plan, &finished.history).as_bytes())?;
-    let linearizability = linearizability(plan, &finished.history);
+    let history = states.operations.history(&finished.history);
+    put(&folder.join("history.jsonl"), text_of_run(plan, &history).as_bytes())?;
+    let linearizability = linearizability(plan, &history);
     put(&folder.join(LINEARIZABILITY), linearizability.as_bytes())?;
     put(&folder.join("summary.txt"), summary(plan, finished, states).as_bytes())?;
     if !finished.core_log.is_empty() {
@@ -135,7 +136,7 @@ fn write_events(
     let (count, events) = (earlier.count() + later.len(), || earlier.followed_by(later));
     put_in_parts(&folder.join("trace.kbed"), &|file| trace::codec::write(count, events(), Some(states), file))?;
     put_in_parts(&folder.join("events.jsonl"), &|file| {
-        events().try_for_each(|event| writeln!(file, "{}", timeline::json_line(&event)))
+        events().try_for_each(|event| writeln!(file, "{}", timeline::json_line_with(&event, &states.operations)))
     })
 }
 

@@ -15,7 +15,8 @@ use crate::check::event::{Observation, ObservedEvent, Seen};
 use crate::check::kinds::Value;
 use crate::check::kinds::clients::Kind;
 use crate::check::{BuiltIn, Description, Detailed, End, Evidence, ExercisedBy, Interests, Ledger};
-use crate::history::{Completion, Invocation, Operation, Outcome, value};
+use crate::history::operation::{Completion, Invocation, Operation, Outcome};
+use crate::history::value;
 use crate::ids::Offset;
 use crate::record::{Record, RecordBatch};
 
@@ -136,12 +137,12 @@ impl AckedWritesSurvive {
 
     /// A command of the key-value machine that was acknowledged is committed.
     fn on_told(&mut self, ledger: &Ledger, told: &Completion) -> Result<(), Kind> {
-        let (Completion::Put { offset } | Completion::Compared { offset, .. }) = told else { return Ok(()) };
+        let Some(offset) = told.key_offset() else { return Ok(()) };
         self.acked += 1;
         let committed_offset = ledger.committed_end();
-        match *offset < committed_offset.0 {
+        match offset < committed_offset.0 {
             true => Ok(()),
-            false => Err(Kind::CommandUncommitted { offset: *offset, committed_offset }),
+            false => Err(Kind::CommandUncommitted { offset, committed_offset }),
         }
     }
 
@@ -290,7 +291,7 @@ mod tests {
     }
 
     fn told(stage: &mut Stage, values: &[u64], outcome: Outcome) -> Result<(), Violation> {
-        let operation = append(values, outcome);
+        let operation = append(values, outcome.released()).into();
         stage.see(Observation::NO_NODE, ObservedEvent::Returned { index: 0, operation: &operation })
     }
 

@@ -25,10 +25,12 @@ use crate::history::engine::decide::{self, Part, Verdict, by_witness, decide, ea
 use crate::history::explain::explanation::explain;
 use crate::history::explain::words;
 use crate::history::format::intervals::{Interval, place};
+use crate::history::key::{Held, KeyOperation};
 use crate::history::model::Model;
 use crate::history::name::{NIL, Name};
 use crate::history::objects::{Action, Clock, Entry, OPEN, ObjectHistory};
-use crate::history::{ClientId, Completion, Invocation, Operation, Outcome, value};
+use crate::history::operation::{Invocation, Operation, Outcome};
+use crate::history::value;
 use crate::ids::Offset;
 use crate::machine::Command;
 use crate::record::RecordBatch;
@@ -41,6 +43,8 @@ pub struct KvLinearizable {
     running: LiteMap<usize, usize>,
     /// Entries without information: operations that did not happen, and gets without an answer.
     silent: Vec<usize>,
+    /// The client and the time of each invocation, and its index in the run's history.
+    invocations: Vec<(u32, u64, usize)>,
     commits: Commits,
     answers: u64,
     undecided: Option<String>,
@@ -65,6 +69,7 @@ impl Default for KvLinearizable {
             history: ObjectHistory::new(Model::Kv, Clock::Nanoseconds),
             running: LiteMap::new(),
             silent: Vec::new(),
+            invocations: Vec::new(),
             commits: Commits::default(),
             answers: 0,
             undecided: None,
@@ -74,15 +79,16 @@ impl Default for KvLinearizable {
 
 impl KvLinearizable {
     fn on_invoked(&mut self, at: Instant, index: usize, operation: &Operation) {
-        let Some(key) = operation.ask.key() else { return };
+        let Some(KeyOperation { key, command }) = operation.ask.on_key() else { return };
         let key = self.history.keys.name(&key.to_string());
-        let (action, a, b) = match operation.ask {
-            Invocation::Put { value, .. } => (Action::Write, self.name(Some(value)), NIL),
-            Invocation::Cas { from, to, .. } => (Action::Cas, self.name(from), self.name(Some(to))),
-            _ => (Action::Read, NIL, NIL),
+        let (action, a, b) = match (command.expects(), command.writes()) {
+            (_, None) => (Action::Read, NIL, NIL),
+            (None, Some(value)) => (Action::Write, self.name(value), NIL),
+            (Some(from), Some(to)) => (Action::Cas, self.name(from), self.name(to)),
         };
         let (process, call) = (operation.client.0, self.position(at));
         self.running.insert(index, self.history.entries.len());
+        self.invocations.push((process, at.0, index));
         if action != Action::Read {
             let sent = self.commits.sent.entry(process).or_default();
             let number = value::number(operation.client, *sent);
@@ -96,10 +102,8 @@ impl KvLinearizable {
         let Some(entry) = self.running.remove(&index) else { return };
         let read = match (&operation.ask, &operation.outcome) {
             (_, Outcome::Open) => return,
-            (Invocation::Get { .. }, Outcome::Ok(Completion::Got { value })) => Some(*value),
-            (Invocation::Put { .. }, Outcome::Ok(Completion::Put { .. })) => None,
-            (Invocation::Cas { from, .. }, Outcome::Ok(Completion::Compared { found, .. })) => {
-                (found != from).then_some(*found)
+            (ask @ Invocation::Key(KeyOperation { command, .. }), Outcome::Ok(told)) if ask.is_answered_by(told) => {
+                told.found().filter(|found| command.expects() != Some(*found))
             }
             // The operation did not happen, or its answer cannot be read, which another property reports.
             _ => return self.silent.push(entry),
@@ -143,7 +147,7 @@ impl KvLinearizable {
         position
     }
 
-    fn name(&mut self, value: Option<u64>) -> Name {
+    fn name(&mut self, value: Held) -> Name {
         value.map_or(NIL, |value| self.history.values.name(&value::word(value)))
     }
 
@@ -206,12 +210,10 @@ impl KvLinearizable {
     }
 
     /// The indexes of these entries in the run's history. A client has one operation on keys at a time.
-    fn places(&self, end: &End<'_>, entries: &[Entry]) -> Vec<usize> {
+    fn places(&self, entries: &[Entry]) -> Vec<usize> {
         let place = |entry: &Entry| {
-            let (client, invoked) = (ClientId(entry.process), Instant(self.history.stamps[entry.call as usize]));
-            end.history.iter().position(|operation| {
-                operation.ask.key().is_some() && (operation.client, operation.invoked) == (client, invoked)
-            })
+            let invocation = (entry.process, self.history.stamps[entry.call as usize]);
+            self.invocations.iter().find(|(client, at, _)| (*client, *at) == invocation).map(|(.., index)| *index)
         };
         entries.iter().filter_map(place).collect()
     }
@@ -224,7 +226,7 @@ impl KvLinearizable {
         match (decide(history, part, &BUDGET).verdict, misfit) {
             (Verdict::Linearizable, None) => Ok(()),
             (Verdict::Linearizable, Some(misfit)) => {
-                let (operations, operation_told) = (self.places(end, &[misfit]), words::describe(history, &misfit));
+                let (operations, operation_told) = (self.places(&[misfit]), words::describe(history, &misfit));
                 let kind = Kind::CommitsContradictAnswers { key: key(part), operations, operation_told };
                 self.violated_in_the_end(end, None, kind)
             }
@@ -235,7 +237,7 @@ impl KvLinearizable {
                 let contradiction = Contradiction {
                     kind: core.kind(),
                     key: Some(key(&parts[first])),
-                    operations: self.places(end, &explanation.operations),
+                    operations: self.places(&explanation.operations),
                     sentence: explanation.sentence,
                 };
                 Err(contradiction.violation(Self::DESCRIPTION.name, end.at))
@@ -308,6 +310,7 @@ mod tests {
     use crate::check::Violation;
     use crate::check::event::Observation;
     use crate::check::fixture::{Stage, mark, tail};
+    use crate::history::{ClientId, Completion, Invocation, Operation, Outcome};
     use crate::ids::Epoch;
     use crate::raft::note::Note;
     use crate::record::BatchBuilder;
@@ -332,14 +335,14 @@ mod tests {
         fn asks_as(&mut self, client: ClientId, ask: Invocation) -> usize {
             let index = self.operations.len();
             self.operations.push(Operation { client, ask, ..tail(Outcome::Open) });
-            let operation = &self.operations[index];
+            let operation = &self.operations[index].clone().into();
             self.stage.see(Observation::NO_NODE, ObservedEvent::Invoked { index, operation }).unwrap();
             index
         }
 
         fn is_told(&mut self, index: usize, outcome: Outcome) {
             self.operations[index].outcome = outcome;
-            let operation = &self.operations[index];
+            let operation = &self.operations[index].clone().into();
             self.stage.see(Observation::NO_NODE, ObservedEvent::Returned { index, operation }).unwrap();
         }
 

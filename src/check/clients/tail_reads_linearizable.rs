@@ -14,7 +14,7 @@ use litemap::LiteMap;
 use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::clients::Kind;
 use crate::check::{BuiltIn, Description, Detailed, Evidence, ExercisedBy, Interests, Ledger};
-use crate::history::{Completion, Invocation, Operation, Outcome};
+use crate::history::operation::{Completion, Invocation, Operation, Outcome};
 
 #[derive(Debug, Default)]
 pub struct TailReadsLinearizable {
@@ -35,7 +35,7 @@ impl TailReadsLinearizable {
             (Invocation::Append { values }, Completion::Appended { offset }) => {
                 self.on_appended((client, index), floor, *offset, values.len() as u64)?;
             }
-            (_, Completion::Put { offset } | Completion::Compared { offset, .. }) => {
+            (_, Completion::Written { offset: Some(offset) } | Completion::Compared { offset: Some(offset), .. }) => {
                 self.on_appended((client, index), floor, *offset, 1)?;
             }
             (Invocation::Tail, Completion::Tail { end }) => {
@@ -114,6 +114,7 @@ mod tests {
     use crate::check::Violation;
     use crate::check::event::Observation;
     use crate::check::fixture::{Stage, append, mark, tail};
+    use crate::history::{Completion, Operation, Outcome};
 
     fn stage() -> Stage {
         let mut stage = Stage::of(TailReadsLinearizable::default(), 3);
@@ -123,12 +124,12 @@ mod tests {
     }
 
     fn invoke(stage: &mut Stage, index: usize) {
-        let operation = tail(Outcome::Open);
+        let operation = tail(Outcome::Open).into();
         stage.see(Observation::NO_NODE, ObservedEvent::Invoked { index, operation: &operation }).unwrap();
     }
 
     fn returns(stage: &mut Stage, index: usize, operation: &Operation) -> Result<(), Violation> {
-        stage.see(Observation::NO_NODE, ObservedEvent::Returned { index, operation })
+        stage.see(Observation::NO_NODE, ObservedEvent::Returned { index, operation: &operation.clone().into() })
     }
 
     fn told_tail(end: u64) -> Operation {

@@ -3,7 +3,6 @@
 use std::time::Duration;
 
 use crate::check::kinds::table::kinds;
-use crate::history::value;
 
 kinds! { on node;
     // nodes_start_again
@@ -55,11 +54,6 @@ kinds! { on node;
     WatchStalls "watch_stalls" { value: String, waited: Duration, operation: usize }
         ("the watch of node {node} has not seen the acknowledged write of {value} after {waited:?} without faults")
         [rule: "When the faults are over, a watch sees all writes since its beginning."]
-}
-
-/// A key's value, as traces call it.
-pub(crate) fn held(value: Option<u64>) -> String {
-    value.map_or("nil".to_owned(), value::word)
 }
 
 /// Whether the kind with this word is one of these.

@@ -4,10 +4,9 @@
 //!
 //! Source: KAFKA-17751 and KAFKA-19605 (poll timers that spin).
 
-use std::collections::BTreeMap;
-
+use crate::check::event::Seen;
 use crate::check::kinds::process::Kind;
-use crate::check::{BuiltIn, Description, Detailed, End, Ledger};
+use crate::check::{BuiltIn, Description, Detailed, End, Interests, Ledger};
 
 /// More steps than this within a second of true time are a loop, unless clients cause them, or nodes that copy the log: the
 /// busiest honest node of a scenario takes a tenth.
@@ -22,6 +21,10 @@ pub const NO_BUSY_LOOP: &str = "no_busy_loop";
 #[derive(Debug, Default)]
 pub struct NoBusyLoop {
     judged: u64,
+    /// The second of the last invocation, and the number of invocations in it.
+    invoked: (u64, u64),
+    /// The invocations in the busiest second.
+    invoked_max: u64,
 }
 
 impl BuiltIn for NoBusyLoop {
@@ -32,7 +35,20 @@ impl BuiltIn for NoBusyLoop {
         ..Description::LIVENESS
     };
 
+    fn interests(&self) -> Interests {
+        Interests::INVOKED
+    }
+
+    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+        let second = seen.observation.at.0 / 1_000_000_000;
+        self.invoked = (second, if second == self.invoked.0 { self.invoked.1 + 1 } else { 1 });
+        self.invoked_max = self.invoked_max.max(self.invoked.1);
+        Ok(())
+    }
+
     fn finish(&mut self, end: &End<'_>, ledger: &Ledger) -> Result<(), Detailed> {
+        // Clients cause steps, and so do nodes that copy the whole log within a second. Without latency, they can.
+        let work = self.invoked_max + ledger.committed().len() as u64;
         for (node, effort) in end.efforts.iter().enumerate() {
             self.judged += 1;
             if effort.idle_ticks > 0 {
@@ -43,7 +59,7 @@ impl BuiltIn for NoBusyLoop {
                 return self.violated_in_the_end(end, Some(node), Kind::TooManyConnections { connections, allowed });
             }
             let steps = effort.steps_in_busiest_second;
-            if steps > STEPS_PER_SECOND_MAX && steps > steps_with_work_max(end, ledger) {
+            if steps > steps_max(work, end.efforts.len()) {
                 return self.violated_in_the_end(end, Some(node), Kind::TooManySteps { steps });
             }
         }
@@ -55,17 +71,6 @@ impl BuiltIn for NoBusyLoop {
     }
 }
 
-/// The same limit with the steps that the clients caused in their busiest second, and with those of nodes that copy the
-/// whole log within a second. Without latency, they can.
-fn steps_with_work_max(end: &End<'_>, ledger: &Ledger) -> u64 {
-    let mut operations: BTreeMap<u64, u64> = BTreeMap::new();
-    for operation in end.history {
-        *operations.entry(operation.invoked.0 / 1_000_000_000).or_default() += 1;
-    }
-    let most = operations.into_values().max().unwrap_or(0) + ledger.committed().len() as u64;
-    steps_max(most, end.efforts.len())
-}
-
 /// The most steps of a node within a second in which so many operations arrive or batches are copied.
 pub(crate) fn steps_max(work: u64, nodes: usize) -> u64 {
     STEPS_PER_SECOND_MAX + work * (STEPS_PER_OPERATION + nodes as u64)
@@ -75,6 +80,7 @@ pub(crate) fn steps_max(work: u64, nodes: usize) -> u64 {
 mod tests {
     use super::*;
     use crate::check::WorkDone;
+    use crate::check::event::ObservedEvent;
     use crate::check::fixture::{Stage, mark, tail};
     use crate::history::Outcome;
 
@@ -112,9 +118,10 @@ mod tests {
     fn nodes_that_serve_many_clients() {
         let mut stage = Stage::of(NoBusyLoop::default(), 3);
         let busy = WorkDone { steps_in_busiest_second: 100_000, ..WorkDone::default() };
-        let history = vec![tail(Outcome::Open); 10_000];
-        stage.finish(End { efforts: &[busy], history: &history, ..End::default() }).unwrap();
         let violation = stage.finish(End { efforts: &[busy], ..End::default() }).unwrap_err();
         assert_eq!(violation.message, "node 0 took 100000 steps within a second");
+        let (mut stage, operation) = (Stage::of(NoBusyLoop::default(), 3), &tail(Outcome::Open).into());
+        (0..10_000).for_each(|index| stage.see(0, ObservedEvent::Invoked { index, operation }).unwrap());
+        stage.finish(End { efforts: &[busy], ..End::default() }).unwrap();
     }
 }

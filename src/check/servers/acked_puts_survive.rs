@@ -7,33 +7,34 @@
 use std::collections::BTreeMap;
 
 use crate::check::event::{ObservedEvent, Seen};
-use crate::check::kinds::servers::{Kind, held};
-use crate::check::server_event::{ServerEvent, precedes, written};
+use crate::check::kinds::servers::Kind;
+use crate::check::server_event::ServerEvent;
 use crate::check::{BuiltIn, Description, Detailed, Interests};
-use crate::history::{Invocation, Operation};
+use crate::history::key::{Held, word};
+use crate::history::operation::Operation;
 
 #[derive(Debug, Default)]
 pub(crate) struct AckedPutsSurvive {
     /// The writes of each key, with their indexes and values. The history has ended when they are collected.
-    writes: BTreeMap<u32, Vec<(usize, u64)>>,
+    writes: BTreeMap<u32, Vec<(usize, Held)>>,
     keys: u64,
 }
 
 impl AckedPutsSurvive {
-    fn judge(&self, key: u32, found: Option<u64>, history: &[Operation]) -> Option<Kind> {
+    fn judge(&self, key: u32, found: Held, history: &[Operation]) -> Option<Kind> {
         let mut writes = self.writes.get(&key).into_iter().flatten();
-        let source = writes.clone().find(|(_, value)| Some(*value) == found).map(|(index, _)| *index);
+        let source = writes.clone().find(|(_, value)| *value == found).map(|(index, _)| *index);
         if found.is_some() && source.is_none() {
-            return Some(Kind::KeyHasUnwrittenValue { key, value: held(found) });
+            return Some(Kind::KeyHasUnwrittenValue { key, value: word(found) });
         }
         let replaces = |write: &Operation| {
-            source.is_none_or(|source| precedes(&history[source], write))
-                || matches!(write.ask, Invocation::Cas { from, .. } if from == found)
+            source.is_none_or(|source| history[source].precedes(write))
+                || write.ask.on_key().is_some_and(|write| write.command.expects() == Some(found))
         };
         let &(lost, value) =
             writes.find(|(index, _)| history[*index].returned.is_some() && replaces(&history[*index]))?;
         let operations = source.into_iter().chain([lost]).collect();
-        Some(Kind::AcknowledgedPutLost { key, value: held(Some(value)), found_value: held(found), operations })
+        Some(Kind::AcknowledgedPutLost { key, value: word(value), found_value: word(found), operations })
     }
 }
 
@@ -53,7 +54,7 @@ impl BuiltIn for AckedPutsSurvive {
         let ServerEvent::LastValues { key, found, .. } = *event else { return Ok(()) };
         if self.keys == 0 {
             for (index, operation) in history.iter().enumerate() {
-                let Some((key, value)) = written(operation) else { continue };
+                let Some((key, value)) = operation.written() else { continue };
                 self.writes.entry(key).or_default().push((index, value));
             }
         }
@@ -75,7 +76,7 @@ mod tests {
     use super::*;
     use crate::check::fixture::Stage;
     use crate::check::fixture::servers::put;
-    use crate::history::Outcome;
+    use crate::history::operation::Outcome;
 
     fn ends_with(value: Option<u64>) -> Result<(), String> {
         let refused = Operation { outcome: Outcome::Failed, ..put(5, 8, Some(9)) };

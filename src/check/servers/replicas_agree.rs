@@ -6,9 +6,10 @@
 
 use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::ViolationKind;
-use crate::check::kinds::servers::{Kind, held};
-use crate::check::server_event::{ServerEvent, written};
+use crate::check::kinds::servers::Kind;
+use crate::check::server_event::ServerEvent;
 use crate::check::{BuiltIn, Description, Detailed, Interests};
+use crate::history::key::{Held, word};
 
 #[derive(Debug, Default)]
 pub(crate) struct ReplicasAgree {
@@ -33,17 +34,15 @@ impl BuiltIn for ReplicasAgree {
         if found.iter().all(|(_, value)| *value == found[0].1) {
             return Ok(());
         }
-        let write = |value: Option<u64>| {
-            value.and_then(|value| history.iter().position(|it| written(it) == Some((key, value))))
-        };
+        let write = |value: Held| history.iter().position(|it| it.written() == Some((key, value)));
         // The node with the oldest value has most likely missed a write.
         let &(node, value) = found.iter().min_by_key(|(_, value)| write(*value)).expect("invariant: two nodes differ");
         let &(other_node, other) =
             found.iter().find(|(_, other)| *other != value).expect("invariant: two nodes differ");
         let operations = [value, other].into_iter().filter_map(write).collect();
-        let kind = match history.last().is_some_and(|last| last.ask.key() == Some(key)) {
+        let kind = match history.last().is_some_and(|last| last.ask.on_key().is_some_and(|last| last.key == key)) {
             true => Kind::ReplicaBehind { other_node, waited },
-            false => Kind::ReplicasDiffer { key, value: held(value), other_node, other_value: held(other), operations },
+            false => Kind::ReplicasDiffer { key, value: word(value), other_node, other_value: word(other), operations },
         };
         Err(kind.violation(Self::DESCRIPTION.name, seen.observation.at, Some(node)))
     }
@@ -60,11 +59,12 @@ mod tests {
     use super::*;
     use crate::check::fixture::Stage;
     use crate::check::fixture::servers::put;
-    use crate::history::{Invocation, Operation};
+    use crate::history::key::Command;
+    use crate::history::operation::Operation;
 
     #[test]
     fn the_node_with_the_older_value_is_accused() {
-        let last = Operation { ask: Invocation::Put { key: 1, value: 9 }, ..put(9, 5, Some(6)) };
+        let last = Operation { ask: Command::Put { value: 9 }.on(1).into(), ..put(9, 5, Some(6)) };
         let (history, waited) = ([put(7, 1, Some(2)), put(8, 3, Some(4)), last], Duration::from_secs(60));
         let mut stage = Stage::of(ReplicasAgree::default(), 3);
         let mut see = |key, found| stage.serve(0, ServerEvent::LastValues { key, found, waited }, &history);

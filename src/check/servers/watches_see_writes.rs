@@ -8,10 +8,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::check::event::{ObservedEvent, Seen};
-use crate::check::kinds::servers::{Kind, held};
-use crate::check::server_event::{ServerEvent, precedes, written};
+use crate::check::kinds::servers::Kind;
+use crate::check::server_event::ServerEvent;
 use crate::check::{BuiltIn, Description, Detailed, Evidence, Interests};
-use crate::history::Operation;
+use crate::history::key::word;
+use crate::history::operation::Operation;
 
 /// Writes are named by their index in the history.
 #[derive(Debug, Default)]
@@ -38,7 +39,7 @@ struct Watch {
 impl WatchesSeeWrites {
     fn follow(&mut self, history: &[Operation]) {
         for (index, operation) in history.iter().enumerate().skip(self.values.len()) {
-            let value = written(operation).map(|(_, value)| value);
+            let value = operation.written().and_then(|(_, value)| value);
             self.values.push(value);
             self.writes.extend(value.map(|value| (value, index)));
             self.watches.values_mut().for_each(|watch| watch.unseen.extend(value.map(|_| index)));
@@ -46,14 +47,14 @@ impl WatchesSeeWrites {
     }
 
     fn sees(&mut self, node: usize, write: usize, history: &[Operation]) -> Option<Kind> {
-        let (watch, name) = (self.watches.entry(node).or_default(), |write: usize| held(self.values[write]));
+        let (watch, name) = (self.watches.entry(node).or_default(), |write: usize| word(self.values[write]));
         if !watch.seen.insert(write) {
             return Some(Kind::WatchRepeats { value: name(write), operation: write });
         }
-        watch.unseen.retain(|&other| other != write && written(&history[other]).is_some());
+        watch.unseen.retain(|&other| other != write && history[other].written().is_some());
         let last = watch.last.replace(write);
-        let skips = |skipped, later| {
-            let is_skipped = precedes(&history[skipped], &history[later]);
+        let skips = |skipped: usize, later: usize| {
+            let is_skipped = history[skipped].precedes(&history[later]);
             is_skipped.then(|| Kind::WatchSkips {
                 value: name(later),
                 skipped_value: name(skipped),
@@ -74,7 +75,7 @@ impl WatchesSeeWrites {
         let (other_revision, other_node) = *self.revisions.entry(operation).or_insert((revision, node));
         let value = self.values[operation];
         (revision != other_revision).then(|| Kind::RevisionsDiffer {
-            value: held(value),
+            value: word(value),
             revision,
             other_node,
             other_revision,
@@ -106,19 +107,20 @@ impl BuiltIn for WatchesSeeWrites {
             }
             ServerEvent::Watched { key, value, revision } => {
                 self.events += 1;
-                let is_written = |write: &usize| key.is_some_and(|key| written(&history[*write]) == Some((key, value)));
+                let is_written =
+                    |write: &usize| key.is_some_and(|key| history[*write].written() == Some((key, Some(value))));
                 match self.writes.get(&value).copied().filter(is_written) {
                     Some(write) => {
                         self.sees(node, write, history).or_else(|| self.has_revision(node, write, revision?))
                     }
-                    None => Some(Kind::WatchSeesUnwritten { value: held(Some(value)) }),
+                    None => Some(Kind::WatchSeesUnwritten { value: word(Some(value)) }),
                 }
             }
             ServerEvent::WatchWaited { waited } => {
                 let mut unseen = self.watches.get(&node).into_iter().flat_map(|watch| &watch.unseen).copied();
                 let missed =
-                    unseen.find(|&write| history[write].returned.is_some() && written(&history[write]).is_some());
-                missed.map(|operation| Kind::WatchStalls { value: held(self.values[operation]), waited, operation })
+                    unseen.find(|&write| history[write].returned.is_some() && history[write].written().is_some());
+                missed.map(|operation| Kind::WatchStalls { value: word(self.values[operation]), waited, operation })
             }
             _ => None,
         };

@@ -16,6 +16,7 @@ use crate::outcome::Exit;
 use crate::plain::{self, counted};
 use crate::report::schema::warnings::WarningsKey;
 use crate::sim::Finished;
+use crate::trace::states::NodeStates;
 
 /// The updates of a sweep so far.
 pub(super) struct SweepLog<'a> {
@@ -53,7 +54,7 @@ impl SweepLog<'_> {
                 self.warnings.join(warnings::of_run(named, seed, found, |named| replay_of(named, seed, self.options)));
             }
             Update::Nondeterministic(named, seed) => self.print(named, seed, "gives two different runs"),
-            Update::Undecided(named, finished) => self.on_undecided(named, finished),
+            Update::Undecided(named, finished, states) => self.on_undecided(named, finished, states),
             Update::Unfinished(named, seed) => self.unfinished.entry(named.name.clone()).or_default().extend([seed]),
         }
     }
@@ -65,7 +66,7 @@ impl SweepLog<'_> {
     }
 
     /// The run is not made again for its events: it could hang again, and another run would say nothing about this one.
-    fn on_undecided(&mut self, named: &Named, finished: &Finished) {
+    fn on_undecided(&mut self, named: &Named, finished: &Finished, states: &NodeStates) {
         let (seed, why) = (finished.outcome.seed, finished.outcome.verdict.message().unwrap_or_default());
         let run = (seed, named.path.clone());
         let is_smallest = self.undecided.keys().all(|other| run < *other);
@@ -76,7 +77,7 @@ impl SweepLog<'_> {
         let mut text = format!("{}replay: {replay}", show::last_output(finished));
         // With `--keep all`, the sweep has written the folder.
         if self.options.keep_all_below.is_none() {
-            let remarks = Remarks { replay: Some(&replay), ..Remarks::default() };
+            let remarks = Remarks { replay: Some(&replay), states: Some(states), ..Remarks::default() };
             match results::write_run(named, &show::results_root(), &plan, finished, remarks) {
                 Ok(folder) => text += &format!("\nfiles: {}", plain::line(folder.display())),
                 Err(error) => self.unwritten = Some(error),

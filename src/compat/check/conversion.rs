@@ -24,7 +24,7 @@ macro_rules! convert {
         convert!([
             Asked { request } Answered { request, response } Progress(rows)
             Noted(note) Closed {} Shelved(files) Down { power } Audited { recovered } Panicked { message }
-            Invoked { index, operation } Returned { index, operation } Consumed { from, batches, high_watermark }
+            Consumed { from, batches, high_watermark }
             RefusedUnfairly { client, error } Calm {} Drilled(drill) Examined { finding, prompt }
         ] $($rest)*)
     };
@@ -62,8 +62,16 @@ pub(super) fn as_observation<R>(old: &OldObservation<'_>, then: impl FnOnce(&Obs
 
 /// Calls `then` with the judge's form of a released event.
 pub(super) fn as_event<R>(old: &OldEvent<'_>, then: impl FnOnce(ObservedEvent<'_>) -> R) -> R {
-    let (step, frame);
+    let (step, frame, live);
     then(convert!(event *old, OldEvent => ObservedEvent {
+        OldEvent::Invoked { index, operation } => {
+            live = operation.clone().into();
+            ObservedEvent::Invoked { index, operation: &live }
+        }
+        OldEvent::Returned { index, operation } => {
+            live = operation.clone().into();
+            ObservedEvent::Returned { index, operation: &live }
+        }
         OldEvent::Started { ref view, recovered } => ObservedEvent::Started { view, recovered },
         OldEvent::Stepped { ref view } => ObservedEvent::Stepped { view },
         OldEvent::Applied { batches: [], end, machine } => ObservedEvent::AppliedUpTo { end, machine },
@@ -93,9 +101,17 @@ pub(super) fn as_event<R>(old: &OldEvent<'_>, then: impl FnOnce(ObservedEvent<'_
 
 /// Calls `then` with the released form of an event. Returns `None` for an event that has none.
 pub(super) fn as_released<R>(event: ObservedEvent<'_>, then: impl FnOnce(OldEvent<'_>) -> R) -> Option<R> {
-    let (step, frame);
+    let (step, frame, released);
     let (mut fetch, mut other) = (StandIn::default(), StandIn::default());
     Some(then(convert!(event event, ObservedEvent => OldEvent {
+        ObservedEvent::Invoked { index, operation } => {
+            released = operation.clone().released()?;
+            OldEvent::Invoked { index, operation: &released }
+        }
+        ObservedEvent::Returned { index, operation } => {
+            released = operation.clone().released()?;
+            OldEvent::Returned { index, operation: &released }
+        }
         ObservedEvent::Started { view, recovered } => OldEvent::Started { view: *view, recovered },
         ObservedEvent::Stepped { view } => OldEvent::Stepped { view: *view },
         ObservedEvent::Applied { batches, end, machine } => OldEvent::Applied { batches, end, machine },

@@ -63,50 +63,67 @@ pub trait Property<V = Violation>: fmt::Debug {
 impl Run {
     /// Adds a property, which is judged after the built-in ones. See [Adding a property](crate#adding-a-property).
     pub fn property(mut self, property: impl Property<Detailed> + 'static) -> Run {
-        self.properties.push(Box::new(Adapted(Box::new(property))));
+        self.properties.push(Box::new(Adapted::new(Box::new(property))));
         self
     }
 }
 
 /// The properties of another crate in the form that the judge calls.
 pub(crate) fn adapted_properties(properties: Vec<Box<dyn Property<Detailed>>>) -> Vec<Box<dyn property::Property>> {
-    properties.into_iter().map(|property| Box::new(Adapted(property)) as _).collect()
+    properties.into_iter().map(|property| Box::new(Adapted::new(property)) as _).collect()
 }
 
 #[derive(Debug)]
-struct Adapted(Box<dyn Property<Detailed>>);
+struct Adapted {
+    property: Box<dyn Property<Detailed>>,
+    /// Whether the released history has ended, at an operation that it cannot say.
+    has_history_ended: bool,
+}
+
+impl Adapted {
+    fn new(property: Box<dyn Property<Detailed>>) -> Adapted {
+        Adapted { property, has_history_ended: false }
+    }
+}
 
 impl property::Property for Adapted {
     fn name(&self) -> &'static str {
-        self.0.name()
+        self.property.name()
     }
 
     fn interests(&self) -> Interests {
-        self.0.interests()
+        self.property.interests()
     }
 
     fn observe(&mut self, seen: &event::Seen<'_>) -> Result<(), Detailed> {
         let event::Observation { at, node, incarnation, disks, what } = *seen.observation;
+        if let event::ObservedEvent::Invoked { operation, .. } | event::ObservedEvent::Returned { operation, .. } = what
+        {
+            self.has_history_ended |= !operation.ask.has_released_form();
+            if self.has_history_ended {
+                return Ok(());
+            }
+        }
         let judged = as_released(what, |what| {
             let observation = &Observation { at, node, incarnation, disks, what };
-            self.0.observe(&Seen { observation, kinds: seen.kinds, ledger: seen.ledger })
+            self.property.observe(&Seen { observation, kinds: seen.kinds, ledger: seen.ledger })
         });
         judged.unwrap_or(Ok(()))
     }
 
     fn finish(&mut self, end: &End<'_>, ledger: &Ledger) -> Result<(), Detailed> {
-        self.0.finish(end, ledger)
+        self.property.finish(end, ledger)
     }
 
     fn undecided(&self) -> Option<&str> {
-        self.0.undecided()
+        self.property.undecided()
     }
 
     fn entries(&self) -> usize {
-        self.0.entries()
+        self.property.entries()
     }
 
     fn exercised(&self) -> u64 {
-        self.0.exercised()
+        self.property.exercised()
     }
 }

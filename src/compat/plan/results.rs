@@ -79,5 +79,5 @@ pub fn of_run(plan: &Plan, finished: &Finished) -> String {
 
 /// The verdict on a run's history alone, as `check` gives it for `history.jsonl`.
 pub fn checked(plan: &Plan, operations: &[Operation]) -> Result<Checked, Unreadable> {
-    history::check_history(&plan.live(), operations)
+    history::check_history(&plan.live(), &crate::history::operation::Operation::all_stored(operations))
 }

@@ -1,9 +1,11 @@
 //! Short names of operations, for the bars of a diagram: `cas 2→4 failed`.
 
+use crate::history::Model;
 use crate::history::explain::words::Words;
+use crate::history::key::{KeyOperation, word};
 use crate::history::name::NIL;
 use crate::history::objects::{Action, Entry, ObjectHistory};
-use crate::history::{Completion, Invocation, Model, Operation, Outcome, value};
+use crate::history::operation::{Completion, Operation, Outcome};
 use crate::plain::counted;
 
 /// An operation on an object, after its key if it has one.
@@ -38,20 +40,16 @@ pub(crate) fn of_object(history: &ObjectHistory, entry: &Entry) -> String {
 
 /// An operation of a run on a key; `None` for one on the log, and for an impossible answer.
 pub(crate) fn of_key(operation: &Operation) -> Option<String> {
-    let held = |value: &Option<u64>| value.map_or("nil".to_owned(), value::word);
-    let (asked, expected) = match &operation.ask {
-        Invocation::Get { key } => (format!("{key}: get"), None),
-        Invocation::Put { key, value } => (format!("{key}: put {}", value::word(*value)), None),
-        Invocation::Cas { key, from, to } => (format!("{key}: cas {}→{}", held(from), value::word(*to)), *from),
-        Invocation::Append { .. } | Invocation::Tail | Invocation::Read { .. } => return None,
-    };
+    let KeyOperation { key, command } = operation.ask.on_key()?;
+    let arguments = Vec::from_iter(command.arguments().map(|(_, value)| word(value))).join("→");
+    let asked = format!("{key}: {} {arguments}", command.name()).trim_end().to_owned();
     match &operation.outcome {
         Outcome::Failed => Some(format!("{asked} not done")),
-        Outcome::Ok(Completion::Got { value }) => Some(format!("{asked} {}", held(value))),
-        Outcome::Ok(Completion::Compared { found, .. }) if *found != expected => {
-            Some(format!("{asked} failed, found {}", held(found)))
+        Outcome::Ok(Completion::Got { value }) => Some(format!("{asked} {}", word(*value))),
+        Outcome::Ok(told @ Completion::Compared { found, .. }) if command.is_refused_by(told) => {
+            Some(format!("{asked} failed, found {}", word(*found)))
         }
-        Outcome::Open | Outcome::Ok(Completion::Put { .. } | Completion::Compared { .. }) => Some(asked),
+        Outcome::Open | Outcome::Ok(Completion::Written { .. } | Completion::Compared { .. }) => Some(asked),
         Outcome::Ok(_) => None,
     }
 }

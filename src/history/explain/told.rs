@@ -5,11 +5,14 @@
 
 use std::collections::BTreeSet;
 
-use crate::history::{Completion, Invocation, NO_OFFSET, Operation, Outcome, value};
+use crate::history::key::{KeyOperation, word};
+use crate::history::operation::{Completion, Invocation, Operation, Outcome};
+use crate::history::{self, value};
 
 /// The request and answer of each operation of a conflict, without the operation's name.
-pub fn of_log(conflict: &[&Operation]) -> Vec<String> {
-    let offsets = offsets(conflict);
+pub fn of_log(conflict: &[&history::Operation]) -> Vec<String> {
+    let conflict = Vec::from_iter(conflict.iter().copied().map(Operation::of_stored));
+    let offsets = offsets(&conflict);
     conflict.iter().map(|operation| words(operation, &offsets)).collect()
 }
 
@@ -37,7 +40,7 @@ pub fn part_of_append(read: &str, offset: u64, both: [Option<u64>; 2]) -> String
 }
 
 /// The offsets that a conflict is about.
-fn offsets(conflict: &[&Operation]) -> BTreeSet<u64> {
+fn offsets(conflict: &[Operation]) -> BTreeSet<u64> {
     let (mut offsets, mut values): (BTreeSet<u64>, BTreeSet<u64>) = Default::default();
     for operation in conflict {
         if let Invocation::Append { values: appended } = &operation.ask {
@@ -61,16 +64,16 @@ fn words(operation: &Operation, offsets: &BTreeSet<u64>) -> String {
         Invocation::Append { values } => names(values),
         Invocation::Tail => String::new(),
         Invocation::Read { from } => format!("from {from}"),
-        Invocation::Get { key } => format!("key {key}"),
-        Invocation::Put { key, value } => format!("{} under key {key}", value::word(*value)),
-        Invocation::Cas { key, from, to } => format!("key {key} from {} to {}", held(*from), value::word(*to)),
+        Invocation::Key(KeyOperation { key, command }) => command.words(*key).1,
     };
     let told = match &operation.outcome {
         Outcome::Open => "never answered".to_owned(),
         Outcome::Failed => "refused".to_owned(),
-        Outcome::Ok(Completion::Put { offset: NO_OFFSET }) => "ok".to_owned(),
-        Outcome::Ok(Completion::Compared { offset: NO_OFFSET, found }) => format!("found {}", held(*found)),
-        Outcome::Ok(Completion::Appended { offset } | Completion::Put { offset }) => format!("offset {offset}"),
+        Outcome::Ok(Completion::Written { offset: None }) => "ok".to_owned(),
+        Outcome::Ok(Completion::Compared { offset: None, found }) => format!("found {}", word(*found)),
+        Outcome::Ok(Completion::Appended { offset } | Completion::Written { offset: Some(offset) }) => {
+            format!("offset {offset}")
+        }
         Outcome::Ok(Completion::Tail { end }) => format!("ends at {end}"),
         Outcome::Ok(Completion::Read { values, next }) => {
             let from = if let Invocation::Read { from } = operation.ask { from } else { 0 };
@@ -78,8 +81,10 @@ fn words(operation: &Operation, offsets: &BTreeSet<u64>) -> String {
             cells.push(format!("next {next}"));
             cells.join(", ")
         }
-        Outcome::Ok(Completion::Got { value }) => held(*value),
-        Outcome::Ok(Completion::Compared { offset, found }) => format!("offset {offset}, found {}", held(*found)),
+        Outcome::Ok(Completion::Got { value }) => word(*value),
+        Outcome::Ok(Completion::Compared { offset: Some(offset), found }) => {
+            format!("offset {offset}, found {}", word(*found))
+        }
         Outcome::Ok(Completion::Unreadable { reason }) => reason.clone(),
     };
     format!("{asked} ⇒ {told}").trim_start().to_owned()
@@ -110,10 +115,6 @@ pub fn names(values: &[u64]) -> String {
     }
 }
 
-fn held(value: Option<u64>) -> String {
-    value.map_or("nil".to_owned(), value::word)
-}
-
 /// The most values of a read that are shown.
 const CELLS_MAX: usize = 6;
 
@@ -122,8 +123,8 @@ const VALUES_MAX: usize = 4;
 
 #[cfg(test)]
 mod tests {
-    use super::*;
-    use crate::history::ClientId;
+    use super::of_log;
+    use crate::history::{ClientId, Completion, Invocation, Operation, Outcome};
     use crate::time::Instant;
 
     fn operation(ask: Invocation, outcome: Outcome) -> Operation {

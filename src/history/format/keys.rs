@@ -4,51 +4,20 @@ use std::fmt::{Result, Write};
 
 use crate::history::format::line::{End, Line};
 use crate::history::format::names::{Form, Values};
+use crate::history::key::{Held, KeyOperation};
 use crate::history::name::NIL;
 use crate::history::{ClientId, Completion, Invocation, Operation, Outcome, value};
 use crate::time::Instant;
 
-/// Writes what was asked.
-pub(in crate::history::format) fn write_ask(ask: &Invocation, line: &mut String) -> Result {
-    match ask {
-        Invocation::Append { .. } | Invocation::Tail | Invocation::Read { .. } => Ok(()),
-        Invocation::Get { key } => write!(line, ",\"f\":\"get\",\"key\":{key}"),
-        Invocation::Put { key, value } => {
-            write!(line, ",\"f\":\"put\",\"key\":{key},\"value\":")?;
-            write_value(Some(*value), line)
-        }
-        Invocation::Cas { key, from, to } => {
-            write!(line, ",\"f\":\"cas\",\"key\":{key},\"from\":")?;
-            write_value(*from, line)?;
-            line.push_str(",\"to\":");
-            write_value(Some(*to), line)
-        }
-    }
+/// Writes the name, the key and the arguments.
+pub(super) fn write_ask(KeyOperation { key, command }: KeyOperation, line: &mut String) -> Result {
+    write!(line, ",\"f\":\"{}\",\"key\":{key}", command.name())?;
+    command.arguments().try_for_each(|(name, value)| write_value(name, value, line))
 }
 
-/// Writes what was answered.
-pub(in crate::history::format) fn write_told(told: &Completion, line: &mut String) -> Result {
-    line.push_str(",\"outcome\":\"ok\"");
-    match told {
-        Completion::Got { value } => {
-            line.push_str(",\"value\":");
-            write_value(*value, line)
-        }
-        Completion::Put { offset } => write!(line, ",\"offset\":{offset}"),
-        Completion::Compared { offset, found } => {
-            line.push_str(",\"found\":");
-            write_value(*found, line)?;
-            write!(line, ",\"offset\":{offset}")
-        }
-        Completion::Appended { .. }
-        | Completion::Tail { .. }
-        | Completion::Read { .. }
-        | Completion::Unreadable { .. } => Ok(()),
-    }
-}
-
-/// Small numbers as such, others by their names. ([`value::word`].)
-fn write_value(value: Option<u64>, line: &mut String) -> Result {
+/// Writes a field with a key's value: small numbers as such, others by their names. ([`value::word`].)
+pub(super) fn write_value(name: &str, value: Held, line: &mut String) -> Result {
+    write!(line, ",\"{name}\":")?;
     match value {
         None => line.write_str("null"),
         Some(small) if small >> 32 == 0 => write!(line, "{small}"),
@@ -61,7 +30,8 @@ fn write_value(value: Option<u64>, line: &mut String) -> Result {
     }
 }
 
-/// The operation of a line that one of our runs may have written.
+/// The operation of a line that one of our runs may have written, if it has a released form. The others are read as operations on
+/// objects only, as those of other programs are.
 pub(in crate::history::format) fn operation(line: &Line<'_>, values: &Values) -> Option<Operation> {
     let value = |form: Form| match form {
         Form::One(NIL) => Some(None),

@@ -52,7 +52,8 @@ use crate::history::format::parse_error::{Bad, ParseErrorKind};
 use crate::history::format::skipped::Skipped;
 use crate::history::format::{Dialect, Subject, deletes, elsewhere, locks};
 use crate::history::objects::{Action, Clock, Failed, ObjectHistory};
-use crate::history::{ClientId, Completion, Invocation, Model, Operation, Outcome, value};
+use crate::history::released::stored_offset;
+use crate::history::{ClientId, Completion, Invocation, Model, Operation, Outcome, operation as live, value};
 use crate::time::Instant;
 
 /// The first line of a file.
@@ -63,12 +64,18 @@ pub const HEADER_OF_PRODUCERS: &str = "{\"kraftbed_history\":1,\"clock\":\"nanos
 
 /// Writes the line of an operation.
 pub fn write(index: usize, operation: &Operation, line: &mut String) {
+    write_operation(index, &operation.clone().into(), line);
+}
+
+/// The same for any operation of a run.
+pub(crate) fn write_operation(index: usize, operation: &live::Operation, line: &mut String) {
     // A string takes everything.
     let _ = write_line(index, operation, line);
 }
 
-fn write_line(index: usize, operation: &Operation, line: &mut String) -> std::fmt::Result {
-    let Operation { client, ask, invoked, returned, outcome } = operation;
+fn write_line(index: usize, operation: &live::Operation, line: &mut String) -> std::fmt::Result {
+    use live::{Invocation, Outcome};
+    let live::Operation { client, ask, invoked, returned, outcome } = operation;
     write!(line, "{{\"index\":{index},\"client\":{client},\"invoked\":{},\"returned\":", invoked.0)?;
     match returned {
         Some(at) => write!(line, "{}", at.0)?,
@@ -86,7 +93,7 @@ fn write_line(index: usize, operation: &Operation, line: &mut String) -> std::fm
         }
         Invocation::Tail => line.push_str(",\"f\":\"tail\""),
         Invocation::Read { from } => write!(line, ",\"f\":\"read\",\"from\":{from}")?,
-        Invocation::Get { .. } | Invocation::Put { .. } | Invocation::Cas { .. } => keys::write_ask(ask, line)?,
+        Invocation::Key(operation) => keys::write_ask(*operation, line)?,
     }
     match outcome {
         Outcome::Ok(told) => write_told(told, line)?,
@@ -97,12 +104,15 @@ fn write_line(index: usize, operation: &Operation, line: &mut String) -> std::fm
     Ok(())
 }
 
-fn write_told(told: &Completion, line: &mut String) -> std::fmt::Result {
+fn write_told(told: &live::Completion, line: &mut String) -> std::fmt::Result {
+    use live::Completion;
+    let word = if let Completion::Unreadable { .. } = told { "unreadable" } else { "ok" };
+    write!(line, ",\"outcome\":\"{word}\"")?;
     match told {
-        Completion::Appended { offset } => write!(line, ",\"outcome\":\"ok\",\"offset\":{offset}"),
-        Completion::Tail { end } => write!(line, ",\"outcome\":\"ok\",\"end\":{end}"),
+        Completion::Appended { offset } => write!(line, ",\"offset\":{offset}"),
+        Completion::Tail { end } => write!(line, ",\"end\":{end}"),
         Completion::Read { values, next } => {
-            line.push_str(",\"outcome\":\"ok\",\"values\":[");
+            line.push_str(",\"values\":[");
             for (place, &(offset, value)) in values.iter().enumerate() {
                 write!(line, "{}[{offset},\"", if place == 0 { "" } else { "," })?;
                 value::write_name(value, line)?;
@@ -110,9 +120,14 @@ fn write_told(told: &Completion, line: &mut String) -> std::fmt::Result {
             }
             write!(line, "],\"next\":{next}")
         }
-        Completion::Got { .. } | Completion::Put { .. } | Completion::Compared { .. } => keys::write_told(told, line),
+        Completion::Got { value } => keys::write_value("value", *value, line),
+        Completion::Written { offset } => write!(line, ",\"offset\":{}", stored_offset(*offset)),
+        Completion::Compared { offset, found } => {
+            keys::write_value("found", *found, line)?;
+            write!(line, ",\"offset\":{}", stored_offset(*offset))
+        }
         Completion::Unreadable { reason } => {
-            line.push_str(",\"outcome\":\"unreadable\",\"reason\":");
+            line.push_str(",\"reason\":");
             write_text(reason, line)
         }
     }

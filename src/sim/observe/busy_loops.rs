@@ -147,7 +147,7 @@ impl World<'_> {
         }
         // Without the log's end, the copying of records cannot be seen. Each operation of a client may have added one.
         let is_log_shown = self.foreign_nodes.evidence.has(Evidence::LOG_END);
-        let records = if is_log_shown { exchange.records.get() } else { self.clients.history().len() as u64 };
+        let records = if is_log_shown { exchange.records.get() } else { self.clients.operations().len() as u64 };
         // A leader may search for the matching record of each follower one by one, and every node may tell every other.
         let nodes = self.hosts.len() as u64;
         let allowed = MESSAGES_MAX.saturating_add(records.saturating_add(nodes).saturating_mul(2 * nodes));
@@ -175,7 +175,7 @@ impl World<'_> {
         let counter = &mut self.hosts[host].work;
         counter.stepped(self.now, outputs);
         let steps = counter.done.steps_in_busiest_second;
-        let work = || self.clients.history().len() + self.run_judge.judge().ledger().committed().len();
+        let work = || self.clients.operations().len() + self.run_judge.judge().ledger().committed().len();
         if steps > steps_max(0, 0) && steps > steps_max(work() as u64, self.hosts.len()) {
             self.run_judge.accuse_of_loop(self.now, host, &Kind::TooManySteps { steps });
         }

@@ -2,12 +2,14 @@
 //!
 //! Recording never changes a run: it draws nothing and schedules nothing. Descriptions are made only while recording.
 
+use crate::history::operation::Operation;
 use crate::scenario::Fault;
 use crate::time::Instant;
 use crate::trace::core_log::{CoreLog, LogLine};
+use crate::trace::operations::OperationEvent;
 use crate::trace::packed::PackedEvents;
 use crate::trace::states::{Change, NodeChange, NodeStates};
-use crate::trace::{Event, EventId, EventKind, Place};
+use crate::trace::{Event, EventId, EventKind, Place, words};
 
 /// The recorded events, if the run is recorded.
 #[derive(Debug, Default)]
@@ -64,6 +66,19 @@ impl Recorder {
     pub fn begin(&mut self, at: Instant, place: Place, kind: impl FnOnce() -> EventKind) {
         let id = self.record(at, place, kind);
         self.cause = id.or(self.cause);
+    }
+
+    /// Records the invocation or the return of the operation with this index. Behind the end of the released history, it is kept
+    /// also if the run is not recorded.
+    pub(crate) fn operation(&mut self, at: Instant, index: usize, operation: &Operation) {
+        let place = Place::Client(operation.client.0);
+        if self.states.operations.0.is_empty() && operation.ask.has_released_form() {
+            let released = || operation.clone().released().expect("invariant: it has that form");
+            self.record(at, place, || EventKind::Operation { index, operation: released() });
+        } else {
+            let event = self.record(at, place, || EventKind::State { what: words::numbered(index, operation) });
+            self.states.operations.0.push(OperationEvent { event, index, operation: operation.clone() });
+        }
     }
 
     /// Records a change of a node, behind the last event.

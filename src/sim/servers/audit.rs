@@ -8,8 +8,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use crate::check::server_event::ServerEvent;
-use crate::client::Event;
-use crate::history::{ClientId, Invocation, value};
+use crate::history::key::Command;
+use crate::history::{ClientId, value};
 use crate::sim::HostId;
 use crate::sim::foreign::features::Feature;
 use crate::sim::servers::calls::{Caller, Reply, Request};
@@ -132,19 +132,19 @@ impl World<'_> {
 
     fn send_audit_requests(&mut self) {
         let (members, kind) = (self.roster.voters().to_vec(), if self.reads_locally() { "get_local" } else { "get" });
-        let (client, sequence) = (self.clients.len(), self.clients.history().len());
+        let (client, sequence) = (self.clients.len(), self.clients.operations().len());
         let servers = self.servers();
         let (key, value) = (servers.last_key(), value::number(ClientId(client as u32), sequence as u32));
         let write = match servers.audit.stage {
-            Stage::Put => Some(Invocation::Put { key, value }),
-            Stage::Cas => Some(Invocation::Cas { key: key + 1, from: None, to: value }),
+            Stage::Put => Some(Command::Put { value }.on(key)),
+            Stage::Cas => Some(Command::Cas { from: None, to: value }.on(key + 1)),
             _ => None,
         };
         if let Some(ask) = write {
-            let request = servers.request(&ask);
+            let request = servers.request(ask);
             servers.audit.watches =
                 members.iter().copied().filter(|node| servers.nodes[node.index()].is_watching).collect();
-            self.client_event(client, Event::Invoked { serial: SERIAL, ask });
+            self.operation_invoked(client, SERIAL, ask.into());
             // Each attempt asks the next member.
             return self.call(Caller::AuditWrite, members[sequence % members.len()], request);
         }
@@ -157,8 +157,9 @@ impl World<'_> {
     }
 
     pub(super) fn on_audit_write_ended(&mut self, reply: &Reply) {
-        let write = self.clients.history().last().expect("invariant: the write is in the history");
-        self.client_event(self.clients.len(), Event::Returned { serial: SERIAL, outcome: outcome(&write.ask, reply) });
+        let write = self.clients.operations().last().and_then(|write| write.ask.on_key());
+        let command = write.expect("invariant: the write is in the history").command;
+        self.operation_returned(self.clients.len(), SERIAL, outcome(command, reply));
         self.servers().audit.write = Some(reply.clone());
         if *reply == Reply::Done {
             self.show_server(None, ServerEvent::Served);

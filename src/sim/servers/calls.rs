@@ -6,9 +6,9 @@
 use bytes::Bytes;
 use serde_json::{Value, json};
 
-use crate::check::kinds::servers::held;
 use crate::digest::Digest;
-use crate::history::{Invocation, value};
+use crate::history::key::{Held, KeyOperation, word};
+use crate::history::value;
 use crate::sim::HostId;
 use crate::sim::foreign::blob::Blob;
 use crate::sim::foreign::host::Breach;
@@ -24,6 +24,8 @@ use crate::trace::{EventKind, Place};
 pub(crate) struct Request {
     pub kind: &'static str,
     pub fields: Vec<(&'static str, Value)>,
+    /// Whether its answer has the value of a key.
+    pub finds_value: bool,
 }
 
 #[derive(Debug)]
@@ -45,15 +47,16 @@ pub(super) enum Caller {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Reply {
     Done,
-    Found(Option<u64>),
+    Found(Held),
     Refused(String),
     /// The request may still take effect. There is no error if there was no answer.
     Unknown(Option<String>),
 }
 
 impl Request {
+    /// A read of a key.
     pub(super) fn of_key(kind: &'static str, key: u32) -> Request {
-        Request { kind, fields: vec![("key", json!(format!("{KEY_PREFIX}{key}")))] }
+        Request { kind, fields: vec![("key", json!(format!("{KEY_PREFIX}{key}")))], finds_value: true }
     }
 }
 
@@ -69,17 +72,12 @@ impl Reply {
 }
 
 impl Servers {
-    pub(super) fn request(&self, ask: &Invocation) -> Request {
+    pub(super) fn request(&self, KeyOperation { key, command }: KeyOperation) -> Request {
         let blob = |value| json!(Blob(self.encode(value)).base64());
-        let (mut request, values) = match *ask {
-            Invocation::Get { key } => (Request::of_key("get", key), vec![]),
-            Invocation::Put { key, value } => (Request::of_key("put", key), vec![("value", blob(value))]),
-            Invocation::Cas { key, from, to } => {
-                (Request::of_key("cas", key), vec![("from", from.map_or(Value::Null, blob)), ("value", blob(to))])
-            }
-            _ => unreachable!("a whole server has only keys"),
-        };
-        request.fields.extend(values);
+        let mut request = Request::of_key(command.name(), key);
+        request.fields.extend(command.expects().map(|from| ("from", from.map_or(Value::Null, blob))));
+        request.fields.extend(command.writes().flatten().map(|value| ("value", blob(value))));
+        request.finds_value = command.finds_value();
         request
     }
 
@@ -114,7 +112,7 @@ impl World<'_> {
         let asked = self.hosts[host].foreign_mut().and_then(|node| node.unanswered.remove(&msg_id));
         let Some(OwnRequest::OfServer { call, request }) = asked else { return Err(not_open(msg_id)) };
         if reply.error().is_none() {
-            if matches!(reply, Reply::Found(_)) != matches!(request.kind, "get" | "get_local" | "cas") {
+            if matches!(reply, Reply::Found(_)) != request.finds_value {
                 return Err(not_open(msg_id));
             }
             self.foreign_nodes.note_judged(host);
@@ -123,7 +121,7 @@ impl World<'_> {
         let Some(call) = self.servers().calls.remove(&call) else { return Ok(()) };
         let step = self.recorder.cause();
         self.record_message(Place::Node(host.0), self.place_of(call.caller), || match &reply {
-            Reply::Found(value) => format!("{} {} finds {}", request.kind, request.fields[0].1, held(*value)),
+            Reply::Found(value) => format!("{} {} finds {}", request.kind, request.fields[0].1, word(*value)),
             other => format!("{} {}: {}", request.kind, request.fields[0].1, other.error().as_deref().unwrap_or("ok")),
         });
         self.end_server_call(&call, reply);

@@ -4,8 +4,10 @@
 
 use std::time::Duration;
 
-use crate::client::{ClientWork, Event, Reads};
-use crate::history::{Completion, Invocation, NO_OFFSET, Outcome, value};
+use crate::client::{ClientWork, Reads};
+use crate::history::key::{Command, KeyOperation};
+use crate::history::operation::Outcome;
+use crate::history::value;
 use crate::sim::HostId;
 use crate::sim::servers::Servers;
 use crate::sim::servers::calls::{Caller, Reply};
@@ -17,7 +19,7 @@ pub(super) struct KeyClient {
     pub work: ClientWork,
     invoked: u32,
     /// The operation under way, and since when.
-    asked: Option<(Invocation, Instant)>,
+    asked: Option<(KeyOperation, Instant)>,
     /// The node of its last operation, unless that has failed.
     node: Option<HostId>,
 }
@@ -34,21 +36,21 @@ impl Servers {
         self.keys.len() as u32
     }
 
-    fn draw(&mut self, client: usize) -> Invocation {
+    fn draw(&mut self, client: usize) -> KeyOperation {
         let KeyClient { work, invoked, .. } = self.clients[client];
         let (value, keys) = (value::number(work.client, invoked), self.keys.len() as u64);
         // While no write succeeds, new keys would only make the audit longer.
         let is_used = self.keys.iter().rev().take(CONTENDED_KEYS as usize).any(Option::is_some);
         if keys == 0 || is_used && self.prng.chance(1, 3) {
             self.keys.push(None);
-            return Invocation::Put { key: keys as u32, value };
+            return Command::Put { value }.on(keys as u32);
         }
         let key = self.prng.range(keys.saturating_sub(CONTENDED_KEYS)..keys) as u32;
         match self.prng.below(if work.reads == Reads::None { 4 } else { 8 }) {
-            0..2 => Invocation::Put { key, value },
-            2..4 => Invocation::Cas { key, from: self.keys[key as usize], to: value },
-            4..7 => Invocation::Get { key },
-            _ => Invocation::Get { key: self.prng.below(keys) as u32 },
+            0..2 => Command::Put { value }.on(key),
+            2..4 => Command::Cas { from: self.keys[key as usize], to: value }.on(key),
+            4..7 => Command::Get.on(key),
+            _ => Command::Get.on(self.prng.below(keys) as u32),
         }
     }
 }
@@ -67,27 +69,25 @@ impl World<'_> {
             return self.schedule_key_client(client, now);
         };
         let ask = servers.draw(client);
-        let request = servers.request(&ask);
-        servers.clients[client] =
-            KeyClient { work, invoked: invoked + 1, asked: Some((ask.clone(), now)), node: Some(to) };
-        self.client_event(client, Event::Invoked { serial: SERIAL, ask });
+        let request = servers.request(ask);
+        servers.clients[client] = KeyClient { work, invoked: invoked + 1, asked: Some((ask, now)), node: Some(to) };
+        self.operation_invoked(client, SERIAL, ask.into());
         self.call(Caller::Client(client), to, request);
     }
 
     pub(super) fn on_operation_ended(&mut self, client: usize, reply: &Reply) {
         let servers = self.servers();
-        let (ask, since) = servers.clients[client].asked.take().expect("invariant: a call ends once");
-        match (&ask, reply) {
-            (&Invocation::Put { key, value }, Reply::Done) => servers.keys[key as usize] = Some(value),
-            (&Invocation::Cas { key, from, to }, &Reply::Found(found)) if found == from => {
-                servers.keys[key as usize] = Some(to)
+        let (KeyOperation { key, command }, since) =
+            servers.clients[client].asked.take().expect("invariant: a call ends once");
+        let outcome = outcome(command, reply);
+        match &outcome {
+            Outcome::Ok(told) => {
+                let written = command.writes().filter(|_| !command.is_refused_by(told));
+                servers.keys[key as usize] = written.or(told.found()).flatten();
             }
-            (&Invocation::Cas { key, .. } | &Invocation::Get { key }, &Reply::Found(found)) => {
-                servers.keys[key as usize] = found
-            }
-            _ => servers.clients[client].node = None,
+            Outcome::Failed | Outcome::Open => servers.clients[client].node = None,
         }
-        self.client_event(client, Event::Returned { serial: SERIAL, outcome: outcome(&ask, reply) });
+        self.operation_returned(client, SERIAL, outcome);
         self.schedule_key_client(client, since);
     }
 
@@ -100,13 +100,12 @@ impl World<'_> {
     }
 }
 
-pub(super) fn outcome(ask: &Invocation, reply: &Reply) -> Outcome {
-    match (ask, reply) {
-        (_, Reply::Done) => Outcome::Ok(Completion::Put { offset: NO_OFFSET }),
-        (Invocation::Get { .. }, &Reply::Found(value)) => Outcome::Ok(Completion::Got { value }),
-        (_, &Reply::Found(found)) => Outcome::Ok(Completion::Compared { offset: NO_OFFSET, found }),
-        (Invocation::Get { .. }, _) | (_, Reply::Refused(_)) => Outcome::Failed,
-        (_, Reply::Unknown(_)) => Outcome::Open,
+pub(super) fn outcome(command: Command, reply: &Reply) -> Outcome {
+    match reply {
+        Reply::Done => Outcome::Ok(command.completion(None)),
+        Reply::Found(found) => Outcome::Ok(command.completion(*found)),
+        Reply::Unknown(_) if command.writes().is_some() => Outcome::Open,
+        Reply::Unknown(_) | Reply::Refused(_) => Outcome::Failed,
     }
 }
 

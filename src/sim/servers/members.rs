@@ -42,7 +42,11 @@ impl World<'_> {
         let have_started = members.iter().all(|node| servers.nodes[node.index()].was_ready);
         // A paused node could get the request after a later one.
         match servers.any_ready(members.iter().copied().filter(|&node| have_started && !self.hosts[node].is_paused)) {
-            Some(to) => self.call(Caller::Operator, to, Request { kind, fields: vec![("member", member.0.into())] }),
+            Some(to) => self.call(
+                Caller::Operator,
+                to,
+                Request { kind, fields: vec![("member", member.0.into())], finds_value: false },
+            ),
             None => self.wake_operator(self.now + self.plan.settings.election_timeout),
         }
     }

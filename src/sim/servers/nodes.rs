@@ -138,7 +138,7 @@ impl World<'_> {
     }
 
     pub(super) fn show_server(&mut self, host: Option<HostId>, event: ServerEvent<'_>) {
-        let what = ObservedEvent::Server { event: &event, history: self.clients.history() };
+        let what = ObservedEvent::Server { event: &event, history: self.clients.operations() };
         self.run_judge.show(&self.hosts, self.now, host, what);
     }
 

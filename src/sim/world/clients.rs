@@ -8,7 +8,9 @@ use crate::check::Evidence;
 use crate::check::event::ObservedEvent;
 use crate::client::{self, Audit, Client, ClientWork, Config, Delivery, Event, Output};
 use crate::digest::Digest;
-use crate::history::{ClientId, Completion, Invocation, Operation, Outcome, Recorder, value};
+use crate::history::operation::{Invocation, Operation, Outcome};
+use crate::history::recorder::RunHistory;
+use crate::history::{self, ClientId, value};
 use crate::prng::Prng;
 use crate::protocol::errors;
 use crate::record::Compression;
@@ -27,7 +29,6 @@ use crate::sim::observe::run_digest::EventClass;
 use crate::sim::queue::Queue;
 use crate::sim::world::{CLIENTS_MAX, ScheduledEvent, World};
 use crate::time::Instant;
-use crate::trace::{EventKind, Place};
 
 /// All clients.
 #[derive(Debug)]
@@ -35,7 +36,7 @@ pub struct Clients {
     clients: Vec<Client>,
     /// The earliest scheduled timer of each client.
     timers: Vec<Option<Instant>>,
-    history: Recorder,
+    history: RunHistory,
     outputs: Vec<Output>,
     events: Vec<Event>,
     patience: Duration,
@@ -68,7 +69,7 @@ impl Clients {
         Clients {
             clients,
             timers,
-            history: Recorder::new(),
+            history: RunHistory::default(),
             outputs: Vec::new(),
             events: Vec::new(),
             patience,
@@ -112,7 +113,7 @@ impl Clients {
 
     /// Operations that have ended.
     pub fn ended(&self) -> u64 {
-        (self.history.operations().len() - self.history.running()) as u64
+        self.history.ended()
     }
 
     /// Operations that have not ended, or clients that are not done, whichever are more.
@@ -143,13 +144,23 @@ impl Clients {
     }
 
     /// All operations with their answers.
-    pub fn history(&self) -> &[Operation] {
+    pub(crate) fn operations(&self) -> &[Operation] {
         self.history.operations()
     }
 
+    /// Takes all operations out, and returns the released history.
+    pub(super) fn take_history(&mut self) -> Vec<history::Operation> {
+        self.history.take_released()
+    }
+
+    /// No operations: only a world lets its clients act, and it does not show them.
+    pub fn history(&self) -> &[history::Operation] {
+        &[]
+    }
+
     /// All operations with their answers.
-    pub fn into_history(self) -> Vec<Operation> {
-        self.history.into_operations()
+    pub fn into_history(mut self) -> Vec<history::Operation> {
+        self.take_history()
     }
 
     fn arm(&mut self, queue: &mut Queue<ScheduledEvent>, now: Instant, index: usize) {
@@ -239,10 +250,10 @@ impl World<'_> {
 
     /// Enters an append of the simulator into the history, as that of a further client with an unknown outcome. Returns its value.
     pub(crate) fn record_own_append(&mut self) -> u64 {
-        let (index, serial) = (self.clients.len(), self.clients.history().len() as u64);
+        let (index, serial) = (self.clients.len(), self.clients.operations().len() as u64);
         let value = value::number(ClientId(index as u32), serial as u32);
-        self.client_event(index, Event::Invoked { serial, ask: Invocation::Append { values: vec![value] } });
-        self.client_event(index, Event::Returned { serial, outcome: Outcome::Open });
+        self.operation_invoked(index, serial, Invocation::Append { values: vec![value] });
+        self.operation_returned(index, serial, Outcome::Open);
         value
     }
 
@@ -264,36 +275,39 @@ impl World<'_> {
     }
 
     /// Enters an event of a client into the history, and shows it to the judge.
-    pub(crate) fn client_event(&mut self, index: usize, event: Event) {
-        let client = ClientId(index as u32);
-        if let Event::Consumed { from, batches, high_watermark } = &event {
-            let what = ObservedEvent::Consumed { from: *from, batches, high_watermark: *high_watermark };
-            return self.run_judge.show(&self.hosts, self.now, None, what);
-        }
-        if let Event::RefusedUnfairly { error } = event {
-            if error == errors::OFFSET_OUT_OF_RANGE && !self.foreign_nodes.keeps_offsets(&self.plan) {
-                return;
+    fn client_event(&mut self, index: usize, event: Event) {
+        match event {
+            Event::Invoked { serial, ask } => self.operation_invoked(index, serial, ask.into()),
+            Event::Returned { serial, outcome } => self.operation_returned(index, serial, outcome.into()),
+            Event::Consumed { from, batches, high_watermark } => {
+                let what = ObservedEvent::Consumed { from, batches: &batches, high_watermark };
+                self.run_judge.show(&self.hosts, self.now, None, what);
             }
-            let what = ObservedEvent::RefusedUnfairly { client: index, error: &errors::describe(error) };
-            return self.run_judge.show(&self.hosts, self.now, None, what);
+            Event::RefusedUnfairly { error: errors::OFFSET_OUT_OF_RANGE }
+                if !self.foreign_nodes.keeps_offsets(&self.plan) => {}
+            Event::RefusedUnfairly { error } => {
+                let what = ObservedEvent::RefusedUnfairly { client: index, error: &errors::describe(error) };
+                self.run_judge.show(&self.hosts, self.now, None, what);
+            }
         }
-        if let Event::Returned { outcome: Outcome::Ok(done), .. } = &event {
-            let is_write =
-                matches!(done, Completion::Appended { .. } | Completion::Put { .. } | Completion::Compared { .. });
-            self.faults.script.acknowledged += u64::from(is_write);
+    }
+
+    pub(crate) fn operation_invoked(&mut self, client: usize, serial: u64, ask: Invocation) {
+        let index = self.clients.history.invoked(self.now, ClientId(client as u32), serial, ask);
+        let operation = &self.clients.history.operations()[index];
+        self.run_judge.show(&self.hosts, self.now, None, ObservedEvent::Invoked { index, operation });
+        self.recorder.operation(self.now, index, operation);
+    }
+
+    pub(crate) fn operation_returned(&mut self, client: usize, serial: u64, outcome: Outcome) {
+        if let Outcome::Ok(done) = &outcome {
+            self.faults.script.acknowledged += u64::from(done.is_of_write());
             self.clients.answered = self.now;
         }
-        let Some(number) = event.record(self.now, client, &mut self.clients.history) else { return };
-        let operation = &self.clients.history.operations()[number];
-        let what = match event {
-            Event::Invoked { .. } => ObservedEvent::Invoked { index: number, operation },
-            _ => ObservedEvent::Returned { index: number, operation },
-        };
-        self.run_judge.show(&self.hosts, self.now, None, what);
-        self.recorder.record(self.now, Place::Client(index as u32), || EventKind::Operation {
-            index: number,
-            operation: operation.clone(),
-        });
+        let index = self.clients.history.returned(self.now, ClientId(client as u32), serial, outcome);
+        let operation = &self.clients.history.operations()[index];
+        self.run_judge.show(&self.hosts, self.now, None, ObservedEvent::Returned { index, operation });
+        self.recorder.operation(self.now, index, operation);
     }
 
     pub(crate) fn client_output(&mut self, host: HostId, output: Output) {

@@ -20,7 +20,7 @@ use crate::trace::{EventKind, Place};
 pub struct Finished {
     /// The result.
     pub outcome: Outcome,
-    /// All operations of clients with their answers.
+    /// The operations of clients with their answers, until the first one that [`Operation`] cannot say.
     pub history: Vec<Operation>,
     /// Every node's files as a process would find them: path below `log.dirs`, and bytes.
     pub disks: Vec<Vec<(String, Vec<u8>)>>,
@@ -42,8 +42,9 @@ impl World<'_> {
     /// The same, with the events that the recorder has packed, and the states. The trace of the outcome follows these events.
     pub(crate) fn finish_packed(mut self) -> (Finished, PackedEvents, NodeStates) {
         let is_stopped = self.run_judge.violation().is_none() && !self.ending.settle.is_over();
+        let history = self.clients.take_history();
         if self.run_judge.violation().is_none() && self.ending.settle.is_over() {
-            self.judge_end();
+            self.judge_end(&history);
         }
         self.record_logs();
         if let Some(violation) = self.run_judge.violation() {
@@ -94,7 +95,7 @@ impl World<'_> {
         };
         let finished = Finished {
             outcome,
-            history: self.clients.into_history(),
+            history,
             disks,
             decisions: self.decider.decisions(),
             actions: self.faults.enacted.actions().iter().map(|(at, action)| (*at, action.clone().into())).collect(),
@@ -103,7 +104,7 @@ impl World<'_> {
         (finished, earlier, states)
     }
 
-    fn judge_end(&mut self) {
+    fn judge_end(&mut self, history: &[Operation]) {
         self.show_unfinished_changes();
         let views: Vec<_> = self.hosts.iter().map(Host::view).collect();
         let disks: Vec<DiskView<'_>> = self.hosts.iter().map(|host| host.marks.view()).collect();
@@ -116,7 +117,7 @@ impl World<'_> {
             at: self.now,
             views: &views,
             disks: if self.foreign_nodes.evidence.has(check::Evidence::LOG) { &disks } else { &[] },
-            history: self.clients.history(),
+            history,
             settle: self.ending.settle.for_judge(),
             unfinished: self.clients.unfinished(),
             efforts: &efforts,

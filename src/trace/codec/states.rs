@@ -56,7 +56,7 @@ impl PackedChanges {
 }
 
 impl Writer {
-    pub(super) fn states(&mut self, NodeStates { changes, waits }: &NodeStates) {
+    pub(super) fn states(&mut self, NodeStates { changes, waits, .. }: &NodeStates) {
         self.number(changes.bytes.len() as u64);
         self.bytes.extend_from_slice(&changes.bytes);
         self.number(waits.len() as u64);
@@ -79,7 +79,8 @@ impl Reader<'_> {
             changes.push(self.change(&mut event)?);
         }
         let count = self.number("count of waits")?;
-        Ok(NodeStates { changes, waits: (0..count).map(|_| self.wait()).collect::<Result<_, _>>()? })
+        let waits = (0..count).map(|_| self.wait()).collect::<Result<_, _>>()?;
+        Ok(NodeStates { changes, waits, ..NodeStates::default() })
     }
 
     /// `event` is that of the previous change, and becomes that of this one.
@@ -164,7 +165,7 @@ mod tests {
             every: Some(Duration::from_secs(1)),
             reaction: "refuses".into(),
         };
-        NodeStates { changes, waits: vec![wait] }
+        NodeStates { changes, waits: vec![wait], ..NodeStates::default() }
     }
 
     #[test]

@@ -1,0 +1,131 @@
+//! The operations of a run, as the judge, the trace and reports have them.
+//!
+//! These types are private, so they can grow. A new operation on one key is a [`Command`](crate::history::key::Command). Any other
+//! is a variant of [`Invocation`], and the compiler then names the formats that must write it.
+
+use std::mem::discriminant;
+
+use crate::history::ClientId;
+use crate::history::key::{Held, KeyOperation};
+use crate::time::Instant;
+
+/// One operation.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Operation {
+    pub client: ClientId,
+    pub ask: Invocation,
+    pub invoked: Instant,
+    /// `None` for an open operation.
+    pub returned: Option<Instant>,
+    pub outcome: Outcome,
+}
+
+/// The request of an operation.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Invocation {
+    /// Appends these values to the log: all of them at adjacent offsets, or none. Each is unique in the history.
+    Append {
+        values: Vec<u64>,
+    },
+    /// Reads the end of the log, linearizably.
+    Tail,
+    /// Reads committed values from this offset on. They need not be up to date.
+    Read {
+        from: u64,
+    },
+    Key(KeyOperation),
+}
+
+/// How an operation ended.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Outcome {
+    /// It happened between its invocation and its return.
+    Ok(Completion),
+    /// It did not happen and never will.
+    Failed,
+    /// It may happen at any time after its invocation, or never.
+    Open,
+}
+
+/// The answer to an operation. A write to a key has an offset in a log, but none on a whole server.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Completion {
+    /// The first value is at this offset, and the others follow without a gap.
+    Appended { offset: u64 },
+    /// All acknowledged records are below this offset.
+    Tail { end: u64 },
+    /// All values from the requested offset up to `next`, each after its offset.
+    Read { values: Vec<(u64, u64)>, next: u64 },
+    /// The answer to a read of a key.
+    Got { value: Held },
+    /// The answer to a write without a condition.
+    Written { offset: Option<u64> },
+    /// The answer to a write with a condition, which has taken effect if it found the expected value.
+    Compared { offset: Option<u64>, found: Held },
+    /// An answer that no correct server can give. It is always a violation.
+    Unreadable { reason: String },
+}
+
+impl Invocation {
+    /// `None` for an operation on the log.
+    pub fn on_key(&self) -> Option<KeyOperation> {
+        if let Invocation::Key(operation) = self { Some(*operation) } else { None }
+    }
+
+    /// Whether the answer is of the kind that this operation gets.
+    pub fn is_answered_by(&self, told: &Completion) -> bool {
+        match self {
+            Invocation::Append { .. } => matches!(told, Completion::Appended { .. }),
+            Invocation::Tail => matches!(told, Completion::Tail { .. }),
+            Invocation::Read { .. } => matches!(told, Completion::Read { .. }),
+            Invocation::Key(KeyOperation { command, .. }) => {
+                discriminant(&command.completion(None)) == discriminant(told)
+            }
+        }
+    }
+}
+
+impl From<KeyOperation> for Invocation {
+    fn from(operation: KeyOperation) -> Invocation {
+        Invocation::Key(operation)
+    }
+}
+
+impl Completion {
+    /// The value that the operation found under its key, if the answer tells it.
+    pub fn found(&self) -> Option<Held> {
+        if let Completion::Got { value: found } | Completion::Compared { found, .. } = self {
+            Some(*found)
+        } else {
+            None
+        }
+    }
+
+    /// The offset of a write to a key.
+    pub fn key_offset(&self) -> Option<u64> {
+        if let Completion::Written { offset } | Completion::Compared { offset, .. } = self { *offset } else { None }
+    }
+
+    /// Whether it answers an operation that may change something.
+    pub fn is_of_write(&self) -> bool {
+        matches!(self, Completion::Appended { .. } | Completion::Written { .. } | Completion::Compared { .. })
+    }
+}
+
+impl Operation {
+    /// The key and its new value, if the operation is a write that has taken effect or still may.
+    pub fn written(&self) -> Option<(u32, Held)> {
+        let KeyOperation { key, command } = self.ask.on_key()?;
+        let is_void = match &self.outcome {
+            Outcome::Ok(told) => command.is_refused_by(told),
+            Outcome::Failed => true,
+            Outcome::Open => false,
+        };
+        command.writes().filter(|_| !is_void).map(|value| (key, value))
+    }
+
+    /// Whether it had returned when `later` was invoked.
+    pub fn precedes(&self, later: &Operation) -> bool {
+        self.returned.is_some_and(|returned| returned < later.invoked)
+    }
+}
