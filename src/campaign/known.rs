@@ -33,7 +33,7 @@ use crate::scenario::power_loss::PowerLoss;
 use crate::scenario::{Scenario, nearest};
 use crate::sim::foreign::core::{is_switch, split_settings, with_setting};
 use crate::sim::foreign::turns::wait;
-use crate::sim::observe::circumstances;
+use crate::sim::monitor::circumstances;
 
 pub use crate::compat::campaign::known::*;
 

@@ -1,7 +1,7 @@
 //! The marks that a sweep with all faults must reach, and the marks that are too rare to demand.
 //!
 //! Both tables come from sweeps of `standard` and of all scenarios: a mark is demanded if a thousand runs of `standard` reach it
-//! fifty times or more. [`crate::sim::observe::coverage`] counts the marks of a run.
+//! fifty times or more. [`crate::sim::monitor::coverage`] counts the marks of a run.
 
 /// Marks that every sweep with all faults must reach, by group.
 pub const DEMANDED: &[(&str, &[&str])] = &[

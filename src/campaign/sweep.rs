@@ -32,7 +32,7 @@ use crate::report::schema::sweep::KnownViolation;
 use crate::scenario::FaultKind;
 use crate::scenario::drawn::Plan;
 use crate::sim::foreign::turns::in_turn;
-use crate::sim::observe::recorder::Trace;
+use crate::sim::monitor::recorder::Trace;
 use crate::sim::runner::Played;
 use crate::sim::{Finished, RunOptions};
 use crate::trace::states::NodeStates;

@@ -16,8 +16,8 @@ use crate::outcome::{Outcome, Verdict};
 use crate::plain;
 use crate::protocol::{Api, Software};
 use crate::sim::host::WorkCounter;
-use crate::sim::observe::marks::Marks;
-use crate::sim::observe::peer_requests::PeerMessage;
+use crate::sim::monitor::marks::Marks;
+use crate::sim::monitor::peer_requests::PeerMessage;
 
 /// A word as a shell takes it.
 pub fn quoted(word: &str) -> String {

@@ -15,7 +15,7 @@ use crate::campaign::{Library, Named};
 use crate::cli::simulate::known::Arguments;
 use crate::outcome::Outcome;
 use crate::report::schema::sweep::KnownViolation;
-use crate::sim::observe::circumstances;
+use crate::sim::monitor::circumstances;
 
 /// The findings of a file, or of several.
 #[derive(Clone, Debug, Default)]

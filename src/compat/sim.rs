@@ -7,7 +7,7 @@ pub(crate) mod host;
 use crate::compat::plan::network::{Network, WorldContext};
 use crate::compat::plan::plan::Plan;
 use crate::sim::foreign::{CoreError, Cores, ForeignNodes};
-use crate::sim::observe::recorder::Trace;
+use crate::sim::monitor::recorder::Trace;
 use crate::sim::{HostId, World};
 
 pub(crate) mod connections {
@@ -32,7 +32,7 @@ pub(crate) mod image {
 
 pub(crate) mod marks {
     #[doc(hidden)]
-    pub use crate::sim::observe::marks::DamagePoint as Rotten;
+    pub use crate::sim::monitor::marks::DamagePoint as Rotten;
 }
 
 pub(crate) mod root {
@@ -75,13 +75,13 @@ pub(crate) mod root {
     #[doc(hidden)]
     pub use crate::sim::WorldSize as Holdings;
     #[doc(hidden)]
-    pub use crate::sim::ending::drills;
+    pub use crate::sim::drivers::ending::drills;
     #[doc(hidden)]
-    pub use crate::sim::ending::examination;
+    pub use crate::sim::drivers::ending::examination;
     #[doc(hidden)]
-    pub use crate::sim::ending::files_at_rest as shelf;
+    pub use crate::sim::drivers::ending::files_at_rest as shelf;
     #[doc(hidden)]
-    pub use crate::sim::ending::settle;
+    pub use crate::sim::drivers::ending::settle;
     #[doc(hidden)]
     pub use crate::sim::faults::crashes as falls;
     pub use crate::sim::faults::fault_counts;
@@ -93,37 +93,37 @@ pub(crate) mod root {
     pub use crate::sim::faults::rot;
     #[doc(hidden)]
     pub use crate::sim::faults::script;
-    pub use crate::sim::observe::audit;
-    pub use crate::sim::observe::coverage;
-    pub use crate::sim::observe::marks;
-    pub use crate::sim::observe::peer_requests;
+    pub use crate::sim::monitor::audit;
+    pub use crate::sim::monitor::coverage;
+    pub use crate::sim::monitor::marks;
+    pub use crate::sim::monitor::peer_requests;
     #[doc(hidden)]
-    pub use crate::sim::observe::peer_requests as wiretap;
-    pub use crate::sim::observe::recorder;
-    pub use crate::sim::observe::run_judge;
+    pub use crate::sim::monitor::peer_requests as wiretap;
+    pub use crate::sim::monitor::recorder;
+    pub use crate::sim::monitor::run_judge;
     #[doc(hidden)]
-    pub use crate::sim::observe::run_judge as court;
+    pub use crate::sim::monitor::run_judge as court;
     #[doc(hidden)]
     pub use crate::sim::world::{boot, clients, size as holdings, storage};
 }
 
 pub(crate) mod peer_requests {
     #[doc(hidden)]
-    pub use crate::sim::observe::peer_requests::{PeerMessage as Heard, PeerRequests as Wiretap};
+    pub use crate::sim::monitor::peer_requests::{PeerMessage as Heard, PeerRequests as Wiretap};
     pub use crate::trace::phrase::request as describe_request;
 }
 
 pub(crate) mod run_judge {
     #[doc(hidden)]
-    pub use crate::sim::observe::run_judge::RunJudge as Court;
+    pub use crate::sim::monitor::run_judge::RunJudge as Court;
 }
 
 pub(crate) mod world {
     pub use crate::compat::plan::script::EnactedAction;
-    pub use crate::sim::ending::drills;
-    pub use crate::sim::ending::examination;
-    pub use crate::sim::ending::files_at_rest;
-    pub use crate::sim::ending::settle;
+    pub use crate::sim::drivers::ending::drills;
+    pub use crate::sim::drivers::ending::examination;
+    pub use crate::sim::drivers::ending::files_at_rest;
+    pub use crate::sim::drivers::ending::settle;
     pub use crate::sim::faults::awaited_role;
     pub use crate::sim::faults::crashes;
     #[doc(hidden)]
@@ -223,5 +223,5 @@ impl Cores {
 
 pub(crate) mod ending_settle {
     pub use crate::compat::plan::parts::prompt;
-    pub use crate::sim::ending::limits::delay_max;
+    pub use crate::sim::drivers::ending::limits::delay_max;
 }

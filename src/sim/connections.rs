@@ -180,7 +180,7 @@ impl IndexMut<u32> for Connections {
 #[cfg(test)]
 mod tests {
     use crate::scenario::Scenario;
-    use crate::sim::observe::recorder::Trace;
+    use crate::sim::monitor::recorder::Trace;
     use crate::sim::world::World;
     use crate::time::Instant;
 

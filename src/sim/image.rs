@@ -315,7 +315,7 @@ mod tests {
     use crate::scenario::Scenario;
     use crate::scenario::drawn::DefaultDraw;
     use crate::sim::decide::Decider;
-    use crate::sim::observe::recorder::Trace;
+    use crate::sim::monitor::recorder::Trace;
 
     const LOG: FileName = FileName::Segment(crate::ids::Offset(0));
     const SECTOR: u64 = SECTOR_BYTES as u64;

@@ -35,26 +35,25 @@
 
 mod backlog;
 pub mod clock;
+pub(crate) mod cluster;
 pub mod connections;
 pub(crate) mod context;
 pub mod decide;
 pub mod disk;
 #[cfg(test)]
 mod disk_tests;
-pub(crate) mod ending;
+pub(crate) mod drivers;
 pub(crate) mod faults;
-pub mod foreign;
 pub(crate) mod hosts;
 pub mod image;
+pub(crate) mod monitor;
 pub(crate) mod net;
-pub(crate) mod observe;
-pub(crate) mod operator;
 pub mod queue;
 pub(crate) mod roster;
 pub(crate) mod runner;
-pub(crate) mod servers;
 pub mod world;
 
+pub use cluster::foreign;
 pub use runner::RunOptions;
 pub use world::finish::Finished;
 pub use world::{World, WorldSize};

@@ -8,7 +8,7 @@ use crate::sim::Finished;
 use crate::sim::faults::enacted::TimedAction;
 use crate::sim::foreign::answer::Prevented;
 use crate::sim::foreign::{CoreError, Cores, ForeignNodes};
-use crate::sim::observe::recorder::Trace;
+use crate::sim::monitor::recorder::Trace;
 use crate::sim::roster::Roster;
 use crate::sim::world::World;
 use crate::time::Instant;

@@ -72,31 +72,31 @@ pub const CRATES: &[(&str, &str)] = &[
     // Batches are checksummed; the simulator folds payloads into its digest by the same sum, which processors have built in.
     ("crc32c", "record sim"),
     // The codecs of compressed batches; histories may be gzipped too, and jars are deflated.
-    ("flate2", "record recorded/reading foreign/kafka_build/jar sim/foreign/entries"),
+    ("flate2", "record recorded/reading foreign/kafka_build/jar sim/cluster/foreign/entries"),
     ("miniz_oxide", "record trace"),
     ("snap", "record"),
     ("lz4_flex", "record"),
     ("ruzstd", "record"),
     // Message structs of the wire, and the type of their ids. Raft speaks no version.
-    ("kafka_protocol", "compat protocol node client examiner sim/foreign/gateway"),
+    ("kafka_protocol", "compat protocol node client examiner sim/cluster/foreign/gateway"),
     ("uuid", "node client examiner"),
     // Positions of keys in scenario files, which serde_json does not keep.
     ("jsonc_parser", "scenario"),
     // quorum-state is JSON on disk; the rest is what people and tools read.
     (
         "serde_json",
-        "compat log/quorum_state scenario trace report recorded campaign lab cli sim/foreign sim/servers/calls foreign",
+        "compat log/quorum_state scenario trace report recorded campaign lab cli sim/cluster/foreign sim/drivers/servers/calls foreign",
     ),
     // Results are types, and a broken file is told by the place of the error; the messages of other cores are types too.
     (
         "serde",
-        "compat/known compat/sim/answers report trace/timeline outcome check/facts recorded campaign cli/servers/verifiable_producer sim/foreign",
+        "compat/known compat/sim/answers report trace/timeline outcome check/facts recorded campaign cli/servers/verifiable_producer sim/cluster/foreign",
     ),
     ("serde_path_to_error", "report/schema/read"),
     // The bytes in those messages.
-    ("base64", "sim/foreign"),
+    ("base64", "sim/cluster/foreign"),
     // Where a text in those messages ends.
-    ("memchr", "sim/foreign foreign"),
+    ("memchr", "sim/cluster/foreign foreign"),
     // A page's policy names its code by hash, and browsers compute SHA-2. A built core is named by its content.
     ("sha2", "report foreign/cache"),
     // The pattern of the environment variables that a config provider may read.

@@ -3,7 +3,7 @@
 use crate::campaign::known::{FindingList, ListedFinding, ListedViolation};
 use crate::check::kinds;
 use crate::scenario::nearest;
-use crate::sim::observe::circumstances;
+use crate::sim::monitor::circumstances;
 
 /// The names that a list may use. A list can serve further scenarios and cores, so only a word near one of these is a mistake.
 #[derive(Default)]

@@ -1,7 +1,7 @@
 //! When faults are over, every client finishes its operations.
 //!
 //! A core with the promise `calm_answers` must also serve the simulator's own requests to a quiet cluster
-//! (`sim/ending/calm_requests.rs`).
+//! (`sim/drivers/ending/calm_requests.rs`).
 //!
 //! Source: TLA+ `ValuesEventuallyAcked`.
 

@@ -1,6 +1,6 @@
 //! No node ticks, sends messages or takes steps again and again without progress, or asks for connections without pause.
 //!
-//! This file judges the end of a run. `sim/observe/busy_loops.rs` finds the loops that would keep a run from ending.
+//! This file judges the end of a run. `sim/monitor/busy_loops.rs` finds the loops that would keep a run from ending.
 //!
 //! Source: KAFKA-17751 and KAFKA-19605 (poll timers that spin).
 

@@ -27,7 +27,7 @@ use crate::report::schema::warnings::WarningsKey;
 use crate::report::schema::{self, Joined};
 use crate::scenario::drawn::Expect;
 use crate::scenario::drawn::Plan;
-use crate::sim::observe::recorder::Trace;
+use crate::sim::monitor::recorder::Trace;
 use crate::sim::runner::Played;
 use crate::sim::{Finished, RunOptions};
 use crate::time::Instant;

@@ -22,7 +22,7 @@ use crate::report::schema::{self, Hexadecimal};
 use crate::scenario::drawn::{Expect, Plan};
 use crate::sim::Finished;
 use crate::sim::foreign::core::shown;
-use crate::sim::observe::coverage::{
+use crate::sim::monitor::coverage::{
     RUN_WITH_CHANGE, RUN_WITH_CHANGE_AND_CLEANING, RUN_WITH_FETCH, SNAPSHOT, STOPPED_BEFORE, VOTERS, VoterMark,
 };
 use crate::trace::core_log;

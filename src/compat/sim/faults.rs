@@ -5,7 +5,7 @@ use crate::scenario::FaultKind;
 use crate::sim::decide::Stream;
 use crate::sim::faults::awaited_role::WaitingFault;
 use crate::sim::faults::fault_counts::FaultCounts;
-use crate::sim::observe::coverage::Coverage;
+use crate::sim::monitor::coverage::Coverage;
 
 impl FaultCounts {
     /// Counts a fault of this kind.

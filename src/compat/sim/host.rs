@@ -17,9 +17,9 @@ use crate::sim::disk::Disk;
 use crate::sim::hosts::config::meta_of;
 use crate::sim::hosts::host::{Boot, CrashMoment, Deferred, Loads, PlannedRestart, State, drift};
 use crate::sim::hosts::work::WorkCounter;
+use crate::sim::monitor::marks::Marks;
+use crate::sim::monitor::run_judge::RunJudge;
 use crate::sim::net::HostState;
-use crate::sim::observe::marks::Marks;
-use crate::sim::observe::run_judge::RunJudge;
 use crate::sim::roster::Roster;
 use crate::time::Instant;
 

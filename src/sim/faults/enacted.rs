@@ -9,7 +9,7 @@ use crate::scenario::Fault;
 use crate::scenario::script::impairment::Impairment;
 use crate::scenario::script::{Action, Moment, Target};
 use crate::sim::HostId;
-use crate::sim::observe::recorder::Trace;
+use crate::sim::monitor::recorder::Trace;
 use crate::sim::world::World;
 use crate::time::Instant;
 

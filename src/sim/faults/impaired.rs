@@ -276,7 +276,7 @@ fn in_words(impairment: &Impairment, victim: &str) -> String {
 mod tests {
     use super::*;
     use crate::scenario::Scenario;
-    use crate::sim::observe::recorder::Trace;
+    use crate::sim::monitor::recorder::Trace;
     use crate::time::Instant;
 
     const TEXT: &str = r#"{

@@ -45,7 +45,7 @@ mod voter_steps;
 use crate::scenario::drawn::Plan;
 use crate::sim::HostId;
 use crate::sim::decide::Decider;
-use crate::sim::observe::recorder::Trace;
+use crate::sim::monitor::recorder::Trace;
 
 /// The sources of faults in a world, the faults in force, and the record of those that took effect.
 #[derive(Debug)]

@@ -17,7 +17,7 @@ use crate::sim::decide::Stream;
 use crate::sim::disk::Disk;
 use crate::sim::faults::skipped_damage::{SkippedDamage, is_skipped};
 use crate::sim::image::SECTOR_BYTES;
-use crate::sim::observe::marks::{DamagePoint, Marks};
+use crate::sim::monitor::marks::{DamagePoint, Marks};
 use crate::sim::world::World;
 use crate::trace::phrase::NodeFault;
 

@@ -11,7 +11,7 @@ use crate::log::{FileName, FileOp, FileRange, Gone};
 use crate::sim::HostId;
 use crate::sim::disk::Disk;
 use crate::sim::hosts::Host;
-use crate::sim::observe::marks::DamagePoint;
+use crate::sim::monitor::marks::DamagePoint;
 use crate::sim::world::World;
 
 #[derive(Debug)]

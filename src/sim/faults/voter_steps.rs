@@ -2,8 +2,8 @@
 
 use crate::scenario::script::{Action, Format, Target};
 use crate::sim::HostId;
+use crate::sim::drivers::operator::Goal;
 use crate::sim::faults::enacted::nodes;
-use crate::sim::operator::Goal;
 use crate::sim::world::World;
 use crate::sort::Sort;
 

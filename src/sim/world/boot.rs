@@ -14,7 +14,7 @@ use crate::scenario::Fault;
 use crate::scenario::script::Advertised;
 use crate::sim::HostId;
 use crate::sim::hosts::{Deferred, State};
-use crate::sim::observe::run_digest::EventClass;
+use crate::sim::monitor::run_digest::EventClass;
 use crate::sim::world::{ScheduledEvent, World, panic_message};
 use crate::trace::{EventKind, phrase};
 

@@ -19,12 +19,12 @@ use crate::raft::message::{ErrorCode, FetchRequest, Request};
 use crate::scenario::drawn::Settings;
 use crate::sim::HostId;
 use crate::sim::context::context;
+use crate::sim::monitor::change_frames::describe_outcome;
+use crate::sim::monitor::client_frames::ToClient;
+use crate::sim::monitor::peer_requests::{PeerMessage, describe_answer};
+use crate::sim::monitor::run_digest::EventClass;
+use crate::sim::monitor::snapshot_frames::{ChunkRequest, SnapshotFrame, answer_of};
 use crate::sim::net::{Arrival, Packet};
-use crate::sim::observe::change_frames::describe_outcome;
-use crate::sim::observe::client_frames::ToClient;
-use crate::sim::observe::peer_requests::{PeerMessage, describe_answer};
-use crate::sim::observe::run_digest::EventClass;
-use crate::sim::observe::snapshot_frames::{ChunkRequest, SnapshotFrame, answer_of};
 use crate::sim::world::World;
 use crate::trace::{EventId, EventKind, Place, phrase};
 
@@ -314,7 +314,7 @@ mod tests {
     use crate::outcome::Verdict;
     use crate::raft::{Note, RoleKind};
     use crate::scenario::Scenario;
-    use crate::sim::observe::recorder::Trace;
+    use crate::sim::monitor::recorder::Trace;
     use crate::sim::runner::{RunOptions, run};
     use crate::trace::EventKind;
 

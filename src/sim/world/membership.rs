@@ -8,7 +8,7 @@ use crate::raft::VoterNote;
 use crate::scenario::drawn::Plan;
 use crate::sim::HostId;
 use crate::sim::hosts::Hosts;
-use crate::sim::observe::coverage::VoterMark;
+use crate::sim::monitor::coverage::VoterMark;
 use crate::sim::roster::Roster;
 use crate::sim::world::World;
 use crate::trace::{EventKind, voter_phrase};

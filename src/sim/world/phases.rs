@@ -5,7 +5,7 @@
 
 use std::time::Duration;
 
-use crate::sim::ending::settle::Calm;
+use crate::sim::drivers::ending::settle::Calm;
 use crate::sim::world::{ScheduledEvent, World};
 use crate::time::Instant;
 

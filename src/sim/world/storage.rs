@@ -9,10 +9,10 @@ use crate::log::{DiskSeq, FileName, FileOp, FileRange, LoadId, QueuedOp};
 use crate::node::Input;
 use crate::scenario::Fault;
 use crate::sim::HostId;
-use crate::sim::ending::limits::{SLOW_READ, delay_max};
+use crate::sim::drivers::ending::limits::{SLOW_READ, delay_max};
 use crate::sim::hosts::Deferred;
-use crate::sim::observe::audit::TRUNCATIONS_BETWEEN_AUDITS;
-use crate::sim::observe::run_digest::EventClass;
+use crate::sim::monitor::audit::TRUNCATIONS_BETWEEN_AUDITS;
+use crate::sim::monitor::run_digest::EventClass;
 use crate::sim::world::{ScheduledEvent, World};
 use crate::trace::{EventKind, phrase};
 

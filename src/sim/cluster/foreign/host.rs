@@ -1,0 +1,554 @@
+//! Foreign nodes in their world: it starts them, gives them inputs, and carries out their outputs.
+
+use std::collections::VecDeque;
+use std::rc::Rc;
+
+use bytes::{BufMut, Bytes, BytesMut};
+
+use crate::ids::{Endpoint, Epoch, Offset, ReplicaId, uuid_to_text};
+use crate::log::file::Directory;
+use crate::log::{DiskSeq, FileName, FileOp, QueuedOp, QuorumState};
+use crate::node::Input;
+use crate::protocol::{ConnectionId, Frame};
+use crate::scenario::Fault;
+use crate::scenario::core_settings::TIMES;
+use crate::sim::HostId;
+use crate::sim::context::context;
+use crate::sim::disk::tree::ROOT_PATH;
+use crate::sim::foreign::answer::{Answer, Output};
+use crate::sim::foreign::assignment::{Question, WORLD, add_wire_settings, settings_for};
+use crate::sim::foreign::blob::Blob;
+use crate::sim::foreign::core::{CoreError, Rule};
+use crate::sim::foreign::features::Feature;
+use crate::sim::foreign::file_limits::NAMES_MAX;
+use crate::sim::foreign::gateway::{Done, Gateway};
+use crate::sim::foreign::judging::content;
+use crate::sim::foreign::messages::{Address, Fields, Format, Message, Records, Setting, Start, address_fields};
+use crate::sim::foreign::node::{Foreign, ToldRecords};
+use crate::sim::foreign::notices::Notice;
+use crate::sim::foreign::snapshots::{add_snapshot_settings, checked_id};
+use crate::sim::foreign::traffic::not_open;
+use crate::sim::foreign::{ForeignNodes, order};
+use crate::sim::hosts::addresses::for_clients;
+use crate::sim::hosts::config::listener;
+use crate::sim::hosts::{Host, State};
+use crate::sim::monitor::run_digest::EventClass;
+use crate::sim::net::Acceptor;
+use crate::sim::world::World;
+use crate::trace::EventKind;
+
+/// A rule that an output breaks, and how.
+pub(crate) type Breach = (Rule, String);
+
+/// The next thing to do after an output.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Next {
+    /// The next output.
+    Output,
+    /// The next output, when the disk is done.
+    Disk,
+    /// Nothing: the process is gone.
+    Nothing,
+}
+
+impl ForeignNodes<'_> {
+    pub(super) fn file_named(&mut self, host: HostId, name: &str) -> Result<FileName, Breach> {
+        let is_wrong =
+            |name: &str| matches!(name, "" | "." | "..") || name.len() > NAME_BYTES_MAX || name.contains(['/', '\0']);
+        let is_path =
+            || self.has_feature(host, Feature::Directories) && (name == ROOT_PATH || !name.split('/').any(is_wrong));
+        match is_wrong(name) && !is_path() {
+            true => Err((
+                Rule::ReferencesExist,
+                format!("no file can be called {name:?}: a name has 1 to {NAME_BYTES_MAX} bytes without `/`"),
+            )),
+            false => match self.file(host, name) {
+                FileName::Numbered(NAMES_MAX..) => Err((
+                    Rule::ValidJson,
+                    format!("a node uses at most {NAMES_MAX} names of files in a run, and {name:?} is one more"),
+                )),
+                file => Ok(file),
+            },
+        }
+    }
+}
+
+impl World<'_> {
+    /// Starts a process. The core gets its files, and recovers from them by itself.
+    pub(crate) fn start_foreign(&mut self, host: HostId) {
+        self.hosts[host].activity.forget();
+        let (core_words, core) = (self.choose_core(host), self.foreign_nodes.core_text(&self.plan, host).to_owned());
+        let (plan, config, key) = (&Rc::clone(&self.plan), self.hosts[host].config(&self.plan), self.hosts[host].key());
+        self.hosts[host].format_for_core(plan);
+        let promises = self.foreign_nodes.standing_promises(plan, host);
+        let state = &mut self.hosts[host];
+        state.begin_boot(plan);
+        state.marks.reread(&state.disk, self.run_judge.judge().ledger().committed());
+        let nodes: Vec<Endpoint> = self.roster.nodes().map(|node| for_clients(plan, node, listener(node))).collect();
+        let mut gateway = Gateway::new(config.raft.id, nodes, &config.topic);
+        gateway.changes_voters = self.membership.may_change();
+        let mut node = Foreign::new(&config, gateway);
+        node.application = self.new_application(host, &config);
+        let drawn = self.foreign_nodes.core(host).map(|it| it.declared.draw(plan, &core)).unwrap_or_default();
+        let mut settings = settings_for(plan, &core, &drawn);
+        add_snapshot_settings(&self.snapshots, &mut settings);
+        self.pace(host).convert(&mut settings, TIMES.into_iter().chain(["snapshot_interval_ms", "retention_ms"]));
+        self.add_voter_settings(host, &mut settings);
+        if self.foreign_nodes.hello(host).is_some_and(|hello| hello.wire == Format::Kafka) {
+            add_wire_settings(plan, &mut settings);
+        }
+        node.directory = key.directory.filter(|_| self.membership.may_change() && !self.membership.changes_members());
+        self.members_follow(host, Offset::ZERO);
+        let is_listed = |node: &u32| match self.later_members(host) {
+            Some(members) => members.is_voter(HostId(*node)),
+            None => config.raft.voters.find(ReplicaId(*node)).is_some(),
+        };
+        let members = self.roster.nodes().filter(|&node| !self.begins_outside(node));
+        let (voters, observers): (Vec<u32>, Vec<u32>) = members.map(|node| node.0).partition(is_listed);
+        let state = &mut self.hosts[host];
+        let hello = self.foreign_nodes.hello(host);
+        node.has_facts = hello.is_none_or(|hello| hello.view.is_empty());
+        node.told = hello.filter(|hello| hello.records == Records::New).map(|_| ToldRecords::default());
+        node.quorum_at_start = QuorumState::parse(&content(&state.disk, FileName::QuorumState)).ok();
+        self.run_judge.judge.note_foreign(host.index(), self.foreign_nodes.allowances(host), promises);
+        state.state = State::Foreign(Box::new(node));
+        let contents = state.disk.names.iter().map(|(&file, &number)| {
+            (self.foreign_nodes.name(host, file), Blob(Bytes::copy_from_slice(&state.disk.files[number].cache)))
+        });
+        let mut start = Start {
+            seed: state.incarnation_prng(plan).word() >> 11,
+            voters: &voters,
+            observers: &observers,
+            settings,
+            files: contents.collect(),
+            cluster_id: config.cluster_id.to_string(),
+            directory_id: uuid_to_text(state.identity.directory.0),
+        };
+        if self.recorder.is_on() && self.foreign_nodes.has_feature(host, Feature::Log) {
+            start.settings.insert(Feature::Log.name(), Setting::Switch(true));
+        }
+        let count = state.disk.files.tree.as_ref().map_or(start.files.len(), |tree| tree.listing().len());
+        let (what, incarnation) = (format!("{core_words}{count} files"), state.starts - 1);
+        self.evict_failed_pages(host, &start);
+        self.hosts[host].last_role = None;
+        self.digest.mark(self.now, u64::from(host.0), EventClass::Start, u64::from(incarnation));
+        let place = self.hosts.place(host);
+        self.recorder.begin(self.now, place, || EventKind::Started { incarnation, what });
+        self.send_to_core(host, "start", Fields::Start(Box::new(start)));
+        if plan.varies_addresses() {
+            self.foreign_nodes.extend_question(&address_fields(&self.hosts[host], plan));
+        }
+        if self.foreign_nodes.has_feature(host, Feature::Directories) {
+            self.send_tree(host);
+            self.start_with_full_disk(host);
+        }
+        self.stall_tasks(host);
+        self.record_idle_server(host);
+    }
+
+    /// Gives an input to the node's process, or keeps it while the process waits for its disk or its core.
+    pub(crate) fn foreign_step(&mut self, host: HostId, input: Input) {
+        let from = match &input {
+            Input::Opened { connection, .. } | Input::Frame { connection, .. } => self.network.peer(host, *connection),
+            Input::DiskDone { seq } => return self.on_synced(host, *seq),
+            _ => None,
+        };
+        match self.hosts[host].foreign_mut() {
+            Some(node) if node.is_busy() => node.inbox.push_back((input, from)),
+            Some(_) => self.on_foreign_input(host, input, from),
+            None => {}
+        }
+    }
+
+    /// After a blocking sync, the outputs behind it are carried out, and then the inputs that arrived meanwhile.
+    fn on_synced(&mut self, host: HostId, seq: DiskSeq) {
+        let Some(node) = self.hosts[host].foreign_mut() else { return };
+        if let Some(id) = node.background_syncs.finish(seq) {
+            self.show_foreign(host);
+            self.notify(host, Notice::Synced { id });
+            return self.kick_disk(host);
+        }
+        node.is_blocked = false;
+        let behind = std::mem::take(&mut node.after_sync);
+        self.execute_foreign(host, behind);
+        self.drain_inbox(host);
+    }
+
+    fn drain_inbox(&mut self, host: HostId) {
+        self.send_notice(host);
+        self.ask_for_snapshot(host);
+        self.send_own_request(host);
+        while let Some(node) = self.hosts[host].foreign_mut().filter(|node| !node.is_busy())
+            && let Some((input, from)) = node.inbox.pop_front()
+        {
+            self.on_foreign_input(host, input, from);
+        }
+    }
+
+    fn on_foreign_input(&mut self, host: HostId, input: Input, from: Option<HostId>) {
+        self.hosts[host].activity.follow_exchange(&input);
+        let is_client = from.is_some_and(|from| from.index() >= self.hosts.len());
+        let is_kafka = self.foreign_nodes.hello(host).is_some_and(|hello| hello.wire == Format::Kafka);
+        let Some(node) = self.hosts[host].foreign_mut() else { return };
+        match input {
+            Input::Tick => self.send_to_core(host, "tick", Fields::Nothing {}),
+            Input::PeerFrame { .. } => unreachable!("only kraftbed's own node gets decoded frames"),
+            Input::Opened { connection, .. } if is_client => node.gateway.on_opened(connection),
+            Input::Frame { connection, frame } if node.gateway.has(connection) && node.gateway.is_for_core(&frame) => {
+                self.pass_to_core(host, connection, frame);
+            }
+            Input::Closed { connection } if node.gateway.has_passed(connection) => {
+                node.gateway.on_closed(connection);
+                self.send_to_core(host, "closed", Fields::Connection { connection: number_of(connection) });
+            }
+            Input::Frame { connection, frame } if node.gateway.has(connection) => {
+                self.client_asks(host, connection, &frame);
+            }
+            Input::Closed { connection } if node.gateway.has(connection) => node.gateway.on_closed(connection),
+            Input::Opened { connection, .. } if is_kafka => {
+                self.send_to_core(host, "opened", Fields::Connection { connection: number_of(connection) });
+            }
+            Input::Frame { connection, frame } if is_kafka => {
+                let connection = number_of(connection);
+                self.send_to_core(host, "frame", Fields::Frame { connection, bytes: Blob(frame) });
+            }
+            Input::Closed { connection } if is_kafka => {
+                self.send_to_core(host, "closed", Fields::Connection { connection: number_of(connection) });
+            }
+            Input::Opened { connection, .. } => self.peer_opened(host, connection),
+            Input::Frame { frame, .. } => {
+                let Some(from) = from else { return };
+                self.send_to_core(host, "message", Fields::Message { src: from.0, bytes: Blob(frame) });
+            }
+            Input::Closed { connection } => self.peer_closed(host, connection),
+            Input::Resign => self.send_to_core(host, "resign", Fields::Nothing {}),
+            Input::Shutdown { .. } if self.foreign_nodes.can_take(host, Fault::Shutdown) => {
+                self.send_to_core(host, "shutdown", Fields::Nothing {});
+            }
+            // A process that does not handle the signal dies of it.
+            Input::Shutdown { .. } => {
+                self.kill(host);
+                self.stopped_gracefully(host);
+            }
+            Input::DiskDone { .. } | Input::Loaded { .. } => unreachable!("a foreign node reads no files"),
+        }
+    }
+
+    /// Asks the node's core. The answer comes when the current event is over, before the next one.
+    pub(super) fn send_to_core(&mut self, host: HostId, kind: &'static str, fields: Fields<'_>) {
+        self.begin_core_step(host, kind, &fields);
+        let (now, incarnation) = (self.core_time(host), self.hosts[host].incarnation);
+        let to = Some(Address { world: WORLD, node: Some(host.0), now: Some(now) });
+        self.foreign_nodes.ask((host, incarnation), now, &Message { kind, to, fields });
+        if let Some(node) = self.hosts[host].foreign_mut() {
+            node.is_asked = true;
+        }
+    }
+
+    /// Carries out the answers to the questions of the last event, and to the questions that follow from these answers.
+    pub(crate) async fn await_answers(&mut self) {
+        while let Some((question, answer)) = self.foreign_nodes.next_reply().await {
+            self.on_answer(question, answer);
+        }
+        self.record_faults();
+    }
+
+    fn on_answer(&mut self, question: Question, answer: Result<Answer, CoreError>) {
+        let Question { host, incarnation, kind, now, .. } = question;
+        let pace = self.pace(host);
+        let answer = match answer {
+            Ok(answer) => answer,
+            Err(error) => return self.run_judge.accuse_core(self.now, Some(host), error),
+        };
+        self.digest.mark(self.now, u64::from(host.0), EventClass::AnswerOfCore, answer.checksum());
+        if kind == "kill" {
+            if !answer.is_empty() {
+                self.breaks_rule(host, Rule::ValidJson, "the answer to `kill` must be {}");
+            }
+            return;
+        }
+        if self.hosts[host].incarnation != incarnation {
+            return;
+        }
+        if let Err((rule, what)) = order::check(&answer.outputs, |it| self.foreign_nodes.has_feature(host, it)) {
+            return self.breaks_rule(host, rule, &what);
+        }
+        let Some(node) = self.hosts[host].foreign_mut() else { return };
+        let effects = answer.outputs.iter().filter(|output| node.is_news(output)).count();
+        self.count_step(host, effects);
+        // After any other message, a `next` in the past is fine, because the node may have waited for its disk.
+        let is_spinning = kind == "tick" && answer.next.is_some_and(|next| next <= now);
+        match is_spinning {
+            true if effects == 0 => self.hosts[host].work.spins(),
+            true => self.count_spin(host),
+            false if kind == "tick" => self.hosts[host].activity.end_spins(),
+            false => {}
+        }
+        let earliest = now + u64::from(is_spinning);
+        let Some(node) = self.hosts[host].foreign_mut() else { return };
+        node.is_asked = false;
+        node.next = answer.next.map(|next| pace.to_node(next.max(earliest)));
+        self.execute_foreign(host, answer.outputs.into());
+        self.drain_inbox(host);
+    }
+
+    /// Carries outputs out, in order, up to the next sync.
+    fn execute_foreign(&mut self, host: HostId, mut outputs: VecDeque<Output>) {
+        while let Some(output) = outputs.pop_front() {
+            match self.carry_out_foreign(host, output) {
+                Ok(Next::Output) => {}
+                Ok(Next::Disk) => {
+                    self.show_foreign(host);
+                    if let Some(node) = self.hosts[host].foreign_mut() {
+                        node.after_sync = outputs;
+                    }
+                    return self.kick_disk(host);
+                }
+                Ok(Next::Nothing) => return,
+                Err((rule, what)) => return self.breaks_rule(host, rule, &what),
+            }
+        }
+        if let Some(node) = self.hosts[host].foreign_mut() {
+            node.is_recovering = false;
+        }
+        self.show_foreign(host);
+        self.report_voters(host);
+        self.end_core_step(host);
+        self.hosts[host].arm_timer(&mut self.queue, self.now);
+    }
+
+    fn carry_out_foreign(&mut self, host: HostId, output: Output) -> Result<Next, Breach> {
+        match output {
+            Output::Send { dest, bytes } => self.send_to(host, HostId(dest), bytes.0)?,
+            Output::Connect { connection, address } => self.core_connects(host, connection, &address)?,
+            Output::Frame { connection, bytes } => self.core_sends(host, connection_of(connection), framed(&bytes.0)),
+            Output::Close { connection } => {
+                self.observers.peer_requests.closed(host, connection_of(connection));
+                self.close_foreign(host, connection_of(connection));
+            }
+            Output::Write { .. }
+            | Output::Truncate { .. }
+            | Output::Rename { .. }
+            | Output::Remove { .. }
+            | Output::Sync { .. }
+            | Output::BeginSync { .. }
+            | Output::MakeDirectory { .. }
+            | Output::Link { .. }
+            | Output::SyncNames {} => return self.file_output(host, output),
+            Output::Ready {} | Output::Watching {} | Output::Watched { .. } => self.server_output(host, output)?,
+            Output::PutOk { .. } | Output::GetOk { .. } | Output::CasOk { .. } => self.server_output(host, output)?,
+            Output::Error { .. } | Output::ChangeOk { .. } if self.servers.is_some() => {
+                self.server_output(host, output)?
+            }
+            Output::StartFailed { .. } => return self.server_output(host, output).map(|()| Next::Nothing),
+            Output::WriteFailed { file, error } => self.on_write_failed(host, &file, error)?,
+            Output::AppendOk { in_reply_to, offset } => {
+                self.client_told(host, in_reply_to, Done::Appended { at: Offset(offset) })?;
+            }
+            Output::ReadOk { in_reply_to, records, end } => self.on_read_ok(host, in_reply_to, records, Offset(end))?,
+            Output::Error { in_reply_to, code, .. } => self.client_told(host, in_reply_to, Done::Failed { code })?,
+            Output::Applied { end, digest } => self.on_applied(host, Offset(end), digest),
+            Output::View(facts) => self.learn(host, facts)?,
+            Output::Leadership { epoch, leader } => self.report_leadership(host, Epoch(epoch), leader.map(ReplicaId)),
+            Output::Log { level, text } => self.recorder.log(self.now, host.0, level, text),
+            Output::Snapshot { event, end, epoch, size } => {
+                self.on_snapshot_event(host, event, checked_id(&self.snapshots, end, epoch)?, size);
+            }
+            Output::Restored { end, epoch, values } => {
+                self.on_restored(host, checked_id(&self.snapshots, end, epoch)?, values);
+            }
+            Output::Cleaned { start } => self.on_cleaned(host, checked_id(&self.snapshots, start, 0)?.end),
+            Output::Keys(keys) => self.on_keys(host, &keys)?,
+            Output::Stored(stored) => {
+                let file = self.stored_file(host, stored.file.as_deref())?;
+                self.on_stored(host, Some(file), &stored)?;
+            }
+            Output::Recovered(found) => self.on_stored(host, None, &found)?,
+            Output::Label(label) => {
+                self.hosts[host].foreign_mut().expect("invariant: only a process has outputs").label = Some(label);
+            }
+            Output::Members(members) => self.on_members(host, &members)?,
+            Output::ChangeOk { in_reply_to } => {
+                if !self.own_request_is_done(host, in_reply_to, None) {
+                    return Err(not_open(in_reply_to));
+                }
+            }
+            Output::Stopped {} => {
+                self.node_stopped(host);
+                return Ok(Next::Nothing);
+            }
+            Output::Crashed { text } => {
+                self.on_crashed(host, &text.chars().take(CRASH_CHARS_MAX).collect::<String>());
+                return Ok(Next::Nothing);
+            }
+        }
+        Ok(Next::Output)
+    }
+
+    fn core_connects(&mut self, host: HostId, number: i64, address: &str) -> Result<(), Breach> {
+        let connection = outbound(number)?;
+        if self.network.peer(host, connection).is_some() {
+            return Err((Rule::ReferencesExist, format!("connection {number} is already open")));
+        }
+        let acceptor = Endpoint::parse(address)
+            .map_or(Acceptor::Refused, |to| self.hosts.acceptor_for_node(&self.plan, host, &to));
+        self.hosts[host].work.connects();
+        self.follow_connect(host, acceptor.host(), || address.to_owned());
+        self.network.connect(context!(self), host, connection, acceptor);
+        Ok(())
+    }
+
+    fn on_read_ok(&mut self, host: HostId, number: u64, records: Vec<(u64, Blob)>, end: Offset) -> Result<(), Breach> {
+        let records = records.into_iter().map(|(at, value)| (Offset(at), value.0)).collect();
+        let node = self.hosts[host].foreign_mut().expect("invariant: only a process has outputs");
+        let records = match &mut node.told {
+            Some(told) => told.answer(number, records).map_err(|what| (Rule::ValidJson, what))?,
+            None => records,
+        };
+        self.client_told(host, number, Done::Read { records, end })
+    }
+
+    /// Writes are in the operating system's hands at once; a sync takes its time.
+    fn file_output(&mut self, host: HostId, output: Output) -> Result<Next, Breach> {
+        let background_id = output.background_id();
+        if background_id.is_some() && !self.foreign_nodes.has_feature(host, Feature::BackgroundSyncs) {
+            return Err((
+                Rule::ValidJson,
+                "the output `begin_sync`, but `features` lacks `background_syncs`".to_owned(),
+            ));
+        }
+        if self.hosts[host].disk.files.tree.is_some() {
+            return self.tree_output(host, &output);
+        }
+        let op = match output {
+            Output::MakeDirectory { file } | Output::Link { to: file, .. } => {
+                return Err((
+                    Rule::ValidJson,
+                    format!("the directory or link {file:?}, but `features` lacks `directories`"),
+                ));
+            }
+            Output::Write { file, at, bytes } => {
+                FileOp::Write { file: self.foreign_nodes.file_named(host, &file)?, at, bytes: vec![bytes.0] }
+            }
+            Output::Truncate { file, length } => FileOp::Truncate { file: self.file_there(host, &file)?, length },
+            Output::Rename { file, to } => {
+                FileOp::Rename { from: self.file_there(host, &file)?, to: self.foreign_nodes.file_named(host, &to)? }
+            }
+            Output::Remove { file } => FileOp::Remove { file: self.foreign_nodes.file_named(host, &file)? },
+            Output::Sync { file } | Output::BeginSync { file: Some(file), .. } => {
+                FileOp::Sync { file: self.file_there(host, &file)? }
+            }
+            _ => FileOp::SyncDirectory(Directory::Partition),
+        };
+        self.admit_file_op(host, &op)?;
+        if self.dies_in_recovery(host) {
+            return Ok(Next::Nothing);
+        }
+        let Host { state: State::Foreign(node), disk, .. } = &mut self.hosts[host] else {
+            unreachable!("only a process has outputs")
+        };
+        if !matches!(op, FileOp::Sync { .. } | FileOp::SyncDirectory(_)) {
+            node.background_syncs.follow(&op, disk)?;
+            if self.stops_before(host, &op) {
+                return Ok(Next::Nothing);
+            }
+            self.read_voters(host, &op);
+            self.carry_out(host, &op);
+            return Ok(Next::Output);
+        }
+        Ok(self.queue_sync(host, &op, background_id))
+    }
+
+    /// Ends the process if a fault waits for this file operation of its recovery.
+    pub(super) fn dies_in_recovery(&mut self, host: HostId) -> bool {
+        let Some(kind) = self.hosts[host].dies_in_recovery() else { return false };
+        self.die_in_boot(host, kind);
+        true
+    }
+
+    pub(super) fn queue_sync(&mut self, host: HostId, op: &FileOp, background_id: Option<u64>) -> Next {
+        let Host { state: State::Foreign(node), disk, .. } = &mut self.hosts[host] else {
+            unreachable!("only a process has outputs")
+        };
+        node.syncs += 1;
+        let seq = DiskSeq(node.syncs);
+        disk.push(QueuedOp { op: op.clone(), completes: Some(seq) }, self.recorder.cause());
+        let Some(id) = background_id else {
+            node.is_blocked = true;
+            return Next::Disk;
+        };
+        node.background_syncs.begin(id, seq, op, disk);
+        self.kick_disk(host);
+        Next::Output
+    }
+
+    fn file_there(&mut self, host: HostId, name: &str) -> Result<FileName, Breach> {
+        let file = self.foreign_nodes.file_named(host, name)?;
+        let is_there = self.hosts[host].disk.names.contains_key(&file);
+        is_there.then_some(file).ok_or_else(|| (Rule::ReferencesExist, format!("the node has no file {name:?}")))
+    }
+
+    /// The process of a foreign node is gone: its core forgets it.
+    pub(crate) fn forget_foreign(&mut self, host: HostId) {
+        if self.foreign_nodes.is_alive(host) {
+            self.send_to_core(host, "kill", Fields::Nothing {});
+        }
+    }
+
+    /// Tells all cores that the run is over.
+    pub(crate) async fn end_foreign(&mut self) {
+        self.record_blocked_tasks().await;
+        if let Err(error) = self.foreign_nodes.end().await {
+            self.run_judge.accuse_core(self.now, None, error);
+        }
+    }
+}
+
+impl Host {
+    /// The fault that ends this process before its next file operation, if one does. It permits a few of them during recovery.
+    fn dies_in_recovery(&mut self) -> Option<Fault> {
+        let State::Foreign(node) = &self.state else { return None };
+        let is_last = |(left, _): &mut (u64, Fault)| std::mem::replace(left, left.saturating_sub(1)) == 0;
+        let fault = if node.is_recovering { self.dies_in_boot_after.take_if(is_last) } else { None };
+        fault.map(|(_, kind)| kind)
+    }
+}
+
+/// A node's number for a connection: from 0 on for those that it accepted, from -1 down for those that it opened.
+pub(super) fn number_of(connection: ConnectionId) -> i64 {
+    match connection.is_outbound() {
+        true => -1 - (connection.0 - ConnectionId::FIRST_OUTBOUND.0) as i64,
+        false => connection.0 as i64,
+    }
+}
+
+fn connection_of(number: i64) -> ConnectionId {
+    match number {
+        0.. => ConnectionId(number as u64),
+        _ => ConnectionId(ConnectionId::FIRST_OUTBOUND.0 + (-1 - number) as u64),
+    }
+}
+
+fn outbound(number: i64) -> Result<ConnectionId, Breach> {
+    match number {
+        0.. => Err((
+            Rule::ReferencesExist,
+            format!("connection {number} is opened by the node, and such numbers are below 0"),
+        )),
+        _ => Ok(connection_of(number)),
+    }
+}
+
+/// A frame with its length in front.
+fn framed(bytes: &Bytes) -> Frame {
+    let mut whole = BytesMut::with_capacity(4 + bytes.len());
+    whole.put_u32(u32::try_from(bytes.len()).expect("invariant: a line is below 4 GiB"));
+    whole.put_slice(bytes);
+    Frame::of(whole.freeze())
+}
+
+/// The longest name of a file.
+const NAME_BYTES_MAX: usize = 255;
+
+/// How much of the text of `crashed` is kept.
+pub(crate) const CRASH_CHARS_MAX: usize = 4096;

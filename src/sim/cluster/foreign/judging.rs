@@ -1,0 +1,170 @@
+//! Shows foreign nodes to the judge, and accuses cores that break a rule.
+
+use bytes::Bytes;
+
+use crate::check::event::ObservedEvent;
+use crate::check::kinds::ViolationKind;
+use crate::check::kinds::driver::Kind;
+use crate::check::{CORE, Evidence};
+use crate::ids::Offset;
+use crate::log::checkpoint::read_epochs;
+use crate::log::epochs::EpochIndex;
+use crate::log::producers::ProducerTable;
+use crate::log::{FileName, FileRange, MetaProperties, Recovered};
+use crate::raft::RoleKind;
+use crate::sim::HostId;
+use crate::sim::disk::Disk;
+use crate::sim::foreign::core::{CoreError, Rule};
+use crate::sim::foreign::entries::election;
+use crate::sim::foreign::features::Feature;
+use crate::sim::foreign::host::Breach;
+use crate::sim::foreign::messages::Facts;
+use crate::sim::monitor::run_judge::RunJudge;
+use crate::sim::world::World;
+use crate::time::Instant;
+use crate::trace::{EventKind, phrase};
+
+impl RunJudge {
+    /// Ends the run because of a core.
+    pub(crate) fn accuse_core(&mut self, now: Instant, host: Option<HostId>, error: CoreError) {
+        match &error {
+            CoreError::Silent(why) => self.give_up(why.clone()),
+            CoreError::Broken(rule, _) => {
+                let (rule, trouble) = (rule.demand(), error.to_string());
+                let kind =
+                    if error.is_end() { Kind::CoreEnded { rule, trouble } } else { Kind::CoreBroken { rule, trouble } };
+                self.accuse(kind.violation(CORE, now, host.map(HostId::index)));
+            }
+        }
+    }
+}
+
+impl World<'_> {
+    pub(super) fn learn(&mut self, host: HostId, facts: Facts) -> Result<(), Breach> {
+        let node = self.hosts[host].foreign_mut().expect("invariant: only a process has outputs");
+        if !node.has_facts
+            && let Some(hello) = self.foreign_nodes.hello(host)
+            && let Some(missing) = hello.view.iter().find(|fact| !facts.tell(**fact))
+        {
+            return Err((
+                Rule::CompleteView,
+                format!("the first view lacks `{}`, which `hello_ok` lists", missing.name()),
+            ));
+        }
+        let has_entries = self.foreign_nodes.evidence.has_entries();
+        let node = self.hosts[host].foreign_mut().expect("invariant: only a process has outputs");
+        if has_entries && !node.has_recovered {
+            return Err((
+                Rule::ValidJson,
+                "a core with the feature `entries` writes `recovered` before its first view".to_owned(),
+            ));
+        }
+        let (end_before, role_before) = (node.view().log_end, node.view().role);
+        let notes = node.learn(facts).map_err(|what| (Rule::ValidJson, what))?;
+        let has_won = node.view().role == RoleKind::Leader && role_before != RoleKind::Leader;
+        // A story says where the log of a candidate ends, so this comes before the note about its role.
+        if node.view().log_end != end_before {
+            self.record_state(host);
+        }
+        self.foreign_nodes.tells_view(host);
+        self.hosts[host].follow_progress();
+        let place = self.hosts.place(host);
+        for note in notes {
+            self.recorder.record(self.now, place, || EventKind::Note(note));
+        }
+        self.show_foreign(host);
+        if has_won {
+            self.aim_at_new_leader(host);
+        }
+        Ok(())
+    }
+
+    /// Shows the judge and the script how the node looks. A process that has told nothing yet is not shown.
+    pub(crate) fn show_foreign(&mut self, host: HostId) {
+        let Some(node) = self.hosts[host].foreign_mut().filter(|node| node.has_facts) else { return };
+        let is_first = !std::mem::replace(&mut node.is_announced, true);
+        let recovered = is_first.then(|| self.recovered_by(host));
+        if is_first {
+            self.read_initial_voters(host);
+        }
+        let Some(view) = self.hosts[host].view() else { return };
+        self.faults.script.reached(host, view.high_watermark, view.log_end);
+        if view.high_watermark > Some(Offset::ZERO) {
+            self.faults.script.knows_commit(view.epoch);
+        }
+        match recovered {
+            Some(recovered) => {
+                let what = ObservedEvent::Started { view: &view, recovered: &recovered };
+                self.run_judge.show(&self.hosts, self.now, Some(host), what);
+            }
+            None => self.run_judge.show(&self.hosts, self.now, Some(host), ObservedEvent::Stepped { view: &view }),
+        }
+        self.notice_role(host);
+    }
+
+    /// The result of a recovery, as the node's files and its first view show it. From here on the judge sees the log that the
+    /// node has. Without the feature `recovery`, the node may not have made its repairs yet.
+    fn recovered_by(&mut self, host: HostId) -> Recovered {
+        let nothing = nothing_recovered(self.hosts[host].meta(&self.plan));
+        let evidence = self.foreign_nodes.evidence;
+        if evidence.has_entries() {
+            let state = &self.hosts[host];
+            let Some(view) = state.view() else { return nothing };
+            // The core itself may drop a vote that its files have, so the view counts.
+            let told = evidence
+                .has(Evidence::EPOCH | Evidence::VOTE)
+                .then(|| election(view.epoch, view.vote.map(|key| key.id)));
+            return Recovered {
+                quorum: told.or_else(|| state.marks.view().quorum.cloned()),
+                end: view.log_end,
+                ..nothing
+            };
+        }
+        let is_complete = self.foreign_nodes.has_feature(host, Feature::Recovery);
+        let Some(node) = self.hosts[host].foreign_mut().filter(|_| is_complete) else { return nothing };
+        let (quorum, end) = (node.quorum_at_start.take(), node.view().log_end);
+        let state = &mut self.hosts[host];
+        state.marks.read_all(&state.disk);
+        let mut epochs = read_epochs(&content(&state.disk, FileName::LeaderEpochCheckpoint)).unwrap_or_default();
+        epochs.truncate_from(end);
+        let start = state.disk.log_start();
+        self.show_recovered(host, start, &[]);
+        Recovered { quorum, start, end, epochs, ..nothing }
+    }
+
+    /// Records a node's role and epoch, and the end of its log if the node tells it.
+    pub(crate) fn record_state(&mut self, host: HostId) {
+        let (place, is_end_told) = (self.hosts.place(host), self.foreign_nodes.is_log_end_told(host));
+        let Some(view) = self.hosts[host].view() else { return };
+        self.recorder.record(self.now, place, || EventKind::State {
+            what: phrase::state(view.role, view.epoch, is_end_told.then_some(view.log_end)),
+        });
+    }
+
+    pub(super) fn breaks_rule(&mut self, host: HostId, rule: Rule, what: &str) {
+        let error = self.foreign_nodes.breaks(host, rule, what);
+        self.run_judge.accuse_core(self.now, Some(host), error);
+    }
+}
+
+/// The bytes of a file as a process finds them; none if there is no such file.
+pub(super) fn content(disk: &Disk, file: FileName) -> Bytes {
+    disk.read(FileRange { file, at: 0, length: u64::MAX })
+}
+
+fn nothing_recovered(meta: MetaProperties) -> Recovered {
+    Recovered {
+        meta,
+        quorum: None,
+        start: Offset::ZERO,
+        flushed: Offset::ZERO,
+        end: Offset::ZERO,
+        epochs: EpochIndex::default(),
+        producers: ProducerTable::new(0),
+        tail: Vec::new(),
+        cold: Vec::new(),
+        controls: Vec::new(),
+        recovering: None,
+        cuts: Vec::new(),
+    }
+}

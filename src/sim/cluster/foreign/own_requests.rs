@@ -1,0 +1,131 @@
+//! The requests that the simulator itself gives to a core, without a client and a network: those to a quiet cluster, aimed reads,
+//! and changes of its members. Each waits until the node is idle.
+
+use bytes::Bytes;
+
+use crate::check::event::ObservedEvent;
+use crate::history::value;
+use crate::ids::Offset;
+use crate::sim::HostId;
+use crate::sim::drivers::operator::MemberChange;
+use crate::sim::drivers::servers::Request;
+use crate::sim::foreign::blob::Blob;
+use crate::sim::foreign::gateway::Done;
+use crate::sim::foreign::messages::Fields;
+use crate::sim::world::World;
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum OwnRequest {
+    Read,
+    Append,
+    /// An append that stands in the history, because clients may still read its value.
+    RecordedAppend {
+        value: u64,
+    },
+    /// A read that must find the log up to this offset.
+    AimedRead {
+        known: Offset,
+    },
+    /// A request to a whole server, for the call of this number.
+    OfServer {
+        call: u64,
+        request: Request,
+    },
+    /// The voters shall be these nodes. When the operator made its call of this number, the judge knew so many voter records.
+    Change {
+        voters: Vec<usize>,
+        records: usize,
+        call: u64,
+    },
+    /// The operator's call of this number adds or removes a member.
+    Member {
+        change: MemberChange,
+        call: u64,
+    },
+}
+
+impl World<'_> {
+    /// Gives a node a request, now or when it is idle. A node that is down gets none.
+    pub(crate) fn request_of_core(&mut self, host: HostId, request: OwnRequest) {
+        if let Some(node) = self.hosts[host].foreign_mut() {
+            node.unsent.push_back(request);
+        }
+        self.send_own_request(host);
+    }
+
+    /// Sends the next request that waits, if the node is idle.
+    pub(super) fn send_own_request(&mut self, host: HostId) {
+        let is_paused = self.hosts[host].is_paused;
+        let Some(node) = self.hosts[host].foreign_mut().filter(|node| !node.is_busy() && !is_paused) else { return };
+        let Some(request) = node.unsent.pop_front() else { return };
+        let msg_id = node.gateway.next_number();
+        node.unanswered.insert(msg_id, request.clone());
+        match request {
+            OwnRequest::Read | OwnRequest::AimedRead { .. } => {
+                self.send_to_core(host, "read", Fields::Read { msg_id, offset: 0, limit: 0 })
+            }
+            OwnRequest::Append => {
+                self.send_append(host, msg_id, value::foreign(self.digest.events << 8 | u64::from(host.0)))
+            }
+            OwnRequest::RecordedAppend { value } => self.send_append(host, msg_id, value),
+            OwnRequest::OfServer { request, .. } => {
+                self.send_to_core(host, request.kind, Fields::Nothing {});
+                for (name, value) in [("msg_id", msg_id.into())].into_iter().chain(request.fields) {
+                    self.foreign_nodes.extend_question(format!(r#","{name}":{value}"#).as_bytes());
+                }
+            }
+            OwnRequest::Member { change, .. } => {
+                let (kind, HostId(member)) = change.message();
+                self.send_to_core(host, kind, Fields::Nothing {});
+                self.foreign_nodes.extend_question(format!(r#","msg_id":{msg_id},"member":{member}"#).as_bytes());
+            }
+            OwnRequest::Change { voters, .. } => {
+                self.send_to_core(host, "change_voters", Fields::Nothing {});
+                let voters = serde_json::Value::from(voters);
+                self.foreign_nodes.extend_question(format!(r#","msg_id":{msg_id},"voters":{voters}"#).as_bytes());
+            }
+        }
+    }
+
+    fn send_append(&mut self, host: HostId, msg_id: u64, value: u64) {
+        let value = Bytes::copy_from_slice(&value.to_be_bytes());
+        self.foreign_nodes.contents.offer(&value);
+        self.send_to_core(host, "append", Fields::Append { msg_id, value: Blob(value) });
+    }
+
+    /// Handles the result of a request; `None` stands for `change_ok`. Returns false unless it fits one of the simulator's own.
+    pub(super) fn own_request_is_done(&mut self, host: HostId, number: u64, done: Option<&Done>) -> bool {
+        let Some(request) = self.hosts[host].foreign_mut().and_then(|node| node.unanswered.remove(&number)) else {
+            return false;
+        };
+        let error = if let Some(&Done::Failed { code }) = done { Some(code) } else { None };
+        match (request, done) {
+            (OwnRequest::Change { voters, records, call }, None | Some(Done::Failed { .. })) => {
+                let is_last = self.change_is_answered_by_core(host, &voters, error) == call;
+                // A later request may ask for the same voters.
+                if error.is_none_or(|code| is_last && DEFINITE.contains(&code)) {
+                    let what = ObservedEvent::MembersAnswered { voters: &voters, records, refusal: error };
+                    self.run_judge.show(&self.hosts, self.now, Some(host), what);
+                }
+            }
+            (OwnRequest::Member { change, call }, None | Some(Done::Failed { .. })) => {
+                self.on_member_change_ended(host, change, call, error);
+            }
+            (request @ OwnRequest::Read, Some(Done::Read { .. } | Done::Failed { .. }))
+            | (request @ OwnRequest::Append, Some(Done::Appended { .. } | Done::Failed { .. })) => {
+                self.calm_request_is_done(host, &request, error);
+            }
+            (OwnRequest::AimedRead { known }, Some(&Done::Read { end, .. })) => {
+                self.ending.settle.first_answer_is_given(host);
+                self.run_judge.aimed_read_is_done(self.now, host, known, end);
+            }
+            (OwnRequest::AimedRead { .. }, Some(Done::Failed { .. })) => self.ending.settle.first_answer_is_given(host),
+            (OwnRequest::RecordedAppend { .. }, Some(Done::Appended { .. } | Done::Failed { .. })) => {}
+            _ => return false,
+        }
+        true
+    }
+}
+
+/// The errors of an operation that did not happen.
+pub(crate) const DEFINITE: [u32; 3] = [10, 11, 14];

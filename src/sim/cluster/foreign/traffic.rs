@@ -1,0 +1,222 @@
+//! The messages of foreign nodes to each other, and their answers to clients.
+//!
+//! # Wire `kafka`
+//!
+//! Messages travel on connections, in order. `bytes` is one frame of Kafka's protocol without its length field. Node N
+//! listens at `nN:9092`, until it moves. The node numbers the connections that it opens -1, -2, …; the simulator
+//! numbers those that it accepts 0, 1, …. Numbers are not used again before the next `start`. Only nodes and the
+//! operator connect to the core: clients reach it through `append` and `read`.
+//!
+//! | direction | type | further fields | meaning |
+//! |---|---|---|---|
+//! | from the core | `connect` | `connection`, `address` | Open a connection; `opened` or `closed` comes back. |
+//! | to the core | `opened` | `connection` | The connection is up: one that the node asked for, or a new one from a peer. |
+//! | both | `frame` | `connection`, `bytes` | A request or a response. It is dropped if the connection is gone. |
+//! | to the core | `closed` | `connection` | The connection is gone, or could not be made. |
+//! | from the core | `close` | `connection` | Close it; no `closed` comes back. |
+
+use bytes::Bytes;
+
+use crate::node::Input;
+use crate::node::output::Output;
+use crate::protocol::{ConnectionId, Frame};
+use crate::sim::HostId;
+use crate::sim::context::context;
+use crate::sim::foreign::blob::Blob;
+use crate::sim::foreign::core::Rule;
+use crate::sim::foreign::features::Feature;
+use crate::sim::foreign::gateway::{CoreRequest, Done};
+use crate::sim::foreign::host::Breach;
+use crate::sim::foreign::messages::{Fact, Fields, Reads};
+use crate::sim::foreign::node::Peer;
+use crate::sim::foreign::notices::Notice;
+use crate::sim::monitor::exchanges::Route;
+use crate::sim::monitor::peer_requests::describe_opaque;
+use crate::sim::net::{Acceptor, Packet};
+use crate::sim::world::World;
+use crate::trace::EventKind;
+use crate::trace::states::Purpose;
+
+impl World<'_> {
+    /// Sends a message that only the core understands, on a connection that is opened when it is needed.
+    pub(super) fn send_to(&mut self, host: HostId, to: HostId, bytes: Bytes) -> Result<(), Breach> {
+        if to.index() >= self.hosts.len() {
+            return Err((
+                Rule::ReferencesExist,
+                format!("there is no node {}, the last is {}", to.0, self.hosts.len() - 1),
+            ));
+        }
+        self.continue_exchange(host, to, &bytes);
+        if let Some(label) = self.hosts[host].foreign_mut().and_then(|node| node.label.take()) {
+            self.on_label((host, to), &label, &bytes)?;
+        } else if self.recorder.is_on() {
+            // Without a label, answers cannot be told from requests.
+            let route = Route { from: host, to: Some(to), purpose: Purpose::Message, name: String::new() };
+            self.observers.exchanges.on_request(route, self.now, &describe_opaque(&bytes), None);
+        }
+        let node = self.hosts[host].foreign_mut().expect("invariant: only a process has outputs");
+        if let Some(peer) = node.peers.get_mut(&to) {
+            match peer.is_open {
+                true => {
+                    let connection = peer.connection;
+                    self.post(host, connection, to, bytes);
+                }
+                // Messages beyond the limit of a connection that cannot be made are lost, as on a network.
+                false if peer.waiting.len() < WAITING_MAX => peer.waiting.push(bytes),
+                false => {}
+            }
+            return Ok(());
+        }
+        let connection = ConnectionId(ConnectionId::FIRST_OUTBOUND.0 + node.opened);
+        node.opened += 1;
+        node.peers.insert(to, Peer { connection, is_open: false, waiting: vec![bytes] });
+        self.network.connect(context!(self), host, connection, Acceptor::Host(to));
+        Ok(())
+    }
+
+    /// Closes the connections that carry such messages, at the end of the faults. A core cannot see that one is stalled, or that
+    /// its peer has lost power, and would lose a message long after the fault.
+    pub(crate) fn reconnect_peers(&mut self, host: HostId) {
+        let peers = self.hosts[host].foreign_mut().map(|node| std::mem::take(&mut node.peers)).unwrap_or_default();
+        peers.into_values().for_each(|peer| self.close_foreign(host, peer.connection));
+    }
+
+    /// A connection to another node is open: messages that waited for it leave.
+    pub(super) fn peer_opened(&mut self, host: HostId, connection: ConnectionId) {
+        let Some(node) = self.hosts[host].foreign_mut() else { return };
+        let Some((&to, peer)) = node.peers.iter_mut().find(|(_, peer)| peer.connection == connection) else { return };
+        peer.is_open = true;
+        for bytes in std::mem::take(&mut peer.waiting) {
+            // These messages come from many steps, and would together look like a busy loop.
+            self.hosts[host].activity.end_exchange();
+            self.post(host, connection, to, bytes);
+        }
+    }
+
+    /// A connection to another node is refused or broken. A core with its own TCP resets its sockets to that node.
+    pub(super) fn peer_closed(&mut self, host: HostId, connection: ConnectionId) {
+        let Some(node) = self.hosts[host].foreign_mut() else { return };
+        let Some((&peer, _)) = node.peers.iter().find(|(_, peer)| peer.connection == connection) else { return };
+        node.peers.remove(&peer);
+        if self.foreign_nodes.has_feature(host, Feature::Resets) {
+            self.notify(host, Notice::Reset { peer });
+        }
+    }
+
+    fn post(&mut self, host: HostId, connection: ConnectionId, to: HostId, bytes: Bytes) {
+        let (from, to) = (self.hosts.place(host), self.hosts.place(to));
+        let what = || self.foreign_nodes.labels.text(&bytes).unwrap_or_else(|| describe_opaque(&bytes));
+        let sent = self.recorder.record(self.now, from, || EventKind::Sent { to, what: what() });
+        self.network.send(context!(self), host, connection, Packet::Frame { bytes, sent, decoded: None });
+    }
+
+    pub(super) fn client_asks(&mut self, host: HostId, connection: ConnectionId, frame: &Bytes) {
+        let Some(hello) = self.foreign_nodes.hello(host) else { return };
+        let (told, reads) = (hello.view.clone(), hello.reads);
+        let has_listener = self.foreign_nodes.has_feature(host, Feature::Listener);
+        let committed = self.run_judge.judge().ledger().committed_end();
+        let Some(node) = self.hosts[host].foreign_mut() else { return };
+        let leader = node.leader(&told);
+        // A new leader tells its application when that has all records of earlier epochs. Without a listener, its view shows it.
+        let is_behind = |epoch| match has_listener {
+            true => told.contains(&Fact::Leader) && node.leads_in != Some(epoch),
+            false => node.view().high_watermark.is_some_and(|known| known < committed),
+        };
+        let is_follower = leader.is_none_or(|(leader, epoch)| leader.0 != host.0 || is_behind(epoch));
+        let mut replies = Vec::new();
+        let request = node.gateway.serve(connection, frame, leader, &mut replies);
+        if let (Some((msg_id, CoreRequest::Read { from, limit })), Some(told)) = (&request, &mut node.told) {
+            told.asked(*msg_id, *from, *limit);
+        }
+        self.reply(host, replies);
+        match request {
+            Some((msg_id, CoreRequest::Append { value })) => {
+                if self.foreign_nodes.evidence.has_entries() {
+                    self.foreign_nodes.contents.offer(&value);
+                }
+                self.send_to_core(host, "append", Fields::Append { msg_id, value: Blob(value) });
+            }
+            // The end of the log counts as linearizable. Of this core, only the leader of a calm cluster knows it.
+            Some((msg_id, CoreRequest::Read { limit: 0, .. })) if reads == Reads::Committed && is_follower => {
+                let refusal = self.client_told(host, msg_id, Done::Failed { code: NOT_LEADER });
+                refusal.expect("invariant: the gateway has this request");
+            }
+            Some((msg_id, CoreRequest::Read { from, limit })) => {
+                self.send_to_core(host, "read", Fields::Read { msg_id, offset: from.0, limit });
+            }
+            None => {}
+        }
+    }
+
+    pub(super) fn client_told(&mut self, host: HostId, number: u64, done: Done) -> Result<(), Breach> {
+        self.show_result(host, number, &done);
+        if self.own_request_is_done(host, number, Some(&done)) {
+            return Ok(());
+        }
+        let node = self.hosts[host].foreign_mut().expect("invariant: only a process has outputs");
+        node.gateway.check(number, &done).map_err(|what| (Rule::ValidJson, what))?;
+        match &done {
+            Done::Read { records, end } => self.report_read(host, number, records, *end),
+            Done::Appended { at } => self.aim_at_former_epochs(host, *at),
+            Done::Failed { .. } => {}
+        }
+        let node = self.hosts[host].foreign_mut().expect("invariant: only a process has outputs");
+        let is_served = !matches!(done, Done::Failed { .. });
+        let mut replies = Vec::new();
+        if !node.gateway.complete(number, done, &mut replies) {
+            return Err(not_open(number));
+        }
+        if is_served {
+            self.foreign_nodes.note_judged(host);
+            self.hosts[host].activity.makes_progress();
+        }
+        self.reply(host, replies);
+        Ok(())
+    }
+
+    /// A frame of the core goes to a peer, or through the gateway to the operator.
+    pub(super) fn core_sends(&mut self, host: HostId, connection: ConnectionId, frame: Frame) {
+        let Some(node) = self.hosts[host].foreign_mut().filter(|node| node.gateway.has(connection)) else {
+            return self.node_sends(host, connection, frame);
+        };
+        let mut replies = Vec::new();
+        node.gateway.on_response(connection, frame, &mut replies);
+        self.reply(host, replies);
+    }
+
+    /// Closes a connection, and drops its inputs that wait for the node's disk. The node no longer knows the connection, and
+    /// would take a client's frame for a message of a peer.
+    pub(super) fn close_foreign(&mut self, host: HostId, closed: ConnectionId) {
+        if let Some(node) = self.hosts[host].foreign_mut() {
+            node.gateway.on_closed(closed);
+            node.inbox.retain(|(input, _)| match input {
+                Input::Opened { connection, .. } | Input::Frame { connection, .. } | Input::Closed { connection } => {
+                    *connection != closed
+                }
+                _ => true,
+            });
+        }
+        self.network.close(context!(self), host, closed);
+    }
+
+    fn reply(&mut self, host: HostId, replies: Vec<Output>) {
+        for reply in replies {
+            match reply {
+                Output::Frame { connection, frame } => self.node_sends(host, connection, frame),
+                Output::Close { connection } => self.close_foreign(host, connection),
+                other => unreachable!("a gateway answers or closes, and does not {other:?}"),
+            }
+        }
+    }
+}
+
+/// The error of an answer to no request.
+pub(crate) fn not_open(number: u64) -> Breach {
+    (Rule::ReferencesExist, format!("`in_reply_to` is {number}, which names no open operation of this kind"))
+}
+
+/// The protocol's error `temporarily-unavailable`. The client then asks the leader.
+pub(super) const NOT_LEADER: u32 = 11;
+
+/// Messages to a node that wait for the connection. Further ones are lost.
+const WAITING_MAX: usize = 1000;

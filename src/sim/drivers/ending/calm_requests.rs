@@ -1,0 +1,96 @@
+//! The promise `calm_answers`: in a quiet cluster, every node serves a read and an append.
+//!
+//! Clients repeat a request at another node, and give up after a while, so they hide a node that never answers. These requests are
+//! sent once to each node, when the calm period begins and again after the drill. A node that wins an election during the drill
+//! gets a read at once, which it may refuse. `operations_finish` reports a missing answer.
+
+use crate::check::Evidence;
+use crate::check::kinds::ViolationKind;
+use crate::check::kinds::liveness::Kind;
+use crate::sim::HostId;
+use crate::sim::drivers::ending::limits::{Clocks, by_any_clock, prompt};
+use crate::sim::drivers::ending::settle::Settle;
+use crate::sim::foreign::declared::Promise;
+use crate::sim::foreign::own_requests::OwnRequest;
+use crate::sim::world::World;
+
+impl Settle {
+    /// A node has installed a snapshot. It cannot know whether that holds its append, so it owes no answer.
+    pub(crate) fn excuse_calm_append(&mut self, host: HostId) {
+        self.calm_requests.retain(|open| *open != (host, in_words(&OwnRequest::Append)));
+    }
+
+    /// A node has served an aimed read, or refused it.
+    pub(crate) fn first_answer_is_given(&mut self, host: HostId) {
+        self.calm_requests.retain(|open| *open != (host, FIRST_READ));
+    }
+}
+
+impl World<'_> {
+    /// Sends the requests to the nodes whose core makes the promise. Returns whether there are any.
+    pub(crate) fn ask_calm_cluster(&mut self) -> bool {
+        let serves = |host: &HostId| {
+            self.foreign_nodes.evidence.has(Evidence::CLIENTS)
+                && self.foreign_nodes.promises(&self.plan, *host, Promise::CalmAnswers)
+        };
+        for host in Vec::from_iter(self.roster.nodes().filter(serves)) {
+            for request in [OwnRequest::Read, OwnRequest::Append] {
+                self.recorder
+                    .fault(self.now, None, || format!("n{} gets {}, in a quiet cluster", host.0, in_words(&request)));
+                self.ending.settle.calm_requests.push((host, in_words(&request)));
+                self.ending.settle.examined_at = self.now;
+                self.request_of_core(host, request);
+            }
+        }
+        !self.ending.settle.calm_requests.is_empty()
+    }
+
+    /// A new leader gets a read. During a drill it needs an answer, unless the one node that may be away takes the majority.
+    pub(crate) fn expect_first_answer(&mut self, leader: HostId) {
+        if self.ending.drills.have_begun()
+            && self.roster.voters().len() > 2
+            && self.foreign_nodes.promises(&self.plan, leader, Promise::CalmAnswers)
+        {
+            self.ending.settle.calm_requests.push((leader, FIRST_READ));
+            self.ending.settle.examined_at = self.now;
+        }
+    }
+
+    /// A node has served such a request, or answered it with an error.
+    pub(crate) fn calm_request_is_done(&mut self, host: HostId, request: &OwnRequest, error: Option<u32>) {
+        let request = in_words(request);
+        let was_owed = self.ending.settle.calm_requests.contains(&(host, request));
+        self.ending.settle.calm_requests.retain(|open| *open != (host, request));
+        if let Some(code) = error.filter(|_| was_owed) {
+            self.run_judge.violate(Kind::CalmRequestRefused { request, code }.violation(
+                PROPERTY,
+                self.now,
+                Some(host.index()),
+            ));
+        }
+    }
+
+    /// Whether a request has no answer, and may still get it.
+    pub(crate) fn waits_for_calm_answers(&mut self) -> bool {
+        let Some(&(host, request)) = self.ending.settle.calm_requests.first() else { return false };
+        // A follower may learn of a commit only with the next heartbeat.
+        let owed = prompt(&self.plan) * 2 + by_any_clock(self.plan.settings.election_timeout, Clocks::Slow, &self.plan);
+        if self.now.since(self.ending.settle.examined_at) > owed {
+            self.ending.settle.calm_requests.clear();
+            self.run_judge.violate(Kind::CalmRequestUnanswered { request, owed }.violation(
+                PROPERTY,
+                self.now,
+                Some(host.index()),
+            ));
+        }
+        true
+    }
+}
+
+fn in_words(request: &OwnRequest) -> &'static str {
+    if *request == OwnRequest::Read { "a read" } else { "an append" }
+}
+
+const FIRST_READ: &str = "the read that it got when it became leader";
+
+const PROPERTY: &str = "operations_finish";

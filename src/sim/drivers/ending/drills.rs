@@ -1,0 +1,375 @@
+//! Drills: one request to a quiet cluster, or one fault in it, with a known correct reaction.
+//!
+//! Every run that reaches its calm period ends with a drill, drawn from its seed:
+//! - the leader is asked to *resign*, or to *stop*: its successor must take over at once;
+//! - one follower is *cut off* from all other nodes for two fetch timeouts: no other node may change. With a core that has its
+//!   own timers it may be cut off from the leader alone, so that the others get its requests for votes;
+//! - the leader is *cut off* from all other voters: it must resign, and the others must elect another.
+//!
+//! Clients can reach every node during a drill. Meanwhile the examiner sends requests that must succeed, and requests
+//! that must be refused. Afterwards links are healed, a stopped node starts again, and the cluster must become quiet
+//! again. Then the examiner asks the leader, which may be another one, about the time before the drill. If the scenario
+//! has slow reads, one more request then searches a log whose disk is slow again.
+//!
+//! Another core is drilled if it has the feature `elections` or makes the drill's promise, and only with faults that it can take. It
+//! has no examiner. A leader that promises a prompt handover may get an append just before it resigns.
+
+use std::time::Duration;
+
+use crate::check::event::ObservedEvent;
+use crate::check::{Drill, Evidence, Handover};
+use crate::examiner::ProbeSet;
+use crate::ids::Epoch;
+use crate::node::Input;
+use crate::raft::RoleKind;
+use crate::scenario::Fault;
+use crate::scenario::drawn::Plan;
+use crate::sim::HostId;
+use crate::sim::decide::{Decider, Stream};
+use crate::sim::drivers::ending::limits::{Clocks, SLOW_READ, by_any_clock, prompt};
+use crate::sim::foreign::ForeignNodes;
+use crate::sim::foreign::declared::Promise;
+use crate::sim::foreign::own_requests::OwnRequest;
+use crate::sim::world::World;
+use crate::time::Instant;
+use crate::trace::phrase::NodeFault;
+
+/// The drill of a run, and its progress.
+#[derive(Debug)]
+pub struct Drills {
+    stream: Stream,
+    stage: Stage,
+    /// Whether the examiner has begun its last requests.
+    is_examined: bool,
+    /// Whether reads take [`SLOW_READ`], for the examiner's very last request.
+    pub(crate) reads_slowly: bool,
+    /// The leader, if a follower is cut off from it alone.
+    cut_only_from: Option<HostId>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Stage {
+    /// No drill has begun.
+    Before,
+    /// A node is cut off, at the latest until this time. `led` is the epoch that it led.
+    Cut { node: HostId, until: Instant, led: Option<Epoch> },
+    /// The drill is over, and the cluster must become quiet again.
+    Over { since: Instant },
+}
+
+/// The drills. The first is the neutral draw.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Kind {
+    Resign,
+    Stop,
+    CutFollower,
+    CutLeader,
+}
+
+impl Drills {
+    /// No drill has begun.
+    pub fn new(decider: &Decider) -> Drills {
+        Drills {
+            stream: decider.stream("drills"),
+            stage: Stage::Before,
+            is_examined: false,
+            reads_slowly: false,
+            cut_only_from: None,
+        }
+    }
+
+    /// Whether the drill has begun, so that later changes are its effects.
+    pub fn have_begun(&self) -> bool {
+        self.stage != Stage::Before
+    }
+
+    /// The end of the drill.
+    pub fn over_since(&self) -> Option<Instant> {
+        match self.stage {
+            Stage::Over { since } => Some(since),
+            Stage::Before | Stage::Cut { .. } => None,
+        }
+    }
+
+    /// The limit for an answer. A leader that is cut off refuses requests only when it resigns.
+    pub(crate) fn answer_limit(&self, plan: &Plan) -> Duration {
+        match self.stage {
+            Stage::Cut { led: Some(_), .. } => resigns_within(plan) + prompt(plan),
+            _ if self.reads_slowly => SLOW_READ * 2 + prompt(plan),
+            _ => prompt(plan),
+        }
+    }
+}
+
+impl ForeignNodes<'_> {
+    /// Whether all nodes hold their elections as KIP-595 says. Other cores count only with the election timeout.
+    pub(crate) fn keeps_kafkas_timers(&self) -> bool {
+        self.evidence.has(Evidence::ELECTIONS | Evidence::WIRE)
+    }
+
+    /// The time that another core may need on top of each limit, or be early by: its clock counts milliseconds.
+    pub(crate) fn rounding(&self) -> Duration {
+        if self.has_any() { ROUNDING } else { Duration::ZERO }
+    }
+
+    /// The limit for a new leader, if the followers must notice the loss of the old one by themselves.
+    fn elected_within(&self, plan: &Plan) -> Duration {
+        let settings = &plan.settings;
+        let rounds = match self.has_any() {
+            // KIP-595 lets a candidate that has lost back off. Without a pre-vote, votes are also split more often.
+            true => (settings.election_timeout * 2 + settings.election_backoff_max) * ELECTIONS * 2,
+            false => settings.election_timeout * 2 * ELECTIONS,
+        };
+        by_any_clock(settings.fetch_timeout + rounds, Clocks::Slow, plan) + prompt(plan)
+    }
+}
+
+impl World<'_> {
+    /// Draws a drill and begins it. A single voter has no other node to cut off or to lead next.
+    pub(crate) fn begin_drill(&mut self, leader: HostId) {
+        self.ending.drills.stage = Stage::Over { since: self.now };
+        let Some(epoch) = self.hosts[leader].view().map(|view| view.epoch) else { return };
+        if !self.foreign_nodes.evidence.has(Evidence::VIEW) {
+            return;
+        }
+        let kinds: &[Kind] = match self.roster.voters().len() {
+            1 => return,
+            2 => &[Kind::Resign, Kind::Stop],
+            // Without a pre-vote, a follower that is cut off begins new epochs.
+            _ if self.plan.settings.old_voters > 0 => &[Kind::Resign, Kind::Stop, Kind::CutLeader],
+            _ => &[Kind::Resign, Kind::Stop, Kind::CutFollower, Kind::CutLeader],
+        };
+        let kinds: Vec<Kind> = kinds.iter().copied().filter(|&kind| self.can_drill(kind)).collect();
+        if kinds.is_empty() {
+            return;
+        }
+        match kinds[self.ending.drills.stream.index(kinds.len())] {
+            Kind::Resign => {
+                self.maybe_leave_followers_behind(leader);
+                self.hand_over(leader, epoch, None);
+            }
+            Kind::Stop => self.hand_over(leader, epoch, Some(self.plan.settings.fetch_timeout * 2)),
+            Kind::CutFollower => self.cut_off_follower(leader),
+            Kind::CutLeader => self.cut_off_leader(leader, epoch),
+        }
+    }
+
+    /// Whether the cores of all nodes can take this drill.
+    fn can_drill(&self, kind: Kind) -> bool {
+        let (fault, promise) = match kind {
+            Kind::Resign => (Fault::Resign, Promise::PromptHandover),
+            Kind::Stop => (Fault::Shutdown, Promise::PromptHandover),
+            Kind::CutFollower => (Fault::Isolate, Promise::HarmlessIsolation),
+            Kind::CutLeader => (Fault::Isolate, Promise::LeaderStepsDown),
+        };
+        let core = |host| self.foreign_nodes.hello(host).map(|hello| (&hello.name, &hello.version));
+        let is_promised =
+            |host| self.foreign_nodes.keeps_kafkas_timers() || self.foreign_nodes.promises(&self.plan, host, promise);
+        let takes = |host| core(host).is_none() || self.foreign_nodes.can_take(host, fault) && is_promised(host);
+        // KIP-996 lets a follower campaign without a pre-vote when it meets a voter of an older version.
+        let is_uniform = self.roster.nodes().all(|host| core(host) == core(HostId(0)));
+        self.roster.nodes().all(takes) && (is_uniform || kind != Kind::CutFollower)
+    }
+
+    /// In half of the cases, gives an append to a leader that promises a prompt handover. Its successor must then get that record first.
+    fn maybe_leave_followers_behind(&mut self, leader: HostId) {
+        let has_clients = self.foreign_nodes.evidence.has(Evidence::CLIENTS);
+        if has_clients
+            && self.foreign_nodes.promises(&self.plan, leader, Promise::PromptHandover)
+            && self.ending.drills.stream.chance(1, 2)
+        {
+            self.recorder.fault(self.now, None, || format!("n{} gets an append, just before it resigns", leader.0));
+            self.request_of_core(leader, OwnRequest::Append);
+        }
+    }
+
+    /// Asks the leader to resign, or to stop within a time.
+    fn hand_over(&mut self, leader: HostId, epoch: Epoch, stop_within: Option<Duration>) {
+        let settings = &self.plan.settings;
+        // The second successor waits this long, each later one twice as long as the one before.
+        let second_waits = settings.election_backoff_max / 2u32.pow(self.roster.voters().len() as u32 - 2);
+        // A leader that resigns and does not stop ends its epoch after an election timeout, and campaigns as well.
+        let others_wait = match stop_within {
+            Some(_) => second_waits,
+            None => second_waits.min(self.hosts[leader].settings.election_timeout),
+        };
+        // A successor may have restarted since the leader last sent it a request. The first message on the old connection
+        // then fails, and the leader sends the second one after its back-off.
+        let told_again_after = by_any_clock(settings.retry_backoff, Clocks::Slow, &self.plan);
+        let handover = Handover {
+            epoch,
+            stops: stop_within.map(|_| leader.index()),
+            prompt: prompt(&self.plan) * 2 + told_again_after + self.foreign_nodes.rounding(),
+            alone_for: by_any_clock(others_wait, Clocks::Fast, &self.plan)
+                .saturating_sub(self.foreign_nodes.rounding()),
+            elected_within: self.foreign_nodes.elected_within(&self.plan),
+        };
+        self.run_judge.show(&self.hosts, self.now, None, ObservedEvent::HandedOver(&handover));
+        let drill = if stop_within.is_some() { NodeFault::StopDrill } else { NodeFault::ResignDrill };
+        self.recorder.fault(self.now, None, || drill.on(leader.0));
+        match stop_within {
+            Some(within) => self.shut_down(leader, within),
+            None => self.node_step(leader, Input::Resign),
+        }
+    }
+
+    /// Begins the examiner's next set of requests after the drill: first `Recovered`, then `SlowReads` if the scenario has slow reads.
+    /// Returns false if no set is left.
+    pub(crate) fn begin_last_examination(&mut self) -> bool {
+        if self.foreign_nodes.has_any() {
+            return !std::mem::replace(&mut self.ending.drills.is_examined, true) && self.ask_calm_cluster();
+        }
+        if self.ending.drills.reads_slowly {
+            return false;
+        }
+        if std::mem::replace(&mut self.ending.drills.is_examined, true) {
+            self.ending.drills.reads_slowly = self.plan.settings.read.1 >= SLOW_READ;
+            if self.ending.drills.reads_slowly {
+                self.begin_examination(ProbeSet::SlowReads);
+            }
+            return self.ending.drills.reads_slowly;
+        }
+        self.run_judge.show(&self.hosts, self.now, None, ObservedEvent::Drilled(Drill::Recovered));
+        self.begin_examination(ProbeSet::Recovered);
+        true
+    }
+
+    fn cut_off_follower(&mut self, leader: HostId) {
+        let others: Vec<HostId> = self.roster.voters().iter().copied().filter(|&voter| voter != leader).collect();
+        let node = others[self.ending.drills.stream.index(others.len())];
+        let lasts = if self.foreign_nodes.keeps_kafkas_timers() {
+            self.plan.settings.fetch_timeout
+        } else {
+            notices_within(&self.plan)
+        };
+        if !self.foreign_nodes.keeps_kafkas_timers() && self.ending.drills.stream.index(2) == 1 {
+            self.ending.drills.cut_only_from = Some(leader);
+            self.recorder.fault(self.now, None, || {
+                format!("the next cut is only between n{} and the leader n{}", node.0, leader.0)
+            });
+        }
+        self.cut_off(node, lasts * 2, None);
+        self.run_judge.show(
+            &self.hosts,
+            self.now,
+            None,
+            ObservedEvent::Drilled(Drill::FollowerCut { node: node.index() }),
+        );
+        self.begin_examination(ProbeSet::FollowerCut(node.index()));
+    }
+
+    fn cut_off_leader(&mut self, leader: HostId, epoch: Epoch) {
+        let notices_within = if self.foreign_nodes.keeps_kafkas_timers() {
+            resigns_within(&self.plan)
+        } else {
+            notices_within(&self.plan)
+        };
+        let (resigns_within, elected_within) =
+            (notices_within + self.foreign_nodes.rounding(), self.foreign_nodes.elected_within(&self.plan));
+        let drill = Drill::LeaderCut { node: leader.index(), epoch, resigns_within, elected_within };
+        self.cut_off(leader, resigns_within.max(elected_within) + prompt(&self.plan), Some(epoch));
+        self.run_judge.show(&self.hosts, self.now, None, ObservedEvent::Drilled(drill));
+        self.begin_examination(ProbeSet::LeaderCut(resigns_within));
+    }
+
+    fn cut_off(&mut self, node: HostId, at_most: Duration, led: Option<Epoch>) {
+        self.recorder.fault(self.now, None, || NodeFault::IsolationDrill.on(node.0));
+        for (from, to) in self.cut_links(node, led) {
+            self.network.cut(from, to);
+        }
+        self.ending.drills.stage = Stage::Cut { node, until: self.now + at_most, led };
+    }
+
+    /// Whether a node is still cut off. It is reconnected when its time is over. A leader is reconnected earlier, when
+    /// it has resigned and another node leads.
+    pub(crate) fn drill_lasts(&mut self) -> bool {
+        let Stage::Cut { node, until, led } = self.ending.drills.stage else { return false };
+        let has_another = led.is_some_and(|before| {
+            let leads = |view: &crate::raft::View<'_>| view.role == RoleKind::Leader;
+            let is_succeeded = |view: &crate::raft::View<'_>| leads(view) && view.epoch > before;
+            self.hosts.iter().filter_map(|host| host.view()).any(|view| is_succeeded(&view))
+                && !self.hosts[node].view().is_some_and(|view| leads(&view))
+        });
+        let has_answers = self.ending.examiner.as_ref().is_none_or(|examiner| examiner.is_done());
+        if self.now < until && !(has_another && has_answers) {
+            return true;
+        }
+        for (from, to) in self.cut_links(node, led) {
+            self.heal(from, to);
+        }
+        self.recorder.fault(self.now, None, || format!("n{} is reconnected", node.0));
+        self.run_judge.show(&self.hosts, self.now, None, ObservedEvent::Drilled(Drill::Healed));
+        self.ending.drills.stage = Stage::Over { since: self.now };
+        false
+    }
+
+    /// Both directions of the links that are cut. Observers go on fetching from a leader, because their fetches must not keep it in
+    /// office.
+    fn cut_links(&self, node: HostId, led: Option<Epoch>) -> Vec<(HostId, HostId)> {
+        let is_cut = |other: &HostId| *other != node && (led.is_none() || self.roster.is_voter(*other));
+        let others = self
+            .roster
+            .nodes()
+            .filter(is_cut)
+            .filter(|other| self.ending.drills.cut_only_from.is_none_or(|it| it == *other));
+        others.flat_map(|other| [(node, other), (other, node)]).collect()
+    }
+}
+
+/// Check-quorum gives a leader one and a half fetch timeouts after the last fetch. (Kafka:
+/// `LeaderState.CHECK_QUORUM_TIMEOUT_FACTOR`.)
+fn resigns_within(plan: &Plan) -> Duration {
+    by_any_clock(plan.settings.fetch_timeout * 3 / 2, Clocks::Slow, plan) + prompt(plan)
+}
+
+/// The time within which a node with its own timers notices that it is cut off.
+fn notices_within(plan: &Plan) -> Duration {
+    by_any_clock(plan.settings.election_timeout * 3, Clocks::Slow, plan) + prompt(plan)
+}
+
+/// A millisecond for each step and each sync of an election.
+const ROUNDING: Duration = Duration::from_millis(20);
+
+/// The most election rounds that followers need.
+const ELECTIONS: u32 = 4;
+
+#[cfg(test)]
+mod tests {
+    use crate::outcome::Verdict;
+    use crate::scenario::Scenario;
+    use crate::sim::runner::{RunOptions, run};
+
+    /// Runs the first seeds of a scenario. About half of them end with a handover.
+    fn all_pass(text: &str) {
+        let scenario = Scenario::parse("handover.json", text, &[]).expect("a scenario");
+        for seed in 1..=12 {
+            let outcome = run(&scenario.plan(seed, "handover"), RunOptions::default()).outcome;
+            assert_eq!(outcome.verdict, Verdict::Passed, "seed {seed} of {text}");
+        }
+    }
+
+    #[test]
+    fn a_leader_that_resigned_may_campaign_before_the_second_successor() {
+        all_pass(
+            r#"{
+                "about": "Voters that wait longer for their turn than for an election.", "version": 1, "voters": 4,
+                "settings": { "election_timeout": "100ms" }, "duration": "2s"
+            }"#,
+        );
+    }
+
+    #[test]
+    fn a_successor_that_has_restarted_may_be_told_twice() {
+        all_pass(
+            r#"{
+                "about": "The leader does not notice that its followers restart.", "version": 1, "voters": 3,
+                "settings": { "latency": "200us", "sync": "200us" },
+                "steps": [
+                    { "after": "3s", "do": { "crash": "followers" } },
+                    { "after": "30ms", "do": { "restart": "all" } }
+                ],
+                "duration": "5s"
+            }"#,
+        );
+    }
+}

@@ -1,0 +1,234 @@
+//! The examination of a quiet cluster: the examiner is one more client, and reports its findings to the judge.
+
+use std::sync::Arc;
+
+use crate::check::Examined;
+use crate::check::event::ObservedEvent;
+use crate::client::Input;
+use crate::examiner::truth::{Cleaning, StoredBatch, StoredSnapshot};
+use crate::examiner::{Examiner, Finding, ProbeSet, Truth};
+use crate::ids::Offset;
+use crate::log::{Cleanup, FileName, FileOp, FileRange};
+use crate::record::{Batches, Compression};
+use crate::scenario::script::moment::Task;
+use crate::sim::HostId;
+use crate::sim::disk::Disk;
+use crate::sim::drivers::ending::limits::prompt;
+use crate::sim::hosts::addresses::at_host;
+use crate::sim::hosts::config::{client_listener, listener};
+use crate::sim::net::{Arrival, Packet};
+use crate::sim::world::World;
+use crate::sim::world::storage::FAST_READ;
+
+impl World<'_> {
+    /// Lets the examiner send a set of requests. It knows the leader and the committed records.
+    pub(crate) fn begin_examination(&mut self, probes: ProbeSet) {
+        let Some(leader) = self.hosts.leader().filter(|_| !self.foreign_nodes.has_any()) else { return };
+        let Some(view) = self.hosts[leader].view() else { return };
+        let Some(config) = self.hosts[leader].node().map(|node| node.config()) else { return };
+        // The limit also counts the examiner's connections. Without room, its requests would wait behind those of clients.
+        // Hosts that have lost power send no close, so other nodes still count their old connections.
+        let half_open = self.roster.nodes().map(|node| self.network.connections.half_open(node)).max();
+        // With a second listener, each node keeps another connection for its calls about listeners.
+        let others = self.clients.len() + self.hosts.len() * self.plan.settings.listeners + half_open.unwrap_or(0);
+        // Later probes ask about batches of the first ones. If there was no room for those, there may be room now.
+        let lacks_first = probes != ProbeSet::Calm && self.ending.examiner.is_none();
+        if lacks_first || others + CONNECTIONS_TO_LEADER > config.connections_max {
+            let what = ObservedEvent::Examined { finding: None, prompt: self.ending.drills.answer_limit(&self.plan) };
+            return self.run_judge.show(&self.hosts, self.now, None, what);
+        }
+        let Some(voters) = self.run_judge.judge().ledger().voters(leader.index()) else { return };
+        let truth = Truth {
+            nodes: self
+                .hosts
+                .iter()
+                .map(|host| at_host(&host.addresses.listens_at, client_listener(&self.plan, host.id)).endpoint)
+                .collect(),
+            peers: self.hosts.iter().map(|host| host.peer_listener().endpoint).collect(),
+            peer_listener: listener(leader).name,
+            voters: voters.iter().map(|voter| voter.key).collect(),
+            leader: leader.index(),
+            epoch: view.epoch.as_i32(),
+            end: self.run_judge.judge().ledger().committed_end(),
+            topic: config.topic.to_string(),
+            topic_id: config.topic_id,
+            cluster: config.cluster_id.to_string(),
+            inflated_bytes_max: config.inflated_bytes_max,
+            batch_bytes_max: config.raft.batch_bytes_max,
+            connections_max: config.connections_max,
+            producers_max: config.raft.producers_max,
+            // Only the first probes ask about the log.
+            log: if probes == ProbeSet::Calm { stored_batches(&self.hosts[leader].disk) } else { Arc::default() },
+            now: self.hosts[leader].clock.read(self.now).wall,
+            variant: self.plan.seed,
+            cleaning: self.cleaning_of(leader).unwrap_or_default(),
+        };
+        let mut outputs = Vec::new();
+        let examiner = self.ending.examiner.get_or_insert_with(|| Examiner::of(truth.clone()));
+        if !examiner.is_done() {
+            // An answer is missing, which the judge reports.
+            return;
+        }
+        examiner.begin_set(self.now, truth, probes, &mut outputs);
+        self.ending.settle.examined_at = self.now;
+        let host = self.examiner_host();
+        outputs.into_iter().for_each(|output| self.client_output(host, output));
+    }
+
+    /// Delivers a packet to the examiner.
+    pub(crate) fn deliver_to_examiner(&mut self, arrival: Arrival) {
+        if self.try_deliver_to_spot_check(&arrival) {
+            return;
+        }
+        let connection = arrival.connection;
+        let input = match arrival.parcel {
+            Packet::Syn => return,
+            Packet::Accepted => Input::Opened { connection },
+            Packet::Frame { bytes, .. } => Input::Frame { connection, frame: bytes },
+            Packet::Closed => Input::Closed { connection },
+        };
+        let cleaning = self.ending.examiner.as_ref().and_then(|examiner| self.changed_cleaning(examiner.truth()));
+        let Some(examiner) = &mut self.ending.examiner else { return };
+        cleaning.into_iter().for_each(|cleaning| examiner.on_cleaning(cleaning));
+        let mut outputs = Vec::new();
+        let finding = examiner.step(self.now, input, &mut outputs);
+        let is_done = examiner.is_done();
+        let host = self.examiner_host();
+        outputs.into_iter().for_each(|output| self.client_output(host, output));
+        if let Some(finding) = finding {
+            self.ending.settle.examined_at = self.now;
+            self.found(finding);
+        }
+        if is_done {
+            let prompt = self.ending.drills.answer_limit(&self.plan);
+            self.run_judge.show(&self.hosts, self.now, None, ObservedEvent::Examined { finding: None, prompt });
+        }
+    }
+
+    /// Notes a file operation that extends the limits of a quiet cluster. A node syncs the indexes of each segment before it names a
+    /// snapshot, and the directory after it removes a segment (R14). Appends and votes wait behind these syncs (R1).
+    pub(crate) fn follow_segment_syncs(&mut self, host: HostId, op: &FileOp) {
+        let is_upkeep = match op {
+            FileOp::Sync { file: FileName::Index(_) | FileName::TimeIndex(_) } => {
+                self.hosts[host].disk.names.contains_key(&FileName::TAKEN_SNAPSHOT)
+            }
+            FileOp::Remove { file: FileName::Segment(_) } => self.hosts[host].task == Some(Task::Cleaning),
+            _ => false,
+        };
+        if is_upkeep && self.ending.settle.has_begun() {
+            self.ending.settle.segment_syncs.push(self.now);
+            let what = ObservedEvent::SegmentSync { within: self.plan.settings.sync.1 };
+            self.run_judge.show(&self.hosts, self.now, Some(host), what);
+        }
+    }
+
+    /// The leader's start and snapshots, if they differ from those that the examiner knows.
+    fn changed_cleaning(&self, truth: &Truth) -> Option<Cleaning> {
+        let replica = self.hosts[HostId(truth.leader as u32)].node()?.replica();
+        let known = truth.cleaning.snapshots.iter().map(|snapshot| snapshot.id);
+        let is_same =
+            replica.view().log_start == truth.cleaning.start && replica.snapshots().map(|(id, _)| id).eq(known);
+        if is_same { None } else { self.cleaning_of(HostId(truth.leader as u32)) }
+    }
+
+    /// The start and the snapshots that a node serves. The properties of storage compare them with its files.
+    fn cleaning_of(&self, node: HostId) -> Option<Cleaning> {
+        let (host, settings) = (&self.hosts[node], self.snapshots);
+        let replica = host.node()?.replica();
+        let start = replica.view().log_start;
+        let before = start.0.checked_sub(1).and_then(|last| self.run_judge.judge().ledger().committed_at(Offset(last)));
+        let first = host.marks.view().log.find(start).and_then(|index| host.marks.batch(&host.disk, index));
+        let stored = |(id, length)| {
+            let file = host.disk.load(FileRange { file: FileName::Snapshot(id), at: 0, length }).unwrap_or_default();
+            StoredSnapshot { id, file }
+        };
+        Some(Cleaning {
+            start,
+            may_move: settings.cleanup == Cleanup::Delete,
+            starts_with_zstd: first.is_some_and(|batch| batch.compression() == Some(Compression::Zstd)),
+            epoch_before: before.map_or(0, |mark| mark.epoch.as_i32()),
+            snapshots: replica.snapshots().map(stored).collect(),
+            chunk_bytes: settings.chunk_bytes,
+        })
+    }
+
+    fn found(&mut self, finding: Finding) {
+        let Finding { question, node, took, lie, read, flushed, may_wait } = finding;
+        let host = &self.hosts[HostId(node as u32)];
+        let durable = host.marks.view().durable_end();
+        let is_early = flushed.is_some_and(|end| end > durable);
+        let lie =
+            lie.or_else(|| is_early.then(|| format!("it is acknowledged, but the durable log ends at {durable}")));
+        let examined = Examined { question, node, took, lie };
+        // A search by time may read all segments one after another.
+        let reads = FAST_READ * host.disk.names.len() as u32;
+        let prompt = if may_wait { self.ending.drills.answer_limit(&self.plan) } else { prompt(&self.plan) + reads };
+        let syncs = self.ending.settle.segment_syncs.iter().rev().take_while(|&&at| self.now.since(at) <= took).count();
+        let prompt = prompt + self.plan.settings.sync.1 * syncs as u32;
+        let what = ObservedEvent::Examined { finding: Some(&examined), prompt };
+        self.run_judge.show(&self.hosts, self.now, None, what);
+        if let Some((from, batches, high_watermark)) = read {
+            let what = ObservedEvent::Consumed { from, batches: &batches, high_watermark };
+            self.run_judge.show(&self.hosts, self.now, None, what);
+        }
+    }
+
+    /// The examiner's host, after the last client.
+    pub(crate) fn examiner_host(&self) -> HostId {
+        HostId((self.hosts.len() + self.clients.len()) as u32)
+    }
+}
+
+/// The batches in the segments of a disk.
+fn stored_batches(disk: &Disk) -> Arc<[StoredBatch]> {
+    let mut stored = Vec::new();
+    for (file, length) in disk.listing().into_iter().filter(|(file, _)| matches!(file, FileName::Segment(_))) {
+        let bytes = disk.read(FileRange { file, at: 0, length });
+        stored.extend(Batches::of(&bytes).map_while(Result::ok).map(|batch| StoredBatch {
+            base: batch.base_offset(),
+            end: batch.end(),
+            epoch: batch.leader_epoch().as_i32(),
+            max_timestamp: batch.header.max_timestamp,
+        }));
+    }
+    stored.into()
+}
+
+/// The most connections that the examiner has to a leader at once.
+const CONNECTIONS_TO_LEADER: usize = 9;
+
+#[cfg(test)]
+mod tests {
+    use crate::outcome::Verdict;
+    use crate::scenario::Scenario;
+    use crate::sim::runner::{RunOptions, run};
+
+    #[test]
+    fn connections_for_calls_about_listeners_leave_no_room_for_the_examiner() {
+        let text = r#"{
+            "about": "Many nodes with two listeners.", "version": 1, "voters": 3, "observers": 5, "duration": "1s",
+            "settings": { "listeners": 2, "connections_max": 16 }
+        }"#;
+        let scenario = Scenario::parse("listeners.json", text, &[]).unwrap_or_else(|error| panic!("{error}"));
+        assert_eq!(run(&scenario.plan(2, "listeners"), RunOptions::default()).outcome.verdict, Verdict::Passed);
+    }
+
+    #[test]
+    fn connections_of_nodes_that_lost_power_leave_no_room_for_the_examiner() {
+        let crash = r#"{ "after": "1s", "do": { "crash": "followers", "lasting": "50ms" } }"#;
+        let text = format!(
+            r#"{{
+                "about": "Followers lose power again and again.", "version": 1, "voters": 3, "duration": "10s",
+                "settings": {{ "connections_max": 16 }},
+                "workload": [{{ "clients": 1, "kind": "append", "rate": "10/s" }}],
+                "steps": [{{ "after": "2s", "do": "heal" }}, {}]
+            }}"#,
+            [crash; 7].join(", ")
+        );
+        let scenario = Scenario::parse("power.json", &text, &[]).unwrap_or_else(|error| panic!("{error}"));
+        for seed in 1..=24 {
+            let outcome = run(&scenario.plan(seed, "power"), RunOptions::default()).outcome;
+            assert_eq!(outcome.verdict, Verdict::Passed, "seed {seed}");
+        }
+    }
+}

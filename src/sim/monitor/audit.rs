@@ -1,0 +1,155 @@
+//! Audits: at random times the recovery code reads a copy of a disk as a power loss would leave it, and the judge
+//! checks the result.
+//!
+//! An audit continues where the last one of that disk ended. It leaves out the segments that an earlier audit has read,
+//! as long as nothing has truncated or damaged them since ([`Marks::on_audited`]). The copy then looks like the
+//! directory of a node whose log begins at a snapshot, which recovery supports. So an audit costs as much as the newest
+//! segments, however long the log is.
+//!
+//! A log that is cleaned is short, so its audit reads all files, and recovers with the snapshots.
+//!
+//! [`Marks::on_audited`]: crate::sim::monitor::marks::Marks::on_audited
+
+use std::iter;
+use std::panic::{AssertUnwindSafe, catch_unwind};
+
+use crate::check::event::ObservedEvent;
+use crate::ids::Offset;
+use crate::log::checkpoint::{read_epochs, write_epochs};
+use crate::log::recovery::{Demand, RecoveryOptions};
+use crate::log::{Cleanup, Discarded, EpochIndex, EpochStart, FileName, FileOp, Recovered, Recovery, SnapshotSettings};
+use crate::sim::HostId;
+use crate::sim::disk::Disk;
+use crate::sim::hosts::config::crash_model;
+use crate::sim::image::imagine;
+use crate::sim::world::{World, panic_message};
+
+impl World<'_> {
+    /// Audits the disk of a node, once in so many calls.
+    pub(crate) fn maybe_audit(&mut self, host: HostId, once_in: u64) {
+        if !self.observers.audits.chance(1, once_in) {
+            return;
+        }
+        let state = &self.hosts[host];
+        let settings = Some(self.snapshots).filter(|settings| settings.cleanup == Cleanup::Delete);
+        let from = if settings.is_some() { Offset::ZERO } else { state.marks.audit_from() };
+        let mut image = imagine(&state.disk, from, crash_model(&self.plan), &mut self.observers.audits);
+        if !image.names.contains_key(&FileName::MetaProperties) {
+            return;
+        }
+        if from > Offset::ZERO {
+            trim_epochs(&mut image, from);
+        }
+        match recover_copy(image, self.hosts[host].recovery_options(&self.plan), settings) {
+            Ok((recovered, discarded)) => {
+                self.show_recovered(host, Offset::ZERO, &discarded);
+                let what = ObservedEvent::Audited { recovered: &recovered };
+                self.run_judge.show(&self.hosts, self.now, Some(host), what);
+                self.hosts[host].marks.on_audited();
+            }
+            Err(message) => self.node_panicked(host, &message),
+        }
+    }
+
+    /// Sometimes audits a running node of ours between two file operations, where real power losses seldom fall: after a removal
+    /// by cleaning, and in a dense run, whose logs are short, after any change of names.
+    pub(crate) fn maybe_audit_after(&mut self, host: HostId, op: &FileOp) {
+        let (state, is_dense) = (&self.hosts[host], self.plan.dense.every.is_some());
+        let once_in = match op {
+            _ if state.node().is_none() => return,
+            FileOp::Remove { file: FileName::Segment(_) } if is_dense => 1,
+            FileOp::Remove { .. } | FileOp::Rename { .. } if is_dense => NAMES_BETWEEN_AUDITS,
+            FileOp::Remove { file: FileName::Segment(_) }
+                if self.plan.snapshots.cleans && state.marks.covered() > Offset::ZERO =>
+            {
+                REMOVALS_BETWEEN_AUDITS
+            }
+            _ => return,
+        };
+        self.maybe_audit(host, once_in);
+    }
+}
+
+/// Lets the epoch checkpoint begin where the log does, as it is after a snapshot. One that cannot be read stays as it is.
+fn trim_epochs(image: &mut Disk, from: Offset) {
+    let Some(&number) = image.names.get(&FileName::LeaderEpochCheckpoint) else { return };
+    let Ok(epochs) = read_epochs(&image.files[number].cache) else { return };
+    let Some(epoch) = epochs.epoch_at(from) else { return };
+    let later = epochs.entries().iter().copied().filter(|entry| entry.start > from);
+    let kept = iter::once(EpochStart { epoch, start: from }).chain(later).collect();
+    let trimmed = EpochIndex::from_entries(kept).expect("invariant: the end of an index ascends as the index does");
+    image.files[number].settle(write_epochs(&trimmed).into_bytes());
+}
+
+/// The real recovery, run to its end over a copy of a disk.
+fn recover_copy(
+    mut disk: Disk,
+    options: RecoveryOptions,
+    snapshots: Option<SnapshotSettings>,
+) -> Result<(Recovered, Vec<Discarded>), String> {
+    let recovered = catch_unwind(AssertUnwindSafe(|| {
+        let mut recovery = match snapshots {
+            Some(settings) => Recovery::with_snapshots(&disk.listing(), options, settings),
+            None => Recovery::new(&disk.listing(), options),
+        };
+        loop {
+            match recovery.demand() {
+                Ok(Demand::Read(range)) => recovery.supply(disk.read(range)),
+                Ok(Demand::File(op)) => disk.carry_out(&op),
+                Ok(Demand::Finished) => {
+                    let discarded = recovery.discarded().to_vec();
+                    return Ok((recovery.finish().0, discarded));
+                }
+                Err(error) => return Err(format!("after a power loss the node would refuse to start: {error}")),
+            }
+        }
+    }));
+    recovered.unwrap_or_else(|panic| Err(panic_message(&*panic)))
+}
+
+/// The mean number of rises of a high watermark between two audits. Each audit reads the newest segments, so they must
+/// be rare.
+pub(crate) const COMMITS_BETWEEN_AUDITS: u64 = 100;
+
+/// The mean number of truncations between two audits. The traces of a truncation on disk are soon covered by newer records.
+pub(crate) const TRUNCATIONS_BETWEEN_AUDITS: u64 = 4;
+
+const REMOVALS_BETWEEN_AUDITS: u64 = 8;
+const NAMES_BETWEEN_AUDITS: u64 = 24;
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::scenario::Scenario;
+    use crate::sim::image::CrashModel;
+    use crate::sim::monitor::recorder::Trace;
+    use crate::time::Instant;
+
+    /// However long the log gets, an audit reads its newest segments only, and finds in them what a whole one does.
+    #[test]
+    fn an_audit_goes_on_where_the_last_one_ended() {
+        let text = r#"{
+            "about": "A log of many segments.", "version": 1, "voters": 3, "duration": "60s",
+            "settings": { "segment_bytes": 16384 },
+            "workload": [{ "clients": 2, "kind": "append", "rate": "50/s" }],
+            "faults": { "torn": "strong", "lost_sectors": "strong" }
+        }"#;
+        let plan = Scenario::parse("audits.json", text, &[]).expect("a scenario").plan(1, "audits");
+        let mut world = World::of(&plan, Trace::Digest, crate::sim::foreign::ForeignNodes::none());
+        world.begin();
+        while world.step(Some(Instant(60_000_000_000))) {}
+        for host in world.hosts.iter() {
+            let from = host.marks.audit_from();
+            let mut recover = |from: Offset| {
+                let mut image = imagine(&host.disk, from, CrashModel::default(), &mut world.observers.audits);
+                trim_epochs(&mut image, from);
+                recover_copy(image, host.recovery_options(&plan), None).expect("the directory is sound").0
+            };
+            let (whole, newest) = (recover(Offset::ZERO), recover(from));
+            assert!(newest.tail.len() * 4 < whole.tail.len(), "{} of {}", newest.tail.len(), whole.tail.len());
+            assert_eq!((newest.start, newest.end, newest.flushed), (from, whole.end, whole.flushed.max(from)));
+            assert_eq!((newest.cuts, newest.recovering), (whole.cuts, whole.recovering));
+            assert!(whole.tail.ends_with(&newest.tail));
+        }
+    }
+}

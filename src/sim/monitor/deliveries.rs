@@ -1,0 +1,137 @@
+//! Shows the judge the messages that reach a node from its peers, and the requests whose answers must follow from them.
+
+use bytes::Bytes;
+use litemap::LiteMap;
+
+use crate::check::deliveries::{Content, Delivery};
+use crate::check::event::ObservedEvent;
+use crate::check::step::{ClientRequest, ResponseFrame};
+use crate::client::quorum_info::{self, Versions};
+use crate::ids::{Offset, ReplicaId, ReplicaKey};
+use crate::node::wire::peer_request::DecodedFrame;
+use crate::protocol::codec::RequestStart;
+use crate::protocol::{Api, ConnectionId, errors};
+use crate::raft::message::{ErrorCode, FetchRequest, Fetched, Request, Response, ResponseBody};
+use crate::sim::HostId;
+use crate::sim::monitor::client_frames::{self, ToClient};
+use crate::sim::monitor::snapshot_frames::SnapshotFrame;
+use crate::sim::net::Arrival;
+use crate::sim::world::World;
+use crate::time::Instant;
+
+/// The times that frames do not carry.
+#[derive(Debug, Default)]
+pub(crate) struct FrameTimes {
+    /// When each node has sent its last Fetch. It has one under way at a time.
+    pub fetches: LiteMap<HostId, Instant>,
+    /// The correlation id and the arrival of a client's read of the log's end, by node and connection.
+    reads: LiteMap<(HostId, ConnectionId), (i32, Instant)>,
+}
+
+impl FrameTimes {
+    /// Forgets the connections of a node that went down.
+    pub fn forget(&mut self, host: HostId) {
+        self.reads.retain(|&(of, _), _| of != host);
+    }
+}
+
+impl World<'_> {
+    /// Shows a frame that reaches a node, if the judge has a use for it.
+    pub(crate) fn show_arrival(
+        &mut self,
+        arrival: &Arrival,
+        frame: &Bytes,
+        decoded: Option<&DecodedFrame>,
+        of_snapshot: Option<&SnapshotFrame>,
+    ) {
+        let Arrival { host, from, connection, .. } = *arrival;
+        if host.index() >= self.hosts.len() {
+            return;
+        }
+        if from.index() >= self.hosts.len() {
+            return self.client_request_arrives((from, host), connection, frame);
+        }
+        let peer = ReplicaKey::of(ReplicaId(from.0));
+        let sent_at = self.observers.frame_times.fetches.get(&from).copied().unwrap_or_default();
+        let of = |sender, epoch, content| Delivery { sender, epoch: Some(epoch), sent_at, content };
+        let delivery = match (decoded, of_snapshot) {
+            (Some(DecodedFrame::Request(asked)), _) => match &asked.request {
+                Request::Fetch(fetch) => fetch.replica.map(|key| of(key, fetch.epoch, position_of(fetch))),
+                _ => None,
+            },
+            (Some(DecodedFrame::Response(response)), _) => {
+                commit_in(response).map(|end| of(peer, response.epoch, Content::Commit(end)))
+            }
+            (_, Some(SnapshotFrame::Request(asked))) => {
+                asked.fetch().replica.map(|key| of(key, asked.epoch, Content::Nothing))
+            }
+            _ => self.foreign_nodes.labels.delivery((from, host), frame),
+        };
+        if let Some(delivery) = &delivery {
+            self.run_judge.show(&self.hosts, self.now, Some(host), ObservedEvent::Delivered(delivery));
+        }
+    }
+
+    /// Shows that a response to another node's Fetch leaves, which cannot be decoded.
+    pub(crate) fn show_unreadable_fetch_answer(&mut self, sender: HostId, follower: HostId) {
+        if follower.index() < self.hosts.len() {
+            let what = ObservedEvent::AnsweredUnreadably { follower: follower.index() };
+            self.run_judge.show(&self.hosts, self.now, Some(sender), what);
+        }
+    }
+
+    /// The reads of another core are shown when the core gets them.
+    fn client_request_arrives(&mut self, (client, node): (HostId, HostId), connection: ConnectionId, frame: &Bytes) {
+        let Ok(RequestStart { key, correlation, .. }) = RequestStart::parse(frame) else { return };
+        let what = match Api::find(key) {
+            Some(Api::DescribeQuorum) if self.is_operator(client) => ObservedEvent::DescribeArrived,
+            Some(Api::ListOffsets) if self.hosts[node].node().is_some() && client_frames::reads_end(frame) => {
+                self.observers.frame_times.reads.insert((node, connection), (correlation, self.now));
+                ObservedEvent::ReadArrived
+            }
+            _ => return,
+        };
+        self.run_judge.show(&self.hosts, self.now, Some(node), what);
+    }
+
+    /// Shows a frame that leaves for a client, if it answers one of those requests.
+    pub(crate) fn show_response(&mut self, (node, client): (HostId, HostId), connection: ConnectionId, frame: &Bytes) {
+        if self.is_operator(client) {
+            let quorum = quorum_info::read_quorum(Versions::WITH_DIRECTORIES, frame.clone()).ok();
+            return self.run_judge.show_after_look(
+                &self.hosts,
+                self.now,
+                node,
+                ObservedEvent::Described(quorum.as_ref()),
+            );
+        }
+        let reads = &mut self.observers.frame_times.reads;
+        let Some(&(correlation, arrived_at)) = reads.get(&(node, connection)) else { return };
+        if !frame.starts_with(&correlation.to_be_bytes()) {
+            return;
+        }
+        reads.remove(&(node, connection));
+        if ToClient(frame).read(&ClientRequest::ListOffsets { epoch: None }).is_some_and(|it| it.error == errors::NONE)
+        {
+            self.run_judge.show(&self.hosts, self.now, Some(node), ObservedEvent::ReadAnswered { arrived_at });
+        }
+    }
+}
+
+fn position_of(fetch: &FetchRequest) -> Content {
+    match fetch.offset {
+        Some(offset) if fetch.last_epoch == Some(fetch.epoch) => Content::Match(offset),
+        Some(offset) => Content::Position(offset),
+        None => Content::Nothing,
+    }
+}
+
+/// The end of the records that a follower may take as committed after this response.
+fn commit_in(response: &Response) -> Option<Offset> {
+    let (ErrorCode::None, ResponseBody::Fetch(fetch)) = (response.error, &response.body) else { return None };
+    match fetch.found {
+        Fetched::Records(_) => fetch.high_watermark,
+        Fetched::Snapshot(id) => Some(id.end),
+        Fetched::Diverging { .. } => None,
+    }
+}

@@ -1,0 +1,261 @@
+//! Follows the requests that nodes and clients repeat, and the answers that they get.
+//!
+//! After a violation, the recent ones enter the trace, so that a report can name the repeated ones. The reason for a refused vote
+//! comes from the voter's state at the time of its answer. All of this runs only if the run is recorded.
+
+use std::collections::{BTreeMap, VecDeque};
+use std::time::Duration;
+
+use bytes::Bytes;
+
+use crate::check::Evidence;
+use crate::check::step::{ClientRequest, ResponseFrame};
+use crate::ids::{Epoch, Offset};
+use crate::protocol::codec::RequestStart;
+use crate::protocol::maintenance::api_name;
+use crate::protocol::{Api, errors};
+use crate::raft::RoleKind;
+use crate::raft::message::{ErrorCode, Request, ResponseBody};
+use crate::sim::HostId;
+use crate::sim::monitor::client_frames::{self, ToClient};
+use crate::sim::monitor::peer_requests::{PeerMessage, describe_answer};
+use crate::sim::world::World;
+use crate::time::Instant;
+use crate::trace::Place;
+use crate::trace::phrase;
+use crate::trace::states::{Purpose, Wait};
+
+/// The requests of the running processes.
+#[derive(Debug, Default)]
+pub(crate) struct Exchanges(BTreeMap<Route, Exchange>);
+
+/// Requests of one kind from one host to another.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct Route {
+    pub from: HostId,
+    /// `None` if no node listens at the address.
+    pub to: Option<HostId>,
+    pub purpose: Purpose,
+    /// The name of the API, the kind of a label, or the address of a connection.
+    pub name: String,
+}
+
+#[derive(Debug, Default)]
+struct Exchange {
+    /// The last requests, the newest first.
+    sent: VecDeque<Sent>,
+    text: String,
+    ballot: Option<Ballot>,
+    /// The last answer, with its time.
+    answer: Option<(Instant, Answer)>,
+}
+
+#[derive(Clone, Copy, Debug)]
+struct Sent {
+    at: Instant,
+    correlation: Option<i32>,
+    of_client: Option<ClientRequest>,
+}
+
+/// The claims in a request for a vote.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Ballot {
+    pub epoch: Epoch,
+    /// The last epoch and the end of the candidate's log.
+    pub log: (Epoch, Offset),
+}
+
+#[derive(Debug)]
+pub(crate) enum Answer {
+    /// A client has got what it asked for, so it does not wait.
+    Served,
+    /// The rest of a sentence about the receiver.
+    Reaction(String),
+}
+
+impl Exchanges {
+    /// A request leaves.
+    pub fn on_request(&mut self, route: Route, now: Instant, text: &str, ballot: Option<Ballot>) {
+        self.enter(route, Sent { at: now, correlation: None, of_client: None }, text, ballot);
+    }
+
+    /// The receiver answers a request.
+    pub fn on_answer(&mut self, route: &Route, now: Instant, answer: Answer) {
+        if let Some(exchange) = self.0.get_mut(route) {
+            exchange.answer = Some((now, answer));
+        }
+    }
+
+    /// A connection is up, so the attempts to make it are over.
+    pub fn on_connected(&mut self, from: HostId, to: HostId) {
+        self.0.retain(|route, _| (route.from, route.to, route.purpose) != (from, Some(to), Purpose::Connection));
+    }
+
+    /// Forgets the requests of a process that has ended.
+    pub fn forget(&mut self, host: HostId) {
+        self.0.retain(|route, _| route.from != host);
+    }
+
+    fn enter(&mut self, route: Route, sent: Sent, text: &str, ballot: Option<Ballot>) {
+        let exchange = self.0.entry(route).or_default();
+        exchange.sent.push_front(sent);
+        exchange.sent.truncate(SENT_MAX);
+        text.clone_into(&mut exchange.text);
+        exchange.ballot = ballot;
+    }
+
+    /// The newest request between these hosts that has this correlation id.
+    fn find(&self, from: HostId, to: HostId, correlation: i32) -> Option<(Route, Sent)> {
+        let between = self.0.iter().filter(|(route, _)| (route.from, route.to) == (from, Some(to)));
+        let all = between.flat_map(|(route, exchange)| exchange.sent.iter().map(move |sent| (route, *sent)));
+        let found = all.filter(|(_, sent)| sent.correlation == Some(correlation)).max_by_key(|(_, sent)| sent.at);
+        found.map(|(route, sent)| (route.clone(), sent))
+    }
+}
+
+impl World<'_> {
+    /// Follows a node's attempt to connect.
+    pub(crate) fn follow_connect(&mut self, from: HostId, to: Option<HostId>, address: impl FnOnce() -> String) {
+        if self.recorder.is_on() {
+            let route = Route { from, to, purpose: Purpose::Connection, name: address() };
+            self.observers.exchanges.on_request(route.clone(), self.now, &route.name, None);
+        }
+    }
+
+    /// Follows a request of Kafka's protocol, and returns its text for the trace.
+    pub(crate) fn follow_request(
+        &mut self,
+        (from, to): (HostId, Option<HostId>),
+        frame: &Bytes,
+        heard: &PeerMessage,
+        text: String,
+    ) -> String {
+        let (Ok(start), Some(_)) = (RequestStart::parse(frame), to) else { return text };
+        let name = self.request_name(start.key);
+        let request = if let PeerMessage::Asked(asked) = heard { Some(&asked.request) } else { None };
+        let (purpose, ballot) = match request {
+            Some(Request::Vote(vote)) => {
+                let log = (vote.last_epoch.unwrap_or_default(), vote.last_offset.unwrap_or_default());
+                (if vote.pre_vote { Purpose::PreVote } else { Purpose::Vote }, Some(Ballot { epoch: vote.epoch, log }))
+            }
+            _ => (Purpose::Other, None),
+        };
+        let text = if self.speaks_kafka() { text } else { phrase::client_request(name, start.correlation) };
+        let of_client = (from.index() >= self.hosts.len()).then(|| client_frames::request(frame)).flatten();
+        let sent = Sent { at: self.now, correlation: Some(start.correlation), of_client };
+        let shown = if phrase::request_correlation(&text).is_some() { name } else { &text };
+        self.observers.exchanges.enter(Route { from, to, purpose, name: name.to_owned() }, sent, shown, ballot);
+        text
+    }
+
+    /// Follows a response of Kafka's protocol, and returns its text for the trace. `text` is that of a decoded response.
+    pub(crate) fn follow_response(
+        &mut self,
+        (from, to): (HostId, Option<HostId>),
+        frame: &Bytes,
+        heard: &PeerMessage,
+        text: Option<String>,
+    ) -> String {
+        let correlation = frame.first_chunk().map(|number| i32::from_be_bytes(*number));
+        let asked = to.zip(correlation).and_then(|(to, number)| self.observers.exchanges.find(to, from, number));
+        let (Some((route, sent)), Some(correlation)) = (asked, correlation) else {
+            return text.unwrap_or_else(|| describe_answer(frame));
+        };
+        let error = sent.of_client.and_then(|request| ToClient(frame).read(&request)).map(|response| response.error);
+        let error = error.filter(|error| *error != errors::NONE);
+        let error = error.map(|error| if self.speaks_kafka() { errors::name(error) } else { "an error".to_owned() });
+        let decoded = if let PeerMessage::Answered(_, it) = heard { Some((&it.body, it.error)) } else { None };
+        let answer = match (decoded, &text, &error) {
+            (Some((ResponseBody::Vote { granted }, ErrorCode::None)), ..) => self.vote_answer(&route, *granted),
+            (_, Some(answer), _) | (.., Some(answer)) => Answer::Reaction(format!("answers {answer}")),
+            _ => Answer::Served,
+        };
+        self.observers.exchanges.on_answer(&route, self.now, answer);
+        text.unwrap_or_else(|| phrase::named_response(&route.name, correlation, error))
+    }
+
+    /// The answer of a voter to the last request on this route.
+    pub(crate) fn vote_answer(&self, route: &Route, is_granted: bool) -> Answer {
+        Answer::Reaction(match self.reason_to_refuse(route) {
+            _ if is_granted => "grants it".to_owned(),
+            Some(reason) => format!("refuses, because {reason}"),
+            None => "refuses, although its state shows no reason".to_owned(),
+        })
+    }
+
+    /// The requests of the last few election rounds that have not simply succeeded.
+    pub(crate) fn waits(&self) -> Vec<Wait> {
+        let settings = &self.plan.settings;
+        let recent = (settings.election_timeout * 2 + settings.fetch_timeout) * 2 + settings.request_timeout;
+        let wait = |(route, exchange): (&Route, &Exchange)| {
+            let times = exchange.sent.iter().map(|sent| sent.at).take_while(|at| self.now.since(*at) <= recent);
+            let times = Vec::from_iter(times);
+            let (&sent_at, &first) = times.first().zip(times.last())?;
+            // The answer to the last request may be on its way.
+            let reaction = match &exchange.answer {
+                Some((at, answer)) if *at >= times[1.min(times.len() - 1)] => match answer {
+                    Answer::Served => return None,
+                    Answer::Reaction(reaction) => reaction.clone(),
+                },
+                _ => self.silence(route),
+            };
+            let every =
+                sent_at.since(first).checked_div(times.len() as u32 - 1).filter(|every| *every > Duration::ZERO);
+            let (from, to) = (self.hosts.place(route.from), route.to.map_or(Place::World, |to| self.hosts.place(to)));
+            Some(Wait { from, to, purpose: route.purpose, request: exchange.text.clone(), sent_at, every, reaction })
+        };
+        self.observers.exchanges.0.iter().filter_map(wait).collect()
+    }
+
+    /// The reaction of a receiver that has sent no answer.
+    fn silence(&self, route: &Route) -> String {
+        let Some(to) = route.to.filter(|to| to.index() < self.hosts.len()) else { return "listens there".to_owned() };
+        match self.reason_to_refuse(route) {
+            _ if !self.hosts[to].is_up() => "is down".to_owned(),
+            _ if self.hosts[to].is_paused => "is paused".to_owned(),
+            _ if self.network.is_cut(route.from, to) || self.network.is_cut(to, route.from) => "is cut off".to_owned(),
+            Some(reason) => format!("does not answer, and {reason}"),
+            None if route.purpose == Purpose::Connection => "has not accepted".to_owned(),
+            None if route.purpose == Purpose::Message => String::new(),
+            None => "has not answered".to_owned(),
+        }
+    }
+
+    /// The first reason in the receiver's state to refuse the last request for a vote on this route.
+    fn reason_to_refuse(&self, route: &Route) -> Option<String> {
+        let Ballot { epoch, log } = self.observers.exchanges.0.get(route)?.ballot?;
+        let host = self.hosts.get(route.to?.index())?;
+        let view = host.view()?;
+        let own = host.marks.view().log.last().map(|mark| (mark.epoch, mark.end)).unwrap_or_default();
+        let other_vote = view.vote.filter(|key| key.id.0 != route.from.0 && route.purpose == Purpose::Vote);
+        Some(match (other_vote, view.leader) {
+            _ if view.epoch > epoch => format!("it is in the later epoch {}", view.epoch),
+            _ if view.is_recovering || view.is_unsure => "it has lost data and has not recovered".to_owned(),
+            _ if own.0 > log.0 => format!("its log ends in the later epoch {}", own.0),
+            _ if own > log => format!("its log is longer, up to {}", own.1),
+            _ if view.role == RoleKind::Leader => "it leads".to_owned(),
+            (Some(vote), _) if view.epoch == epoch => format!("it has voted for n{}", vote.id),
+            (_, Some(leader)) if view.role == RoleKind::Follower => format!("it follows n{leader}"),
+            _ => return None,
+        })
+    }
+
+    /// The clients of a core with its own protocol speak Kafka's only with the simulator, so its user must not see these names.
+    fn request_name(&self, key: i16) -> &'static str {
+        match Api::find(key) {
+            _ if self.speaks_kafka() => api_name(key).unwrap_or("an unknown request"),
+            Some(Api::Produce) => "append",
+            Some(Api::Fetch) => "read",
+            Some(Api::ListOffsets) => "read of the log's end",
+            Some(Api::Metadata) => "query for the leader",
+            _ => "handshake",
+        }
+    }
+
+    pub(crate) fn speaks_kafka(&self) -> bool {
+        self.foreign_nodes.evidence.has(Evidence::WIRE)
+    }
+}
+
+/// More than the requests that a producer has in flight.
+const SENT_MAX: usize = 8;

@@ -1,0 +1,165 @@
+//! Passes the events of a run to the judge, with the state of the disks at that time.
+
+use crate::check::event::{Observation, ObservedEvent};
+use crate::check::{self, Canary, Detailed, Details, DiskView, Disks, End, Judge, Options, Violation};
+use crate::digest::Digest;
+use crate::outcome::Verdict;
+use crate::plant::Plant;
+use crate::prng::Prng;
+use crate::scenario::drawn::Plan;
+use crate::sim::HostId;
+use crate::sim::hosts::Host;
+use crate::sim::monitor::circumstances::{self, Circumstances};
+use crate::time::Instant;
+
+pub use crate::compat::sim::run_judge::*;
+
+/// The judge, and the first violation it found.
+#[derive(Debug)]
+pub struct RunJudge {
+    pub(crate) judge: Judge,
+    found: Option<Detailed>,
+    /// Why the run is undecided, if it is.
+    undecided: Option<String>,
+    /// Whether a warning counts as a violation.
+    is_strict: bool,
+    /// Only in a run with another core.
+    circumstances: Option<Circumstances>,
+}
+
+impl RunJudge {
+    /// A judge that has seen no event.
+    pub fn new(options: &Options) -> RunJudge {
+        RunJudge { judge: Judge::of_all(options), found: None, undecided: None, is_strict: false, circumstances: None }
+    }
+
+    /// The judge of a plan.
+    pub(crate) fn of(plan: &Plan) -> RunJudge {
+        let circumstances = (!plan.cores.is_empty()).then(|| Circumstances::new(plan));
+        RunJudge { is_strict: plan.strict, circumstances, ..RunJudge::new(&judge_options(plan)) }
+    }
+
+    /// A node has the core of the upgrade from now on.
+    pub(crate) fn note_upgrade(&mut self, host: HostId) {
+        self.circumstances.iter_mut().for_each(|circumstances| circumstances.on_upgrade(host.index()));
+    }
+
+    /// Shows the judge what happened on a host, or on none.
+    pub(crate) fn show(&mut self, hosts: &[Host], at: Instant, host: Option<HostId>, what: ObservedEvent<'_>) {
+        if self.found.is_some() {
+            return;
+        }
+        let node = host.map_or(Observation::NO_NODE, HostId::index);
+        let host = hosts.get(node);
+        let incarnation = host.map_or(0, |host| host.starts.saturating_sub(1));
+        if let (Some(circumstances), Some(host)) = (&mut self.circumstances, host) {
+            circumstances.on_event(host, &what);
+        }
+        let observation = Observation { at, node, incarnation, disks: &HostDisks(hosts), what };
+        let found = self.judge.show(&observation);
+        if self.is_strict
+            && let Some(warning) = self.judge.warnings.first()
+        {
+            self.accuse(warning);
+        } else if let Some(found) = found {
+            self.accuse(found);
+        }
+    }
+
+    /// Shows the judge a look at a node, and then an output of its core. A node without a view is not shown.
+    pub(crate) fn show_after_look(&mut self, hosts: &[Host], at: Instant, host: HostId, what: ObservedEvent<'_>) {
+        let Some(view) = &hosts[host.index()].view() else { return };
+        self.show(hosts, at, Some(host), ObservedEvent::Stepped { view });
+        self.show(hosts, at, Some(host), what);
+    }
+
+    /// Like [`Self::accuse`], unless the scenario waives the property or the kind. Returns whether the violation counts.
+    pub(crate) fn violate(&mut self, found: Detailed) -> bool {
+        let is_waived = self.judge.warnings.is_waived(&found);
+        if !is_waived {
+            self.accuse(found);
+        }
+        !is_waived
+    }
+
+    /// Like [`Self::violate`], for a violation that counts only in a strict run, and otherwise is a warning.
+    pub(crate) fn warn(&mut self, found: Detailed) -> bool {
+        self.judge.warnings.add(found.clone());
+        self.is_strict && self.violate(found)
+    }
+
+    /// The violations that did not count.
+    pub(crate) fn warnings(&self) -> Vec<Detailed> {
+        if self.is_strict { Vec::new() } else { self.judge.warnings.all() }
+    }
+
+    /// Reports a violation that the simulator itself has found.
+    pub fn accuse(&mut self, mut found: Detailed) {
+        if let (Some(circumstances), Some(details)) = (&self.circumstances, &mut found.details) {
+            let fact = circumstances.fact(found.violation.node, details);
+            details.facts = std::mem::take(&mut details.facts).with(circumstances::FACT, Some(fact));
+        }
+        self.found.get_or_insert(found);
+    }
+
+    /// Ends the run as undecided.
+    pub fn give_up(&mut self, why: String) {
+        self.undecided.get_or_insert(why);
+    }
+
+    /// Whether the run is decided, so that later events are not judged.
+    pub fn is_over(&self) -> bool {
+        self.found.is_some() || self.undecided.is_some()
+    }
+
+    /// Judges the end, unless a violation has ended the run already.
+    pub fn close(&mut self, end: &End<'_>) {
+        if self.found.is_none()
+            && let Some(found) = self.judge.finish_in_detail(end)
+        {
+            self.accuse(found);
+        }
+    }
+
+    /// The first violation.
+    pub fn violation(&self) -> Option<&Violation> {
+        self.found.as_ref().map(|found| &found.violation)
+    }
+
+    /// The violation as data.
+    pub fn details(&self) -> Option<&Details> {
+        self.found.as_ref()?.details.as_ref()
+    }
+
+    /// The verdict on the run.
+    pub fn verdict(&self) -> Verdict {
+        match (self.violation(), self.undecided.clone().or_else(|| self.judge.undecided())) {
+            (Some(violation), _) => Verdict::Violated(violation.clone()),
+            (None, Some(why)) => Verdict::Undecided(why),
+            (None, None) => Verdict::Passed,
+        }
+    }
+
+    /// The judge.
+    pub fn judge(&self) -> &Judge {
+        &self.judge
+    }
+}
+
+fn judge_options(plan: &Plan) -> Options {
+    let sings = plan.plants.contains(Plant::Canary) && Prng::new(plan.seed, Digest::of(b"canary")).chance(1, 100);
+    let is_in_the_way = |name: &&str| plan.expect.violates.as_deref().is_some_and(|expected| expected != *name);
+    let of_steps = check::judging(check::Subject::Steps);
+    let waive = plan.waive.iter().cloned().chain(of_steps.filter(is_in_the_way).map(str::to_owned));
+    Options { waive: waive.collect(), canary: if sings { Canary::Sings } else { Canary::Silent } }
+}
+
+/// The disks of the hosts, as the judge sees them.
+#[derive(Debug)]
+struct HostDisks<'a>(&'a [Host]);
+
+impl Disks for HostDisks<'_> {
+    fn of(&self, node: usize) -> Option<DiskView<'_>> {
+        self.0.get(node).map(|host| host.marks.view())
+    }
+}
