@@ -16,6 +16,8 @@ mod imports;
 mod old_paths;
 #[path = "tidy/shape.rs"]
 mod shape;
+#[path = "tidy/simulator.rs"]
+mod simulator;
 #[path = "tidy/source.rs"]
 mod source;
 
@@ -53,6 +55,13 @@ fn obeyed_everywhere(law: fn(&[Source]) -> Vec<Breach>) {
 #[test]
 fn modules_depend_only_on_the_rows_above() {
     obeyed(imports::modules(&CRATE));
+}
+
+#[test]
+fn the_simulator_has_parts() {
+    obeyed(simulator::parts_stay_apart(&CRATE));
+    obeyed(simulator::world_stays_small(&CRATE));
+    obeyed(simulator::faults_take_effect_in_one_place(&CRATE));
 }
 
 #[test]

@@ -14,7 +14,7 @@
 //! | `node/`, `server/` | `Output`, and the requests to peers | `node::output` |
 //! | `client/` | the requests and responses of a session | `client::message` |
 //! | `check/` | `ObservedEvent`, `Property` | `check::event`, `check::property` |
-//! | `sim/` | `Host`, the outputs of another core | `sim::hosts`, `sim::foreign::answer` |
+//! | `sim/` | `Host`, `Clients`, `ScheduledEvent`, the outputs of another core | `sim::hosts`, `Workload`, `sim::scheduled`, `sim::foreign::answer` |
 //! | `campaign/` | the faults and rounds of a torture | `lab::torture` |
 //! | `known`, `foreign/` | `Known`, and a list of known findings for each version of a core | `campaign::FindingList` |
 //! | `plants`, `sweeps` | `Quirk`, `SweepOptions` | `Plant`, `SweepSettings` |

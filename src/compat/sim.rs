@@ -1,8 +1,10 @@
 //! Old paths and names in `sim`.
 
 pub(crate) mod answers;
+mod drivers;
 mod faults;
 pub(crate) mod host;
+pub(crate) mod scheduled;
 
 use crate::compat::plan::network::{Network, WorldContext};
 use crate::compat::plan::plan::Plan;
@@ -22,7 +24,7 @@ pub(crate) mod disk {
 
 pub(crate) mod fault_counts {
     #[doc(hidden)]
-    pub use crate::sim::faults::fault_counts::FaultCounts as Doses;
+    pub use crate::sim::cluster::faults::fault_counts::FaultCounts as Doses;
 }
 
 pub(crate) mod image {
@@ -73,26 +75,28 @@ pub(crate) mod root {
         pub use crate::sim::{Finished, RunOptions};
     }
     #[doc(hidden)]
+    pub use crate::compat::sim::world::crashes as falls;
+    #[doc(hidden)]
+    pub use crate::compat::sim::world::files_at_rest as shelf;
+    #[doc(hidden)]
+    pub use crate::compat::sim::world::rot;
+    #[doc(hidden)]
+    pub use crate::compat::sim::world::{boot, clients, storage};
+    #[doc(hidden)]
     pub use crate::sim::WorldSize as Holdings;
+    pub use crate::sim::cluster::faults::fault_counts;
+    #[doc(hidden)]
+    pub use crate::sim::cluster::faults::fault_counts as doses;
     #[doc(hidden)]
     pub use crate::sim::drivers::ending::drills;
     #[doc(hidden)]
     pub use crate::sim::drivers::ending::examination;
     #[doc(hidden)]
-    pub use crate::sim::drivers::ending::files_at_rest as shelf;
-    #[doc(hidden)]
     pub use crate::sim::drivers::ending::settle;
     #[doc(hidden)]
-    pub use crate::sim::faults::crashes as falls;
-    pub use crate::sim::faults::fault_counts;
+    pub use crate::sim::drivers::nemesis::nemesis;
     #[doc(hidden)]
-    pub use crate::sim::faults::fault_counts as doses;
-    #[doc(hidden)]
-    pub use crate::sim::faults::nemesis;
-    #[doc(hidden)]
-    pub use crate::sim::faults::rot;
-    #[doc(hidden)]
-    pub use crate::sim::faults::script;
+    pub use crate::sim::drivers::script::script;
     pub use crate::sim::monitor::audit;
     pub use crate::sim::monitor::coverage;
     pub use crate::sim::monitor::marks;
@@ -104,7 +108,7 @@ pub(crate) mod root {
     #[doc(hidden)]
     pub use crate::sim::monitor::run_judge as court;
     #[doc(hidden)]
-    pub use crate::sim::world::{boot, clients, size as holdings, storage};
+    pub use crate::sim::world::size as holdings;
 }
 
 pub(crate) mod peer_requests {
@@ -120,31 +124,50 @@ pub(crate) mod run_judge {
 
 pub(crate) mod world {
     pub use crate::compat::plan::script::EnactedAction;
+    pub use crate::compat::sim::scheduled::ScheduledEvent;
+    pub use crate::sim::client_hosts::CLIENTS_MAX;
     pub use crate::sim::drivers::ending::drills;
     pub use crate::sim::drivers::ending::examination;
-    pub use crate::sim::drivers::ending::files_at_rest;
     pub use crate::sim::drivers::ending::settle;
-    pub use crate::sim::faults::awaited_role;
-    pub use crate::sim::faults::crashes;
+    pub use crate::sim::drivers::nemesis::awaited_role;
+    /// The clients of a world.
+    pub mod clients {
+        pub use crate::compat::sim::drivers::Clients;
+    }
+    // These modules have never had a public item.
     #[doc(hidden)]
-    pub use crate::sim::faults::crashes as planned_crashes;
+    pub mod boot {}
+    #[doc(hidden)]
+    pub mod crashes {}
+    #[doc(hidden)]
+    pub mod files_at_rest {}
+    #[doc(hidden)]
+    pub mod planned_crashes {}
+    #[doc(hidden)]
+    pub mod rot {}
+    #[doc(hidden)]
+    pub mod storage {}
     /// The faults of a recorded run, as actions that the steps of a scenario can repeat.
     pub mod enacted {
         pub use crate::compat::plan::script::EnactedAction;
-        pub use crate::sim::faults::enacted::Enacted;
+        pub use crate::sim::cluster::faults::enacted::Enacted;
     }
     /// The part of a world that its parts share while they act.
     pub mod context {
         pub use crate::compat::plan::network::WorldContext;
     }
-    pub use crate::sim::faults::hits;
-    pub use crate::sim::faults::impaired;
-    pub use crate::sim::faults::nemesis;
-    pub use crate::sim::faults::rot;
-    pub use crate::sim::faults::script;
-    pub use crate::sim::faults::targets;
     #[doc(hidden)]
-    pub use crate::sim::world::ScheduledEvent as Happening;
+    pub use crate::compat::sim::scheduled::ScheduledEvent as Happening;
+    pub use crate::sim::cluster::faults::impaired;
+    pub use crate::sim::drivers::nemesis::hits;
+    pub use crate::sim::drivers::nemesis::nemesis;
+    pub use crate::sim::drivers::script::script;
+    pub use crate::sim::drivers::script::targets;
+}
+
+pub(crate) mod world_world {
+    pub use crate::compat::sim::scheduled::ScheduledEvent;
+    pub use crate::sim::client_hosts::CLIENTS_MAX;
 }
 
 pub(crate) mod world_size {
@@ -223,5 +246,5 @@ impl Cores {
 
 pub(crate) mod ending_settle {
     pub use crate::compat::plan::parts::prompt;
-    pub use crate::sim::drivers::ending::limits::delay_max;
+    pub use crate::sim::limits::delay_max;
 }

@@ -3,9 +3,10 @@
 //! One table describes all kinds. Plans and the simulator use `Fault`. [`FaultKind`] has the released kinds and never
 //! grows; results, traces and the greetings of other cores name those. To add a kind:
 //! 1. Add a row under `unreleased`. No family has it, so users' scenarios stay as they are. Name it in the shipped swarms.
-//! 2. Inject it: at random times in `sim/faults/nemesis.rs`, or with a message or disk operation in `sim/net.rs` or
-//!    `sim/world/storage.rs`. Count it with `FaultCounts::add`.
-//! 3. Describe it in `scenarios/REFERENCE.md` and `scenarios/schema.json`.
+//! 2. Give it an `Effect` in `sim/cluster/faults/effect.rs`, which counts it, records it and carries it out.
+//! 3. Let the nemesis choose that effect, in `sim/drivers/nemesis/choices.rs`. (A fault of single frames or syncs needs neither
+//!    step: `sim/net.rs` or `sim/cluster/storage.rs` draws it, and calls `FaultCounts::add_described`.)
+//! 4. Describe it in `scenarios/REFERENCE.md` and `scenarios/schema.json`.
 //!
 //! Such a kind is traced as `EventKind::Fault` without a kind, and its count is the entry `fault:NAME` of
 //! `Outcome::exercised`.

@@ -196,7 +196,7 @@ mod tests {
         let mut world = World::of(&plan, Trace::Digest, crate::sim::foreign::ForeignNodes::none());
         world.begin();
         while world.step(Some(Instant(250_000_000_000))) {}
-        let held = world.network.connections();
+        let held = world.cluster.network().connections();
         assert!(held < 20, "{held} connections");
     }
 }

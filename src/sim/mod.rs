@@ -1,39 +1,48 @@
 //! The simulator: many nodes and clients on one thread, in virtual time.
 //!
-//! A [`World`] is made from a plan, and runs to an [`crate::outcome::Outcome`]. It simulates time,
-//! the network, the disks and the faults. The nodes and clients are the same code as in the server, with the same
-//! inputs and outputs.
+//! A [`World`] is made from a plan, and runs to an [`crate::outcome::Outcome`]. It simulates time, the network, the disks and the
+//! faults. The nodes and clients are the same code as in the server, with the same inputs and outputs.
+//!
+//! A world has three parts, each a type with its own state and its own folder:
 //!
 //! ```text
-//!            ┌────────── world: take the earliest event, carry it out ──────────┐
-//!            │                                                                  │
-//!  nemesis, script ──▶ host (node, clock, disk) ◀── frames ── network ── frames ──▶ host (client)
-//!            │              │ file operations            │ cuts, stalls, resets  │
-//!            │              ▼                            ▼                       │
-//!            │          cache ▸ platter             every frame                  │
-//!            └──────────────────── what happened ──▶ judge ◀────────────────────┘
+//!   drivers    nemesis, script, workload, operator, last phases       choose
+//!      │ faults, requests, timers       ▲ hooks
+//!      ▼                                │
+//!   cluster    hosts (node, clock, disk), network, queue              carries out
+//!      │ what happens, and a view of the cluster
+//!      ▼
+//!   monitor    judge, history, trace, digest, marks                   watches
 //! ```
+//!
+//! Only its own folder can change a part's fields. The cluster knows the drivers only as `Hooks`, and the monitor knows the cluster
+//! only as a `ClusterView`, which it cannot change. `tests/tidy` keeps it so.
+//!
+//! | to follow | read |
+//! |---|---|
+//! | a run | `world/world.rs`, then `drivers/phases.rs` |
+//! | a fault | `drivers/nemesis/choices.rs` or `drivers/script/effects.rs`, then `cluster/faults/effect.rs` |
+//! | an operation of a Kafka client | `drivers/workload/kafka.rs`, `cluster/frames.rs`, `monitor/history.rs` |
+//! | an operation on a whole server | `drivers/workload/servers/clients.rs`, `cluster/foreign/server_calls.rs`, `monitor/history.rs` |
 //!
 //! All random choices are made through [`decide`]. Each link, disk or clock has its own numbered sequence, and a
 //! scenario can replace single choices. A run's digest covers every event, so equal digests mean equal runs.
 //!
-//! | part | job |
+//! The other modules know none of the three parts:
+//!
+//! | module | job |
 //! |---|---|
-//! | `runner` | runs a plan to its end |
-//! | [`world`] | the loop and the phases of a run; starts of nodes, frames, disk operations, clients |
-//! | `faults` | the nemesis, the steps of a scenario, and their effects |
-//! | `operator` | the client that changes the voters |
-//! | `ending` | the phases after the faults: healing, settling, examination, drill |
-//! | `observe` | shows files and frames to the judge, records the trace, counts marks |
-//! | [`foreign`] | nodes that another program plays |
-//! | `servers` | the clients and the last phase, where those nodes are whole key-value servers |
-//! | `roster` | which nodes vote, which observe, and what a majority is |
-//! | `hosts`, [`clock`] | a machine with its process, and its clocks |
+//! | `roster`, `membership` | which nodes vote, what a majority is, and how the voters may change |
+//! | `hosts`, [`clock`], `client_hosts` | a machine with its process and its clocks; the machines without nodes |
 //! | [`disk`], [`image`] | a disk with its cache, and what a power loss leaves of it |
 //! | `net`, [`connections`], `backlog` | links, connections, and packets that wait for their receiver |
-//! | [`queue`], [`decide`] | the order of events, and random choices |
+//! | [`queue`], `scheduled`, [`decide`] | the order of events, their kinds, and random choices |
+//! | `limits` | how fast links and disks are after the faults, and how soon a node must answer |
+//!
+//! `runner` runs a world to its end. [`foreign`] is the part of the cluster for nodes that another program plays.
 
 mod backlog;
+pub(crate) mod client_hosts;
 pub mod clock;
 pub(crate) mod cluster;
 pub mod connections;
@@ -43,14 +52,17 @@ pub mod disk;
 #[cfg(test)]
 mod disk_tests;
 pub(crate) mod drivers;
-pub(crate) mod faults;
 pub(crate) mod hosts;
 pub mod image;
+pub(crate) mod limits;
+pub(crate) mod membership;
 pub(crate) mod monitor;
 pub(crate) mod net;
+pub(crate) mod panics;
 pub mod queue;
 pub(crate) mod roster;
 pub(crate) mod runner;
+pub(crate) mod scheduled;
 pub mod world;
 
 pub use cluster::foreign;

@@ -17,13 +17,13 @@ use crate::protocol::ConnectionId;
 use crate::scenario::Fault;
 use crate::scenario::drawn::Plan;
 use crate::sim::HostId;
+use crate::sim::cluster::faults::fault_counts::FaultCounts;
+use crate::sim::cluster::faults::held::{Impaired, Link as LinkOf};
 use crate::sim::connections::{Connections, End};
 use crate::sim::context::Context;
 use crate::sim::decide::{Decider, Stream};
-use crate::sim::faults::fault_counts::FaultCounts;
-use crate::sim::faults::held::{Impaired, Link as LinkOf};
 use crate::sim::roster::Roster;
-use crate::sim::world::ScheduledEvent;
+use crate::sim::scheduled::ClusterEvent;
 use crate::time::Instant;
 
 pub(crate) use crate::sim::connections::Packet;
@@ -181,7 +181,7 @@ impl Network {
         }
         // Over a slow link, even a prompt answer takes longer than the usual limit.
         let patience = CONNECT_TIMEOUT.max((self.latency.1 + self.longest_jitter(opener, peer)) * 4);
-        self.schedule(world, world.now + patience, number, ScheduledEvent::ConnectTimeout { connection: number });
+        self.schedule(world, world.now + patience, number, ClusterEvent::ConnectTimeout { connection: number });
     }
 
     /// A host has left its address, so the attempts to connect that are on their way there fail.
@@ -287,13 +287,19 @@ impl Network {
 
     /// Resets an open connection, which `pick` chooses by its index; its packets are lost.
     pub fn reset_one(&mut self, world: &mut Context<'_>, pick: impl FnOnce(usize) -> usize) -> bool {
-        let mut standing = self.connections.in_order();
-        standing.retain(|&number| self.connections[number].ends.iter().all(|end| end.is_open));
+        let standing = self.standing();
         if standing.is_empty() {
             return false;
         }
         self.reset(world, standing[pick(standing.len())]);
         true
+    }
+
+    /// The numbers of the connections that are open at both ends.
+    pub fn standing(&self) -> Vec<u32> {
+        let mut standing = self.connections.in_order();
+        standing.retain(|&number| self.connections[number].ends.iter().all(|end| end.is_open));
+        standing
     }
 
     /// The receiver of this direction.
@@ -433,7 +439,7 @@ impl Network {
         let at = (world.now + delay).max(lane_state.last);
         lane_state.last = at;
         lane_state.in_flight.push_back(parcel);
-        self.schedule(world, at, number, ScheduledEvent::Arrive { connection: number, lane: lane as u8 });
+        self.schedule(world, at, number, ClusterEvent::Arrive { connection: number, lane: lane as u8 });
     }
 
     /// Puts a packet of the local kernel on a lane, without the delay of a link.
@@ -441,14 +447,14 @@ impl Network {
         let lane_state = &mut self.connections[number].lanes[lane];
         lane_state.is_broken = true;
         lane_state.in_flight.push_back(parcel);
-        let arrive = ScheduledEvent::Arrive { connection: number, lane: lane as u8 };
+        let arrive = ClusterEvent::Arrive { connection: number, lane: lane as u8 };
         self.schedule(world, world.now + LOCAL_DELAY, number, arrive);
     }
 
     /// Schedules an event of a connection. All of them must go through here, because they are counted.
-    fn schedule(&mut self, world: &mut Context<'_>, at: Instant, number: u32, what: ScheduledEvent) {
+    fn schedule(&mut self, world: &mut Context<'_>, at: Instant, number: u32, what: ClusterEvent) {
         self.connections[number].awaited += 1;
-        world.queue.push(at, what);
+        world.queue.schedule(at, what);
     }
 
     /// The time until a packet arrives, with stalls and jitter.
@@ -492,7 +498,7 @@ impl Network {
         self.connections[number].lanes[lane].blocked += 1;
         if is_cut && !std::mem::replace(&mut self.connections[number].lanes[lane].is_timing_out, true) {
             let patience = Duration::from_nanos(self.stream(from, to).between(2_000_000_000, 12_000_000_000));
-            let give_up = ScheduledEvent::LaneTimeout { connection: number, lane: lane as u8 };
+            let give_up = ClusterEvent::LaneTimeout { connection: number, lane: lane as u8 };
             self.schedule(world, world.now + patience, number, give_up);
         }
     }
@@ -516,7 +522,7 @@ impl Network {
         let (from, to) = self.hosts_of(number, lane);
         let at = world.now + after.unwrap_or_else(|| self.delay(world, from, to));
         for _ in 0..blocked {
-            self.schedule(world, at, number, ScheduledEvent::Arrive { connection: number, lane: lane as u8 });
+            self.schedule(world, at, number, ClusterEvent::Arrive { connection: number, lane: lane as u8 });
         }
         let last = &mut self.connections[number].lanes[lane].last;
         *last = at.max(*last);

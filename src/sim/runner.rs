@@ -5,7 +5,7 @@ use crate::check::property::Property;
 use crate::outcome::Verdict;
 use crate::scenario::drawn::Plan;
 use crate::sim::Finished;
-use crate::sim::faults::enacted::TimedAction;
+use crate::sim::cluster::faults::enacted::TimedAction;
 use crate::sim::foreign::answer::Prevented;
 use crate::sim::foreign::{CoreError, Cores, ForeignNodes};
 use crate::sim::monitor::recorder::Trace;
@@ -78,25 +78,27 @@ impl<'r> Runner<'r> {
     }
 
     async fn play(&mut self, mut world: World<'_>) -> Played {
-        world.run_judge.judge.add(std::mem::take(&mut self.properties));
-        world.recorder.earlier = self.packs_events.then(PackedEvents::default);
+        world.cluster.judge().judge.add(std::mem::take(&mut self.properties));
+        if self.packs_events {
+            world.cluster.pack_events();
+        }
         world.begin();
         let most = self.options.events_max.unwrap_or(EVENTS_MAX);
         loop {
-            let has_questions = world.foreign_nodes.have_questions();
+            let has_questions = world.cluster.cores().have_questions();
             if has_questions {
                 world.await_answers().await;
             }
             // A single answer of another core can take long.
-            let is_due = has_questions || world.digest.events.is_multiple_of(EVENTS_BETWEEN_CALLS);
+            let is_due = has_questions || world.events().is_multiple_of(EVENTS_BETWEEN_CALLS);
             let is_wanted = !is_due || (self.is_wanted)();
-            if world.digest.events >= most || !is_wanted || !world.step(self.options.until) {
+            if world.events() >= most || !is_wanted || !world.step(self.options.until) {
                 break;
             }
         }
-        world.end_foreign().await;
-        let (is_spent, actions) = (world.digest.events >= most, world.faults.enacted.actions().to_vec());
-        let warnings = world.run_judge.warnings();
+        world.cluster.end_foreign().await;
+        let (is_spent, actions) = (world.events() >= most, world.cluster.faults().enacted.actions().to_vec());
+        let warnings = world.cluster.judge().warnings();
         let (mut finished, mut earlier, states) = world.finish_packed();
         if earlier.count() > 0 && matches!(finished.outcome.verdict, Verdict::Violated(_)) {
             finished.outcome.trace = std::mem::take(&mut earlier).followed_by(&finished.outcome.trace).collect();
@@ -112,7 +114,7 @@ impl Played {
     /// The result of a run that could not begin because of its cores.
     pub fn not_begun(plan: &Plan, error: CoreError) -> Played {
         let mut world = World::of(plan, Trace::Digest, ForeignNodes::none());
-        world.run_judge.accuse_core(world.now, None, error);
+        world.cluster.judge().accuse_core(Instant::ZERO, None, error);
         let (finished, earlier, states) = world.finish_packed();
         Played { finished, actions: Vec::new(), earlier, states, prevented: Vec::new(), warnings: Vec::new() }
     }

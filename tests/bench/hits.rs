@@ -1,6 +1,6 @@
 //! Writes the table of roles that faults have hit: `cargo bench --bench hits -- sim-results/sweep/sweep.json`.
 //!
-//! The simulator lets faults wait for the roles that they have hit least. The table (`src/sim/faults/hits.rs`) says which these
+//! The simulator lets faults wait for the roles that they have hit least. The table (`src/sim/drivers/nemesis/hits.rs`) says which these
 //! are. A new table changes the faults of every run, and so the digests.
 
 #![expect(clippy::disallowed_methods, reason = "a development tool reads and writes files")]
@@ -27,7 +27,7 @@ fn main() {
         .map(|(kind, hits)| format!("    (FaultKind::{kind:?}, {hits:?}),\n"))
         .collect();
     assert!(!rows.is_empty(), "{path}: no fault has hit a node; expected the sweep.json of a sweep with faults");
-    let table = root.join("src/sim/faults/hits.rs");
+    let table = root.join("src/sim/drivers/nemesis/hits.rs");
     let source = fs::read_to_string(&table).expect("the table");
     let (head, _) = source.split_once("= &[").expect("the beginning of the table");
     fs::write(&table, format!("{head}= &[\n{rows}];\n")).expect("the table can be written");

@@ -85,7 +85,7 @@ pub const CRATES: &[(&str, &str)] = &[
     // quorum-state is JSON on disk; the rest is what people and tools read.
     (
         "serde_json",
-        "compat log/quorum_state scenario trace report recorded campaign lab cli sim/cluster/foreign sim/drivers/servers/calls foreign",
+        "compat log/quorum_state scenario trace report recorded campaign lab cli sim/cluster/foreign  foreign",
     ),
     // Results are types, and a broken file is told by the place of the error; the messages of other cores are types too.
     (

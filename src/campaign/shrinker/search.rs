@@ -8,7 +8,7 @@ use crate::campaign::shrinker::trials::{Failed, Trials, read};
 use crate::foreign::runner;
 use crate::outcome::Verdict;
 use crate::scenario::drawn::{COVERS_WITHIN, Expect, Plan};
-use crate::sim::faults::enacted::TimedAction;
+use crate::sim::cluster::faults::enacted::TimedAction;
 use crate::sim::monitor::recorder::Trace;
 use crate::sim::runner::Played;
 use crate::sim::{Finished, RunOptions};

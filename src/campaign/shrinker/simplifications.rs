@@ -12,7 +12,7 @@ use crate::scenario::drawn::{Decisions, DefaultDraw, Plan, Settings};
 use crate::scenario::quorum_keys::QuorumKeys;
 use crate::scenario::script::{Action, Moment, Step, Target, Trigger};
 use crate::scenario::settings::SETTINGS;
-use crate::sim::faults::enacted::TimedAction;
+use crate::sim::cluster::faults::enacted::TimedAction;
 
 /// One kind of simplification.
 pub(crate) struct Pass {

@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Mutex, PoisonError};
 
 use crate::check::Details;
-use crate::sim::world::panic_message;
+use crate::sim::panics::panic_message;
 
 /// Notes each panic of a node instead of printing it. Other panics are printed as before.
 pub(super) fn install_hook() {

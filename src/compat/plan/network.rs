@@ -3,14 +3,15 @@
 use std::time::Duration;
 
 use crate::compat::plan::plan::Plan;
+use crate::compat::sim::scheduled::ScheduledEvent;
 use crate::protocol::ConnectionId;
 use crate::sim::HostId;
+use crate::sim::cluster::faults::fault_counts::FaultCounts;
 use crate::sim::context::Context;
 use crate::sim::decide::Decider;
-use crate::sim::faults::fault_counts::FaultCounts;
 use crate::sim::net::{self, Arrival, FlowControl, HostState, Packet};
 use crate::sim::queue::Queue;
-use crate::sim::world::ScheduledEvent;
+use crate::sim::scheduled::Scheduled;
 use crate::time::Instant;
 
 /// All links and connections of a world.
@@ -33,8 +34,14 @@ pub struct WorldContext<'a> {
 }
 
 impl WorldContext<'_> {
-    fn live(&mut self) -> Context<'_> {
-        Context { now: self.now, queue: self.queue, fault_counts: self.fault_counts }
+    /// Lets the live network act, and moves the events that it schedules into the released queue.
+    fn with_live<T>(&mut self, act: impl FnOnce(&mut Context<'_>) -> T) -> T {
+        let mut queue = Queue::new(None);
+        let result = act(&mut Context { now: self.now, queue: &mut queue, fault_counts: self.fault_counts });
+        while let Some((at, Scheduled::Cluster(event))) = queue.pop() {
+            self.queue.push(at, event.into());
+        }
+        result
     }
 }
 
@@ -57,18 +64,18 @@ impl Network {
         id: ConnectionId,
         acceptor: Option<HostId>,
     ) {
-        self.network.connect(&mut world.live(), opener, id, acceptor.into());
+        world.with_live(|live| self.network.connect(live, opener, id, acceptor.into()));
     }
 
     /// Sends a frame. If the connection is gone, the frame is lost without an error, as on a socket that was just
     /// reset.
     pub fn send(&mut self, world: &mut WorldContext<'_>, from: HostId, id: ConnectionId, parcel: Packet) {
-        self.network.send(&mut world.live(), from, id, parcel);
+        world.with_live(|live| self.network.send(live, from, id, parcel));
     }
 
     /// Closes a connection from one side. Packets sent before still arrive; then the other side learns of it.
     pub fn close(&mut self, world: &mut WorldContext<'_>, from: HostId, id: ConnectionId) {
-        self.network.close(&mut world.live(), from, id);
+        world.with_live(|live| self.network.close(live, from, id));
     }
 
     /// The number of connections that can still have events.
@@ -88,18 +95,18 @@ impl Network {
 
     /// Stops or resumes the deliveries to this side.
     pub fn hold(&mut self, world: &mut WorldContext<'_>, host: HostId, id: ConnectionId, hold: FlowControl) {
-        self.network.hold(&mut world.live(), host, id, hold);
+        world.with_live(|live| self.network.hold(live, host, id, hold));
     }
 
     /// A process ends. After a kill, its kernel closes the connections; after a power loss, peers get no close.
     pub fn host_down(&mut self, world: &mut WorldContext<'_>, host: HostId, presence: HostState) {
-        self.network.host_down(&mut world.live(), host, presence);
+        world.with_live(|live| self.network.host_down(live, host, presence));
     }
 
     /// A paused host continues. Packets that its kernel kept arrive at once, and so before its timers. Some belong to connections
     /// that the process does not know yet, or has closed.
     pub fn host_continues(&mut self, world: &mut WorldContext<'_>, host: HostId) {
-        self.network.host_continues(&mut world.live(), host);
+        world.with_live(|live| self.network.host_continues(live, host));
     }
 
     /// Cuts a link in one direction. Each cut must be healed separately.
@@ -109,17 +116,17 @@ impl Network {
 
     /// Heals one cut.
     pub fn heal(&mut self, world: &mut WorldContext<'_>, from: HostId, to: HostId) {
-        self.network.heal(&mut world.live(), from, to);
+        world.with_live(|live| self.network.heal(live, from, to));
     }
 
     /// Heals all cuts of these links.
     pub fn heal_all(&mut self, world: &mut WorldContext<'_>, is_healed: impl Fn(HostId, HostId) -> bool) {
-        self.network.heal_all(&mut world.live(), is_healed);
+        world.with_live(|live| self.network.heal_all(live, is_healed));
     }
 
     /// Resets an open connection, which `pick` chooses by its index; its packets are lost.
     pub fn reset_one(&mut self, world: &mut WorldContext<'_>, pick: impl FnOnce(usize) -> usize) -> bool {
-        self.network.reset_one(&mut world.live(), pick)
+        world.with_live(|live| self.network.reset_one(live, pick))
     }
 
     /// The receiver of this direction.
@@ -135,19 +142,19 @@ impl Network {
         lane: usize,
         receiver: HostState,
     ) -> Option<Arrival> {
-        let arrival = self.network.arrive(&mut world.live(), number, lane, receiver);
+        let arrival = world.with_live(|live| self.network.arrive(live, number, lane, receiver));
         self.delivered += u64::from(arrival.as_ref().is_some_and(|it| matches!(it.parcel, Packet::Frame { .. })));
         arrival
     }
 
     /// Resets a connection if a cut still blocks this lane.
     pub fn lane_timeout(&mut self, world: &mut WorldContext<'_>, number: u32, lane: usize) {
-        self.network.lane_timeout(&mut world.live(), number, lane);
+        world.with_live(|live| self.network.lane_timeout(live, number, lane));
     }
 
     /// Closes a connection that was not accepted in time.
     pub fn connect_timeout(&mut self, world: &mut WorldContext<'_>, number: u32) {
-        self.network.connect_timeout(&mut world.live(), number);
+        world.with_live(|live| self.network.connect_timeout(live, number));
     }
 
     /// The receiver of this datagram.
@@ -157,7 +164,7 @@ impl Network {
 
     /// Delivers a datagram, unless the link is cut or the receiver is not up.
     pub fn datagram(&mut self, world: &mut WorldContext<'_>, slot: u32, receiver: HostState) -> Option<Arrival> {
-        let arrival = self.network.datagram(&mut world.live(), slot, receiver);
+        let arrival = world.with_live(|live| self.network.datagram(live, slot, receiver));
         self.delivered += u64::from(arrival.as_ref().is_some_and(|it| matches!(it.parcel, Packet::Frame { .. })));
         arrival
     }

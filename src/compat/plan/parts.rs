@@ -12,21 +12,20 @@ use crate::node;
 use crate::scenario::reader::Node;
 use crate::scenario::steps::ScriptReader;
 use crate::scenario::{ScenarioError, drawn as live};
+use crate::sim::cluster::faults::enacted::Enacted;
 use crate::sim::decide::Decider;
 use crate::sim::drivers::ending::drills::Drills;
-use crate::sim::drivers::ending::limits;
 use crate::sim::drivers::ending::settle::Settle;
-use crate::sim::faults::enacted::Enacted;
-use crate::sim::faults::nemesis::Nemesis;
-use crate::sim::faults::script::Script;
+use crate::sim::drivers::nemesis::nemesis::Nemesis;
+use crate::sim::drivers::script::script::Script;
 use crate::sim::foreign::assignment::settings_for;
 use crate::sim::foreign::messages::Setting;
 use crate::sim::foreign::{Cores, ForeignNodes};
 use crate::sim::hosts::config;
 use crate::sim::hosts::work::WorkCounter;
 use crate::sim::image::CrashModel;
+use crate::sim::limits;
 use crate::sim::monitor::recorder::Trace;
-use crate::sim::world::clients::Clients;
 use crate::sim::{HostId, World};
 
 impl<'p> World<'p> {
@@ -49,7 +48,7 @@ impl<'p> World<'p> {
 fn world<'p>(plan: &live::Plan, trace: Trace, foreign_nodes: ForeignNodes<'p>) -> World<'p> {
     let mut world = World::of(plan, trace, foreign_nodes);
     if is_incomplete(plan) {
-        world.run_judge.give_up(KEYS_MISSING.to_owned());
+        world.cluster.judge().give_up(KEYS_MISSING.to_owned());
     }
     world
 }
@@ -92,13 +91,6 @@ impl Settle {
     /// The state at the start of a run.
     pub fn new(plan: &Plan) -> Settle {
         Settle::of(&plan.live())
-    }
-}
-
-impl Clients {
-    /// The clients of a plan, each with its share of its group's work.
-    pub fn new(plan: &Plan, decider: &Decider, nodes: usize) -> Clients {
-        Clients::of(&plan.live(), decider, nodes)
     }
 }
 

@@ -2,9 +2,9 @@
 
 use crate::raft::RoleKind;
 use crate::scenario::FaultKind;
+use crate::sim::cluster::faults::fault_counts::FaultCounts;
 use crate::sim::decide::Stream;
-use crate::sim::faults::awaited_role::WaitingFault;
-use crate::sim::faults::fault_counts::FaultCounts;
+use crate::sim::drivers::nemesis::awaited_role::WaitingFault;
 use crate::sim::monitor::coverage::Coverage;
 
 impl FaultCounts {

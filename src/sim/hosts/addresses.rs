@@ -55,8 +55,13 @@ impl Host {
 
     /// The host of the listeners that the process advertises.
     pub fn advertised_host(&self) -> Arc<str> {
+        self.host_advertised_as(self.addresses.advertised)
+    }
+
+    /// The host that the node advertises with this setting.
+    pub fn host_advertised_as(&self, advertised: Advertised) -> Arc<str> {
         let Addresses { listens_at, configured, .. } = &self.addresses;
-        match self.addresses.advertised {
+        match advertised {
             Advertised::Own => listens_at.clone(),
             // The server takes the host from the static list.
             Advertised::NoHost if self.identity.has_list => listens_at.clone(),

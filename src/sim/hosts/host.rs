@@ -7,7 +7,6 @@ use std::time::Duration;
 use bytes::Bytes;
 use litemap::LiteMap;
 
-use crate::ids::ReplicaKey;
 use crate::log::{FileName, FileOp, FileRange, Gone, LoadId, Recovery};
 use crate::node::Node;
 use crate::prng::Prng;
@@ -17,23 +16,20 @@ use crate::scenario::drawn::{Plan, Settings};
 use crate::scenario::script::moment::Task;
 use crate::sim::HostId;
 use crate::sim::clock::Clock;
+use crate::sim::cluster::faults::skipped_damage::SkippedDamage;
 use crate::sim::decide::{Decider, Stream};
 use crate::sim::disk::Disk;
-use crate::sim::faults::moments::LastView;
-use crate::sim::faults::skipped_damage::SkippedDamage;
-use crate::sim::faults::stops::Stop;
 use crate::sim::foreign::Foreign;
 use crate::sim::hosts::addresses::Addresses;
 use crate::sim::hosts::identity::Identity;
 use crate::sim::hosts::work::WorkCounter;
-use crate::sim::monitor::busy_loops::Activity;
 use crate::sim::monitor::marks::Marks;
 use crate::sim::net::HostState;
 use crate::sim::queue::Queue;
-use crate::sim::world::ScheduledEvent;
+use crate::sim::scheduled::{ClusterEvent, Scheduled};
 use crate::time::Instant;
 
-/// A machine with a node on it: all the state that a world has of one node.
+/// A machine with a node on it: all the state that a cluster has of one node.
 #[derive(Debug)]
 pub(crate) struct Host {
     /// Its number; also its node id.
@@ -57,6 +53,8 @@ pub(crate) struct Host {
     pub waiting: VecDeque<Deferred>,
     /// The earliest timer that is scheduled, in true time.
     pub timer: Option<Instant>,
+    /// Whether only a step may start the next process.
+    pub stays_down: bool,
 
     // The disk.
     pub disk: Disk,
@@ -74,37 +72,13 @@ pub(crate) struct Host {
     pub loads: Loads,
     pub skipped_damage: Option<SkippedDamage>,
 
-    // The faults that wait for their moment.
     /// The number of repairs in recovery after which the process dies, and how: by a kill or a power loss.
     pub dies_in_boot_after: Option<(u64, Fault)>,
-    /// The crash that is planned for a sync of this process.
-    pub falls_in_sync: Option<PlannedCrash>,
-    pub stop: Option<Stop>,
 
-    // The knowledge of the observers.
+    // What the monitor reads.
     /// The batches in its log files.
     pub marks: Marks,
     pub work: WorkCounter,
-    pub activity: Activity,
-    /// The role of the process at the last look.
-    pub last_role: Option<RoleKind>,
-    /// Only in a dense run.
-    pub last_view: Option<LastView>,
-    /// The voters that the trace shows for the process.
-    pub shown_voters: Option<Vec<ReplicaKey>>,
-    /// The bytes of files that the next look at them may read.
-    pub look_bytes: u64,
-}
-
-/// A crash that waits for a sync.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct PlannedCrash {
-    /// The kind of fault: a kill or a power loss.
-    pub kind: Fault,
-    /// The sync for which it waits.
-    pub moment: CrashMoment,
-    /// When the node starts again.
-    pub restart: PlannedRestart,
 }
 
 /// When a node starts again after a planned crash.
@@ -241,16 +215,10 @@ impl Host {
             identity: Identity::new(plan, id),
             addresses: Addresses::first(id),
             task: None,
-            stop: None,
-            activity: Activity::default(),
-            last_role: None,
-            last_view: None,
-            shown_voters: None,
-            look_bytes: 0,
+            stays_down: false,
             disk_due: Instant::ZERO,
             has_cut_log: false,
             dies_in_boot_after: None,
-            falls_in_sync: None,
             loads: Loads::default(),
             waiting: VecDeque::new(),
         }
@@ -333,6 +301,14 @@ impl Host {
     }
 
     /// The process, if it has another core.
+    pub(crate) fn foreign(&self) -> Option<&Foreign> {
+        match &self.state {
+            State::Foreign(node) => Some(node),
+            _ => None,
+        }
+    }
+
+    /// The same, to change it.
     pub(crate) fn foreign_mut(&mut self) -> Option<&mut Foreign> {
         match &mut self.state {
             State::Foreign(node) => Some(node),
@@ -341,21 +317,21 @@ impl Host {
     }
 
     /// Pauses the process, for this time if one is given. A later pause takes the place of an earlier one.
-    pub(crate) fn pause(&mut self, queue: &mut Queue<ScheduledEvent>, now: Instant, lasting: Option<Duration>) {
+    pub(crate) fn pause(&mut self, queue: &mut Queue<Scheduled>, now: Instant, lasting: Option<Duration>) {
         self.is_paused = true;
         self.continues_at = lasting.map(|lasting| now + lasting);
         if let Some(at) = self.continues_at {
-            queue.push(at, ScheduledEvent::Continue { host: self.id, incarnation: self.incarnation });
+            queue.schedule(at, ClusterEvent::Continue { host: self.id, incarnation: self.incarnation });
         }
     }
 
     /// Schedules a tick for the node's deadline, unless an earlier one is scheduled.
-    pub(crate) fn arm_timer(&mut self, queue: &mut Queue<ScheduledEvent>, now: Instant) {
+    pub(crate) fn arm_timer(&mut self, queue: &mut Queue<Scheduled>, now: Instant) {
         let Some(deadline) = self.deadline() else { return };
         let at = self.clock.true_time(deadline).max(now);
         if self.timer.is_none_or(|scheduled| at < scheduled) {
             self.timer = Some(at);
-            queue.push(at, ScheduledEvent::Timer { host: self.id });
+            queue.schedule(at, ClusterEvent::Tick { host: self.id });
         }
     }
 }

@@ -60,8 +60,13 @@ impl Hosts {
     }
 
     /// Gives up the machines, at the end of a run.
-    pub fn take(&mut self) -> Vec<Host> {
-        std::mem::take(&mut self.0)
+    pub fn into_vec(self) -> Vec<Host> {
+        self.0
+    }
+
+    /// The listener of a node to which this host connects. Clients use the last one.
+    pub fn listener_for(&self, plan: &Plan, from: HostId) -> usize {
+        if from.index() >= self.len() { plan.settings.listeners - 1 } else { 0 }
     }
 }
 

@@ -18,5 +18,5 @@ mod identity;
 mod mixed_settings;
 pub(crate) mod work;
 
-pub(crate) use host::{CrashMoment, Deferred, Host, PlannedCrash, PlannedRestart, State};
+pub(crate) use host::{CrashMoment, Deferred, Host, PlannedRestart, State};
 pub(crate) use hosts::Hosts;

@@ -13,60 +13,58 @@
 use std::iter;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
-use crate::check::event::ObservedEvent;
 use crate::ids::Offset;
 use crate::log::checkpoint::{read_epochs, write_epochs};
 use crate::log::recovery::{Demand, RecoveryOptions};
 use crate::log::{Cleanup, Discarded, EpochIndex, EpochStart, FileName, FileOp, Recovered, Recovery, SnapshotSettings};
+use crate::scenario::drawn::Plan;
 use crate::sim::HostId;
 use crate::sim::disk::Disk;
+use crate::sim::hosts::Host;
 use crate::sim::hosts::config::crash_model;
 use crate::sim::image::imagine;
-use crate::sim::world::{World, panic_message};
+use crate::sim::monitor::{ClusterView, Monitor};
+use crate::sim::panics::panic_message;
 
-impl World<'_> {
-    /// Audits the disk of a node, once in so many calls.
-    pub(crate) fn maybe_audit(&mut self, host: HostId, once_in: u64) {
-        if !self.observers.audits.chance(1, once_in) {
-            return;
+impl Monitor {
+    /// Once in so many calls, recovers a copy of a node's disk. The error says why the node could not start from it.
+    pub(crate) fn maybe_recover_copy(
+        &mut self,
+        cluster: &ClusterView<'_>,
+        host: HostId,
+        once_in: u64,
+    ) -> Option<Result<(Recovered, Vec<Discarded>), String>> {
+        if !self.audits.chance(1, once_in) {
+            return None;
         }
-        let state = &self.hosts[host];
-        let settings = Some(self.snapshots).filter(|settings| settings.cleanup == Cleanup::Delete);
+        let state = &cluster.hosts[host];
+        let settings = Some(*cluster.snapshots).filter(|settings| settings.cleanup == Cleanup::Delete);
         let from = if settings.is_some() { Offset::ZERO } else { state.marks.audit_from() };
-        let mut image = imagine(&state.disk, from, crash_model(&self.plan), &mut self.observers.audits);
+        let mut image = imagine(&state.disk, from, crash_model(cluster.plan), &mut self.audits);
         if !image.names.contains_key(&FileName::MetaProperties) {
-            return;
+            return None;
         }
         if from > Offset::ZERO {
             trim_epochs(&mut image, from);
         }
-        match recover_copy(image, self.hosts[host].recovery_options(&self.plan), settings) {
-            Ok((recovered, discarded)) => {
-                self.show_recovered(host, Offset::ZERO, &discarded);
-                let what = ObservedEvent::Audited { recovered: &recovered };
-                self.run_judge.show(&self.hosts, self.now, Some(host), what);
-                self.hosts[host].marks.on_audited();
-            }
-            Err(message) => self.node_panicked(host, &message),
-        }
+        Some(recover_copy(image, state.recovery_options(cluster.plan), settings))
     }
+}
 
-    /// Sometimes audits a running node of ours between two file operations, where real power losses seldom fall: after a removal
-    /// by cleaning, and in a dense run, whose logs are short, after any change of names.
-    pub(crate) fn maybe_audit_after(&mut self, host: HostId, op: &FileOp) {
-        let (state, is_dense) = (&self.hosts[host], self.plan.dense.every.is_some());
-        let once_in = match op {
-            _ if state.node().is_none() => return,
-            FileOp::Remove { file: FileName::Segment(_) } if is_dense => 1,
-            FileOp::Remove { .. } | FileOp::Rename { .. } if is_dense => NAMES_BETWEEN_AUDITS,
-            FileOp::Remove { file: FileName::Segment(_) }
-                if self.plan.snapshots.cleans && state.marks.covered() > Offset::ZERO =>
-            {
-                REMOVALS_BETWEEN_AUDITS
-            }
-            _ => return,
-        };
-        self.maybe_audit(host, once_in);
+/// The number of operations like this one between two audits, if any follows it. Real power losses seldom fall between two file
+/// operations of a running node: after a removal by cleaning, and in a dense run, whose logs are short, after any change of names.
+pub(crate) fn audited_once_in(plan: &Plan, host: &Host, op: &FileOp) -> Option<u64> {
+    let is_dense = plan.dense.every.is_some();
+    match op {
+        _ if host.node().is_none() => None,
+        FileOp::Remove { file: FileName::Segment(_) } if is_dense => Some(1),
+        FileOp::Remove { .. } | FileOp::Rename { .. } if is_dense => Some(NAMES_BETWEEN_AUDITS),
+        FileOp::Remove { file: FileName::Segment(_) }
+            if plan.snapshots.cleans && host.marks.covered() > Offset::ZERO =>
+        {
+            Some(REMOVALS_BETWEEN_AUDITS)
+        }
+        _ => None,
     }
 }
 
@@ -123,6 +121,7 @@ mod tests {
     use crate::scenario::Scenario;
     use crate::sim::image::CrashModel;
     use crate::sim::monitor::recorder::Trace;
+    use crate::sim::world::World;
     use crate::time::Instant;
 
     /// However long the log gets, an audit reads its newest segments only, and finds in them what a whole one does.
@@ -138,10 +137,11 @@ mod tests {
         let mut world = World::of(&plan, Trace::Digest, crate::sim::foreign::ForeignNodes::none());
         world.begin();
         while world.step(Some(Instant(60_000_000_000))) {}
-        for host in world.hosts.iter() {
+        let mut draws = world.cluster.decider().stream("audit");
+        for host in world.cluster.hosts().iter() {
             let from = host.marks.audit_from();
             let mut recover = |from: Offset| {
-                let mut image = imagine(&host.disk, from, CrashModel::default(), &mut world.observers.audits);
+                let mut image = imagine(&host.disk, from, CrashModel::default(), &mut draws);
                 trim_epochs(&mut image, from);
                 recover_copy(image, host.recovery_options(&plan), None).expect("the directory is sound").0
             };

@@ -26,10 +26,10 @@ use crate::check::kinds::process::Kind;
 use crate::check::{Evidence, NO_BUSY_LOOP, steps_max};
 use crate::ids::Offset;
 use crate::node::Input;
+use crate::raft::View;
 use crate::sim::HostId;
-use crate::sim::hosts::Host;
 use crate::sim::monitor::run_judge::RunJudge;
-use crate::sim::world::World;
+use crate::sim::monitor::{ClusterView, Monitor};
 use crate::time::Instant;
 
 /// The state of one node in the search for busy loops.
@@ -106,16 +106,13 @@ impl Activity {
             exchange.repeats.set(0);
         }
     }
-}
 
-impl Host {
     /// Notes how far a node's log is, after its core has told a view.
-    pub(crate) fn follow_progress(&mut self) {
-        let Some(view) = self.view() else { return };
-        let before = self.activity.reached;
-        self.activity.reached = (before.0.max(view.log_end), before.1.max(view.high_watermark));
-        if self.activity.reached != before {
-            self.activity.makes_progress();
+    pub(crate) fn follow_progress(&mut self, view: &View<'_>) {
+        let before = self.reached;
+        self.reached = (before.0.max(view.log_end), before.1.max(view.high_watermark));
+        if self.reached != before {
+            self.makes_progress();
         }
     }
 }
@@ -126,34 +123,34 @@ impl RunJudge {
     }
 }
 
-impl World<'_> {
+impl Monitor {
     /// A node sends a message to a node, which may be itself.
-    pub(crate) fn continue_exchange(&mut self, from: HostId, to: HostId, message: &Bytes) {
-        let exchange = Rc::clone(self.hosts[from].activity.exchange.get_or_insert_default());
-        let incoming = &mut self.hosts[to].activity.incoming;
+    pub(crate) fn continue_exchange(&mut self, cluster: &ClusterView<'_>, from: HostId, to: HostId, message: &Bytes) {
+        let exchange = Rc::clone(self.nodes[from.index()].activity.exchange.get_or_insert_default());
+        let incoming = &mut self.nodes[to.index()].activity.incoming;
         if incoming.len() == INCOMING_MAX {
             incoming.pop_front();
         }
         incoming.push_back((message.clone(), Rc::clone(&exchange)));
         // The progress of kraftbed's own nodes is not followed, so their messages do not count.
-        if self.foreign_nodes.hello(from).is_none() {
+        if cluster.cores.hello(from).is_none() {
             return;
         }
         let messages = exchange.messages.get() + 1;
         exchange.messages.set(messages);
         if messages == MESSAGES_MAX {
-            let ends = self.hosts.iter().filter_map(|host| Some(host.view()?.log_end.0));
+            let ends = cluster.hosts.iter().filter_map(|host| Some(host.view()?.log_end.0));
             exchange.records.set(ends.max().unwrap_or(0));
         }
         // Without the log's end, the copying of records cannot be seen. Each operation of a client may have added one.
-        let is_log_shown = self.foreign_nodes.evidence.has(Evidence::LOG_END);
-        let records = if is_log_shown { exchange.records.get() } else { self.clients.operations().len() as u64 };
+        let is_log_shown = cluster.cores.evidence.has(Evidence::LOG_END);
+        let records = if is_log_shown { exchange.records.get() } else { self.history.operations().len() as u64 };
         // A leader may search for the matching record of each follower one by one, and every node may tell every other.
-        let nodes = self.hosts.len() as u64;
+        let nodes = cluster.hosts.len() as u64;
         let allowed = MESSAGES_MAX.saturating_add(records.saturating_add(nodes).saturating_mul(2 * nodes));
         if messages > allowed || exchange.repeats_too_often((from, to), message) {
             self.run_judge.accuse_of_loop(
-                self.now,
+                cluster.now,
                 from,
                 &Kind::MessagesWithoutProgress { messages, peer: to.index() },
             );
@@ -161,24 +158,32 @@ impl World<'_> {
     }
 
     /// A tick had outputs and asked for the next tick at once. `WorkCounter` counts those without outputs.
-    pub(crate) fn count_spin(&mut self, host: HostId) {
-        self.hosts[host].activity.spins += 1;
-        let ticks = self.hosts[host].activity.spins;
+    pub(crate) fn count_spin(&mut self, cluster: &ClusterView<'_>, host: HostId) {
+        self.nodes[host.index()].activity.spins += 1;
+        let ticks = self.nodes[host.index()].activity.spins;
         if ticks > SPINS_MAX {
-            self.run_judge.accuse_of_loop(self.now, host, &Kind::TicksWithoutProgress { ticks });
+            self.run_judge.accuse_of_loop(cluster.now, host, &Kind::TicksWithoutProgress { ticks });
         }
     }
 
-    /// Counts a step of a node with this many outputs. Ends the run if the node has taken more steps within a second than all
-    /// work so far explains.
-    pub(crate) fn count_step(&mut self, host: HostId, outputs: usize) {
-        let counter = &mut self.hosts[host].work;
-        counter.stepped(self.now, outputs);
-        let steps = counter.done.steps_in_busiest_second;
-        let work = || self.clients.operations().len() + self.run_judge.judge().ledger().committed().len();
-        if steps > steps_max(0, 0) && steps > steps_max(work() as u64, self.hosts.len()) {
-            self.run_judge.accuse_of_loop(self.now, host, &Kind::TooManySteps { steps });
+    /// Ends the run if a node has taken more steps within a second than all work so far explains.
+    pub(crate) fn limit_steps(&mut self, cluster: &ClusterView<'_>, host: HostId) {
+        let steps = cluster.hosts[host].work.done.steps_in_busiest_second;
+        let work = || self.history.operations().len() + self.run_judge.ledger().committed().len();
+        if steps > steps_max(0, 0) && steps > steps_max(work() as u64, cluster.hosts.len()) {
+            self.run_judge.accuse_of_loop(cluster.now, host, &Kind::TooManySteps { steps });
         }
+    }
+
+    /// Ends the run if a node has ticked so often without effect that it would go on for ever at the same instant. Returns whether
+    /// it does.
+    pub(crate) fn limit_idle_ticks(&mut self, cluster: &ClusterView<'_>, host: HostId, ticks: u64) -> bool {
+        ticks >= IDLE_TICKS_MAX
+            && self.run_judge.violate(Kind::IdleTicks { ticks }.violation(
+                NO_BUSY_LOOP,
+                cluster.now,
+                Some(host.index()),
+            ))
     }
 }
 
@@ -196,3 +201,6 @@ const SPINS_MAX: u64 = 1_000;
 
 /// The messages to a node that are remembered. Lost ones are never taken out otherwise.
 const INCOMING_MAX: usize = 1_024;
+
+/// The ticks without any effect that a node may take at one instant.
+const IDLE_TICKS_MAX: u64 = 1_000;

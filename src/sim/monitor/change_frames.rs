@@ -12,9 +12,8 @@ use crate::protocol::{ConnectionId, errors};
 use crate::raft::RoleKind;
 use crate::raft::message::VoterChange;
 use crate::sim::HostId;
-use crate::sim::drivers::operator::Operator;
 use crate::sim::monitor::peer_requests::{PeerMessage, PeerRequests};
-use crate::sim::world::World;
+use crate::sim::monitor::{ClusterView, Monitor};
 use crate::time::Instant;
 
 /// A request that has reached a node, which has not answered it.
@@ -33,74 +32,78 @@ pub(crate) struct ArrivedChange {
     alone_in: Option<Epoch>,
 }
 
-impl World<'_> {
-    /// The requests that may still append a voter record.
-    pub(crate) fn open_changes(&self) -> Vec<VoterChange> {
-        let names = &self.observers.peer_requests.names;
-        let under_way = self.network.requests_under_way().filter_map(|frame| Some(read(frame, names)?.2));
-        let arrived = self.observers.arrived_changes.iter().filter(|arrived| self.is_open(arrived));
-        under_way
-            .chain(arrived.map(|arrived| arrived.change.clone()))
-            .chain(self.operator.as_ref().and_then(Operator::asked_change))
-            .collect()
+impl Monitor {
+    /// The requests on the network and in the nodes that may still append a voter record.
+    pub(crate) fn open_changes(&self, cluster: &ClusterView<'_>) -> Vec<VoterChange> {
+        let names = &self.peer_requests.names;
+        let under_way = cluster.network.requests_under_way().filter_map(|frame| Some(read(frame, names)?.2));
+        let arrived = self.arrived_changes.iter().filter(|arrived| self.is_open(cluster, arrived));
+        under_way.chain(arrived.map(|arrived| arrived.change.clone())).collect()
     }
 
     /// A node still works on a request for a while after its connection is lost.
-    fn is_open(&self, arrived: &ArrivedChange) -> bool {
+    fn is_open(&self, cluster: &ClusterView<'_>, arrived: &ArrivedChange) -> bool {
         let (node, starts) = arrived.process;
-        let host = &self.hosts[node];
-        let is_recent = self.now.since(arrived.at) < self.plan.settings.request_timeout * 3;
+        let host = &cluster.hosts[node];
+        let is_recent = cluster.now.since(arrived.at) < cluster.plan.settings.request_timeout * 3;
         host.is_up()
             && host.starts == starts
-            && (is_recent || host.is_paused || self.network.peer(node, arrived.connection).is_some())
+            && (is_recent || host.is_paused || cluster.network.peer(node, arrived.connection).is_some())
     }
 
     /// Notes a frame that reaches a node, if it asks for a change.
-    pub(crate) fn change_arrives(&mut self, node: HostId, connection: ConnectionId, frame: &Bytes) {
+    pub(super) fn change_arrives(
+        &mut self,
+        cluster: &ClusterView<'_>,
+        node: HostId,
+        connection: ConnectionId,
+        frame: &Bytes,
+    ) {
         let is_request = !connection.is_outbound();
-        let Some((api, start, change)) = read(frame, &self.observers.peer_requests.names).filter(|_| is_request) else {
+        let Some((api, start, change)) = read(frame, &self.peer_requests.names).filter(|_| is_request) else {
             return;
         };
-        let mut open = std::mem::take(&mut self.observers.arrived_changes);
-        open.retain(|arrived| self.is_open(arrived));
-        let host = &self.hosts[node];
+        let mut open = std::mem::take(&mut self.arrived_changes);
+        open.retain(|arrived| self.is_open(cluster, arrived));
+        let host = &cluster.hosts[node];
         let mut alone_in = host.view().filter(|view| view.role == RoleKind::Leader).map(|view| view.epoch);
         for other in open.iter_mut().filter(|other| other.process.0 == node) {
             (other.alone_in, alone_in) = (None, None);
         }
-        let (process, records) = ((node, host.starts), self.run_judge.judge().ledger().voter_records().len());
-        self.run_judge.show(&self.hosts, self.now, Some(node), ObservedEvent::ChangeArrived { change: &change });
-        open.push(ArrivedChange { process, connection, api, start, change, at: self.now, records, alone_in });
-        self.observers.arrived_changes = open;
+        let (process, records) = ((node, host.starts), self.run_judge.ledger().voter_records().len());
+        self.show(cluster, Some(node), ObservedEvent::ChangeArrived { change: &change });
+        open.push(ArrivedChange { process, connection, api, start, change, at: cluster.now, records, alone_in });
+        self.arrived_changes = open;
     }
 
     /// Shows the judge a request that leaves a node, if the node asks to be added although auto join is off.
-    pub(crate) fn change_leaves(&mut self, node: HostId, frame: &Bytes) {
-        if !self.plan.quorum.auto_join
+    pub(super) fn change_leaves(&mut self, cluster: &ClusterView<'_>, node: HostId, frame: &Bytes) {
+        if !cluster.plan.quorum.auto_join
             && let Some((.., VoterChange::Add { key, waits_for_commit: false, .. })) =
-                read(frame, &self.observers.peer_requests.names)
+                read(frame, &self.peer_requests.names)
             && key.id.0 == node.0
         {
-            self.run_judge.show(&self.hosts, self.now, Some(node), ObservedEvent::AsksToJoin);
+            self.show(cluster, Some(node), ObservedEvent::AsksToJoin);
         }
     }
 
     /// Shows the judge a frame that leaves a node, if it answers such a request. Returns its API and its error.
-    pub(crate) fn change_is_answered(
+    pub(super) fn change_is_answered(
         &mut self,
+        cluster: &ClusterView<'_>,
         node: HostId,
         connection: ConnectionId,
         frame: &Bytes,
     ) -> Option<(MaintenanceApi, i16)> {
         let is_answered = |arrived: &ArrivedChange| {
-            (arrived.process, arrived.connection) == ((node, self.hosts[node].starts), connection)
+            (arrived.process, arrived.connection) == ((node, cluster.hosts[node].starts), connection)
                 && frame.starts_with(&arrived.start.correlation.to_be_bytes())
         };
-        let place = self.observers.arrived_changes.iter().position(is_answered)?;
-        let ArrivedChange { api, start, change, records, alone_in, .. } = self.observers.arrived_changes.remove(place);
+        let place = self.arrived_changes.iter().position(is_answered)?;
+        let ArrivedChange { api, start, change, records, alone_in, .. } = self.arrived_changes.remove(place);
         let error = voter_changes::read_response(api, start.version, frame.slice(4..)).ok()?.error;
         let what = ObservedEvent::ChangeAnswered { change: &change, error, records_at_arrival: records, alone_in };
-        self.run_judge.show(&self.hosts, self.now, Some(node), what);
+        self.show(cluster, Some(node), what);
         Some((api, error))
     }
 }

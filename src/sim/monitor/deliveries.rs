@@ -15,8 +15,8 @@ use crate::raft::message::{ErrorCode, FetchRequest, Fetched, Request, Response, 
 use crate::sim::HostId;
 use crate::sim::monitor::client_frames::{self, ToClient};
 use crate::sim::monitor::snapshot_frames::SnapshotFrame;
+use crate::sim::monitor::{ClusterView, Monitor};
 use crate::sim::net::Arrival;
-use crate::sim::world::World;
 use crate::time::Instant;
 
 /// The times that frames do not carry.
@@ -35,24 +35,25 @@ impl FrameTimes {
     }
 }
 
-impl World<'_> {
+impl Monitor {
     /// Shows a frame that reaches a node, if the judge has a use for it.
-    pub(crate) fn show_arrival(
+    pub(super) fn show_arrival(
         &mut self,
+        cluster: &ClusterView<'_>,
         arrival: &Arrival,
         frame: &Bytes,
         decoded: Option<&DecodedFrame>,
         of_snapshot: Option<&SnapshotFrame>,
     ) {
         let Arrival { host, from, connection, .. } = *arrival;
-        if host.index() >= self.hosts.len() {
+        if host.index() >= cluster.hosts.len() {
             return;
         }
-        if from.index() >= self.hosts.len() {
-            return self.client_request_arrives((from, host), connection, frame);
+        if from.index() >= cluster.hosts.len() {
+            return self.client_request_arrives(cluster, (from, host), connection, frame);
         }
         let peer = ReplicaKey::of(ReplicaId(from.0));
-        let sent_at = self.observers.frame_times.fetches.get(&from).copied().unwrap_or_default();
+        let sent_at = self.frame_times.fetches.get(&from).copied().unwrap_or_default();
         let of = |sender, epoch, content| Delivery { sender, epoch: Some(epoch), sent_at, content };
         let delivery = match (decoded, of_snapshot) {
             (Some(DecodedFrame::Request(asked)), _) => match &asked.request {
@@ -65,47 +66,59 @@ impl World<'_> {
             (_, Some(SnapshotFrame::Request(asked))) => {
                 asked.fetch().replica.map(|key| of(key, asked.epoch, Content::Nothing))
             }
-            _ => self.foreign_nodes.labels.delivery((from, host), frame),
+            _ => cluster.cores.labels.delivery((from, host), frame),
         };
         if let Some(delivery) = &delivery {
-            self.run_judge.show(&self.hosts, self.now, Some(host), ObservedEvent::Delivered(delivery));
+            self.show(cluster, Some(host), ObservedEvent::Delivered(delivery));
         }
     }
 
     /// Shows that a response to another node's Fetch leaves, which cannot be decoded.
-    pub(crate) fn show_unreadable_fetch_answer(&mut self, sender: HostId, follower: HostId) {
-        if follower.index() < self.hosts.len() {
+    pub(super) fn show_unreadable_fetch_answer(&mut self, cluster: &ClusterView<'_>, sender: HostId, follower: HostId) {
+        if follower.index() < cluster.hosts.len() {
             let what = ObservedEvent::AnsweredUnreadably { follower: follower.index() };
-            self.run_judge.show(&self.hosts, self.now, Some(sender), what);
+            self.show(cluster, Some(sender), what);
         }
     }
 
     /// The reads of another core are shown when the core gets them.
-    fn client_request_arrives(&mut self, (client, node): (HostId, HostId), connection: ConnectionId, frame: &Bytes) {
+    fn client_request_arrives(
+        &mut self,
+        cluster: &ClusterView<'_>,
+        (client, node): (HostId, HostId),
+        connection: ConnectionId,
+        frame: &Bytes,
+    ) {
         let Ok(RequestStart { key, correlation, .. }) = RequestStart::parse(frame) else { return };
         let what = match Api::find(key) {
-            Some(Api::DescribeQuorum) if self.is_operator(client) => ObservedEvent::DescribeArrived,
-            Some(Api::ListOffsets) if self.hosts[node].node().is_some() && client_frames::reads_end(frame) => {
-                self.observers.frame_times.reads.insert((node, connection), (correlation, self.now));
+            Some(Api::DescribeQuorum) if cluster.clients.is_operator(client) => ObservedEvent::DescribeArrived,
+            Some(Api::ListOffsets) if cluster.hosts[node].node().is_some() && client_frames::reads_end(frame) => {
+                self.frame_times.reads.insert((node, connection), (correlation, cluster.now));
                 ObservedEvent::ReadArrived
             }
             _ => return,
         };
-        self.run_judge.show(&self.hosts, self.now, Some(node), what);
+        self.show(cluster, Some(node), what);
     }
 
     /// Shows a frame that leaves for a client, if it answers one of those requests.
-    pub(crate) fn show_response(&mut self, (node, client): (HostId, HostId), connection: ConnectionId, frame: &Bytes) {
-        if self.is_operator(client) {
+    pub(super) fn show_response(
+        &mut self,
+        cluster: &ClusterView<'_>,
+        (node, client): (HostId, HostId),
+        connection: ConnectionId,
+        frame: &Bytes,
+    ) {
+        if cluster.clients.is_operator(client) {
             let quorum = quorum_info::read_quorum(Versions::WITH_DIRECTORIES, frame.clone()).ok();
             return self.run_judge.show_after_look(
-                &self.hosts,
-                self.now,
+                cluster.hosts,
+                cluster.now,
                 node,
                 ObservedEvent::Described(quorum.as_ref()),
             );
         }
-        let reads = &mut self.observers.frame_times.reads;
+        let reads = &mut self.frame_times.reads;
         let Some(&(correlation, arrived_at)) = reads.get(&(node, connection)) else { return };
         if !frame.starts_with(&correlation.to_be_bytes()) {
             return;
@@ -113,7 +126,7 @@ impl World<'_> {
         reads.remove(&(node, connection));
         if ToClient(frame).read(&ClientRequest::ListOffsets { epoch: None }).is_some_and(|it| it.error == errors::NONE)
         {
-            self.run_judge.show(&self.hosts, self.now, Some(node), ObservedEvent::ReadAnswered { arrived_at });
+            self.show(cluster, Some(node), ObservedEvent::ReadAnswered { arrived_at });
         }
     }
 }

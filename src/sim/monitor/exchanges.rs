@@ -19,11 +19,10 @@ use crate::raft::message::{ErrorCode, Request, ResponseBody};
 use crate::sim::HostId;
 use crate::sim::monitor::client_frames::{self, ToClient};
 use crate::sim::monitor::peer_requests::{PeerMessage, describe_answer};
-use crate::sim::world::World;
+use crate::sim::monitor::{ClusterView, Monitor};
 use crate::time::Instant;
-use crate::trace::Place;
-use crate::trace::phrase;
 use crate::trace::states::{Purpose, Wait};
+use crate::trace::{Place, phrase};
 
 /// The requests of the running processes.
 #[derive(Debug, Default)]
@@ -113,25 +112,32 @@ impl Exchanges {
     }
 }
 
-impl World<'_> {
+impl Monitor {
     /// Follows a node's attempt to connect.
-    pub(crate) fn follow_connect(&mut self, from: HostId, to: Option<HostId>, address: impl FnOnce() -> String) {
+    pub(crate) fn follow_connect(
+        &mut self,
+        cluster: &ClusterView<'_>,
+        from: HostId,
+        to: Option<HostId>,
+        address: impl FnOnce() -> String,
+    ) {
         if self.recorder.is_on() {
             let route = Route { from, to, purpose: Purpose::Connection, name: address() };
-            self.observers.exchanges.on_request(route.clone(), self.now, &route.name, None);
+            self.exchanges.on_request(route.clone(), cluster.now, &route.name, None);
         }
     }
 
     /// Follows a request of Kafka's protocol, and returns its text for the trace.
-    pub(crate) fn follow_request(
+    pub(super) fn follow_request(
         &mut self,
+        cluster: &ClusterView<'_>,
         (from, to): (HostId, Option<HostId>),
         frame: &Bytes,
         heard: &PeerMessage,
         text: String,
     ) -> String {
         let (Ok(start), Some(_)) = (RequestStart::parse(frame), to) else { return text };
-        let name = self.request_name(start.key);
+        let name = self.request_name(cluster, start.key);
         let request = if let PeerMessage::Asked(asked) = heard { Some(&asked.request) } else { None };
         let (purpose, ballot) = match request {
             Some(Request::Vote(vote)) => {
@@ -140,43 +146,47 @@ impl World<'_> {
             }
             _ => (Purpose::Other, None),
         };
-        let text = if self.speaks_kafka() { text } else { phrase::client_request(name, start.correlation) };
-        let of_client = (from.index() >= self.hosts.len()).then(|| client_frames::request(frame)).flatten();
-        let sent = Sent { at: self.now, correlation: Some(start.correlation), of_client };
+        let text = if self.speaks_kafka(cluster) { text } else { phrase::client_request(name, start.correlation) };
+        let of_client = (from.index() >= cluster.hosts.len()).then(|| client_frames::request(frame)).flatten();
+        let sent = Sent { at: cluster.now, correlation: Some(start.correlation), of_client };
         let shown = if phrase::request_correlation(&text).is_some() { name } else { &text };
-        self.observers.exchanges.enter(Route { from, to, purpose, name: name.to_owned() }, sent, shown, ballot);
+        self.exchanges.enter(Route { from, to, purpose, name: name.to_owned() }, sent, shown, ballot);
         text
     }
 
     /// Follows a response of Kafka's protocol, and returns its text for the trace. `text` is that of a decoded response.
-    pub(crate) fn follow_response(
+    pub(super) fn follow_response(
         &mut self,
+        cluster: &ClusterView<'_>,
         (from, to): (HostId, Option<HostId>),
         frame: &Bytes,
         heard: &PeerMessage,
         text: Option<String>,
     ) -> String {
         let correlation = frame.first_chunk().map(|number| i32::from_be_bytes(*number));
-        let asked = to.zip(correlation).and_then(|(to, number)| self.observers.exchanges.find(to, from, number));
+        let asked = to.zip(correlation).and_then(|(to, number)| self.exchanges.find(to, from, number));
         let (Some((route, sent)), Some(correlation)) = (asked, correlation) else {
             return text.unwrap_or_else(|| describe_answer(frame));
         };
         let error = sent.of_client.and_then(|request| ToClient(frame).read(&request)).map(|response| response.error);
         let error = error.filter(|error| *error != errors::NONE);
-        let error = error.map(|error| if self.speaks_kafka() { errors::name(error) } else { "an error".to_owned() });
+        let error =
+            error.map(|error| if self.speaks_kafka(cluster) { errors::name(error) } else { "an error".to_owned() });
         let decoded = if let PeerMessage::Answered(_, it) = heard { Some((&it.body, it.error)) } else { None };
         let answer = match (decoded, &text, &error) {
-            (Some((ResponseBody::Vote { granted }, ErrorCode::None)), ..) => self.vote_answer(&route, *granted),
+            (Some((ResponseBody::Vote { granted }, ErrorCode::None)), ..) => {
+                self.vote_answer(cluster, &route, *granted)
+            }
             (_, Some(answer), _) | (.., Some(answer)) => Answer::Reaction(format!("answers {answer}")),
             _ => Answer::Served,
         };
-        self.observers.exchanges.on_answer(&route, self.now, answer);
+        self.exchanges.on_answer(&route, cluster.now, answer);
         text.unwrap_or_else(|| phrase::named_response(&route.name, correlation, error))
     }
 
     /// The answer of a voter to the last request on this route.
-    pub(crate) fn vote_answer(&self, route: &Route, is_granted: bool) -> Answer {
-        Answer::Reaction(match self.reason_to_refuse(route) {
+    pub(crate) fn vote_answer(&self, cluster: &ClusterView<'_>, route: &Route, is_granted: bool) -> Answer {
+        Answer::Reaction(match self.reason_to_refuse(cluster, route) {
             _ if is_granted => "grants it".to_owned(),
             Some(reason) => format!("refuses, because {reason}"),
             None => "refuses, although its state shows no reason".to_owned(),
@@ -184,11 +194,11 @@ impl World<'_> {
     }
 
     /// The requests of the last few election rounds that have not simply succeeded.
-    pub(crate) fn waits(&self) -> Vec<Wait> {
-        let settings = &self.plan.settings;
+    pub(crate) fn waits(&self, cluster: &ClusterView<'_>) -> Vec<Wait> {
+        let settings = &cluster.plan.settings;
         let recent = (settings.election_timeout * 2 + settings.fetch_timeout) * 2 + settings.request_timeout;
         let wait = |(route, exchange): (&Route, &Exchange)| {
-            let times = exchange.sent.iter().map(|sent| sent.at).take_while(|at| self.now.since(*at) <= recent);
+            let times = exchange.sent.iter().map(|sent| sent.at).take_while(|at| cluster.now.since(*at) <= recent);
             let times = Vec::from_iter(times);
             let (&sent_at, &first) = times.first().zip(times.last())?;
             // The answer to the last request may be on its way.
@@ -197,23 +207,28 @@ impl World<'_> {
                     Answer::Served => return None,
                     Answer::Reaction(reaction) => reaction.clone(),
                 },
-                _ => self.silence(route),
+                _ => self.silence(cluster, route),
             };
             let every =
                 sent_at.since(first).checked_div(times.len() as u32 - 1).filter(|every| *every > Duration::ZERO);
-            let (from, to) = (self.hosts.place(route.from), route.to.map_or(Place::World, |to| self.hosts.place(to)));
+            let (from, to) =
+                (cluster.hosts.place(route.from), route.to.map_or(Place::World, |to| cluster.hosts.place(to)));
             Some(Wait { from, to, purpose: route.purpose, request: exchange.text.clone(), sent_at, every, reaction })
         };
-        self.observers.exchanges.0.iter().filter_map(wait).collect()
+        self.exchanges.0.iter().filter_map(wait).collect()
     }
 
     /// The reaction of a receiver that has sent no answer.
-    fn silence(&self, route: &Route) -> String {
-        let Some(to) = route.to.filter(|to| to.index() < self.hosts.len()) else { return "listens there".to_owned() };
-        match self.reason_to_refuse(route) {
-            _ if !self.hosts[to].is_up() => "is down".to_owned(),
-            _ if self.hosts[to].is_paused => "is paused".to_owned(),
-            _ if self.network.is_cut(route.from, to) || self.network.is_cut(to, route.from) => "is cut off".to_owned(),
+    fn silence(&self, cluster: &ClusterView<'_>, route: &Route) -> String {
+        let Some(to) = route.to.filter(|to| to.index() < cluster.hosts.len()) else {
+            return "listens there".to_owned();
+        };
+        match self.reason_to_refuse(cluster, route) {
+            _ if !cluster.hosts[to].is_up() => "is down".to_owned(),
+            _ if cluster.hosts[to].is_paused => "is paused".to_owned(),
+            _ if cluster.network.is_cut(route.from, to) || cluster.network.is_cut(to, route.from) => {
+                "is cut off".to_owned()
+            }
             Some(reason) => format!("does not answer, and {reason}"),
             None if route.purpose == Purpose::Connection => "has not accepted".to_owned(),
             None if route.purpose == Purpose::Message => String::new(),
@@ -222,9 +237,9 @@ impl World<'_> {
     }
 
     /// The first reason in the receiver's state to refuse the last request for a vote on this route.
-    fn reason_to_refuse(&self, route: &Route) -> Option<String> {
-        let Ballot { epoch, log } = self.observers.exchanges.0.get(route)?.ballot?;
-        let host = self.hosts.get(route.to?.index())?;
+    fn reason_to_refuse(&self, cluster: &ClusterView<'_>, route: &Route) -> Option<String> {
+        let Ballot { epoch, log } = self.exchanges.0.get(route)?.ballot?;
+        let host = cluster.hosts.get(route.to?.index())?;
         let view = host.view()?;
         let own = host.marks.view().log.last().map(|mark| (mark.epoch, mark.end)).unwrap_or_default();
         let other_vote = view.vote.filter(|key| key.id.0 != route.from.0 && route.purpose == Purpose::Vote);
@@ -241,9 +256,9 @@ impl World<'_> {
     }
 
     /// The clients of a core with its own protocol speak Kafka's only with the simulator, so its user must not see these names.
-    fn request_name(&self, key: i16) -> &'static str {
+    fn request_name(&self, cluster: &ClusterView<'_>, key: i16) -> &'static str {
         match Api::find(key) {
-            _ if self.speaks_kafka() => api_name(key).unwrap_or("an unknown request"),
+            _ if self.speaks_kafka(cluster) => api_name(key).unwrap_or("an unknown request"),
             Some(Api::Produce) => "append",
             Some(Api::Fetch) => "read",
             Some(Api::ListOffsets) => "read of the log's end",
@@ -252,8 +267,8 @@ impl World<'_> {
         }
     }
 
-    pub(crate) fn speaks_kafka(&self) -> bool {
-        self.foreign_nodes.evidence.has(Evidence::WIRE)
+    fn speaks_kafka(&self, cluster: &ClusterView<'_>) -> bool {
+        cluster.cores.evidence.has(Evidence::WIRE)
     }
 }
 

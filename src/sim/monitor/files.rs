@@ -1,23 +1,40 @@
-//! Shows the judge the disk of kraftbed's own node before each file operation.
+//! Records file operations, and shows the judge the disk of kraftbed's own node before each.
 
+use crate::check::Evidence;
 use crate::check::event::ObservedEvent;
 use crate::check::files::Files;
+use crate::digest::Digest;
 use crate::log::snapshot::Snapshot;
 use crate::log::{FileName, FileOp, FileRange, SnapshotId};
 use crate::sim::HostId;
 use crate::sim::disk::{Disk, EntryChange};
 use crate::sim::hosts::State;
-use crate::sim::world::World;
+use crate::sim::monitor::run_digest::EventClass;
+use crate::sim::monitor::{ClusterView, Monitor};
 use crate::time::Timestamp;
+use crate::trace::{EventKind, phrase};
 
-impl World<'_> {
+impl Monitor {
     /// A sync depends on nothing, so it is not shown.
-    pub(crate) fn show_file_operation(&mut self, host: HostId, op: &FileOp) {
-        let state = &self.hosts[host];
+    pub(crate) fn show_file_operation(&mut self, cluster: &ClusterView<'_>, host: HostId, op: &FileOp) {
+        let state = &cluster.hosts[host];
         if !matches!(state.state, State::Foreign(_)) && !matches!(op, FileOp::Sync { .. } | FileOp::SyncDirectory(_)) {
             let what = ObservedEvent::FileOperation { op, files: &state.disk };
-            self.run_judge.show(&self.hosts, self.now, Some(host), what);
+            self.show(cluster, Some(host), what);
         }
+    }
+
+    /// Adds an operation to the digest and the trace.
+    #[inline]
+    pub(crate) fn record_file_op(&mut self, cluster: &ClusterView<'_>, host: HostId, op: &FileOp, remark: &str) {
+        self.digest.mark(cluster.now, u64::from(host.0), EventClass::FileOperation, op_digest(op));
+        let place = cluster.hosts.place(host);
+        let (foreign_nodes, recorder) = (cluster.cores, &mut self.recorder);
+        let what = || match op {
+            FileOp::SyncDirectory(_) if !foreign_nodes.evidence.has(Evidence::FILES) => phrase::SYNC_NAMES.to_owned(),
+            _ => phrase::file_op(op, |file| foreign_nodes.path(host, file)),
+        };
+        recorder.begin(cluster.now, place, || EventKind::Disk { what: what() + remark });
     }
 }
 
@@ -44,5 +61,45 @@ impl Files for Disk {
     fn written(&self, id: SnapshotId) -> Option<Timestamp> {
         let bytes = self.read(FileRange { file: FileName::Snapshot(id), at: 0, length: u64::MAX });
         Snapshot::parse(id, &bytes).ok().map(|snapshot| snapshot.written)
+    }
+}
+
+/// An operation's part of the digest.
+fn op_digest(op: &FileOp) -> u64 {
+    let mut digest = Digest::new();
+    match op {
+        FileOp::Write { file, at, bytes } => {
+            digest.word(file_word(*file));
+            digest.word(*at);
+            digest.word(u64::from(bytes.iter().fold(0, |crc, part| crc32c::crc32c_append(crc, part))));
+        }
+        FileOp::Preallocate { file, length } | FileOp::Truncate { file, length } => {
+            digest.word(file_word(*file));
+            digest.word(*length);
+        }
+        FileOp::Sync { file } | FileOp::Remove { file } => digest.word(file_word(*file)),
+        FileOp::SyncDirectory(directory) => digest.word(*directory as u64),
+        FileOp::Rename { from, to } => {
+            digest.word(file_word(*from));
+            digest.word(file_word(*to));
+        }
+    }
+    digest.value()
+}
+
+fn file_word(file: FileName) -> u64 {
+    match file {
+        FileName::Segment(base) => base.0 << 4 | 1,
+        FileName::Index(base) => base.0 << 4 | 2,
+        FileName::TimeIndex(base) => base.0 << 4 | 3,
+        FileName::Temporary(replaced) => (replaced as u64) << 4 | 4,
+        FileName::MetaProperties => 5,
+        FileName::RecoveryPoint => 6,
+        FileName::PartitionMetadata => 7,
+        FileName::QuorumState => 8,
+        FileName::Recovering => 9,
+        FileName::LeaderEpochCheckpoint => 10,
+        FileName::Snapshot(id) => id.end.0 << 4 | 11,
+        FileName::Numbered(number) => u64::from(number) << 4 | 12,
     }
 }

@@ -13,9 +13,8 @@ use crate::protocol::codec::client_id;
 use crate::raft::RoleKind;
 use crate::sim::HostId;
 use crate::sim::hosts::Host;
-use crate::sim::monitor::client_frames;
 use crate::sim::monitor::snapshot_frames::{SnapshotFrame, answer_of};
-use crate::sim::world::World;
+use crate::sim::monitor::{ClusterView, Monitor, client_frames};
 use crate::time::Now;
 
 impl Host {
@@ -26,9 +25,9 @@ impl Host {
     }
 }
 
-impl World<'_> {
+impl Monitor {
     /// Shows that a process starts with this configuration.
-    pub(crate) fn show_start(&mut self, host: HostId, now: Now, config: &node::Config) {
+    pub(crate) fn show_start(&mut self, cluster: &ClusterView<'_>, host: HostId, now: Now, config: &node::Config) {
         let raft = &config.raft;
         // The node treats a shorter timer as one of a millisecond.
         let timer = |setting: Duration| setting.max(Duration::from_millis(1));
@@ -46,65 +45,71 @@ impl World<'_> {
         };
         let step =
             Step { now, input: StepInput::Start(&settings), was_paused: false, is_writing: true, is_reading: false };
-        self.run_judge.show(&self.hosts, self.now, Some(host), ObservedEvent::Step(&step));
+        self.show(cluster, Some(host), ObservedEvent::Step(&step));
     }
 
     /// Shows the input that a node is about to handle.
-    pub(crate) fn show_input(&mut self, host: HostId, now: Now, input: &Input) {
-        let state = &self.hosts[host];
+    pub(crate) fn show_input(&mut self, cluster: &ClusterView<'_>, host: HostId, now: Now, input: &Input) {
+        let state = &cluster.hosts[host];
         let (request, response);
-        let shown = match self.snapshot_frame(host, input) {
+        let shown = match self.snapshot_frame(cluster, host, input) {
             Some((connection, SnapshotFrame::Request(asked))) if asked.fetch().replica.is_some() => {
                 request = asked.fetch();
-                self.hosts[host].if_served(StepInput::PeerFetchSnapshot { connection, request: &request })
+                cluster.hosts[host].if_served(StepInput::PeerFetchSnapshot { connection, request: &request })
             }
             Some((connection, SnapshotFrame::Response { chunk, .. })) => {
                 response = answer_of(&chunk);
                 StepInput::PeerFetchSnapshotResponse { connection, response: &response }
             }
-            _ => self.read_input(host, input),
+            _ => self.read_input(cluster, host, input),
         };
         let step = Step {
             now,
             input: shown,
-            was_paused: state.is_paused || state.work.has_just_continued(self.now),
+            was_paused: state.is_paused || state.work.has_just_continued(cluster.now),
             is_writing: !state.disk.is_idle(),
             is_reading: state.loads.count() > 0 || matches!(input, Input::Loaded { .. }),
         };
-        self.run_judge.show(&self.hosts, self.now, Some(host), ObservedEvent::Step(&step));
+        self.show(cluster, Some(host), ObservedEvent::Step(&step));
         let shows_progress = matches!(input, Input::Tick) && self.digest.events.is_multiple_of(TICKS_BETWEEN_LOOKS);
         if let Some(leader) = state.node().filter(|node| shows_progress && node.replica().role() == RoleKind::Leader) {
             let rows = leader.replica().progress();
-            self.run_judge.show(&self.hosts, self.now, Some(host), ObservedEvent::Progress(&rows));
+            self.show(cluster, Some(host), ObservedEvent::Progress(&rows));
         }
     }
 
     /// Shows an action of a node on a connection that another host has opened.
-    pub(crate) fn show_inbound(&mut self, host: HostId, connection: ConnectionId, what: Inbound<'_>) {
+    pub(crate) fn show_inbound(
+        &mut self,
+        cluster: &ClusterView<'_>,
+        host: HostId,
+        connection: ConnectionId,
+        what: Inbound<'_>,
+    ) {
         if !connection.is_outbound() {
             let what = ObservedEvent::Inbound { connection: connection.0, what };
-            self.run_judge.show(&self.hosts, self.now, Some(host), what);
+            self.show(cluster, Some(host), what);
         }
     }
 
     /// Whether the judge decodes this frame: only requests of workload clients and of a flood. The examiner judges its other requests
     /// itself. With `datagram` no request is judged, because frames arrive even on a held connection.
-    fn is_judged(&self, from: HostId, frame: &[u8]) -> bool {
-        let Some(client) = from.index().checked_sub(self.hosts.len()).filter(|_| !self.plan.datagram) else {
+    fn is_judged(&self, cluster: &ClusterView<'_>, from: HostId, frame: &[u8]) -> bool {
+        let Some(client) = from.index().checked_sub(cluster.hosts.len()).filter(|_| !cluster.plan.datagram) else {
             return false;
         };
-        client < self.clients.len() || client_id(frame) == FLOOD_CLIENT
+        client < cluster.clients.len() || client_id(frame) == FLOOD_CLIENT
     }
 
     /// The connection and the frame of this input, if it is a FetchSnapshot between nodes or its response.
-    fn snapshot_frame(&self, host: HostId, input: &Input) -> Option<(u64, SnapshotFrame)> {
+    fn snapshot_frame(&self, cluster: &ClusterView<'_>, host: HostId, input: &Input) -> Option<(u64, SnapshotFrame)> {
         let &Input::Frame { connection, ref frame } = input else { return None };
         let frame = SnapshotFrame::received(connection, frame)?;
-        let is_client = self.network.peer(host, connection).is_some_and(|peer| peer.index() >= self.hosts.len());
+        let is_client = cluster.network.peer(host, connection).is_some_and(|peer| peer.index() >= cluster.hosts.len());
         (!is_client).then_some((connection.0, frame))
     }
 
-    fn read_input<'a>(&self, host: HostId, input: &'a Input) -> StepInput<'a> {
+    fn read_input<'a>(&self, cluster: &ClusterView<'_>, host: HostId, input: &'a Input) -> StepInput<'a> {
         match *input {
             Input::Tick => StepInput::Tick,
             Input::DiskDone { .. } => StepInput::DiskDone,
@@ -114,14 +119,14 @@ impl World<'_> {
             Input::PeerFrame { connection, decoded: DecodedFrame::Response(ref response), .. } => {
                 StepInput::PeerResponse { connection: connection.0, response }
             }
-            Input::PeerFrame { connection, decoded: DecodedFrame::Request(ref asked), .. } => {
-                self.hosts[host].if_served(StepInput::PeerRequest { connection: connection.0, request: &asked.request })
-            }
+            Input::PeerFrame { connection, decoded: DecodedFrame::Request(ref asked), .. } => cluster.hosts[host]
+                .if_served(StepInput::PeerRequest { connection: connection.0, request: &asked.request }),
             Input::Opened { connection, .. } if !connection.is_outbound() => {
                 StepInput::Accepted { connection: connection.0 }
             }
             Input::Frame { connection, ref frame } if !connection.is_outbound() => {
-                let is_read = self.network.peer(host, connection).is_some_and(|peer| self.is_judged(peer, frame));
+                let is_read =
+                    cluster.network.peer(host, connection).is_some_and(|peer| self.is_judged(cluster, peer, frame));
                 let request = is_read.then(|| client_frames::request(frame)).flatten();
                 StepInput::ClientRequest { connection: connection.0, request }
             }

@@ -10,7 +10,7 @@ use crate::raft::VoterSet;
 use crate::sim::HostId;
 use crate::sim::hosts::Host;
 use crate::sim::monitor::marks::StaleTail;
-use crate::sim::world::World;
+use crate::sim::monitor::{ClusterView, Monitor};
 use crate::trace::states::{Change, Configuration};
 
 /// A node as the trace has it.
@@ -29,37 +29,37 @@ pub(crate) struct RecordedLog {
     has_kept_tail: bool,
 }
 
-impl World<'_> {
+impl Monitor {
     /// Records the changes of all nodes.
     #[inline]
-    pub(crate) fn record_logs(&mut self) {
+    pub(crate) fn record_logs(&mut self, cluster: &ClusterView<'_>) {
         if self.recorder.is_on() {
-            self.roster.nodes().for_each(|host| self.record_changes(host));
+            cluster.roster.nodes().for_each(|host| self.record_changes(cluster, host));
         }
     }
 
     /// Records the changes of one node, as effects of the last event.
     #[inline]
-    pub(crate) fn record_log(&mut self, host: HostId) {
+    pub(crate) fn record_log(&mut self, cluster: &ClusterView<'_>, host: HostId) {
         if self.recorder.is_on() {
-            self.record_changes(host);
+            self.record_changes(cluster, host);
         }
     }
 
     #[cold]
-    fn record_changes(&mut self, host: HostId) {
-        let joint = self.hosts[host].foreign_mut().map(|node| configuration(&node.members));
+    fn record_changes(&mut self, cluster: &ClusterView<'_>, host: HostId) {
+        let joint = cluster.hosts[host].foreign().map(|node| configuration(&node.members));
         let joint = joint.filter(|told| told.outgoing.is_some());
-        let (state, ledger) = (&self.hosts[host], self.run_judge.judge().ledger());
-        let (recorded, mut changes) = (&mut self.observers.logs[host.index()], Vec::new());
-        if self.foreign_nodes.evidence.has(Evidence::LOG) {
+        let (state, ledger) = (&cluster.hosts[host], self.run_judge.ledger());
+        let (recorded, mut changes) = (&mut self.logs[host.index()], Vec::new());
+        if cluster.cores.evidence.has(Evidence::LOG) {
             recorded.follow_batches(state.marks.view().log, ledger, &mut changes);
             recorded.follow_ends(state, &mut changes);
             changes.extend(recorded.follow_tail(state));
         }
         if let Some(view) = state.view() {
             let counted = joint.unwrap_or_else(|| configuration(slice::from_ref(view.voters)));
-            let is_new = self.membership.changes_members() && view.voters.is_empty() && view.log_end == Offset::ZERO;
+            let is_new = cluster.membership.changes_members() && view.voters.is_empty() && view.log_end == Offset::ZERO;
             let mirror = ledger.node(host.index()).filter(|mirror| !is_new && !mirror.voters().is_empty());
             let voters = (counted, mirror.map_or(counted, |mirror| configuration(mirror.majorities())));
             if std::mem::replace(&mut recorded.voters, voters) != voters {

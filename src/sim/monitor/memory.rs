@@ -2,12 +2,12 @@
 
 use crate::check::event::ObservedEvent;
 use crate::sim::HostId;
-use crate::sim::world::World;
+use crate::sim::monitor::{ClusterView, Monitor};
 
-impl World<'_> {
+impl Monitor {
     /// Measures a node after some of its steps. The judge gets the first structure that is too large.
-    pub(crate) fn maybe_show_memory(&mut self, host: HostId) {
-        let state = &self.hosts[host];
+    pub(crate) fn maybe_show_memory(&mut self, cluster: &ClusterView<'_>, host: HostId) {
+        let state = &cluster.hosts[host];
         let Some(node) = state.node().filter(|_| self.digest.events.is_multiple_of(EVENTS_BETWEEN_LOOKS)) else {
             return;
         };
@@ -17,9 +17,9 @@ impl World<'_> {
                 found.get_or_insert(ObservedEvent::Memory { structure, size: size as u64, allowed: allowed as u64 });
             }
         };
-        node.measure(self.network.open_at(host), state.loads.count(), &mut tell);
+        node.measure(cluster.network.open_at(host), state.loads.count(), &mut tell);
         if let Some(what) = found {
-            self.run_judge.show(&self.hosts, self.now, Some(host), what);
+            self.show(cluster, Some(host), what);
         }
     }
 }

@@ -19,7 +19,7 @@ use crate::sim::HostId;
 use crate::sim::hosts::Host;
 use crate::sim::hosts::config::node_config;
 use crate::sim::monitor::marks::Finding;
-use crate::sim::world::World;
+use crate::sim::monitor::{ClusterView, Monitor};
 use crate::time::Timestamp;
 
 #[derive(Debug, Default)]
@@ -56,76 +56,78 @@ impl Replay {
     }
 }
 
-impl World<'_> {
+impl Monitor {
     /// The committed log from offset 0 on, also the part that every node has removed.
-    pub(crate) fn committed_batches(&mut self) -> &[RecordBatch] {
-        self.observers.replay.copy(self.run_judge.judge().ledger().committed(), &self.hosts);
-        &self.observers.replay.batches
+    fn committed_batches(&mut self, cluster: &ClusterView<'_>) -> &[RecordBatch] {
+        self.replay.copy(self.run_judge.ledger().committed(), cluster.hosts);
+        &self.replay.batches
     }
 
-    fn replayed(&mut self, host: HostId, end: Offset) -> Option<(Snapshot, u64)> {
-        self.committed_batches();
-        let config = node_config(&self.plan, host);
-        self.observers
-            .replay
-            .state_at(end, AppliedState::new(config.machine, config.raft.producers_max, Plants::NONE))
-            .cloned()
+    fn replayed(&mut self, cluster: &ClusterView<'_>, host: HostId, end: Offset) -> Option<(Snapshot, u64)> {
+        self.committed_batches(cluster);
+        let config = node_config(cluster.plan, host);
+        self.replay.state_at(end, AppliedState::new(config.machine, config.raft.producers_max, Plants::NONE)).cloned()
     }
 
     /// Shows the judge what has changed about the snapshots in a node's files.
-    pub(crate) fn show_snapshot_files(&mut self, host: HostId) {
-        for finding in self.hosts[host].marks.take_findings() {
+    pub(crate) fn show_findings(&mut self, cluster: &ClusterView<'_>, host: HostId, findings: Vec<Finding>) {
+        for finding in findings {
             let replayed;
             let what = match finding {
                 Finding::Named(id, ref content) => {
-                    replayed = self.replayed(host, id.end).map(|(state, _)| state);
+                    replayed = self.replayed(cluster, host, id.end).map(|(state, _)| state);
                     ObservedEvent::SnapshotNamed { id, content: content.as_deref(), replayed: replayed.as_ref() }
                 }
                 // A node that has lost its snapshot removes its log.
-                Finding::Start { .. } if self.hosts[host].marks.damage != Damage::None => continue,
+                Finding::Start { .. } if cluster.hosts[host].marks.damage != Damage::None => continue,
                 Finding::Start { start, covered } => ObservedEvent::LogStart { start, covered },
                 Finding::Hole { end, next } => ObservedEvent::Hole { end, next },
             };
-            self.run_judge.show(&self.hosts, self.now, Some(host), what);
+            self.show(cluster, Some(host), what);
         }
     }
 
     /// Shows the judge a note of any core.
-    pub(crate) fn show_snapshot_note(&mut self, host: HostId, note: &SnapshotNote) {
+    pub(crate) fn show_snapshot_note(&mut self, cluster: &ClusterView<'_>, host: HostId, note: &SnapshotNote) {
         let stored;
         let state = match *note {
             SnapshotNote::Restored { id, machine } => {
-                let replayed = self.replayed(host, id.end).map(|(_, digest)| digest);
+                let replayed = self.replayed(cluster, host, id.end).map(|(_, digest)| digest);
                 Some(ObservedEvent::Restored { id, machine, replayed })
             }
-            SnapshotNote::Cleaned { start } if self.snapshots.cleanup == Cleanup::Keep => {
+            SnapshotNote::Cleaned { start } if cluster.snapshots.cleanup == Cleanup::Keep => {
                 Some(ObservedEvent::KeptLogCleaned { start })
             }
             SnapshotNote::Saved { .. } => {
-                stored = self.stored_bytes(host);
+                stored = self.stored_bytes(cluster, host);
                 stored.as_ref().map(ObservedEvent::Stored)
             }
             _ => None,
         };
         for what in state.into_iter().chain([ObservedEvent::SnapshotNoted(note)]) {
-            self.run_judge.show(&self.hosts, self.now, Some(host), what);
+            self.show(cluster, Some(host), what);
         }
     }
 
     /// Shows the judge a recovery's result: the start of the log, and damage that no fault has caused.
-    pub(crate) fn show_recovered(&mut self, host: HostId, start: Offset, discarded: &[Discarded]) {
-        self.show_snapshot_files(host);
-        let marks = &self.hosts[host].marks;
+    pub(crate) fn show_recovery(
+        &mut self,
+        cluster: &ClusterView<'_>,
+        host: HostId,
+        start: Offset,
+        discarded: &[Discarded],
+    ) {
+        let marks = &cluster.hosts[host].marks;
         let is_sound = marks.damage == Damage::None && !marks.has_rot;
         let damaged = discarded.iter().find(|discarded| discarded.is_damaged && is_sound).map(ObservedEvent::Discarded);
         let start = (start > Offset::ZERO).then(|| ObservedEvent::LogStart { start, covered: marks.covered() });
         for what in damaged.into_iter().chain(start) {
-            self.run_judge.show(&self.hosts, self.now, Some(host), what);
+            self.show(cluster, Some(host), what);
         }
     }
 
-    fn stored_bytes(&self, host: HostId) -> Option<StoredBytes> {
-        let (state, settings) = (&self.hosts[host], self.snapshots);
+    fn stored_bytes(&self, cluster: &ClusterView<'_>, host: HostId) -> Option<StoredBytes> {
+        let (state, settings) = (&cluster.hosts[host], cluster.snapshots);
         let node = state.node()?;
         let covered = state.marks.covered();
         let (mut snapshots, mut bytes, mut segment_bytes) = (Vec::new(), 0, 0);
@@ -140,7 +142,7 @@ impl World<'_> {
                 _ => {}
             }
         }
-        let now = state.clock.read(self.now);
+        let now = state.clock.read(cluster.now);
         let age_ms = |oldest: &SnapshotId| Some(now.wall.0 - state.disk.written(*oldest)?.0);
         let is_expired = |most: Duration| snapshots.first().and_then(age_ms) > Some(most.as_millis() as i64);
         Some(StoredBytes {
@@ -150,7 +152,7 @@ impl World<'_> {
             bytes,
             bytes_max: settings.retention_bytes.filter(|_| settings.cleanup == Cleanup::Delete),
             now: now.monotonic,
-            needed_until: node.replica().snapshot_requested_at().map(|at| at + 2 * self.plan.settings.fetch_timeout),
+            needed_until: node.replica().snapshot_requested_at().map(|at| at + 2 * cluster.plan.settings.fetch_timeout),
         })
     }
 }

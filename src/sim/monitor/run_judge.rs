@@ -1,7 +1,7 @@
 //! Passes the events of a run to the judge, with the state of the disks at that time.
 
 use crate::check::event::{Observation, ObservedEvent};
-use crate::check::{self, Canary, Detailed, Details, DiskView, Disks, End, Judge, Options, Violation};
+use crate::check::{self, Canary, Detailed, Details, DiskView, Disks, End, Judge, Ledger, Options, Violation};
 use crate::digest::Digest;
 use crate::outcome::Verdict;
 use crate::plant::Plant;
@@ -138,6 +138,11 @@ impl RunJudge {
             (None, Some(why)) => Verdict::Undecided(why),
             (None, None) => Verdict::Passed,
         }
+    }
+
+    /// The judge's ledger.
+    pub(crate) fn ledger(&self) -> &Ledger {
+        self.judge.ledger()
     }
 
     /// The judge.

@@ -12,41 +12,42 @@ use crate::raft::VoterSet;
 use crate::record::{Batches, ControlRecord, RecordBatch};
 use crate::sim::HostId;
 use crate::sim::hosts::Host;
-use crate::sim::world::World;
+use crate::sim::monitor::{ClusterView, Monitor};
 use crate::trace::{EventKind, Place, voter_phrase};
 
-impl World<'_> {
+impl Monitor {
     /// Reads the bootstrap checkpoint of a node, before the first look at its process.
-    pub(crate) fn read_initial_voters(&mut self, host: HostId) {
-        if !self.membership.may_change() {
+    pub(crate) fn read_initial_voters(&mut self, cluster: &ClusterView<'_>, host: HostId) {
+        if !cluster.membership.may_change() {
             return;
         }
-        self.hosts[host].shown_voters = None;
+        self.nodes[host.index()].shown_voters = None;
         let id = SnapshotId::BOOTSTRAP;
-        let bytes = self.hosts[host].disk.read(FileRange { file: FileName::Snapshot(id), at: 0, length: 1 << 20 });
+        let bytes = cluster.hosts[host].disk.read(FileRange { file: FileName::Snapshot(id), at: 0, length: 1 << 20 });
         let controls = Snapshot::parse(id, &bytes).map(|checkpoint| checkpoint.controls).unwrap_or_default();
-        let (voters, level) = voters_in(&controls)
-            .map_or_else(|| (self.hosts[host].config(&self.plan).raft.voters, 0), |(_, voters, level)| (voters, level));
+        let (voters, level) = voters_in(&controls).map_or_else(
+            || (cluster.hosts[host].config(cluster.plan).raft.voters, 0),
+            |(_, voters, level)| (voters, level),
+        );
         self.run_judge.judge.ledger_mut().enter_initial_voters(host.index(), voters, level);
     }
 
     /// Reads the writes of a step of our node, before the judge looks at the node.
-    pub(crate) fn read_queued_voters(&mut self, host: HostId) {
-        if !self.membership.may_change() {
+    pub(crate) fn read_queued_voters(&mut self, cluster: &ClusterView<'_>, host: HostId, outputs: &[Output]) {
+        if !cluster.membership.may_change() {
             return;
         }
-        let outputs = std::mem::take(&mut self.outputs);
-        for output in &outputs {
+        for output in outputs {
             if let Output::File(queued) = output {
-                self.read_voters(host, &queued.op);
+                self.read_voters(cluster, host, &queued.op);
             }
         }
-        self.outputs = outputs;
     }
 
     /// Reads the voter records in an operation that a node of any core queues.
-    pub(crate) fn read_voters(&mut self, host: HostId, op: &FileOp) {
-        let (true, FileOp::Write { file: FileName::Segment(_), bytes, .. }) = (self.membership.may_change(), op) else {
+    pub(crate) fn read_voters(&mut self, cluster: &ClusterView<'_>, host: HostId, op: &FileOp) {
+        let (true, FileOp::Write { file: FileName::Segment(_), bytes, .. }) = (cluster.membership.may_change(), op)
+        else {
             return;
         };
         let bytes = Bytes::from(bytes.concat());
@@ -57,21 +58,22 @@ impl World<'_> {
     }
 
     /// Records the voters in a node's view if they have changed, after a look at it.
-    pub(crate) fn record_voters(&mut self, host: HostId) {
-        let Some(view) = Some(&self.hosts[host]).filter(|_| self.membership.may_change()).and_then(Host::view) else {
+    pub(super) fn record_voters(&mut self, cluster: &ClusterView<'_>, host: HostId) {
+        let Some(view) = Some(&cluster.hosts[host]).filter(|_| cluster.membership.may_change()).and_then(Host::view)
+        else {
             return;
         };
-        let shown = &self.hosts[host].shown_voters;
+        let shown = &self.nodes[host.index()].shown_voters;
         if shown.as_ref().is_some_and(|shown| view.voters.keys().eq(shown.iter().copied())) {
             return;
         }
-        let offset = self.run_judge.judge().ledger().offset_of(host.index(), view.voters);
-        let is_former = |key: ReplicaKey| !key.admits(self.hosts.present_key(key));
+        let offset = self.run_judge.ledger().offset_of(host.index(), view.voters);
+        let is_former = |key: ReplicaKey| !key.admits(cluster.hosts.present_key(key));
         let what = voter_phrase::voters(view.voters.keys().map(|key| (key.id, is_former(key))), offset);
-        self.hosts[host].shown_voters = Some(view.voters.keys().collect());
-        self.recorder.record(self.now, Place::Node(host.0), || EventKind::State { what });
-        if let Some(level) = self.hosts[host].node().map(|node| node.replica().kraft_version()) {
-            self.run_judge.show(&self.hosts, self.now, Some(host), ObservedEvent::KraftVersion(level));
+        self.nodes[host.index()].shown_voters = Some(view.voters.keys().collect());
+        self.recorder.record(cluster.now, Place::Node(host.0), || EventKind::State { what });
+        if let Some(level) = cluster.hosts[host].node().map(|node| node.replica().kraft_version()) {
+            self.show(cluster, Some(host), ObservedEvent::KraftVersion(level));
         }
     }
 }

@@ -6,7 +6,7 @@ use crate::scenario::Fault;
 use crate::sim::HostId;
 use crate::sim::context::Context;
 use crate::sim::net::{Arrival, HostState, Network, Packet, link_name, nanos};
-use crate::sim::world::ScheduledEvent;
+use crate::sim::scheduled::ClusterEvent;
 use crate::time::Instant;
 
 impl Network {
@@ -83,7 +83,7 @@ impl Network {
                 self.datagrams.push(None);
             }
             self.datagrams[slot as usize] = Some((number, lane, parcel.clone()));
-            self.schedule(world, world.now + delay, number, ScheduledEvent::Datagram { slot });
+            self.schedule(world, world.now + delay, number, ClusterEvent::Datagram { slot });
         }
     }
 }

@@ -3,17 +3,15 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use crate::check::{self, DiskView, End, WorkDone};
 use crate::compat::plan::script::EnactedAction as ReleasedAction;
-use crate::examiner::Examiner;
 use crate::history::Operation;
 use crate::outcome::{NOTHING_JUDGED, Outcome, Verdict};
 use crate::scenario::drawn::Decisions;
+use crate::sim::foreign::ForeignNodes;
 use crate::sim::hosts::Host;
 use crate::sim::world::World;
 use crate::trace::packed::PackedEvents;
 use crate::trace::states::NodeStates;
-use crate::trace::{EventKind, Place};
 
 /// A run that is over.
 #[derive(Debug)]
@@ -41,103 +39,78 @@ impl World<'_> {
 
     /// The same, with the events that the recorder has packed, and the states. The trace of the outcome follows these events.
     pub(crate) fn finish_packed(mut self) -> (Finished, PackedEvents, NodeStates) {
-        let is_stopped = self.run_judge.violation().is_none() && !self.ending.settle.is_over();
-        let history = self.clients.take_history();
-        if self.run_judge.violation().is_none() && self.ending.settle.is_over() {
-            self.judge_end(&history);
+        let is_sound = self.cluster.monitor().run_judge.violation().is_none();
+        let history = self.cluster.take_history();
+        if is_sound && self.drivers.settle().is_over() {
+            self.drivers.judge_end(&mut self.cluster, &history);
         }
-        self.record_logs();
-        if let Some(violation) = self.run_judge.violation() {
-            self.recorder.states.waits = self.waits();
-            self.recorder.states.waits.append(&mut self.foreign_nodes.blocked);
-            let place = violation.node.map_or(Place::World, |node| Place::Node(node as u32));
-            let (property, message) = (violation.property, violation.message.clone());
-            self.recorder.record(self.now, place, || EventKind::Violated { property, message });
-        }
-        self.hosts.iter().filter_map(Host::node).for_each(|node| self.observers.coverage.ended(node));
-        let foreign_nodes = &self.foreign_nodes;
+        self.cluster.record_end();
+        let mut outcome = Outcome { is_stopped: is_sound && !self.drivers.settle().is_over(), ..self.outcome() };
+        let (decisions, enacted) = (self.cluster.decider().decisions(), &self.cluster.faults().enacted);
+        let actions = enacted.actions().iter().map(|(at, action)| (*at, action.clone().into())).collect();
+        let (hosts, cores, mut recorder) = self.cluster.into_parts();
         // Only the files of a recorded run are saved.
-        let zeros_max = if self.recorder.is_on() { RESERVED_BYTES_SAVED } else { 0 };
-        let contents = |Host { id, disk, .. }: Host| {
-            if let Some(tree) = &disk.files.tree {
-                return tree
-                    .listing()
-                    .into_iter()
-                    .filter_map(|(path, _, file)| Some((path, file?.to_bytes(zeros_max))))
-                    .collect();
-            }
-            disk.into_files().into_iter().map(|(file, bytes)| (foreign_nodes.path(id, file), bytes)).collect()
-        };
-        let disks = self.hosts.take().into_iter().map(contents).collect();
-        let (mut verdict, mut exercised) = (self.run_judge.verdict(), self.exercised());
-        if verdict == Verdict::Passed && foreign_nodes.has_unjudged_core() {
+        let zeros_max = if recorder.is_on() { RESERVED_BYTES_SAVED } else { 0 };
+        let disks = hosts.into_vec().into_iter().map(|host| files_of(host, &cores, zeros_max)).collect();
+        let (core_log, earlier) = (recorder.log_text(), recorder.earlier.take().unwrap_or_default());
+        let states = std::mem::take(&mut recorder.states);
+        outcome.trace = recorder.into_events();
+        (Finished { outcome, history, disks, decisions, actions, core_log }, earlier, states)
+    }
+
+    /// The outcome, without the trace.
+    fn outcome(&self) -> Outcome {
+        let (cluster, monitor) = (&self.cluster, self.cluster.monitor());
+        let (mut verdict, mut exercised) = (monitor.run_judge.verdict(), self.exercised());
+        if verdict == Verdict::Passed && cluster.cores().has_unjudged_core() {
             verdict = Verdict::Undecided(NOTHING_JUDGED.to_owned());
             exercised.retain(|mark, _| !mark.starts_with("property:"));
         }
-        let (core_log, earlier) = (self.recorder.log_text(), self.recorder.earlier.take().unwrap_or_default());
-        let states = std::mem::take(&mut self.recorder.states);
-        let outcome = Outcome {
-            scenario: self.plan.name.clone(),
-            seed: self.plan.seed,
+        Outcome {
+            scenario: cluster.plan().name.clone(),
+            seed: cluster.plan().seed,
             verdict,
-            details: self.run_judge.details().cloned(),
-            digest: self.digest.value(),
-            events: self.digest.events,
-            messages: self.network.delivered,
-            operations: self.clients.ended(),
-            virtual_time: Duration::from_nanos(self.now.0),
-            doses: self.faults.counts.to_map(),
+            details: monitor.run_judge.details().cloned(),
+            digest: monitor.digest.value(),
+            events: monitor.digest.events,
+            messages: cluster.network().delivered,
+            operations: cluster.history().ended(),
+            virtual_time: Duration::from_nanos(cluster.now().0),
+            doses: cluster.faults().counts.to_map(),
             exercised,
             leader_changes: self.leader_changes(),
-            settled_in: self.ending.settle.took(),
-            is_stopped,
-            trace: self.recorder.into_events(),
-        };
-        let finished = Finished {
-            outcome,
-            history,
-            disks,
-            decisions: self.decider.decisions(),
-            actions: self.faults.enacted.actions().iter().map(|(at, action)| (*at, action.clone().into())).collect(),
-            core_log,
-        };
-        (finished, earlier, states)
-    }
-
-    fn judge_end(&mut self, history: &[Operation]) {
-        self.show_unfinished_changes();
-        let views: Vec<_> = self.hosts.iter().map(Host::view).collect();
-        let disks: Vec<DiskView<'_>> = self.hosts.iter().map(|host| host.marks.view()).collect();
-        let done = |host: &Host| WorkDone {
-            forgotten: self.ending.settle.forgotten_request(host, self.now, &self.plan),
-            ..host.work.with_limits(&self.plan)
-        };
-        let efforts: Vec<WorkDone> = self.hosts.iter().map(done).collect();
-        let end = End {
-            at: self.now,
-            views: &views,
-            disks: if self.foreign_nodes.evidence.has(check::Evidence::LOG) { &disks } else { &[] },
-            history,
-            settle: self.ending.settle.for_judge(),
-            unfinished: self.clients.unfinished(),
-            efforts: &efforts,
-            unanswered: self.ending.examiner.as_ref().and_then(Examiner::unanswered),
-        };
-        self.run_judge.close(&end);
+            settled_in: self.drivers.settle().took(),
+            is_stopped: false,
+            trace: Vec::new(),
+        }
     }
 
     fn exercised(&self) -> BTreeMap<String, u64> {
         let mut exercised: BTreeMap<String, u64> = self
+            .cluster
+            .monitor()
             .run_judge
             .judge()
             .exercised()
             .into_iter()
             .map(|(name, count)| (format!("property:{name}"), count))
             .collect();
-        exercised.extend(self.observers.coverage.by_name());
-        exercised.extend(self.faults.counts.unreleased());
+        exercised.extend(self.cluster.monitor().coverage.by_name());
+        exercised.extend(self.cluster.faults().counts.unreleased());
         exercised
     }
+}
+
+/// The files of a host as a process would find them.
+fn files_of(Host { id, disk, .. }: Host, cores: &ForeignNodes<'_>, zeros_max: u64) -> Vec<(String, Vec<u8>)> {
+    if let Some(tree) = &disk.files.tree {
+        return tree
+            .listing()
+            .into_iter()
+            .filter_map(|(path, _, file)| Some((path, file?.to_bytes(zeros_max))))
+            .collect();
+    }
+    disk.into_files().into_iter().map(|(file, bytes)| (cores.path(id, file), bytes)).collect()
 }
 
 /// The most reserved bytes at the end of a saved file.

@@ -35,21 +35,22 @@ impl World<'_> {
     /// A measure of the memory of the largest running node: the length of its whole state as `Debug` prints it. Nodes share
     /// their buffers with the judge, so no count of the allocator belongs to one of them.
     pub fn largest_node(&self) -> usize {
-        self.hosts.iter().filter_map(Host::node).map(|node| format!("{node:?}").len()).max().unwrap_or(0)
+        self.cluster.hosts().iter().filter_map(Host::node).map(|node| format!("{node:?}").len()).max().unwrap_or(0)
     }
 
     /// The counts at this moment.
     pub fn holdings(&self) -> WorldSize {
-        let disks = self.hosts.iter().map(|host| &host.disk);
-        let judge = self.run_judge.judge();
+        let disks = self.cluster.hosts().iter().map(|host| &host.disk);
+        let judge = self.cluster.monitor().run_judge.judge();
         WorldSize {
-            happenings: self.queue.len(),
-            connections: self.network.connections(),
-            requests: self.observers.peer_requests.waiting(),
-            loads: self.hosts.iter().map(|host| host.loads.count()).sum(),
+            happenings: self.cluster.scheduled_events(),
+            connections: self.cluster.network().connections(),
+            requests: self.cluster.monitor().waiting_requests(),
+            loads: self.cluster.hosts().iter().map(|host| host.loads.count()).sum(),
             nameless_files: disks.map(|disk| disk.files.count().saturating_sub(disk.names.len())).sum(),
-            faults: self.faults.nemesis.under_way(),
-            marks: self.hosts.iter().map(|host| host.marks.unshared()).sum::<usize>() + judge.ledger().unshared(),
+            faults: self.drivers.delayed_faults() + self.cluster.faults().cuts.under_way(),
+            marks: self.cluster.hosts().iter().map(|host| host.marks.unshared()).sum::<usize>()
+                + judge.ledger().unshared(),
             entries: judge.entries(),
         }
     }

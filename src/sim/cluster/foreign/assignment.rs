@@ -8,16 +8,15 @@ use crate::scenario::Fault;
 use crate::scenario::core_settings::{CoreSetting, TIMES, settings_of};
 use crate::scenario::drawn::Plan;
 use crate::sim::HostId;
-use crate::sim::foreign::aimed_reads::Acknowledged;
 use crate::sim::foreign::answer::{Answer, Prevented};
-use crate::sim::foreign::core::{Core, CoreError, Rule};
+use crate::sim::foreign::core::{Core, CoreError};
 use crate::sim::foreign::entries::Contents;
 use crate::sim::foreign::evidence::{all_evidence_of, evidence_of, has_facts};
 use crate::sim::foreign::features::Feature;
 use crate::sim::foreign::file_limits::Usage;
 use crate::sim::foreign::labels::Labels;
 use crate::sim::foreign::messages::{Address, Fact, Fields, Format, Hello, Message, Setting};
-use crate::sim::foreign::upgrade;
+use crate::sim::foreign::{Rule, upgrade};
 use crate::trace::states::Wait;
 
 pub use crate::compat::sim::foreign_assignment::*;
@@ -55,7 +54,6 @@ pub struct ForeignNodes<'c> {
     unjudged: BTreeSet<usize>,
     pub(super) contents: Contents,
     pub(crate) labels: Labels,
-    pub(super) acknowledged: Acknowledged,
     /// Their blocked tasks at the end of a recorded run.
     pub(crate) blocked: Vec<Wait>,
 }
@@ -169,7 +167,6 @@ impl<'c> ForeignNodes<'c> {
             unjudged: BTreeSet::new(),
             contents: Contents::default(),
             labels: Labels::default(),
-            acknowledged: Acknowledged::default(),
             blocked: Vec::new(),
         }
     }

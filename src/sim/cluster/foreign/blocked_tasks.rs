@@ -2,16 +2,16 @@
 //!
 //! The lists are only for the report of a run without progress. They are no part of the digest.
 
+use crate::sim::cluster::Cluster;
 use crate::sim::foreign::assignment::WORLD;
 use crate::sim::foreign::features::Feature;
 use crate::sim::foreign::messages::{Address, Fields, Message};
-use crate::sim::world::World;
 use crate::trace::states::{Purpose, Wait};
 
-impl World<'_> {
+impl Cluster<'_> {
     /// Asks the nodes at the end of every recorded run, because progress is judged only when the cores have forgotten it.
     pub(super) async fn record_blocked_tasks(&mut self) {
-        if !self.recorder.is_on() {
+        if !self.monitor.recorder.is_on() {
             return;
         }
         for host in Vec::from_iter(self.roster.nodes()) {

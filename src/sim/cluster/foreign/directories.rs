@@ -13,14 +13,15 @@ use crate::log::{DiskSeq, FileName, FileOp};
 use crate::node::Input;
 use crate::scenario::script::moment::Operation;
 use crate::sim::HostId;
+use crate::sim::cluster::cluster::view_of;
+use crate::sim::cluster::{Cluster, Hooks};
 use crate::sim::disk::tree::Tree;
+use crate::sim::foreign::Rule;
 use crate::sim::foreign::answer::Output;
-use crate::sim::foreign::core::Rule;
 use crate::sim::foreign::host::{Breach, Next};
-use crate::sim::world::World;
 use crate::trace::{EventKind, phrase};
 
-impl World<'_> {
+impl Cluster<'_> {
     pub(super) fn tree(&mut self, host: HostId) -> &mut Tree {
         self.hosts[host].disk.files.tree.get_or_insert_with(|| Box::new(Tree::new(self.plan.power_loss)))
     }
@@ -52,10 +53,17 @@ impl World<'_> {
         }
     }
 
-    pub(super) fn tree_output(&mut self, host: HostId, output: &Output) -> Result<Next, Breach> {
+    pub(super) fn tree_output(
+        &mut self,
+        hooks: &mut impl Hooks,
+        host: HostId,
+        output: &Output,
+    ) -> Result<Next, Breach> {
         let (kind, op) = self.nearest_op(host, output)?;
         self.admit_tree_op(host, kind, &op)?;
-        if self.dies_in_recovery(host) || (kind != Operation::Sync && self.stops_before_kind(host, kind, &op)) {
+        if self.dies_in_recovery(hooks, host)
+            || (kind != Operation::Sync && hooks.stops_before(self, host, &op, Some(kind)))
+        {
             return Ok(Next::Nothing);
         }
         let tree = self.tree(host);
@@ -71,29 +79,35 @@ impl World<'_> {
         };
         done.map_err(|what| (Rule::ReferencesExist, what))?;
         if kind == Operation::Sync {
-            return Ok(self.queue_sync(host, &op, output.background_id()));
+            return Ok(self.queue_sync(hooks, host, &op, output.background_id()));
         }
         let what = || match output {
             Output::MakeDirectory { file } => format!("make directory {file}"),
             Output::Link { file, to } => format!("link {file} {to}"),
             _ => phrase::file_op(&op, |file| self.foreign_nodes.path(host, file)),
         };
-        self.recorder.begin(self.now, self.hosts.place(host), || EventKind::Disk { what: what() });
+        self.monitor.recorder.begin(self.now, self.hosts.place(host), || EventKind::Disk { what: what() });
         Ok(Next::Output)
     }
 
     /// The time of a sync is over.
-    pub(crate) fn tree_sync_done(&mut self, host: HostId, op: &FileOp, seq: DiskSeq) {
-        if self.stops_before(host, op) || self.tree_sync_fails(host, op, seq) {
+    pub(in crate::sim::cluster) fn tree_sync_done(
+        &mut self,
+        hooks: &mut impl Hooks,
+        host: HostId,
+        op: &FileOp,
+        seq: DiskSeq,
+    ) {
+        if self.stops_before(hooks, host, op) || self.tree_sync_fails(hooks, host, op, seq) {
             return;
         }
-        self.recorder.caused_by(self.hosts[host].disk.cause());
+        self.monitor.recorder.caused_by(self.hosts[host].disk.cause());
         self.tree(host).finish_sync();
-        self.record_file_op(host, op, "");
+        self.monitor.record_file_op(view_of!(self), host, op, "");
         self.follow_entries(host, op);
-        self.record_log(host);
+        self.monitor.record_log(view_of!(self), host);
         self.hosts[host].disk.complete(seq);
-        self.node_step(host, Input::DiskDone { seq });
+        self.node_step(hooks, host, Input::DiskDone { seq });
     }
 
     fn nearest_op(&mut self, host: HostId, output: &Output) -> Result<(Operation, FileOp), Breach> {

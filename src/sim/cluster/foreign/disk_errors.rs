@@ -3,18 +3,21 @@
 //! A write is an output, and has no answer. So the simulator tells the node in advance that writes fail, and the node reports each
 //! one that did. The judge lets a process end once it has got an error, so a report without such a notice breaks a rule.
 
+use std::fmt;
+
 use serde::Deserialize;
 
 use crate::log::{DiskSeq, FileOp};
 use crate::scenario::Fault;
 use crate::sim::HostId;
-use crate::sim::foreign::core::Rule;
+use crate::sim::cluster::faults::{Effect, Source};
+use crate::sim::cluster::{Cluster, Hooks};
+use crate::sim::foreign::Rule;
 use crate::sim::foreign::features::Feature;
 use crate::sim::foreign::host::Breach;
 use crate::sim::foreign::messages::Start;
 use crate::sim::foreign::notices::Notice;
 use crate::sim::hosts::config::crash_model;
-use crate::sim::world::World;
 
 /// The writes that a process has been told to fail.
 #[derive(Debug, Default)]
@@ -33,6 +36,15 @@ pub(crate) enum WriteError {
     Io,
 }
 
+impl fmt::Display for WriteError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(match self {
+            WriteError::NoSpace => "no space left",
+            WriteError::Io => "I/O error",
+        })
+    }
+}
+
 impl WriteFaults {
     /// Follows a notice that the process gets.
     pub(super) fn follow(&mut self, notice: Notice) {
@@ -46,9 +58,9 @@ impl WriteFaults {
     }
 }
 
-impl World<'_> {
+impl Cluster<'_> {
     /// Tells a running node that the fault `disk_full` begins.
-    pub(crate) fn fill_disk(&mut self, host: HostId) {
+    pub(in crate::sim::cluster) fn fill_disk(&mut self, host: HostId) {
         if let Some(one_in) = self.full_one_in(host) {
             self.notify(host, Notice::DiskFull { one_in });
         }
@@ -70,7 +82,7 @@ impl World<'_> {
     }
 
     /// Tells a node that its writes succeed again.
-    pub(crate) fn end_write_faults(&mut self, host: HostId) {
+    pub(in crate::sim::cluster) fn end_write_faults(&mut self, host: HostId) {
         let Some(node) = self.hosts[host].foreign_mut() else { return };
         node.notices.retain(|notice| !matches!(notice, Notice::DiskFull { .. } | Notice::FailWrite));
         if node.write_faults.is_full || node.write_faults.fails_next {
@@ -78,32 +90,36 @@ impl World<'_> {
         }
     }
 
-    pub(super) fn on_write_failed(&mut self, host: HostId, file: &str, error: WriteError) -> Result<(), Breach> {
+    pub(super) fn on_write_failed(
+        &mut self,
+        hooks: &mut impl Hooks,
+        host: HostId,
+        file: &str,
+        error: WriteError,
+    ) -> Result<(), Breach> {
         let told = &mut self.hosts[host].foreign_mut().expect("invariant: only a process has outputs").write_faults;
-        let (is_told, notice, fault, why) = match error {
-            WriteError::NoSpace => (told.is_full, "disk_full", Fault::DiskFull, "no space left"),
-            WriteError::Io => (std::mem::take(&mut told.fails_next), "fail_write", Fault::FailedSync, "I/O error"),
+        let (is_told, notice) = match error {
+            WriteError::NoSpace => (told.is_full, "disk_full"),
+            WriteError::Io => (std::mem::take(&mut told.fails_next), "fail_write"),
         };
         if !is_told {
             return Err((Rule::ReferencesExist, format!("`write_failed` for {file:?}; expected `{notice}` before it")));
         }
         told.has_failed = true;
-        self.faults.counts.add(fault);
-        self.recorder.fault(self.now, Some(fault), || format!("a write of {file} fails on n{}: {why}", host.0));
-        self.run_judge.judge.note_disk_error(host.index());
+        self.inject(hooks, Source::Machine, Effect::WriteError { host, file: file.to_owned(), error });
         Ok(())
     }
 
     /// Handles the output `crashed`. The text of an excused crash is in no violation, so the trace gets it.
-    pub(super) fn on_crashed(&mut self, host: HostId, text: &str) {
+    pub(super) fn on_crashed(&mut self, hooks: &mut impl Hooks, host: HostId, text: &str) {
         if self.hosts[host].foreign_mut().is_some_and(|node| node.write_faults.has_failed) {
             self.record_text(host, || format!("ends after a disk error: {text}"));
         }
-        self.node_panicked(host, text);
+        self.node_panicked(hooks, host, text);
     }
 
     /// Lets a sync fail if a fault hits it. A blocking sync has no answer, so its failure is a power loss, as without the feature.
-    pub(super) fn tree_sync_fails(&mut self, host: HostId, op: &FileOp, seq: DiskSeq) -> bool {
+    pub(super) fn tree_sync_fails(&mut self, hooks: &mut impl Hooks, host: HostId, op: &FileOp, seq: DiskSeq) -> bool {
         let is_scripted = self.impairment_hits(Fault::FailedSync, host).is_some();
         if !is_scripted && !self.sync_fails(host, op) {
             return false;
@@ -117,8 +133,7 @@ impl World<'_> {
         }
         let Some(id) = state.foreign_mut().and_then(|node| node.background_syncs.finish(seq)).filter(|_| has_errors)
         else {
-            self.fail_sync(host);
-            self.stopped_gracefully(host);
+            self.inject(hooks, Source::Machine, Effect::FailSync { host });
             return true;
         };
         state.disk.complete(seq);
@@ -127,11 +142,10 @@ impl World<'_> {
         {
             state.marks.shown.iter_mut().for_each(|shown| shown.fail_sync(file, tree));
         }
-        self.faults.counts.add(Fault::FailedSync);
-        let of = if let FileOp::Sync { file } = op { self.foreign_nodes.path(host, *file) } else { "names".to_owned() };
-        self.recorder.fault(self.now, Some(Fault::FailedSync), || format!("a sync of {of} fails on n{}", host.0));
-        self.notify(host, Notice::SyncFailed { id });
-        self.kick_disk(host);
+        let file =
+            if let FileOp::Sync { file } = op { self.foreign_nodes.path(host, *file) } else { "names".to_owned() };
+        self.inject(hooks, Source::Machine, Effect::SyncError { host, id, file });
+        self.kick_disk(hooks, host);
         true
     }
 

@@ -20,14 +20,14 @@ use crate::log::{FileName, FileOp, QuorumState};
 use crate::raft::Note;
 use crate::record::{BatchBuilder, ControlRecord, RecordBatch};
 use crate::sim::HostId;
-use crate::sim::foreign::core::Rule;
+use crate::sim::cluster::{Cluster, Hooks};
+use crate::sim::foreign::Rule;
 use crate::sim::foreign::entries::jump::Jump;
 use crate::sim::foreign::features::Feature;
 use crate::sim::foreign::host::Breach;
 use crate::sim::foreign::members::Members;
 use crate::sim::foreign::snapshots::checked_id;
 use crate::sim::monitor::marks::Holder;
-use crate::sim::world::World;
 use crate::time::Timestamp;
 use crate::trace::{EventKind, entry_phrase};
 
@@ -116,9 +116,15 @@ impl Contents {
     }
 }
 
-impl World<'_> {
+impl Cluster<'_> {
     /// Handles the output `stored`, or without a file `recovered`.
-    pub(super) fn on_stored(&mut self, host: HostId, file: Option<FileName>, stored: &Stored) -> Result<(), Breach> {
+    pub(super) fn on_stored(
+        &mut self,
+        hooks: &mut impl Hooks,
+        host: HostId,
+        file: Option<FileName>,
+        stored: &Stored,
+    ) -> Result<(), Breach> {
         let has_recovered =
             self.hosts[host].foreign_mut().is_some_and(|node| std::mem::replace(&mut node.has_recovered, true));
         if has_recovered == file.is_none() {
@@ -143,7 +149,7 @@ impl World<'_> {
         if let Some(epoch) = stored.epoch {
             self.store_vote(host, file, (checked_epoch(epoch)?, stored.vote.map(ReplicaId)));
         }
-        let (ledger, marks) = (self.run_judge.judge.ledger_mut(), &self.hosts[host].marks);
+        let (ledger, marks) = (self.monitor.ledger_mut(), &self.hosts[host].marks);
         if !records.is_empty() || !ledger.voter_records().is_empty() {
             ledger.enter_entries(host.index(), marks.view().log, records);
         }
@@ -152,9 +158,9 @@ impl World<'_> {
             let of_disk = marks.shown.as_ref().filter(|_| file.is_some()).map(|shown| shown.covered(file));
             let what =
                 ObservedEvent::LogStart { start: Offset(start), covered: of_disk.unwrap_or(Offset(snapshot_end)) };
-            self.run_judge.show(&self.hosts, self.now, Some(host), what);
+            self.show(Some(host), what);
         }
-        self.show_foreign(host);
+        self.show_foreign(hooks, host);
         Ok(())
     }
 
@@ -174,7 +180,7 @@ impl World<'_> {
 
     /// The digest of a state machine that has applied the entries below this offset; `None` unless they are committed.
     pub(super) fn replayed_digest(&mut self, end: Offset) -> Option<u64> {
-        let (contents, committed) = (&mut self.foreign_nodes.contents, self.run_judge.judge().ledger().committed());
+        let (contents, committed) = (&mut self.foreign_nodes.contents, self.monitor.ledger().committed());
         for mark in committed.iter_from(contents.digests.len()) {
             let value = contents.of(mark).0.clone();
             contents.machine.update(&value.unwrap_or_default());
@@ -192,25 +198,25 @@ impl World<'_> {
         {
             return None;
         }
-        let committed = self.run_judge.judge().ledger().committed().iter().take(offsets.end.0 as usize);
+        let committed = self.monitor.ledger().committed().iter().take(offsets.end.0 as usize);
         let values = committed.map(|mark| self.foreign_nodes.contents.of(mark).0.as_deref().unwrap_or_default());
         Jump::find(&Vec::from_iter(values), offsets.start, digest)
     }
 
     /// This offset, less the committed entries without a value that come just before it.
     fn values_end(&self, end: Offset) -> Offset {
-        let (contents, committed) = (&self.foreign_nodes.contents, self.run_judge.judge().ledger().committed());
+        let (contents, committed) = (&self.foreign_nodes.contents, self.monitor.ledger().committed());
         let is_own = |offset: &u64| committed.at(Offset(*offset)).is_some_and(|mark| contents.of(&mark).0.is_none());
         (0..end.0).rev().take_while(is_own).last().map_or(end, Offset)
     }
 
     /// Follows a file operation of a node that shows its entries.
-    pub(crate) fn follow_entries(&mut self, host: HostId, op: &FileOp) {
+    pub(in crate::sim::cluster) fn follow_entries(&mut self, host: HostId, op: &FileOp) {
         let state = &mut self.hosts[host];
         let Some(shown) = &mut state.marks.shown else { return };
         let before = shown.view(state.marks.damage).durable_end();
         shown.follow(op, &state.disk);
-        shown.share(self.run_judge.judge().ledger().committed());
+        shown.share(self.monitor.ledger().committed());
         let end = shown.view(state.marks.damage).durable_end();
         if end > before {
             self.record_text(host, || entry_phrase::synced(end));
@@ -221,13 +227,15 @@ impl World<'_> {
         let id = checked_id(&self.snapshots, told.end, told.epoch)?;
         let (replayed, values_end) = (self.replayed_digest(id.end), self.values_end(id.end));
         let what = ObservedEvent::SnapshotStored { id, machine: told.digest, replayed, values_end };
-        self.run_judge.show(&self.hosts, self.now, Some(host), what);
-        let (state, committed) = (&mut self.hosts[host], self.run_judge.judge().ledger().committed());
+        self.show(Some(host), what);
+        let state = &mut self.hosts[host];
         state.foreign_mut().into_iter().for_each(|node| node.snapshot_end = id.end);
-        if let Some(tail) = state.marks.shown.as_ref().and_then(|shown| shown.stale_tail(id.end, committed)) {
-            self.observers.logs[host.index()].on_conflict(tail);
+        if let Some(tail) =
+            state.marks.shown.as_ref().and_then(|shown| shown.stale_tail(id.end, self.monitor.ledger().committed()))
+        {
+            self.monitor.recorded_log(host).on_conflict(tail);
         }
-        let holder = Holder { file, disk: &state.disk };
+        let (holder, committed) = (Holder { file, disk: &state.disk }, self.monitor.ledger().committed());
         state.marks.shown.iter_mut().for_each(|shown| shown.snapshot(id.end, committed, holder));
         Ok(())
     }
@@ -261,7 +269,7 @@ impl World<'_> {
             }
             self.foreign_nodes.contents.learn(&mark);
             marks.push(mark);
-            let initial = &mut self.run_judge.judge.ledger_mut().initial_entries;
+            let initial = &mut self.monitor.ledger_mut().initial_entries;
             if is_initial && initial.len() as u64 == at && initial.last().is_none_or(|last| last.epoch == mark.epoch) {
                 initial.push(mark);
             }
@@ -274,14 +282,14 @@ impl World<'_> {
             if mark.epoch > self.foreign_nodes.contents.newest_epoch {
                 self.foreign_nodes.contents.newest_epoch = mark.epoch;
                 let (place, note) = (self.hosts.place(host), Note::Leads { epoch: mark.epoch, start: mark.base });
-                self.recorder.record(self.now, place, || EventKind::Note(note));
+                self.monitor.recorder.record(self.now, place, || EventKind::Note(note));
             }
         }
         let state = &mut self.hosts[host];
         let holder = Holder { file, disk: &state.disk };
         if let Some(cut) = state.marks.shown.as_mut().and_then(|shown| shown.write(Offset(from), &marks, holder)) {
-            self.run_judge.judge.ledger_mut().enter_replaced(host.index(), cut);
-            self.observers.logs[host.index()].on_replaced(cut);
+            self.monitor.ledger_mut().enter_replaced(host.index(), cut);
+            self.monitor.recorded_log(host).on_replaced(cut);
             self.record_text(host, || entry_phrase::cut(cut));
         }
         if let Some(last) = marks.last().filter(|_| file.is_some()) {
@@ -299,14 +307,14 @@ impl World<'_> {
         }
         let holder = Holder { file, disk: &state.disk };
         state.marks.shown.iter_mut().for_each(|shown| shown.vote(election(epoch, candidate), holder));
-        if file.is_some() && self.recorder.is_on() && durable != Some((epoch, candidate.is_some())) {
+        if file.is_some() && self.monitor.recorder.is_on() && durable != Some((epoch, candidate.is_some())) {
             self.record_text(host, || entry_phrase::vote(epoch, candidate));
         }
     }
 
     pub(super) fn record_text(&mut self, host: HostId, what: impl FnOnce() -> String) {
         let place = self.hosts.place(host);
-        self.recorder.record(self.now, place, || EventKind::State { what: what() });
+        self.monitor.recorder.record(self.now, place, || EventKind::State { what: what() });
     }
 }
 

@@ -1,15 +1,17 @@
-//! The evidence that another core provides to the judge, and the parts of a world that depend on it.
+//! The evidence that another core provides to the judge, and the parts of a cluster that depend on it.
+
+use std::time::Duration;
 
 use crate::check::core_step::Promises;
 use crate::check::{Allowances, Evidence};
 use crate::scenario::drawn::Plan;
 use crate::sim::HostId;
+use crate::sim::cluster::Cluster;
 use crate::sim::foreign::ForeignNodes;
 use crate::sim::foreign::core::Core;
 use crate::sim::foreign::declared::Promise;
 use crate::sim::foreign::features::Feature;
 use crate::sim::foreign::messages::{Fact, Format, Hello, Operation, Reads};
-use crate::sim::world::World;
 
 impl ForeignNodes<'_> {
     /// The rules that the features of a node's core relax.
@@ -48,22 +50,41 @@ impl ForeignNodes<'_> {
         let mut cores = self.cores_of(host).zip(texts).peekable();
         cores.peek().is_some() && cores.all(|(core, text)| core.declared.promises(promise, plan, text))
     }
+
+    /// Whether all nodes hold their elections as KIP-595 says. Other cores count only with the election timeout.
+    pub(crate) fn keeps_kafkas_timers(&self) -> bool {
+        self.evidence.has(Evidence::ELECTIONS | Evidence::WIRE)
+    }
+
+    /// The time that another core may need on top of each limit, or be early by: its clock counts milliseconds.
+    pub(crate) fn rounding(&self) -> Duration {
+        if self.has_any() { ROUNDING } else { Duration::ZERO }
+    }
 }
 
-impl World<'_> {
-    /// Prepares the judge, the clients and the network of a new world for its cores.
-    pub(crate) fn fit_to_cores(&mut self) {
+impl Cluster<'_> {
+    /// Prepares the judge and the network of a new cluster for its cores.
+    pub(in crate::sim::cluster) fn fit_to_cores(&mut self) {
         let evidence = self.foreign_nodes.evidence;
-        self.run_judge.judge.ledger_mut().evidence = Some(evidence);
+        self.monitor.ledger_mut().evidence = Some(evidence);
         if !self.plan.datagram || evidence.has(Evidence::WIRE) {
             return;
         }
         self.network.hold_copies(self.plan.settings.election_timeout * ELECTIONS_HELD);
-        if evidence.has(Evidence::READS)
-            && self.roster.nodes().all(|host| self.foreign_nodes.promises(&self.plan, host, Promise::DatagramReads))
-        {
-            self.clients.read_tails();
-        }
+    }
+
+    /// Whether clients may read the end of the log although messages travel as datagrams.
+    pub(crate) fn has_datagram_reads(&self) -> bool {
+        let evidence = self.foreign_nodes.evidence;
+        self.plan.datagram
+            && !evidence.has(Evidence::WIRE)
+            && evidence.has(Evidence::READS)
+            && self.all_promise(Promise::DatagramReads)
+    }
+
+    /// Whether the cores of all nodes make this promise in this run.
+    pub(crate) fn all_promise(&self, promise: Promise) -> bool {
+        self.roster.nodes().all(|node| self.foreign_nodes.promises(&self.plan, node, promise))
     }
 }
 
@@ -121,3 +142,6 @@ pub(super) fn has_facts(shown: Evidence) -> bool {
 
 /// The longest delay of a message's second copy, in election timeouts.
 const ELECTIONS_HELD: u32 = 8;
+
+/// A millisecond for each step and each sync of an election.
+const ROUNDING: Duration = Duration::from_millis(20);

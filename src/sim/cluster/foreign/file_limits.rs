@@ -9,10 +9,10 @@
 use crate::log::{FileName, FileOp};
 use crate::scenario::script::moment::Operation;
 use crate::sim::HostId;
+use crate::sim::cluster::Cluster;
 use crate::sim::disk::Disk;
-use crate::sim::foreign::core::Rule;
+use crate::sim::foreign::Rule;
 use crate::sim::foreign::host::Breach;
-use crate::sim::world::World;
 
 /// An amount of files.
 #[derive(Clone, Copy, Debug, Default)]
@@ -42,7 +42,7 @@ impl Usage {
     }
 }
 
-impl World<'_> {
+impl Cluster<'_> {
     /// Refuses an operation after which one file, or all files of the run, would be above a limit.
     pub(super) fn admit_file_op(&mut self, host: HostId, op: &FileOp) -> Result<(), Breach> {
         let (file, length) = match op {

@@ -1,4 +1,4 @@
-//! Foreign nodes in their world: it starts them, gives them inputs, and carries out their outputs.
+//! Foreign nodes in their cluster: it starts them, gives them inputs, and carries out their outputs.
 
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -13,29 +13,30 @@ use crate::protocol::{ConnectionId, Frame};
 use crate::scenario::Fault;
 use crate::scenario::core_settings::TIMES;
 use crate::sim::HostId;
+use crate::sim::cluster::cluster::view_of;
+use crate::sim::cluster::faults::{Effect, Source};
+use crate::sim::cluster::{Cluster, Hooks};
 use crate::sim::context::context;
 use crate::sim::disk::tree::ROOT_PATH;
 use crate::sim::foreign::answer::{Answer, Output};
 use crate::sim::foreign::assignment::{Question, WORLD, add_wire_settings, settings_for};
 use crate::sim::foreign::blob::Blob;
-use crate::sim::foreign::core::{CoreError, Rule};
+use crate::sim::foreign::core::CoreError;
 use crate::sim::foreign::features::Feature;
 use crate::sim::foreign::file_limits::NAMES_MAX;
 use crate::sim::foreign::gateway::{Done, Gateway};
 use crate::sim::foreign::judging::content;
 use crate::sim::foreign::messages::{Address, Fields, Format, Message, Records, Setting, Start, address_fields};
-use crate::sim::foreign::node::{Foreign, ToldRecords};
+use crate::sim::foreign::node::ToldRecords;
 use crate::sim::foreign::notices::Notice;
 use crate::sim::foreign::snapshots::{add_snapshot_settings, checked_id};
 use crate::sim::foreign::traffic::not_open;
-use crate::sim::foreign::{ForeignNodes, order};
+use crate::sim::foreign::{Foreign, ForeignNodes, Rule, order};
 use crate::sim::hosts::addresses::for_clients;
 use crate::sim::hosts::config::listener;
 use crate::sim::hosts::{Host, State};
 use crate::sim::monitor::run_digest::EventClass;
 use crate::sim::net::Acceptor;
-use crate::sim::world::World;
-use crate::trace::EventKind;
 
 /// A rule that an output breaks, and how.
 pub(crate) type Breach = (Rule, String);
@@ -73,17 +74,17 @@ impl ForeignNodes<'_> {
     }
 }
 
-impl World<'_> {
+impl Cluster<'_> {
     /// Starts a process. The core gets its files, and recovers from them by itself.
-    pub(crate) fn start_foreign(&mut self, host: HostId) {
-        self.hosts[host].activity.forget();
+    pub(in crate::sim::cluster) fn start_foreign(&mut self, host: HostId) {
+        self.monitor.activity(host).forget();
         let (core_words, core) = (self.choose_core(host), self.foreign_nodes.core_text(&self.plan, host).to_owned());
         let (plan, config, key) = (&Rc::clone(&self.plan), self.hosts[host].config(&self.plan), self.hosts[host].key());
         self.hosts[host].format_for_core(plan);
         let promises = self.foreign_nodes.standing_promises(plan, host);
         let state = &mut self.hosts[host];
         state.begin_boot(plan);
-        state.marks.reread(&state.disk, self.run_judge.judge().ledger().committed());
+        state.marks.reread(&state.disk, self.monitor.ledger().committed());
         let nodes: Vec<Endpoint> = self.roster.nodes().map(|node| for_clients(plan, node, listener(node))).collect();
         let mut gateway = Gateway::new(config.raft.id, nodes, &config.topic);
         gateway.changes_voters = self.membership.may_change();
@@ -110,7 +111,7 @@ impl World<'_> {
         node.has_facts = hello.is_none_or(|hello| hello.view.is_empty());
         node.told = hello.filter(|hello| hello.records == Records::New).map(|_| ToldRecords::default());
         node.quorum_at_start = QuorumState::parse(&content(&state.disk, FileName::QuorumState)).ok();
-        self.run_judge.judge.note_foreign(host.index(), self.foreign_nodes.allowances(host), promises);
+        self.monitor.run_judge.judge.note_foreign(host.index(), self.foreign_nodes.allowances(host), promises);
         state.state = State::Foreign(Box::new(node));
         let contents = state.disk.names.iter().map(|(&file, &number)| {
             (self.foreign_nodes.name(host, file), Blob(Bytes::copy_from_slice(&state.disk.files[number].cache)))
@@ -124,16 +125,13 @@ impl World<'_> {
             cluster_id: config.cluster_id.to_string(),
             directory_id: uuid_to_text(state.identity.directory.0),
         };
-        if self.recorder.is_on() && self.foreign_nodes.has_feature(host, Feature::Log) {
+        if self.monitor.recorder.is_on() && self.foreign_nodes.has_feature(host, Feature::Log) {
             start.settings.insert(Feature::Log.name(), Setting::Switch(true));
         }
         let count = state.disk.files.tree.as_ref().map_or(start.files.len(), |tree| tree.listing().len());
         let (what, incarnation) = (format!("{core_words}{count} files"), state.starts - 1);
         self.evict_failed_pages(host, &start);
-        self.hosts[host].last_role = None;
-        self.digest.mark(self.now, u64::from(host.0), EventClass::Start, u64::from(incarnation));
-        let place = self.hosts.place(host);
-        self.recorder.begin(self.now, place, || EventKind::Started { incarnation, what });
+        self.monitor.on_started(view_of!(self), host, u64::from(incarnation), || what);
         self.send_to_core(host, "start", Fields::Start(Box::new(start)));
         if plan.varies_addresses() {
             self.foreign_nodes.extend_question(&address_fields(&self.hosts[host], plan));
@@ -147,46 +145,46 @@ impl World<'_> {
     }
 
     /// Gives an input to the node's process, or keeps it while the process waits for its disk or its core.
-    pub(crate) fn foreign_step(&mut self, host: HostId, input: Input) {
+    pub(in crate::sim::cluster) fn foreign_step(&mut self, hooks: &mut impl Hooks, host: HostId, input: Input) {
         let from = match &input {
             Input::Opened { connection, .. } | Input::Frame { connection, .. } => self.network.peer(host, *connection),
-            Input::DiskDone { seq } => return self.on_synced(host, *seq),
+            Input::DiskDone { seq } => return self.on_synced(hooks, host, *seq),
             _ => None,
         };
         match self.hosts[host].foreign_mut() {
             Some(node) if node.is_busy() => node.inbox.push_back((input, from)),
-            Some(_) => self.on_foreign_input(host, input, from),
+            Some(_) => self.on_foreign_input(hooks, host, input, from),
             None => {}
         }
     }
 
     /// After a blocking sync, the outputs behind it are carried out, and then the inputs that arrived meanwhile.
-    fn on_synced(&mut self, host: HostId, seq: DiskSeq) {
+    fn on_synced(&mut self, hooks: &mut impl Hooks, host: HostId, seq: DiskSeq) {
         let Some(node) = self.hosts[host].foreign_mut() else { return };
         if let Some(id) = node.background_syncs.finish(seq) {
-            self.show_foreign(host);
+            self.show_foreign(hooks, host);
             self.notify(host, Notice::Synced { id });
-            return self.kick_disk(host);
+            return self.kick_disk(hooks, host);
         }
         node.is_blocked = false;
         let behind = std::mem::take(&mut node.after_sync);
-        self.execute_foreign(host, behind);
-        self.drain_inbox(host);
+        self.execute_foreign(hooks, host, behind);
+        self.drain_inbox(hooks, host);
     }
 
-    fn drain_inbox(&mut self, host: HostId) {
+    fn drain_inbox(&mut self, hooks: &mut impl Hooks, host: HostId) {
         self.send_notice(host);
         self.ask_for_snapshot(host);
         self.send_own_request(host);
         while let Some(node) = self.hosts[host].foreign_mut().filter(|node| !node.is_busy())
             && let Some((input, from)) = node.inbox.pop_front()
         {
-            self.on_foreign_input(host, input, from);
+            self.on_foreign_input(hooks, host, input, from);
         }
     }
 
-    fn on_foreign_input(&mut self, host: HostId, input: Input, from: Option<HostId>) {
-        self.hosts[host].activity.follow_exchange(&input);
+    fn on_foreign_input(&mut self, hooks: &mut impl Hooks, host: HostId, input: Input, from: Option<HostId>) {
+        self.monitor.activity(host).follow_exchange(&input);
         let is_client = from.is_some_and(|from| from.index() >= self.hosts.len());
         let is_kafka = self.foreign_nodes.hello(host).is_some_and(|hello| hello.wire == Format::Kafka);
         let Some(node) = self.hosts[host].foreign_mut() else { return };
@@ -202,7 +200,7 @@ impl World<'_> {
                 self.send_to_core(host, "closed", Fields::Connection { connection: number_of(connection) });
             }
             Input::Frame { connection, frame } if node.gateway.has(connection) => {
-                self.client_asks(host, connection, &frame);
+                self.client_asks(hooks, host, connection, &frame);
             }
             Input::Closed { connection } if node.gateway.has(connection) => node.gateway.on_closed(connection),
             Input::Opened { connection, .. } if is_kafka => {
@@ -227,8 +225,8 @@ impl World<'_> {
             }
             // A process that does not handle the signal dies of it.
             Input::Shutdown { .. } => {
-                self.kill(host);
-                self.stopped_gracefully(host);
+                self.kill(hooks, host);
+                self.restart_unless_kept_down(hooks, host);
             }
             Input::DiskDone { .. } | Input::Loaded { .. } => unreachable!("a foreign node reads no files"),
         }
@@ -246,21 +244,21 @@ impl World<'_> {
     }
 
     /// Carries out the answers to the questions of the last event, and to the questions that follow from these answers.
-    pub(crate) async fn await_answers(&mut self) {
+    pub(crate) async fn await_answers(&mut self, hooks: &mut impl Hooks) {
         while let Some((question, answer)) = self.foreign_nodes.next_reply().await {
-            self.on_answer(question, answer);
+            self.on_answer(hooks, question, answer);
         }
         self.record_faults();
     }
 
-    fn on_answer(&mut self, question: Question, answer: Result<Answer, CoreError>) {
+    fn on_answer(&mut self, hooks: &mut impl Hooks, question: Question, answer: Result<Answer, CoreError>) {
         let Question { host, incarnation, kind, now, .. } = question;
         let pace = self.pace(host);
         let answer = match answer {
             Ok(answer) => answer,
-            Err(error) => return self.run_judge.accuse_core(self.now, Some(host), error),
+            Err(error) => return self.monitor.run_judge.accuse_core(self.now, Some(host), error),
         };
-        self.digest.mark(self.now, u64::from(host.0), EventClass::AnswerOfCore, answer.checksum());
+        self.monitor.digest.mark(self.now, u64::from(host.0), EventClass::AnswerOfCore, answer.checksum());
         if kind == "kill" {
             if !answer.is_empty() {
                 self.breaks_rule(host, Rule::ValidJson, "the answer to `kill` must be {}");
@@ -280,29 +278,29 @@ impl World<'_> {
         let is_spinning = kind == "tick" && answer.next.is_some_and(|next| next <= now);
         match is_spinning {
             true if effects == 0 => self.hosts[host].work.spins(),
-            true => self.count_spin(host),
-            false if kind == "tick" => self.hosts[host].activity.end_spins(),
+            true => self.monitor.count_spin(view_of!(self), host),
+            false if kind == "tick" => self.monitor.activity(host).end_spins(),
             false => {}
         }
         let earliest = now + u64::from(is_spinning);
         let Some(node) = self.hosts[host].foreign_mut() else { return };
         node.is_asked = false;
         node.next = answer.next.map(|next| pace.to_node(next.max(earliest)));
-        self.execute_foreign(host, answer.outputs.into());
-        self.drain_inbox(host);
+        self.execute_foreign(hooks, host, answer.outputs.into());
+        self.drain_inbox(hooks, host);
     }
 
     /// Carries outputs out, in order, up to the next sync.
-    fn execute_foreign(&mut self, host: HostId, mut outputs: VecDeque<Output>) {
+    fn execute_foreign(&mut self, hooks: &mut impl Hooks, host: HostId, mut outputs: VecDeque<Output>) {
         while let Some(output) = outputs.pop_front() {
-            match self.carry_out_foreign(host, output) {
+            match self.carry_out_foreign(hooks, host, output) {
                 Ok(Next::Output) => {}
                 Ok(Next::Disk) => {
-                    self.show_foreign(host);
+                    self.show_foreign(hooks, host);
                     if let Some(node) = self.hosts[host].foreign_mut() {
                         node.after_sync = outputs;
                     }
-                    return self.kick_disk(host);
+                    return self.kick_disk(hooks, host);
                 }
                 Ok(Next::Nothing) => return,
                 Err((rule, what)) => return self.breaks_rule(host, rule, &what),
@@ -311,19 +309,22 @@ impl World<'_> {
         if let Some(node) = self.hosts[host].foreign_mut() {
             node.is_recovering = false;
         }
-        self.show_foreign(host);
+        self.show_foreign(hooks, host);
         self.report_voters(host);
         self.end_core_step(host);
         self.hosts[host].arm_timer(&mut self.queue, self.now);
     }
 
-    fn carry_out_foreign(&mut self, host: HostId, output: Output) -> Result<Next, Breach> {
+    /// Carries out an output that concerns the network, the disk or a whole server.
+    fn carry_out_foreign(&mut self, hooks: &mut impl Hooks, host: HostId, output: Output) -> Result<Next, Breach> {
         match output {
             Output::Send { dest, bytes } => self.send_to(host, HostId(dest), bytes.0)?,
             Output::Connect { connection, address } => self.core_connects(host, connection, &address)?,
-            Output::Frame { connection, bytes } => self.core_sends(host, connection_of(connection), framed(&bytes.0)),
+            Output::Frame { connection, bytes } => {
+                self.core_sends(hooks, host, connection_of(connection), framed(&bytes.0))
+            }
             Output::Close { connection } => {
-                self.observers.peer_requests.closed(host, connection_of(connection));
+                self.monitor.forget_requests(host, connection_of(connection));
                 self.close_foreign(host, connection_of(connection));
             }
             Output::Write { .. }
@@ -334,53 +335,70 @@ impl World<'_> {
             | Output::BeginSync { .. }
             | Output::MakeDirectory { .. }
             | Output::Link { .. }
-            | Output::SyncNames {} => return self.file_output(host, output),
-            Output::Ready {} | Output::Watching {} | Output::Watched { .. } => self.server_output(host, output)?,
-            Output::PutOk { .. } | Output::GetOk { .. } | Output::CasOk { .. } => self.server_output(host, output)?,
+            | Output::SyncNames {} => return self.file_output(hooks, host, output),
             Output::Error { .. } | Output::ChangeOk { .. } if self.servers.is_some() => {
-                self.server_output(host, output)?
+                return self.server_output(hooks, host, output);
             }
-            Output::StartFailed { .. } => return self.server_output(host, output).map(|()| Next::Nothing),
-            Output::WriteFailed { file, error } => self.on_write_failed(host, &file, error)?,
+            Output::Ready {}
+            | Output::StartFailed { .. }
+            | Output::Watching {}
+            | Output::Watched { .. }
+            | Output::PutOk { .. }
+            | Output::GetOk { .. }
+            | Output::CasOk { .. } => return self.server_output(hooks, host, output),
+            report => return self.take_report(hooks, host, report),
+        }
+        Ok(Next::Output)
+    }
+
+    /// Handles any other output: an answer, or a fact about the node.
+    fn take_report(&mut self, hooks: &mut impl Hooks, host: HostId, output: Output) -> Result<Next, Breach> {
+        match output {
+            Output::WriteFailed { file, error } => self.on_write_failed(hooks, host, &file, error)?,
             Output::AppendOk { in_reply_to, offset } => {
-                self.client_told(host, in_reply_to, Done::Appended { at: Offset(offset) })?;
+                self.client_told(hooks, host, in_reply_to, Done::Appended { at: Offset(offset) })?;
             }
-            Output::ReadOk { in_reply_to, records, end } => self.on_read_ok(host, in_reply_to, records, Offset(end))?,
-            Output::Error { in_reply_to, code, .. } => self.client_told(host, in_reply_to, Done::Failed { code })?,
+            Output::ReadOk { in_reply_to, records, end } => {
+                self.on_read_ok(hooks, host, in_reply_to, records, Offset(end))?
+            }
+            Output::Error { in_reply_to, code, .. } => {
+                self.client_told(hooks, host, in_reply_to, Done::Failed { code })?
+            }
             Output::Applied { end, digest } => self.on_applied(host, Offset(end), digest),
-            Output::View(facts) => self.learn(host, facts)?,
+            Output::View(facts) => self.learn(hooks, host, facts)?,
             Output::Leadership { epoch, leader } => self.report_leadership(host, Epoch(epoch), leader.map(ReplicaId)),
-            Output::Log { level, text } => self.recorder.log(self.now, host.0, level, text),
+            Output::Log { level, text } => self.monitor.recorder.log(self.now, host.0, level, text),
             Output::Snapshot { event, end, epoch, size } => {
-                self.on_snapshot_event(host, event, checked_id(&self.snapshots, end, epoch)?, size);
+                self.on_snapshot_event(hooks, host, event, checked_id(&self.snapshots, end, epoch)?, size);
             }
             Output::Restored { end, epoch, values } => {
-                self.on_restored(host, checked_id(&self.snapshots, end, epoch)?, values);
+                self.on_restored(hooks, host, checked_id(&self.snapshots, end, epoch)?, values);
             }
-            Output::Cleaned { start } => self.on_cleaned(host, checked_id(&self.snapshots, start, 0)?.end),
+            Output::Cleaned { start } => self.on_cleaned(hooks, host, checked_id(&self.snapshots, start, 0)?.end),
             Output::Keys(keys) => self.on_keys(host, &keys)?,
             Output::Stored(stored) => {
                 let file = self.stored_file(host, stored.file.as_deref())?;
-                self.on_stored(host, Some(file), &stored)?;
+                self.on_stored(hooks, host, Some(file), &stored)?;
             }
-            Output::Recovered(found) => self.on_stored(host, None, &found)?,
+            Output::Recovered(found) => self.on_stored(hooks, host, None, &found)?,
             Output::Label(label) => {
                 self.hosts[host].foreign_mut().expect("invariant: only a process has outputs").label = Some(label);
             }
             Output::Members(members) => self.on_members(host, &members)?,
             Output::ChangeOk { in_reply_to } => {
-                if !self.own_request_is_done(host, in_reply_to, None) {
+                if !self.own_request_is_done(hooks, host, in_reply_to, None) {
                     return Err(not_open(in_reply_to));
                 }
             }
             Output::Stopped {} => {
-                self.node_stopped(host);
+                self.node_stopped(hooks, host);
                 return Ok(Next::Nothing);
             }
             Output::Crashed { text } => {
-                self.on_crashed(host, &text.chars().take(CRASH_CHARS_MAX).collect::<String>());
+                self.on_crashed(hooks, host, &text.chars().take(CRASH_CHARS_MAX).collect::<String>());
                 return Ok(Next::Nothing);
             }
+            _ => unreachable!("the caller has carried out this output"),
         }
         Ok(Next::Output)
     }
@@ -393,23 +411,30 @@ impl World<'_> {
         let acceptor = Endpoint::parse(address)
             .map_or(Acceptor::Refused, |to| self.hosts.acceptor_for_node(&self.plan, host, &to));
         self.hosts[host].work.connects();
-        self.follow_connect(host, acceptor.host(), || address.to_owned());
+        self.monitor.follow_connect(view_of!(self), host, acceptor.host(), || address.to_owned());
         self.network.connect(context!(self), host, connection, acceptor);
         Ok(())
     }
 
-    fn on_read_ok(&mut self, host: HostId, number: u64, records: Vec<(u64, Blob)>, end: Offset) -> Result<(), Breach> {
+    fn on_read_ok(
+        &mut self,
+        hooks: &mut impl Hooks,
+        host: HostId,
+        number: u64,
+        records: Vec<(u64, Blob)>,
+        end: Offset,
+    ) -> Result<(), Breach> {
         let records = records.into_iter().map(|(at, value)| (Offset(at), value.0)).collect();
         let node = self.hosts[host].foreign_mut().expect("invariant: only a process has outputs");
         let records = match &mut node.told {
             Some(told) => told.answer(number, records).map_err(|what| (Rule::ValidJson, what))?,
             None => records,
         };
-        self.client_told(host, number, Done::Read { records, end })
+        self.client_told(hooks, host, number, Done::Read { records, end })
     }
 
     /// Writes are in the operating system's hands at once; a sync takes its time.
-    fn file_output(&mut self, host: HostId, output: Output) -> Result<Next, Breach> {
+    fn file_output(&mut self, hooks: &mut impl Hooks, host: HostId, output: Output) -> Result<Next, Breach> {
         let background_id = output.background_id();
         if background_id.is_some() && !self.foreign_nodes.has_feature(host, Feature::BackgroundSyncs) {
             return Err((
@@ -418,7 +443,7 @@ impl World<'_> {
             ));
         }
         if self.hosts[host].disk.files.tree.is_some() {
-            return self.tree_output(host, &output);
+            return self.tree_output(hooks, host, &output);
         }
         let op = match output {
             Output::MakeDirectory { file } | Output::Link { to: file, .. } => {
@@ -441,7 +466,7 @@ impl World<'_> {
             _ => FileOp::SyncDirectory(Directory::Partition),
         };
         self.admit_file_op(host, &op)?;
-        if self.dies_in_recovery(host) {
+        if self.dies_in_recovery(hooks, host) {
             return Ok(Next::Nothing);
         }
         let Host { state: State::Foreign(node), disk, .. } = &mut self.hosts[host] else {
@@ -449,36 +474,42 @@ impl World<'_> {
         };
         if !matches!(op, FileOp::Sync { .. } | FileOp::SyncDirectory(_)) {
             node.background_syncs.follow(&op, disk)?;
-            if self.stops_before(host, &op) {
+            if self.stops_before(hooks, host, &op) {
                 return Ok(Next::Nothing);
             }
-            self.read_voters(host, &op);
-            self.carry_out(host, &op);
+            self.monitor.read_voters(view_of!(self), host, &op);
+            self.carry_out(hooks, host, &op);
             return Ok(Next::Output);
         }
-        Ok(self.queue_sync(host, &op, background_id))
+        Ok(self.queue_sync(hooks, host, &op, background_id))
     }
 
     /// Ends the process if a fault waits for this file operation of its recovery.
-    pub(super) fn dies_in_recovery(&mut self, host: HostId) -> bool {
+    pub(super) fn dies_in_recovery(&mut self, hooks: &mut impl Hooks, host: HostId) -> bool {
         let Some(kind) = self.hosts[host].dies_in_recovery() else { return false };
-        self.die_in_boot(host, kind);
+        self.inject(hooks, Source::Machine, Effect::CrashInRecovery { host, kind });
         true
     }
 
-    pub(super) fn queue_sync(&mut self, host: HostId, op: &FileOp, background_id: Option<u64>) -> Next {
+    pub(super) fn queue_sync(
+        &mut self,
+        hooks: &mut impl Hooks,
+        host: HostId,
+        op: &FileOp,
+        background_id: Option<u64>,
+    ) -> Next {
         let Host { state: State::Foreign(node), disk, .. } = &mut self.hosts[host] else {
             unreachable!("only a process has outputs")
         };
         node.syncs += 1;
         let seq = DiskSeq(node.syncs);
-        disk.push(QueuedOp { op: op.clone(), completes: Some(seq) }, self.recorder.cause());
+        disk.push(QueuedOp { op: op.clone(), completes: Some(seq) }, self.monitor.recorder.cause());
         let Some(id) = background_id else {
             node.is_blocked = true;
             return Next::Disk;
         };
         node.background_syncs.begin(id, seq, op, disk);
-        self.kick_disk(host);
+        self.kick_disk(hooks, host);
         Next::Output
     }
 
@@ -489,7 +520,7 @@ impl World<'_> {
     }
 
     /// The process of a foreign node is gone: its core forgets it.
-    pub(crate) fn forget_foreign(&mut self, host: HostId) {
+    pub(in crate::sim::cluster) fn forget_foreign(&mut self, host: HostId) {
         if self.foreign_nodes.is_alive(host) {
             self.send_to_core(host, "kill", Fields::Nothing {});
         }
@@ -499,7 +530,7 @@ impl World<'_> {
     pub(crate) async fn end_foreign(&mut self) {
         self.record_blocked_tasks().await;
         if let Err(error) = self.foreign_nodes.end().await {
-            self.run_judge.accuse_core(self.now, None, error);
+            self.monitor.run_judge.accuse_core(self.now, None, error);
         }
     }
 }

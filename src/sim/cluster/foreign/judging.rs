@@ -13,16 +13,18 @@ use crate::log::producers::ProducerTable;
 use crate::log::{FileName, FileRange, MetaProperties, Recovered};
 use crate::raft::RoleKind;
 use crate::sim::HostId;
+use crate::sim::cluster::cluster::view_of;
+use crate::sim::cluster::{Cluster, Hooks, NodeEvent};
 use crate::sim::disk::Disk;
-use crate::sim::foreign::core::{CoreError, Rule};
+use crate::sim::foreign::Rule;
+use crate::sim::foreign::core::CoreError;
 use crate::sim::foreign::entries::election;
 use crate::sim::foreign::features::Feature;
 use crate::sim::foreign::host::Breach;
 use crate::sim::foreign::messages::Facts;
 use crate::sim::monitor::run_judge::RunJudge;
-use crate::sim::world::World;
 use crate::time::Instant;
-use crate::trace::{EventKind, phrase};
+use crate::trace::EventKind;
 
 impl RunJudge {
     /// Ends the run because of a core.
@@ -39,8 +41,8 @@ impl RunJudge {
     }
 }
 
-impl World<'_> {
-    pub(super) fn learn(&mut self, host: HostId, facts: Facts) -> Result<(), Breach> {
+impl Cluster<'_> {
+    pub(super) fn learn(&mut self, hooks: &mut impl Hooks, host: HostId, facts: Facts) -> Result<(), Breach> {
         let node = self.hosts[host].foreign_mut().expect("invariant: only a process has outputs");
         if !node.has_facts
             && let Some(hello) = self.foreign_nodes.hello(host)
@@ -64,42 +66,40 @@ impl World<'_> {
         let has_won = node.view().role == RoleKind::Leader && role_before != RoleKind::Leader;
         // A story says where the log of a candidate ends, so this comes before the note about its role.
         if node.view().log_end != end_before {
-            self.record_state(host);
+            self.monitor.record_state(view_of!(self), host);
         }
         self.foreign_nodes.tells_view(host);
-        self.hosts[host].follow_progress();
+        if let Some(view) = self.hosts[host].view() {
+            self.monitor.activity(host).follow_progress(&view);
+        }
         let place = self.hosts.place(host);
         for note in notes {
-            self.recorder.record(self.now, place, || EventKind::Note(note));
+            self.monitor.recorder.record(self.now, place, || EventKind::Note(note));
         }
-        self.show_foreign(host);
+        self.show_foreign(hooks, host);
         if has_won {
-            self.aim_at_new_leader(host);
+            hooks.on_node_event(self, host, NodeEvent::Elected);
         }
         Ok(())
     }
 
-    /// Shows the judge and the script how the node looks. A process that has told nothing yet is not shown.
-    pub(crate) fn show_foreign(&mut self, host: HostId) {
+    /// Shows the judge and the drivers how the node looks. A process that has told nothing yet is not shown.
+    pub(in crate::sim::cluster) fn show_foreign(&mut self, hooks: &mut impl Hooks, host: HostId) {
         let Some(node) = self.hosts[host].foreign_mut().filter(|node| node.has_facts) else { return };
         let is_first = !std::mem::replace(&mut node.is_announced, true);
         let recovered = is_first.then(|| self.recovered_by(host));
         if is_first {
-            self.read_initial_voters(host);
+            self.monitor.read_initial_voters(view_of!(self), host);
         }
         let Some(view) = self.hosts[host].view() else { return };
-        self.faults.script.reached(host, view.high_watermark, view.log_end);
-        if view.high_watermark > Some(Offset::ZERO) {
-            self.faults.script.knows_commit(view.epoch);
-        }
-        match recovered {
-            Some(recovered) => {
-                let what = ObservedEvent::Started { view: &view, recovered: &recovered };
-                self.run_judge.show(&self.hosts, self.now, Some(host), what);
-            }
-            None => self.run_judge.show(&self.hosts, self.now, Some(host), ObservedEvent::Stepped { view: &view }),
-        }
-        self.notice_role(host);
+        let reached = NodeEvent::reached(&view);
+        let what = match &recovered {
+            Some(recovered) => ObservedEvent::Started { view: &view, recovered },
+            None => ObservedEvent::Stepped { view: &view },
+        };
+        self.monitor.show(view_of!(self), Some(host), what);
+        hooks.on_node_event(self, host, reached);
+        self.after_step(hooks, host);
     }
 
     /// The result of a recovery, as the node's files and its first view show it. From here on the judge sees the log that the
@@ -132,18 +132,9 @@ impl World<'_> {
         Recovered { quorum, start, end, epochs, ..nothing }
     }
 
-    /// Records a node's role and epoch, and the end of its log if the node tells it.
-    pub(crate) fn record_state(&mut self, host: HostId) {
-        let (place, is_end_told) = (self.hosts.place(host), self.foreign_nodes.is_log_end_told(host));
-        let Some(view) = self.hosts[host].view() else { return };
-        self.recorder.record(self.now, place, || EventKind::State {
-            what: phrase::state(view.role, view.epoch, is_end_told.then_some(view.log_end)),
-        });
-    }
-
     pub(super) fn breaks_rule(&mut self, host: HostId, rule: Rule, what: &str) {
         let error = self.foreign_nodes.breaks(host, rule, what);
-        self.run_judge.accuse_core(self.now, Some(host), error);
+        self.monitor.run_judge.accuse_core(self.now, Some(host), error);
     }
 }
 

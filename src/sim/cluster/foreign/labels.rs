@@ -15,11 +15,12 @@ use crate::digest::Digest;
 use crate::ids::{Epoch, Offset, ReplicaId, ReplicaKey};
 use crate::raft::message::{ErrorCode, Request, Response, ResponseBody, VoteRequest};
 use crate::sim::HostId;
-use crate::sim::foreign::core::Rule;
+use crate::sim::cluster::Cluster;
+use crate::sim::cluster::cluster::view_of;
+use crate::sim::foreign::Rule;
 use crate::sim::foreign::entries::checked_epoch;
 use crate::sim::foreign::host::Breach;
 use crate::sim::monitor::exchanges::{Answer, Ballot, Route};
-use crate::sim::world::World;
 use crate::time::Instant;
 use crate::trace::states::Purpose;
 
@@ -142,7 +143,7 @@ impl Labels {
     }
 }
 
-impl World<'_> {
+impl Cluster<'_> {
     /// Shows the judge a message that leaves with a label.
     pub(super) fn on_label(
         &mut self,
@@ -150,7 +151,7 @@ impl World<'_> {
         label: &Label,
         bytes: &Bytes,
     ) -> Result<(), Breach> {
-        if self.recorder.is_on() {
+        if self.monitor.recorder.is_on() {
             self.foreign_nodes.labels.texts.insert(bytes.clone(), label.text());
             self.follow_label((host, to), label);
         }
@@ -160,12 +161,7 @@ impl World<'_> {
         self.foreign_nodes.labels.remember((host, to), bytes, label, self.now);
         self.show_replication((host, to), label);
         if label.kind == "timeout_now" {
-            self.run_judge.show(
-                &self.hosts,
-                self.now,
-                Some(host),
-                ObservedEvent::OrdersCampaign { successor: to.index() },
-            );
+            self.show(Some(host), ObservedEvent::OrdersCampaign { successor: to.index() });
         }
         if !["vote_request", "vote_response", "append_request", "append_response"].contains(&&*label.kind) {
             return Ok(());
@@ -177,7 +173,7 @@ impl World<'_> {
                 let log = (last_epoch, Offset(label.require("end", label.end)?));
                 self.foreign_nodes.labels.claims.insert((host, epoch), log);
                 let what = ObservedEvent::Asked { request: &vote_request(host, epoch, log) };
-                self.run_judge.show(&self.hosts, self.now, Some(host), what);
+                self.show(Some(host), what);
                 return Ok(());
             }
             "vote_response" => {
@@ -187,7 +183,7 @@ impl World<'_> {
                 let body = ResponseBody::Vote { granted: label.require("ok", label.ok)? };
                 let response = &Response { error: ErrorCode::None, epoch, leader: None, endpoint: None, body };
                 let what = ObservedEvent::Answered { request: &vote_request(to, epoch, log), response };
-                self.run_judge.show(&self.hosts, self.now, Some(host), what);
+                self.show(Some(host), what);
                 return Ok(());
             }
             "append_response" if label.require("ok", label.ok)? => {
@@ -195,7 +191,7 @@ impl World<'_> {
             }
             _ => None,
         };
-        self.run_judge.show(&self.hosts, self.now, Some(host), ObservedEvent::Labelled { epoch, acknowledged });
+        self.show(Some(host), ObservedEvent::Labelled { epoch, acknowledged });
         Ok(())
     }
 
@@ -208,7 +204,7 @@ impl World<'_> {
             None if entries.end > Offset::ZERO => ObservedEvent::SendsSnapshot { follower: to.index() },
             _ => return,
         };
-        self.run_judge.show(&self.hosts, self.now, Some(host), what);
+        self.show(Some(host), what);
     }
 
     /// Pairs requests and responses by their kinds: `append_request` and `append_response`, or `Heartbeat` and `HeartbeatResp`.
@@ -225,14 +221,16 @@ impl World<'_> {
             let log = label.last_epoch.map(Epoch).zip(label.end.map(Offset));
             let ballot = label.epoch.zip(log).map(|(epoch, log)| Ballot { epoch: Epoch(epoch), log });
             let route = Route { from: host, to: Some(to), purpose, name };
-            return self.observers.exchanges.on_request(route, self.now, &label.text(), ballot);
+            return self.monitor.exchanges.on_request(route, self.now, &label.text(), ballot);
         }
         let route = Route { from: to, to: Some(host), purpose, name };
         let answer = match (purpose, label.ok) {
-            (Purpose::PreVote | Purpose::Vote, Some(is_granted)) => self.vote_answer(&route, is_granted),
+            (Purpose::PreVote | Purpose::Vote, Some(is_granted)) => {
+                self.monitor.vote_answer(view_of!(self), &route, is_granted)
+            }
             _ => Answer::Reaction(format!("answers {}", label.text())),
         };
-        self.observers.exchanges.on_answer(&route, self.now, answer);
+        self.monitor.exchanges.on_answer(&route, self.now, answer);
     }
 }
 

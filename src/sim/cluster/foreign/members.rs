@@ -10,11 +10,12 @@ use crate::digest::Digest;
 use crate::ids::{Offset, ReplicaId, ReplicaKey};
 use crate::raft::{Voter, VoterSet};
 use crate::sim::HostId;
-use crate::sim::foreign::core::Rule;
+use crate::sim::cluster::Cluster;
+use crate::sim::foreign::Rule;
 use crate::sim::foreign::features::Feature;
 use crate::sim::foreign::host::Breach;
 use crate::sim::hosts::config::listener;
-use crate::sim::world::World;
+use crate::sim::roster::Roster;
 
 /// The voters, and during a joint change the former ones.
 #[derive(Clone, Debug, Deserialize)]
@@ -35,7 +36,7 @@ impl Members {
     }
 }
 
-impl World<'_> {
+impl Cluster<'_> {
     /// Handles the output `members`.
     pub(super) fn on_members(&mut self, host: HostId, members: &Members) -> Result<(), Breach> {
         let may_join = self.membership.changes_members() && self.foreign_nodes.has_feature(host, Feature::Joins);
@@ -61,7 +62,7 @@ impl World<'_> {
         if !self.membership.changes_members() || !self.foreign_nodes.has_feature(host, Feature::MembersWhenApplied) {
             return;
         }
-        self.run_judge.judge.ledger_mut().enter_applied(host.index(), applied);
+        self.monitor.ledger_mut().enter_applied(host.index(), applied);
         if let Some(node) = self.hosts[host].foreign_mut() {
             node.has_unjudged_voters = true;
         }
@@ -87,5 +88,10 @@ impl World<'_> {
         };
         let joint = (!outgoing.is_empty()).then(|| [voters, outgoing].map(|half| set(&|node| half.contains(node))));
         Ok(Some((set(&|node| voters.contains(node) || outgoing.contains(node)), joint)))
+    }
+
+    /// Whether the node is in neither list of `start`.
+    pub(super) fn begins_outside(&self, host: HostId) -> bool {
+        self.membership.has_joins() && !Roster::initial(&self.plan).is_voter(host)
     }
 }

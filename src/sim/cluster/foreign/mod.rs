@@ -5,7 +5,7 @@
 //! answers: by a process with a timeout, or by a function of a test.
 //!
 //! ```text
-//!   world ── Input ──▶ Foreign ── Message ──▶ Core ── line ──▶ Pipe
+//! cluster ── Input ──▶ Foreign ── Message ──▶ Core ── line ──▶ Pipe
 //!     ▲                   │                                     │
 //!     └── file, frame ────┴── Output … up to the next sync ◀────┘
 //! ```
@@ -24,11 +24,11 @@
 //! - A core with goroutines or tasks has `background_syncs` and `task_stalls`, and learns of both by `notices`.
 //!   At the end of a run, it lists its `blocked_tasks`.
 //! - A core with real storage has `directories`, and may get `disk_errors`.
-//! - The simulator has `own_requests` to such a core, among them `aimed_reads`. `steps` shows the judge each step, for its promises.
+//! - Drivers have their `own_requests` to such a core. `steps` shows the judge each step, for its promises.
+//! - Whole `servers` show neither their logs nor their roles. Their clients make `server_calls`.
 //! - [`ForeignNodes`] knows which nodes of a world are foreign. Properties that need facts which their cores do not tell are
 //!   not judged.
 
-pub(crate) mod aimed_reads;
 pub(crate) mod answer;
 pub mod assignment;
 mod background_syncs;
@@ -38,7 +38,7 @@ mod checksum;
 pub mod core;
 pub(crate) mod declared;
 mod directories;
-mod disk_errors;
+pub(crate) mod disk_errors;
 pub(crate) mod entries;
 mod evidence;
 pub(crate) mod faults;
@@ -52,12 +52,14 @@ pub(crate) mod labels;
 mod members;
 pub mod messages;
 pub mod node;
-mod notices;
+pub(crate) mod notices;
 mod order;
 pub(crate) mod own_requests;
 mod pace;
 pub mod reader;
 mod reports;
+pub(crate) mod server_calls;
+pub(crate) mod servers;
 mod snapshots;
 mod spelling;
 mod steps;

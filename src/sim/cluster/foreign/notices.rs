@@ -3,8 +3,8 @@
 //! Like all inputs, they wait while the node is busy or paused.
 
 use crate::sim::HostId;
+use crate::sim::cluster::Cluster;
 use crate::sim::foreign::messages::Fields;
-use crate::sim::world::World;
 
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Notice {
@@ -18,9 +18,9 @@ pub(crate) enum Notice {
     ResumeTasks,
 }
 
-impl World<'_> {
+impl Cluster<'_> {
     /// Gives a node a notice, now or when it is idle. A node that is down gets none.
-    pub(super) fn notify(&mut self, host: HostId, notice: Notice) {
+    pub(in crate::sim::cluster) fn notify(&mut self, host: HostId, notice: Notice) {
         if let Some(node) = self.hosts[host].foreign_mut() {
             node.notices.push_back(notice);
         }
@@ -28,14 +28,14 @@ impl World<'_> {
     }
 
     /// Sends the next notice that waits, if the node is idle.
-    pub(crate) fn send_notice(&mut self, host: HostId) {
+    pub(in crate::sim::cluster) fn send_notice(&mut self, host: HostId) {
         let is_paused = self.hosts[host].is_paused;
         let Some(node) = self.hosts[host].foreign_mut().filter(|node| !node.is_busy() && !is_paused) else { return };
         let (kind, fields) = match node.notices.pop_front().inspect(|notice| node.write_faults.follow(*notice)) {
             None => return,
             Some(Notice::Synced { id }) => ("synced", format!(r#","id":{id}"#)),
             Some(Notice::SyncFailed { id }) => {
-                self.run_judge.judge.note_disk_error(host.index());
+                self.monitor.run_judge.judge.note_disk_error(host.index());
                 ("sync_failed", format!(r#","id":{id}"#))
             }
             Some(Notice::DiskFull { one_in }) => ("disk_full", format!(r#","one_in":{one_in}"#)),

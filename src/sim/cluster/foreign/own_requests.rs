@@ -3,16 +3,14 @@
 
 use bytes::Bytes;
 
-use crate::check::event::ObservedEvent;
 use crate::history::value;
 use crate::ids::Offset;
 use crate::sim::HostId;
-use crate::sim::drivers::operator::MemberChange;
-use crate::sim::drivers::servers::Request;
+use crate::sim::cluster::{Answer, Cluster, Hooks};
 use crate::sim::foreign::blob::Blob;
 use crate::sim::foreign::gateway::Done;
 use crate::sim::foreign::messages::Fields;
-use crate::sim::world::World;
+use crate::sim::foreign::server_calls::Request;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum OwnRequest {
@@ -44,13 +42,40 @@ pub(crate) enum OwnRequest {
     },
 }
 
-impl World<'_> {
+/// The message `add_member` or `remove_member`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum MemberChange {
+    Add(HostId),
+    RemoveObserver(HostId),
+    /// At the time of the request, the judge knew so many voter records.
+    RemoveVoter {
+        node: HostId,
+        records: usize,
+    },
+}
+
+impl MemberChange {
+    /// The type of the message, and its `member`.
+    pub(crate) fn message(self) -> (&'static str, HostId) {
+        match self {
+            MemberChange::Add(node) => ("add_member", node),
+            MemberChange::RemoveObserver(node) | MemberChange::RemoveVoter { node, .. } => ("remove_member", node),
+        }
+    }
+}
+
+impl Cluster<'_> {
     /// Gives a node a request, now or when it is idle. A node that is down gets none.
     pub(crate) fn request_of_core(&mut self, host: HostId, request: OwnRequest) {
+        self.request_after_step(host, request);
+        self.send_own_request(host);
+    }
+
+    /// Gives a node a request when the step that it is in is over.
+    pub(crate) fn request_after_step(&mut self, host: HostId, request: OwnRequest) {
         if let Some(node) = self.hosts[host].foreign_mut() {
             node.unsent.push_back(request);
         }
-        self.send_own_request(host);
     }
 
     /// Sends the next request that waits, if the node is idle.
@@ -65,7 +90,7 @@ impl World<'_> {
                 self.send_to_core(host, "read", Fields::Read { msg_id, offset: 0, limit: 0 })
             }
             OwnRequest::Append => {
-                self.send_append(host, msg_id, value::foreign(self.digest.events << 8 | u64::from(host.0)))
+                self.send_append(host, msg_id, value::foreign(self.monitor.digest.events << 8 | u64::from(host.0)))
             }
             OwnRequest::RecordedAppend { value } => self.send_append(host, msg_id, value),
             OwnRequest::OfServer { request, .. } => {
@@ -94,36 +119,27 @@ impl World<'_> {
     }
 
     /// Handles the result of a request; `None` stands for `change_ok`. Returns false unless it fits one of the simulator's own.
-    pub(super) fn own_request_is_done(&mut self, host: HostId, number: u64, done: Option<&Done>) -> bool {
+    pub(super) fn own_request_is_done(
+        &mut self,
+        hooks: &mut impl Hooks,
+        host: HostId,
+        number: u64,
+        done: Option<&Done>,
+    ) -> bool {
         let Some(request) = self.hosts[host].foreign_mut().and_then(|node| node.unanswered.remove(&number)) else {
             return false;
         };
-        let error = if let Some(&Done::Failed { code }) = done { Some(code) } else { None };
-        match (request, done) {
-            (OwnRequest::Change { voters, records, call }, None | Some(Done::Failed { .. })) => {
-                let is_last = self.change_is_answered_by_core(host, &voters, error) == call;
-                // A later request may ask for the same voters.
-                if error.is_none_or(|code| is_last && DEFINITE.contains(&code)) {
-                    let what = ObservedEvent::MembersAnswered { voters: &voters, records, refusal: error };
-                    self.run_judge.show(&self.hosts, self.now, Some(host), what);
-                }
-            }
-            (OwnRequest::Member { change, call }, None | Some(Done::Failed { .. })) => {
-                self.on_member_change_ended(host, change, call, error);
-            }
-            (request @ OwnRequest::Read, Some(Done::Read { .. } | Done::Failed { .. }))
-            | (request @ OwnRequest::Append, Some(Done::Appended { .. } | Done::Failed { .. })) => {
-                self.calm_request_is_done(host, &request, error);
-            }
-            (OwnRequest::AimedRead { known }, Some(&Done::Read { end, .. })) => {
-                self.ending.settle.first_answer_is_given(host);
-                self.run_judge.aimed_read_is_done(self.now, host, known, end);
-            }
-            (OwnRequest::AimedRead { .. }, Some(Done::Failed { .. })) => self.ending.settle.first_answer_is_given(host),
-            (OwnRequest::RecordedAppend { .. }, Some(Done::Appended { .. } | Done::Failed { .. })) => {}
-            _ => return false,
+        let fits = matches!(
+            (&request, done),
+            (_, Some(Done::Failed { .. }))
+                | (OwnRequest::Change { .. } | OwnRequest::Member { .. }, None)
+                | (OwnRequest::Read | OwnRequest::AimedRead { .. }, Some(Done::Read { .. }))
+                | (OwnRequest::Append | OwnRequest::RecordedAppend { .. }, Some(Done::Appended { .. }))
+        );
+        if fits {
+            hooks.on_answer(self, Answer::OfCore { from: host, request, done });
         }
-        true
+        fits
     }
 }
 

@@ -6,8 +6,8 @@
 use std::collections::BTreeMap;
 
 use crate::sim::HostId;
+use crate::sim::cluster::Cluster;
 use crate::sim::foreign::messages::Setting;
-use crate::sim::world::World;
 use crate::time::Instant;
 
 /// The length of one of a core's milliseconds.
@@ -37,7 +37,7 @@ impl Pace {
     }
 }
 
-impl World<'_> {
+impl Cluster<'_> {
     pub(super) fn pace(&self, host: HostId) -> Pace {
         let own_ms = self.foreign_nodes.core(host).and_then(|core| core.declared.election_timeout_ms);
         let scenario_ms = self.plan.settings.election_timeout.as_millis() as u64;

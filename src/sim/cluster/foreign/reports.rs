@@ -8,10 +8,10 @@ use crate::check::Evidence;
 use crate::check::event::ObservedEvent;
 use crate::ids::{Epoch, Offset, ReplicaId};
 use crate::sim::HostId;
-use crate::sim::foreign::node::Foreign;
-use crate::sim::world::World;
+use crate::sim::cluster::Cluster;
+use crate::sim::foreign::Foreign;
 
-impl World<'_> {
+impl Cluster<'_> {
     /// The state machine got these offsets, and has all records below their end.
     pub(super) fn report_applied(&mut self, host: HostId, offsets: Range<Offset>) {
         if self.reporting(host).is_none() {
@@ -22,7 +22,7 @@ impl World<'_> {
         let begins_epoch = |&index: &usize| index == 0 || log[index - 1].epoch != log[index].epoch;
         let firsts = state.marks.indexes(offsets).filter(begins_epoch);
         let firsts: Vec<_> = firsts.filter_map(|index| state.marks.batch(&state.disk, index)).collect();
-        self.run_judge.show_after_look(
+        self.monitor.run_judge.show_after_look(
             &self.hosts,
             self.now,
             host,
@@ -37,7 +37,7 @@ impl World<'_> {
         };
         let stored = self.stored_batches(host, range.clone());
         let what = ObservedEvent::ToldRead { from: range.start, end: range.end, records, stored: &stored };
-        self.run_judge.show_after_look(&self.hosts, self.now, host, what);
+        self.monitor.run_judge.show_after_look(&self.hosts, self.now, host, what);
     }
 
     pub(super) fn report_leadership(&mut self, host: HostId, epoch: Epoch, leader: Option<ReplicaId>) {
@@ -45,7 +45,7 @@ impl World<'_> {
             node.leads_in = Some(epoch);
         }
         if self.reporting(host).is_some() {
-            self.run_judge.show_after_look(
+            self.monitor.run_judge.show_after_look(
                 &self.hosts,
                 self.now,
                 host,

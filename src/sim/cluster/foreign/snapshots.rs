@@ -23,14 +23,14 @@ use crate::plant::Plants;
 use crate::raft::SnapshotNote;
 use crate::record::RecordBatch;
 use crate::sim::HostId;
+use crate::sim::cluster::{Cluster, Hooks, NodeEvent};
+use crate::sim::foreign::Rule;
 use crate::sim::foreign::answer::SnapshotEvent;
 use crate::sim::foreign::blob::Blob;
-use crate::sim::foreign::core::Rule;
 use crate::sim::foreign::features::Feature;
 use crate::sim::foreign::host::Breach;
 use crate::sim::foreign::messages::{Fields, Format, Setting, snapshot_fields};
 use crate::sim::hosts::Host;
-use crate::sim::world::World;
 use crate::time::{Instant, Timestamp};
 
 /// The state machine of one process, and its progress since its last snapshot.
@@ -75,7 +75,7 @@ impl Host {
     }
 }
 
-impl World<'_> {
+impl Cluster<'_> {
     /// The state machine of a process that starts, if the simulator plays it.
     pub(super) fn new_application(&self, host: HostId, config: &Config) -> Option<Box<Application>> {
         let has_kafkas_files = self.foreign_nodes.hello(host).is_some_and(|hello| hello.files == Format::Kafka);
@@ -98,7 +98,7 @@ impl World<'_> {
         let machine = self.hosts[host].application().map_or(digest, |application| application.apply(&batches, now));
         if has_entries && let Some(jump) = self.first_jump(from..end, machine) {
             let what = ObservedEvent::Jumped { from: jump.from, to: jump.to };
-            self.run_judge.show(&self.hosts, self.now, Some(host), what);
+            self.show(Some(host), what);
         }
         // The judge can hold the batches against the committed ones only if the node's view is up to date.
         let is_judged = self.foreign_nodes.evidence.has(Evidence::LISTENER | Evidence::LOG | Evidence::HIGH_WATERMARK);
@@ -106,14 +106,9 @@ impl World<'_> {
             true => ObservedEvent::Applied { batches: &batches, end, machine },
             false => ObservedEvent::AppliedUpTo { end, machine },
         };
-        self.run_judge.show(&self.hosts, self.now, Some(host), what);
+        self.show(Some(host), what);
         if let Some(replayed) = Some(end).filter(|_| has_entries).and_then(|end| self.replayed_digest(end)) {
-            self.run_judge.show(
-                &self.hosts,
-                self.now,
-                Some(host),
-                ObservedEvent::Digest { from, end, machine, replayed },
-            );
+            self.show(Some(host), ObservedEvent::Digest { from, end, machine, replayed });
         }
     }
 
@@ -126,44 +121,51 @@ impl World<'_> {
     }
 
     /// Handles the output `restored`.
-    pub(super) fn on_restored(&mut self, host: HostId, id: SnapshotId, values: Vec<Blob>) {
+    pub(super) fn on_restored(&mut self, hooks: &mut impl Hooks, host: HostId, id: SnapshotId, values: Vec<Blob>) {
         let (values, now): (Vec<Bytes>, _) = (values.into_iter().map(|value| value.0).collect(), self.now);
         let machine = self.hosts[host].application().map(|application| application.restore(id, &values, now));
         if let Some(node) = self.hosts[host].foreign_mut() {
             node.applied = id.end;
         }
         self.members_follow(host, id.end);
-        self.raise_start(host, id.end);
+        self.raise_start(hooks, host, id.end);
         self.snapshot_noted(host, SnapshotNote::Restored { id, machine });
         self.report_applied(host, id.end..id.end);
     }
 
     /// Handles the output `cleaned`.
-    pub(super) fn on_cleaned(&mut self, host: HostId, start: Offset) {
-        self.raise_start(host, start);
+    pub(super) fn on_cleaned(&mut self, hooks: &mut impl Hooks, host: HostId, start: Offset) {
+        self.raise_start(hooks, host, start);
         self.snapshot_noted(host, SnapshotNote::Cleaned { start });
     }
 
     /// Handles the output `snapshot`.
-    pub(super) fn on_snapshot_event(&mut self, host: HostId, event: SnapshotEvent, id: SnapshotId, bytes: u64) {
+    pub(super) fn on_snapshot_event(
+        &mut self,
+        hooks: &mut impl Hooks,
+        host: HostId,
+        event: SnapshotEvent,
+        id: SnapshotId,
+        bytes: u64,
+    ) {
         let note = match event {
             SnapshotEvent::Saved => SnapshotNote::Saved { id, bytes },
             SnapshotEvent::Downloading => SnapshotNote::Downloading { id },
             SnapshotEvent::Abandoned => SnapshotNote::Abandoned { id, why: format!("it had {bytes} bytes") },
             SnapshotEvent::Installing => SnapshotNote::Installing { id },
             SnapshotEvent::Installed => {
-                self.ending.settle.excuse_calm_append(host);
+                hooks.on_node_event(self, host, NodeEvent::InstalledSnapshot);
                 SnapshotNote::Installed { id, bytes }
             }
         };
         self.snapshot_noted(host, note);
     }
 
-    fn raise_start(&mut self, host: HostId, to: Offset) {
+    fn raise_start(&mut self, hooks: &mut impl Hooks, host: HostId, to: Offset) {
         if let Some(node) = self.hosts[host].foreign_mut() {
             node.gateway.raise_start(to);
         }
-        self.show_foreign(host);
+        self.show_foreign(hooks, host);
     }
 }
 

@@ -8,10 +8,10 @@ use crate::check::core_step::CoreStep;
 use crate::check::event::ObservedEvent;
 use crate::ids::{Epoch, ReplicaId};
 use crate::sim::HostId;
+use crate::sim::cluster::Cluster;
 use crate::sim::foreign::gateway::Done;
 use crate::sim::foreign::messages::Fields;
 use crate::sim::foreign::traffic::NOT_LEADER;
-use crate::sim::world::World;
 use crate::time::Instant;
 
 /// The steps of one process so far.
@@ -33,7 +33,7 @@ enum Operation {
     Read { arrived_at: Instant },
 }
 
-impl World<'_> {
+impl Cluster<'_> {
     /// The core is about to get a message of this kind.
     pub(super) fn begin_core_step(&mut self, host: HostId, kind: &str, fields: &Fields<'_>) {
         let (now, clock) = (self.now, self.hosts[host].clock.read(self.now).monotonic);
@@ -57,9 +57,9 @@ impl World<'_> {
         }
         let may_hand_over = matches!(kind, "resign" | "shutdown" | "change_voters" | "remove_member");
         let step = CoreStep { running: steps.running, may_hand_over, last_told: replace(&mut steps.last_told, told) };
-        self.run_judge.show(&self.hosts, now, Some(host), ObservedEvent::CoreStep(&step));
+        self.monitor.run_judge.show(&self.hosts, now, Some(host), ObservedEvent::CoreStep(&step));
         if let Fields::Read { .. } = fields {
-            self.run_judge.show(&self.hosts, now, Some(host), ObservedEvent::ReadArrived);
+            self.monitor.run_judge.show(&self.hosts, now, Some(host), ObservedEvent::ReadArrived);
         }
     }
 
@@ -79,6 +79,6 @@ impl World<'_> {
             }
             _ => return,
         };
-        self.run_judge.show(&self.hosts, self.now, Some(host), what);
+        self.show(Some(host), what);
     }
 }

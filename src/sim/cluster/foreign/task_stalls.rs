@@ -4,13 +4,13 @@
 
 use crate::scenario::Fault;
 use crate::sim::HostId;
+use crate::sim::cluster::Cluster;
 use crate::sim::foreign::features::Feature;
 use crate::sim::foreign::notices::Notice;
-use crate::sim::world::World;
 
-impl World<'_> {
+impl Cluster<'_> {
     /// Tells a node of the fault `task_stall`, if that is in force on it.
-    pub(crate) fn stall_tasks(&mut self, host: HostId) {
+    pub(in crate::sim::cluster) fn stall_tasks(&mut self, host: HostId) {
         let Some(fault) = self.faults.impaired.of(Fault::TaskStall, host) else { return };
         let ((hit, all), (_, nanos)) = (fault.odds, fault.by);
         if hit > 0 && self.foreign_nodes.has_feature(host, Feature::TaskStalls) {
@@ -23,7 +23,7 @@ impl World<'_> {
     }
 
     /// Tells a node that the fault has ended.
-    pub(crate) fn resume_tasks(&mut self, host: HostId) {
+    pub(in crate::sim::cluster) fn resume_tasks(&mut self, host: HostId) {
         if self.foreign_nodes.has_feature(host, Feature::TaskStalls) {
             self.notify(host, Notice::ResumeTasks);
         }

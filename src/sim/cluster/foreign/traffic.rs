@@ -21,9 +21,11 @@ use crate::node::Input;
 use crate::node::output::Output;
 use crate::protocol::{ConnectionId, Frame};
 use crate::sim::HostId;
+use crate::sim::cluster::cluster::view_of;
+use crate::sim::cluster::{Cluster, Hooks, NodeEvent};
 use crate::sim::context::context;
+use crate::sim::foreign::Rule;
 use crate::sim::foreign::blob::Blob;
-use crate::sim::foreign::core::Rule;
 use crate::sim::foreign::features::Feature;
 use crate::sim::foreign::gateway::{CoreRequest, Done};
 use crate::sim::foreign::host::Breach;
@@ -33,11 +35,10 @@ use crate::sim::foreign::notices::Notice;
 use crate::sim::monitor::exchanges::Route;
 use crate::sim::monitor::peer_requests::describe_opaque;
 use crate::sim::net::{Acceptor, Packet};
-use crate::sim::world::World;
 use crate::trace::EventKind;
 use crate::trace::states::Purpose;
 
-impl World<'_> {
+impl Cluster<'_> {
     /// Sends a message that only the core understands, on a connection that is opened when it is needed.
     pub(super) fn send_to(&mut self, host: HostId, to: HostId, bytes: Bytes) -> Result<(), Breach> {
         if to.index() >= self.hosts.len() {
@@ -46,13 +47,13 @@ impl World<'_> {
                 format!("there is no node {}, the last is {}", to.0, self.hosts.len() - 1),
             ));
         }
-        self.continue_exchange(host, to, &bytes);
+        self.monitor.continue_exchange(view_of!(self), host, to, &bytes);
         if let Some(label) = self.hosts[host].foreign_mut().and_then(|node| node.label.take()) {
             self.on_label((host, to), &label, &bytes)?;
-        } else if self.recorder.is_on() {
+        } else if self.monitor.recorder.is_on() {
             // Without a label, answers cannot be told from requests.
             let route = Route { from: host, to: Some(to), purpose: Purpose::Message, name: String::new() };
-            self.observers.exchanges.on_request(route, self.now, &describe_opaque(&bytes), None);
+            self.monitor.exchanges.on_request(route, self.now, &describe_opaque(&bytes), None);
         }
         let node = self.hosts[host].foreign_mut().expect("invariant: only a process has outputs");
         if let Some(peer) = node.peers.get_mut(&to) {
@@ -76,7 +77,7 @@ impl World<'_> {
 
     /// Closes the connections that carry such messages, at the end of the faults. A core cannot see that one is stalled, or that
     /// its peer has lost power, and would lose a message long after the fault.
-    pub(crate) fn reconnect_peers(&mut self, host: HostId) {
+    pub(in crate::sim::cluster) fn reconnect_peers(&mut self, host: HostId) {
         let peers = self.hosts[host].foreign_mut().map(|node| std::mem::take(&mut node.peers)).unwrap_or_default();
         peers.into_values().for_each(|peer| self.close_foreign(host, peer.connection));
     }
@@ -88,7 +89,7 @@ impl World<'_> {
         peer.is_open = true;
         for bytes in std::mem::take(&mut peer.waiting) {
             // These messages come from many steps, and would together look like a busy loop.
-            self.hosts[host].activity.end_exchange();
+            self.monitor.activity(host).end_exchange();
             self.post(host, connection, to, bytes);
         }
     }
@@ -106,15 +107,21 @@ impl World<'_> {
     fn post(&mut self, host: HostId, connection: ConnectionId, to: HostId, bytes: Bytes) {
         let (from, to) = (self.hosts.place(host), self.hosts.place(to));
         let what = || self.foreign_nodes.labels.text(&bytes).unwrap_or_else(|| describe_opaque(&bytes));
-        let sent = self.recorder.record(self.now, from, || EventKind::Sent { to, what: what() });
+        let sent = self.monitor.recorder.record(self.now, from, || EventKind::Sent { to, what: what() });
         self.network.send(context!(self), host, connection, Packet::Frame { bytes, sent, decoded: None });
     }
 
-    pub(super) fn client_asks(&mut self, host: HostId, connection: ConnectionId, frame: &Bytes) {
+    pub(super) fn client_asks(
+        &mut self,
+        hooks: &mut impl Hooks,
+        host: HostId,
+        connection: ConnectionId,
+        frame: &Bytes,
+    ) {
         let Some(hello) = self.foreign_nodes.hello(host) else { return };
         let (told, reads) = (hello.view.clone(), hello.reads);
         let has_listener = self.foreign_nodes.has_feature(host, Feature::Listener);
-        let committed = self.run_judge.judge().ledger().committed_end();
+        let committed = self.monitor.ledger().committed_end();
         let Some(node) = self.hosts[host].foreign_mut() else { return };
         let leader = node.leader(&told);
         // A new leader tells its application when that has all records of earlier epochs. Without a listener, its view shows it.
@@ -128,7 +135,7 @@ impl World<'_> {
         if let (Some((msg_id, CoreRequest::Read { from, limit })), Some(told)) = (&request, &mut node.told) {
             told.asked(*msg_id, *from, *limit);
         }
-        self.reply(host, replies);
+        self.reply(hooks, host, replies);
         match request {
             Some((msg_id, CoreRequest::Append { value })) => {
                 if self.foreign_nodes.evidence.has_entries() {
@@ -138,7 +145,7 @@ impl World<'_> {
             }
             // The end of the log counts as linearizable. Of this core, only the leader of a calm cluster knows it.
             Some((msg_id, CoreRequest::Read { limit: 0, .. })) if reads == Reads::Committed && is_follower => {
-                let refusal = self.client_told(host, msg_id, Done::Failed { code: NOT_LEADER });
+                let refusal = self.client_told(hooks, host, msg_id, Done::Failed { code: NOT_LEADER });
                 refusal.expect("invariant: the gateway has this request");
             }
             Some((msg_id, CoreRequest::Read { from, limit })) => {
@@ -148,16 +155,22 @@ impl World<'_> {
         }
     }
 
-    pub(super) fn client_told(&mut self, host: HostId, number: u64, done: Done) -> Result<(), Breach> {
+    pub(super) fn client_told(
+        &mut self,
+        hooks: &mut impl Hooks,
+        host: HostId,
+        number: u64,
+        done: Done,
+    ) -> Result<(), Breach> {
         self.show_result(host, number, &done);
-        if self.own_request_is_done(host, number, Some(&done)) {
+        if self.own_request_is_done(hooks, host, number, Some(&done)) {
             return Ok(());
         }
         let node = self.hosts[host].foreign_mut().expect("invariant: only a process has outputs");
         node.gateway.check(number, &done).map_err(|what| (Rule::ValidJson, what))?;
         match &done {
             Done::Read { records, end } => self.report_read(host, number, records, *end),
-            Done::Appended { at } => self.aim_at_former_epochs(host, *at),
+            &Done::Appended { at } => hooks.on_node_event(self, host, NodeEvent::Acknowledged { at }),
             Done::Failed { .. } => {}
         }
         let node = self.hosts[host].foreign_mut().expect("invariant: only a process has outputs");
@@ -168,20 +181,20 @@ impl World<'_> {
         }
         if is_served {
             self.foreign_nodes.note_judged(host);
-            self.hosts[host].activity.makes_progress();
+            self.monitor.activity(host).makes_progress();
         }
-        self.reply(host, replies);
+        self.reply(hooks, host, replies);
         Ok(())
     }
 
     /// A frame of the core goes to a peer, or through the gateway to the operator.
-    pub(super) fn core_sends(&mut self, host: HostId, connection: ConnectionId, frame: Frame) {
+    pub(super) fn core_sends(&mut self, hooks: &mut impl Hooks, host: HostId, connection: ConnectionId, frame: Frame) {
         let Some(node) = self.hosts[host].foreign_mut().filter(|node| node.gateway.has(connection)) else {
-            return self.node_sends(host, connection, frame);
+            return self.node_sends(hooks, host, connection, frame);
         };
         let mut replies = Vec::new();
         node.gateway.on_response(connection, frame, &mut replies);
-        self.reply(host, replies);
+        self.reply(hooks, host, replies);
     }
 
     /// Closes a connection, and drops its inputs that wait for the node's disk. The node no longer knows the connection, and
@@ -199,10 +212,10 @@ impl World<'_> {
         self.network.close(context!(self), host, closed);
     }
 
-    fn reply(&mut self, host: HostId, replies: Vec<Output>) {
+    fn reply(&mut self, hooks: &mut impl Hooks, host: HostId, replies: Vec<Output>) {
         for reply in replies {
             match reply {
-                Output::Frame { connection, frame } => self.node_sends(host, connection, frame),
+                Output::Frame { connection, frame } => self.node_sends(hooks, host, connection, frame),
                 Output::Close { connection } => self.close_foreign(host, connection),
                 other => unreachable!("a gateway answers or closes, and does not {other:?}"),
             }

@@ -9,9 +9,9 @@
 
 use crate::scenario::drawn::Plan;
 use crate::sim::HostId;
+use crate::sim::cluster::Cluster;
 use crate::sim::foreign::ForeignNodes;
 use crate::sim::foreign::messages::{Format, Hello};
-use crate::sim::world::World;
 use crate::time::Instant;
 
 impl ForeignNodes<'_> {
@@ -22,7 +22,7 @@ impl ForeignNodes<'_> {
     }
 }
 
-impl World<'_> {
+impl Cluster<'_> {
     /// Gives a node that is about to start the later core, if that is due. Returns the words with which the trace
     /// names the node's core; they are empty if the run has only one.
     pub(super) fn choose_core(&mut self, host: HostId) -> String {
@@ -30,7 +30,7 @@ impl World<'_> {
         let is_due = self.plan.upgrade.as_ref().is_some_and(|upgrade| self.now >= Instant::ZERO + upgrade.after);
         let is_new = is_restart && is_due && self.foreign_nodes.upgrade(host);
         if is_new {
-            self.run_judge.note_upgrade(host);
+            self.monitor.run_judge.note_upgrade(host);
         }
         match self.foreign_nodes.hello(host) {
             Some(Hello { name, version, .. }) if is_new => format!("upgraded to {name} {version}, "),

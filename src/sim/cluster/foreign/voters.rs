@@ -44,16 +44,16 @@ use crate::scenario::script::Action;
 use crate::scenario::script::Format::InitialControllers;
 use crate::scenario::{Fault, FaultKind};
 use crate::sim::HostId;
+use crate::sim::cluster::Cluster;
+use crate::sim::foreign::Rule;
 use crate::sim::foreign::answer::ToldKeys;
 use crate::sim::foreign::assignment::Cores;
 use crate::sim::foreign::blob::Blob;
-use crate::sim::foreign::core::Rule;
 use crate::sim::foreign::features::Feature;
 use crate::sim::foreign::host::{Breach, number_of};
 use crate::sim::foreign::messages::{Fields, Format, Hello, Setting};
 use crate::sim::hosts::State;
 use crate::sim::hosts::config::listener;
-use crate::sim::world::World;
 
 /// The content of the output `keys`.
 #[derive(Debug)]
@@ -133,12 +133,7 @@ impl Cores {
     }
 }
 
-impl World<'_> {
-    /// Whether the node has another core, and can never become a voter.
-    pub(crate) fn is_broker(&self, host: HostId) -> bool {
-        self.foreign_nodes.hello(host).is_some() && !self.roster.is_voter(host) && !self.membership.may_change()
-    }
-
+impl Cluster<'_> {
     /// Adds the settings of the features to those of a `start`.
     pub(super) fn add_voter_settings(&self, host: HostId, all: &mut BTreeMap<&str, Setting>) {
         let changes = if self.membership.changes_members() { Feature::Members } else { Feature::Voters };
@@ -178,7 +173,7 @@ impl World<'_> {
             true => ObservedEvent::ToldMembers(&node.members),
             false => ObservedEvent::ToldVoters { voters: node.view().voters, kraft_version: node.keys.kraft_version },
         };
-        self.run_judge.show_after_look(&self.hosts, self.now, host, what);
+        self.monitor.run_judge.show_after_look(&self.hosts, self.now, host, what);
     }
 
     /// Gives the core a request of the operator. The core hears of a connection only before its first such request.

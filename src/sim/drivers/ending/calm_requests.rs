@@ -8,11 +8,12 @@ use crate::check::Evidence;
 use crate::check::kinds::ViolationKind;
 use crate::check::kinds::liveness::Kind;
 use crate::sim::HostId;
-use crate::sim::drivers::ending::limits::{Clocks, by_any_clock, prompt};
+use crate::sim::cluster::Cluster;
+use crate::sim::drivers::ending::Ending;
 use crate::sim::drivers::ending::settle::Settle;
 use crate::sim::foreign::declared::Promise;
 use crate::sim::foreign::own_requests::OwnRequest;
-use crate::sim::world::World;
+use crate::sim::limits::{Clocks, by_any_clock, prompt};
 
 impl Settle {
     /// A node has installed a snapshot. It cannot know whether that holds its append, so it owes no answer.
@@ -26,62 +27,64 @@ impl Settle {
     }
 }
 
-impl World<'_> {
+impl Ending {
     /// Sends the requests to the nodes whose core makes the promise. Returns whether there are any.
-    pub(crate) fn ask_calm_cluster(&mut self) -> bool {
+    pub(crate) fn ask_calm_cluster(&mut self, cluster: &mut Cluster<'_>) -> bool {
         let serves = |host: &HostId| {
-            self.foreign_nodes.evidence.has(Evidence::CLIENTS)
-                && self.foreign_nodes.promises(&self.plan, *host, Promise::CalmAnswers)
+            cluster.cores().evidence.has(Evidence::CLIENTS)
+                && cluster.cores().promises(cluster.plan(), *host, Promise::CalmAnswers)
         };
-        for host in Vec::from_iter(self.roster.nodes().filter(serves)) {
+        for host in Vec::from_iter(cluster.roster().nodes().filter(serves)) {
             for request in [OwnRequest::Read, OwnRequest::Append] {
-                self.recorder
-                    .fault(self.now, None, || format!("n{} gets {}, in a quiet cluster", host.0, in_words(&request)));
-                self.ending.settle.calm_requests.push((host, in_words(&request)));
-                self.ending.settle.examined_at = self.now;
-                self.request_of_core(host, request);
+                cluster.note(|| format!("n{} gets {}, in a quiet cluster", host.0, in_words(&request)));
+                self.settle.calm_requests.push((host, in_words(&request)));
+                self.settle.examined_at = cluster.now();
+                cluster.request_of_core(host, request);
             }
         }
-        !self.ending.settle.calm_requests.is_empty()
+        !self.settle.calm_requests.is_empty()
     }
 
     /// A new leader gets a read. During a drill it needs an answer, unless the one node that may be away takes the majority.
-    pub(crate) fn expect_first_answer(&mut self, leader: HostId) {
-        if self.ending.drills.have_begun()
-            && self.roster.voters().len() > 2
-            && self.foreign_nodes.promises(&self.plan, leader, Promise::CalmAnswers)
+    pub(crate) fn expect_first_answer(&mut self, cluster: &Cluster<'_>, leader: HostId) {
+        if self.drills.have_begun()
+            && cluster.roster().voters().len() > 2
+            && cluster.cores().promises(cluster.plan(), leader, Promise::CalmAnswers)
         {
-            self.ending.settle.calm_requests.push((leader, FIRST_READ));
-            self.ending.settle.examined_at = self.now;
+            self.settle.calm_requests.push((leader, FIRST_READ));
+            self.settle.examined_at = cluster.now();
         }
     }
 
     /// A node has served such a request, or answered it with an error.
-    pub(crate) fn calm_request_is_done(&mut self, host: HostId, request: &OwnRequest, error: Option<u32>) {
+    pub(crate) fn calm_request_is_done(
+        &mut self,
+        cluster: &mut Cluster<'_>,
+        host: HostId,
+        request: &OwnRequest,
+        error: Option<u32>,
+    ) {
         let request = in_words(request);
-        let was_owed = self.ending.settle.calm_requests.contains(&(host, request));
-        self.ending.settle.calm_requests.retain(|open| *open != (host, request));
+        let was_owed = self.settle.calm_requests.contains(&(host, request));
+        self.settle.calm_requests.retain(|open| *open != (host, request));
         if let Some(code) = error.filter(|_| was_owed) {
-            self.run_judge.violate(Kind::CalmRequestRefused { request, code }.violation(
-                PROPERTY,
-                self.now,
-                Some(host.index()),
-            ));
+            let found =
+                Kind::CalmRequestRefused { request, code }.violation(PROPERTY, cluster.now(), Some(host.index()));
+            cluster.judge().violate(found);
         }
     }
 
     /// Whether a request has no answer, and may still get it.
-    pub(crate) fn waits_for_calm_answers(&mut self) -> bool {
-        let Some(&(host, request)) = self.ending.settle.calm_requests.first() else { return false };
+    pub(crate) fn waits_for_calm_answers(&mut self, cluster: &mut Cluster<'_>) -> bool {
+        let Some(&(host, request)) = self.settle.calm_requests.first() else { return false };
         // A follower may learn of a commit only with the next heartbeat.
-        let owed = prompt(&self.plan) * 2 + by_any_clock(self.plan.settings.election_timeout, Clocks::Slow, &self.plan);
-        if self.now.since(self.ending.settle.examined_at) > owed {
-            self.ending.settle.calm_requests.clear();
-            self.run_judge.violate(Kind::CalmRequestUnanswered { request, owed }.violation(
-                PROPERTY,
-                self.now,
-                Some(host.index()),
-            ));
+        let owed = prompt(cluster.plan()) * 2
+            + by_any_clock(cluster.plan().settings.election_timeout, Clocks::Slow, cluster.plan());
+        if cluster.now().since(self.settle.examined_at) > owed {
+            self.settle.calm_requests.clear();
+            let found =
+                Kind::CalmRequestUnanswered { request, owed }.violation(PROPERTY, cluster.now(), Some(host.index()));
+            cluster.judge().violate(found);
         }
         true
     }

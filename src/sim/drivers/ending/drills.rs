@@ -20,17 +20,18 @@ use crate::check::event::ObservedEvent;
 use crate::check::{Drill, Evidence, Handover};
 use crate::examiner::ProbeSet;
 use crate::ids::Epoch;
-use crate::node::Input;
 use crate::raft::RoleKind;
 use crate::scenario::Fault;
 use crate::scenario::drawn::Plan;
 use crate::sim::HostId;
+use crate::sim::cluster::Cluster;
+use crate::sim::cluster::faults::Effect;
 use crate::sim::decide::{Decider, Stream};
-use crate::sim::drivers::ending::limits::{Clocks, SLOW_READ, by_any_clock, prompt};
+use crate::sim::drivers::ending::Ending;
 use crate::sim::foreign::ForeignNodes;
 use crate::sim::foreign::declared::Promise;
 use crate::sim::foreign::own_requests::OwnRequest;
-use crate::sim::world::World;
+use crate::sim::limits::{Clocks, SLOW_READ, by_any_clock, prompt};
 use crate::time::Instant;
 use crate::trace::phrase::NodeFault;
 
@@ -42,7 +43,7 @@ pub struct Drills {
     /// Whether the examiner has begun its last requests.
     is_examined: bool,
     /// Whether reads take [`SLOW_READ`], for the examiner's very last request.
-    pub(crate) reads_slowly: bool,
+    reads_slowly: bool,
     /// The leader, if a follower is cut off from it alone.
     cut_only_from: Option<HostId>,
 }
@@ -64,6 +65,16 @@ enum Kind {
     Stop,
     CutFollower,
     CutLeader,
+}
+
+/// The fault with which a drill begins.
+#[derive(Debug)]
+pub(crate) struct DrillFault {
+    /// Its sentence in the trace.
+    pub what: String,
+    pub effect: Effect,
+    /// The requests that the examiner sends meanwhile.
+    pub probes: Option<ProbeSet>,
 }
 
 impl Drills {
@@ -102,16 +113,6 @@ impl Drills {
 }
 
 impl ForeignNodes<'_> {
-    /// Whether all nodes hold their elections as KIP-595 says. Other cores count only with the election timeout.
-    pub(crate) fn keeps_kafkas_timers(&self) -> bool {
-        self.evidence.has(Evidence::ELECTIONS | Evidence::WIRE)
-    }
-
-    /// The time that another core may need on top of each limit, or be early by: its clock counts milliseconds.
-    pub(crate) fn rounding(&self) -> Duration {
-        if self.has_any() { ROUNDING } else { Duration::ZERO }
-    }
-
     /// The limit for a new leader, if the followers must notice the loss of the old one by themselves.
     fn elected_within(&self, plan: &Plan) -> Duration {
         let settings = &plan.settings;
@@ -124,194 +125,196 @@ impl ForeignNodes<'_> {
     }
 }
 
-impl World<'_> {
-    /// Draws a drill and begins it. A single voter has no other node to cut off or to lead next.
-    pub(crate) fn begin_drill(&mut self, leader: HostId) {
-        self.ending.drills.stage = Stage::Over { since: self.now };
-        let Some(epoch) = self.hosts[leader].view().map(|view| view.epoch) else { return };
-        if !self.foreign_nodes.evidence.has(Evidence::VIEW) {
-            return;
-        }
-        let kinds: &[Kind] = match self.roster.voters().len() {
-            1 => return,
+impl Ending {
+    /// Draws a drill, tells the judge of it, and returns its fault. A single voter has no other node to cut off or to lead next.
+    pub(crate) fn draw_drill(&mut self, cluster: &mut Cluster<'_>, leader: HostId) -> Option<DrillFault> {
+        self.drills.stage = Stage::Over { since: cluster.now() };
+        cluster.stop_counting_elections();
+        let epoch = cluster.hosts()[leader].view().filter(|_| cluster.cores().evidence.has(Evidence::VIEW))?.epoch;
+        let kinds: &[Kind] = match cluster.roster().voters().len() {
+            1 => return None,
             2 => &[Kind::Resign, Kind::Stop],
             // Without a pre-vote, a follower that is cut off begins new epochs.
-            _ if self.plan.settings.old_voters > 0 => &[Kind::Resign, Kind::Stop, Kind::CutLeader],
+            _ if cluster.plan().settings.old_voters > 0 => &[Kind::Resign, Kind::Stop, Kind::CutLeader],
             _ => &[Kind::Resign, Kind::Stop, Kind::CutFollower, Kind::CutLeader],
         };
-        let kinds: Vec<Kind> = kinds.iter().copied().filter(|&kind| self.can_drill(kind)).collect();
+        let kinds: Vec<Kind> = kinds.iter().copied().filter(|&kind| self.can_drill(cluster, kind)).collect();
         if kinds.is_empty() {
-            return;
+            return None;
         }
-        match kinds[self.ending.drills.stream.index(kinds.len())] {
+        Some(match kinds[self.drills.stream.index(kinds.len())] {
             Kind::Resign => {
-                self.maybe_leave_followers_behind(leader);
-                self.hand_over(leader, epoch, None);
+                self.maybe_leave_followers_behind(cluster, leader);
+                self.hand_over(cluster, leader, epoch, None)
             }
-            Kind::Stop => self.hand_over(leader, epoch, Some(self.plan.settings.fetch_timeout * 2)),
-            Kind::CutFollower => self.cut_off_follower(leader),
-            Kind::CutLeader => self.cut_off_leader(leader, epoch),
-        }
+            Kind::Stop => {
+                let within = cluster.plan().settings.fetch_timeout * 2;
+                self.hand_over(cluster, leader, epoch, Some(within))
+            }
+            Kind::CutFollower => self.cut_off_follower(cluster, leader),
+            Kind::CutLeader => self.cut_off_leader(cluster, leader, epoch),
+        })
     }
 
     /// Whether the cores of all nodes can take this drill.
-    fn can_drill(&self, kind: Kind) -> bool {
+    fn can_drill(&self, cluster: &Cluster<'_>, kind: Kind) -> bool {
         let (fault, promise) = match kind {
             Kind::Resign => (Fault::Resign, Promise::PromptHandover),
             Kind::Stop => (Fault::Shutdown, Promise::PromptHandover),
             Kind::CutFollower => (Fault::Isolate, Promise::HarmlessIsolation),
             Kind::CutLeader => (Fault::Isolate, Promise::LeaderStepsDown),
         };
-        let core = |host| self.foreign_nodes.hello(host).map(|hello| (&hello.name, &hello.version));
+        let core = |host| cluster.cores().hello(host).map(|hello| (&hello.name, &hello.version));
         let is_promised =
-            |host| self.foreign_nodes.keeps_kafkas_timers() || self.foreign_nodes.promises(&self.plan, host, promise);
-        let takes = |host| core(host).is_none() || self.foreign_nodes.can_take(host, fault) && is_promised(host);
+            |host| cluster.cores().keeps_kafkas_timers() || cluster.cores().promises(cluster.plan(), host, promise);
+        let takes = |host| core(host).is_none() || cluster.cores().can_take(host, fault) && is_promised(host);
         // KIP-996 lets a follower campaign without a pre-vote when it meets a voter of an older version.
-        let is_uniform = self.roster.nodes().all(|host| core(host) == core(HostId(0)));
-        self.roster.nodes().all(takes) && (is_uniform || kind != Kind::CutFollower)
+        let is_uniform = cluster.roster().nodes().all(|host| core(host) == core(HostId(0)));
+        cluster.roster().nodes().all(takes) && (is_uniform || kind != Kind::CutFollower)
     }
 
     /// In half of the cases, gives an append to a leader that promises a prompt handover. Its successor must then get that record first.
-    fn maybe_leave_followers_behind(&mut self, leader: HostId) {
-        let has_clients = self.foreign_nodes.evidence.has(Evidence::CLIENTS);
+    fn maybe_leave_followers_behind(&mut self, cluster: &mut Cluster<'_>, leader: HostId) {
+        let has_clients = cluster.cores().evidence.has(Evidence::CLIENTS);
         if has_clients
-            && self.foreign_nodes.promises(&self.plan, leader, Promise::PromptHandover)
-            && self.ending.drills.stream.chance(1, 2)
+            && cluster.cores().promises(cluster.plan(), leader, Promise::PromptHandover)
+            && self.drills.stream.chance(1, 2)
         {
-            self.recorder.fault(self.now, None, || format!("n{} gets an append, just before it resigns", leader.0));
-            self.request_of_core(leader, OwnRequest::Append);
+            cluster.note(|| format!("n{} gets an append, just before it resigns", leader.0));
+            cluster.request_of_core(leader, OwnRequest::Append);
         }
     }
 
     /// Asks the leader to resign, or to stop within a time.
-    fn hand_over(&mut self, leader: HostId, epoch: Epoch, stop_within: Option<Duration>) {
-        let settings = &self.plan.settings;
+    fn hand_over(
+        &mut self,
+        cluster: &mut Cluster<'_>,
+        leader: HostId,
+        epoch: Epoch,
+        stop_within: Option<Duration>,
+    ) -> DrillFault {
+        let settings = &cluster.plan().settings;
         // The second successor waits this long, each later one twice as long as the one before.
-        let second_waits = settings.election_backoff_max / 2u32.pow(self.roster.voters().len() as u32 - 2);
+        let second_waits = settings.election_backoff_max / 2u32.pow(cluster.roster().voters().len() as u32 - 2);
         // A leader that resigns and does not stop ends its epoch after an election timeout, and campaigns as well.
         let others_wait = match stop_within {
             Some(_) => second_waits,
-            None => second_waits.min(self.hosts[leader].settings.election_timeout),
+            None => second_waits.min(cluster.hosts()[leader].settings.election_timeout),
         };
         // A successor may have restarted since the leader last sent it a request. The first message on the old connection
         // then fails, and the leader sends the second one after its back-off.
-        let told_again_after = by_any_clock(settings.retry_backoff, Clocks::Slow, &self.plan);
+        let told_again_after = by_any_clock(settings.retry_backoff, Clocks::Slow, cluster.plan());
         let handover = Handover {
             epoch,
             stops: stop_within.map(|_| leader.index()),
-            prompt: prompt(&self.plan) * 2 + told_again_after + self.foreign_nodes.rounding(),
-            alone_for: by_any_clock(others_wait, Clocks::Fast, &self.plan)
-                .saturating_sub(self.foreign_nodes.rounding()),
-            elected_within: self.foreign_nodes.elected_within(&self.plan),
+            prompt: prompt(cluster.plan()) * 2 + told_again_after + cluster.cores().rounding(),
+            alone_for: by_any_clock(others_wait, Clocks::Fast, cluster.plan())
+                .saturating_sub(cluster.cores().rounding()),
+            elected_within: cluster.cores().elected_within(cluster.plan()),
         };
-        self.run_judge.show(&self.hosts, self.now, None, ObservedEvent::HandedOver(&handover));
-        let drill = if stop_within.is_some() { NodeFault::StopDrill } else { NodeFault::ResignDrill };
-        self.recorder.fault(self.now, None, || drill.on(leader.0));
-        match stop_within {
-            Some(within) => self.shut_down(leader, within),
-            None => self.node_step(leader, Input::Resign),
-        }
+        cluster.show(None, ObservedEvent::HandedOver(&handover));
+        let (drill, effect) = match stop_within {
+            Some(within) => (NodeFault::StopDrill, Effect::Shutdown { host: leader, within }),
+            None => (NodeFault::ResignDrill, Effect::Resign { host: leader }),
+        };
+        DrillFault { what: drill.on(leader.0), effect, probes: None }
     }
 
     /// Begins the examiner's next set of requests after the drill: first `Recovered`, then `SlowReads` if the scenario has slow reads.
     /// Returns false if no set is left.
-    pub(crate) fn begin_last_examination(&mut self) -> bool {
-        if self.foreign_nodes.has_any() {
-            return !std::mem::replace(&mut self.ending.drills.is_examined, true) && self.ask_calm_cluster();
+    pub(crate) fn begin_last_examination(&mut self, cluster: &mut Cluster<'_>) -> bool {
+        if cluster.cores().has_any() {
+            return !std::mem::replace(&mut self.drills.is_examined, true) && self.ask_calm_cluster(cluster);
         }
-        if self.ending.drills.reads_slowly {
+        if self.drills.reads_slowly {
             return false;
         }
-        if std::mem::replace(&mut self.ending.drills.is_examined, true) {
-            self.ending.drills.reads_slowly = self.plan.settings.read.1 >= SLOW_READ;
-            if self.ending.drills.reads_slowly {
-                self.begin_examination(ProbeSet::SlowReads);
+        if std::mem::replace(&mut self.drills.is_examined, true) {
+            self.drills.reads_slowly = cluster.plan().settings.read.1 >= SLOW_READ;
+            if self.drills.reads_slowly {
+                cluster.slow_down_reads();
+                self.begin_examination(cluster, ProbeSet::SlowReads);
             }
-            return self.ending.drills.reads_slowly;
+            return self.drills.reads_slowly;
         }
-        self.run_judge.show(&self.hosts, self.now, None, ObservedEvent::Drilled(Drill::Recovered));
-        self.begin_examination(ProbeSet::Recovered);
+        cluster.show(None, ObservedEvent::Drilled(Drill::Recovered));
+        self.begin_examination(cluster, ProbeSet::Recovered);
         true
     }
 
-    fn cut_off_follower(&mut self, leader: HostId) {
-        let others: Vec<HostId> = self.roster.voters().iter().copied().filter(|&voter| voter != leader).collect();
-        let node = others[self.ending.drills.stream.index(others.len())];
-        let lasts = if self.foreign_nodes.keeps_kafkas_timers() {
-            self.plan.settings.fetch_timeout
+    fn cut_off_follower(&mut self, cluster: &mut Cluster<'_>, leader: HostId) -> DrillFault {
+        let others: Vec<HostId> = cluster.roster().voters().iter().copied().filter(|&voter| voter != leader).collect();
+        let node = others[self.drills.stream.index(others.len())];
+        let lasts = if cluster.cores().keeps_kafkas_timers() {
+            cluster.plan().settings.fetch_timeout
         } else {
-            notices_within(&self.plan)
+            notices_within(cluster.plan())
         };
-        if !self.foreign_nodes.keeps_kafkas_timers() && self.ending.drills.stream.index(2) == 1 {
-            self.ending.drills.cut_only_from = Some(leader);
-            self.recorder.fault(self.now, None, || {
-                format!("the next cut is only between n{} and the leader n{}", node.0, leader.0)
-            });
+        if !cluster.cores().keeps_kafkas_timers() && self.drills.stream.index(2) == 1 {
+            self.drills.cut_only_from = Some(leader);
+            cluster.note(|| format!("the next cut is only between n{} and the leader n{}", node.0, leader.0));
         }
-        self.cut_off(node, lasts * 2, None);
-        self.run_judge.show(
-            &self.hosts,
-            self.now,
-            None,
-            ObservedEvent::Drilled(Drill::FollowerCut { node: node.index() }),
-        );
-        self.begin_examination(ProbeSet::FollowerCut(node.index()));
+        cluster.show(None, ObservedEvent::Drilled(Drill::FollowerCut { node: node.index() }));
+        self.cut_off(cluster, node, lasts * 2, None, ProbeSet::FollowerCut(node.index()))
     }
 
-    fn cut_off_leader(&mut self, leader: HostId, epoch: Epoch) {
-        let notices_within = if self.foreign_nodes.keeps_kafkas_timers() {
-            resigns_within(&self.plan)
+    fn cut_off_leader(&mut self, cluster: &mut Cluster<'_>, leader: HostId, epoch: Epoch) -> DrillFault {
+        let notices_within = if cluster.cores().keeps_kafkas_timers() {
+            resigns_within(cluster.plan())
         } else {
-            notices_within(&self.plan)
+            notices_within(cluster.plan())
         };
         let (resigns_within, elected_within) =
-            (notices_within + self.foreign_nodes.rounding(), self.foreign_nodes.elected_within(&self.plan));
+            (notices_within + cluster.cores().rounding(), cluster.cores().elected_within(cluster.plan()));
         let drill = Drill::LeaderCut { node: leader.index(), epoch, resigns_within, elected_within };
-        self.cut_off(leader, resigns_within.max(elected_within) + prompt(&self.plan), Some(epoch));
-        self.run_judge.show(&self.hosts, self.now, None, ObservedEvent::Drilled(drill));
-        self.begin_examination(ProbeSet::LeaderCut(resigns_within));
+        let at_most = resigns_within.max(elected_within) + prompt(cluster.plan());
+        cluster.show(None, ObservedEvent::Drilled(drill));
+        self.cut_off(cluster, leader, at_most, Some(epoch), ProbeSet::LeaderCut(resigns_within))
     }
 
-    fn cut_off(&mut self, node: HostId, at_most: Duration, led: Option<Epoch>) {
-        self.recorder.fault(self.now, None, || NodeFault::IsolationDrill.on(node.0));
-        for (from, to) in self.cut_links(node, led) {
-            self.network.cut(from, to);
-        }
-        self.ending.drills.stage = Stage::Cut { node, until: self.now + at_most, led };
+    fn cut_off(
+        &mut self,
+        cluster: &Cluster<'_>,
+        node: HostId,
+        at_most: Duration,
+        led: Option<Epoch>,
+        probes: ProbeSet,
+    ) -> DrillFault {
+        self.drills.stage = Stage::Cut { node, until: cluster.now() + at_most, led };
+        let effect = Effect::Cut { kind: Fault::Isolate, links: self.cut_links(cluster, node, led), lasting: None };
+        DrillFault { what: NodeFault::IsolationDrill.on(node.0), effect, probes: Some(probes) }
     }
 
     /// Whether a node is still cut off. It is reconnected when its time is over. A leader is reconnected earlier, when
     /// it has resigned and another node leads.
-    pub(crate) fn drill_lasts(&mut self) -> bool {
-        let Stage::Cut { node, until, led } = self.ending.drills.stage else { return false };
+    pub(crate) fn drill_lasts(&mut self, cluster: &mut Cluster<'_>) -> bool {
+        let Stage::Cut { node, until, led } = self.drills.stage else { return false };
         let has_another = led.is_some_and(|before| {
             let leads = |view: &crate::raft::View<'_>| view.role == RoleKind::Leader;
             let is_succeeded = |view: &crate::raft::View<'_>| leads(view) && view.epoch > before;
-            self.hosts.iter().filter_map(|host| host.view()).any(|view| is_succeeded(&view))
-                && !self.hosts[node].view().is_some_and(|view| leads(&view))
+            cluster.hosts().iter().filter_map(|host| host.view()).any(|view| is_succeeded(&view))
+                && !cluster.hosts()[node].view().is_some_and(|view| leads(&view))
         });
-        let has_answers = self.ending.examiner.as_ref().is_none_or(|examiner| examiner.is_done());
-        if self.now < until && !(has_another && has_answers) {
+        let has_answers = self.examiner.as_ref().is_none_or(|examiner| examiner.is_done());
+        if cluster.now() < until && !(has_another && has_answers) {
             return true;
         }
-        for (from, to) in self.cut_links(node, led) {
-            self.heal(from, to);
-        }
-        self.recorder.fault(self.now, None, || format!("n{} is reconnected", node.0));
-        self.run_judge.show(&self.hosts, self.now, None, ObservedEvent::Drilled(Drill::Healed));
-        self.ending.drills.stage = Stage::Over { since: self.now };
+        cluster.heal(&self.cut_links(cluster, node, led));
+        cluster.note(|| format!("n{} is reconnected", node.0));
+        cluster.show(None, ObservedEvent::Drilled(Drill::Healed));
+        self.drills.stage = Stage::Over { since: cluster.now() };
         false
     }
 
     /// Both directions of the links that are cut. Observers go on fetching from a leader, because their fetches must not keep it in
     /// office.
-    fn cut_links(&self, node: HostId, led: Option<Epoch>) -> Vec<(HostId, HostId)> {
-        let is_cut = |other: &HostId| *other != node && (led.is_none() || self.roster.is_voter(*other));
-        let others = self
-            .roster
+    fn cut_links(&self, cluster: &Cluster<'_>, node: HostId, led: Option<Epoch>) -> Vec<(HostId, HostId)> {
+        let is_cut = |other: &HostId| *other != node && (led.is_none() || cluster.roster().is_voter(*other));
+        let others = cluster
+            .roster()
             .nodes()
             .filter(is_cut)
-            .filter(|other| self.ending.drills.cut_only_from.is_none_or(|it| it == *other));
+            .filter(|other| self.drills.cut_only_from.is_none_or(|it| it == *other));
         others.flat_map(|other| [(node, other), (other, node)]).collect()
     }
 }
@@ -326,9 +329,6 @@ fn resigns_within(plan: &Plan) -> Duration {
 fn notices_within(plan: &Plan) -> Duration {
     by_any_clock(plan.settings.election_timeout * 3, Clocks::Slow, plan) + prompt(plan)
 }
-
-/// A millisecond for each step and each sync of an election.
-const ROUNDING: Duration = Duration::from_millis(20);
 
 /// The most election rounds that followers need.
 const ELECTIONS: u32 = 4;

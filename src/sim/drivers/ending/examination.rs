@@ -4,52 +4,53 @@ use std::sync::Arc;
 
 use crate::check::Examined;
 use crate::check::event::ObservedEvent;
-use crate::client::Input;
 use crate::examiner::truth::{Cleaning, StoredBatch, StoredSnapshot};
 use crate::examiner::{Examiner, Finding, ProbeSet, Truth};
 use crate::ids::Offset;
-use crate::log::{Cleanup, FileName, FileOp, FileRange};
+use crate::log::{Cleanup, FileName, FileRange};
 use crate::record::{Batches, Compression};
-use crate::scenario::script::moment::Task;
 use crate::sim::HostId;
+use crate::sim::cluster::{Cluster, FAST_READ};
 use crate::sim::disk::Disk;
-use crate::sim::drivers::ending::limits::prompt;
+use crate::sim::drivers::ending::Ending;
+use crate::sim::drivers::workload::kafka::input_of;
 use crate::sim::hosts::addresses::at_host;
 use crate::sim::hosts::config::{client_listener, listener};
-use crate::sim::net::{Arrival, Packet};
-use crate::sim::world::World;
-use crate::sim::world::storage::FAST_READ;
+use crate::sim::limits::prompt;
+use crate::sim::net::Arrival;
 
-impl World<'_> {
+impl Ending {
     /// Lets the examiner send a set of requests. It knows the leader and the committed records.
-    pub(crate) fn begin_examination(&mut self, probes: ProbeSet) {
-        let Some(leader) = self.hosts.leader().filter(|_| !self.foreign_nodes.has_any()) else { return };
-        let Some(view) = self.hosts[leader].view() else { return };
-        let Some(config) = self.hosts[leader].node().map(|node| node.config()) else { return };
+    pub(crate) fn begin_examination(&mut self, cluster: &mut Cluster<'_>, probes: ProbeSet) {
+        let Some(leader) = cluster.hosts().leader().filter(|_| !cluster.cores().has_any()) else { return };
+        let Some(view) = cluster.hosts()[leader].view() else { return };
+        let Some(config) = cluster.hosts()[leader].node().map(|node| node.config()) else { return };
         // The limit also counts the examiner's connections. Without room, its requests would wait behind those of clients.
         // Hosts that have lost power send no close, so other nodes still count their old connections.
-        let half_open = self.roster.nodes().map(|node| self.network.connections.half_open(node)).max();
+        let half_open = cluster.roster().nodes().map(|node| cluster.network().connections.half_open(node)).max();
         // With a second listener, each node keeps another connection for its calls about listeners.
-        let others = self.clients.len() + self.hosts.len() * self.plan.settings.listeners + half_open.unwrap_or(0);
+        let others = cluster.clients().len()
+            + cluster.hosts().len() * cluster.plan().settings.listeners
+            + half_open.unwrap_or(0);
         // Later probes ask about batches of the first ones. If there was no room for those, there may be room now.
-        let lacks_first = probes != ProbeSet::Calm && self.ending.examiner.is_none();
+        let lacks_first = probes != ProbeSet::Calm && self.examiner.is_none();
         if lacks_first || others + CONNECTIONS_TO_LEADER > config.connections_max {
-            let what = ObservedEvent::Examined { finding: None, prompt: self.ending.drills.answer_limit(&self.plan) };
-            return self.run_judge.show(&self.hosts, self.now, None, what);
+            let what = ObservedEvent::Examined { finding: None, prompt: self.drills.answer_limit(cluster.plan()) };
+            return cluster.show(None, what);
         }
-        let Some(voters) = self.run_judge.judge().ledger().voters(leader.index()) else { return };
+        let Some(voters) = cluster.ledger().voters(leader.index()) else { return };
         let truth = Truth {
-            nodes: self
-                .hosts
+            nodes: cluster
+                .hosts()
                 .iter()
-                .map(|host| at_host(&host.addresses.listens_at, client_listener(&self.plan, host.id)).endpoint)
+                .map(|host| at_host(&host.addresses.listens_at, client_listener(cluster.plan(), host.id)).endpoint)
                 .collect(),
-            peers: self.hosts.iter().map(|host| host.peer_listener().endpoint).collect(),
+            peers: cluster.hosts().iter().map(|host| host.peer_listener().endpoint).collect(),
             peer_listener: listener(leader).name,
             voters: voters.iter().map(|voter| voter.key).collect(),
             leader: leader.index(),
             epoch: view.epoch.as_i32(),
-            end: self.run_judge.judge().ledger().committed_end(),
+            end: cluster.ledger().committed_end(),
             topic: config.topic.to_string(),
             topic_id: config.topic_id,
             cluster: config.cluster_id.to_string(),
@@ -58,85 +59,59 @@ impl World<'_> {
             connections_max: config.connections_max,
             producers_max: config.raft.producers_max,
             // Only the first probes ask about the log.
-            log: if probes == ProbeSet::Calm { stored_batches(&self.hosts[leader].disk) } else { Arc::default() },
-            now: self.hosts[leader].clock.read(self.now).wall,
-            variant: self.plan.seed,
-            cleaning: self.cleaning_of(leader).unwrap_or_default(),
+            log: if probes == ProbeSet::Calm { stored_batches(&cluster.hosts()[leader].disk) } else { Arc::default() },
+            now: cluster.hosts()[leader].clock.read(cluster.now()).wall,
+            variant: cluster.plan().seed,
+            cleaning: self.cleaning_of(cluster, leader).unwrap_or_default(),
         };
         let mut outputs = Vec::new();
-        let examiner = self.ending.examiner.get_or_insert_with(|| Examiner::of(truth.clone()));
+        let examiner = self.examiner.get_or_insert_with(|| Examiner::of(truth.clone()));
         if !examiner.is_done() {
             // An answer is missing, which the judge reports.
             return;
         }
-        examiner.begin_set(self.now, truth, probes, &mut outputs);
-        self.ending.settle.examined_at = self.now;
-        let host = self.examiner_host();
-        outputs.into_iter().for_each(|output| self.client_output(host, output));
+        examiner.begin_set(cluster.now(), truth, probes, &mut outputs);
+        self.settle.examined_at = cluster.now();
+        let host = cluster.clients().examiner();
+        outputs.into_iter().for_each(|output| cluster.send(host, output));
     }
 
     /// Delivers a packet to the examiner.
-    pub(crate) fn deliver_to_examiner(&mut self, arrival: Arrival) {
-        if self.try_deliver_to_spot_check(&arrival) {
-            return;
-        }
-        let connection = arrival.connection;
-        let input = match arrival.parcel {
-            Packet::Syn => return,
-            Packet::Accepted => Input::Opened { connection },
-            Packet::Frame { bytes, .. } => Input::Frame { connection, frame: bytes },
-            Packet::Closed => Input::Closed { connection },
-        };
-        let cleaning = self.ending.examiner.as_ref().and_then(|examiner| self.changed_cleaning(examiner.truth()));
-        let Some(examiner) = &mut self.ending.examiner else { return };
+    pub(crate) fn deliver_to_examiner(&mut self, cluster: &mut Cluster<'_>, arrival: Arrival) {
+        let Some(input) = input_of(arrival) else { return };
+        let cleaning = self.examiner.as_ref().and_then(|examiner| self.changed_cleaning(cluster, examiner.truth()));
+        let Some(examiner) = &mut self.examiner else { return };
         cleaning.into_iter().for_each(|cleaning| examiner.on_cleaning(cleaning));
         let mut outputs = Vec::new();
-        let finding = examiner.step(self.now, input, &mut outputs);
+        let finding = examiner.step(cluster.now(), input, &mut outputs);
         let is_done = examiner.is_done();
-        let host = self.examiner_host();
-        outputs.into_iter().for_each(|output| self.client_output(host, output));
+        let host = cluster.clients().examiner();
+        outputs.into_iter().for_each(|output| cluster.send(host, output));
         if let Some(finding) = finding {
-            self.ending.settle.examined_at = self.now;
-            self.found(finding);
+            self.settle.examined_at = cluster.now();
+            self.found(cluster, finding);
         }
         if is_done {
-            let prompt = self.ending.drills.answer_limit(&self.plan);
-            self.run_judge.show(&self.hosts, self.now, None, ObservedEvent::Examined { finding: None, prompt });
-        }
-    }
-
-    /// Notes a file operation that extends the limits of a quiet cluster. A node syncs the indexes of each segment before it names a
-    /// snapshot, and the directory after it removes a segment (R14). Appends and votes wait behind these syncs (R1).
-    pub(crate) fn follow_segment_syncs(&mut self, host: HostId, op: &FileOp) {
-        let is_upkeep = match op {
-            FileOp::Sync { file: FileName::Index(_) | FileName::TimeIndex(_) } => {
-                self.hosts[host].disk.names.contains_key(&FileName::TAKEN_SNAPSHOT)
-            }
-            FileOp::Remove { file: FileName::Segment(_) } => self.hosts[host].task == Some(Task::Cleaning),
-            _ => false,
-        };
-        if is_upkeep && self.ending.settle.has_begun() {
-            self.ending.settle.segment_syncs.push(self.now);
-            let what = ObservedEvent::SegmentSync { within: self.plan.settings.sync.1 };
-            self.run_judge.show(&self.hosts, self.now, Some(host), what);
+            let prompt = self.drills.answer_limit(cluster.plan());
+            cluster.show(None, ObservedEvent::Examined { finding: None, prompt });
         }
     }
 
     /// The leader's start and snapshots, if they differ from those that the examiner knows.
-    fn changed_cleaning(&self, truth: &Truth) -> Option<Cleaning> {
-        let replica = self.hosts[HostId(truth.leader as u32)].node()?.replica();
+    fn changed_cleaning(&self, cluster: &Cluster<'_>, truth: &Truth) -> Option<Cleaning> {
+        let replica = cluster.hosts()[HostId(truth.leader as u32)].node()?.replica();
         let known = truth.cleaning.snapshots.iter().map(|snapshot| snapshot.id);
         let is_same =
             replica.view().log_start == truth.cleaning.start && replica.snapshots().map(|(id, _)| id).eq(known);
-        if is_same { None } else { self.cleaning_of(HostId(truth.leader as u32)) }
+        if is_same { None } else { self.cleaning_of(cluster, HostId(truth.leader as u32)) }
     }
 
     /// The start and the snapshots that a node serves. The properties of storage compare them with its files.
-    fn cleaning_of(&self, node: HostId) -> Option<Cleaning> {
-        let (host, settings) = (&self.hosts[node], self.snapshots);
+    fn cleaning_of(&self, cluster: &Cluster<'_>, node: HostId) -> Option<Cleaning> {
+        let (host, settings) = (&cluster.hosts()[node], cluster.snapshots());
         let replica = host.node()?.replica();
         let start = replica.view().log_start;
-        let before = start.0.checked_sub(1).and_then(|last| self.run_judge.judge().ledger().committed_at(Offset(last)));
+        let before = start.0.checked_sub(1).and_then(|last| cluster.ledger().committed_at(Offset(last)));
         let first = host.marks.view().log.find(start).and_then(|index| host.marks.batch(&host.disk, index));
         let stored = |(id, length)| {
             let file = host.disk.load(FileRange { file: FileName::Snapshot(id), at: 0, length }).unwrap_or_default();
@@ -152,9 +127,9 @@ impl World<'_> {
         })
     }
 
-    fn found(&mut self, finding: Finding) {
+    fn found(&mut self, cluster: &mut Cluster<'_>, finding: Finding) {
         let Finding { question, node, took, lie, read, flushed, may_wait } = finding;
-        let host = &self.hosts[HostId(node as u32)];
+        let host = &cluster.hosts()[HostId(node as u32)];
         let durable = host.marks.view().durable_end();
         let is_early = flushed.is_some_and(|end| end > durable);
         let lie =
@@ -162,20 +137,22 @@ impl World<'_> {
         let examined = Examined { question, node, took, lie };
         // A search by time may read all segments one after another.
         let reads = FAST_READ * host.disk.names.len() as u32;
-        let prompt = if may_wait { self.ending.drills.answer_limit(&self.plan) } else { prompt(&self.plan) + reads };
-        let syncs = self.ending.settle.segment_syncs.iter().rev().take_while(|&&at| self.now.since(at) <= took).count();
-        let prompt = prompt + self.plan.settings.sync.1 * syncs as u32;
+        let prompt = if may_wait { self.drills.answer_limit(cluster.plan()) } else { prompt(cluster.plan()) + reads };
+        let syncs = cluster
+            .monitor()
+            .upkeep()
+            .segment_syncs
+            .iter()
+            .rev()
+            .take_while(|&&at| cluster.now().since(at) <= took)
+            .count();
+        let prompt = prompt + cluster.plan().settings.sync.1 * syncs as u32;
         let what = ObservedEvent::Examined { finding: Some(&examined), prompt };
-        self.run_judge.show(&self.hosts, self.now, None, what);
+        cluster.show(None, what);
         if let Some((from, batches, high_watermark)) = read {
             let what = ObservedEvent::Consumed { from, batches: &batches, high_watermark };
-            self.run_judge.show(&self.hosts, self.now, None, what);
+            cluster.show(None, what);
         }
-    }
-
-    /// The examiner's host, after the last client.
-    pub(crate) fn examiner_host(&self) -> HostId {
-        HostId((self.hosts.len() + self.clients.len()) as u32)
     }
 }
 

@@ -9,73 +9,86 @@ use crate::check::{self, Evidence};
 use crate::ids::Epoch;
 use crate::scenario::{Fault, FaultKind};
 use crate::sim::HostId;
+use crate::sim::cluster::Cluster;
+use crate::sim::drivers::ending::Ending;
+use crate::sim::drivers::script::script::Script;
 use crate::sim::foreign::declared::Promise;
-use crate::sim::world::World;
 use crate::time::Instant;
 
-impl World<'_> {
+impl Ending {
     /// The faults are over when all steps are done and `until` has come true; without `until`, when their time is over.
-    pub(crate) fn faults_are_over(&mut self) -> bool {
-        let elapsed = self.now.since(Instant::ZERO);
-        if let Some(is_true) = self.until_holds() {
+    pub(crate) fn faults_are_over(&mut self, cluster: &mut Cluster<'_>, script: &Script) -> bool {
+        let elapsed = cluster.now().since(Instant::ZERO);
+        if let Some(is_true) = script.until_holds(cluster) {
             if is_true {
                 return true;
             }
-            let at_most = self.plan.until.as_ref().and_then(|until| until.at_most).unwrap_or(self.plan.duration);
+            let at_most =
+                cluster.plan().until.as_ref().and_then(|until| until.at_most).unwrap_or(cluster.plan().duration);
             if elapsed >= at_most {
-                let lacks_leader = self.foreign_nodes.evidence.has(Evidence::ROLE) && self.hosts.leader().is_none();
+                let lacks_leader = cluster.cores().evidence.has(Evidence::ROLE) && cluster.hosts().leader().is_none();
                 let leader = if lacks_leader { "; no node leads" } else { "" };
-                let kind = Kind::UntilNotTrue { owed: at_most, status: self.faults.script.status() + leader };
-                return !self.miss_condition(kind);
+                let kind = Kind::UntilNotTrue {
+                    owed: at_most,
+                    status: script.progress(cluster.history().acknowledged_writes) + leader,
+                };
+                return !self.miss_condition(cluster, kind);
             }
             return false;
         }
-        if let Some(stuck) = self.faults.script.stuck_step(&self.plan, self.now) {
-            return !self.miss_condition(stuck);
+        if let Some(stuck) = script.stuck_step(cluster) {
+            return !self.miss_condition(cluster, stuck);
         }
-        elapsed >= self.plan.duration && self.faults.script.is_done()
+        elapsed >= cluster.plan().duration && script.is_done()
     }
 
     /// Compares the number of leader changes with the limits of the scenario.
-    pub(super) fn judge_leader_changes(&mut self) {
-        let Some((least, most)) = self.plan.expect.leader_changes else { return };
+    pub(crate) fn judge_leader_changes(&mut self, cluster: &mut Cluster<'_>, script: &Script) {
+        let Some((least, most)) = cluster.plan().expect.leader_changes else { return };
         // A leader that is replaced before any record is committed belongs to the first election.
-        let ledger = self.run_judge.judge().ledger();
+        let ledger = cluster.ledger();
         let first = match ledger.committed().is_empty() {
-            true => self.faults.script.first_commit().unwrap_or(Epoch::ZERO),
+            true => script.first_commit().unwrap_or(Epoch::ZERO),
             false => ledger.committed_in(0),
         };
-        let changes = self.leader_changes();
-        if changes < least || self.observers.leaders.changes_since(first) > most {
+        let leaders = &cluster.monitor().leaders;
+        let changes = leaders.changes_since(Epoch::ZERO);
+        if changes < least || leaders.changes_since(first) > most {
             let most = Some(most).filter(|&most| most != u64::MAX);
             let kind = Kind::LeaderChangesUnexpected { changes, least, most };
-            let had_slow_disk = self.faults.counts.to_map().contains_key(&FaultKind::SlowSync);
+            let had_slow_disk = cluster.faults().counts.to_map().contains_key(&FaultKind::SlowSync);
             let promise = if had_slow_disk { Promise::SlowDisks } else { Promise::HarmlessIsolation };
-            self.miss_demand(check::LEADER_CHANGES, &kind, (changes >= least).then_some(promise));
+            self.miss_demand(cluster, check::LEADER_CHANGES, &kind, (changes >= least).then_some(promise));
         }
     }
 
     /// Reports a condition that has not come true, with the slow disk that may be the cause. Returns whether the run fails.
-    fn miss_condition(&mut self, mut kind: Kind) -> bool {
-        let is_needed = |node: HostId| self.hosts.leader().is_none_or(|leader| leader == node);
-        let is_slow = |node: HostId| self.faults.impaired.of(Fault::SlowSync, node).is_some();
-        let slow = self.roster.voters().iter().copied().find(|&node| is_needed(node) && is_slow(node));
+    fn miss_condition(&mut self, cluster: &mut Cluster<'_>, mut kind: Kind) -> bool {
+        let is_needed = |node: HostId| cluster.hosts().leader().is_none_or(|leader| leader == node);
+        let is_slow = |node: HostId| cluster.faults().impaired.of(Fault::SlowSync, node).is_some();
+        let slow = cluster.roster().voters().iter().copied().find(|&node| is_needed(node) && is_slow(node));
         if let (Some(node), Kind::UntilNotTrue { status, .. } | Kind::StepStuck { status, .. }) = (slow, &mut kind) {
             *status += &format!("; the fault slow_sync still delays the disk of n{}", node.0);
         }
-        self.miss_demand(check::UNTIL, &kind, slow.map(|_| Promise::SlowDisks))
+        self.miss_demand(cluster, check::UNTIL, &kind, slow.map(|_| Promise::SlowDisks))
     }
 
     /// Reports a demand that was not met, and the promise on which it rests. Returns whether the run fails.
-    fn miss_demand(&mut self, property: &'static str, kind: &Kind, promise: Option<Promise>) -> bool {
-        let found = kind.violation(property, self.now, None);
-        if let (Some(servers), None) = (&mut self.servers, promise) {
-            servers.missed_condition = Some(found);
+    fn miss_demand(
+        &mut self,
+        cluster: &mut Cluster<'_>,
+        property: &'static str,
+        kind: &Kind,
+        promise: Option<Promise>,
+    ) -> bool {
+        let found = kind.violation(property, cluster.now(), None);
+        if promise.is_none() && cluster.cores().evidence.is_of_server() {
+            self.missed_condition = Some(found);
             return false;
         }
-        match promise.is_none_or(|promise| self.all_promise(promise)) || !self.foreign_nodes.are_plain_raft() {
-            true => self.run_judge.violate(found),
-            false => self.run_judge.warn(found),
+        match promise.is_none_or(|promise| cluster.all_promise(promise)) || !cluster.cores().are_plain_raft() {
+            true => cluster.judge().violate(found),
+            false => cluster.judge().warn(found),
         }
     }
 }

@@ -1,6 +1,6 @@
 //! The phases after the faults: the cluster heals and becomes quiet, and is then examined and drilled.
 //!
-//! `world/phases.rs` calls them in their order.
+//! `drivers/phases.rs` calls them in their order.
 //!
 //! | file | job |
 //! |---|---|
@@ -11,19 +11,18 @@
 //! | [`examination`] | requests to a quiet cluster, and whether the answers are right |
 //! | `calm_requests` | requests to the quiet cluster of another core, which has promised to serve them |
 //! | [`drills`] | one fault or request in a quiet cluster |
-//! | [`files_at_rest`] | the files of idle nodes, shown to the judge |
-//! | [`limits`] | how fast links and disks are, and how soon a node must answer |
+//! | `addresses` | the nodes that need a corrected file after faults of addresses |
 
+mod addresses;
 mod calm_requests;
 pub mod drills;
 pub mod examination;
 mod expectations;
-pub mod files_at_rest;
 mod first_entry;
-pub(crate) mod limits;
 pub(crate) mod outage;
 pub mod settle;
 
+use crate::check::Detailed;
 use crate::examiner::Examiner;
 use crate::scenario::drawn::Plan;
 use crate::sim::decide::Decider;
@@ -39,6 +38,8 @@ pub(crate) struct Ending {
     pub drills: drills::Drills,
     /// Since when the leader has needed an entry of its epoch.
     without_entry_since: Option<Instant>,
+    /// A condition of the scenario that did not come true with whole servers. It is reported unless their audit finds its cause.
+    pub missed_condition: Option<Detailed>,
 }
 
 impl Ending {
@@ -50,6 +51,7 @@ impl Ending {
             examiner: None,
             drills: drills::Drills::new(decider),
             without_entry_since: None,
+            missed_condition: None,
         }
     }
 }

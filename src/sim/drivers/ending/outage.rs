@@ -13,8 +13,13 @@ use crate::ids::{Epoch, Offset};
 use crate::raft::{RoleKind, View};
 use crate::scenario::Fault;
 use crate::sim::HostId;
+use crate::sim::cluster::Cluster;
+use crate::sim::cluster::faults::Effect;
+use crate::sim::drivers::budget::Budget;
+use crate::sim::drivers::ending::Ending;
+use crate::sim::drivers::operator::Operator;
 use crate::sim::foreign::declared::Promise;
-use crate::sim::world::World;
+use crate::sim::hosts::PlannedRestart;
 use crate::time::Instant;
 
 /// An outage that lasts.
@@ -46,7 +51,27 @@ impl Outage {
         (self.absent, self.kind) == (host, Kind::Down)
     }
 
-    fn fault(&self) -> String {
+    /// The effect with which it begins, after all other faults have ended.
+    pub fn effect(&self, cluster: &Cluster<'_>) -> Effect {
+        let (host, restart) = (self.absent, PlannedRestart::ByStep);
+        match self.kind {
+            // Without power a node does not even refuse connections, which is the harder case. Not every core takes a power loss.
+            Kind::Down if cluster.hosts()[host].is_started() => {
+                let kind = if cluster.plan().faults.contains_key(&Fault::Power) { Fault::Power } else { Fault::Kill };
+                Effect::Crash { host, kind, restart }
+            }
+            Kind::Down => Effect::KeepDown { host, restart, step: None },
+            Kind::Paused => Effect::Pause { host, lasting: None },
+            Kind::Isolated | Kind::CutFrom(_) => {
+                let others = cluster.roster().nodes().filter(|&other| self.is_cut(host, other));
+                let links = others.flat_map(|other| [(host, other), (other, host)]).collect();
+                Effect::Cut { kind: Fault::Isolate, links, lasting: None }
+            }
+        }
+    }
+
+    /// Its fault in words.
+    pub fn fault(&self) -> String {
         let node = self.absent.0;
         match self.kind {
             Kind::Down => format!("n{node} stays down"),
@@ -62,82 +87,57 @@ impl Outage {
     }
 }
 
-impl World<'_> {
+impl Ending {
     /// Draws the outage of this run, if it has one. In half of the cases it hits the leader.
-    pub(super) fn draw_outage(&self) -> Option<Outage> {
-        let evidence = self.foreign_nodes.evidence;
+    pub(crate) fn draw_outage(&self, cluster: &Cluster<'_>, operator: Option<&Operator>) -> Option<Outage> {
+        let evidence = cluster.cores().evidence;
         // A core that counts a change when it applies it may need a majority of any earlier set.
-        let knows_sets = !self.membership.may_change() || evidence.has(Evidence::WIRE);
-        let is_judged = evidence.has(Evidence::PROGRESS) && knows_sets && self.ending.settle.is_restful;
-        if !self.plan.dense.outage || !is_judged || self.plan.beyond_budget {
+        let knows_sets = !cluster.membership().may_change() || evidence.has(Evidence::WIRE);
+        let is_judged = evidence.has(Evidence::PROGRESS) && knows_sets && self.settle.is_restful;
+        if !cluster.plan().dense.outage || !is_judged || cluster.plan().beyond_budget {
             return None;
         }
-        let (mut stream, leader) = (self.decider.stream("outage"), self.hosts.leader());
-        let dispensable: Vec<HostId> = self.roster.nodes().filter(|&node| self.may_stay_away(node)).collect();
+        let (mut stream, leader) = (cluster.decider().stream("outage"), cluster.hosts().leader());
+        let budget = Budget::of(cluster, operator);
+        let dispensable: Vec<HostId> = cluster.roster().nodes().filter(|&node| budget.may_stay_away(node)).collect();
         let first = leader.filter(|leader| dispensable.contains(leader) && !stream.chance(1, 2));
         let absent = first.or_else(|| dispensable.get(stream.index(dispensable.len().max(1))).copied())?;
         let mut kinds = vec![Kind::Down, Kind::Isolated];
-        kinds.extend(self.hosts[absent].is_up().then_some(Kind::Paused));
+        kinds.extend(cluster.hosts()[absent].is_up().then_some(Kind::Paused));
         // Without pre-votes, the node at the cut link deposes every leader that it cannot hear.
         let is_harmless = |node| {
-            self.foreign_nodes.hello(node).is_none()
-                || self.foreign_nodes.promises(&self.plan, node, Promise::HarmlessIsolation)
+            cluster.cores().hello(node).is_none()
+                || cluster.cores().promises(cluster.plan(), node, Promise::HarmlessIsolation)
         };
-        let may_cut =
-            self.plan.settings.old_voters == 0 && !self.membership.may_change() && self.roster.nodes().all(is_harmless);
+        let may_cut = cluster.plan().settings.old_voters == 0
+            && !cluster.membership().may_change()
+            && cluster.roster().nodes().all(is_harmless);
         kinds.extend(
             leader.filter(|leader| may_cut && *leader != absent && dispensable.contains(leader)).map(Kind::CutFrom),
         );
         let kind = kinds[stream.index(kinds.len())];
         let is_there = |&node: &HostId| node != absent || matches!(kind, Kind::CutFrom(_));
-        let sound = self.roster.nodes().filter(is_there).filter(|&node| self.can_vote(node)).collect();
-        Some(Outage { absent, kind, sound, began: self.now, goal: None, slowest: (Offset::ZERO, self.now) })
+        let sound = cluster.roster().nodes().filter(is_there).filter(|&node| budget.can_vote(node)).collect();
+        Some(Outage { absent, kind, sound, began: cluster.now(), goal: None, slowest: (Offset::ZERO, cluster.now()) })
     }
 
-    /// Injects the fault of the outage, after all others have ended.
-    pub(super) fn begin_outage(&mut self, outage: Outage) {
-        self.recorder.fault(self.now, None, || outage.fault());
-        let absent = outage.absent;
-        match outage.kind {
-            Kind::Down if self.hosts[absent].is_started() => self.power_off_or_kill(absent),
-            // A start may be scheduled.
-            Kind::Down => self.hosts[absent].incarnation += 1,
-            Kind::Paused => self.hosts[absent].pause(&mut self.queue, self.now, None),
-            Kind::Isolated | Kind::CutFrom(_) => {
-                for other in self.roster.nodes().filter(|&other| outage.is_cut(absent, other)) {
-                    self.network.cut(absent, other);
-                    self.network.cut(other, absent);
-                }
-            }
-        }
-        self.ending.outage = Some(outage);
-    }
-
-    /// Without power a node does not even refuse connections, which is the harder case. Not every core takes a power loss.
-    fn power_off_or_kill(&mut self, host: HostId) {
-        match self.plan.faults.contains_key(&Fault::Power) {
-            true => self.power_off(host),
-            false => self.kill(host),
-        }
-    }
-
-    /// Ends the outage when the sound nodes have reached their goal, or when their time is over.
-    pub(crate) fn follow_outage(&mut self) {
-        let Some(mut outage) = self.ending.outage.take() else { return };
-        let view = |node: HostId| self.hosts[node].view();
+    /// Returns whether the last fault must end: the sound nodes have reached their goal, or their time is over.
+    pub(crate) fn follow_outage(&mut self, cluster: &mut Cluster<'_>) -> bool {
+        let Some(mut outage) = self.outage.take() else { return false };
+        let view = |node: HostId| cluster.hosts()[node].view();
         // A node that has recovered meanwhile may lead, too.
-        let others = self.roster.nodes().filter(|node| *node != outage.absent || outage.sound.contains(node));
+        let others = cluster.roster().nodes().filter(|node| *node != outage.absent || outage.sound.contains(node));
         let leaders = others.filter_map(|node| Some((node, view(node)?)));
         let leader = leaders.filter(|(_, view)| view.role == RoleKind::Leader).max_by_key(|(_, view)| view.epoch);
         // Within this time, a leader without a majority has stepped down, and its followers have given it up.
-        let has_lasted = self.now.since(outage.began) >= self.plan.settings.fetch_timeout * 2;
+        let has_lasted = cluster.now().since(outage.began) >= cluster.plan().settings.fetch_timeout * 2;
         if let Some((_, led)) =
             leader.filter(|(_, led)| has_lasted && outage.goal.is_none_or(|goal| goal.0 != led.epoch))
         {
             outage.goal = Some((led.epoch, led.log_end));
         }
         let reached = |view: View<'_>| {
-            let follows = leader.is_some_and(|(_, led)| self.foreign_nodes.evidence.is_led_by(&view, &led));
+            let follows = leader.is_some_and(|(_, led)| cluster.cores().evidence.is_led_by(&view, &led));
             follows && outage.goal.is_some_and(|(_, end)| view.high_watermark >= Some(end))
         };
         let demanded =
@@ -145,13 +145,13 @@ impl World<'_> {
         let behind = demanded.clone().copied().find(|&node| !view(node).is_some_and(reached));
         let slowest = demanded.filter_map(|&node| view(node)).map(|view| view.log_end).min().unwrap_or_default();
         if slowest > outage.slowest.0 {
-            outage.slowest = (slowest, self.now);
+            outage.slowest = (slowest, cluster.now());
         }
-        if behind.is_some() && !self.ending.settle.is_outage_overdue(self.now, outage.began, outage.slowest.1) {
-            self.ending.outage = Some(outage);
-            return;
+        if behind.is_some() && !self.settle.is_outage_overdue(cluster, outage.began, outage.slowest.1) {
+            self.outage = Some(outage);
+            return false;
         }
-        let (fault, waited) = (outage.fault(), self.now.since(outage.began));
+        let (fault, waited) = (outage.fault(), cluster.now().since(outage.began));
         let end = OutageEnd {
             fault,
             waited,
@@ -159,15 +159,11 @@ impl World<'_> {
             goal: outage.goal.map(|goal| goal.1),
             is_behind: behind.is_some(),
         };
-        self.run_judge.show(
-            &self.hosts,
-            self.now,
-            Some(behind.unwrap_or(outage.absent)),
-            ObservedEvent::OutageEnded(&end),
-        );
-        if !self.run_judge.is_over() {
-            self.recorder.fault(self.now, None, || format!("the outage of n{} is over", outage.absent.0));
-            self.heal_all_but(None);
+        cluster.show(Some(behind.unwrap_or(outage.absent)), ObservedEvent::OutageEnded(&end));
+        let goes_on = !cluster.judge().is_over();
+        if goes_on {
+            cluster.note(|| format!("the outage of n{} is over", outage.absent.0));
         }
+        goes_on
     }
 }

@@ -3,27 +3,24 @@
 
 use std::time::Duration;
 
-use litemap::LiteMap;
-
 use crate::check;
 use crate::check::Evidence;
 use crate::check::event::ObservedEvent;
 use crate::examiner::{Examiner, ProbeSet};
 use crate::ids::ReplicaKey;
-use crate::log::SnapshotId;
 use crate::node::Node;
 use crate::node::peer::listeners::PAUSE_MAX;
 use crate::protocol::maintenance::api_name;
 use crate::raft::RoleKind;
 use crate::scenario::drawn::Plan;
 use crate::sim::HostId;
-use crate::sim::context::context;
+use crate::sim::cluster::Cluster;
+use crate::sim::drivers::ending::Ending;
 use crate::sim::drivers::ending::drills::Drills;
-use crate::sim::drivers::ending::limits::{self, Clocks, by_any_clock, timely};
-use crate::sim::drivers::ending::outage::Outage;
+use crate::sim::drivers::operator::Operator;
+use crate::sim::drivers::workload::Check;
 use crate::sim::hosts::Host;
-use crate::sim::world::World;
-use crate::sim::world::clients::Clients;
+use crate::sim::limits::{self, Clocks, by_any_clock};
 use crate::time::Instant;
 
 pub use crate::compat::sim::ending_settle::*;
@@ -34,16 +31,8 @@ pub struct Settle {
     began: Option<Instant>,
     /// When the last packet arrives that was sent before the end of the faults, or the last slow read ends.
     late_until: Instant,
-    /// When the last slow read ends.
-    pub(crate) read_until: Instant,
     /// The fewest records that the slowest node has lacked so far, and since when.
     lacked: (u64, Instant),
-    /// The furthest byte of a snapshot that each node has asked for since the faults.
-    downloads: LiteMap<HostId, (SnapshotId, i64)>,
-    /// When one of them last grew.
-    downloaded_at: Instant,
-    /// The syncs since the faults that snapshots and cleaning have needed for single segments.
-    pub(super) segment_syncs: Vec<Instant>,
     /// The committed voters at the last check.
     voters: Vec<ReplicaKey>,
     /// The time since which all nodes have agreed, whether or not they know each other's listeners.
@@ -102,11 +91,7 @@ impl Settle {
         Settle {
             began: None,
             late_until: Instant::ZERO,
-            read_until: Instant::ZERO,
             lacked: (u64::MAX, Instant::ZERO),
-            downloads: LiteMap::new(),
-            downloaded_at: Instant::ZERO,
-            segment_syncs: Vec::new(),
             voters: Vec::new(),
             agreed_since: None,
             quiet_since: None,
@@ -157,6 +142,14 @@ impl Settle {
         }
     }
 
+    /// The faults have ended, except that of an outage. The time after the faults counts from the last call.
+    pub(crate) fn begin(&mut self, cluster: &Cluster<'_>) {
+        self.began = Some(cluster.now());
+        // Faults may have delayed some packets for minutes.
+        let last_arrival = cluster.network().connections.last_arrival().unwrap_or_default();
+        self.late_until = last_arrival.max(cluster.faults().slow_reads_until);
+    }
+
     /// Requires the cluster to become quiet anew.
     pub(crate) fn forget_quiet(&mut self) {
         self.quiet_since = None;
@@ -174,21 +167,22 @@ impl Settle {
         }
     }
 
-    /// Notes whether a node's download has come further than any before it. A download that begins again is no progress.
-    pub(crate) fn follow_download(&mut self, node: HostId, place: (SnapshotId, i64), now: Instant) {
-        if self.has_begun() && self.downloads.get(&node) < Some(&place) {
-            self.downloads.insert(node, place);
-            self.downloaded_at = now;
-        }
-    }
-
-    /// Ends the run if the cluster has had enough time to become quiet. The judge then reports what is missing.
-    pub(crate) fn end_if_overdue(&mut self, now: Instant, drills: &Drills, clients: &Clients) {
+    /// Ends the run if the cluster has had enough time to become quiet. The judge then reports what is missing. The clients last
+    /// made progress at `answered`, and may go without any for `clients_patience`.
+    pub(crate) fn end_if_overdue(
+        &mut self,
+        cluster: &Cluster<'_>,
+        drills: &Drills,
+        answered: Instant,
+        clients_patience: Duration,
+    ) {
         let Some(began) = self.began else { return };
+        let (now, read_until, downloaded_at) =
+            (cluster.now(), cluster.faults().slow_reads_until, cluster.monitor().upkeep().downloaded_at);
         let patience = match drills.over_since().or(self.calm.map(|(_, until)| until)) {
             // The examiner's requests may take longer than the calm period.
             Some(over) => {
-                let answered = over.max(self.examined_at).max(self.downloaded_at).since(began);
+                let answered = over.max(self.examined_at).max(downloaded_at).since(began);
                 // The drill waits until the cluster has been quiet again for long enough.
                 answered + (self.round * 4).max(self.quiet_for + ANSWER_WITHIN)
             }
@@ -196,10 +190,10 @@ impl Settle {
             // node comes closer to the end of the log, there is progress, however much work it is.
             None => {
                 // A slow read may keep both waiting.
-                let answering = clients.answered().max(self.read_until).since(began) + clients.patience();
-                let copied = self.lacked.1.max(self.downloaded_at).max(self.read_until).since(began);
+                let answering = answered.max(read_until).since(began) + clients_patience;
+                let copied = self.lacked.1.max(downloaded_at).max(read_until).since(began);
                 let copying = copied + (self.round * 4).max(self.quiet_for * 2);
-                answering.max(copying).max(self.round * QUIET_WITHIN_ROUNDS + clients.patience())
+                answering.max(copying).max(self.round * QUIET_WITHIN_ROUNDS + clients_patience)
             }
         };
         // Before the calm period, late packets must arrive, and then the cluster must be quiet for long enough.
@@ -210,8 +204,9 @@ impl Settle {
     }
 
     /// Whether the nodes have had enough time in an outage. They get more while packets are late, or the slowest one `copied` records.
-    pub(super) fn is_outage_overdue(&self, now: Instant, began: Instant, copied: Instant) -> bool {
-        let progressed = copied.max(self.downloaded_at).max(self.late_until);
+    pub(super) fn is_outage_overdue(&self, cluster: &Cluster<'_>, began: Instant, copied: Instant) -> bool {
+        let now = cluster.now();
+        let progressed = copied.max(cluster.monitor().upkeep().downloaded_at).max(self.late_until);
         now.since(progressed) > self.round * LEADER_WITHIN_ROUNDS
             || now.since(began.max(self.late_until)) > self.round * QUIET_WITHIN_ROUNDS
     }
@@ -236,113 +231,74 @@ impl Settle {
     }
 }
 
-impl World<'_> {
-    /// Ends all faults: heals the links, makes links and disks fast, starts all nodes, and lets the clients finish.
-    pub(crate) fn heal_cluster(&mut self) {
-        self.recorder.fault(self.now, None, || "the faults are over".to_owned());
-        self.judge_leader_changes();
-        self.faults.nemesis.stop();
-        self.roster.nodes().for_each(|node| self.close_spot_check(node));
-        let outage = self.draw_outage();
-        self.heal_all_but(outage);
-    }
-
-    /// Ends all faults but this one. The time after the faults counts from the last call.
-    pub(super) fn heal_all_but(&mut self, outage: Option<Outage>) {
-        self.ending.settle.began = Some(self.now);
-        self.hosts.iter_mut().for_each(|host| host.stop = None);
-        self.faults.script.keep_none_down();
-        self.network.calm(timely(&self.plan));
-        self.network.heal_all(context!(self), |_, _| true);
-        self.end_impairments();
-        self.correct_addresses(outage.as_ref().map(|outage| outage.absent));
-        for host in self.roster.nodes() {
-            self.hosts[host].dies_in_boot_after = None;
-            self.end_skipped_damage(host);
-            self.go_on(host);
-            self.reconnect_peers(host);
-            if !self.hosts[host].is_started() && !outage.as_ref().is_some_and(|it| it.keeps_down(host)) {
-                self.start(host);
-            }
-        }
-        // Faults may have delayed some packets for minutes.
-        let last_arrival = self.network.connections.last_arrival().unwrap_or_default();
-        self.ending.settle.late_until = last_arrival.max(self.ending.settle.read_until);
-        match outage {
-            Some(outage) => self.begin_outage(outage),
-            None => self.finish_clients(),
-        }
-    }
-
+impl Ending {
     /// Notes whether the cluster is quiet, and returns whether it has been quiet for long enough.
-    pub(crate) fn stays_quiet(&mut self) -> bool {
-        self.replace_dead_keys();
-        self.admit_next_node();
+    pub(crate) fn stays_quiet(&mut self, cluster: &Cluster<'_>, operator: Option<&Operator>, clients: Check) -> bool {
         // A node may change the voters between two of these checks.
-        let has_same_voters = self.ending.settle.voters == self.membership.committed;
-        self.ending.settle.voters.clone_from(&self.membership.committed);
+        let has_same_voters = self.settle.voters == cluster.membership().committed;
+        self.settle.voters.clone_from(&cluster.membership().committed);
+        let is_settled = |operator: &Operator| operator.voters_are_settled(cluster) && has_same_voters;
         let (agrees, now) =
-            (self.agrees() && self.voters_are_settled() && (has_same_voters || self.operator.is_none()), self.now);
-        let settle = &mut self.ending.settle;
+            (clients == Check::Done && self.agrees(cluster) && operator.is_none_or(is_settled), cluster.now());
+        let settle = &mut self.settle;
         settle.agreed_since = agrees.then(|| settle.agreed_since.unwrap_or(now));
-        let is_quiet = agrees && settle.is_informed(&self.hosts, now, &self.plan);
+        let is_quiet = agrees && settle.is_informed(cluster.hosts(), now, cluster.plan());
         let before = settle.quiet_since;
         settle.quiet_since = is_quiet.then(|| before.unwrap_or(now));
         // After a drill no late effects of faults can follow.
-        let quiet_for = if self.ending.drills.have_begun() { QUIET_FOR } else { settle.quiet_for };
+        let quiet_for = if self.drills.have_begun() { QUIET_FOR } else { settle.quiet_for };
         is_quiet && before.is_some_and(|since| now.since(since) >= quiet_for)
     }
 
     /// Begins the calm period. The examiner sends its requests, and then nothing may happen for longer than any timer
     /// runs: any later activity is a bug.
-    pub(crate) fn begin_calm(&mut self) {
-        let lasts = self.ending.settle.calm_for;
-        self.ending.settle.calm = Some((self.now, self.now + lasts));
-        self.show_files();
+    pub(crate) fn begin_calm(&mut self, cluster: &mut Cluster<'_>) {
+        let lasts = self.settle.calm_for;
+        self.settle.calm = Some((cluster.now(), cluster.now() + lasts));
+        cluster.show_files();
         if !lasts.is_zero() {
-            self.run_judge.show(&self.hosts, self.now, None, ObservedEvent::Calm);
-            self.begin_examination(ProbeSet::Calm);
-            self.ask_calm_cluster();
+            cluster.show(None, ObservedEvent::Calm);
+            self.begin_examination(cluster, ProbeSet::Calm);
+            self.ask_calm_cluster(cluster);
         }
     }
 
     /// Whether a voter of another core shows entries that are not durable. A slow sync in the background may outlast the faults.
-    pub(crate) fn has_unsynced_voter(&self) -> bool {
+    pub(crate) fn has_unsynced_voter(&self, cluster: &Cluster<'_>) -> bool {
         let is_unsynced = |host: &Host| {
             host.view().is_some_and(|view| {
                 view.voters.find(view.key.id).is_some() && host.marks.view().durable_end() < view.log_end
             })
         };
-        self.foreign_nodes.evidence.has_entries() && self.hosts.iter().any(is_unsynced)
+        cluster.cores().evidence.has_entries() && cluster.hosts().iter().any(is_unsynced)
     }
 
     /// Shows the judge the files for the last time, and ends the run.
-    pub(crate) fn end_run(&mut self) {
-        self.show_files();
-        self.ending.settle.ended = Some(self.now);
+    pub(crate) fn end_run(&mut self, cluster: &mut Cluster<'_>) {
+        cluster.show_files();
+        self.settle.ended = Some(cluster.now());
     }
 
-    /// Whether all nodes follow one leader and have its whole log, no client waits, no request can still arrive that
+    /// Whether all nodes follow one leader and have its whole log, no request can still arrive that
     /// was sent during the faults, and no slow read is under way.
-    fn agrees(&self) -> bool {
-        if !self.clients.are_done()
-            || self.network.has_late_packets(self.now)
-            || self.now < self.ending.settle.read_until
-        {
+    fn agrees(&self, cluster: &Cluster<'_>) -> bool {
+        if cluster.network().has_late_packets(cluster.now()) || cluster.now() < cluster.faults().slow_reads_until {
             return false;
         }
-        let evidence = self.foreign_nodes.evidence;
+        let evidence = cluster.cores().evidence;
         if !evidence.has(Evidence::ROLE | Evidence::EPOCH) {
-            return self.hosts.iter().all(Host::is_up);
+            return cluster.hosts().iter().all(Host::is_up);
         }
-        let Some(leader) = self.hosts.leader().and_then(|leader| self.hosts[leader].view()) else { return false };
-        self.hosts.iter().all(|host| match host.view() {
+        let Some(leader) = cluster.hosts().leader().and_then(|leader| cluster.hosts()[leader].view()) else {
+            return false;
+        };
+        cluster.hosts().iter().all(|host| match host.view() {
             Some(view) => {
                 let follows = evidence.is_led_by(&view, &leader);
-                let is_at_peace =
-                    matches!(view.role, RoleKind::Leader | RoleKind::Follower) || !evidence.has(Evidence::LEADER)
-// A beaten candidate may keep its role while it follows.
- || self.foreign_nodes.are_plain_raft();
+                // A beaten candidate may keep its role while it follows.
+                let is_at_peace = matches!(view.role, RoleKind::Leader | RoleKind::Follower)
+                    || !evidence.has(Evidence::LEADER)
+                    || cluster.cores().are_plain_raft();
                 let has_log = view.log_end == leader.log_end
                     && view.high_watermark == Some(leader.log_end)
                     && view.flushed == leader.log_end;

@@ -3,21 +3,27 @@
 //! A *dead key* is a voter whose node has another directory. After the faults the operator replaces those that no node replaces
 //! by itself.
 
+use std::cell::RefCell;
 use std::collections::VecDeque;
 use std::fmt;
+use std::rc::Rc;
 use std::time::Duration;
 
 use crate::check::event::{ObservedEvent, Unfinished};
 use crate::ids::ReplicaKey;
+use crate::prng::Prng;
 use crate::protocol::errors;
+use crate::scenario::script::{Action, Target};
 use crate::sim::HostId;
+use crate::sim::cluster::Cluster;
 use crate::sim::decide::Decider;
 use crate::sim::drivers::operator::joins::Joins;
 use crate::sim::drivers::operator::{Goal, Operator, Wish};
-use crate::sim::world::World;
+use crate::sim::scheduled::Timer;
+use crate::time::Instant;
 
 impl Operator {
-    pub(crate) fn new(host: HostId, decider: &Decider) -> Operator {
+    pub(crate) fn new(host: HostId, decider: &Decider, server_draws: Rc<RefCell<Prng>>) -> Operator {
         Operator {
             host,
             wishes: VecDeque::new(),
@@ -31,6 +37,9 @@ impl Operator {
             slips: decider.stream("slips"),
             receivers: decider.stream("operator"),
             joins: Joins::default(),
+            server_draws,
+            server_error: None,
+            progressed_at: Instant::ZERO,
         }
     }
 }
@@ -40,6 +49,16 @@ impl Goal {
         match self {
             Goal::Add(node) | Goal::Remove(node) | Goal::Admit(node) => Some(node),
             Goal::Upgrade => None,
+        }
+    }
+
+    /// The step that gives the operator this goal.
+    pub(crate) fn step(self, refused: Option<i16>) -> Action {
+        match self {
+            Goal::Add(node) => Action::AddVoter { nodes: Target::Id(node.0), refused },
+            Goal::Remove(node) => Action::RemoveVoter { nodes: Target::Id(node.0), refused },
+            Goal::Admit(_) => unreachable!("only the end of the faults gives this goal"),
+            Goal::Upgrade => Action::UpgradeQuorum { refused },
         }
     }
 }
@@ -55,73 +74,69 @@ impl fmt::Display for Goal {
     }
 }
 
-impl World<'_> {
-    pub(crate) fn is_operator(&self, host: HostId) -> bool {
-        self.operator.as_ref().is_some_and(|operator| operator.host == host)
-    }
-
+impl Operator {
     /// The goal on which the operator works.
     pub(crate) fn first_goal(&self) -> Option<Goal> {
-        Some(self.operator.as_ref()?.wishes.front()?.goal)
+        Some(self.wishes.front()?.goal)
     }
 
     /// Whether one of the operator's goals is the removal of this node.
-    pub(crate) fn is_to_be_removed(&self, node: HostId) -> bool {
-        let mut wishes = self.operator.iter().flat_map(|operator| &operator.wishes);
-        wishes.any(|wish| matches!(wish.goal, Goal::Remove(removed) if removed == node))
+    pub(crate) fn is_to_remove(&self, node: HostId) -> bool {
+        self.wishes.iter().any(|wish| matches!(wish.goal, Goal::Remove(removed) if removed == node))
     }
 
     /// Gives the operator a goal, behind its others. With `refusal` it is a mistake, which is sent whatever the budget says, and must
     /// get this error. Any unknown outcome counts as REQUEST_TIMED_OUT, so with that error the request is sent only once.
-    pub(crate) fn operator_wants(&mut self, goal: Goal, refusal: Option<i16>) {
-        let Some(operator) = &mut self.operator else { return };
-        operator.wishes.push_back(Wish { goal, refusal, last_error: None });
-        if operator.wishes.len() == 1 && operator.call.is_none() {
-            operator.next_node = None;
-            self.wake_operator(self.now);
+    pub(crate) fn add_goal(&mut self, cluster: &mut Cluster<'_>, goal: Goal, refusal: Option<i16>) {
+        self.wishes.push_back(Wish { goal, refusal, last_error: None });
+        if self.wishes.len() == 1 && self.call.is_none() {
+            self.next_node = None;
+            self.wake_after(cluster, |_| Duration::ZERO);
         }
-        self.recorder.fault(self.now, None, || format!("the operator wants to {goal}"));
+        cluster.note(|| format!("the operator wants to {goal}"));
     }
 
     /// Adds a random goal if one is due. The second goal is the last one that waits.
-    pub(super) fn draw_goal(&mut self) {
-        let (now, is_over) = (self.now, self.ending.settle.has_begun());
-        let Some(pause) = self.plan.operator.as_ref().map(|keys| keys.pause) else { return };
-        let Some(operator) = self.operator.as_mut().filter(|operator| operator.next_goal_at <= Some(now)) else {
+    pub(super) fn draw_goal(&mut self, cluster: &mut Cluster<'_>) {
+        let (now, is_over) = (cluster.now(), cluster.is_healed());
+        let Some(pause) = cluster.plan().operator.as_ref().map(|keys| keys.pause) else { return };
+        if self.next_goal_at > Some(now) {
             return;
-        };
-        let pause = operator.goals.pause(pause.as_nanos() as u64 / 8 + 1, pause.as_nanos() as u64 * 15 / 8);
-        let is_first = operator.next_goal_at.replace(now + Duration::from_nanos(pause)).is_none();
-        let (waiting, first) = (operator.wishes.len(), operator.wishes.front().map(|wish| wish.goal.node()));
+        }
+        let pause = self.goals.pause(pause.as_nanos() as u64 / 8 + 1, pause.as_nanos() as u64 * 15 / 8);
+        let is_first = self.next_goal_at.replace(now + Duration::from_nanos(pause)).is_none();
+        let (waiting, first) = (self.wishes.len(), self.wishes.front().map(|wish| wish.goal.node()));
         if is_over || is_first || waiting > 1 || first == Some(None) {
-            return self.wake_for_goal();
+            return self.wake_for_goal(cluster);
         }
         let mut last = first;
         // Two goals at once make a joint change, or tempt a leader to make two changes at a time.
-        for _ in 0..if self.membership.changes_members() && waiting == 0 { 2 } else { 1 } {
-            if let Some(goal) = self.random_goal().filter(|goal| last != Some(goal.node())) {
-                self.give_goal(goal, None);
+        for _ in 0..if cluster.membership().changes_members() && waiting == 0 { 2 } else { 1 } {
+            if let Some(goal) = self.random_goal(cluster).filter(|goal| last != Some(goal.node())) {
+                cluster.record_step(goal.step(None));
+                self.add_goal(cluster, goal, None);
                 last = Some(goal.node());
             }
         }
-        self.wake_for_goal();
+        self.wake_for_goal(cluster);
     }
 
-    fn wake_for_goal(&mut self) {
-        let at = self.operator.as_ref().and_then(|operator| operator.next_goal_at);
-        at.filter(|_| !self.ending.settle.has_begun()).into_iter().for_each(|at| self.schedule_operator(at));
+    fn wake_for_goal(&mut self, cluster: &mut Cluster<'_>) {
+        if let Some(at) = self.next_goal_at.filter(|_| !cluster.is_healed()) {
+            cluster.set_timer(at, Timer::Operator);
+        }
     }
 
     /// Small quorums grow more often than they shrink, and a third of the removals hit the leader.
-    fn random_goal(&mut self) -> Option<Goal> {
-        if self.servers.is_some() {
-            return self.random_change_of_members().filter(|_| self.first_goal().is_none());
+    fn random_goal(&mut self, cluster: &Cluster<'_>) -> Option<Goal> {
+        if cluster.cores().evidence.is_of_server() {
+            return self.random_change_of_members(cluster).filter(|_| self.first_goal().is_none());
         }
         let (leader, is_dynamic) =
-            (self.hosts.leader(), self.membership.is_dynamic() || self.membership.changes_members());
-        let dead: Vec<HostId> = self.keys_to_replace().map(|key| HostId(key.id.0)).collect();
-        let (voters, observers) = (self.roster.voters(), self.roster.observers().collect::<Vec<_>>());
-        let draws = &mut self.operator.as_mut()?.goals;
+            (cluster.hosts().leader(), cluster.membership().is_dynamic() || cluster.membership().changes_members());
+        let dead: Vec<HostId> = keys_to_replace(cluster).map(|key| HostId(key.id.0)).collect();
+        let (voters, observers) = (cluster.roster().voters(), cluster.roster().observers().collect::<Vec<_>>());
+        let draws = &mut self.goals;
         if !is_dynamic {
             return draws.chance(1, 2).then_some(Goal::Upgrade);
         }
@@ -137,61 +152,75 @@ impl World<'_> {
         }
     }
 
-    fn dead_keys(&self) -> impl Iterator<Item = ReplicaKey> {
-        self.membership.committed.iter().copied().filter(|&key| !key.admits(self.hosts.present_key(key)))
-    }
-
-    /// The dead keys but those that a node has given up, and must replace by itself (R24).
-    fn keys_to_replace(&self) -> impl Iterator<Item = ReplicaKey> {
-        self.dead_keys().filter(|key| !self.hosts[HostId(key.id.0)].identity.given_up.contains(key))
-    }
-
     /// After the faults, gives the operator the next of these keys.
-    pub(crate) fn replace_dead_keys(&mut self) {
-        if self.operator.as_ref().is_none_or(|operator| !operator.wishes.is_empty()) || self.plan.quorum.auto_join {
+    pub(crate) fn replace_dead_keys(&mut self, cluster: &mut Cluster<'_>) {
+        if !self.wishes.is_empty() || cluster.plan().quorum.auto_join {
             return;
         }
-        let is_settled = |key: &ReplicaKey| self.hosts[HostId(key.id.0)].view().is_some_and(|view| !view.is_unsure);
-        let left = self.keys_to_replace().find(is_settled);
-        left.into_iter().for_each(|key| self.operator_wants(Goal::Add(HostId(key.id.0)), None));
+        let is_settled =
+            |key: &ReplicaKey| cluster.hosts()[HostId(key.id.0)].view().is_some_and(|view| !view.is_unsure);
+        let left = keys_to_replace(cluster).find(is_settled);
+        left.into_iter().for_each(|key| self.add_goal(cluster, Goal::Add(HostId(key.id.0)), None));
     }
 
     /// Whether the voters stay as they are: no goal, request, dead key or old address is left, and all nodes that join by themselves vote.
-    pub(crate) fn voters_are_settled(&self) -> bool {
-        let Some(operator) = &self.operator else { return true };
-        let joins = self.plan.quorum.auto_join && self.membership.is_dynamic();
+    pub(crate) fn voters_are_settled(&self, cluster: &Cluster<'_>) -> bool {
+        let joins = cluster.plan().quorum.auto_join && cluster.membership().is_dynamic();
         // A removed leader must resign first.
-        let is_led_by_voter = self.hosts.leader().is_none_or(|leader| self.roster.is_voter(leader));
-        let all_vote = is_led_by_voter && (!joins || self.roster.observers().next().is_none());
-        let is_joint = self.run_judge.judge().ledger().committed_voter_record().is_some_and(|it| it.joint.is_some());
-        operator.wishes.is_empty()
+        let is_led_by_voter = cluster.hosts().leader().is_none_or(|leader| cluster.roster().is_voter(leader));
+        let all_vote = is_led_by_voter && (!joins || cluster.roster().observers().next().is_none());
+        let is_joint = cluster.ledger().committed_voter_record().is_some_and(|it| it.joint.is_some());
+        self.wishes.is_empty()
             && all_vote
             && !is_joint
-            && self.addresses_are_recorded()
-            && self.dead_keys().next().is_none()
-            && self.open_changes().is_empty()
+            && addresses_are_recorded(cluster)
+            && dead_keys(cluster).next().is_none()
+            && cluster.open_changes().is_empty()
+            && self.asked_change().is_none()
     }
 
     /// Shows the judge the changes that are still missing at the end of the run.
-    pub(crate) fn show_unfinished_changes(&mut self) {
-        let Some(operator) = &self.operator else { return };
-        let goal = operator
+    pub(crate) fn show_unfinished_changes(&mut self, cluster: &mut Cluster<'_>) {
+        let goal = self
             .wishes
             .front()
             .map(|wish| (wish.goal.to_string(), wish.last_error.map_or("none".into(), errors::describe)));
-        let keys = self.roster.nodes().map(|node| self.hosts[node].key()).collect();
-        let unfinished = Unfinished { goal, keys, auto_join: self.plan.quorum.auto_join };
-        self.run_judge.show(&self.hosts, self.now, Some(HostId(0)), ObservedEvent::OperatorEnded(&unfinished));
+        let keys = cluster.roster().nodes().map(|node| cluster.hosts()[node].key()).collect();
+        let unfinished = Unfinished { goal, keys, auto_join: cluster.plan().quorum.auto_join };
+        cluster.show(Some(HostId(0)), ObservedEvent::OperatorEnded(&unfinished));
     }
+}
+
+fn dead_keys(cluster: &Cluster<'_>) -> impl Iterator<Item = ReplicaKey> {
+    cluster.membership().committed.iter().copied().filter(|&key| !key.admits(cluster.hosts().present_key(key)))
+}
+
+/// The dead keys but those that a node has given up, and must replace by itself (R24).
+fn keys_to_replace(cluster: &Cluster<'_>) -> impl Iterator<Item = ReplicaKey> {
+    dead_keys(cluster).filter(|key| !cluster.hosts()[HostId(key.id.0)].identity.given_up.contains(key))
+}
+
+/// Whether the committed voter record has the present address of every voter.
+fn addresses_are_recorded(cluster: &Cluster<'_>) -> bool {
+    let voters = cluster.ledger().committed_voters();
+    voters.iter().flat_map(|voters| voters.iter()).all(|voter| {
+        let present = &cluster.hosts()[HostId(voter.key.id.0)].addresses.listens_at;
+        voter.endpoints.iter().all(|recorded| recorded.endpoint.host == *present)
+    })
+}
+
+/// When a client last had a successful operation, or the operator last reached a goal.
+pub(crate) fn last_progress(cluster: &Cluster<'_>, operator: Option<&Operator>) -> Instant {
+    cluster.history().answered_at.max(operator.map_or(Instant::ZERO, |operator| operator.progressed_at))
 }
 
 #[cfg(test)]
 mod tests {
-    use super::*;
     use crate::outcome::Verdict;
     use crate::scenario::Scenario;
-    use crate::sim::faults::enacted::TimedAction;
+    use crate::sim::cluster::faults::enacted::TimedAction;
     use crate::sim::monitor::recorder::Trace;
+    use crate::sim::world::World;
     use crate::trace::EventKind;
 
     /// A run of a dynamic quorum with these further keys, which must pass, and the lines about its operator.
@@ -201,7 +230,7 @@ mod tests {
         let mut world = World::of(&plan, Trace::Recorded, crate::sim::foreign::ForeignNodes::none());
         world.begin();
         while world.step(None) {}
-        let (actions, finished) = (world.faults.enacted.actions().to_vec(), world.finish());
+        let (actions, finished) = (world.cluster.faults().enacted.actions().to_vec(), world.finish());
         assert_eq!(finished.outcome.verdict, Verdict::Passed);
         let lines = finished.outcome.trace.iter().filter_map(|event| match &event.kind {
             EventKind::Fault { what, .. } => what.strip_prefix("the operator").map(str::to_owned),

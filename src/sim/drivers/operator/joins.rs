@@ -9,21 +9,9 @@ use std::fmt;
 
 use crate::check::event::ObservedEvent;
 use crate::sim::HostId;
-use crate::sim::drivers::operator::Goal;
-use crate::sim::roster::Roster;
-use crate::sim::world::World;
-
-/// The message `add_member` or `remove_member`.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum MemberChange {
-    Add(HostId),
-    RemoveObserver(HostId),
-    /// At the time of the request, the judge knew so many voter records.
-    RemoveVoter {
-        node: HostId,
-        records: usize,
-    },
-}
+use crate::sim::cluster::Cluster;
+use crate::sim::drivers::operator::{Goal, Operator};
+use crate::sim::foreign::own_requests::MemberChange;
 
 /// The operator's knowledge of the members.
 #[derive(Debug, Default)]
@@ -34,16 +22,6 @@ pub(super) struct Joins {
     has_succeeded: bool,
     /// The nodes that have had the goal [`Goal::Admit`].
     admitted: Vec<HostId>,
-}
-
-impl MemberChange {
-    /// The type of the message, and its `member`.
-    pub(crate) fn message(self) -> (&'static str, HostId) {
-        match self {
-            MemberChange::Add(node) => ("add_member", node),
-            MemberChange::RemoveObserver(node) | MemberChange::RemoveVoter { node, .. } => ("remove_member", node),
-        }
-    }
 }
 
 impl fmt::Display for MemberChange {
@@ -65,28 +43,30 @@ impl Joins {
     }
 }
 
-impl World<'_> {
-    /// Whether the node is in neither list of `start`.
-    pub(crate) fn begins_outside(&self, host: HostId) -> bool {
-        self.membership.has_joins() && !Roster::initial(&self.plan).is_voter(host)
-    }
-
+impl Operator {
     /// Whether the first goal needs a [`MemberChange`] even if the voters are the wanted ones.
-    pub(super) fn needs_member_change(&self, goal: Goal) -> bool {
-        self.membership.has_joins()
+    pub(super) fn needs_member_change(&self, cluster: &Cluster<'_>, goal: Goal) -> bool {
+        cluster.membership().has_joins()
             && matches!(goal, Goal::Remove(_) | Goal::Admit(_))
-            && self.operator.as_ref().is_some_and(|operator| !operator.joins.has_succeeded)
+            && !self.joins.has_succeeded
     }
 
     /// The request for the first goal to a leader with these voters. `None` if `change_voters` is next.
-    pub(super) fn draw_member_change(&mut self, goal: Goal, voters: &[usize]) -> Option<MemberChange> {
-        let operator = self.operator.as_mut().filter(|_| self.membership.has_joins())?;
-        let (node, records) = (goal.node()?, self.run_judge.judge().ledger().voter_records().len());
+    pub(super) fn draw_member_change(
+        &mut self,
+        cluster: &Cluster<'_>,
+        goal: Goal,
+        voters: &[usize],
+    ) -> Option<MemberChange> {
+        if !cluster.membership().has_joins() {
+            return None;
+        }
+        let (node, records) = (goal.node()?, cluster.ledger().voter_records().len());
         // A script that waits for a number of voters must find the removed node outside.
-        let is_direct = self.plan.quorum.joins.is_some() || operator.receivers.chance(1, 2);
+        let is_direct = cluster.plan().quorum.joins.is_some() || self.receivers.chance(1, 2);
         match (goal, voters.contains(&node.index())) {
             (Goal::Admit(_), _) => Some(MemberChange::Add(node)),
-            (Goal::Add(_), false) if !is_direct && !operator.joins.has_succeeded => Some(MemberChange::Add(node)),
+            (Goal::Add(_), false) if !is_direct && !self.joins.has_succeeded => Some(MemberChange::Add(node)),
             (Goal::Remove(_), true) if is_direct && voters.len() > 1 => {
                 Some(MemberChange::RemoveVoter { node, records })
             }
@@ -96,9 +76,16 @@ impl World<'_> {
     }
 
     /// Handles a core's answer to the call of this number.
-    pub(crate) fn on_member_change_ended(&mut self, from: HostId, change: MemberChange, call: u64, error: Option<u32>) {
-        self.record_outcome(from, error, || format!("to {change}"));
-        let Some(joins) = self.operator.as_mut().map(|operator| &mut operator.joins) else { return };
+    pub(crate) fn on_member_change_ended(
+        &mut self,
+        cluster: &mut Cluster<'_>,
+        from: HostId,
+        change: MemberChange,
+        call: u64,
+        error: Option<u32>,
+    ) {
+        self.record_outcome(cluster, from, error, || format!("to {change}"));
+        let joins = &mut self.joins;
         joins.has_succeeded |= error.is_none() && joins.first_call.is_some_and(|first| first <= call);
         // A core with several tasks may have made this removal after a later addition.
         if let MemberChange::RemoveObserver(node) | MemberChange::RemoveVoter { node, .. } = change {
@@ -106,18 +93,17 @@ impl World<'_> {
         }
         if let (MemberChange::RemoveVoter { node, records }, None) = (change, error) {
             let what = ObservedEvent::VoterRemoved { voter: node.index(), records };
-            self.run_judge.show(&self.hosts, self.now, Some(from), what);
+            cluster.show(Some(from), what);
         }
     }
 
     /// After the faults and all other goals, lets the operator add the next node that may be outside.
-    pub(crate) fn admit_next_node(&mut self) {
-        let Some(operator) = self.operator.as_mut().filter(|it| self.membership.has_joins() && it.wishes.is_empty())
-        else {
+    pub(crate) fn admit_next_node(&mut self, cluster: &mut Cluster<'_>) {
+        if !cluster.membership().has_joins() || !self.wishes.is_empty() {
             return;
-        };
-        let Some(node) = self.roster.observers().find(|node| !operator.joins.admitted.contains(node)) else { return };
-        operator.joins.admitted.push(node);
-        self.operator_wants(Goal::Admit(node), None);
+        }
+        let Some(node) = cluster.roster().observers().find(|node| !self.joins.admitted.contains(node)) else { return };
+        self.joins.admitted.push(node);
+        self.add_goal(cluster, Goal::Admit(node), None);
     }
 }

@@ -13,25 +13,28 @@
 //! | `slips` | dry runs and requests with wrong ids, which must change nothing |
 //! | `members` | the requests to a core that does not speak Kafka's protocol |
 //! | `joins` | the nodes that are outside the cluster of such a core |
+//! | `servers` | the requests that add and remove the members of a whole server |
 //!
 //! The operator is the last client of a world whose voters may change. Other worlds have none.
 
 mod calls;
-mod goals;
+pub(super) mod goals;
 mod joins;
 mod members;
+mod servers;
 mod slips;
 
+use std::cell::RefCell;
 use std::collections::VecDeque;
+use std::rc::Rc;
 
 use crate::client::quorum_info::QuorumInfo;
 use crate::client::voter_changes::ChangeRequest;
+use crate::prng::Prng;
 use crate::protocol::ConnectionId;
 use crate::sim::HostId;
 use crate::sim::decide::Stream;
 use crate::time::Instant;
-
-pub(crate) use joins::MemberChange;
 
 /// A state of the voters that the operator brings about.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -65,6 +68,12 @@ pub(crate) struct Operator {
     /// Draws the requests that must change nothing.
     slips: Stream,
     joins: joins::Joins,
+    /// The draws for whole servers. The workload takes its own from the same sequence.
+    server_draws: Rc<RefCell<Prng>>,
+    /// The last error that a whole server has given.
+    pub server_error: Option<String>,
+    /// When a goal last ended, which counts as a successful operation.
+    progressed_at: Instant,
 }
 
 /// A goal that is not reached yet.

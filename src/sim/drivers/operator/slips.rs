@@ -5,22 +5,23 @@
 use crate::client::voter_changes::ChangeRequest;
 use crate::ids::{ReplicaId, ReplicaKey};
 use crate::sim::HostId;
+use crate::sim::cluster::Cluster;
+use crate::sim::drivers::operator::Operator;
 use crate::sim::hosts::config::meta_of;
-use crate::sim::world::World;
 
-impl World<'_> {
+impl Operator {
     /// Draws whether this request is replaced, and by which one.
-    pub(super) fn draw_slip(&mut self, request: &ChangeRequest) -> Option<ChangeRequest> {
-        let is_on = self.plan.dense.spot_checks.is_some() && !self.ending.settle.has_begun();
-        let slips = &mut self.operator.as_mut().filter(|_| is_on)?.slips;
-        if !slips.chance(1, 5) {
+    pub(super) fn draw_slip(&mut self, cluster: &Cluster<'_>, request: &ChangeRequest) -> Option<ChangeRequest> {
+        let is_on = cluster.plan().dense.spot_checks.is_some() && !cluster.is_healed();
+        let slips = &mut self.slips;
+        if !is_on || !slips.chance(1, 5) {
             return None;
         }
-        let other = HostId(slips.index(self.hosts.len()) as u32);
+        let other = HostId(slips.index(cluster.hosts().len()) as u32);
         // The directory of another node, or one that no disk has.
         let wrong = |id: ReplicaId| match other.0 == id.0 {
-            true => ReplicaKey { id, directory: Some(meta_of(&self.plan, other, u64::MAX).directory_id) },
-            false => ReplicaKey { id, ..self.hosts[other].key() },
+            true => ReplicaKey { id, directory: Some(meta_of(cluster.plan(), other, u64::MAX).directory_id) },
+            false => ReplicaKey { id, ..cluster.hosts()[other].key() },
         };
         Some(match request.clone() {
             ChangeRequest::Add { key, listeners } => ChangeRequest::Add { key: wrong(key.id), listeners },

@@ -1,0 +1,392 @@
+//! The one place in which a fault takes effect.
+//!
+//! A new [`Effect`] needs an arm in each of four functions: its kind, its sentence, what it does, and the step that repeats it.
+//! The driver that chooses an effect also checks its preconditions, because the nemesis and the steps have different ones.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use crate::node::Input;
+use crate::scenario::Fault;
+use crate::scenario::script::impairment::Impairment;
+use crate::scenario::script::moment::{FileMoment, Operation};
+use crate::scenario::script::{Action, Advertised, Format, Moment, Target};
+use crate::sim::HostId;
+use crate::sim::cluster::faults::cuts::{cut_in_words, list_links};
+use crate::sim::cluster::faults::enacted::{dies_in_recovery, nodes, of_clock, of_crash, of_cuts, timed};
+use crate::sim::cluster::faults::held::Link;
+use crate::sim::cluster::faults::impaired::in_words;
+use crate::sim::cluster::faults::rot::Rotted;
+use crate::sim::cluster::{Cluster, Hooks};
+use crate::sim::context::context;
+use crate::sim::foreign::disk_errors::WriteError;
+use crate::sim::foreign::notices::Notice;
+use crate::sim::hosts::{Hosts, PlannedRestart};
+use crate::time::Instant;
+use crate::trace::phrase::NodeFault;
+
+/// The part of the simulator that has chosen an effect.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Source {
+    Nemesis,
+    Step,
+    /// The cluster itself: a disk that fails, or a part of another effect.
+    Machine,
+    /// A phase after the faults, with its own sentence for the trace. Every run has these phases, so their faults are not
+    /// counted, and no step repeats them.
+    LastPhase(String),
+}
+
+/// A fault with its victims, or a step's order to end one. Where there is a `kind` of crash, it is a kill or a power loss.
+#[derive(Clone, Debug)]
+pub(crate) enum Effect {
+    /// Ends a process at once.
+    Crash { host: HostId, kind: Fault, restart: PlannedRestart },
+    /// A crash between two file operations.
+    Stop(Box<Stop>),
+    /// The node's next recovery will crash before its first repair.
+    PlanCrashInRecovery { host: HostId, kind: Fault },
+    /// A kill, and another after so many repairs of the next recovery.
+    KillTwice { host: HostId, repairs: u64 },
+    /// The crash that one of these two has planned.
+    CrashInRecovery { host: HostId, kind: Fault },
+    /// The node is down already, and its scheduled start is cancelled. `step` is the action that has found it so.
+    KeepDown { host: HostId, restart: PlannedRestart, step: Option<Action> },
+    /// Starts a node that is down, or continues a paused one.
+    Restart { host: HostId },
+    /// Pauses a process for this time, or until a step continues it.
+    Pause { host: HostId, lasting: Option<Duration> },
+    /// A graceful stop. After that of a step, only a step starts the node again.
+    Shutdown { host: HostId, within: Duration },
+    /// Asks the leader to resign.
+    Resign { host: HostId },
+
+    /// Kills a node, and replaces its disk by an empty one.
+    Wipe { host: HostId },
+    /// A wipe, after which the disk is formatted in this way.
+    Reformat { host: HostId, format: Format, controllers: Option<Vec<HostId>> },
+    /// A wipe of a node that refuses to start.
+    ReplaceDisk { host: HostId, why: String },
+    /// A power loss, followed by `Corrupt` if synced bytes are left for that.
+    Rot { host: HostId, restart: PlannedRestart },
+    /// The disk has got this damage.
+    Corrupt { host: HostId, rotted: Rotted },
+    /// The data of the sync must be considered lost, and the node stops (R9).
+    FailSync { host: HostId },
+    /// A write finds no space, and the node stops.
+    StopOnFullDisk { host: HostId },
+    /// A core with the feature `disk_errors` gets an error for a background sync of this file, and may go on.
+    SyncError { host: HostId, id: u64, file: String },
+    /// Such a core has got this error for a write.
+    WriteError { host: HostId, file: String, error: WriteError },
+
+    /// Cuts these directions of links.
+    Cut { kind: Fault, links: Vec<Link>, lasting: Option<Duration> },
+    /// The links between two groups of hosts. A step may have several of these, and then one `CutLasts`.
+    CutBetween { kind: Fault, groups: [Vec<HostId>; 2], links: Vec<Link> },
+    /// All links that a step has cut stay so for this time, or until a step heals them.
+    CutLasts { links: Vec<Link>, lasting: Option<Duration> },
+    /// Resets the connection with this place among those that stand.
+    Reset { place: usize },
+    /// Ends the cuts and impairments of these nodes, or of all.
+    Heal { hosts: Option<Vec<HostId>> },
+    /// Restarts a node at the first address of the node `to`, or at a new one.
+    Move { host: HostId, to: Option<HostId> },
+    /// The part of a move that concerns one node.
+    ChangeAddress { host: HostId, address: Arc<str> },
+    /// Restarts a node with this advertised address.
+    Advertise { host: HostId, address: Advertised },
+
+    /// The clock of this node has drifted from the start.
+    Drift { host: HostId },
+    /// An offset from the start, or a jump.
+    MoveWallClock { host: HostId, kind: Fault, by_ms: i64 },
+    /// A fault that lasts on these nodes.
+    Impair { impairment: Impairment, hosts: Vec<HostId> },
+    /// The part of it that concerns one node. `number` is that of [`Cluster::number_impairment`].
+    ImpairNode { impairment: Impairment, number: u32, host: HostId },
+    /// A fault that lasts on the links between two groups of hosts.
+    ImpairLinks { impairment: Impairment, number: u32, groups: [Vec<HostId>; 2], links: Vec<Link> },
+}
+
+/// A crash that has waited for a moment between two file operations.
+#[derive(Clone, Debug)]
+pub(crate) struct Stop {
+    pub host: HostId,
+    pub kind: Fault,
+    pub restart: PlannedRestart,
+    pub moment: FileMoment,
+    pub planned_at: Instant,
+    /// The operation that is not carried out.
+    pub next: Operation,
+    /// The operations before and after the crash.
+    pub words: String,
+}
+
+impl Cluster<'_> {
+    /// Counts a fault, records it in the trace, carries it out, and notes the step that repeats it.
+    pub(crate) fn inject(&mut self, hooks: &mut impl Hooks, source: Source, effect: Effect) {
+        if let Source::LastPhase(what) = &source {
+            self.note(|| what.clone());
+            self.carry_out_fault(hooks, &source, &effect);
+            return;
+        }
+        self.prepare_fault(hooks, &effect);
+        let kind = effect.kind();
+        if let Some(kind) = kind.filter(|_| effect.is_counted()) {
+            self.faults.counts.add(kind);
+        }
+        let is_recorded = self.monitor.recorder.is_on();
+        if is_recorded && let Some(what) = effect.sentence(&source, &self.hosts) {
+            self.monitor.recorder.fault(self.now, kind, || what);
+        }
+        let down_for = self.carry_out_fault(hooks, &source, &effect);
+        if is_recorded {
+            let at = if let Effect::Stop(stop) = &effect { stop.planned_at } else { self.now };
+            for step in self.steps_for(effect, down_for) {
+                self.faults.enacted.record(at, step);
+            }
+        }
+    }
+
+    /// Does what must stand before the fault in the trace.
+    fn prepare_fault(&mut self, hooks: &mut impl Hooks, effect: &Effect) {
+        match *effect {
+            Effect::Stop(ref stop) => {
+                self.monitor.coverage.stopped_before(stop.next.name());
+                self.monitor.coverage.stopped_in(self.hosts[stop.host].task.take());
+                // The judge has not yet seen what another core has reported in this step.
+                self.show_foreign(hooks, stop.host);
+            }
+            // A new impairment replaces the old one of its kind.
+            Effect::ImpairNode { impairment, host, .. } => {
+                self.end_on_nodes(|held| held.on == host && held.impairment.kind == impairment.kind);
+            }
+            Effect::ImpairLinks { impairment, ref links, .. } => {
+                self.end_on_links(|held| held.impairment.kind == impairment.kind && links.contains(&held.on));
+            }
+            _ => {}
+        }
+    }
+
+    /// Returns the time until the victim starts again, if the step that repeats the fault must name it.
+    fn carry_out_fault(&mut self, hooks: &mut impl Hooks, source: &Source, effect: &Effect) -> Option<Duration> {
+        match *effect {
+            Effect::Crash { host, kind, restart } => return self.crash(hooks, host, kind, restart),
+            Effect::Stop(ref stop) => return self.crash(hooks, stop.host, stop.kind, stop.restart),
+            Effect::PlanCrashInRecovery { host, kind } => self.hosts[host].dies_in_boot_after = Some((0, kind)),
+            Effect::KillTwice { host, repairs } => {
+                self.hosts[host].dies_in_boot_after = Some((repairs, Fault::Kill));
+                return self.crash(hooks, host, Fault::Kill, PlannedRestart::Drawn);
+            }
+            Effect::CrashInRecovery { host, kind } => return self.crash(hooks, host, kind, PlannedRestart::Drawn),
+            Effect::KeepDown { host, restart, .. } => {
+                self.hosts[host].incarnation += 1;
+                return self.plan_restart(hooks, host, restart);
+            }
+            Effect::Restart { host } => self.run_again(hooks, host),
+            Effect::Pause { host, lasting } => self.hosts[host].pause(&mut self.queue, self.now, lasting),
+            Effect::Shutdown { host, within } => {
+                self.hosts[host].stays_down |= *source == Source::Step;
+                self.shut_down(hooks, host, within);
+            }
+            Effect::Resign { host } => self.node_step(hooks, host, Input::Resign),
+            Effect::Wipe { host } | Effect::ReplaceDisk { host, .. } => self.wipe(hooks, host),
+            Effect::Reformat { host, format, ref controllers } => {
+                self.wipe(hooks, host);
+                self.hosts[host].choose_format(&self.plan, format, controllers.clone());
+            }
+            Effect::Rot { host, restart } => {
+                self.rot(hooks, host);
+                return self.plan_restart(hooks, host, restart);
+            }
+            Effect::Corrupt { host, rotted } => self.follow_corruption(host, rotted),
+            Effect::FailSync { host } => {
+                self.power_off(hooks, host);
+                self.restart_unless_kept_down(hooks, host);
+            }
+            Effect::StopOnFullDisk { host } => {
+                self.kill(hooks, host);
+                self.restart_unless_kept_down(hooks, host);
+            }
+            Effect::SyncError { host, id, .. } => self.notify(host, Notice::SyncFailed { id }),
+            Effect::WriteError { host, .. } => self.monitor.run_judge.judge.note_disk_error(host.index()),
+            Effect::Cut { ref links, lasting, .. } => {
+                self.cut(links);
+                self.end_cut_after(links, lasting);
+            }
+            Effect::CutBetween { ref links, .. } => self.cut(links),
+            Effect::CutLasts { ref links, lasting } => self.end_cut_after(links, lasting),
+            Effect::Reset { place } => _ = self.network.reset_one(context!(self), |_| place),
+            Effect::Heal { hosts: None } => self.heal_all(),
+            Effect::Heal { hosts: Some(ref hosts) } => self.heal_nodes(hosts),
+            Effect::Move { host, to } => self.move_node(hooks, host, to),
+            Effect::ChangeAddress { host, ref address } => self.restart_at(hooks, host, address.clone()),
+            Effect::Advertise { host, address } => {
+                self.hosts[host].addresses.advertised = address;
+                self.restart_if_started(hooks, host);
+            }
+            Effect::Drift { host } => {
+                self.faults.counts.add_described(Fault::Drift, || format!("the clock of n{} drifts", host.0));
+            }
+            Effect::MoveWallClock { host, by_ms, .. } => self.hosts[host].clock.jump(by_ms),
+            Effect::Impair { impairment, ref hosts } => self.impair(hooks, impairment, hosts),
+            Effect::ImpairNode { impairment, number, host } => self.impair_node(impairment, number, host),
+            Effect::ImpairLinks { impairment, number, ref links, .. } => self.impair_links(impairment, number, links),
+        }
+        None
+    }
+
+    /// The steps that repeat an effect. `down_for` is the time until its victim starts again.
+    fn steps_for(&self, effect: Effect, down_for: Option<Duration>) -> Vec<Action> {
+        let id = |host: HostId| Target::Id(host.0);
+        vec![match effect {
+            Effect::Crash { host, kind, .. } => of_crash(kind, host, down_for),
+            Effect::Stop(stop) => Action::Timed {
+                action: Box::new(of_crash(stop.kind, stop.host, None)),
+                during: Some(Moment::File(stop.moment)),
+                lasting: down_for,
+            },
+            Effect::PlanCrashInRecovery { host, kind } => dies_in_recovery(kind, host),
+            Effect::KillTwice { host, .. } => {
+                return vec![dies_in_recovery(Fault::Kill, host), of_crash(Fault::Kill, host, down_for)];
+            }
+            Effect::KeepDown { step, .. } => return Vec::from_iter(step),
+            Effect::Restart { host } => Action::Restart(id(host)),
+            Effect::Pause { host, lasting } => Action::Pause { target: id(host), lasting },
+            Effect::Shutdown { host, within } => Action::Shutdown { target: id(host), within },
+            Effect::Resign { host } => Action::Resign(id(host)),
+            Effect::Wipe { host } => Action::Wipe(id(host)),
+            Effect::Reformat { host, format, controllers } => {
+                Action::Reformat { nodes: id(host), format, controllers: controllers.as_deref().map(nodes) }
+            }
+            Effect::Rot { host, .. } => timed(Action::Rot(id(host)), down_for),
+            Effect::Cut { links, lasting, .. } | Effect::CutLasts { links, lasting } => {
+                return of_cuts(&links, self.hosts.len(), self.clients, lasting);
+            }
+            Effect::Heal { hosts } => hosts.map_or(Action::Heal, |hosts| Action::HealNodes(nodes(&hosts))),
+            Effect::Move { host, to } => Action::Move { nodes: id(host), to: to.map(id) },
+            Effect::Advertise { host, address } => Action::Advertise { nodes: id(host), address },
+            Effect::Drift { host } => of_clock(Fault::Drift, host, self.hosts[host].clock.drift_ppm()),
+            Effect::MoveWallClock { host, by_ms, .. } => of_clock(Fault::Jump, host, by_ms),
+            Effect::Impair { impairment, hosts } => Action::Impair { impairment, nodes: nodes(&hosts) },
+            Effect::ImpairLinks { impairment, groups: [some, others], .. } => {
+                Action::ImpairLinks { impairment, links: vec![(nodes(&some), nodes(&others))] }
+            }
+            // These are parts of other effects, or no step has them.
+            Effect::CrashInRecovery { .. }
+            | Effect::ReplaceDisk { .. }
+            | Effect::Corrupt { .. }
+            | Effect::FailSync { .. }
+            | Effect::StopOnFullDisk { .. }
+            | Effect::SyncError { .. }
+            | Effect::WriteError { .. }
+            | Effect::CutBetween { .. }
+            | Effect::Reset { .. }
+            | Effect::ChangeAddress { .. }
+            | Effect::ImpairNode { .. } => return Vec::new(),
+        }]
+    }
+}
+
+impl Effect {
+    /// The kind of fault in the counts and in the trace. `None` if this is no fault, or if its parts have the kinds.
+    fn kind(&self) -> Option<Fault> {
+        Some(match self {
+            Effect::Crash { kind, .. }
+            | Effect::Cut { kind, .. }
+            | Effect::CutBetween { kind, .. }
+            | Effect::MoveWallClock { kind, .. } => *kind,
+            Effect::Stop(stop) => stop.kind,
+            Effect::KillTwice { .. } | Effect::CrashInRecovery { .. } => Fault::KillInRecovery,
+            Effect::Pause { .. } => Fault::Pause,
+            Effect::Shutdown { .. } => Fault::Shutdown,
+            Effect::Resign { .. } => Fault::Resign,
+            Effect::Wipe { .. } | Effect::Reformat { .. } | Effect::ReplaceDisk { .. } => Fault::Wipe,
+            Effect::Corrupt { .. } => Fault::Rot,
+            Effect::FailSync { .. } | Effect::SyncError { .. } | Effect::WriteError { error: WriteError::Io, .. } => {
+                Fault::FailedSync
+            }
+            Effect::StopOnFullDisk { .. } | Effect::WriteError { error: WriteError::NoSpace, .. } => Fault::DiskFull,
+            Effect::Reset { .. } => Fault::Reset,
+            Effect::ChangeAddress { .. } => Fault::Move,
+            Effect::Advertise { .. } => Fault::Advertise,
+            Effect::ImpairNode { impairment, .. } | Effect::ImpairLinks { impairment, .. } => impairment.kind,
+            Effect::PlanCrashInRecovery { .. }
+            | Effect::KeepDown { .. }
+            | Effect::Restart { .. }
+            | Effect::Rot { .. }
+            | Effect::CutLasts { .. }
+            | Effect::Heal { .. }
+            | Effect::Move { .. }
+            | Effect::Drift { .. }
+            | Effect::Impair { .. } => return None,
+        })
+    }
+
+    /// A fault that hits later is counted then: the second kill, and each sync or frame of an impairment.
+    fn is_counted(&self) -> bool {
+        match self {
+            Effect::ImpairNode { impairment, .. } => matches!(impairment.kind, Fault::Drift | Fault::Jump),
+            Effect::KillTwice { .. } | Effect::ImpairLinks { .. } => false,
+            _ => true,
+        }
+    }
+
+    /// Its line in the trace, if it has one of its own.
+    fn sentence(&self, source: &Source, hosts: &Hosts) -> Option<String> {
+        Some(match *self {
+            Effect::Crash { host, kind: Fault::Power, .. } => NodeFault::PowerLoss.on(host.0),
+            Effect::Crash { host, .. } => format!("n{} killed", host.0),
+            Effect::Stop(ref stop) if stop.kind == Fault::Power => {
+                NodeFault::PowerLoss.detailed(stop.host.0, &stop.words)
+            }
+            Effect::Stop(ref stop) => format!("n{} killed: {}", stop.host.0, stop.words),
+            Effect::KillTwice { host, .. } => format!("n{} killed, and again while it recovers", host.0),
+            Effect::CrashInRecovery { host, .. } => format!("n{} dies while it recovers", host.0),
+            Effect::Restart { host } if !hosts[host].is_started() => format!("n{} started", host.0),
+            Effect::Pause { host, lasting: Some(lasting) } if *source == Source::Nemesis => {
+                NodeFault::Pause.lasting(host.0, lasting)
+            }
+            Effect::Pause { host, .. } => NodeFault::Pause.on(host.0),
+            Effect::Shutdown { host, .. } => format!("n{} is asked to stop", host.0),
+            Effect::Resign { host } => format!("n{} is asked to resign", host.0),
+            Effect::Wipe { host } | Effect::Reformat { host, .. } => NodeFault::DiskLoss.on(host.0),
+            Effect::ReplaceDisk { host, ref why } => format!("n{} refuses to start and gets a new disk: {why}", host.0),
+            Effect::Corrupt { host, rotted } => {
+                NodeFault::Corruption.detailed(host.0, format!("{:?}", rotted.corruption))
+            }
+            Effect::FailSync { host } => format!("sync fails on n{}", host.0),
+            Effect::StopOnFullDisk { host } => format!("n{} stops: its disk is full", host.0),
+            Effect::SyncError { host, ref file, .. } => format!("a sync of {file} fails on n{}", host.0),
+            Effect::WriteError { host, ref file, error } => format!("a write of {file} fails on n{}: {error}", host.0),
+            Effect::Cut { ref links, lasting, .. } => {
+                format!("{} links cut for {:?}: {}", links.len(), lasting?, list_links(links))
+            }
+            Effect::CutBetween { kind, ref groups, .. } => cut_in_words(kind, groups, hosts),
+            Effect::Reset { .. } => "a connection is reset".to_owned(),
+            Effect::Heal { hosts: None } => "all links healed".to_owned(),
+            Effect::Heal { hosts: Some(ref healed) } => format!("all links of {} healed", hosts.named(healed)),
+            Effect::ChangeAddress { host, ref address } => format!("n{} moves to the host {address}", host.0),
+            Effect::Advertise { host, address: Advertised::NoHost } => {
+                format!("n{} restarts with listeners that have no host", host.0)
+            }
+            Effect::Advertise { host, address } => {
+                format!("n{} restarts, and advertises the host {}", host.0, hosts[host].host_advertised_as(address))
+            }
+            Effect::MoveWallClock { host, by_ms, .. } => format!("the wall clock of n{} moves by {by_ms} ms", host.0),
+            Effect::ImpairNode { ref impairment, host, .. } => in_words(impairment, &format!("n{}", host.0)),
+            Effect::ImpairLinks { ref impairment, groups: [ref some, ref others], .. } => {
+                in_words(impairment, &format!("{} and {}", hosts.named(some), hosts.named(others)))
+            }
+            Effect::PlanCrashInRecovery { .. }
+            | Effect::KeepDown { .. }
+            | Effect::Restart { .. }
+            | Effect::Rot { .. }
+            | Effect::CutLasts { .. }
+            | Effect::Move { .. }
+            | Effect::Drift { .. }
+            | Effect::Impair { .. } => return None,
+        })
+    }
+}

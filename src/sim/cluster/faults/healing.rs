@@ -1,0 +1,52 @@
+//! The end of all faults, and the few faults of the last phases that are no effect of their own.
+
+use crate::scenario::script::Advertised;
+use crate::sim::HostId;
+use crate::sim::cluster::{Cluster, Hooks};
+use crate::sim::limits::timely;
+
+impl Cluster<'_> {
+    /// Heals the links, makes links and disks fast, and ends all impairments. Nodes that are down or paused stay so.
+    pub(crate) fn end_faults(&mut self) {
+        (self.faults.healed_at, self.faults.absent) = (Some(self.now), None);
+        self.hosts.iter_mut().for_each(|host| host.stays_down = false);
+        self.network.calm(timely(&self.plan));
+        self.heal_all();
+    }
+
+    /// Ends the faults that wait in one node, and continues it if it is paused.
+    pub(crate) fn end_faults_of(&mut self, hooks: &mut impl Hooks, host: HostId) {
+        self.hosts[host].dies_in_boot_after = None;
+        self.end_skipped_damage(host);
+        self.resume(hooks, host);
+        self.reconnect_peers(host);
+    }
+
+    /// Corrects the address that a node advertises from its next start on. Returns whether it was wrong.
+    pub(crate) fn advertise_own_address(&mut self, host: HostId) -> bool {
+        std::mem::replace(&mut self.hosts[host].addresses.advertised, Advertised::Own) != Advertised::Own
+    }
+
+    /// Notes that a fault keeps this node away until the next [`Self::end_faults`].
+    pub(crate) fn keep_away(&mut self, host: HostId) {
+        self.faults.absent = Some(host);
+    }
+
+    /// Lets all later reads of disks be slow.
+    pub(crate) fn slow_down_reads(&mut self) {
+        self.faults.reads_slowly = true;
+    }
+
+    pub(super) fn heal_all(&mut self) {
+        self.heal_links(|_| true);
+        self.end_on_nodes(|_| true);
+        self.end_on_links(|_| true);
+        self.roster.nodes().for_each(|node| self.end_write_faults(node));
+    }
+
+    pub(super) fn heal_nodes(&mut self, hosts: &[HostId]) {
+        self.heal_links(|host| hosts.contains(&host));
+        self.end_on_nodes(|held| hosts.contains(&held.on));
+        self.end_on_links(|held| hosts.contains(&held.on.0) || hosts.contains(&held.on.1));
+    }
+}

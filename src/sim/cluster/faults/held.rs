@@ -1,0 +1,48 @@
+//! The impairments that are in force, on nodes or on links.
+
+use crate::scenario::Fault;
+use crate::scenario::script::impairment::Impairment;
+use crate::sim::HostId;
+
+/// The impairments of one world, or of its network.
+#[derive(Debug)]
+pub struct Impaired<T> {
+    pub(super) all: Vec<Held<T>>,
+    /// The number of actions that have begun impairments. Only the list of the nodes counts them, for links too.
+    pub(super) begun: u32,
+}
+
+/// An impairment of one node or link.
+#[derive(Clone, Copy, Debug)]
+pub struct Held<T> {
+    /// The number of the action that began it.
+    pub(super) number: u32,
+    pub(super) on: T,
+    pub(super) impairment: Impairment,
+    /// The drift of the node's clocks before.
+    pub(super) drift_ppm_before: i64,
+}
+
+/// A link. An impairment has the smaller id first, and a cut has the sender first.
+pub type Link = (HostId, HostId);
+
+impl<T> Default for Impaired<T> {
+    fn default() -> Impaired<T> {
+        Impaired { all: Vec::new(), begun: 0 }
+    }
+}
+
+impl<T: Copy + PartialEq> Impaired<T> {
+    /// The impairment of that kind on a node or link.
+    pub(crate) fn of(&self, kind: Fault, on: T) -> Option<Impairment> {
+        let held = self.all.iter().find(|held| held.impairment.kind == kind && held.on == on);
+        held.map(|held| held.impairment)
+    }
+
+    /// Removes and returns those that end.
+    pub(super) fn take(&mut self, ends: impl Fn(&Held<T>) -> bool) -> Vec<Held<T>> {
+        let (over, rest) = std::mem::take(&mut self.all).into_iter().partition(ends);
+        self.all = rest;
+        over
+    }
+}

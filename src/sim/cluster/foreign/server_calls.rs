@@ -1,0 +1,182 @@
+//! The requests to a whole server, and their answers.
+//!
+//! No network lies between a caller and a node, so clients also reach a leader that is cut off. Every call ends once: with its
+//! answer, with the end of the node's process, or at its deadline.
+
+use bytes::Bytes;
+use serde_json::{Value, json};
+
+use crate::digest::Digest;
+use crate::history::key::{Held, KeyOperation, word};
+use crate::history::value;
+use crate::sim::HostId;
+use crate::sim::cluster::{Answer, Cluster, Hooks};
+use crate::sim::foreign::blob::Blob;
+use crate::sim::foreign::host::Breach;
+use crate::sim::foreign::own_requests::{DEFINITE, OwnRequest};
+use crate::sim::foreign::servers::Servers;
+use crate::sim::foreign::traffic::not_open;
+use crate::time::Instant;
+use crate::trace::{EventKind, Place};
+
+/// The message of a call.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Request {
+    pub kind: &'static str,
+    pub fields: Vec<(&'static str, Value)>,
+    /// Whether its answer has the value of a key.
+    pub finds_value: bool,
+}
+
+#[derive(Debug)]
+pub(super) struct Call {
+    pub to: HostId,
+    pub caller: Caller,
+    deadline: Instant,
+}
+
+/// The driver that waits for a call.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Caller {
+    Client(usize),
+    Operator,
+    AuditWrite,
+    AuditGet { key: u32 },
+}
+
+/// The end of a call.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Reply {
+    Done,
+    Found(Held),
+    Refused(String),
+    /// The request may still take effect. There is no error if there was no answer.
+    Unknown(Option<String>),
+}
+
+impl Request {
+    /// A request that adds or removes a member.
+    pub(crate) fn of_member(kind: &'static str, member: HostId) -> Request {
+        Request { kind, fields: vec![("member", member.0.into())], finds_value: false }
+    }
+
+    /// A read of a key.
+    pub(crate) fn of_key(kind: &'static str, key: u32) -> Request {
+        Request { kind, fields: vec![("key", json!(format!("{KEY_PREFIX}{key}")))], finds_value: true }
+    }
+}
+
+impl Reply {
+    pub(super) fn of_error(code: u32, text: String) -> Reply {
+        let text = if text.is_empty() { format!("code {code}") } else { text };
+        if DEFINITE.contains(&code) { Reply::Refused(text) } else { Reply::Unknown(Some(text)) }
+    }
+
+    pub(crate) fn error(&self) -> Option<String> {
+        if let Reply::Refused(error) | Reply::Unknown(Some(error)) = self { Some(error.clone()) } else { None }
+    }
+}
+
+impl Servers {
+    pub(crate) fn request(&self, KeyOperation { key, command }: KeyOperation) -> Request {
+        let blob = |value| json!(Blob(self.encode(value)).base64());
+        let mut request = Request::of_key(command.name(), key);
+        request.fields.extend(command.expects().map(|from| ("from", from.map_or(Value::Null, blob))));
+        request.fields.extend(command.writes().flatten().map(|value| ("value", blob(value))));
+        request.finds_value = command.finds_value();
+        request
+    }
+
+    /// The name of a value, repeated up to the size that its client writes. So it can be found in files and logs.
+    fn encode(&self, value: u64) -> Bytes {
+        let name = value::name(value) + " ";
+        let size = self.value_bytes.get(value::client(value).0 as usize).copied().unwrap_or(0);
+        name.bytes().cycle().take(size.max(name.len())).collect()
+    }
+
+    pub(super) fn decode(&self, bytes: &[u8]) -> u64 {
+        let named = str::from_utf8(bytes).ok().and_then(|text| value::parse(text.split(' ').next()?));
+        named.filter(|&value| self.encode(value) == bytes).unwrap_or_else(|| value::foreign(Digest::of(bytes)))
+    }
+}
+
+impl Cluster<'_> {
+    /// Sends a request to a whole server. Its end reaches the drivers as an [`Answer::OfServer`].
+    pub(crate) fn call(&mut self, caller: Caller, to: HostId, request: Request) {
+        // The server's own timeout comes first, and has an error to show.
+        let deadline = self.now + self.plan.settings.request_timeout * 5 / 4;
+        let servers = self.servers_mut();
+        servers.calls_made += 1;
+        let call = servers.calls_made;
+        servers.calls.insert(call, Call { to, caller, deadline });
+        self.record_message(self.place_of(caller), Place::Node(to.0), || {
+            format!("{} {}", request.kind, request.fields[0].1)
+        });
+        self.request_of_core(to, OwnRequest::OfServer { call, request });
+    }
+
+    pub(super) fn on_reply(
+        &mut self,
+        hooks: &mut impl Hooks,
+        host: HostId,
+        msg_id: u64,
+        reply: Reply,
+    ) -> Result<(), Breach> {
+        let asked = self.hosts[host].foreign_mut().and_then(|node| node.unanswered.remove(&msg_id));
+        let Some(OwnRequest::OfServer { call, request }) = asked else { return Err(not_open(msg_id)) };
+        if reply.error().is_none() {
+            if matches!(reply, Reply::Found(_)) != request.finds_value {
+                return Err(not_open(msg_id));
+            }
+            self.foreign_nodes.note_judged(host);
+            self.monitor.activity(host).makes_progress();
+        }
+        let Some(call) = self.servers_mut().calls.remove(&call) else { return Ok(()) };
+        let step = self.monitor.recorder.cause();
+        self.record_message(Place::Node(host.0), self.place_of(call.caller), || match &reply {
+            Reply::Found(value) => format!("{} {} finds {}", request.kind, request.fields[0].1, word(*value)),
+            other => format!("{} {}: {}", request.kind, request.fields[0].1, other.error().as_deref().unwrap_or("ok")),
+        });
+        self.end_server_call(hooks, &call, reply);
+        self.monitor.recorder.caused_by(step);
+        Ok(())
+    }
+
+    /// Ends the calls whose deadline has passed.
+    pub(crate) fn give_up_late_calls(&mut self, hooks: &mut impl Hooks) {
+        let now = self.now;
+        self.give_up_calls(hooks, |call| call.deadline <= now);
+    }
+
+    pub(super) fn give_up_calls(&mut self, hooks: &mut impl Hooks, is_lost: impl Fn(&Call) -> bool) {
+        let Some(servers) = &mut self.servers else { return };
+        let (lost, open) = std::mem::take(&mut servers.calls).into_iter().partition(|(_, call)| is_lost(call));
+        servers.calls = open;
+        lost.values().for_each(|call| self.end_server_call(hooks, call, Reply::Unknown(None)));
+    }
+
+    fn end_server_call(&mut self, hooks: &mut impl Hooks, call: &Call, reply: Reply) {
+        hooks.on_answer(self, Answer::OfServer { from: call.to, caller: call.caller, reply });
+    }
+
+    fn place_of(&self, caller: Caller) -> Place {
+        Place::Client(match caller {
+            Caller::Client(client) => client,
+            Caller::Operator => self.clients.operator_number(),
+            Caller::AuditWrite | Caller::AuditGet { .. } => self.clients.len(),
+        } as u32)
+    }
+
+    /// Records a message that takes no time. Its arrival causes the next events.
+    fn record_message(&mut self, from: Place, to: Place, what: impl Fn() -> String) {
+        let sent = self.monitor.recorder.record(self.now, from, || EventKind::Sent { to, what: what() });
+        self.monitor.recorder.caused_by(sent);
+        self.monitor.recorder.begin(self.now, to, || EventKind::Received { from, what: what() });
+    }
+}
+
+pub(super) fn parse_key(key: &str) -> Option<u32> {
+    key.strip_prefix(KEY_PREFIX)?.parse().ok()
+}
+
+const KEY_PREFIX: &str = "k";

@@ -1,0 +1,186 @@
+//! The feature `key_values`: the nodes are whole servers. They say when they are ready, and what their watches see.
+//!
+//! A start that gives up is repeated with growing pauses, as a supervisor would repeat it.
+
+use std::collections::BTreeMap;
+use std::time::Duration;
+
+use crate::check::server_event::ServerEvent;
+use crate::history::value;
+use crate::ids::{ReplicaId, ReplicaKey};
+use crate::prng::Prng;
+use crate::scenario::drawn::Plan;
+use crate::sim::HostId;
+use crate::sim::cluster::{Cluster, Hooks, NodeEvent};
+use crate::sim::foreign::Rule;
+use crate::sim::foreign::answer::Output;
+use crate::sim::foreign::host::{Breach, CRASH_CHARS_MAX, Next};
+use crate::sim::foreign::server_calls::{Call, Reply, parse_key};
+use crate::sim::roster::Roster;
+use crate::trace::phrase;
+
+/// The whole servers of a cluster, and the calls to them.
+#[derive(Debug)]
+pub(crate) struct Servers {
+    nodes: Vec<ServerNode>,
+    /// The calls that wait for an answer, by their numbers.
+    pub(super) calls: BTreeMap<u64, Call>,
+    pub(super) calls_made: u64,
+    /// By client: the size of its values.
+    pub(super) value_bytes: Vec<usize>,
+}
+
+/// One node, across its restarts.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct ServerNode {
+    pub is_ready: bool,
+    pub was_ready: bool,
+    pub is_removed: bool,
+    pub is_watching: bool,
+    /// The errors of its starts since it was last ready.
+    pub start_errors: Vec<String>,
+}
+
+impl Servers {
+    /// The state before the first start.
+    pub(crate) fn new(plan: &Plan) -> Servers {
+        Servers {
+            nodes: vec![ServerNode::default(); Roster::initial(plan).node_count()],
+            calls: BTreeMap::new(),
+            calls_made: 0,
+            value_bytes: plan.workload.iter().flat_map(|work| vec![work.value_bytes; work.clients as usize]).collect(),
+        }
+    }
+
+    /// The state of one node.
+    pub(crate) fn node(&self, host: HostId) -> &ServerNode {
+        &self.nodes[host.index()]
+    }
+
+    /// Draws one of these nodes that is ready.
+    pub(crate) fn any_ready(&self, among: impl IntoIterator<Item = HostId>, prng: &mut Prng) -> Option<HostId> {
+        let ready = Vec::from_iter(among.into_iter().filter(|&host| self.node(host).is_ready));
+        (!ready.is_empty()).then(|| *prng.pick(&ready))
+    }
+
+    /// Whether any call waits for its answer.
+    pub(crate) fn has_open_calls(&self) -> bool {
+        !self.calls.is_empty()
+    }
+}
+
+impl Cluster<'_> {
+    /// The nodes of a run with whole servers.
+    pub(crate) fn servers(&self) -> &Servers {
+        self.servers.as_ref().expect("invariant: the run has whole servers")
+    }
+
+    pub(super) fn servers_mut(&mut self) -> &mut Servers {
+        self.servers.as_mut().expect("invariant: the run has whole servers")
+    }
+
+    /// A whole server has added or removed a member. A new member starts again, because its process did not know that it is one.
+    pub(crate) fn toggle_member(&mut self, hooks: &mut impl Hooks, node: HostId) {
+        let is_added = !self.roster.is_voter(node);
+        let members =
+            self.roster.nodes().filter(|&other| if other == node { is_added } else { self.roster.is_voter(other) });
+        let keys = Vec::from_iter(members.map(|member| ReplicaKey::of(ReplicaId(member.0))));
+        self.roster.follow(&keys);
+        self.servers_mut().nodes[node.index()].is_removed = !is_added;
+        if is_added {
+            self.restart_if_started(hooks, node);
+        }
+    }
+
+    /// The members for the `start` of a node, unless they are the first ones.
+    pub(super) fn later_members(&self, host: HostId) -> Option<&Roster> {
+        let is_removed = self.servers.as_ref()?.nodes[host.index()].is_removed;
+        (is_removed || !Roster::initial(&self.plan).is_voter(host)).then_some(&self.roster)
+    }
+
+    /// Carries out an output that only a whole server has, or an answer to one of its calls.
+    pub(super) fn server_output(
+        &mut self,
+        hooks: &mut impl Hooks,
+        host: HostId,
+        output: Output,
+    ) -> Result<Next, Breach> {
+        let Some(servers) = &mut self.servers else {
+            return Err((Rule::ValidJson, "an output of a whole server, but `features` lacks `key_values`".to_owned()));
+        };
+        let node = &mut servers.nodes[host.index()];
+        match output {
+            Output::PutOk { in_reply_to } | Output::ChangeOk { in_reply_to } => {
+                self.on_reply(hooks, host, in_reply_to, Reply::Done)?
+            }
+            Output::GetOk { in_reply_to, value } | Output::CasOk { in_reply_to, value } => {
+                let found = value.map(|value| servers.decode(&value.0));
+                self.on_reply(hooks, host, in_reply_to, Reply::Found(found))?;
+            }
+            Output::Error { in_reply_to, code, text } => {
+                self.on_reply(hooks, host, in_reply_to, Reply::of_error(code, text))?
+            }
+            Output::Ready {} => {
+                (node.is_ready, node.was_ready, node.start_errors) = (true, true, Vec::new());
+                self.record_text(host, || phrase::READY.to_owned());
+                self.show_server(Some(host), ServerEvent::Ready);
+            }
+            Output::StartFailed { text } => {
+                self.on_start_failed(hooks, host, text.chars().take(CRASH_CHARS_MAX).collect());
+                return Ok(Next::Nothing);
+            }
+            Output::Watching {} => {
+                node.is_watching = true;
+                hooks.on_node_event(self, host, NodeEvent::Watching);
+                self.record_text(host, || "begins a watch".to_owned());
+                self.show_server(Some(host), ServerEvent::Watching);
+            }
+            Output::Watched { key, value, revision } if node.is_watching => {
+                let (key, value) = (parse_key(&key), servers.decode(&value.0));
+                if let Some(key) = key {
+                    hooks.on_node_event(self, host, NodeEvent::Watched { key });
+                }
+                self.record_text(host, || {
+                    let at = revision.map_or(String::new(), |revision| format!(" at revision {revision}"));
+                    format!("its watch sees {}{at}", value::word(value))
+                });
+                self.show_server(Some(host), ServerEvent::Watched { key, value, revision });
+            }
+            Output::Watched { .. } => {
+                return Err((Rule::ReferencesExist, "`watched` before any `watching`".to_owned()));
+            }
+            _ => unreachable!("the caller passes only these outputs"),
+        }
+        Ok(Next::Output)
+    }
+
+    fn on_start_failed(&mut self, hooks: &mut impl Hooks, host: HostId, error: String) {
+        self.record_text(host, || format!("gives up its start: {error}"));
+        let errors = &mut self.servers_mut().nodes[host.index()].start_errors;
+        let pause = FIRST_PAUSE * (1 << errors.len().min(DOUBLINGS_MAX));
+        errors.push(error);
+        self.kill(hooks, host);
+        if !self.hosts[host].stays_down {
+            self.restart_after(host, pause);
+        }
+    }
+
+    /// Records the start of a node that is no member.
+    pub(super) fn record_idle_server(&mut self, host: HostId) {
+        if self.servers.is_some() && !self.roster.is_voter(host) {
+            self.record_text(host, || phrase::IDLE.to_owned());
+        }
+    }
+
+    /// Ends the watch and the calls of a process that is gone.
+    pub(in crate::sim::cluster) fn server_went_down(&mut self, hooks: &mut impl Hooks, host: HostId) {
+        let Some(servers) = &mut self.servers else { return };
+        let node = &mut servers.nodes[host.index()];
+        (node.is_ready, node.is_watching) = (false, false);
+        self.give_up_calls(hooks, |call| call.to == host);
+    }
+}
+
+/// The pause after the first start that gives up, and how often it doubles.
+const FIRST_PAUSE: Duration = Duration::from_millis(250);
+const DOUBLINGS_MAX: usize = 5;

@@ -1,0 +1,117 @@
+//! Snapshots in a cluster: the settings of the nodes, their notes, and the task to which a file operation belongs.
+//!
+//! A task is known by its files, so that faults can also aim at the snapshots of another core that names them as Kafka does.
+
+use std::time::Duration;
+
+use crate::digest::Digest;
+use crate::ids::Offset;
+use crate::log::file::Replaced;
+use crate::log::snapshot::PIECE_BYTES;
+use crate::log::{Cleanup, FileName, FileOp, SnapshotId, SnapshotSettings};
+use crate::prng::Prng;
+use crate::raft::SnapshotNote;
+use crate::scenario::drawn::Plan;
+use crate::scenario::script::moment::Task;
+use crate::sim::HostId;
+use crate::sim::cluster::Cluster;
+use crate::sim::cluster::cluster::view_of;
+use crate::sim::foreign::ForeignNodes;
+use crate::trace::EventKind;
+use crate::trace::phrase::SnapshotEvent;
+
+impl Cluster<'_> {
+    /// Handles a note of any core, before the outputs of its step are carried out.
+    pub(super) fn snapshot_noted(&mut self, host: HostId, note: SnapshotNote) {
+        use SnapshotEvent as E;
+        let (event, details) = match &note {
+            SnapshotNote::Saved { id, bytes } => (E::Saved, format!("{}, {bytes} bytes", named(*id))),
+            SnapshotNote::Downloading { id } => (E::Downloading, named(*id)),
+            SnapshotNote::Abandoned { id, why } => (E::Abandoned, format!("{}: {why}", named(*id))),
+            SnapshotNote::Installing { id } => (E::Installing, named(*id)),
+            SnapshotNote::Installed { id, bytes } => (E::Installed, format!("{}, {bytes} bytes", named(*id))),
+            SnapshotNote::Restored { id, .. } => (E::Restored, named(*id)),
+            SnapshotNote::Cleaned { start } => (E::Cleaned, start.to_string()),
+            SnapshotNote::KeepsLog { id } => (E::KeepsLog, named(*id)),
+            SnapshotNote::Damaged { from } => (E::Damaged, from.to_string()),
+        };
+        self.monitor.coverage.snapshot_event(event);
+        match event {
+            // Our node notes this while its last chunk is still to be written.
+            E::Installing if self.foreign_nodes.hello(host).is_some() => self.hosts[host].task = Some(Task::Install),
+            E::Installed | E::Abandoned => self.hosts[host].task = None,
+            _ => {}
+        }
+        let place = self.hosts.place(host);
+        self.monitor.recorder.record(self.now, place, || EventKind::State { what: event.text(&details) });
+        self.monitor.show_snapshot_note(view_of!(self), host, &note);
+    }
+
+    /// Notes the task of an operation that is about to be carried out. Operations on small files and directories belong to
+    /// the task before them, until the node appends records or votes.
+    #[inline]
+    pub(super) fn follow_task(&mut self, host: HostId, op: &FileOp) {
+        let (state, before) = (&self.hosts[host], self.hosts[host].task);
+        let is_install = before == Some(Task::Install);
+        let task = match *op {
+            FileOp::Write { file: FileName::Segment(_), ref bytes, .. }
+                if bytes.iter().any(|part| !part.is_empty()) =>
+            {
+                None
+            }
+            FileOp::Write { file: FileName::Temporary(Replaced::QuorumState), .. } => None,
+            FileOp::Write { file: file @ FileName::Numbered(_), .. }
+            | FileOp::Sync { file: file @ FileName::Numbered(_) } => {
+                self.task_of_file(host, file).filter(|_| !is_install || state.node().is_some()).or(before)
+            }
+            FileOp::Rename { from, to: FileName::Snapshot(_) } => match self.task_of_file(host, from) {
+                Some(Task::Download) => Some(Task::Install),
+                task => task,
+            },
+            _ if before == Some(Task::Download) && self.monitor.ledger().is_installing(host.index()) => {
+                Some(Task::Install)
+            }
+            _ if !is_install && state.disk.is_cleaning(op) => Some(Task::Cleaning),
+            _ => before,
+        };
+        self.hosts[host].task = task;
+    }
+
+    /// The task that writes this temporary file.
+    fn task_of_file(&self, host: HostId, file: FileName) -> Option<Task> {
+        if self.foreign_nodes.hello(host).is_none() {
+            let tasks = [(FileName::TAKEN_SNAPSHOT, Task::Snapshot), (FileName::FETCHED_SNAPSHOT, Task::Download)];
+            return tasks.into_iter().find(|(known, _)| *known == file).map(|(_, task)| task);
+        }
+        // Kafka has one kind of name for both. A node can take a snapshot only of records that it has.
+        let name = self.foreign_nodes.name(host, file);
+        let end = Offset(name.strip_suffix(".checkpoint.part")?.split('-').next()?.parse().ok()?);
+        let log_end = self.hosts[host].marks.view().log.last().map_or(Offset::ZERO, |mark| mark.end);
+        Some(if end > log_end { Task::Download } else { Task::Snapshot })
+    }
+}
+
+/// The settings with which every node starts.
+pub(super) fn snapshot_settings(plan: &Plan, cores: &ForeignNodes<'_>) -> SnapshotSettings {
+    let keys = &plan.snapshots;
+    let cleans = keys.cleans && cores.all_have_snapshots();
+    // With `mixed_settings`, the thresholds that no setting has are drawn too, so that small snapshots and logs pass them.
+    let mut prng = Prng::new(plan.seed, Digest::of(b"thresholds"));
+    let mut divisor = |bits: u64| if plan.dense.mixed_settings { 1u32 << prng.below(bits + 1) } else { 1 };
+    SnapshotSettings {
+        cleanup: if cleans { Cleanup::Delete } else { Cleanup::Keep },
+        snapshot_bytes: keys.snapshot_bytes(plan.duration),
+        snapshot_interval: Some(keys.snapshot_interval),
+        retention_bytes: Some(keys.retention_bytes),
+        retention: Some(keys.retention),
+        chunk_bytes: keys.chunk_bytes as usize,
+        piece_bytes: if plan.dense.mixed_settings { 512 / divisor(5) as usize } else { PIECE_BYTES },
+        verify_bytes: (8 << 10) / divisor(5) as usize,
+        verify_pause: Duration::from_secs(1) / divisor(4),
+        plants: plan.plants,
+    }
+}
+
+fn named(id: SnapshotId) -> String {
+    format!("{}@{}", id.end, id.epoch)
+}

@@ -1,0 +1,156 @@
+//! What the cluster and the drivers tell the monitor, and what they ask it.
+
+use crate::check::event::ObservedEvent;
+use crate::check::server_event::ServerEvent;
+use crate::check::{End, Ledger};
+use crate::history::operation::{Invocation, Outcome};
+use crate::history::{self, ClientId};
+use crate::ids::Offset;
+use crate::log::Discarded;
+use crate::raft::message::VoterChange;
+use crate::sim::HostId;
+use crate::sim::cluster::cluster::view_of;
+use crate::sim::cluster::{Cluster, Hooks};
+use crate::sim::hosts::Host;
+use crate::sim::monitor::coverage::Coverage;
+use crate::sim::monitor::history::History;
+use crate::sim::monitor::run_digest::EventClass;
+use crate::sim::monitor::run_judge::RunJudge;
+use crate::trace::packed::PackedEvents;
+use crate::trace::{EventKind, Place};
+
+impl Cluster<'_> {
+    /// Shows the judge what happened on a host, or on none.
+    #[inline]
+    pub(crate) fn show(&mut self, host: Option<HostId>, what: ObservedEvent<'_>) {
+        self.monitor.show(view_of!(self), host, what);
+    }
+
+    /// The same for an event of a whole server.
+    pub(crate) fn show_server(&mut self, host: Option<HostId>, event: ServerEvent<'_>) {
+        self.monitor.show_server(view_of!(self), host, event);
+    }
+
+    /// Shows the judge the files of all idle nodes.
+    pub(crate) fn show_files(&mut self) {
+        self.monitor.show_files(view_of!(self));
+    }
+
+    /// Enters an operation into the history. `serial` names it among those of this client.
+    pub(crate) fn operation_invoked(&mut self, client: usize, serial: u64, ask: Invocation) {
+        self.monitor.on_invoked(view_of!(self), ClientId(client as u32), serial, ask);
+    }
+
+    /// Enters the end of that operation.
+    pub(crate) fn operation_returned(&mut self, client: usize, serial: u64, outcome: Outcome) {
+        self.monitor.on_returned(view_of!(self), ClientId(client as u32), serial, outcome);
+    }
+
+    /// Takes all operations out at the end of a run, and returns the released history.
+    pub(crate) fn take_history(&mut self) -> Vec<history::Operation> {
+        self.monitor.take_history()
+    }
+
+    /// Adds a tick of a client to the digest.
+    pub(crate) fn count_client_tick(&mut self, client: usize) {
+        self.monitor.digest.mark(self.now, CLIENT_PLACE + client as u64, EventClass::Tick, 0);
+    }
+
+    /// Records an act of the simulator that is no fault, as the cause of the next events.
+    pub(crate) fn note(&mut self, what: impl FnOnce() -> String) {
+        self.monitor.recorder.fault(self.now, None, what);
+    }
+
+    /// The next events of the trace have no cause.
+    pub(crate) fn forget_cause(&mut self) {
+        self.monitor.recorder.caused_by(None);
+    }
+
+    /// Lets the recorder pack the earlier events of a long run.
+    pub(crate) fn pack_events(&mut self) {
+        self.monitor.recorder.earlier = Some(PackedEvents::default());
+    }
+
+    /// The judge, for violations that a driver finds itself.
+    pub(crate) fn judge(&mut self) -> &mut RunJudge {
+        &mut self.monitor.run_judge
+    }
+
+    /// The marks that the run has reached.
+    pub(crate) fn coverage(&mut self) -> &mut Coverage {
+        &mut self.monitor.coverage
+    }
+
+    /// Later elections are no changes of the leader, because a drill causes them.
+    pub(crate) fn stop_counting_elections(&mut self) {
+        self.monitor.leaders.close();
+    }
+
+    /// Lets the judge check the end of a run. `end` has what the drivers know, and gets the nodes and the disks here.
+    pub(crate) fn judge_end(&mut self, end: End<'_>) {
+        self.monitor.judge_end(view_of!(self), end);
+    }
+
+    /// Counts what the running nodes have reached, and records the last changes of the logs. After a violation, it also records
+    /// that and the requests that wait.
+    pub(crate) fn record_end(&mut self) {
+        self.hosts.iter().filter_map(Host::node).for_each(|node| self.monitor.coverage.ended(node));
+        self.monitor.record_logs(view_of!(self));
+        let Some(violation) = self.monitor.run_judge.violation() else { return };
+        let place = violation.node.map_or(Place::World, |node| Place::Node(node as u32));
+        let (property, message) = (violation.property, violation.message.clone());
+        self.monitor.recorder.states.waits = self.monitor.waits(view_of!(self));
+        self.monitor.recorder.states.waits.append(&mut self.foreign_nodes.blocked);
+        self.monitor.recorder.record(self.now, place, || EventKind::Violated { property, message });
+    }
+
+    /// What the judge knows to be committed, and the voters of each node.
+    pub(crate) fn ledger(&self) -> &Ledger {
+        self.monitor.ledger()
+    }
+
+    /// The operations of all clients so far.
+    pub(crate) fn history(&self) -> &History {
+        self.monitor.history()
+    }
+
+    /// The requests on the network and in the nodes that may still append a voter record.
+    pub(crate) fn open_changes(&self) -> Vec<VoterChange> {
+        self.monitor.open_changes(view_of!(self))
+    }
+
+    /// Records the faults that links and disks have drawn in the last event.
+    pub(super) fn record_faults(&mut self) {
+        for (kind, what) in self.faults.counts.take_descriptions() {
+            self.monitor.recorder.record(self.now, Place::World, || EventKind::Fault { kind: kind.released(), what });
+        }
+    }
+
+    /// Audits the disk of a node, once in so many calls.
+    pub(super) fn maybe_audit(&mut self, hooks: &mut impl Hooks, host: HostId, once_in: u64) {
+        match self.monitor.maybe_recover_copy(view_of!(self), host, once_in) {
+            Some(Ok((recovered, discarded))) => {
+                self.show_recovered(host, Offset::ZERO, &discarded);
+                self.show(Some(host), ObservedEvent::Audited { recovered: &recovered });
+                self.hosts[host].marks.on_audited();
+            }
+            Some(Err(message)) => self.node_panicked(hooks, host, &message),
+            None => {}
+        }
+    }
+
+    /// Shows the judge the result of a recovery.
+    pub(super) fn show_recovered(&mut self, host: HostId, start: Offset, discarded: &[Discarded]) {
+        self.show_snapshot_files(host);
+        self.monitor.show_recovery(view_of!(self), host, start, discarded);
+    }
+
+    /// Shows the judge what has changed about the snapshots in a node's files.
+    pub(super) fn show_snapshot_files(&mut self, host: HostId) {
+        let findings = self.hosts[host].marks.take_findings();
+        self.monitor.show_findings(view_of!(self), host, findings);
+    }
+}
+
+/// Added to the number of a client in the digest, to tell it from a node.
+const CLIENT_PLACE: u64 = 1 << 32;

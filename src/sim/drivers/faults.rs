@@ -1,0 +1,219 @@
+//! Lets the nemesis and the script choose their faults, and has the cluster inject them.
+//!
+//! A fault may call the hooks of any driver, also of the one that has chosen it. So the choice is over before the fault begins.
+
+use std::rc::Rc;
+use std::time::Duration;
+
+use crate::scenario::Fault;
+use crate::scenario::script::{Action, Target};
+use crate::sim::HostId;
+use crate::sim::cluster::Cluster;
+use crate::sim::cluster::faults::{Effect, Source};
+use crate::sim::drivers::Drivers;
+use crate::sim::drivers::nemesis::choices::Chooser;
+use crate::sim::drivers::nemesis::nemesis::Delayed;
+use crate::sim::drivers::operator::Goal;
+use crate::sim::drivers::script::effects::{self, Choice, Timing};
+use crate::sim::hosts::PlannedRestart;
+
+impl Drivers {
+    /// Injects one random fault, and schedules the next.
+    pub(super) fn nemesis_acts(&mut self, cluster: &mut Cluster<'_>) {
+        let Some(turn) = self.nemesis.begin_turn() else { return };
+        if let Some(kind) = self.nemesis.draw_kind(cluster.plan(), turn) {
+            self.inject_random(cluster, kind, None);
+        }
+        self.spot_checks.maybe_begin(cluster, None);
+        self.nemesis.end_turn(cluster, turn);
+    }
+
+    /// Injects a fault that the nemesis has chosen earlier, unless its victim is gone.
+    pub(super) fn inject_delayed(&mut self, cluster: &mut Cluster<'_>, number: u32) {
+        match self.nemesis.take_delayed(cluster.hosts(), number) {
+            Some((host, Delayed::Crash { kind, restart })) => {
+                self.inject_all(cluster, source_of(restart), vec![Effect::Crash { host, kind, restart }]);
+            }
+            Some((host, Delayed::Waited(fault))) => {
+                let kind = self.nemesis.return_to_turn_of(fault);
+                self.inject_random(cluster, kind, Some(host));
+                self.nemesis.return_to_last_turn();
+            }
+            None => {}
+        }
+    }
+
+    /// Carries out every step that is due.
+    pub(super) fn script_acts(&mut self, cluster: &mut Cluster<'_>) {
+        if cluster.is_healed() {
+            return;
+        }
+        let plan = Rc::clone(cluster.plan());
+        while let Some(step) = self.script.begin_step(cluster, &plan) {
+            step.actions.iter().for_each(|action| self.act(cluster, action));
+            self.script.end_step(cluster);
+        }
+    }
+
+    /// Injects these effects in order. A power loss may follow a random kill.
+    pub(super) fn inject_all(&mut self, cluster: &mut Cluster<'_>, source: Source, effects: Vec<Effect>) {
+        for effect in effects {
+            let killed = match effect {
+                Effect::Crash { host, kind: Fault::Kill, .. } => Some(host),
+                Effect::Stop(ref stop) if stop.kind == Fault::Kill => Some(stop.host),
+                _ => None,
+            };
+            cluster.inject(self, source.clone(), effect);
+            if let Some(host) = killed.filter(|_| source == Source::Nemesis) {
+                self.nemesis.maybe_lose_power_soon(cluster, host);
+            }
+        }
+    }
+
+    fn inject_random(&mut self, cluster: &mut Cluster<'_>, kind: Fault, victim: Option<HostId>) {
+        let (nemesis, planned, operator) = (&mut self.nemesis, &mut self.planned_crashes, self.operator.as_ref());
+        let effects = Chooser { nemesis, planned, operator, cluster, victim }.choose(kind);
+        self.inject_all(cluster, Source::Nemesis, effects);
+    }
+
+    /// Targets and preconditions depend on the faults before them, so each effect is injected before the next one is chosen.
+    fn act(&mut self, cluster: &mut Cluster<'_>, action: &Action) {
+        match action {
+            Action::OneOf(actions) => {
+                let drawn = self.script.draw_one(actions);
+                self.act(cluster, drawn);
+            }
+            Action::Heal => cluster.inject(self, Source::Step, Effect::Heal { hosts: None }),
+            Action::HealNodes(target) => {
+                let hosts = Some(self.script.resolve(cluster, target, &[]));
+                cluster.inject(self, Source::Step, Effect::Heal { hosts });
+            }
+            Action::Impair { impairment, nodes } => {
+                let hosts = self.script.resolve(cluster, nodes, &[]);
+                cluster.inject(self, Source::Step, Effect::Impair { impairment: *impairment, hosts });
+            }
+            Action::ImpairLinks { impairment, links } => {
+                let (number, mut named) = (cluster.number_impairment(impairment), Vec::new());
+                for pair in links {
+                    let groups = self.script.resolve_pair(cluster, pair, &mut named);
+                    let effect = effects::impair_links(cluster, *impairment, number, groups);
+                    self.inject_step(cluster, effect);
+                }
+            }
+            Action::Partition(_) | Action::Cut(_) | Action::CutOneWay(_) | Action::Isolate(_) => {
+                self.cut(cluster, action, None)
+            }
+            Action::AddVoter { nodes, refused } => self.give_goals(cluster, nodes, Goal::Add, *refused),
+            Action::RemoveVoter { nodes, refused } => self.give_goals(cluster, nodes, Goal::Remove, *refused),
+            Action::UpgradeQuorum { refused } => self.give_goal(cluster, Goal::Upgrade, *refused),
+            Action::Reformat { nodes, format, controllers } => {
+                let controllers = controllers.as_ref().map(|them| self.script.resolve_sorted(cluster, them));
+                for host in self.script.resolve(cluster, nodes, &[]) {
+                    let effect = Effect::Reformat { host, format: *format, controllers: controllers.clone() };
+                    let effect = effects::wipe(cluster, self.operator.as_ref(), host, effect);
+                    self.inject_step(cluster, effect);
+                }
+            }
+            Action::Move { nodes, to } => {
+                let nodes = self.script.resolve(cluster, nodes, &[]);
+                let to = to.as_ref().map(|to| self.script.resolve(cluster, to, &nodes)).unwrap_or_default();
+                for (index, host) in nodes.into_iter().enumerate() {
+                    let effect = effects::move_node(cluster, host, to.get(index).copied());
+                    self.inject_step(cluster, effect);
+                }
+            }
+            Action::Timed { action, during, lasting } => match &**action {
+                Action::Kill(target) | Action::Crash(target) | Action::Rot(target) => {
+                    self.act_on_each(cluster, action, target, Timing { during: during.as_ref(), lasting: *lasting });
+                }
+                cut => self.cut(cluster, cut, Some(lasting.unwrap_or_default())),
+            },
+            Action::Crash(target)
+            | Action::Kill(target)
+            | Action::Restart(target)
+            | Action::Wipe(target)
+            | Action::Rot(target)
+            | Action::Resign(target)
+            | Action::Shutdown { target, .. }
+            | Action::Pause { target, .. }
+            | Action::Advertise { nodes: target, .. } => self.act_on_each(cluster, action, target, Timing::default()),
+        }
+    }
+
+    fn act_on_each(&mut self, cluster: &mut Cluster<'_>, action: &Action, target: &Target, timing: Timing<'_>) {
+        for host in self.script.resolve(cluster, target, &[]) {
+            let effect =
+                effects::on_node(cluster, self.operator.as_ref(), &mut self.planned_crashes, action, host, timing);
+            self.inject_step(cluster, effect);
+        }
+    }
+
+    /// Cuts links group by group. They end together.
+    fn cut(&mut self, cluster: &mut Cluster<'_>, action: &Action, lasting: Option<Duration>) {
+        let mut links = Vec::new();
+        let mut cut = |drivers: &mut Drivers, cluster: &mut Cluster<'_>, kind, groups| {
+            let effect = effects::cut_between(cluster, kind, groups);
+            if let Ok(Some(Effect::CutBetween { links: these, .. })) = &effect {
+                links.extend_from_slice(these);
+            }
+            drivers.inject_step(cluster, effect);
+        };
+        match action {
+            Action::Partition(groups) => {
+                let groups = self.script.resolve_groups(cluster, groups);
+                for (index, group) in groups.iter().enumerate() {
+                    groups[index + 1..]
+                        .iter()
+                        .for_each(|other| cut(self, cluster, Fault::Cut, [group.clone(), other.clone()]));
+                }
+            }
+            Action::Cut(pairs) | Action::CutOneWay(pairs) => {
+                let (kind, mut named) =
+                    (if let Action::Cut(_) = action { Fault::Cut } else { Fault::CutOneWay }, Vec::new());
+                for pair in pairs {
+                    let groups = self.script.resolve_pair(cluster, pair, &mut named);
+                    cut(self, cluster, kind, groups);
+                }
+            }
+            Action::Isolate(target) => {
+                for host in self.script.resolve(cluster, target, &[]) {
+                    let others = cluster.roster().nodes().filter(|&other| other != host).collect();
+                    cut(self, cluster, Fault::Isolate, [vec![host], others]);
+                }
+            }
+            _ => unreachable!("{action:?} cuts no link"),
+        }
+        cluster.inject(self, Source::Step, Effect::CutLasts { links, lasting });
+    }
+
+    fn inject_step(&mut self, cluster: &mut Cluster<'_>, choice: Choice) {
+        match choice {
+            Ok(Some(effect)) => cluster.inject(self, Source::Step, effect),
+            Ok(None) => {}
+            Err(why_not) => cluster.note(|| why_not),
+        }
+    }
+
+    fn give_goals(
+        &mut self,
+        cluster: &mut Cluster<'_>,
+        target: &Target,
+        goal: fn(HostId) -> Goal,
+        refused: Option<i16>,
+    ) {
+        for host in self.script.resolve(cluster, target, &[]) {
+            self.give_goal(cluster, goal(host), refused);
+        }
+    }
+
+    /// A step about voters is recorded even in a world without an operator.
+    fn give_goal(&mut self, cluster: &mut Cluster<'_>, goal: Goal, refused: Option<i16>) {
+        cluster.record_step(goal.step(refused));
+        self.operator.iter_mut().for_each(|operator| operator.add_goal(cluster, goal, refused));
+    }
+}
+
+/// The driver that has planned a crash. Only the nemesis leaves the restart to chance.
+pub(super) fn source_of(restart: PlannedRestart) -> Source {
+    if restart == PlannedRestart::Drawn { Source::Nemesis } else { Source::Step }
+}

@@ -1,0 +1,178 @@
+//! The progress of a scenario's steps, and the values with which their conditions are compared.
+
+use std::time::Duration;
+
+use crate::check::kinds::driver::Kind;
+use crate::ids::{Epoch, Offset};
+use crate::scenario::drawn::Plan;
+use crate::scenario::script::{Action, Step, Target, Trigger};
+use crate::sim::HostId;
+use crate::sim::cluster::Cluster;
+use crate::sim::decide::{Decider, Stream};
+use crate::sim::drivers::script::targets::leaves_out_named;
+use crate::sim::roster::Roster;
+use crate::sim::scheduled::Timer;
+use crate::sort::Sort;
+use crate::time::Instant;
+
+/// The progress of the steps.
+#[derive(Debug)]
+pub struct Script {
+    pub(super) stream: Stream,
+    /// The next step.
+    next: usize,
+    steps: usize,
+    pub(super) armed: Armed,
+    /// The nodes that steps have named.
+    pub(super) names: Vec<(String, Vec<HostId>)>,
+    /// The largest high watermark that each node has reached.
+    pub(super) high_watermarks: Vec<Offset>,
+    /// The last log end of each node.
+    pub(super) log_ends: Vec<Offset>,
+    /// The largest log end that any node has reached.
+    log_end: Offset,
+    /// The epoch in which a node with another core first knew a committed record. The judge may not be able to read its log.
+    first_commit: Option<Epoch>,
+    /// Whether a condition waits for acknowledged writes.
+    counts_writes: bool,
+}
+
+/// The values at the time of the previous step, with which conditions are compared.
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct Armed {
+    pub at: Instant,
+    pub high_watermark: Offset,
+    pub log_end: Offset,
+    pub acknowledged_writes: u64,
+}
+
+impl Script {
+    /// The script of a plan, before its first step.
+    pub(crate) fn of(plan: &Plan, decider: &Decider) -> Script {
+        let nodes = Roster::initial(plan).node_count();
+        Script {
+            stream: decider.stream("script"),
+            next: 0,
+            steps: plan.steps.len(),
+            armed: Armed::default(),
+            names: Vec::new(),
+            high_watermarks: vec![Offset::ZERO; nodes],
+            log_ends: vec![Offset::ZERO; nodes],
+            log_end: Offset::ZERO,
+            first_commit: None,
+            counts_writes: plan.conditions().any(|condition| condition.acknowledged.is_some()),
+        }
+    }
+
+    /// Whether all steps are done.
+    pub fn is_done(&self) -> bool {
+        self.next >= self.steps
+    }
+
+    /// The progress, for messages. So many writes were acknowledged since the start of the run.
+    pub(crate) fn progress(&self, acknowledged_writes: u64) -> String {
+        if self.counts_writes {
+            return format!(
+                "{} of {} steps done, {} writes acknowledged since",
+                self.next,
+                self.steps,
+                acknowledged_writes - self.armed.acknowledged_writes
+            );
+        }
+        let largest = self.largest();
+        format!(
+            "{} of {} steps done, largest high watermark {largest}, log end {}",
+            self.next, self.steps, self.log_end
+        )
+    }
+
+    /// Records the high watermark and the log end of a node.
+    pub fn reached(&mut self, host: HostId, high_watermark: Option<Offset>, log_end: Offset) {
+        let largest = &mut self.high_watermarks[host.index()];
+        *largest = (*largest).max(high_watermark.unwrap_or_default());
+        self.log_ends[host.index()] = log_end;
+        self.log_end = self.log_end.max(log_end);
+    }
+
+    /// A node with another core knows a committed record in this epoch.
+    pub fn knows_commit(&mut self, epoch: Epoch) {
+        self.first_commit.get_or_insert(epoch);
+    }
+
+    /// The first of these epochs.
+    pub fn first_commit(&self) -> Option<Epoch> {
+        self.first_commit
+    }
+
+    pub(super) fn largest(&self) -> Offset {
+        self.high_watermarks.iter().copied().max().unwrap_or_default()
+    }
+
+    /// The next step, if it is due. It has then named its nodes. Otherwise a timer is set for the next check.
+    pub(crate) fn begin_step<'p>(&mut self, cluster: &mut Cluster<'_>, plan: &'p Plan) -> Option<&'p Step> {
+        let step = plan.steps.get(self.next)?;
+        if !self.conditions(cluster).is_due(step) {
+            // A step can be late by the interval of the checks, and the runs of stored seeds depend on that. Only a time
+            // with a fraction of a millisecond, and without a condition, is met exactly.
+            let time = self.time_of(&step.trigger);
+            let is_exact = step.trigger.when.is_none() && !time.0.is_multiple_of(1_000_000);
+            cluster.set_timer(if is_exact { time } else { cluster.now() + SCRIPT_POLL }, Timer::Script);
+            return None;
+        }
+        let first = self.names.len();
+        // `any` and `rest` leave out the nodes that have another name, so their turn comes last.
+        let mut bind: Vec<(usize, &(String, Target))> = step.bind.iter().enumerate().collect();
+        bind.sort_stable_by_key(|(index, (_, target))| leaves_out_named(target, &step.bind[..*index]));
+        for (_, (name, target)) in bind {
+            let taken: Vec<HostId> = self.names[first..].iter().flat_map(|(_, hosts)| hosts.clone()).collect();
+            let hosts = self.resolve(cluster, target, &taken);
+            self.names.push((name.clone(), hosts));
+        }
+        Some(step)
+    }
+
+    /// The actions of that step are carried out. The conditions of the next one count from here.
+    pub(crate) fn end_step(&mut self, cluster: &Cluster<'_>) {
+        self.next += 1;
+        self.armed = Armed {
+            at: cluster.now(),
+            high_watermark: self.largest(),
+            log_end: self.log_end,
+            acknowledged_writes: cluster.history().acknowledged_writes,
+        };
+    }
+
+    /// Draws one of these actions.
+    pub(crate) fn draw_one<'a>(&mut self, actions: &'a [Action]) -> &'a Action {
+        &actions[self.stream.index(actions.len())]
+    }
+
+    /// Whether `until` holds; `None` if the plan has none. It counts from the last step on.
+    pub(crate) fn until_holds(&self, cluster: &Cluster<'_>) -> Option<bool> {
+        let until = cluster.plan().until.as_ref()?;
+        Some(self.is_done() && self.conditions(cluster).holds(until, self.armed))
+    }
+
+    /// A violation if the next step has waited too long for its condition.
+    pub(crate) fn stuck_step(&self, cluster: &Cluster<'_>) -> Option<Kind> {
+        let (plan, now) = (cluster.plan(), cluster.now());
+        let trigger = &plan.steps.get(self.next)?.trigger;
+        let could_fire = (self.armed.at + trigger.after.unwrap_or_default())
+            .max(Instant::ZERO + trigger.at.unwrap_or_default().max(plan.duration));
+        let is_late = now.since(Instant::ZERO) >= could_fire.since(Instant::ZERO) + STEP_PATIENCE;
+        let (step, status) = (self.next + 1, || self.progress(cluster.history().acknowledged_writes));
+        is_late.then(|| Kind::StepStuck { step, owed: STEP_PATIENCE, status: status() })
+    }
+
+    /// The time for which a step waits, if it waits for one.
+    pub(super) fn time_of(&self, trigger: &Trigger) -> Instant {
+        let after = self.armed.at + trigger.after.unwrap_or_default();
+        after.max(Instant::ZERO + trigger.at.unwrap_or_default())
+    }
+}
+
+/// The longest wait of a step for its condition, after its time has come and the time of faults is over.
+const STEP_PATIENCE: Duration = Duration::from_secs(600);
+
+/// The interval of the checks of conditions.
+const SCRIPT_POLL: Duration = Duration::from_millis(2);

@@ -1,0 +1,46 @@
+//! The times that hold after the faults: how fast links and disks are, and how soon a node must answer.
+
+use std::time::Duration;
+
+use crate::scenario::drawn::{Plan, Settings};
+
+/// The limit for an answer in a quiet cluster: a few round trips and a few syncs.
+pub(crate) fn prompt(plan: &Plan) -> Duration {
+    (timely(plan).1 * 12 + plan.settings.sync.1 * 12).max(PROMPT_AT_LEAST)
+}
+
+/// The latency of links after the faults.
+pub(crate) fn timely(plan: &Plan) -> (Duration, Duration) {
+    let timely = delay_max(&plan.settings);
+    let (least, most) = plan.settings.latency;
+    (least.min(timely), most.min(timely))
+}
+
+/// The longest delay of a link, and the longest sync, after the faults. An election needs several of each within its timeout, and the
+/// first request on a connection needs up to four round trips.
+pub fn delay_max(settings: &Settings) -> Duration {
+    (settings.election_timeout / 20).min(settings.request_timeout / 10).min(settings.fetch_timeout / 10)
+}
+
+/// The clock of the node that measures a duration.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Clocks {
+    Fast,
+    Slow,
+}
+
+/// The shortest or longest true time in which a node's clock measures this duration.
+pub(crate) fn by_any_clock(duration: Duration, clocks: Clocks, plan: &Plan) -> Duration {
+    let drift = duration * plan.settings.drift_ppm / 1_000_000;
+    match clocks {
+        Clocks::Fast => duration.saturating_sub(drift),
+        // A slow clock needs more than its drift to make up for it.
+        Clocks::Slow => duration + drift * 3 / 2,
+    }
+}
+
+/// Longer than a request waits for a read from the disk.
+pub(crate) const SLOW_READ: Duration = Duration::from_millis(600);
+
+/// The least limit for an answer. Reads and writes of files take time even if links and syncs take none.
+const PROMPT_AT_LEAST: Duration = Duration::from_millis(1);

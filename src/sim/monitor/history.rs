@@ -1,0 +1,61 @@
+//! The operations of all clients, as the judge and the trace get them.
+
+use crate::check::event::ObservedEvent;
+use crate::history::operation::{Invocation, Operation, Outcome};
+use crate::history::recorder::RunHistory;
+use crate::history::{self, ClientId};
+use crate::sim::monitor::{ClusterView, Monitor};
+use crate::time::Instant;
+
+/// The history of a run so far.
+#[derive(Debug, Default)]
+pub(crate) struct History {
+    recorded: RunHistory,
+    /// When an operation last ended with success. Refusals do not count, because a client may repeat a refused operation forever.
+    pub answered_at: Instant,
+    pub acknowledged_writes: u64,
+}
+
+impl History {
+    /// All operations with their answers.
+    pub fn operations(&self) -> &[Operation] {
+        self.recorded.operations()
+    }
+
+    /// The number of operations that have ended.
+    pub fn ended(&self) -> u64 {
+        self.recorded.ended()
+    }
+
+    /// The number of operations that have not ended.
+    pub fn running(&self) -> usize {
+        self.recorded.running()
+    }
+}
+
+impl Monitor {
+    /// A client has invoked an operation.
+    pub(crate) fn on_invoked(&mut self, cluster: &ClusterView<'_>, client: ClientId, serial: u64, ask: Invocation) {
+        let index = self.history.recorded.invoked(cluster.now, client, serial, ask);
+        let operation = &self.history.operations()[index];
+        self.run_judge.show(cluster.hosts, cluster.now, None, ObservedEvent::Invoked { index, operation });
+        self.recorder.operation(cluster.now, index, operation);
+    }
+
+    /// An operation has ended.
+    pub(crate) fn on_returned(&mut self, cluster: &ClusterView<'_>, client: ClientId, serial: u64, outcome: Outcome) {
+        if let Outcome::Ok(done) = &outcome {
+            self.history.acknowledged_writes += u64::from(done.is_of_write());
+            self.history.answered_at = cluster.now;
+        }
+        let index = self.history.recorded.returned(cluster.now, client, serial, outcome);
+        let operation = &self.history.operations()[index];
+        self.run_judge.show(cluster.hosts, cluster.now, None, ObservedEvent::Returned { index, operation });
+        self.recorder.operation(cluster.now, index, operation);
+    }
+
+    /// Takes all operations out at the end of a run, and returns the released history.
+    pub(crate) fn take_history(&mut self) -> Vec<history::Operation> {
+        self.history.recorded.take_released()
+    }
+}

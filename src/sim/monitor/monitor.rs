@@ -1,0 +1,132 @@
+//! The state of the monitor.
+
+use crate::check::event::ObservedEvent;
+use crate::check::server_event::ServerEvent;
+use crate::check::{End, Evidence, Ledger};
+use crate::node::wire::names::Names;
+use crate::scenario::drawn::Plan;
+use crate::sim::HostId;
+use crate::sim::decide::{Decider, Stream};
+use crate::sim::hosts::Host;
+use crate::sim::hosts::config::node_config;
+use crate::sim::monitor::ClusterView;
+use crate::sim::monitor::busy_loops::Activity;
+use crate::sim::monitor::change_frames::ArrivedChange;
+use crate::sim::monitor::coverage::Coverage;
+use crate::sim::monitor::deliveries::FrameTimes;
+use crate::sim::monitor::exchanges::Exchanges;
+use crate::sim::monitor::history::History;
+use crate::sim::monitor::leaders::Leaders;
+use crate::sim::monitor::logs::RecordedLog;
+use crate::sim::monitor::nodes::WatchedNode;
+use crate::sim::monitor::peer_requests::PeerRequests;
+use crate::sim::monitor::recorder::{Recorder, Trace};
+use crate::sim::monitor::replay::Replay;
+use crate::sim::monitor::run_digest::RunDigest;
+use crate::sim::monitor::run_judge::RunJudge;
+use crate::sim::monitor::upkeep::Upkeep;
+use crate::sim::roster::Roster;
+
+/// Watches a cluster, judges it, and records its run.
+///
+/// The public fields take entries from the cluster directly. The others are filled by the monitor's own methods.
+#[derive(Debug)]
+pub(crate) struct Monitor {
+    pub run_judge: RunJudge,
+    pub recorder: Recorder,
+    pub digest: RunDigest,
+    pub coverage: Coverage,
+    pub leaders: Leaders,
+    pub exchanges: Exchanges,
+
+    pub(super) history: History,
+    pub(super) upkeep: Upkeep,
+    pub(super) peer_requests: PeerRequests,
+    pub(super) arrived_changes: Vec<ArrivedChange>,
+    pub(super) frame_times: FrameTimes,
+    pub(super) replay: Replay,
+    /// Draws the audits, and the looks at files.
+    pub(super) audits: Stream,
+    pub(super) nodes: Vec<WatchedNode>,
+    /// By node.
+    pub(super) logs: Vec<RecordedLog>,
+}
+
+impl Monitor {
+    /// A monitor that has seen nothing.
+    pub fn new(plan: &Plan, decider: &Decider, trace: Trace) -> Monitor {
+        let roster = Roster::initial(plan);
+        Monitor {
+            run_judge: RunJudge::of(plan),
+            recorder: Recorder::new(trace),
+            digest: RunDigest::new(),
+            coverage: Coverage::default(),
+            leaders: Leaders::default(),
+            exchanges: Exchanges::default(),
+            history: History::default(),
+            upkeep: Upkeep::default(),
+            peer_requests: PeerRequests::new(Names::of(&node_config(plan, HostId(0)))),
+            arrived_changes: Vec::new(),
+            frame_times: FrameTimes::default(),
+            replay: Replay::default(),
+            audits: decider.stream("audit"),
+            nodes: roster.nodes().map(|_| WatchedNode::default()).collect(),
+            logs: roster.nodes().map(|_| RecordedLog::default()).collect(),
+        }
+    }
+
+    /// Shows the judge what happened on a host, or on none.
+    #[inline]
+    pub fn show(&mut self, cluster: &ClusterView<'_>, host: Option<HostId>, what: ObservedEvent<'_>) {
+        self.run_judge.show(cluster.hosts, cluster.now, host, what);
+    }
+
+    /// Shows the judge an event of a whole server, with the history so far.
+    pub fn show_server(&mut self, cluster: &ClusterView<'_>, host: Option<HostId>, event: ServerEvent<'_>) {
+        let what = ObservedEvent::Server { event: &event, history: self.history.operations() };
+        self.run_judge.show(cluster.hosts, cluster.now, host, what);
+    }
+
+    /// Adds the nodes and their disks to the final state, and lets the judge check it.
+    pub fn judge_end(&mut self, cluster: &ClusterView<'_>, end: End<'_>) {
+        let views: Vec<_> = cluster.hosts.iter().map(Host::view).collect();
+        let disks: Vec<_> = cluster.hosts.iter().map(|host| host.marks.view()).collect();
+        let disks = if cluster.cores.evidence.has(Evidence::LOG) { &disks[..] } else { &[] };
+        self.run_judge.close(&End { views: &views, disks, ..end });
+    }
+
+    /// The ledger, for the entries that no event carries.
+    pub fn ledger_mut(&mut self) -> &mut Ledger {
+        self.run_judge.judge.ledger_mut()
+    }
+
+    /// The state of a node in the search for busy loops.
+    pub fn activity(&mut self, host: HostId) -> &mut Activity {
+        &mut self.nodes[host.index()].activity
+    }
+
+    /// The log of a node as the trace has it.
+    pub fn recorded_log(&mut self, host: HostId) -> &mut RecordedLog {
+        &mut self.logs[host.index()]
+    }
+
+    /// What the judge knows to be committed, and the voters of each node.
+    pub fn ledger(&self) -> &Ledger {
+        self.run_judge.ledger()
+    }
+
+    /// The operations of all clients so far.
+    pub fn history(&self) -> &History {
+        &self.history
+    }
+
+    /// The work on snapshots and cleaning since the end of the faults.
+    pub fn upkeep(&self) -> &Upkeep {
+        &self.upkeep
+    }
+
+    /// The number of requests between replicas that were delivered and not answered.
+    pub fn waiting_requests(&self) -> usize {
+        self.peer_requests.waiting()
+    }
+}

@@ -1,0 +1,84 @@
+//! Follows the life of each node's process: its starts, its roles and its end.
+
+use crate::check::event::ObservedEvent;
+use crate::ids::ReplicaKey;
+use crate::raft::RoleKind;
+use crate::sim::HostId;
+use crate::sim::monitor::busy_loops::Activity;
+use crate::sim::monitor::run_digest::EventClass;
+use crate::sim::monitor::{ClusterView, Monitor};
+use crate::sim::net::HostState;
+use crate::trace::EventKind;
+use crate::trace::phrase::{self, DownCause};
+
+/// The monitor's knowledge of one node.
+#[derive(Debug, Default)]
+pub(super) struct WatchedNode {
+    pub activity: Activity,
+    /// The role of the process at the last look.
+    last_role: Option<RoleKind>,
+    /// The voters that the trace shows for the process.
+    pub shown_voters: Option<Vec<ReplicaKey>>,
+    /// The bytes of files that the next look at them may read.
+    pub look_bytes: u64,
+}
+
+impl Monitor {
+    /// A process takes its first step. `payload` is its part of the digest, and `what` its words in the trace.
+    pub(crate) fn on_started(
+        &mut self,
+        cluster: &ClusterView<'_>,
+        host: HostId,
+        payload: u64,
+        what: impl FnOnce() -> String,
+    ) {
+        self.nodes[host.index()].last_role = None;
+        self.digest.mark(cluster.now, u64::from(host.0), EventClass::Start, payload);
+        let incarnation = cluster.hosts[host].starts - 1;
+        self.recorder
+            .begin(cluster.now, cluster.hosts.place(host), || EventKind::Started { incarnation, what: what() });
+    }
+
+    /// Looks at a node after a step. Returns its role if that has changed.
+    pub(crate) fn after_step(&mut self, cluster: &ClusterView<'_>, host: HostId) -> Option<RoleKind> {
+        self.record_voters(cluster, host);
+        self.record_log(cluster, host);
+        let role = cluster.hosts[host].role()?;
+        let before = self.nodes[host.index()].last_role.replace(role);
+        if before == Some(role) {
+            return None;
+        }
+        if let Some(left) = before {
+            self.coverage.changed(left, role);
+        }
+        if role == RoleKind::Leader {
+            let view = cluster.hosts[host].view().expect("invariant: the node was just seen");
+            self.leaders.elected(view.epoch, host);
+        }
+        self.record_state(cluster, host);
+        Some(role)
+    }
+
+    /// A process has ended, by a power loss or otherwise.
+    pub(crate) fn on_down(&mut self, cluster: &ClusterView<'_>, host: HostId, presence: HostState) {
+        self.peer_requests.forget(host);
+        self.exchanges.forget(host);
+        self.frame_times.forget(host);
+        self.nodes[host.index()].last_role = None;
+        self.digest.mark(cluster.now, u64::from(host.0), EventClass::Down, presence as u64);
+        let power = presence == HostState::Dark;
+        let cause = if power { DownCause::PowerLost } else { DownCause::ProcessEnded };
+        self.recorder
+            .record(cluster.now, cluster.hosts.place(host), || EventKind::Down { what: cause.text().to_owned() });
+        self.show(cluster, Some(host), ObservedEvent::Down { power });
+    }
+
+    /// Records a node's role and epoch, and the end of its log if the node tells it.
+    pub(crate) fn record_state(&mut self, cluster: &ClusterView<'_>, host: HostId) {
+        let (place, is_end_told) = (cluster.hosts.place(host), cluster.cores.is_log_end_told(host));
+        let Some(view) = cluster.hosts[host].view() else { return };
+        self.recorder.record(cluster.now, place, || EventKind::State {
+            what: phrase::state(view.role, view.epoch, is_end_told.then_some(view.log_end)),
+        });
+    }
+}

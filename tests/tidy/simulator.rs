@@ -1,0 +1,108 @@
+//! The parts of the simulator: the world, the drivers, the cluster and the monitor.
+
+use crate::source::{Breach, Source};
+
+/// The type of each part and its folder, from the top down. A part may name only those below it.
+const PARTS: [(&str, &str); 4] = [
+    ("World", "src/sim/world/"),
+    ("Drivers", "src/sim/drivers/"),
+    ("Cluster", "src/sim/cluster/"),
+    ("Monitor", "src/sim/monitor/"),
+];
+
+/// The most files with methods of `World`. It only has the loop, the results, and the released methods.
+const WORLD_FILES_MAX: usize = 12;
+
+/// The methods of a part stand in its folder, and no code names a part above its own.
+pub fn parts_stay_apart(sources: &[Source]) -> Vec<Breach> {
+    let mut breaches = Vec::new();
+    for source in sources.iter().filter(|source| source.module() == Some("sim") && !is_above_all(source)) {
+        // The other modules of the simulator stand below all parts.
+        let level = PARTS.iter().position(|(_, folder)| source.path.starts_with(folder)).unwrap_or(PARTS.len());
+        for (number, line) in source.code_outside_tests() {
+            for (index, (name, folder)) in PARTS.iter().enumerate() {
+                if index != level && implements(line, name) {
+                    breaches.push(source.breach(
+                        number,
+                        "a part has its methods in its folder",
+                        format!("{name} in {folder}"),
+                    ));
+                } else if index < level && line.starts_with("use ") && words(line).any(|word| word == *name) {
+                    breaches.push(source.breach(number, "a part does not name one above it", format!("`{name}`")));
+                }
+            }
+        }
+    }
+    breaches
+}
+
+/// `World` does not grow with each feature.
+pub fn world_stays_small(sources: &[Source]) -> Vec<Breach> {
+    let place = |source: &Source| source.code.iter().position(|line| implements(line, "World"));
+    let files = sources.iter().filter_map(|source| Some((source, place(source)? + 1)));
+    let law = "`impl World` stands in at most 12 files";
+    files.skip(WORLD_FILES_MAX).map(|(source, line)| source.breach(line, law, "one more")).collect()
+}
+
+/// Only the function that injects faults gives one its kind in the trace.
+pub fn faults_take_effect_in_one_place(sources: &[Source]) -> Vec<Breach> {
+    const LAW: &str = "a fault takes effect in src/sim/cluster/faults/effect.rs";
+    let mut breaches = Vec::new();
+    for source in sources.iter().filter(|source| source.module() == Some("sim") && !source.path.ends_with("/effect.rs"))
+    {
+        let records = |line: &str| line.contains("recorder.fault(") && !line.contains(", None, ");
+        let found = source.code_outside_tests().filter(|(_, line)| records(line));
+        breaches.extend(found.map(|(number, _)| source.breach(number, LAW, "a fault is recorded here")));
+    }
+    breaches
+}
+
+fn is_above_all(source: &Source) -> bool {
+    ["src/sim/mod.rs", "src/sim/runner.rs"].contains(&source.path.as_str())
+}
+
+fn implements(line: &str, name: &str) -> bool {
+    line.starts_with("impl") && !line.contains(" for ") && words(line).any(|word| word == name)
+}
+
+fn words(line: &str) -> impl Iterator<Item = &str> {
+    line.split(|letter: char| !letter.is_alphanumeric() && letter != '_')
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn count(law: fn(&[Source]) -> Vec<Breach>, path: &str, text: &str) -> usize {
+        law(&[Source::new(path, text)]).len()
+    }
+
+    #[test]
+    fn methods_in_the_folder_of_another_part_are_found() {
+        assert_eq!(count(parts_stay_apart, "src/sim/drivers/a.rs", "impl Cluster<'_> {\n}\n"), 1);
+        assert_eq!(count(parts_stay_apart, "src/sim/a.rs", "impl<'p> World<'p> {\n}\n"), 1);
+        assert_eq!(count(parts_stay_apart, "src/sim/cluster/a.rs", "impl Cluster<'_> {\n}\n"), 0);
+    }
+
+    #[test]
+    fn a_part_may_name_only_those_below_it() {
+        let cluster = "use crate::sim::cluster::{Cluster, Hooks};\n";
+        assert_eq!(count(parts_stay_apart, "src/sim/monitor/a.rs", cluster), 1);
+        assert_eq!(count(parts_stay_apart, "src/sim/net.rs", cluster), 1);
+        assert_eq!(count(parts_stay_apart, "src/sim/drivers/a.rs", cluster), 0);
+    }
+
+    #[test]
+    fn a_thirteenth_file_of_the_world_is_found() {
+        let file = |number| Source::new(&format!("src/sim/world/{number}.rs"), "impl World<'_> {\n}\n");
+        assert_eq!(world_stays_small(&Vec::from_iter((0..12).map(file))).len(), 0);
+        assert_eq!(world_stays_small(&Vec::from_iter((0..13).map(file))).len(), 1);
+    }
+
+    #[test]
+    fn a_fault_that_is_recorded_elsewhere_is_found() {
+        let (law, path) = (faults_take_effect_in_one_place, "src/sim/cluster/a.rs");
+        assert_eq!(count(law, path, "self.monitor.recorder.fault(self.now, Some(kind), what);\n"), 1);
+        assert_eq!(count(law, path, "self.monitor.recorder.fault(self.now, None, what);\n"), 0);
+    }
+}
