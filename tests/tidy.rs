@@ -14,6 +14,8 @@ mod determinism;
 mod imports;
 #[path = "tidy/old_paths.rs"]
 mod old_paths;
+#[path = "tidy/sentences.rs"]
+mod sentences;
 #[path = "tidy/shape.rs"]
 mod shape;
 #[path = "tidy/simulator.rs"]
@@ -139,6 +141,12 @@ fn properties_do_not_ask_for_the_kind_of_core() {
 #[test]
 fn every_allowance_is_tested() {
     obeyed(allowances::rows_are_tested(source("src/check/allowances.rs"), &CRATE));
+}
+
+#[test]
+fn reports_parse_no_sentences() {
+    obeyed(sentences::readers_use_typed_events(&CRATE));
+    obeyed(sentences::scripts_parse_no_text(&files("src/report/page", "js")));
 }
 
 #[test]

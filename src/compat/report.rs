@@ -16,7 +16,8 @@ pub(crate) mod index_html {
 
 pub(crate) mod story_chapters {
     use crate::report::story::past;
-    use crate::trace::Place;
+    use crate::trace::typed::Kind;
+    use crate::trace::{EventKind, Place};
 
     /// Whether a place is the node of this number.
     pub fn is_node(place: Place, node: u64) -> bool {
@@ -26,6 +27,7 @@ pub(crate) mod story_chapters {
     /// Whether the text of a fault says that the node `name` loses data: `n2 loses its disk`.
     pub fn loses_data(what: &str, name: &str) -> bool {
         let node = name.strip_prefix('n').and_then(|digits| digits.parse().ok());
-        node.is_some_and(|node| past::loses_data(what, node))
+        let kind = EventKind::Fault { kind: None, what: what.to_owned() };
+        node.is_some_and(|node| matches!(Kind::of(&kind), Kind::Fault(fault) if fault.loses_data(node)))
     }
 }

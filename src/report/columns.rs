@@ -4,6 +4,7 @@
 //!  places  ["world","c0",…,"n0",…]      texts  ["Fetch@4 98@4",…]
 //!  at      [4962, 1348, …]              nanoseconds since the row before
 //!  place   [4, 5, …]   kind [4, …]   text [0, …]     indexes
+//!  subkind [3, 0, …]                    index; 3 is a message that replicates the log
 //!  cause   [0, 12, …]                   this many rows before; 0 is none
 //!  peer    [0, 3, …]                    index of the other end's place and 1; 0 is none
 //! ```
@@ -16,19 +17,20 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde::{Serialize, Serializer};
 use serde_json::{Value, json};
 
-use crate::history::format::nemesis::Fault;
+use crate::history::format::nemesis;
 use crate::history::objects::Clock;
 use crate::ids::Offset;
+use crate::report::appearance::{self, Subkind};
+use crate::report::story::text::beside_node;
 use crate::report::story::waits::Waiter;
-use crate::report::tracks::{Field, STATES, Track, tracks, voter_track};
-use crate::report::{Finding, Operation, Report, schema};
+use crate::report::tracks::{self, Field, STATES, Track, voter_track};
+use crate::report::{Operation, Report, finding, schema};
 use crate::sort::Sort;
 use crate::time::Instant;
 use crate::trace::core_log::LogLine;
 use crate::trace::states::{Change, NodeChange, NodeStates};
-use crate::trace::timeline;
-use crate::trace::words;
-use crate::trace::{Event, EventKind, Place};
+use crate::trace::typed::{Fault, Kind, TypedEvent};
+use crate::trace::{Event, Place, words};
 
 /// The parts of a page for which [`Report`] has no fields.
 pub(crate) struct Extras<'a> {
@@ -40,7 +42,7 @@ pub(crate) struct Extras<'a> {
     /// The times in the file of a history, by [`Operation::places`].
     pub stamps: &'a [u64],
     /// The faults of a history without events.
-    pub faults: &'a [Fault],
+    pub faults: &'a [nemesis::Fault],
 }
 
 impl Extras<'_> {
@@ -57,12 +59,13 @@ pub fn json(report: &Report<'_>) -> String {
 pub(crate) fn json_with(report: &Report<'_>, extras: &Extras<'_>) -> String {
     let spans = vec![(None, None); report.operations.len()];
     let mut table = Table { spans, ..Table::default() };
-    table.name_places(report);
-    match report.events {
-        [] => table.enter_operations(&report.operations, extras),
-        events => table.enter(events),
+    let events = TypedEvent::all(report.events);
+    table.name_places(&events, &report.operations);
+    match events.is_empty() {
+        true => table.enter_operations(&report.operations, extras),
+        false => table.enter(&events),
     }
-    table.write(report, extras)
+    table.write(report, &events, extras)
 }
 
 /// The data as the page reads it: `run.js` says what it makes of them.
@@ -78,6 +81,7 @@ struct PageData<'a> {
     places: &'a [String],
     /// The names of the kinds of event.
     kinds: [&'static str; KINDS.len()],
+    subkinds: [&'static str; Subkind::NAMES.len()],
     /// The names of the states of a node.
     roles: [&'static str; STATES.len()],
     /// Client, text, ending, row of the invoke, row of the return; -1 is none.
@@ -85,19 +89,24 @@ struct PageData<'a> {
     /// The state of each node over time, by the index of its place.
     tracks: BTreeMap<usize, NodeTracks>,
     texts: Vec<&'a str>,
+    /// The words for the diagram, by the index of the text that they replace.
+    labels: &'a BTreeMap<usize, String>,
+    #[serde(rename = "shortLabels")]
+    short_labels: &'a BTreeMap<usize, String>,
     /// Columns with one number for each event, as in the module's ruler.
     at: Vec<Exact>,
     place: Vec<usize>,
     kind: Vec<usize>,
+    subkind: Vec<u8>,
     text: Vec<usize>,
     cause: Vec<usize>,
     peer: Vec<usize>,
     /// Rows whose time in the file is earlier than that of the row before, each with this time.
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
     early: &'a [(usize, Exact)],
-    /// The log lines of cores: the row that each follows, its time, its place, and its text.
+    /// The log lines of cores: the row that each follows, its time, its place, its text, and whether it warns.
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    log: Vec<(usize, Exact, usize, &'a str)>,
+    log: Vec<(usize, Exact, usize, &'a str, bool)>,
     logs: LogsData,
     /// The nodes and clients of a run without progress, each with sentences about its state and requests.
     waits: &'a [Waiter],
@@ -123,15 +132,18 @@ struct LogsData {
     changes: Vec<Value>,
 }
 
-/// [`Finding`] on the page.
+/// [`Finding`](crate::report::Finding) on the page.
 #[derive(Serialize)]
 struct FindingData<'a> {
     at: Option<u64>,
     causes: &'a [usize],
     conflict: &'a [(usize, String)],
-    notes: &'a [(String, Option<usize>)],
+    /// The causes that are faults of one node, by their indexes: the place of the node, and the words beside it.
+    hits: BTreeMap<usize, (usize, String)>,
+    notes: Vec<&'a (String, Option<usize>)>,
     orders: &'a [String],
     prefix: Option<PrefixData<'a>>,
+    remedy: Option<&'a str>,
     replay: Option<&'a str>,
     rule: Option<&'a (String, String)>,
     sentence: &'a str,
@@ -168,6 +180,8 @@ struct Table {
     /// The index of each place, by its name. A history may have thousands of clients.
     place_numbers: BTreeMap<String, usize>,
     texts: Texts,
+    labels: BTreeMap<usize, String>,
+    short_labels: BTreeMap<usize, String>,
     rows: Vec<Row>,
     early: Vec<(usize, Exact)>,
     /// For each operation: the rows of its invoke and its return.
@@ -178,6 +192,7 @@ struct Row {
     at: Instant,
     place: usize,
     kind: usize,
+    subkind: Subkind,
     text: usize,
     /// The row of its cause.
     cause: Option<usize>,
@@ -210,9 +225,9 @@ impl Texts {
 
 impl Table {
     /// The world, clients, nodes.
-    fn name_places(&mut self, report: &Report<'_>) {
-        let mut places: Vec<Place> = report.events.iter().map(|event| event.place).chain([Place::World]).collect();
-        places.extend(report.events.iter().filter_map(|event| peer(&event.kind)));
+    fn name_places(&mut self, events: &[TypedEvent<'_>], operations: &[Operation]) {
+        let mut places: Vec<Place> = events.iter().map(|event| event.place).chain([Place::World]).collect();
+        places.extend(events.iter().filter_map(|event| peer(&event.kind)));
         let rank = |place: &Place| match place {
             Place::World => (0, 0),
             Place::Client(client) => (1, *client),
@@ -222,7 +237,7 @@ impl Table {
         places.dedup();
         self.places = places.into_iter().map(words::place).collect();
         let known: BTreeSet<&String> = self.places.iter().collect();
-        let clients = report.operations.iter().map(|operation| &operation.client);
+        let clients = operations.iter().map(|operation| &operation.client);
         let others: BTreeSet<&String> = clients.filter(|client| !known.contains(client)).collect();
         let mut others: Vec<String> = others.into_iter().cloned().collect();
         others
@@ -235,25 +250,30 @@ impl Table {
         *self.place_numbers.get(name).expect("invariant: all places were named")
     }
 
-    fn enter(&mut self, events: &[Event]) {
+    fn enter(&mut self, events: &[TypedEvent<'_>]) {
         let places: BTreeMap<Place, usize> = (events.iter().map(|event| event.place))
             .chain(events.iter().filter_map(|event| peer(&event.kind)))
             .map(|place| (place, self.place(&words::place(place))))
             .collect();
-        let row_of = |id| events.binary_search_by_key(&id, |event: &Event| event.id).ok();
+        let row_of = |id| events.binary_search_by_key(&id, |event| event.id).ok();
         for (row, event) in events.iter().enumerate() {
             let text = match &event.kind {
-                EventKind::Sent { what, .. } | EventKind::Received { what, .. } => self.texts.number(what),
-                EventKind::Lost { what, why, .. } => self.texts.number(&format!("{what}: {why}")),
+                Kind::Sent { message, .. } | Kind::Received { message, .. } => {
+                    self.texts.number(&message.text.to_string())
+                }
+                Kind::Lost { message, why, .. } => self.texts.number(&format!("{}: {why}", message.text)),
                 _ => self.texts.number(&words::event(event)),
             };
-            if let EventKind::Operation { index, operation } = &event.kind {
+            self.labels.extend(appearance::label(event).map(|label| (text, label)));
+            self.short_labels.extend(appearance::short_label(&event.kind).map(|label| (text, label)));
+            if let Kind::Operation { index, operation } = &event.kind {
                 self.span(*index, row, operation.returned.is_some());
             }
             self.rows.push(Row {
                 at: event.at,
                 place: places[&event.place],
-                kind: kind_number(timeline::kind(&event.kind)),
+                kind: kind_number(event.kind_name()),
+                subkind: Subkind::of(&event.kind),
                 text,
                 cause: event.cause.and_then(row_of).filter(|&cause| cause < row),
                 peer: peer(&event.kind).map(|peer| places[&peer]),
@@ -280,7 +300,7 @@ impl Table {
             moments.extend(operation.returned.map(|at| (at, end, index, true)));
         }
         moments.sort_stable();
-        let mut faults: Vec<&Fault> = extras.faults.iter().collect();
+        let mut faults: Vec<&nemesis::Fault> = extras.faults.iter().collect();
         faults.sort_stable_by_key(|fault| fault.stamp);
         let mut faults = faults.into_iter().peekable();
         for (at, position, index, is_return) in moments {
@@ -297,23 +317,33 @@ impl Table {
                 false => self.spans[index].0 = Some(row),
                 true => self.spans[index].1 = Some(row),
             }
-            self.rows.push(Row { at, place, kind: kind_number("operation"), text, cause, peer: None });
+            self.rows.push(Row {
+                at,
+                place,
+                kind: kind_number("operation"),
+                subkind: Subkind::Other,
+                text,
+                cause,
+                peer: None,
+            });
         }
         faults.for_each(|fault| self.enter_fault(fault));
     }
 
-    fn enter_fault(&mut self, fault: &Fault) {
+    fn enter_fault(&mut self, fault: &nemesis::Fault) {
         let (place, text) = (self.place(&words::place(Place::World)), self.texts.number(&fault.words));
         let (at, kind) = (Instant(fault.stamp), kind_number("fault"));
-        self.rows.push(Row { at, place, kind, text, cause: None, peer: None });
+        let short = appearance::short_label(&Kind::Fault(Fault::of_history(fault)));
+        self.short_labels.extend(short.map(|label| (text, label)));
+        self.rows.push(Row { at, place, kind, subkind: Subkind::Other, text, cause: None, peer: None });
     }
 
-    fn write(mut self, report: &Report<'_>, extras: &Extras<'_>) -> String {
+    fn write(mut self, report: &Report<'_>, events: &[TypedEvent<'_>], extras: &Extras<'_>) -> String {
         let operations = self.operations(report);
         let mut before = 0;
         let since = self.rows.iter().map(|row| row.at.0 - std::mem::replace(&mut before, row.at.0));
         let back = |(row, of): (usize, &Row)| of.cause.map_or(0, |cause| row - cause);
-        let tracks = tracks(report.events).into_iter();
+        let tracks = tracks::of(events).into_iter();
         schema::compact(&PageData {
             title: &report.title,
             clock: match report.clock {
@@ -322,21 +352,25 @@ impl Table {
                 Clock::Nanoseconds => "nanoseconds",
             },
             facts: &report.facts,
-            finding: finding(&report.finding),
+            finding: self.finding(report, events),
             places: &self.places,
             kinds: KINDS,
+            subkinds: Subkind::NAMES,
             roles: STATES,
             operations,
             tracks: tracks
                 .map(|(node, of)| {
-                    (self.place(&words::place(Place::Node(node))), NodeTracks(of, voter_track(report.events, node)))
+                    (self.place(&words::place(Place::Node(node))), NodeTracks(of, voter_track(events, node)))
                 })
                 .collect(),
             texts: self.texts.in_order(),
+            labels: &self.labels,
+            short_labels: &self.short_labels,
             at: since.map(|since| Exact(since.into())).collect(),
             early: &self.early,
             place: self.rows.iter().map(|row| row.place).collect(),
             kind: self.rows.iter().map(|row| row.kind).collect(),
+            subkind: self.rows.iter().map(|row| row.subkind as u8).collect(),
             text: self.rows.iter().map(|row| row.text).collect(),
             cause: self.rows.iter().enumerate().map(back).collect(),
             peer: self.rows.iter().map(|row| row.peer.map_or(0, |peer| peer + 1)).collect(),
@@ -366,13 +400,14 @@ impl Table {
     }
 
     /// `None` for a line that is of another run.
-    fn log_line<'l>(&self, events: &[Event], line: &'l LogLine) -> Option<(usize, Exact, usize, &'l str)> {
+    fn log_line<'l>(&self, events: &[Event], line: &'l LogLine) -> Option<(usize, Exact, usize, &'l str, bool)> {
         let row = events.binary_search_by_key(&line.after, |event| event.id).ok()?;
         Some((
             row,
             Exact(line.at.0.into()),
             *self.place_numbers.get(&words::place(Place::Node(line.node)))?,
             &line.text,
+            line.is_warning(),
         ))
     }
 
@@ -385,30 +420,37 @@ impl Table {
         };
         report.operations.iter().enumerate().map(tuple).collect()
     }
-}
 
-fn finding(finding: &Finding) -> FindingData<'_> {
-    let prefix = finding.prefix.as_ref();
-    FindingData {
-        at: finding.at.map(|at| at.0),
-        causes: &finding.causes,
-        conflict: &finding.conflict,
-        notes: &finding.notes,
-        orders: &finding.orders,
-        prefix: prefix.map(|prefix| PrefixData { order: &prefix.order, sentence: &prefix.sentence }),
-        replay: finding.replay.as_deref(),
-        rule: finding.rule.as_ref(),
-        sentence: &finding.sentence,
-        times: &finding.times,
-        verdict: &finding.verdict,
-        words: &finding.words,
+    fn finding<'r>(&self, Report { finding, .. }: &'r Report<'_>, events: &[TypedEvent<'_>]) -> FindingData<'r> {
+        let hit = |(index, &row): (usize, &usize)| {
+            let event = events.get(row)?;
+            let (node, words) = beside_node(&event.kind, finding.words.get(index).unwrap_or(&words::what(event)))?;
+            Some((index, (*self.place_numbers.get(&words::place(node))?, words)))
+        };
+        let prefix = finding.prefix.as_ref();
+        FindingData {
+            at: finding.at.map(|at| at.0),
+            causes: &finding.causes,
+            conflict: &finding.conflict,
+            hits: finding.causes.iter().enumerate().filter_map(hit).collect(),
+            notes: finding.notes.iter().filter(|(note, _)| finding::remedy_in(note).is_none()).collect(),
+            orders: &finding.orders,
+            prefix: prefix.map(|prefix| PrefixData { order: &prefix.order, sentence: &prefix.sentence }),
+            remedy: finding.notes.iter().find_map(|(note, _)| finding::remedy_in(note)),
+            replay: finding.replay.as_deref(),
+            rule: finding.rule.as_ref(),
+            sentence: &finding.sentence,
+            times: &finding.times,
+            verdict: &finding.verdict,
+            words: &finding.words,
+        }
     }
 }
 
-fn peer(kind: &EventKind) -> Option<Place> {
+fn peer(kind: &Kind<'_>) -> Option<Place> {
     match kind {
-        EventKind::Sent { to, .. } | EventKind::Lost { to, .. } => Some(*to),
-        EventKind::Received { from, .. } => Some(*from),
+        Kind::Sent { to, .. } | Kind::Lost { to, .. } => Some(*to),
+        Kind::Received { from, .. } => Some(*from),
         _ => None,
     }
 }

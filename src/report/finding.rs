@@ -18,8 +18,8 @@ use crate::report::result::{Core, Summary};
 use crate::report::story::{self, Moment, Story};
 use crate::report::{Ending, Finding, Operation, Prefix};
 use crate::scenario::fault::FaultKind;
-use crate::trace::words;
-use crate::trace::{Event, EventKind, Place, phrase, timeline};
+use crate::trace::typed::{Kind, TypedEvent};
+use crate::trace::{Event, Place, timeline, words};
 
 /// The finding of a run, from its results. `history` has the operations of its clients.
 pub fn of_run(summary: &Summary, core: Option<&Core>, events: &[Event], history: &[history::Operation]) -> Finding {
@@ -43,6 +43,8 @@ pub(crate) fn with_story(
         ..Finding::default()
     };
     let Some(message) = summary.message.as_ref().filter(|_| summary.verdict != "undecided") else { return finding };
+    let at_stake = summary.details.as_ref().and_then(|details| story::at_stake(details, events));
+    let events = &TypedEvent::all(events);
     finding.causes = causes(events);
     (finding.conflict, finding.prefix) = match core {
         Some(core) => conflict(summary, core, history),
@@ -56,7 +58,6 @@ pub(crate) fn with_story(
             (finding.causes, finding.times) = events_during(events, history, &finding.conflict).into_iter().unzip();
         }
     }
-    let at_stake = summary.details.as_ref().and_then(|details| story::at_stake(details, events));
     finding.notes.extend(at_stake.map(|sentence| (sentence, None)));
     match story {
         Some(story) => tell(&mut finding, story),
@@ -90,9 +91,14 @@ pub fn operations(history: &[history::Operation]) -> Vec<Operation> {
 
 /// Shows a story in the place of the events that led to the violation.
 fn tell(finding: &mut Finding, Story { moments, remedy, .. }: Story) {
-    finding.notes.extend(remedy.map(|remedy| (format!("correct behaviour: {remedy}"), None)));
+    finding.notes.extend(remedy.map(|remedy| (format!("{REMEDY}{remedy}"), None)));
     finding.times.clear();
     (finding.causes, finding.words) = moments.into_iter().map(|Moment { row, what, .. }| (row, what)).unzip();
+}
+
+/// The correct behaviour, if this note has it. [`Finding`] is released, and has no field for it.
+pub(super) fn remedy_in(note: &str) -> Option<&str> {
+    note.strip_prefix(REMEDY)
 }
 
 fn sentence(summary: &Summary, operations: usize) -> String {
@@ -115,8 +121,8 @@ fn rule(summary: &Summary) -> Option<(String, String)> {
 
 /// The rows of the last events that led to the violation, the violation included: the chain of causes first, and where that
 /// is shorter, the latest of what else mattered on the places it touches. (On any place, where it touches none but the world.)
-fn causes(events: &[Event]) -> Vec<usize> {
-    let is_violation = |event: &Event| matches!(event.kind, EventKind::Violated { .. });
+fn causes(events: &[TypedEvent<'_>]) -> Vec<usize> {
+    let is_violation = |event: &TypedEvent<'_>| matches!(event.kind, Kind::Violated(_));
     let Some(last) = events.iter().rposition(is_violation) else { return Vec::new() };
     let mut chosen: BTreeSet<usize> = timeline::chain(events, last).take(CAUSES_SHOWN - 1).chain([last]).collect();
     let places: BTreeSet<Place> = chosen.iter().map(|&row| events[row].place).collect();
@@ -135,14 +141,14 @@ fn causes(events: &[Event]) -> Vec<usize> {
 /// The last events that mattered during these operations, by row. Equal events in a row are one, with their number, so
 /// that a repeated fault does not hide the others.
 fn events_during(
-    events: &[Event],
+    events: &[TypedEvent<'_>],
     history: &[history::Operation],
     conflict: &[(usize, String)],
 ) -> Vec<(usize, usize)> {
     let operations = || conflict.iter().map(|(index, _)| &history[*index]);
     let from = operations().map(|operation| operation.invoked).min();
     let to = operations().filter_map(|operation| operation.returned).max();
-    let is_then = |event: &Event| Some(event.at) >= from && Some(event.at) <= to;
+    let is_then = |event: &TypedEvent<'_>| Some(event.at) >= from && Some(event.at) <= to;
     let rows = events.iter().enumerate().filter(|(_, event)| is_then(event) && matters(&event.kind));
     let mut told: Vec<(usize, usize)> = Vec::new();
     for (row, event) in rows {
@@ -157,21 +163,19 @@ fn events_during(
 }
 
 /// Whether an event changes a node's visible state; false for events that happen thousands of times.
-fn matters(kind: &EventKind) -> bool {
+fn matters(kind: &Kind<'_>) -> bool {
     match kind {
-        EventKind::Note(note) => !matches!(note, Note::HighWatermark { .. } | Note::StaleAnswer),
-        EventKind::Started { .. } | EventKind::Down { .. } | EventKind::Fault { .. } => true,
-        EventKind::State { .. } => {
-            phrase::SnapshotEvent::of(kind).is_some() || crate::trace::voter_phrase::is_any(kind)
-        }
+        Kind::Note(note) => !matches!(note, Note::HighWatermark { .. } | Note::StaleAnswer),
+        Kind::Started { .. } | Kind::Down { .. } | Kind::Fault(_) => true,
+        Kind::State { state, .. } => state.is_notable(),
         _ => false,
     }
 }
 
 /// Whether something happened on one of these places, or was done to it: `n2 loses power`.
-fn is_on(event: &Event, places: &BTreeSet<Place>) -> bool {
+fn is_on(event: &TypedEvent<'_>, places: &BTreeSet<Place>) -> bool {
     match &event.kind {
-        EventKind::Fault { what, .. } => places.iter().any(|place| phrase::mentions(what, &words::place(*place))),
+        Kind::Fault(fault) => fault.places.iter().any(|place| places.contains(place)),
         _ => places.contains(&event.place),
     }
 }
@@ -185,7 +189,7 @@ fn is_about(summary: &Summary, core: &Core) -> bool {
 }
 
 /// The leader of each epoch that the violation names.
-fn leaders_named(summary: &Summary, events: &[Event]) -> Vec<(String, Option<usize>)> {
+fn leaders_named(summary: &Summary, events: &[TypedEvent<'_>]) -> Vec<(String, Option<usize>)> {
     let epochs = match &summary.details {
         Some(details) => details.facts.numbers("epoch"),
         None => older::epochs(summary.message.as_deref().unwrap_or_default()),
@@ -193,7 +197,7 @@ fn leaders_named(summary: &Summary, events: &[Event]) -> Vec<(String, Option<usi
     let mut notes = Vec::new();
     for epoch in epochs {
         for (row, event) in events.iter().enumerate() {
-            let EventKind::Note(Note::Became { role: RoleKind::Leader, epoch: of, .. }) = &event.kind else { continue };
+            let Kind::Note(Note::Became { role: RoleKind::Leader, epoch: of, .. }) = &event.kind else { continue };
             if u64::from(of.0) == epoch {
                 let place = words::place(event.place);
                 notes.push((format!("{place} became leader of epoch {epoch} at {}", event.at), Some(row)));
@@ -208,13 +212,13 @@ fn leaders_named(summary: &Summary, events: &[Event]) -> Vec<(String, Option<usi
 
 /// The last fault before the first event of the chain, and how many there were. A story has few events of a long time, and no
 /// faults, so the last fault before its end counts. Jitter is left out, because it hits hundreds of messages.
-fn faults_before(finding: &Finding, events: &[Event]) -> Option<(String, Option<usize>)> {
+fn faults_before(finding: &Finding, events: &[TypedEvent<'_>]) -> Option<(String, Option<usize>)> {
     let (end, what_follows) = match finding.words.is_empty() {
         true => (*finding.causes.first()?, "these events"),
         false => (*finding.causes.last()?, "the violation"),
     };
-    let kind = |event: &Event| if let EventKind::Fault { kind, .. } = event.kind { kind } else { None };
-    let is_fault = |event: &Event| kind(event).is_some_and(|kind| kind != FaultKind::Jitter);
+    let kind = |event: &TypedEvent<'_>| if let Kind::Fault(fault) = &event.kind { fault.kind } else { None };
+    let is_fault = |event: &TypedEvent<'_>| kind(event).is_some_and(|kind| kind != FaultKind::Jitter);
     let row = events[..end].iter().rposition(is_fault)?;
     let count = events[..end].iter().filter(|event| is_fault(event)).count();
     let (what, at) = (words::what(&events[row]), events[row].at);
@@ -260,7 +264,7 @@ fn operations_named(summary: &Summary, history: &[history::Operation]) -> Vec<(u
     appends.into_iter().collect()
 }
 
-fn before_violation(events: &[Event], history: &[history::Operation]) -> Prefix {
+fn before_violation(events: &[TypedEvent<'_>], history: &[history::Operation]) -> Prefix {
     let told = history.iter().filter(|operation| operation.returned.is_some()).count();
     let allowed = events.len() - 1;
     let answers = if told == 1 { "answer" } else { "answers" };
@@ -269,6 +273,8 @@ fn before_violation(events: &[Event], history: &[history::Operation]) -> Prefix 
         order: Vec::new(),
     }
 }
+
+const REMEDY: &str = "correct behaviour: ";
 
 /// How many events of the chain that led to a violation come first on the page.
 const CAUSES_SHOWN: usize = 10;
@@ -283,7 +289,7 @@ mod tests {
     use crate::history::{ClientId, Completion};
     use crate::ids::{Epoch, ReplicaId};
     use crate::time::Instant;
-    use crate::trace::EventId;
+    use crate::trace::{EventId, EventKind};
 
     fn append(values: &[u64], invoked: u64, returned: u64, offset: u64) -> history::Operation {
         history::Operation {
@@ -399,7 +405,8 @@ mod tests {
         let events = [event(0, fault()), event(1, EventKind::Tick), event(2, fault()), event(3, EventKind::Tick)];
         let told = |words: &[&str]| {
             let words = words.iter().copied().map(str::to_owned).collect();
-            faults_before(&Finding { causes: vec![1, 3], words, ..Finding::default() }, &events).expect("a fault")
+            faults_before(&Finding { causes: vec![1, 3], words, ..Finding::default() }, &TypedEvent::all(&events))
+                .expect("a fault")
         };
         assert_eq!(told(&[]).1, Some(0));
         let (sentence, row) = told(&["leads epoch 1", "VIOLATED"]);

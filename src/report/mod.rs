@@ -15,6 +15,9 @@
 //! ([`html`]), and is shown by `textContent` alone. The page's policy forbids every source but its own code, which it names
 //! by hash; so neither a trace nor any other text can make it run, load or send anything.
 //!
+//! **Typed events.** Reports match on `trace::typed`. They show the sentence of an event and never search it, and neither does
+//! the page's code, which gets columns for what it needs. `tests/tidy` checks both.
+//!
 //! **Derived facts.** A trace records sent and received messages; a message was *lost* if it has no arrival. The end of a node's
 //! log is taken from its notes and from its fetches, so between two of them the page shows the last known end.
 //!
@@ -22,6 +25,7 @@
 //! for build servers, [`export`] the files for other tools. Nothing here reads or writes a file: the caller passes the data and
 //! gets text.
 
+mod appearance;
 pub mod columns;
 pub mod export;
 pub mod finding;

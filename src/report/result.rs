@@ -19,9 +19,10 @@ use crate::report::story::past::Past;
 use crate::report::story::{Story, logs, waits};
 use crate::report::{Report, finding, html, schema};
 use crate::time::Instant;
+use crate::trace::Event;
 use crate::trace::core_log::LogLine;
 use crate::trace::states::NodeStates;
-use crate::trace::{Event, EventKind};
+use crate::trace::typed::{Kind, TypedEvent};
 
 /// The content of `verdict.json`.
 #[derive(Clone, Debug, Default)]
@@ -194,9 +195,9 @@ fn check_order(events: &[Event]) -> Result<(), ReadError> {
 /// The operations of a trace, each as its last event has it.
 fn operations(events: &[Event]) -> Result<Vec<history::Operation>, ReadError> {
     let mut operations: Vec<history::Operation> = Vec::new();
-    for event in events {
-        let EventKind::Operation { index, operation } = &event.kind else { continue };
-        match *index {
+    for event in events.iter().map(TypedEvent::of) {
+        let Kind::Operation { index, operation } = event.kind else { continue };
+        match index {
             known if known < operations.len() => operations[known] = operation.clone(),
             next if next == operations.len() => operations.push(operation.clone()),
             _ => {
@@ -256,7 +257,7 @@ const NEEDED: [(&str, &str); 3] =
 mod tests {
     use super::*;
     use crate::history::{ClientId, Invocation, Outcome};
-    use crate::trace::{EventId, Place, codec};
+    use crate::trace::{EventId, EventKind, Place, codec};
 
     const VERDICT: &str = r#"{"verdict": "violated", "scenario": "calm", "seed": 18446744073709551615, "plants": ["a", "b"],
         "at_nanoseconds": 5, "message": "m", "property": "p", "faults": {"kill": 2}, "digest": null}"#;

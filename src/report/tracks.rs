@@ -7,8 +7,8 @@ use std::collections::BTreeMap;
 
 use crate::raft::note::Note;
 use crate::raft::view::RoleKind;
-use crate::trace::phrase::{self, Fetch, NodeFault, SnapshotEvent};
-use crate::trace::{Event, EventKind, Place, voter_phrase};
+use crate::trace::typed::{Api, Fault, Kind, NodeFault, SnapshotEvent, State, TypedEvent, Voters};
+use crate::trace::{Event, Place};
 
 /// Something that a node has at every moment.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -74,6 +74,11 @@ pub type Track = Vec<(usize, i64)>;
 
 /// The tracks of all nodes that a trace names.
 pub fn tracks(events: &[Event]) -> BTreeMap<u32, BTreeMap<Field, Track>> {
+    of(&TypedEvent::all(events))
+}
+
+/// The same from typed events.
+pub(crate) fn of(events: &[TypedEvent<'_>]) -> BTreeMap<u32, BTreeMap<Field, Track>> {
     let mut tracks = Tracks::default();
     for (row, event) in events.iter().enumerate() {
         match event.place {
@@ -86,12 +91,13 @@ pub fn tracks(events: &[Event]) -> BTreeMap<u32, BTreeMap<Field, Track>> {
 }
 
 /// The voters that a node has over time, as one bit for each node; -1 while it is down. [`Field`] is released, and has none for them.
-pub(crate) fn voter_track(events: &[Event], node: u32) -> Track {
-    let bits = |voters: Vec<u32>| voters.iter().fold(0, |bits, voter| bits | 1i64.checked_shl(*voter).unwrap_or(0));
+pub(crate) fn voter_track(events: &[TypedEvent<'_>], node: u32) -> Track {
+    let bits =
+        |voters: &Voters| voters.nodes.iter().fold(0, |bits, voter| bits | 1i64.checked_shl(*voter).unwrap_or(0));
     let mut track = Track::new();
     for (row, event) in events.iter().enumerate().filter(|(_, event)| event.place == Place::Node(node)) {
-        let is_end = matches!(event.kind, EventKind::Down { .. }) && !track.is_empty();
-        let value = voter_phrase::voters_of(&event.kind).map(|(voters, _)| bits(voters)).or(is_end.then_some(-1));
+        let is_end = matches!(event.kind, Kind::Down { .. }) && !track.is_empty();
+        let value = event.kind.voters().map(bits).or(is_end.then_some(-1));
         track.extend(value.map(|value| (row, value)));
     }
     track
@@ -103,19 +109,19 @@ struct Tracks {
 }
 
 impl Tracks {
-    fn on_node(&mut self, row: usize, node: u32, kind: &EventKind) {
+    fn on_node(&mut self, row: usize, node: u32, kind: &Kind<'_>) {
         let mut set = |field, value| self.set(row, node, field, value);
         match kind {
-            EventKind::Started { what, .. } => {
+            Kind::Started { log_end, .. } => {
                 for (field, value) in [(Field::Role, STARTING), (Field::Leader, -1), (Field::HighWatermark, -1)] {
                     set(field, value);
                 }
                 // Another core than ours tells it later.
-                if let Some(end) = phrase::log_end_at_start(what) {
+                if let Some(end) = log_end {
                     set(Field::End, end.0 as i64);
                 }
             }
-            EventKind::Down { .. } => {
+            Kind::Down { .. } => {
                 for (field, value) in [(Field::Role, DOWN), (Field::Leader, -1), (Field::Paused, 0)] {
                     set(field, value);
                 }
@@ -123,19 +129,17 @@ impl Tracks {
                     set(field, if field == Field::Recovering { 0 } else { -1 });
                 }
             }
-            EventKind::State { what } if what == phrase::READY => set(Field::Role, READY),
-            EventKind::State { what } if what == phrase::IDLE => set(Field::Role, IDLE),
-            EventKind::State { what } => {
-                let installed = SnapshotEvent::of(kind).filter(|(event, _)| *event == SnapshotEvent::Installed);
-                if let Some(end) = phrase::log_end_in_state(what).or(installed.map(|(_, end)| end)) {
-                    set(Field::End, end.0 as i64);
+            Kind::State { state, .. } => match state {
+                State::Ready => set(Field::Role, READY),
+                State::Idle => set(Field::Role, IDLE),
+                State::Role { log_end: Some(end) } | State::Snapshot(SnapshotEvent::Installed, end) => {
+                    set(Field::End, end.0 as i64)
                 }
-                if let Some((_, Some(offset))) = voter_phrase::voters_of(kind) {
-                    self.reaches(row, node, offset.0 as i64 + 1);
-                }
-            }
-            EventKind::Sent { what, .. } => self.on_fetch(row, node, what),
-            EventKind::Note(note) => self.on_note(row, node, note),
+                State::Voters(Voters { offset: Some(offset), .. }) => self.reaches(row, node, offset.0 as i64 + 1),
+                _ => {}
+            },
+            Kind::Sent { message, .. } => self.on_sent(row, node, message.api),
+            Kind::Note(note) => self.on_note(row, node, note),
             _ => {}
         }
     }
@@ -166,21 +170,21 @@ impl Tracks {
     }
 
     /// A follower asks from its end on, `Fetch@4 98@4`; a leader's answer ends at or below its own, `Fetch@4 98..99 hw=98`.
-    fn on_fetch(&mut self, row: usize, node: u32, what: &str) {
-        match Fetch::parse(what) {
-            Some(Fetch::Request { from: Some(end) }) => self.set(row, node, Field::End, end.0 as i64),
-            Some(Fetch::Response { end: Some(end) }) if self.last(node, Field::Role) == RoleKind::Leader as i64 => {
+    fn on_sent(&mut self, row: usize, node: u32, api: Api) {
+        match api {
+            Api::FetchRequest { from: Some(end) } => self.set(row, node, Field::End, end.0 as i64),
+            Api::FetchResponse { end: Some(end) } if self.last(node, Field::Role) == RoleKind::Leader as i64 => {
                 self.reaches(row, node, end.0 as i64);
             }
             _ => {}
         }
     }
 
-    fn on_world(&mut self, row: usize, kind: &EventKind) {
-        let EventKind::Fault { what, .. } = kind else { return };
-        match NodeFault::parse(what) {
-            Some((node, NodeFault::Pause)) => self.set(row, node, Field::Paused, 1),
-            Some((node, NodeFault::PauseEnd)) => self.set(row, node, Field::Paused, 0),
+    fn on_world(&mut self, row: usize, kind: &Kind<'_>) {
+        let Kind::Fault(Fault { node: Some(node), effect: Some(effect), .. }) = *kind else { return };
+        match effect {
+            NodeFault::Pause => self.set(row, node, Field::Paused, 1),
+            NodeFault::PauseEnd => self.set(row, node, Field::Paused, 0),
             _ => {}
         }
     }
@@ -212,7 +216,7 @@ mod tests {
     use super::*;
     use crate::ids::{Epoch, Offset, ReplicaId};
     use crate::time::Instant;
-    use crate::trace::EventId;
+    use crate::trace::{EventId, EventKind};
 
     fn events(kinds: Vec<(Place, EventKind)>) -> Vec<Event> {
         let event = |(id, (place, kind))| Event { id: EventId(id), cause: None, at: Instant(id), place, kind };

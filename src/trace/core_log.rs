@@ -58,6 +58,13 @@ impl CoreLog {
 }
 
 impl LogLine {
+    /// Whether its level is that of a warning, or higher. Each core spells its levels in its own way.
+    pub(crate) fn is_warning(&self) -> bool {
+        let is_level =
+            |level: &&str| self.text.get(..level.len()).is_some_and(|first| first.eq_ignore_ascii_case(level));
+        ["WARN", "ERROR", "FATAL"].iter().any(is_level)
+    }
+
     fn parse(line: &str) -> Option<LogLine> {
         let (at, rest) = line.split_once(" n")?;
         let (node, rest) = rest.split_once(" #")?;

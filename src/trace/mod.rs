@@ -2,19 +2,20 @@
 //!
 //! A trace is a list of [`Event`]s, ascending by number. Every event but the first ones names its cause, so that a reader
 //! can walk back from a violation to its beginnings ([`timeline`]). A sweep keeps only digests, and runs a failing seed
-//! again to record its trace. `states` has the logs of the nodes beside the events. `phrase` writes and parses the texts of
-//! events from which reports take facts.
+//! again to record its trace. `states` has the logs of the nodes beside the events. Most events are stored as sentences.
+//! `phrase` writes and parses them, and reports match on the `typed` events that it gives.
 
 pub mod codec;
 pub(crate) mod core_log;
-pub(crate) mod entry_phrase;
 pub(crate) mod operations;
 pub(crate) mod packed;
 pub(crate) mod phrase;
 pub(crate) mod states;
 pub mod timeline;
-pub(crate) mod voter_phrase;
+pub(crate) mod typed;
 pub mod words;
+
+pub(crate) use phrase::{entries as entry_phrase, voters as voter_phrase};
 
 use crate::history::Operation;
 use crate::raft::note::Note;

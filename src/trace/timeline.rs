@@ -7,7 +7,7 @@ use serde::Serialize;
 
 use crate::plain;
 use crate::trace::operations::LaterOperations;
-use crate::trace::phrase::SegmentOp;
+use crate::trace::typed::{DiskChange, Kind, TypedEvent};
 use crate::trace::{Event, EventKind, Place, words};
 
 /// Columns of a terminal that a timeline fills at most.
@@ -25,7 +25,7 @@ pub fn last_causes(events: &[Event], count: usize) -> String {
     let Some(last) = events.iter().rposition(is_violation).or(events.len().checked_sub(1)) else {
         return String::new();
     };
-    table(&causes(events, last, count))
+    table(&causes(&TypedEvent::all(events), last, count))
 }
 
 /// One event, one line: `12.345s  n1  note: high watermark 7`.
@@ -122,7 +122,7 @@ pub fn kind(kind: &EventKind) -> &'static str {
 
 /// The rows of the causes of the event `last`, the nearest first, without routine disk operations. A disk operation that is
 /// the direct cause stays, because the violation was found in what it did.
-pub(crate) fn chain(events: &[Event], last: usize) -> impl Iterator<Item = usize> {
+pub(crate) fn chain(events: &[TypedEvent<'_>], last: usize) -> impl Iterator<Item = usize> {
     let cause = move |&row: &usize| {
         let found = events.binary_search_by_key(&events[row].cause?, |event| event.id).ok();
         // An altered trace may name a later event as the cause.
@@ -133,12 +133,11 @@ pub(crate) fn chain(events: &[Event], last: usize) -> impl Iterator<Item = usize
 }
 
 /// Whether an event is a disk operation that does not shorten the log.
-fn is_routine_disk(kind: &EventKind) -> bool {
-    let shortens = |what: &str| matches!(SegmentOp::parse(what), Some(SegmentOp::Truncate | SegmentOp::Remove));
-    matches!(kind, EventKind::Disk { what } if !shortens(what))
+fn is_routine_disk(kind: &Kind<'_>) -> bool {
+    matches!(kind, Kind::Disk { change, .. } if *change != DiskChange::LogShortened)
 }
 
-fn causes(events: &[Event], last: usize, count: usize) -> Vec<&Event> {
+fn causes<'e>(events: &[TypedEvent<'e>], last: usize, count: usize) -> Vec<&'e Event> {
     let mut chosen: BTreeSet<usize> = chain(events, last).take(count.saturating_sub(1)).chain([last]).collect();
     let places: BTreeSet<Place> = chosen.iter().map(|&row| events[row].place).collect();
     for (row, event) in events[..last].iter().enumerate().rev() {
@@ -149,7 +148,7 @@ fn causes(events: &[Event], last: usize, count: usize) -> Vec<&Event> {
             chosen.insert(row);
         }
     }
-    chosen.into_iter().map(|row| &events[row]).collect()
+    chosen.into_iter().map(|row| events[row].stored).collect()
 }
 
 /// These events, in one column per node or client.

@@ -17,6 +17,15 @@ pub fn place(place: Place) -> String {
     }
 }
 
+/// The node or client with this name.
+pub(super) fn parse_place(name: &str) -> Option<Place> {
+    match name.split_at_checked(1)? {
+        ("n", node) => node.parse().ok().map(Place::Node),
+        ("c", client) => client.parse().ok().map(Place::Client),
+        _ => None,
+    }
+}
+
 /// An event in words, without its time and place.
 pub fn event(event: &Event) -> String {
     match &event.kind {

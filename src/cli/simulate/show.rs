@@ -26,7 +26,7 @@ use crate::sim::monitor::coverage::{
     RUN_WITH_CHANGE, RUN_WITH_CHANGE_AND_CLEANING, RUN_WITH_FETCH, SNAPSHOT, STOPPED_BEFORE, VOTERS, VoterMark,
 };
 use crate::trace::core_log;
-use crate::trace::phrase::SnapshotEvent;
+use crate::trace::typed::SnapshotEvent;
 use crate::usage::{cpu_time, peak_rss_bytes};
 
 /// The properties that a core leaves unjudged: a line for all that lack the same, and one for those that cannot apply.

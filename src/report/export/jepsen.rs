@@ -19,7 +19,8 @@ use std::fmt::Write;
 
 use crate::history::{Completion, Invocation, Outcome, value};
 use crate::report::export::processes::{OperationEvent, Processes, Step};
-use crate::trace::{Event, EventKind};
+use crate::trace::Event;
+use crate::trace::typed::{Fault, Kind, TypedEvent};
 
 /// The history of a trace.
 pub fn export(events: &[Event]) -> String {
@@ -27,16 +28,19 @@ pub fn export(events: &[Event]) -> String {
     lines.add(0, ":type :info, :process :nemesis, :f :kraftbed-history, :value 1");
     let mut processes = Processes::new(events);
     for event in events {
-        match (&event.kind, processes.step(event)) {
+        match (TypedEvent::of(event).kind, processes.step(event)) {
             (_, Some(step)) => {
                 lines.add(event.at.0, &of_client(&step));
                 if let Some(refuted) = refuted(&step, &mut processes) {
                     refuted.iter().for_each(|told| lines.add(event.at.0, told));
                 }
             }
-            (EventKind::Fault { kind, what }, None) => {
+            (Kind::Fault(Fault { kind, text: what, .. }), None) => {
                 let f = kind.map_or("script".to_owned(), |kind| kind.name().replace('_', "-"));
-                lines.add(event.at.0, &format!(":type :info, :process :nemesis, :f :{f}, :value {}", text(what)));
+                lines.add(
+                    event.at.0,
+                    &format!(":type :info, :process :nemesis, :f :{f}, :value {}", text(&what.to_string())),
+                );
             }
             _ => {}
         }

@@ -20,9 +20,8 @@ use crate::report::tracks::{self, Field};
 use crate::sort::Sort;
 use crate::time::Instant;
 use crate::trace::core_log::LogLine;
-use crate::trace::phrase::SnapshotEvent;
-use crate::trace::voter_phrase;
-use crate::trace::{Event, EventId, EventKind, Place, timeline, words};
+use crate::trace::typed::{Kind, TypedEvent};
+use crate::trace::{Event, EventId, Place, words};
 
 /// The trace events of a trace.
 pub fn export(events: &[Event]) -> String {
@@ -31,11 +30,12 @@ pub fn export(events: &[Event]) -> String {
 
 /// The same, with a track for the log lines of each node that has any.
 pub(crate) fn export_with_log(events: &[Event], log: &[LogLine]) -> String {
-    let is_arrival = |event: &&Event| matches!(event.kind, EventKind::Received { .. });
+    let mut processes = Processes::new(events);
+    let events = &TypedEvent::all(events);
+    let is_arrival = |event: &&TypedEvent<'_>| matches!(event.kind, Kind::Received { .. });
     let arrived = events.iter().filter(is_arrival).filter_map(|event| event.cause).collect();
     let mut tracks = Tracks { out: Vec::new(), roles: BTreeMap::new(), under_way: BTreeMap::new(), arrived };
     tracks.name_all(events);
-    let mut processes = Processes::new(events);
     for event in events {
         tracks.add(event, &mut processes);
     }
@@ -113,7 +113,7 @@ struct Tracks {
 }
 
 impl Tracks {
-    fn name_all(&mut self, events: &[Event]) {
+    fn name_all(&mut self, events: &[TypedEvent<'_>]) {
         let mut places: Vec<Place> = events.iter().map(|event| event.place).collect();
         places.sort_stable();
         places.dedup();
@@ -127,22 +127,22 @@ impl Tracks {
         }
     }
 
-    fn add(&mut self, event: &Event, processes: &mut Processes) {
+    fn add(&mut self, event: &TypedEvent<'_>, processes: &mut Processes) {
         let what = words::event(event);
         match &event.kind {
-            kind if SnapshotEvent::of(kind).is_some() || voter_phrase::is_any(kind) => self.moment(event, DISK, &what),
+            Kind::State { state, .. } if state.is_notable() => self.moment(event, DISK, &what),
             // `add_counters` shows the states of nodes.
-            EventKind::Tick | EventKind::State { .. } => {}
-            EventKind::Sent { .. } if !self.arrived.contains(&event.id) => {
+            Kind::Tick | Kind::State { .. } => {}
+            Kind::Sent { .. } if !self.arrived.contains(&event.id) => {
                 self.moment(event, NETWORK, &format!("{what}  (did not arrive)"));
             }
-            EventKind::Sent { to, .. } => {
+            Kind::Sent { to, .. } => {
                 self.moment(event, NETWORK, &what);
                 let id = More::named(("message", event.id.0));
                 self.raw(event.place, NETWORK, "s", event.at, "message", id);
                 self.begin(event, ("message", event.id.0), &format!("→ {}", words::place(*to)));
             }
-            EventKind::Received { .. } => {
+            Kind::Received { .. } => {
                 self.moment(event, NETWORK, &what);
                 if let Some(EventId(sent)) = event.cause {
                     let id = More { bp: Some("e"), ..More::named(("message", sent)) };
@@ -150,21 +150,21 @@ impl Tracks {
                     self.end(event.at, ("message", sent), None);
                 }
             }
-            EventKind::Lost { .. } => self.moment(event, NETWORK, &what),
-            EventKind::Disk { .. } => self.moment(event, DISK, &what),
-            EventKind::Fault { .. } | EventKind::Violated { .. } => {
-                let scope = More { s: Some("g"), cat: Some(timeline::kind(&event.kind)), ..More::default() };
+            Kind::Lost { .. } => self.moment(event, NETWORK, &what),
+            Kind::Disk { .. } => self.moment(event, DISK, &what),
+            Kind::Fault(_) | Kind::Violated(_) => {
+                let scope = More { s: Some("g"), cat: Some(event.kind_name()), ..More::default() };
                 self.raw(event.place, 0, "i", event.at, &what, scope);
             }
-            EventKind::Note(note) => {
+            Kind::Note(note) => {
                 self.moment(event, ROLE, &what);
                 if let Note::Became { role, epoch, .. } = note {
                     self.role(event, format!("{} of epoch {epoch}", role.name()));
                 }
             }
-            EventKind::Started { .. } => self.role(event, "starting".to_owned()),
-            EventKind::Down { .. } => self.role(event, what),
-            EventKind::Operation { index, .. } => {
+            Kind::Started { .. } => self.role(event, "starting".to_owned()),
+            Kind::Down { .. } => self.role(event, what),
+            Kind::Operation { index, .. } => {
                 let moment = processes.step(event).map(|step| step.moment);
                 let id = ("operation", *index as u64);
                 match moment {
@@ -210,8 +210,8 @@ impl Tracks {
     }
 
     /// The counters of each node, as far as the trace shows them.
-    fn add_counters(&mut self, events: &[Event]) {
-        for (node, fields) in tracks::tracks(events) {
+    fn add_counters(&mut self, events: &[TypedEvent<'_>]) {
+        for (node, fields) in tracks::of(events) {
             for (field, name) in COUNTERS {
                 for &(row, value) in fields.get(&field).into_iter().flatten() {
                     // -1 is unknown.

@@ -21,7 +21,8 @@ use crate::raft::view::RoleKind;
 use crate::report::export::processes::{OperationEvent, Processes};
 use crate::report::schema::compact;
 use crate::time::Instant;
-use crate::trace::{Event, EventKind, Place, words};
+use crate::trace::typed::{Kind, TypedEvent};
+use crate::trace::{Event, Place, words};
 
 /// The history of a trace.
 pub fn export(events: &[Event]) -> String {
@@ -121,8 +122,8 @@ fn calls_and_returns(events: &[Event], end: Instant) -> Vec<Line<'_>> {
 
 /// The number of an operation that did not happen, where an event says so.
 fn failed(event: &Event) -> Option<usize> {
-    match &event.kind {
-        EventKind::Operation { index, operation } if operation.outcome == Outcome::Failed => Some(*index),
+    match TypedEvent::of(event).kind {
+        Kind::Operation { index, operation } if operation.outcome == Outcome::Failed => Some(index),
         _ => None,
     }
 }
@@ -168,16 +169,16 @@ fn annotations(events: &[Event], end: Instant) -> Vec<Annotation> {
     let mut out = Vec::new();
     let mut spans: BTreeMap<Place, (Instant, String)> = BTreeMap::new();
     for event in events {
-        let begun = match &event.kind {
-            EventKind::Fault { .. } => {
+        let begun = match TypedEvent::of(event).kind {
+            Kind::Fault(_) => {
                 out.push(annotation("faults", event.at, event.at, &words::event(event)));
                 continue;
             }
-            EventKind::Note(Note::Became { role, epoch, .. }) => {
+            Kind::Note(Note::Became { role, epoch, .. }) => {
                 (*role == RoleKind::Leader).then(|| format!("leader of epoch {epoch}"))
             }
-            EventKind::Down { what } => Some(format!("down: {what}")),
-            EventKind::Started { .. } => None,
+            Kind::Down { .. } => Some(words::event(event)),
+            Kind::Started { .. } => None,
             _ => continue,
         };
         if let Some((since, what)) = spans.remove(&event.place) {

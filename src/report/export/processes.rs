@@ -7,7 +7,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::history::{ClientId, Completion, Invocation, Operation, Outcome};
-use crate::trace::{Event, EventKind};
+use crate::trace::Event;
+use crate::trace::typed::{Kind, TypedEvent};
 
 pub use crate::compat::report::export_processes::*;
 
@@ -48,7 +49,7 @@ impl Processes {
     pub fn new(events: &[Event]) -> Processes {
         let mut processes = Processes::default();
         for event in events {
-            if let EventKind::Operation { operation, .. } = &event.kind {
+            if let Kind::Operation { operation, .. } = TypedEvent::of(event).kind {
                 let client = operation.client;
                 processes.idle.entry(client).or_default().insert(client.0 as usize);
                 processes.next = processes.next.max(client.0 as usize + 1);
@@ -59,8 +60,7 @@ impl Processes {
 
     /// The step of an operation that an event stands for, if any. Events must be given in their order.
     pub fn step<'a>(&mut self, event: &'a Event) -> Option<Step<'a>> {
-        let EventKind::Operation { index, operation } = &event.kind else { return None };
-        let index = *index;
+        let Kind::Operation { index, operation } = TypedEvent::of(event).kind else { return None };
         let idle = self.idle.entry(operation.client).or_default();
         if let Some(process) = self.busy.remove(&index) {
             // A write with an impossible answer may still happen, as one without an answer.
@@ -69,7 +69,11 @@ impl Processes {
                 (Outcome::Ok(told), Invocation::Put { .. } | Invocation::Cas { .. }) => {
                     matches!(told, Completion::Put { .. } | Completion::Compared { .. })
                 }
-                _ => true,
+                (
+                    Outcome::Ok(_),
+                    Invocation::Append { .. } | Invocation::Tail | Invocation::Read { .. } | Invocation::Get { .. },
+                )
+                | (Outcome::Failed, _) => true,
             };
             if is_over {
                 idle.insert(process);

@@ -18,23 +18,22 @@
 use std::collections::BTreeMap;
 use std::fmt::Write;
 
-use crate::trace::phrase::SnapshotEvent;
-use crate::trace::voter_phrase;
-use crate::trace::{Event, EventId, EventKind, Place, words};
+use crate::trace::typed::{Kind, TypedEvent};
+use crate::trace::{Event, EventId, Place, words};
 
 /// A vector clock.
 type Clock = BTreeMap<Place, u64>;
 
 /// The log of a trace.
 pub fn export(events: &[Event]) -> String {
-    let is_violation = |event: &Event| matches!(event.kind, EventKind::Violated { .. });
+    let events = TypedEvent::all(events);
+    let is_violation = |event: &TypedEvent<'_>| matches!(event.kind, Kind::Violated(_));
     let end = events.iter().rposition(is_violation).map_or(events.len(), |last| last + 1);
-    let is_hidden = |kind| {
-        matches!(kind, &EventKind::Tick | EventKind::State { .. })
-            && SnapshotEvent::of(kind).is_none()
-            && !voter_phrase::is_any(kind)
+    let is_hidden = |kind: &Kind<'_>| match kind {
+        Kind::State { state, .. } => !state.is_notable(),
+        other => *other == Kind::Tick,
     };
-    let shown: Vec<&Event> = events[..end].iter().filter(|event| !is_hidden(&event.kind)).collect();
+    let shown: Vec<_> = events[..end].iter().filter(|event| !is_hidden(&event.kind)).collect();
     let cut = shown.len().saturating_sub(EVENTS_MAX);
     let mut log = Log { text: format!("{PARSER}\n\n"), ..Log::default() };
     if cut > 0 {

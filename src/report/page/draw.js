@@ -277,8 +277,7 @@ const Draw = (() => {
       if (isFaint) continue
       triangle(x, lane.top + 9, View.isFolded ? 4 : 5, colours.fault)
       if (Story.stepAt.has(row)) continue
-      const words = Run.words(row).replace(/^(fault \w+|script): /, '')
-      const text = View.isFolded || !isFew ? words.replace(/( for \d|: ).*/, '') : words
+      const text = View.isFolded || !isFew ? Run.shortLabel(row) : Run.label(row)
       const spots = [{ x: x - 4, y: lane.top + 23, room: 400, mayCut: true, slides: true }]
       Labels.add({ rank: RANK.fault - weight / 4, text, colour: colours.fault, back: colours.ground, spots })
     }
@@ -401,7 +400,7 @@ const Draw = (() => {
     const lane = of[Run.place[row]]
     if (lane === null || lane.kind !== 'node') return
     const kind = Run.kind[row]
-    const text = Run.words(row).replace(/^note: /, '').replaceAll('__cluster_metadata-0/', '').replace(/^(VIOLATED \w+): .*/, '$1')
+    const text = Run.label(row).replaceAll('__cluster_metadata-0/', '')
     const [x, y] = [px(row), lane.middle + (isImportant(kind) ? -13 : 17)]
     const rank = isRoutine(kind) ? RANK.message : kind === K.note || kind === K.state ? RANK.change + 0.5 : RANK.change
     const look = kind === K.violated ? { colour: colours.bad, size: 12, weight: 700 } : { colour: isImportant(kind) ? colours.text : colours.dim }

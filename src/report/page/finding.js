@@ -97,13 +97,9 @@ const Finding = (() => {
 
   function besides() {
     const notes = byId('notes')
-    const REMEDY = 'correct behaviour: '
+    if (finding.remedy !== null) byId('remedy').append(element('b', '', 'Correct behaviour: '), finding.remedy)
+    byId('remedy').hidden = finding.remedy === null
     for (const [text, row] of finding.notes) {
-      if (text.startsWith(REMEDY)) {
-        byId('remedy').append(element('b', '', 'Correct behaviour: '), text.slice(REMEDY.length))
-        byId('remedy').hidden = false
-        continue
-      }
       const item = element('li')
       item.append(row === null ? element('span', '', text) : jump(row, text))
       notes.append(item)

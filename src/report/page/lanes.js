@@ -163,12 +163,11 @@ const Lanes = (() => {
     return colours[name === 'prospective' ? 'candidate' : name === 'ready' ? 'follower' : name] ?? colours.unattached
   }
 
-  // What a message is about decides its colour; told once for each text.
-  const ABOUT = [[/^(Pre)?Vote@/, 'vote'], [/^(Fetch(Snapshot|@)|Append@)/, 'fetch'], [/^(Begin|End)QuorumEpoch/, 'epoch']]
-  const about = Run.texts.map(text => ABOUT.find(([pattern]) => pattern.test(text))?.[1] ?? '')
+  // What a message is about decides its colour.
+  const COLOURS = { [Run.S.preVote]: 'vote', [Run.S.vote]: 'vote', [Run.S.replication]: 'fetch', [Run.S.epoch]: 'epoch' }
   function messageColour(row) {
-    const found = about[Run.text[row]]
-    if (found !== '') return colours[found]
+    const found = COLOURS[Run.subkind[row]]
+    if (found !== undefined) return colours[found]
     const isClients = !Nodes.of.has(Run.place[row]) || (Run.peer[row] >= 0 && !Nodes.of.has(Run.peer[row]))
     return colours[isClients ? 'client' : 'other']
   }

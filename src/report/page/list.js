@@ -89,7 +89,7 @@ const List = (() => {
     return [kind, `#${row}`, Run.exact[row], Run.place[row], Run.words(row)]
   }
 
-  const ofLog = ({ at, place, text }) => [/^(WARN|ERROR|FATAL)/i.test(text) ? ' log warns' : ' log', 'log', at, place, text]
+  const ofLog = ({ at, place, text, warns }) => [warns ? ' log warns' : ' log', 'log', at, place, text]
 
   list.addEventListener('scroll', () => {
     if (list.scrollTop === revealed) return

@@ -6,6 +6,7 @@ const Run = (() => {
   const n = data.at.length
   const { places, kinds, texts, roles } = data
   const kind = Uint8Array.from(data.kind)
+  const subkind = Uint8Array.from(data.subkind)
   const place = Uint32Array.from(data.place)
   const text = Uint32Array.from(data.text)
   const peer = Int32Array.from(data.peer, number => number - 1)
@@ -20,9 +21,10 @@ const Run = (() => {
     at[row] = Number(now - origin)
   }
   for (const [row, time] of data.early ?? []) exact[row] = BigInt(time)
-  for (const column of ['at', 'kind', 'place', 'text', 'peer', 'cause']) data[column] = null
+  for (const column of ['at', 'kind', 'subkind', 'place', 'text', 'peer', 'cause']) data[column] = null
 
   const K = Object.fromEntries(kinds.map((name, index) => [name, index]))
+  const S = Object.fromEntries(data.subkinds.map((name, index) => [name, index]))
   const arrives = new Int32Array(n).fill(-1)
   const isRepeated = new Uint8Array(n)
   for (let row = 0; row < n; row++) {
@@ -74,6 +76,10 @@ const Run = (() => {
     }
   }
 
+  // The words of an event in the diagram, and those where there is little room.
+  const label = row => data.labels[text[row]] ?? words(row)
+  const shortLabel = row => data.shortLabels[text[row]] ?? data.labels[text[row]] ?? texts[text[row]]
+
   // Some histories know no times, only the line of the file in which an event stands, or its place among all events.
   const unit = { lines: 'line', events: 'event' }[data.clock]
   const isUntimed = unit !== undefined
@@ -99,7 +105,7 @@ const Run = (() => {
 
   // A disk operation is routine unless the finding names it, or it shortens the log.
   const named = new Set(data.finding.causes)
-  const isRoutineDisk = row => kind[row] === K.disk && !named.has(row) && !/^disk (truncate|remove) .*\.log( |$)/.test(texts[text[row]])
+  const isRoutineDisk = row => kind[row] === K.disk && !named.has(row) && subkind[row] !== S.logShortened
 
   // Compares two places by their names: `c2` comes before `c10`.
   const collator = new Intl.Collator('en', { numeric: true })
@@ -108,10 +114,10 @@ const Run = (() => {
   const effects = row => caused.subarray(first[row], first[row + 1])
   const operations = data.operations.map(([of, said, ending, invoke, end]) => ({ place: of, text: said, ending, invoke, end }))
   // The lines of a core's own log are no events, so they have no rows. Each follows the row `after`.
-  const log = (data.log ?? []).map(([after, time, of, said]) => ({ after, at: BigInt(time), place: of, text: said }))
+  const log = (data.log ?? []).map(([after, time, of, said, warns]) => ({ after, at: BigInt(time), place: of, text: said, warns }))
   return {
-    log, n, at, place, kind, text, peer, cause, arrives, isRepeated, isLost, effects, slow, violations, faults, operations,
-    places, kinds, texts, roles, K, words, time, timeOf, exact, lowerBound, byName, isRoutineDisk,
+    log, n, at, place, kind, subkind, text, peer, cause, arrives, isRepeated, isLost, effects, slow, violations, faults, operations,
+    places, kinds, texts, roles, K, S, words, label, shortLabel, time, timeOf, exact, lowerBound, byName, isRoutineDisk,
     isRecorded, isUntimed, title: data.title, finding: data.finding, facts: data.facts, tracks: data.tracks, logs: data.logs, waits: data.waits,
     end, origin,
   }

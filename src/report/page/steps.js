@@ -81,8 +81,7 @@ const Steps = (() => {
     const isClear = (at, gap) => Lanes.lanes.every(lane => lane.height === 0 || Math.abs(lane.middle - at) > gap)
     const along = [0.5, 0.6, 0.4, 0.7, 0.3, 0.8, 0.2, 0.85, 0.15].map(share => ({ x: x + (endX - x) * share, y: y + (endY - y) * share, side: 0.5, room: 220 }))
     const spots = [34, 16].flatMap(gap => along.filter(spot => isClear(spot.y, gap)))
-    const text = Run.texts[Run.text[row]].replace(/^answer to [^:]*/, 'answer')
-    Labels.add({ rank: RANK.message, text, colour: Lanes.messageColour(row), back: colours.ground, spots })
+    Labels.add({ rank: RANK.message, text: Run.shortLabel(row), colour: Lanes.messageColour(row), back: colours.ground, spots })
   }
 
   const duration = nanoseconds => (nanoseconds < 1e9 ? `${Math.round(nanoseconds / 1e6)} ms` : `${(nanoseconds / 1e9).toFixed(1)} s`)

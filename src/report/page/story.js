@@ -2,21 +2,17 @@
 // The story of a failure: its numbered steps, the messages between them, and a scale that gives each step its own room.
 
 const Story = (() => {
-  const { K, finding } = Run
+  const { K, S, finding } = Run
   // The distance of two steps on the scale. It is large because the address of the page keeps whole numbers.
   const UNIT = 1e9
   // Before the first step and after the last one, so many events take the room of one step.
   const ROWS_OUTSIDE = 24
-  // Faults of single messages, connections and syncs, of which a run has hundreds.
-  const FREQUENT = /^fault (jitter|drop|duplicate|reorder|reset|stall|slow_sync):/
-  const isFrequent = Run.texts.map(text => FREQUENT.test(text))
 
   const steps = finding.causes.map((row, index) => {
-    const said = finding.words[index] || Run.words(row).replace(/^(note|script|fault \w+): /, '').replace(/^(VIOLATED \w+): .*/s, '$1')
     const times = finding.times[index] > 1 ? `, ${finding.times[index]} times in a row` : ''
     // A fault that hits one node stands in the lane of this node.
-    const hit = Run.kind[row] === K.fault ? Run.places.indexOf(said.split(' ')[0]) : -1
-    const [place, words] = Nodes.of.has(hit) ? [hit, said.slice(said.indexOf(' ') + 1)] : [Run.place[row], said]
+    const hit = finding.hits[index]
+    const [place, words] = Nodes.of.has(hit?.[0]) ? hit : [Run.place[row], finding.words[index] || Run.label(row)]
     return { number: index + 1, row, place, words: words + times, isViolation: Run.kind[row] === K.violated }
   })
   const stepAt = new Map(steps.map(step => [step.row, step]))
@@ -31,7 +27,7 @@ const Story = (() => {
 
   // The response to a request for a vote that has arrived; -1 if there is none. It may have waited for the disk.
   function ballot(arrival) {
-    const isVote = row => Run.texts[Run.text[row]].startsWith('Vote@')
+    const isVote = row => Run.subkind[row] === S.vote
     const after = isVote(arrival) ? [...Run.effects(arrival)] : []
     for (const row of after) {
       if (Run.kind[row] === K.disk) after.push(...Run.effects(row))
@@ -62,7 +58,7 @@ const Story = (() => {
 
   // Whether the diagram shows an event while the other messages are folded.
   function has(row) {
-    if (Run.kind[row] === K.fault) return rows.has(row) || !isFrequent[Run.text[row]]
+    if (Run.kind[row] === K.fault) return rows.has(row) || Run.subkind[row] !== S.frequentFault
     return rows.has(row) || Run.kind[row] === K.down || Run.kind[row] === K.started
   }
 

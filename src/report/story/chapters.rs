@@ -6,7 +6,8 @@ use crate::report::story::past::{self, Past};
 use crate::report::story::subjects::{OF_TIGHT_BOUNDS, Subject};
 use crate::report::story::{Moment, Weight};
 use crate::report::story::{clients, elections, records, repeats};
-use crate::trace::{EventKind, Place, phrase, words};
+use crate::trace::typed::{Kind, SnapshotEvent, State};
+use crate::trace::{Place, words};
 
 pub use crate::compat::report::story_chapters::*;
 
@@ -37,28 +38,28 @@ pub fn of(past: &Past<'_>, subject: &Subject) -> Vec<Moment> {
 
 /// The message that led to the violation: the last one that arrived at its node before it.
 pub fn trigger(past: &Past<'_>) -> Option<Moment> {
-    let (row, (from, what)) = past.causes(past.last()).find_map(|row| Some((row, past.arrival(row)?)))?;
-    Some(Moment::essential(row, format!("gets from {}: {}", words::place(from), phrase::without_correlation(what))))
+    let (row, (from, message)) = past.causes(past.last()).find_map(|row| Some((row, past.arrival(row)?)))?;
+    Some(Moment::essential(row, format!("gets from {}: {}", words::place(from), message.without_correlation())))
 }
 
 /// The step in which the violation was seen: its input, what the node noted, and its only message. An answer to a client is left
 /// out, because the operation says more.
 pub(crate) fn last_step(past: &Past<'_>) -> Vec<Moment> {
-    let violation = &past.events[past.last()];
-    let is_at_node = |moment: &Moment| matches!(past.events[moment.row].place, Place::Node(_));
+    let violation = &past.trace[past.last()];
+    let is_at_node = |moment: &Moment| matches!(past.trace[moment.row].place, Place::Node(_));
     let mut told = trigger(past).filter(is_at_node).map_or(Vec::new(), |trigger| repeats::of(past, trigger));
     let Some(input) = past.cause(past.last()).filter(|_| matches!(violation.place, Place::Node(_))) else {
         return told;
     };
-    let own = || (input..past.last()).rev().filter(|&row| past.events[row].place == violation.place);
-    let is_sent = |row: &usize| matches!(past.events[*row].kind, EventKind::Sent { to: Place::Node(_), .. });
+    let own = || (input..past.last()).rev().filter(|&row| past.trace[row].place == violation.place);
+    let is_sent = |row: &usize| matches!(past.trace[*row].kind, Kind::Sent { to: Place::Node(_), .. });
     let sent = Vec::from_iter(own().filter(is_sent));
-    let is_shown = |row: &usize| match &past.events[*row].kind {
+    let is_shown = |row: &usize| match &past.trace[*row].kind {
         // An operation of the disk that only releases messages is routine.
-        EventKind::Disk { .. } => *row == input && sent.is_empty(),
-        EventKind::Tick | EventKind::Started { .. } => *row == input,
+        Kind::Disk { .. } => *row == input && sent.is_empty(),
+        Kind::Tick | Kind::Started { .. } => *row == input,
         // The trace does not say which of several messages was judged.
-        kind => matches!(kind, EventKind::Note(_)) || sent == [*row],
+        kind => matches!(kind, Kind::Note(_)) || sent == [*row],
     };
     let rows = own().filter(is_shown).take(STEP_EVENTS_MAX);
     told.extend(rows.map(|row| Moment::new(Weight::Helpful, row, in_words(past, row))));
@@ -67,13 +68,13 @@ pub(crate) fn last_step(past: &Past<'_>) -> Vec<Moment> {
 
 /// The last events that changed the accused node, or any node if none is accused.
 pub(crate) fn recent(past: &Past<'_>) -> Vec<Moment> {
-    let accused = past.events[past.last()].place;
+    let accused = past.trace[past.last()].place;
     let is_change = |row: &usize| {
-        let event = &past.events[*row];
+        let event = &past.trace[*row];
         let is_routine = match &event.kind {
-            EventKind::Note(note) => matches!(note, Note::HighWatermark { .. } | Note::StaleAnswer),
-            EventKind::State { .. } => phrase::SnapshotEvent::of(&event.kind).is_none(),
-            kind => !matches!(kind, EventKind::Started { .. } | EventKind::Down { .. }),
+            Kind::Note(note) => matches!(note, Note::HighWatermark { .. } | Note::StaleAnswer),
+            Kind::State { state, .. } => !matches!(state, State::Snapshot(..)),
+            kind => !matches!(kind, Kind::Started { .. } | Kind::Down { .. }),
         };
         !is_routine && (event.place == accused || !matches!(accused, Place::Node(_)))
     };
@@ -87,22 +88,22 @@ pub(crate) fn recent(past: &Past<'_>) -> Vec<Moment> {
 
 /// An event as a step of a story. A truncation of the log is told by its offsets.
 fn in_words(past: &Past<'_>, row: usize) -> String {
-    let event = &past.events[row];
+    let event = &past.trace[row];
     match (&event.kind, event.place) {
-        (EventKind::Sent { to, what }, _) => {
-            format!("sends {}: {}", words::place(*to), phrase::without_correlation(what))
+        (Kind::Sent { to, message }, _) => {
+            format!("sends {}: {}", words::place(*to), message.without_correlation())
         }
-        (EventKind::Started { what, .. }, place) => {
-            let end = past.events[..row].iter().rev().find_map(|earlier| match &earlier.kind {
-                EventKind::Down { what } if earlier.place == place => Some(what),
+        (Kind::Started { text, .. }, place) => {
+            let end = past.trace[..row].iter().rev().find_map(|earlier| match &earlier.kind {
+                Kind::Down { text, .. } if earlier.place == place => Some(text),
                 _ => None,
             });
-            end.map_or_else(|| words::what(event), |end| format!("starts again ({end}): {what}"))
+            end.map_or_else(|| words::what(event), |end| format!("starts again ({end}): {text}"))
         }
-        (EventKind::Tick, _) => "its timer fires".to_owned(),
-        (EventKind::Disk { what }, Place::Node(node)) => {
+        (Kind::Tick, _) => "its timer fires".to_owned(),
+        (Kind::Disk { text, .. }, Place::Node(node)) => {
             let cut = records::cut(past, node.into()).pop().filter(|cut| cut.row == row);
-            cut.map_or_else(|| format!("its disk completes `{what}`"), |cut| cut.what)
+            cut.map_or_else(|| format!("its disk completes `{text}`"), |cut| cut.what)
         }
         _ => words::what(event),
     }
@@ -110,27 +111,24 @@ fn in_words(past: &Past<'_>, row: usize) -> String {
 
 /// The violation itself, without its message, because the output begins with that.
 pub fn violation(past: &Past<'_>) -> Moment {
-    let what = match &past.events[past.last()].kind {
-        EventKind::Violated { property, .. } => format!("VIOLATED {property}"),
-        _ => unreachable!("a past ends with its violation"),
-    };
-    Moment::essential(past.last(), what)
+    Moment::essential(past.last(), format!("VIOLATED {}", past.violation().property))
 }
 
 /// The restarts of a node, its installs and its losses of data, between two of its moments.
 pub fn restarts(past: &Past<'_>, node: u32, (first, last): (usize, usize)) -> Vec<Moment> {
     let mut told = Vec::new();
-    let is_install = |kind| matches!(phrase::SnapshotEvent::of(kind), Some((phrase::SnapshotEvent::Installed, _)));
-    for (row, event) in past.events.iter().enumerate().take(last).skip(first) {
+    for (row, event) in past.trace.iter().enumerate().take(last).skip(first) {
         match &event.kind {
-            EventKind::Started { .. } if event.place == Place::Node(node) => {
+            Kind::Started { .. } if event.place == Place::Node(node) => {
                 told.push(Moment::new(Weight::Around, row, in_words(past, row)));
             }
-            EventKind::State { what } if event.place == Place::Node(node) && is_install(&event.kind) => {
-                told.push(Moment::new(Weight::Around, row, what.clone()));
+            Kind::State { state: State::Snapshot(SnapshotEvent::Installed, _), text }
+                if event.place == Place::Node(node) =>
+            {
+                told.push(Moment::new(Weight::Around, row, text.to_string()));
             }
-            EventKind::Fault { what, .. } if past::loses_data(what, node.into()) || phrase::is_stop(what, node) => {
-                told.push(Moment::new(Weight::Helpful, row, what.clone()));
+            Kind::Fault(fault) if fault.loses_data(node.into()) || fault.stops(node) => {
+                told.push(Moment::new(Weight::Helpful, row, fault.text.to_string()));
             }
             _ => {}
         }
@@ -141,14 +139,14 @@ pub fn restarts(past: &Past<'_>, node: u32, (first, last): (usize, usize)) -> Ve
 /// The stop between two file operations that ended the last process of the accused node, if one did. It is essential if the node
 /// has sent nothing since.
 pub(crate) fn last_stop(past: &Past<'_>) -> Option<Moment> {
-    let place @ Place::Node(node) = past.events[past.last()].place else { return None };
-    let is_stop = |kind: &EventKind| matches!(kind, EventKind::Fault { what, .. } if phrase::is_stop(what, node));
-    let row = past.events.iter().rposition(|event| is_stop(&event.kind))?;
-    let since = || past.events[row..].iter().filter(|event| event.place == place).map(|event| &event.kind);
-    let has_sent = since().any(|kind| matches!(kind, EventKind::Sent { .. }));
+    let place @ Place::Node(node) = past.trace[past.last()].place else { return None };
+    let is_stop = |kind: &Kind<'_>| matches!(kind, Kind::Fault(fault) if fault.stops(node));
+    let row = past.trace.iter().rposition(|event| is_stop(&event.kind))?;
+    let since = || past.trace[row..].iter().filter(|event| event.place == place).map(|event| &event.kind);
+    let has_sent = since().any(|kind| matches!(kind, Kind::Sent { .. }));
     let weight = if has_sent { Weight::Around } else { Weight::Essential };
-    let is_last = since().filter(|kind| matches!(kind, EventKind::Down { .. })).count() == 1;
-    is_last.then(|| Moment::new(weight, row, words::what(&past.events[row])))
+    let is_last = since().filter(|kind| matches!(kind, Kind::Down { .. })).count() == 1;
+    is_last.then(|| Moment::new(weight, row, words::what(&past.trace[row])))
 }
 
 /// The last faults of a run that misses a tight bound. Such a run has few faults, and the bound counts from the last one.
@@ -156,17 +154,17 @@ pub(crate) fn lasting_faults(past: &Past<'_>, details: &Details) -> Vec<Moment> 
     if !OF_TIGHT_BOUNDS.contains(&&*details.kind) {
         return Vec::new();
     }
-    let rows = (0..past.last()).rev().filter(|&row| matches!(past.events[row].kind, EventKind::Fault { .. }));
+    let rows = (0..past.last()).rev().filter(|&row| matches!(past.trace[row].kind, Kind::Fault(_)));
     rows.take(RECENT_EVENTS_MAX).map(|row| Moment::new(Weight::Helpful, row, in_words(past, row))).collect()
 }
 
 /// The last event of a node that was not a tick, and the last tick.
 fn idle(past: &Past<'_>, of: u64) -> Vec<Moment> {
-    let of_node = || past.events.iter().enumerate().filter(|(_, event)| past::is_node(event.place, of));
-    let Some((tick, _)) = of_node().rfind(|(_, event)| event.kind == EventKind::Tick) else { return Vec::new() };
-    let active = of_node().rfind(|&(row, event)| row < tick && event.kind != EventKind::Tick);
+    let of_node = || past.trace.iter().enumerate().filter(|(_, event)| past::is_node(event.place, of));
+    let Some((tick, _)) = of_node().rfind(|(_, event)| event.kind == Kind::Tick) else { return Vec::new() };
+    let active = of_node().rfind(|&(row, event)| row < tick && event.kind != Kind::Tick);
     let since = active.map_or(0, |(row, _)| row);
-    let ticks = of_node().filter(|&(row, event)| row > since && event.kind == EventKind::Tick).count();
+    let ticks = of_node().filter(|&(row, event)| row > since && event.kind == Kind::Tick).count();
     let last = active.map(|(row, event)| Moment::essential(row, words::event(event)));
     last.into_iter().chain([Moment::essential(tick, format!("has ticked {ticks} times since"))]).collect()
 }

@@ -9,40 +9,41 @@ use crate::report::story::records::{cut, record};
 use crate::report::story::{Moment, Weight, voters};
 use crate::report::tracks::{Field, STATES};
 use crate::scenario::FaultKind;
-use crate::trace::{Event, EventKind, Place, phrase, words};
+use crate::trace::typed::{Correlation, Fault, Kind, TypedEvent};
+use crate::trace::{Place, words};
 
 /// The question whose answer is wrong or late, the answer, and the notes that the asked node took in between.
 pub fn question(past: &Past<'_>) -> Vec<Moment> {
-    let arrival = past.causes(past.last()).find_map(|row| match past.events[row].kind {
-        EventKind::Received { from: Place::Node(node), .. } => Some((row, node)),
+    let arrival = past.causes(past.last()).find_map(|row| match past.trace[row].kind {
+        Kind::Received { from: Place::Node(node), .. } => Some((row, node)),
         _ => None,
     });
     let Some((arrived, node)) = arrival else { return Vec::new() };
     let answered = past.cause(arrived).unwrap_or(arrived);
-    let EventKind::Sent { what: answer, .. } = &past.events[answered].kind else { return Vec::new() };
-    let Some(correlation) = phrase::response_correlation(answer) else { return Vec::new() };
-    let client = past.events[arrived].place;
-    let is_question = |event: &Event| match &event.kind {
-        EventKind::Sent { to, what } => {
-            event.place == client && *to == Place::Node(node) && phrase::request_correlation(what) == Some(correlation)
+    let Kind::Sent { message: answer, .. } = &past.trace[answered].kind else { return Vec::new() };
+    let Some(Correlation::Response(id)) = answer.correlation else { return Vec::new() };
+    let client = past.trace[arrived].place;
+    let is_question = |event: &TypedEvent<'_>| match &event.kind {
+        Kind::Sent { to, message } => {
+            event.place == client && *to == Place::Node(node) && message.correlation == Some(Correlation::Request(id))
         }
         _ => false,
     };
-    let Some(asked) = past.events[..answered].iter().rposition(is_question) else { return Vec::new() };
+    let Some(asked) = past.trace[..answered].iter().rposition(is_question) else { return Vec::new() };
     let meanwhile = past.notes().filter(|(row, of, _)| (asked..=answered).contains(row) && *of == node);
     let mut told: Vec<Moment> =
         meanwhile.map(|(row, _, note)| Moment::new(Weight::Helpful, row, words::note(note))).collect();
-    told.push(Moment::essential(asked, words::event(&past.events[asked])));
-    let took = past.events[arrived].at.since(past.events[asked].at);
+    told.push(Moment::essential(asked, words::event(&past.trace[asked])));
+    let took = past.trace[arrived].at.since(past.trace[asked].at);
     told.push(Moment::essential(arrived, format!("is answered by {}, after {took:?}", state(past, node, answered))));
     told
 }
 
 /// The refusal of a request, the last time that the refusing node became leader, and the last time that its log diverged.
 pub fn refusal(past: &Past<'_>) -> Vec<Moment> {
-    let is_arrival = |row: &usize| matches!(past.events[*row].kind, EventKind::Received { .. });
+    let is_arrival = |row: &usize| matches!(past.trace[*row].kind, Kind::Received { .. });
     let Some(row) = past.causes(past.last()).find(is_arrival) else { return Vec::new() };
-    let EventKind::Received { from: Place::Node(node), .. } = past.events[row].kind else { return Vec::new() };
+    let Kind::Received { from: Place::Node(node), .. } = past.trace[row].kind else { return Vec::new() };
     let mut told = vec![Moment::essential(row, format!("is refused by {}", state(past, node, row)))];
     let of_node = || past.notes().filter(|(_, of, _)| *of == node);
     let is_election = |note: &Note| matches!(note, Note::Became { role: RoleKind::Leader, .. });
@@ -82,8 +83,8 @@ pub(super) fn acknowledged_twice(past: &Past<'_>, details: &Details) -> Vec<Mome
         return Vec::new();
     };
     let mut told = Vec::new();
-    for (row, event) in past.events.iter().enumerate() {
-        if let EventKind::Operation { index, operation } = &event.kind
+    for (row, event) in past.trace.iter().enumerate() {
+        if let Kind::Operation { index, operation } = &event.kind
             && operation.outcome == Outcome::Ok(Completion::Appended { offset })
             && let Some((node, sent)) = sender(past, row)
         {
@@ -93,9 +94,9 @@ pub(super) fn acknowledged_twice(past: &Past<'_>, details: &Details) -> Vec<Mome
             told.extend(cut(past, node.into()).into_iter().chain(voters::in_force(past, node, sent)));
         }
     }
-    let is_cut = |row: &usize| matches!(past.events[*row].kind, EventKind::Fault { kind: Some(FaultKind::Cut), .. });
+    let is_cut = |row: &usize| matches!(past.trace[*row].kind, Kind::Fault(Fault { kind: Some(FaultKind::Cut), .. }));
     let cuts = (0..past.last()).rev().filter(is_cut).take(2);
-    told.extend(cuts.map(|row| Moment::new(Weight::Helpful, row, words::what(&past.events[row]))));
+    told.extend(cuts.map(|row| Moment::new(Weight::Helpful, row, words::what(&past.trace[row]))));
     told
 }
 
@@ -109,8 +110,8 @@ pub fn is_from_earlier_epoch(past: &Past<'_>, row: usize) -> bool {
 
 /// The node that gave the answer which a client got at the event `row`, and the event by which the node sent it.
 fn sender(past: &Past<'_>, row: usize) -> Option<(u32, usize)> {
-    past.causes(row).find_map(|row| match past.events[row].kind {
-        EventKind::Received { from: Place::Node(node), .. } => Some((node, past.cause(row).unwrap_or(row))),
+    past.causes(row).find_map(|row| match past.trace[row].kind {
+        Kind::Received { from: Place::Node(node), .. } => Some((node, past.cause(row).unwrap_or(row))),
         _ => None,
     })
 }
@@ -129,7 +130,7 @@ mod tests {
     use super::*;
     use crate::ids::Epoch;
     use crate::time::Instant;
-    use crate::trace::EventId;
+    use crate::trace::{Event, EventId, EventKind};
 
     #[test]
     fn the_answer_of_a_deposed_leader_is_known_by_its_epoch() {

@@ -5,8 +5,8 @@ use crate::raft::view::RoleKind;
 use crate::report::story::past::Past;
 use crate::report::story::{Moment, Weight};
 use crate::report::tracks::Field;
-use crate::trace::phrase::NodeFault;
-use crate::trace::{Event, EventKind, Place, words};
+use crate::trace::typed::{Kind, TypedEvent};
+use crate::trace::{Place, words};
 
 /// The candidates of an epoch, the votes of other nodes, and the leaders.
 pub fn election(past: &Past<'_>, epoch: u64) -> Vec<Moment> {
@@ -70,13 +70,11 @@ pub fn votes(past: &Past<'_>, of: u64, epoch: u64) -> Vec<Moment> {
 
 /// The last drill, which is one request to a quiet cluster or one fault in it, and the changes of roles since.
 pub fn drill(past: &Past<'_>) -> Vec<Moment> {
-    let is_drill = |what: &str| NodeFault::parse(what).is_some_and(|(_, fault)| fault.is_drill());
-    let drilled = |event: &Event| match &event.kind {
-        EventKind::Fault { kind: None, what } if is_drill(what) => Some(what.clone()),
+    let drilled = |event: &TypedEvent<'_>| match &event.kind {
+        Kind::Fault(fault) if fault.kind.is_none() && fault.is_drill() => Some(fault.text.to_string()),
         _ => None,
     };
-    let Some((begin, what)) =
-        past.events.iter().enumerate().rev().find_map(|(row, event)| Some((row, drilled(event)?)))
+    let Some((begin, what)) = past.trace.iter().enumerate().rev().find_map(|(row, event)| Some((row, drilled(event)?)))
     else {
         return Vec::new();
     };
@@ -90,14 +88,11 @@ pub fn drill(past: &Past<'_>) -> Vec<Moment> {
 /// The last change of each node's role, or the start or end of its process, if that is later.
 pub fn roles(past: &Past<'_>) -> Vec<Moment> {
     let is_change = |node: u32| {
-        move |event: &Event| {
+        move |event: &TypedEvent<'_>| {
             event.place == Place::Node(node)
-                && matches!(
-                    event.kind,
-                    EventKind::Note(Note::Became { .. }) | EventKind::Started { .. } | EventKind::Down { .. }
-                )
+                && matches!(event.kind, Kind::Note(Note::Became { .. }) | Kind::Started { .. } | Kind::Down { .. })
         }
     };
-    let last = past.nodes().filter_map(|node| past.events.iter().rposition(is_change(node)));
-    last.map(|row| Moment::essential(row, words::what(&past.events[row]))).collect()
+    let last = past.nodes().filter_map(|node| past.trace.iter().rposition(is_change(node)));
+    last.map(|row| Moment::essential(row, words::what(&past.trace[row]))).collect()
 }

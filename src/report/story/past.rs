@@ -5,15 +5,17 @@ use std::collections::BTreeMap;
 use crate::history::Operation;
 use crate::raft::note::Note;
 use crate::raft::view::RoleKind;
-use crate::report::tracks::{Field, Track, tracks};
-use crate::trace::phrase::NodeFault;
+use crate::report::tracks::{self, Field, Track};
 use crate::trace::states::{Change, NodeChange, NodeStates};
-use crate::trace::{Event, EventKind, Place};
+use crate::trace::typed::{Kind, Message, TypedEvent, Violation};
+use crate::trace::{Event, Place};
 
 /// The events before a violation, and the violation.
 pub struct Past<'e> {
     /// The last one is the violation.
     pub events: &'e [Event],
+    /// The same events.
+    pub(crate) trace: Vec<TypedEvent<'e>>,
     tracks: BTreeMap<u32, BTreeMap<Field, Track>>,
     pub(crate) states: &'e NodeStates,
 }
@@ -26,14 +28,23 @@ impl<'e> Past<'e> {
 
     /// The same for a whole trace.
     pub(crate) fn with_states(events: &'e [Event], states: &'e NodeStates) -> Option<Past<'e>> {
-        let last = events.iter().rposition(|event| matches!(event.kind, EventKind::Violated { .. }))?;
-        let events = &events[..=last];
-        Some(Past { events, tracks: tracks(events), states })
+        let mut trace = TypedEvent::all(events);
+        let last = trace.iter().rposition(|event| matches!(event.kind, Kind::Violated(_)))?;
+        trace.truncate(last + 1);
+        Some(Past { events: &events[..=last], tracks: tracks::of(&trace), trace, states })
     }
 
     /// The index of the violation.
     pub fn last(&self) -> usize {
-        self.events.len() - 1
+        self.trace.len() - 1
+    }
+
+    /// The violation.
+    pub(super) fn violation(&self) -> Violation {
+        let Kind::Violated(violation) = self.trace[self.last()].kind else {
+            unreachable!("a past ends with its violation")
+        };
+        violation
     }
 
     /// The nodes of the trace.
@@ -55,8 +66,8 @@ impl<'e> Past<'e> {
 
     /// All notes, each with the index of its event and with its node.
     pub fn notes(&self) -> impl Iterator<Item = (usize, u32, &'e Note)> {
-        self.events.iter().enumerate().filter_map(|(row, event)| match (&event.kind, event.place) {
-            (EventKind::Note(note), Place::Node(node)) => Some((row, node, note)),
+        self.trace.iter().enumerate().filter_map(|(row, event)| match (&event.kind, event.place) {
+            (&Kind::Note(note), Place::Node(node)) => Some((row, node, note)),
             _ => None,
         })
     }
@@ -64,13 +75,13 @@ impl<'e> Past<'e> {
     /// All changes of logs and voters, each with the index of the event that it follows and with its node.
     pub(crate) fn changes(&self) -> impl Iterator<Item = (usize, u32, Change)> {
         self.states.changes.iter().filter_map(|NodeChange { after, node, what }| {
-            Some((self.events.binary_search_by_key(&after, |event| event.id).ok()?, node, what))
+            Some((self.trace.binary_search_by_key(&after, |event| event.id).ok()?, node, what))
         })
     }
 
     /// The last event of a place up to this one, other than the violation. A change may follow an event of another place.
     pub(super) fn own_event(&self, place: Place, row: usize) -> Option<usize> {
-        self.events[..self.last().min(row + 1)].iter().rposition(|event| event.place == place)
+        self.trace[..self.last().min(row + 1)].iter().rposition(|event| event.place == place)
     }
 
     /// The event by which a node became the leader of an epoch, and the node.
@@ -99,27 +110,27 @@ impl<'e> Past<'e> {
 
     /// The event by which a client got the answer to an operation, and the operation.
     pub fn answer(&self, operation: u64) -> Option<(usize, &'e Operation)> {
-        self.events.iter().enumerate().find_map(|(row, event)| match &event.kind {
-            EventKind::Operation { index, operation: of } if *index as u64 == operation && of.returned.is_some() => {
-                Some((row, of))
+        self.trace.iter().enumerate().find_map(|(row, event)| match &event.kind {
+            Kind::Operation { index, operation: of } if *index as u64 == operation && of.returned.is_some() => {
+                Some((row, *of))
             }
             _ => None,
         })
     }
 
-    /// The sender and the text of the message that arrives with this event.
-    pub(super) fn arrival(&self, row: usize) -> Option<(Place, &'e str)> {
-        let EventKind::Received { from, what } = &self.events[row].kind else { return None };
+    /// The message that arrives with this event, and its sender.
+    pub(super) fn arrival(&self, row: usize) -> Option<(Place, Message<'e>)> {
+        let Kind::Received { from, message } = &self.trace[row].kind else { return None };
         // The receiver may know only the length of a frame; its sender knows the content.
-        let sent = self.cause(row).map(|sent| &self.events[sent].kind);
-        Some((*from, if let Some(EventKind::Sent { what, .. }) = sent { what } else { what }))
+        let sent = self.cause(row).map(|sent| &self.trace[sent].kind);
+        Some((*from, if let Some(Kind::Sent { message, .. }) = sent { *message } else { *message }))
     }
 
     /// The event that caused this one.
     pub fn cause(&self, row: usize) -> Option<usize> {
-        let cause = self.events[row].cause?;
+        let cause = self.trace[row].cause?;
         // An altered trace may name a later event as the cause.
-        self.events.binary_search_by_key(&cause, |event| event.id).ok().filter(|&found| found < row)
+        self.trace.binary_search_by_key(&cause, |event| event.id).ok().filter(|&found| found < row)
     }
 
     /// The causes of an event, the nearest first.
@@ -131,9 +142,4 @@ impl<'e> Past<'e> {
 /// Whether a place is the node of this number.
 pub(crate) fn is_node(place: Place, node: u64) -> bool {
     matches!(place, Place::Node(of) if u64::from(of) == node)
-}
-
-/// Whether the text of a fault says that this node loses data: `n2 loses its disk`.
-pub(crate) fn loses_data(what: &str, node: u64) -> bool {
-    NodeFault::parse(what).is_some_and(|(hit, fault)| u64::from(hit) == node && fault.loses_data())
 }

@@ -3,13 +3,12 @@
 use crate::ids::Offset;
 use crate::raft::note::Note;
 use crate::report::story::logs::NodeLog;
-use crate::report::story::past::{Past, is_node, loses_data};
+use crate::report::story::past::{Past, is_node};
 use crate::report::story::{Moment, Weight};
 use crate::report::tracks::{Field, STATES};
-use crate::trace::entry_phrase::EntryEvent;
-use crate::trace::phrase::{DownCause, Fetch, SegmentOp, SnapshotEvent};
 use crate::trace::states::Change;
-use crate::trace::{Event, EventKind, words};
+use crate::trace::typed::{Api, DiskChange, DownCause, Kind, State, TypedEvent};
+use crate::trace::words;
 
 /// The node that wrote the record, the nodes that copied or lost it, and its commit.
 pub fn record(past: &Past<'_>, offset: u64, epoch: u64) -> Vec<Moment> {
@@ -31,7 +30,7 @@ pub fn record(past: &Past<'_>, offset: u64, epoch: u64) -> Vec<Moment> {
             // when it answers a Fetch.
             written = row;
             told.push(Moment::essential(row, format!("has {record}")));
-        } else if SnapshotEvent::of(&past.events[row].kind).is_some() {
+        } else if past.trace[row].kind.snapshot().is_some() {
             told.push(Moment::new(Weight::Helpful, row, format!("has installed a snapshot in place of {record}")));
         } else {
             told.push(Moment::new(Weight::Helpful, row, format!("has copied {record}")));
@@ -51,19 +50,19 @@ pub fn record(past: &Past<'_>, offset: u64, epoch: u64) -> Vec<Moment> {
 
 /// The last loss of a node's data, the start after it, and the recovery. Without a loss in the trace, the last start.
 pub fn loss(past: &Past<'_>, of: u64) -> Vec<Moment> {
-    let rows = || past.events.iter().enumerate().filter(|(_, event)| is_node(event.place, of));
-    let is_loss = |event: &Event| matches!(&event.kind, EventKind::Fault { what, .. } if loses_data(what, of));
-    let lost = past.events.iter().rposition(is_loss);
-    let is_start = |event: &Event| matches!(event.kind, EventKind::Started { .. });
+    let rows = || past.trace.iter().enumerate().filter(|(_, event)| is_node(event.place, of));
+    let is_loss = |event: &TypedEvent<'_>| matches!(&event.kind, Kind::Fault(fault) if fault.loses_data(of));
+    let lost = past.trace.iter().rposition(is_loss);
+    let is_start = |event: &TypedEvent<'_>| matches!(event.kind, Kind::Started { .. });
     let start = match lost {
         Some(lost) => rows().find(|&(row, event)| row > lost && is_start(event)),
         None => rows().rfind(|(_, event)| is_start(event)),
     };
     let Some((start, started)) = start else { return Vec::new() };
     let mut told = vec![Moment::essential(start, words::event(started))];
-    told.extend(lost.map(|row| Moment::essential(row, words::what(&past.events[row]))));
+    told.extend(lost.map(|row| Moment::essential(row, words::what(&past.trace[row]))));
     for (row, event) in rows().skip_while(|&(row, _)| row <= start) {
-        if let EventKind::Note(note @ (Note::Recovering { .. } | Note::Recovered | Note::NewVoter)) = &event.kind {
+        if let Kind::Note(note @ (Note::Recovering { .. } | Note::Recovered | Note::NewVoter)) = &event.kind {
             told.push(Moment::essential(row, words::note(note)));
         }
     }
@@ -72,16 +71,21 @@ pub fn loss(past: &Past<'_>, of: u64) -> Vec<Moment> {
 
 /// The first write to a node's log after its last sync or power loss.
 pub fn unsynced(past: &Past<'_>, of: u64) -> Vec<Moment> {
-    let rows = || past.events.iter().enumerate().filter(|(_, event)| is_node(event.place, of));
-    let is_settled = |kind: &EventKind| match kind {
-        EventKind::Disk { what } => SegmentOp::parse(what) == Some(SegmentOp::Sync),
-        EventKind::Down { what } => DownCause::parse(what) == Some(DownCause::PowerLost),
-        other => EntryEvent::of(other) == Some(EntryEvent::Synced),
+    let rows = || past.trace.iter().enumerate().filter(|(_, event)| is_node(event.place, of));
+    let is_settled = |kind: &Kind<'_>| {
+        matches!(
+            kind,
+            Kind::Disk { change: DiskChange::LogSynced, .. }
+                | Kind::Down { cause: Some(DownCause::PowerLost), .. }
+                | Kind::State { state: State::EntriesSynced, .. }
+        )
     };
     let synced = rows().rfind(|(_, event)| is_settled(&event.kind)).map_or(0, |(row, _)| row);
-    let is_write = |kind: &EventKind| match kind {
-        EventKind::Disk { what } => SegmentOp::parse(what) == Some(SegmentOp::Write),
-        other => EntryEvent::of(other) == Some(EntryEvent::Written),
+    let is_write = |kind: &Kind<'_>| {
+        matches!(
+            kind,
+            Kind::Disk { change: DiskChange::LogWritten, .. } | Kind::State { state: State::EntriesWritten, .. }
+        )
     };
     let written = rows().find(|(row, event)| *row > synced && is_write(&event.kind));
     let what = "writes to its log, and has not synced it since";
@@ -104,34 +108,36 @@ pub fn cut(past: &Past<'_>, of: u64) -> Vec<Moment> {
 
 /// The same from the operations on its files, for a trace without the changes of logs.
 fn cut_of_files(past: &Past<'_>, of: u64) -> Vec<Moment> {
-    let is_cut = |kind: &EventKind| match kind {
-        EventKind::Disk { what } => matches!(SegmentOp::parse(what), Some(SegmentOp::Truncate | SegmentOp::Remove)),
-        other => EntryEvent::of(other) == Some(EntryEvent::Cut),
+    let is_cut = |kind: &Kind<'_>| {
+        matches!(
+            kind,
+            Kind::Disk { change: DiskChange::LogShortened, .. } | Kind::State { state: State::EntriesCut, .. }
+        )
     };
-    let row = past.events.iter().rposition(|event| is_node(event.place, of) && is_cut(&event.kind));
+    let row = past.trace.iter().rposition(|event| is_node(event.place, of) && is_cut(&event.kind));
     row.into_iter()
-        .map(|row| Moment::essential(row, format!("shortens its log: {}", words::what(&past.events[row]))))
+        .map(|row| Moment::essential(row, format!("shortens its log: {}", words::what(&past.trace[row]))))
         .collect()
 }
 
 /// The last Fetch of a node; if the offset is known, the last one from there.
 pub fn fetch(past: &Past<'_>, of: u64, offset: Option<u64>) -> Vec<Moment> {
-    let is_meant = |fetch| matches!(fetch, Fetch::Request { from } if offset.is_none() || from == offset.map(Offset));
-    let is_fetch = |event: &Event| is_node(event.place, of) && sent_fetch(event).is_some_and(is_meant);
-    let row = past.events.iter().rposition(is_fetch);
-    row.into_iter().map(|row| Moment::essential(row, words::event(&past.events[row]))).collect()
+    let is_meant = |api| matches!(api, Api::FetchRequest { from } if offset.is_none() || from == offset.map(Offset));
+    let is_fetch = |event: &TypedEvent<'_>| is_node(event.place, of) && sent_api(event).is_some_and(is_meant);
+    let row = past.trace.iter().rposition(is_fetch);
+    row.into_iter().map(|row| Moment::essential(row, words::event(&past.trace[row]))).collect()
 }
 
 /// The last answer to a Fetch of a node.
 pub fn fetched(past: &Past<'_>, of: u64) -> Vec<Moment> {
-    let is_to = |event: &Event| matches!(event.kind, EventKind::Sent { to, .. } if is_node(to, of));
-    let is_fetched = |event: &Event| is_to(event) && matches!(sent_fetch(event), Some(Fetch::Response { .. }));
-    let row = past.events.iter().rposition(is_fetched);
-    row.into_iter().map(|row| Moment::essential(row, words::event(&past.events[row]))).collect()
+    let is_to = |event: &TypedEvent<'_>| matches!(event.kind, Kind::Sent { to, .. } if is_node(to, of));
+    let is_fetched =
+        |event: &TypedEvent<'_>| is_to(event) && matches!(sent_api(event), Some(Api::FetchResponse { .. }));
+    let row = past.trace.iter().rposition(is_fetched);
+    row.into_iter().map(|row| Moment::essential(row, words::event(&past.trace[row]))).collect()
 }
 
-/// The Fetch between nodes, or the answer to one, that this event sends.
-fn sent_fetch(event: &Event) -> Option<Fetch> {
-    let EventKind::Sent { what, .. } = &event.kind else { return None };
-    Fetch::parse(what)
+/// The API of the message that this event sends.
+fn sent_api(event: &TypedEvent<'_>) -> Option<Api> {
+    if let Kind::Sent { message, .. } = &event.kind { Some(message.api) } else { None }
 }

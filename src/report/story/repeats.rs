@@ -5,24 +5,24 @@
 
 use crate::report::story::Moment;
 use crate::report::story::past::Past;
-use crate::trace::{EventKind, Place, phrase, words};
+use crate::trace::typed::{Api, Kind};
+use crate::trace::{Place, words};
 
 /// The arrival `trigger`. If the same process has got the same message from that node several times, also the first and the last
 /// of these arrivals.
 pub(super) fn of(past: &Past<'_>, trigger: Moment) -> Vec<Moment> {
-    let place = past.events[trigger.row].place;
-    let Some(message @ (from @ Place::Node(_), what)) = past.arrival(trigger.row) else { return vec![trigger] };
+    let place = past.trace[trigger.row].place;
+    let Some((from @ Place::Node(_), message)) = past.arrival(trigger.row) else { return vec![trigger] };
     // A follower sends the same Fetch until its log grows, and gets the same answer.
-    if phrase::Fetch::parse(what).is_some() || phrase::hides_content(what) {
+    if matches!(message.api, Api::FetchRequest { .. } | Api::FetchResponse { .. }) || message.is_opaque {
         return vec![trigger];
     }
-    let own = (0..past.last()).rev().filter(|&row| past.events[row].place == place);
-    let of_process =
-        own.take_while(|&row| row > trigger.row || !matches!(past.events[row].kind, EventKind::Down { .. }));
-    let copies = Vec::from_iter(of_process.filter(|&row| past.arrival(row) == Some(message)));
+    let own = (0..past.last()).rev().filter(|&row| past.trace[row].place == place);
+    let of_process = own.take_while(|&row| row > trigger.row || !matches!(past.trace[row].kind, Kind::Down { .. }));
+    let copies = Vec::from_iter(of_process.filter(|&row| past.arrival(row) == Some((from, message))));
     let numbered = (1..).zip(copies.iter().copied().rev());
     let shown = numbered.filter(|&(number, row)| number == 1 || number == copies.len() || row == trigger.row);
-    let (from, what) = (words::place(from), phrase::without_correlation(what));
+    let (from, what) = (words::place(from), message.without_correlation());
     let sentence = |number| match number {
         1 => trigger.what.clone(),
         _ => format!("gets from {from} again: {what} ({number} times so far)"),

@@ -3,24 +3,24 @@
 use crate::check::Details;
 use crate::report::story::past::Past;
 use crate::report::story::{Moment, Weight};
-use crate::trace::{Event, EventKind, Place, phrase, words};
+use crate::trace::typed::{DiskChange, Kind, State, TypedEvent};
+use crate::trace::{Place, words};
 
 /// The first stops and starts since the trouble can have begun, on the accused node or else on any. That is since the operations of
 /// the violation, or since a node that does not start was last ready.
 pub(super) fn stops(past: &Past<'_>, details: &Details) -> Vec<Moment> {
-    let (operations, accused) = (details.facts.numbers("operation"), past.events[past.last()].place);
-    let is_named = |event: &Event| matches!(event.kind, EventKind::Operation { index, .. } if operations.contains(&(index as u64)));
-    let is_ready = |event: &Event| matches!(&event.kind, EventKind::State { what } if what == phrase::READY);
-    let is_loss =
-        |event: &Event| matches!(&event.kind, EventKind::Disk { what } if what.starts_with(phrase::AFTER_POWER_LOSS));
+    let (operations, accused) = (details.facts.numbers("operation"), past.trace[past.last()].place);
+    let is_named = |event: &TypedEvent<'_>| matches!(event.kind, Kind::Operation { index, .. } if operations.contains(&(index as u64)));
+    let is_ready = |event: &TypedEvent<'_>| matches!(event.kind, Kind::State { state: State::Ready, .. });
+    let is_loss = |event: &TypedEvent<'_>| matches!(event.kind, Kind::Disk { change: DiskChange::PowerLoss, .. });
     let first = match details.kind.as_str() {
         "start_fails" | "start_hangs" => {
-            past.events.iter().rposition(|it| it.place == accused && is_ready(it)).or(Some(0))
+            past.trace.iter().rposition(|it| it.place == accused && is_ready(it)).or(Some(0))
         }
-        _ => past.events.iter().position(is_named).filter(|_| past.events.iter().any(is_ready)),
+        _ => past.trace.iter().position(is_named).filter(|_| past.trace.iter().any(is_ready)),
     };
-    let stops = past.events.iter().enumerate().skip(first.unwrap_or(usize::MAX)).filter(|(_, event)| {
-        (is_ready(event) || is_loss(event) || matches!(event.kind, EventKind::Down { .. } | EventKind::Started { .. }))
+    let stops = past.trace.iter().enumerate().skip(first.unwrap_or(usize::MAX)).filter(|(_, event)| {
+        (is_ready(event) || is_loss(event) || matches!(event.kind, Kind::Down { .. } | Kind::Started { .. }))
             && [event.place, Place::World].contains(&accused)
     });
     stops.take(STOPS_SHOWN).map(|(row, event)| Moment::new(Weight::Helpful, row, words::what(event))).collect()

@@ -88,7 +88,7 @@ fn of_subjects(past: &Past<'_>, details: &Details) -> Vec<Moment> {
 fn restarts(past: &Past<'_>, moments: &[Moment], end: usize) -> Vec<Moment> {
     let mut spans: BTreeMap<u32, (usize, usize)> = BTreeMap::new();
     for row in moments.iter().map(|moment| moment.row).chain([end]) {
-        let Place::Node(node) = past.events[row].place else { continue };
+        let Place::Node(node) = past.trace[row].place else { continue };
         let (first, last) = spans.entry(node).or_insert((row, row));
         (*first, *last) = ((*first).min(row), (*last).max(row));
     }

@@ -19,7 +19,7 @@ pub(super) struct KeptTail {
 impl KeptTail {
     /// `None` unless the node still has the entries at the violation.
     pub(super) fn of_accused(past: &Past<'_>) -> Option<KeptTail> {
-        let accused = past.events[past.last()].place;
+        let accused = past.trace[past.last()].place;
         let own = past.changes().filter(|(_, node, _)| Place::Node(*node) == accused);
         let last = own.filter(|(.., change)| matches!(change, Change::TailKept { .. } | Change::TailDropped)).last()?;
         let (row, node, Change::TailKept { first, end }) = last else { return None };

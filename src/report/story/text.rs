@@ -6,13 +6,15 @@ use crate::report::story::beliefs::Belief;
 use crate::report::story::past::Past;
 use crate::report::story::tail::KeptTail;
 use crate::report::story::{Story, logs, picture, voters, waits};
-use crate::trace::{Event, Place, phrase, words};
+use crate::trace::typed::{Kind, TypedEvent};
+use crate::trace::{Event, Place, words};
 
 /// The story in lines; `events` is the trace from which it was made.
 pub fn lines(story: &Story, events: &[Event]) -> String {
+    let events = TypedEvent::all(events);
     let before = &events[..story.moments.last().map_or(0, |last| last.row + 1)];
     let voters = |node| voters::on_node(before, node).map(|voters| voters.to_string());
-    moments(story, events) + &nodes(story, voters) + &remedy(story)
+    moments(story, &events) + &nodes(story, voters) + &remedy(story)
 }
 
 /// The same with the logs of the nodes. A failure of progress begins with the requests that each node repeats.
@@ -22,7 +24,7 @@ pub(crate) fn with_logs(story: &Story, past: &Past<'_>, details: &Details) -> St
         let names = [name].into_iter().chain(std::iter::repeat(String::new()));
         names.zip(sentences).map(|(name, sentence)| [name, plain::line(sentence)])
     });
-    let (waiters, moments) = (table(waiters.collect()), moments(story, past.events));
+    let (waiters, moments) = (table(waiters.collect()), moments(story, &past.trace));
     let told = match waiters.is_empty() {
         // A whole server shows no state.
         true if story.beliefs.iter().all(|belief| belief.epoch.or(belief.end).is_none()) => moments,
@@ -37,17 +39,22 @@ pub(crate) fn with_logs(story: &Story, past: &Past<'_>, details: &Details) -> St
     format!("{cause}{told}{}{picture}{}", if picture.is_empty() { "" } else { "\n" }, remedy(story))
 }
 
-fn moments(story: &Story, events: &[Event]) -> String {
+fn moments(story: &Story, events: &[TypedEvent<'_>]) -> String {
     let rows = story.moments.iter().map(|moment| {
         let event = &events[moment.row];
-        // A fault that hits one node stands beside the name of this node.
-        let (place, what) = match phrase::split_node(&moment.what) {
-            Some((node, what)) if event.place == Place::World => (words::place(Place::Node(node)), what),
-            _ => (words::place(event.place), moment.what.as_str()),
-        };
-        [event.at.to_string(), place, plain::line(what)]
+        let (place, what) =
+            beside_node(&event.kind, &moment.what).unwrap_or_else(|| (event.place, moment.what.clone()));
+        [event.at.to_string(), words::place(place), plain::line(what)]
     });
     format!("the events that led to it:\n\n{}", table(rows.collect()))
+}
+
+/// A fault that hits one node stands beside this node, and its sentence loses the name. `None` for other events, and if the story
+/// has a sentence of its own for the fault.
+pub(crate) fn beside_node(kind: &Kind<'_>, sentence: &str) -> Option<(Place, String)> {
+    let Kind::Fault(fault) = kind else { return None };
+    let node = fault.node.filter(|_| fault.text.to_string() == sentence)?;
+    Some((Place::Node(node), fault.without_node().to_string()))
 }
 
 fn nodes(story: &Story, voters: impl Fn(u32) -> Option<String>) -> String {

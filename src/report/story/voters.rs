@@ -6,37 +6,35 @@ use crate::check::Details;
 use crate::report::story::past::{self, Past};
 use crate::report::story::{Moment, Weight};
 use crate::trace::states::{Change, NodeSet};
-use crate::trace::{Event, EventKind, Place, voter_phrase, words};
+use crate::trace::typed::{Kind, State, TypedEvent, Voters};
+use crate::trace::{Place, words};
 
 /// The last changes of voters, each on its leader, and the last ones on the nodes that the violation names.
 pub(super) fn of(past: &Past<'_>, details: &Details) -> Vec<Moment> {
-    let EventKind::Violated { property, message } = &past.events[past.last()].kind else { return Vec::new() };
-    let is_about_voters =
-        ["voter", "key", "electable"].iter().any(|word| property.contains(word) || message.contains(word));
+    let is_about_voters = past.violation().is_about_voters;
     let weight = if is_about_voters { Weight::Essential } else { Weight::Helpful };
-    let sets =
-        past.events.iter().enumerate().filter_map(|(row, event)| Some((row, voter_phrase::voters_of(&event.kind)?)));
-    let mut changes: Vec<(usize, (Vec<u32>, _))> = Vec::new();
-    for (row, set) in sets.filter(|(_, (_, offset))| offset.is_some()) {
+    let sets = past.trace.iter().enumerate().filter_map(|(row, event)| Some((row, event.kind.voters()?)));
+    let mut changes: Vec<(usize, &Voters)> = Vec::new();
+    for (row, set) in sets.filter(|(_, set)| set.offset.is_some()) {
         let is_new = changes.iter().all(|(_, known)| *known != set);
         changes.extend(is_new.then_some((row, set)));
     }
     let firsts = changes.iter().rev().take(CHANGES_MAX).map(|(row, _)| *row);
-    let last = |node: u64, is_meant: fn(&EventKind) -> bool| {
-        past.events.iter().rposition(|event| past::is_node(event.place, node) && is_meant(&event.kind))
+    let last = |node: u64, is_meant: fn(&Kind<'_>) -> bool| {
+        past.trace.iter().rposition(|event| past::is_node(event.place, node) && is_meant(&event.kind))
     };
-    let of_node =
-        |node| [last(node, |kind| voter_phrase::voters_of(kind).is_some()), last(node, voter_phrase::is_new_key)];
+    let is_new_key = |kind: &Kind<'_>| matches!(kind, Kind::State { state: State::NewKey, .. });
+    let of_node = |node| [last(node, |kind| kind.voters().is_some()), last(node, is_new_key)];
     let named = details.facts.numbers("node").into_iter().filter(|_| is_about_voters).take(NODES_MAX);
-    let accused = if let Place::Node(node) = past.events[past.last()].place { Some(node.into()) } else { None };
+    let accused = if let Place::Node(node) = past.trace[past.last()].place { Some(node.into()) } else { None };
     let rows = firsts.chain(accused.into_iter().chain(named).flat_map(of_node).flatten());
-    rows.map(|row| Moment::new(weight, row, words::event(&past.events[row]))).collect()
+    rows.map(|row| Moment::new(weight, row, words::event(&past.trace[row]))).collect()
 }
 
 /// The event since which the accused node has a joint configuration. Its events name only the voters of both sets together.
 pub(super) fn joint(past: &Past<'_>) -> Option<Moment> {
     let mut last = None;
-    for (row, _, change) in past.changes().filter(|(_, node, _)| Place::Node(*node) == past.events[past.last()].place) {
+    for (row, _, change) in past.changes().filter(|(_, node, _)| Place::Node(*node) == past.trace[past.last()].place) {
         if let Change::Voters { counted, .. } = change
             && last.is_none_or(|(_, before)| before != counted)
         {
@@ -44,7 +42,7 @@ pub(super) fn joint(past: &Past<'_>) -> Option<Moment> {
         }
     }
     let (row, counted) = last.filter(|(_, counted)| counted.outgoing.is_some())?;
-    Some(Moment::essential(past.own_event(past.events[past.last()].place, row)?, format!("has the voters {counted}")))
+    Some(Moment::essential(past.own_event(past.trace[past.last()].place, row)?, format!("has the voters {counted}")))
 }
 
 /// For each running node that counts other voters than its log has, the event since which it does.
@@ -56,8 +54,9 @@ pub(super) fn miscounted(past: &Past<'_>) -> Vec<Moment> {
         }
     }
     let has_ended = |node: u32, row: usize| {
-        let is_end = |event: &Event| event.place == Place::Node(node) && matches!(event.kind, EventKind::Down { .. });
-        past.events[row..].iter().any(is_end)
+        let is_end =
+            |event: &TypedEvent<'_>| event.place == Place::Node(node) && matches!(event.kind, Kind::Down { .. });
+        past.trace[row..].iter().any(is_end)
     };
     let wrong = last.into_iter().filter(|&(node, (row, counted, by_log))| counted != by_log && !has_ended(node, row));
     let what = |counted, by_log| format!("counts the voters {counted}, although its log now has {by_log}");
@@ -66,16 +65,16 @@ pub(super) fn miscounted(past: &Past<'_>) -> Vec<Moment> {
 
 /// The event from which on a node has the voters that it has at the event `row`.
 pub(super) fn in_force(past: &Past<'_>, node: u32, row: usize) -> Option<Moment> {
-    let is_meant = |event: &Event| event.place == Place::Node(node) && voter_phrase::voters_of(&event.kind).is_some();
-    let row = past.events[..row].iter().rposition(is_meant)?;
-    Some(Moment::essential(row, words::event(&past.events[row])))
+    let is_meant = |event: &TypedEvent<'_>| event.place == Place::Node(node) && event.kind.voters().is_some();
+    let row = past.trace[..row].iter().rposition(is_meant)?;
+    Some(Moment::essential(row, words::event(&past.trace[row])))
 }
 
 /// The voters that a node has after these events; `None` if its process has told none.
-pub(super) fn on_node(events: &[Event], node: u32) -> Option<NodeSet> {
+pub(super) fn on_node(events: &[TypedEvent<'_>], node: u32) -> Option<NodeSet> {
     let own = events.iter().rev().filter(|event| event.place == Place::Node(node));
-    let mut of_process = own.take_while(|event| !matches!(event.kind, EventKind::Down { .. }));
-    of_process.find_map(|event| voter_phrase::voters_of(&event.kind)).map(|(voters, _)| NodeSet::from_iter(voters))
+    let mut of_process = own.take_while(|event| !matches!(event.kind, Kind::Down { .. }));
+    of_process.find_map(|event| event.kind.voters()).map(|voters| voters.nodes.iter().copied().collect())
 }
 
 const CHANGES_MAX: usize = 3;

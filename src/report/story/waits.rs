@@ -9,18 +9,16 @@ use crate::report::story::logs::{self, NodeLog};
 use crate::report::story::past::Past;
 use crate::sort::Sort;
 use crate::trace::states::{Purpose, Wait};
-use crate::trace::{EventKind, Place, words};
+use crate::trace::{Place, words};
 
 /// A node or a client, with sentences that follow its name.
 pub(crate) type Waiter = (String, Vec<String>);
 
 /// Every node, and the first and the last client that wait. Empty unless a property about progress is violated.
 pub(crate) fn of(past: &Past<'_>) -> Vec<Waiter> {
-    let is_progress =
-        |kind: &EventKind| matches!(kind, EventKind::Violated { property, .. } if crate::check::is_liveness(property));
     let logs = logs::at(past, past.last());
     let has_blocked = past.states.waits.iter().any(|wait| wait.purpose == Purpose::BlockedTasks);
-    if !is_progress(&past.events[past.last()].kind) || logs.is_empty() && !has_blocked {
+    if !crate::check::is_liveness(past.violation().property) || logs.is_empty() && !has_blocked {
         return Vec::new();
     }
     let beliefs = beliefs::of(past, past.last());
@@ -75,13 +73,13 @@ fn cycle(past: &Past<'_>, node: u32) -> Option<String> {
     };
     let (length, rounds) =
         (2..=CYCLE_ROLES_MAX).map(|length| (length, rounds(length))).find(|(_, n)| *n >= ROUNDS_MIN)?;
-    let at = |index: usize| past.events[roles[index].1].at;
+    let at = |index: usize| past.trace[roles[index].1].at;
     let every = at(0).since(at(length * (rounds - 1))) / (rounds as u32 - 1);
     let named = roles[..length].iter().rev().map(|(role, _, reason)| match reason {
         Some(reason) => format!("{} ({reason})", role.name()),
         None => role.name().to_owned(),
     });
-    let is_current = past.events[past.last()].at.since(at(0)) <= every * 2;
+    let is_current = past.trace[past.last()].at.since(at(0)) <= every * 2;
     is_current.then(|| {
         format!("has been {}, {rounds} times, every {}", Vec::from_iter(named).join(", then "), rounded(every))
     })
@@ -89,7 +87,7 @@ fn cycle(past: &Past<'_>, node: u32) -> Option<String> {
 
 /// A sentence for each group of blocked tasks, and for each request of a node or client. Receivers that react alike share one.
 fn requests(past: &Past<'_>, from: Place) -> Vec<String> {
-    let now = past.events[past.last()].at;
+    let now = past.trace[past.last()].at;
     let own = past.states.waits.iter().filter(|wait| wait.from == from);
     let (blocked, mut waits): (Vec<_>, Vec<_>) = own.partition(|wait| wait.purpose == Purpose::BlockedTasks);
     waits.sort_stable_by_key(|wait| std::cmp::Reverse(wait.sent_at));

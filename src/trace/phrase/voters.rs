@@ -1,9 +1,10 @@
-//! Writes and parses the `State` events about voters and keys, as `phrase` does for the others.
+//! The sentences of `State` events about voters and keys.
 
 use crate::ids::{Offset, ReplicaId};
 use crate::raft::message::VoterChange;
 use crate::raft::note::VoterNote;
-use crate::trace::EventKind;
+use crate::trace::phrase::offset;
+use crate::trace::typed::{State, Voters};
 
 /// The event that says which voters a node has: `has the voters n0, n1 (former disk), n2, from offset 12`. A voter is marked if
 /// its node has another directory id by now.
@@ -16,13 +17,11 @@ pub(crate) fn voters(voters: impl Iterator<Item = (ReplicaId, bool)>, offset: Op
     }
 }
 
-/// The nodes in such an event, and the offset of their record.
-pub(crate) fn voters_of(kind: &EventKind) -> Option<(Vec<u32>, Option<Offset>)> {
-    let EventKind::State { what } = kind else { return None };
-    let list = what.strip_prefix(VOTERS).or((what == NO_VOTERS).then_some(""))?;
+fn parse_voters(text: &str) -> Option<Voters> {
+    let list = text.strip_prefix(VOTERS).or((text == NO_VOTERS).then_some(""))?;
     let node = |item: &str| item.strip_prefix('n')?.split(' ').next()?.parse().ok();
-    let offset = list.split_once(", from offset ").and_then(|(_, offset)| offset.parse().ok());
-    Some((list.split(", ").filter_map(node).collect(), offset.map(Offset)))
+    let offset = list.split_once(", from offset ").and_then(|(_, digits)| offset(digits));
+    Some(Voters { nodes: list.split(", ").filter_map(node).collect(), offset })
 }
 
 /// The event of a note; `None` for a change of voters, which [`voters`] tells for every core.
@@ -45,14 +44,12 @@ pub(crate) fn note(note: &VoterNote) -> Option<String> {
     })
 }
 
-/// Whether the event says that a node has given up its key.
-pub(crate) fn is_new_key(kind: &EventKind) -> bool {
-    matches!(kind, EventKind::State { what } if what == NEW_KEY)
-}
-
-/// Whether the event is about voters or keys.
-pub(crate) fn is_any(kind: &EventKind) -> bool {
-    matches!(kind, EventKind::State { what } if [VOTERS, NO_VOTERS, NEW_KEY, ASKS].iter().any(|words| what.starts_with(words)))
+pub(super) fn parse(text: &str) -> Option<State> {
+    match text {
+        NEW_KEY => Some(State::NewKey),
+        _ if text.starts_with(ASKS) => Some(State::Joining),
+        _ => parse_voters(text).map(State::Voters),
+    }
 }
 
 const VOTERS: &str = "has the voters ";
@@ -63,12 +60,20 @@ const ASKS: &str = "asks its leader to ";
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::ids::ReplicaKey;
 
     #[test]
-    fn voters_are_read_as_written() {
+    fn voters_are_parsed_as_they_were_written() {
         for (nodes, offset) in [(vec![0, 1, 12], Some(Offset(7))), (vec![3], None), (vec![], None)] {
-            let what = voters(nodes.iter().map(|&node| (ReplicaId(node), node == 1)), offset);
-            assert_eq!(voters_of(&EventKind::State { what }), Some((nodes, offset)));
+            let text = voters(nodes.iter().map(|&node| (ReplicaId(node), node == 1)), offset);
+            assert_eq!(parse(&text), Some(State::Voters(Voters { nodes, offset })));
         }
+    }
+
+    #[test]
+    fn keys_are_parsed_as_they_were_written() {
+        let (key, parsed) = (ReplicaKey::of(ReplicaId(1)), |of| parse(&note(&of).expect("a sentence")));
+        assert_eq!(parsed(VoterNote::NewKey { former: key, key }), Some(State::NewKey));
+        assert_eq!(parsed(VoterNote::Joining { change: VoterChange::Remove { key } }), Some(State::Joining));
     }
 }

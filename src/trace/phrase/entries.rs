@@ -1,26 +1,9 @@
-//! Writes and parses the `State` events about the log of a core with its own files, as `phrase` does for the others.
+//! The sentences of `State` events about the log of a core with its own files.
 
 use std::ops::Range;
 
 use crate::ids::{Epoch, Offset, ReplicaId};
-use crate::trace::EventKind;
-
-/// An event about the entries of such a log.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum EntryEvent {
-    Written,
-    Synced,
-    Cut,
-}
-
-impl EntryEvent {
-    /// `None` for other events.
-    pub fn of(kind: &EventKind) -> Option<EntryEvent> {
-        let EventKind::State { what } = kind else { return None };
-        let events = [(WRITES, EntryEvent::Written), (SYNCED, EntryEvent::Synced), (CUTS, EntryEvent::Cut)];
-        events.into_iter().find(|(words, _)| what.starts_with(words)).map(|(_, event)| event)
-    }
-}
+use crate::trace::typed::State;
 
 /// `writes the entries 7..9, up to epoch 3`.
 pub(crate) fn written(offsets: Range<Offset>, last_epoch: Epoch) -> String {
@@ -42,6 +25,24 @@ pub(crate) fn vote(epoch: Epoch, candidate: Option<ReplicaId>) -> String {
     format!("writes epoch {epoch}{}", candidate.map_or(String::new(), |node| format!(" and its vote for n{node}")))
 }
 
+pub(super) fn parse(text: &str) -> Option<State> {
+    let states = [(WRITES, State::EntriesWritten), (SYNCED, State::EntriesSynced), (CUTS, State::EntriesCut)];
+    states.into_iter().find(|(words, _)| text.starts_with(words)).map(|(_, state)| state)
+}
+
 const WRITES: &str = "writes the entries ";
 const SYNCED: &str = "has synced the entries below ";
 const CUTS: &str = "removes the entries from offset ";
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn entries_are_parsed_as_they_were_written() {
+        assert_eq!(parse(&written(Offset(7)..Offset(9), Epoch(3))), Some(State::EntriesWritten));
+        assert_eq!(parse(&synced(Offset(9))), Some(State::EntriesSynced));
+        assert_eq!(parse(&cut(Offset(7))), Some(State::EntriesCut));
+        assert_eq!(parse(&vote(Epoch(3), None)), None);
+    }
+}

@@ -1,0 +1,115 @@
+//! The sentences of `Started`, `Down` and `State` events. Those about voters and entries have their own files.
+
+use crate::ids::{Epoch, Offset};
+use crate::raft::view::RoleKind;
+use crate::trace::phrase::{entries, offset, voters};
+use crate::trace::typed::{DownCause, SnapshotEvent, State};
+
+/// The states of a whole server behind its start.
+pub(crate) const READY: &str = "is ready";
+pub(crate) const IDLE: &str = "stays idle, because it is no member";
+
+impl DownCause {
+    /// The text of the `Down` event.
+    pub fn text(self) -> &'static str {
+        match self {
+            DownCause::PowerLost => "power lost",
+            DownCause::ProcessEnded => "process ended",
+        }
+    }
+}
+
+pub(super) fn parse_down(text: &str) -> Option<DownCause> {
+    [DownCause::PowerLost, DownCause::ProcessEnded].into_iter().find(|cause| cause.text() == text)
+}
+
+/// The text of a `Started` event: `log ends at 7`.
+pub(crate) fn start(log_end: Offset) -> String {
+    format!("log ends at {log_end}")
+}
+
+/// The log end offset in the text of a `Started` event. A node of another core reports it later.
+pub(super) fn parse_start(text: &str) -> Option<Offset> {
+    offset(text.strip_prefix("log ends at ")?)
+}
+
+/// The text of a `State` event: `leader@4 end=7`.
+pub(crate) fn state(role: RoleKind, epoch: Epoch, log_end: Option<Offset>) -> String {
+    let end = log_end.map_or(String::new(), |end| format!(" end={end}"));
+    format!("{}@{epoch}{end}", role.name())
+}
+
+fn parse_role(text: &str) -> Option<State> {
+    let (role, rest) = text.split_once('@')?;
+    let log_end = rest.split_once(" end=").and_then(|(_, end)| offset(end));
+    RoleKind::ALL.iter().any(|known| known.name() == role).then_some(State::Role { log_end })
+}
+
+impl SnapshotEvent {
+    /// The text of the event. The details begin with the offset: `has installed snapshot 120@3, 900 bytes`.
+    pub fn text(self, details: &str) -> String {
+        format!("{} {details}", SNAPSHOT_EVENTS[self as usize].2)
+    }
+
+    /// The name of its mark.
+    pub fn name(self) -> &'static str {
+        SNAPSHOT_EVENTS[self as usize].1
+    }
+}
+
+fn parse_snapshot(text: &str) -> Option<State> {
+    SNAPSHOT_EVENTS.iter().find_map(|(event, _, words)| {
+        let details = text.strip_prefix(words)?.strip_prefix(' ')?;
+        Some(State::Snapshot(*event, offset(details.split('@').next()?)?))
+    })
+}
+
+/// The content of any `State` event.
+pub(super) fn parse(text: &str) -> State {
+    let parsers = [parse_role, parse_snapshot, voters::parse, entries::parse];
+    match text {
+        READY => State::Ready,
+        IDLE => State::Idle,
+        _ => parsers.into_iter().find_map(|parse| parse(text)).unwrap_or(State::Other),
+    }
+}
+
+/// The name and the words of each event, in the order of declaration.
+const SNAPSHOT_EVENTS: [(SnapshotEvent, &str, &str); 9] = [
+    (SnapshotEvent::Saved, "saved", "has saved snapshot"),
+    (SnapshotEvent::Downloading, "downloading", "downloads snapshot"),
+    (SnapshotEvent::Abandoned, "abandoned", "abandons snapshot"),
+    (SnapshotEvent::Installing, "installing", "begins to install snapshot"),
+    (SnapshotEvent::Installed, "installed", "has installed snapshot"),
+    (SnapshotEvent::Restored, "restored", "restores its state from snapshot"),
+    (SnapshotEvent::Cleaned, "log_cleaned", "cleans its log below"),
+    (SnapshotEvent::KeepsLog, "log_kept", "keeps its log instead of snapshot"),
+    (SnapshotEvent::Damaged, "damage_found", "finds damage in its log at"),
+];
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn starts_roles_and_crashes_are_parsed_as_they_were_written() {
+        assert_eq!(parse_start(&start(Offset(7))), Some(Offset(7)));
+        for role in RoleKind::ALL {
+            for log_end in [None, Some(Offset(7))] {
+                assert_eq!(parse(&state(role, Epoch(4), log_end)), State::Role { log_end });
+            }
+        }
+        for cause in [DownCause::PowerLost, DownCause::ProcessEnded] {
+            assert_eq!(parse_down(cause.text()), Some(cause));
+        }
+    }
+
+    #[test]
+    fn snapshots_are_parsed_as_they_were_written() {
+        for (event, ..) in SNAPSHOT_EVENTS {
+            for details in ["120", "120@3, 900 bytes"] {
+                assert_eq!(parse(&event.text(details)), State::Snapshot(event, Offset(120)));
+            }
+        }
+    }
+}
