@@ -190,13 +190,14 @@ def function(api: Api, label: str, callee: str, it: Json, *outer: Json) -> str:
     return f"{qualifier}fn {label}{parameters}({declared}){output}{clauses} {{ {call} }}"
 
 
-def pattern(api: Api, path: str, shape: Json | str) -> tuple[str, str]:
+def pattern(api: Api, path: str, shape: Json | str, attributes: list[Json | str]) -> tuple[str, str]:
     """A pattern that binds all public fields, and an expression that demands their types."""
     if isinstance(shape, str):
         return path, "()"
     kind, it = tagged(shape)
     keys = [key for key in (it if kind == "tuple" else it["fields"]) if key is not None]
     is_closed = len(keys) < len(it) if kind == "tuple" else it["has_stripped_fields"]
+    is_closed = is_closed or "non_exhaustive" in attributes
     names = [api.items[key]["name"] for key in keys]
     bound = [f"f{name}" if kind == "tuple" else f"r#{name}" if name == "type" else name for name in names]
     fields = [f"{name}: f{name}" for name in names] if kind == "tuple" and is_closed else bound
@@ -214,10 +215,11 @@ def data_type(api: Api, key: int, label: str) -> Iterator[str]:
     api.self_type = applied(path, it["generics"])
     parameters, clauses = api.generics(it["generics"])
     if kind == "struct":
-        arms = [pattern(api, path, it["kind"])]
+        arms = [pattern(api, path, it["kind"], api.items[key]["attrs"])]
     else:
         variants = [api.items[variant] for variant in it["variants"]]
-        arms = [pattern(api, f"{path}::{one['name']}", one["inner"]["variant"]["kind"]) for one in variants]
+        shapes = [(one["name"], one["inner"]["variant"]["kind"], one["attrs"]) for one in variants]
+        arms = [pattern(api, f"{path}::{name}", shape, attributes) for name, shape, attributes in shapes]
         arms += [("_", "()")] * ("non_exhaustive" in api.items[key]["attrs"])
     body = ", ".join(f"{left} => {right}" for left, right in arms)
     yield f"fn {label}{parameters}(it: &{api.self_type}){clauses} {{ match it {{ {body} }} }}"

@@ -20,4 +20,6 @@ mod at_5de6e88;
 #[rustfmt::skip]
 mod at_72ca10b;
 #[rustfmt::skip]
+mod at_8fab931;
+#[rustfmt::skip]
 mod at_50809fa;

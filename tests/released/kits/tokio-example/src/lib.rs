@@ -6,3 +6,4 @@ use std::fmt::Debug;
 use kit::*;
 
 mod at_72ca10b;
+mod at_8fab931;

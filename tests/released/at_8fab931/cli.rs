@@ -1,0 +1,5 @@
+//! `kraftbed::cli` as released. Generated; never edit it.
+
+use crate::*;
+
+const _: &str = cli::examples::KEEP;
