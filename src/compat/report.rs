@@ -1,6 +1,9 @@
 //! Old paths in `report`.
 
+mod operations;
+
 pub(crate) mod export_processes {
+    pub use crate::compat::report::operations::Step;
     #[doc(hidden)]
     pub use crate::report::export::processes::OperationEvent as Moment;
 }

@@ -59,7 +59,7 @@ pub fn json(report: &Report<'_>) -> String {
 pub(crate) fn json_with(report: &Report<'_>, extras: &Extras<'_>) -> String {
     let spans = vec![(None, None); report.operations.len()];
     let mut table = Table { spans, ..Table::default() };
-    let events = TypedEvent::all(report.events);
+    let events = TypedEvent::all_with(report.events, &extras.states.operations);
     table.name_places(&events, &report.operations);
     match events.is_empty() {
         true => table.enter_operations(&report.operations, extras),

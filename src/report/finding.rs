@@ -10,7 +10,8 @@ use crate::check::kinds;
 use crate::compat::outcome::older;
 use crate::history;
 use crate::history::explain::labels;
-use crate::history::{Invocation, Outcome, value};
+use crate::history::operation::{self as live, Invocation, Outcome};
+use crate::history::value;
 use crate::plain::counted;
 use crate::raft::note::Note;
 use crate::raft::view::RoleKind;
@@ -23,6 +24,7 @@ use crate::trace::{Event, Place, timeline, words};
 
 /// The finding of a run, from its results. `history` has the operations of its clients.
 pub fn of_run(summary: &Summary, core: Option<&Core>, events: &[Event], history: &[history::Operation]) -> Finding {
+    let history = &live::Operation::all_stored(history);
     with_story(summary, core, events, history, summary.details.as_ref().and_then(|details| Story::of(details, events)))
 }
 
@@ -31,7 +33,7 @@ pub(crate) fn with_story(
     summary: &Summary,
     core: Option<&Core>,
     events: &[Event],
-    history: &[history::Operation],
+    history: &[live::Operation],
     story: Option<Story>,
 ) -> Finding {
     let mut finding = Finding {
@@ -73,10 +75,14 @@ pub(crate) fn with_story(
 
 /// The operations of clients, as pages show them.
 pub fn operations(history: &[history::Operation]) -> Vec<Operation> {
-    let operation = |operation: &history::Operation| Operation {
+    shown(&live::Operation::all_stored(history))
+}
+
+/// The same for any operations of a run.
+pub(crate) fn shown(history: &[live::Operation]) -> Vec<Operation> {
+    let operation = |operation: &live::Operation| Operation {
         client: words::place(Place::Client(operation.client.0)),
-        what: labels::of_key(&history::operation::Operation::of_stored(operation))
-            .unwrap_or_else(|| words::operation(operation)),
+        what: labels::of_key(operation).unwrap_or_else(|| words::of_operation(operation)),
         invoked: operation.invoked,
         returned: operation.returned,
         ending: match operation.outcome {
@@ -142,7 +148,7 @@ fn causes(events: &[TypedEvent<'_>]) -> Vec<usize> {
 /// that a repeated fault does not hide the others.
 fn events_during(
     events: &[TypedEvent<'_>],
-    history: &[history::Operation],
+    history: &[live::Operation],
     conflict: &[(usize, String)],
 ) -> Vec<(usize, usize)> {
     let operations = || conflict.iter().map(|(index, _)| &history[*index]);
@@ -229,9 +235,9 @@ fn faults_before(finding: &Finding, events: &[TypedEvent<'_>]) -> Option<(String
 }
 
 /// The operations that conflict, and the number of answers before the last of them.
-fn conflict(summary: &Summary, core: &Core, history: &[history::Operation]) -> (Vec<(usize, String)>, Option<Prefix>) {
+fn conflict(summary: &Summary, core: &Core, history: &[live::Operation]) -> (Vec<(usize, String)>, Option<Prefix>) {
     // The page shows only the length of a long read. The core has the part that conflicts.
-    let why = |of: &history::Operation, told: &str| match of.ask {
+    let why = |of: &live::Operation, told: &str| match of.ask {
         Invocation::Read { .. } => told.to_owned(),
         _ => String::new(),
     };
@@ -248,7 +254,7 @@ fn conflict(summary: &Summary, core: &Core, history: &[history::Operation]) -> (
 }
 
 /// The operations that the violation is about, and the appends of its values.
-fn operations_named(summary: &Summary, history: &[history::Operation]) -> Vec<(usize, String)> {
+fn operations_named(summary: &Summary, history: &[live::Operation]) -> Vec<(usize, String)> {
     let (spoken, operations) = match &summary.details {
         Some(details) => (details.facts.texts("value"), details.facts.numbers("operation")),
         None => (older::values(summary.message.as_deref().unwrap_or_default()), Vec::new()),
@@ -264,7 +270,7 @@ fn operations_named(summary: &Summary, history: &[history::Operation]) -> Vec<(u
     appends.into_iter().collect()
 }
 
-fn before_violation(events: &[TypedEvent<'_>], history: &[history::Operation]) -> Prefix {
+fn before_violation(events: &[TypedEvent<'_>], history: &[live::Operation]) -> Prefix {
     let told = history.iter().filter(|operation| operation.returned.is_some()).count();
     let allowed = events.len() - 1;
     let answers = if told == 1 { "answer" } else { "answers" };
@@ -286,7 +292,7 @@ const NOTES_MAX: usize = 6;
 mod tests {
     use super::*;
     use crate::check::{Details, Fact, Facts};
-    use crate::history::{ClientId, Completion};
+    use crate::history::{ClientId, Completion, Invocation, Outcome};
     use crate::ids::{Epoch, ReplicaId};
     use crate::time::Instant;
     use crate::trace::{EventId, EventKind};

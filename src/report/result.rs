@@ -6,8 +6,8 @@ use serde::Deserialize;
 use serde_json::{Map, Value};
 
 use crate::check::Details;
-use crate::history;
 use crate::history::objects::Clock;
+use crate::history::operation::Operation;
 use crate::outcome::core_build::{CoreBuild, StoredBuilds};
 use crate::report::columns::Extras;
 use crate::report::schema::disks::Disks;
@@ -165,7 +165,7 @@ pub(crate) fn page_of_run(
     let mut summary = Summary::parse(verdict)?;
     summary.replay.get_or_insert_with(|| replay.to_owned());
     check_order(events)?;
-    let history = operations(events)?;
+    let history = operations(&TypedEvent::all_with(events, &states.operations))?;
     let past = Past::with_states(events, states).zip(summary.details.as_ref());
     let story = past.as_ref().map(|(past, details)| Story::of_past(past, details));
     let end = story.as_ref().and_then(|story| story.moments.last()).map_or(0, |last| last.row);
@@ -174,7 +174,7 @@ pub(crate) fn page_of_run(
     let extras = Extras { log, states, contested, waits, ..Extras::NONE };
     let finding = finding::with_story(&summary, core, events, &history, story);
     let Summary { title, facts, .. } = summary;
-    let operations = finding::operations(&history);
+    let operations = finding::shown(&history);
     Ok(html::page_with(&Report { title, finding, facts, clock: Clock::Nanoseconds, events, operations }, &extras))
 }
 
@@ -193,11 +193,12 @@ fn check_order(events: &[Event]) -> Result<(), ReadError> {
 }
 
 /// The operations of a trace, each as its last event has it.
-fn operations(events: &[Event]) -> Result<Vec<history::Operation>, ReadError> {
-    let mut operations: Vec<history::Operation> = Vec::new();
-    for event in events.iter().map(TypedEvent::of) {
-        let Kind::Operation { index, operation } = event.kind else { continue };
-        match index {
+fn operations(events: &[TypedEvent<'_>]) -> Result<Vec<Operation>, ReadError> {
+    let mut operations: Vec<Operation> = Vec::new();
+    for event in events {
+        let Kind::Operation { index, operation } = &event.kind else { continue };
+        let operation = &**operation;
+        match *index {
             known if known < operations.len() => operations[known] = operation.clone(),
             next if next == operations.len() => operations.push(operation.clone()),
             _ => {
@@ -256,7 +257,7 @@ const NEEDED: [(&str, &str); 3] =
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::history::{ClientId, Invocation, Outcome};
+    use crate::history::{self, ClientId, Invocation, Outcome};
     use crate::trace::{EventId, EventKind, Place, codec};
 
     const VERDICT: &str = r#"{"verdict": "violated", "scenario": "calm", "seed": 18446744073709551615, "plants": ["a", "b"],

@@ -6,7 +6,7 @@
 use std::fmt;
 use std::ops::Deref;
 
-use crate::history::Operation;
+use crate::history::operation::Operation;
 use crate::ids::Offset;
 use crate::raft::note::Note;
 use crate::scenario::fault::FaultKind;
@@ -31,7 +31,7 @@ pub(crate) enum Kind<'e> {
     Fault(Fault<'e>),
     Started { log_end: Option<Offset>, text: Text<'e> },
     Down { cause: Option<DownCause>, text: Text<'e> },
-    Operation { index: usize, operation: &'e Operation },
+    Operation { index: usize, operation: Box<Operation> },
     State { state: State, text: Text<'e> },
     Violated(Violation),
 }
@@ -186,7 +186,7 @@ pub(crate) struct Violation {
 impl TypedEvent<'_> {
     /// The name of its kind in `events.jsonl`.
     pub fn kind_name(&self) -> &'static str {
-        timeline::kind(&self.stored.kind)
+        if let Kind::Operation { .. } = self.kind { "operation" } else { timeline::kind(&self.stored.kind) }
     }
 }
 

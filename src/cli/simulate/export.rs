@@ -8,7 +8,7 @@ use crate::campaign::store::{files, results};
 use crate::cli::shared::paths::warn_of_format;
 use crate::cli::shared::stdout::say;
 use crate::outcome::Exit;
-use crate::report::export::{Target, perfetto};
+use crate::report::export::Target;
 use crate::trace::codec;
 
 /// Arguments of `export`.
@@ -30,12 +30,10 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     let trace = arguments.run.join("trace.kbed");
     let bytes = std::fs::read(&trace)
         .map_err(|error| format!("{}: {error}: expected a file that `run` left", trace.display()))?;
-    let events = codec::decode(&bytes).map_err(|error| format!("{}: {error}", trace.display()))?;
+    let (events, states) =
+        codec::decode_with_states(&bytes).map_err(|error| format!("{}: {error}", trace.display()))?;
     let output = arguments.output.clone().unwrap_or_else(|| arguments.run.join(arguments.to.file()));
-    let text = match arguments.to {
-        Target::Perfetto => perfetto::export_with_log(&events, &results::log_of(&arguments.run)),
-        other => other.export(&events),
-    };
+    let text = arguments.to.export_run((&events, &states), &results::log_of(&arguments.run));
     files::put_apart(&output, text.as_bytes(), &[trace])?;
     say(output.display())?;
     Ok(Exit::Passed)

@@ -17,18 +17,25 @@
 
 use std::fmt::Write;
 
-use crate::history::{Completion, Invocation, Outcome, value};
-use crate::report::export::processes::{OperationEvent, Processes, Step};
+use crate::history::key::{Held, KeyOperation};
+use crate::history::operation::{Completion, Invocation, Operation, Outcome};
+use crate::history::released::stored_offset;
+use crate::history::value;
+use crate::report::export::processes::{OperationEvent, OperationStep, Processes, is_write_in_doubt};
 use crate::trace::Event;
 use crate::trace::typed::{Fault, Kind, TypedEvent};
 
 /// The history of a trace.
 pub fn export(events: &[Event]) -> String {
+    write(&TypedEvent::all(events))
+}
+
+pub(super) fn write(events: &[TypedEvent<'_>]) -> String {
     let mut lines = Lines::default();
     lines.add(0, ":type :info, :process :nemesis, :f :kraftbed-history, :value 1");
-    let mut processes = Processes::new(events);
+    let mut processes = Processes::of(events);
     for event in events {
-        match (TypedEvent::of(event).kind, processes.step(event)) {
+        match (&event.kind, processes.follow(event)) {
             (_, Some(step)) => {
                 lines.add(event.at.0, &of_client(&step));
                 if let Some(refuted) = refuted(&step, &mut processes) {
@@ -61,44 +68,27 @@ impl Lines {
     }
 }
 
-fn of_client(step: &Step<'_>) -> String {
-    let Step { moment, process, operation, .. } = step;
+fn of_client(step: &OperationStep<'_>) -> String {
+    let OperationStep { moment, process, operation, .. } = step;
     let (f, asked) = asked(&operation.ask);
     let (kind, value, more) = match (moment, &operation.outcome) {
         (OperationEvent::Asked, _) => ("invoke", asked, String::new()),
         (OperationEvent::Over, Outcome::Open) => ("info", asked, String::new()),
         (OperationEvent::Over, Outcome::Failed) => ("fail", asked, String::new()),
-        (OperationEvent::Over, Outcome::Ok(told)) => answered(&operation.ask, told, asked),
+        (OperationEvent::Over, Outcome::Ok(told)) => answered(operation, told, asked),
     };
     let client = operation.client;
     format!(":type :{kind}, :process {process}, :client {client}, :f :{f}, :value {value}{more}")
 }
 
 /// A read, by another process, of a value that was never written; it follows a write with an impossible answer.
-fn refuted(step: &Step<'_>, processes: &mut Processes) -> Option<[String; 2]> {
-    let Step { moment: OperationEvent::Over, operation, .. } = step else { return None };
-    let key = operation.ask.key().filter(|_| is_impossible(&operation.ask, &operation.outcome))?;
-    let is_read = matches!(operation.ask, Invocation::Get { .. });
-    let process = (!is_read).then(|| processes.another())?;
-    let client = operation.client;
+fn refuted(step: &OperationStep<'_>, processes: &mut Processes) -> Option<[String; 2]> {
+    let OperationStep { moment: OperationEvent::Over, operation, .. } = step else { return None };
+    let key = operation.ask.on_key().filter(|_| is_write_in_doubt(operation))?.key;
+    let (process, client) = (processes.another(), operation.client);
     let read =
         |kind, value| format!(":type :{kind}, :process {process}, :client {client}, :f :read, :value [{key} {value}]");
     Some([read("invoke", "nil"), read("ok", ":unreadable")])
-}
-
-/// Whether no log or key can have given this answer.
-fn is_impossible(ask: &Invocation, outcome: &Outcome) -> bool {
-    match (outcome, ask) {
-        (Outcome::Ok(Completion::Unreadable { .. }), _) => true,
-        (Outcome::Ok(Completion::Appended { .. }), Invocation::Append { .. })
-        | (Outcome::Ok(Completion::Tail { .. }), Invocation::Tail)
-        | (Outcome::Ok(Completion::Read { .. }), Invocation::Read { .. })
-        | (Outcome::Ok(Completion::Got { .. }), Invocation::Get { .. })
-        | (Outcome::Ok(Completion::Put { .. }), Invocation::Put { .. })
-        | (Outcome::Ok(Completion::Compared { .. }), Invocation::Cas { .. })
-        | (Outcome::Failed | Outcome::Open, _) => false,
-        (Outcome::Ok(_), _) => true,
-    }
 }
 
 /// The name and the value of an invocation.
@@ -107,42 +97,37 @@ fn asked(ask: &Invocation) -> (&'static str, String) {
         Invocation::Append { values } => ("append", list(values.iter().map(|value| name(*value)))),
         Invocation::Tail => ("tail", "nil".to_owned()),
         Invocation::Read { from } => ("poll", format!("{{:from {from}}}")),
-        Invocation::Get { key } => ("read", format!("[{key} nil]")),
-        Invocation::Put { key, value } => ("write", format!("[{key} {}]", held(Some(*value)))),
-        Invocation::Cas { key, from, to } => ("cas", format!("[{key} [{} {}]]", held(*from), held(Some(*to)))),
+        Invocation::Key(KeyOperation { key, command }) => match (command.expects(), command.writes()) {
+            (_, None) => ("read", format!("[{key} nil]")),
+            (None, Some(value)) => ("write", format!("[{key} {}]", held(value))),
+            (Some(from), Some(to)) => ("cas", format!("[{key} [{} {}]]", held(from), held(to))),
+        },
     }
 }
 
 /// The type, the value and the further keys of a completion.
-fn answered(ask: &Invocation, told: &Completion, asked: String) -> (&'static str, String, String) {
-    match (told, ask) {
-        (Completion::Appended { offset }, Invocation::Append { .. })
-        | (Completion::Put { offset }, Invocation::Put { .. }) => ("ok", asked, format!(", :offset {offset}")),
-        (Completion::Tail { end }, Invocation::Tail) => ("ok", end.to_string(), String::new()),
-        (Completion::Read { values, next }, Invocation::Read { .. }) => {
+fn answered(operation: &Operation, told: &Completion, asked: String) -> (&'static str, String, String) {
+    let on_key = operation.ask.on_key();
+    let read = |value: &str| on_key.map_or(value.to_owned(), |asked| format!("[{} {value}]", asked.key));
+    let impossible = |reason: &str| {
+        let error = format!(", :error {}", text(reason));
+        if is_write_in_doubt(operation) { ("info", asked.clone(), error) } else { ("ok", read(":unreadable"), error) }
+    };
+    match told {
+        Completion::Unreadable { reason } => impossible(reason),
+        _ if !operation.ask.is_answered_by(told) => impossible("another answer"),
+        Completion::Appended { offset } => ("ok", asked, format!(", :offset {offset}")),
+        Completion::Tail { end } => ("ok", end.to_string(), String::new()),
+        Completion::Read { values, next } => {
             let pairs = values.iter().map(|(offset, value)| format!("[{offset} {}]", name(*value)));
             ("ok", list(pairs), format!(", :next {next}"))
         }
-        (Completion::Got { value }, Invocation::Get { key }) => {
-            ("ok", format!("[{key} {}]", held(*value)), String::new())
-        }
-        (Completion::Compared { offset, found }, Invocation::Cas { from, .. }) if found == from => {
-            ("ok", asked, format!(", :offset {offset}"))
-        }
-        (Completion::Compared { found, .. }, Invocation::Cas { .. }) => {
+        Completion::Got { value } => ("ok", read(&held(*value)), String::new()),
+        Completion::Compared { found, .. } if on_key.is_some_and(|asked| asked.command.is_refused_by(told)) => {
             ("fail", asked, format!(", :error [:found {}]", held(*found)))
         }
-        // An impossible answer.
-        (told, ask) => {
-            let reason = if let Completion::Unreadable { reason } = told { reason.as_str() } else { "another answer" };
-            let error = format!(", :error {}", text(reason));
-            match ask {
-                Invocation::Put { .. } | Invocation::Cas { .. } => ("info", asked, error),
-                Invocation::Get { key } => ("ok", format!("[{key} :unreadable]"), error),
-                Invocation::Append { .. } | Invocation::Tail | Invocation::Read { .. } => {
-                    ("ok", ":unreadable".to_owned(), error)
-                }
-            }
+        Completion::Written { offset } | Completion::Compared { offset, .. } => {
+            ("ok", asked, format!(", :offset {}", stored_offset(*offset)))
         }
     }
 }
@@ -152,7 +137,7 @@ fn name(number: u64) -> String {
 }
 
 /// The value of a key: small numbers as such, others by their names, as in `history.jsonl`.
-fn held(value: Option<u64>) -> String {
+fn held(value: Held) -> String {
     match value {
         None => "nil".to_owned(),
         Some(small) if small >> 32 == 0 => small.to_string(),

@@ -16,6 +16,9 @@ pub mod processes;
 pub mod shiviz;
 
 use crate::trace::Event;
+use crate::trace::core_log::LogLine;
+use crate::trace::states::NodeStates;
+use crate::trace::typed::TypedEvent;
 
 /// A format of another tool.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -56,11 +59,17 @@ impl Target {
 
     /// A trace in this format.
     pub fn export(self, events: &[Event]) -> String {
+        self.export_run((events, NodeStates::NONE), &[])
+    }
+
+    /// The same for a whole trace, and the log lines of its cores.
+    pub(crate) fn export_run(self, (events, states): (&[Event], &NodeStates), log: &[LogLine]) -> String {
+        let events = &TypedEvent::all_with(events, &states.operations);
         match self {
-            Target::Perfetto => perfetto::export(events),
-            Target::Shiviz => shiviz::export(events),
-            Target::Jepsen => jepsen::export(events),
-            Target::Porcupine => porcupine::export(events),
+            Target::Perfetto => perfetto::write(events, log),
+            Target::Shiviz => shiviz::write(events),
+            Target::Jepsen => jepsen::write(events),
+            Target::Porcupine => porcupine::write(events),
         }
     }
 }

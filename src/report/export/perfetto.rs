@@ -25,13 +25,12 @@ use crate::trace::{Event, EventId, Place, words};
 
 /// The trace events of a trace.
 pub fn export(events: &[Event]) -> String {
-    export_with_log(events, &[])
+    write(&TypedEvent::all(events), &[])
 }
 
 /// The same, with a track for the log lines of each node that has any.
-pub(crate) fn export_with_log(events: &[Event], log: &[LogLine]) -> String {
-    let mut processes = Processes::new(events);
-    let events = &TypedEvent::all(events);
+pub(super) fn write(events: &[TypedEvent<'_>], log: &[LogLine]) -> String {
+    let mut processes = Processes::of(events);
     let is_arrival = |event: &&TypedEvent<'_>| matches!(event.kind, Kind::Received { .. });
     let arrived = events.iter().filter(is_arrival).filter_map(|event| event.cause).collect();
     let mut tracks = Tracks { out: Vec::new(), roles: BTreeMap::new(), under_way: BTreeMap::new(), arrived };
@@ -165,7 +164,7 @@ impl Tracks {
             Kind::Started { .. } => self.role(event, "starting".to_owned()),
             Kind::Down { .. } => self.role(event, what),
             Kind::Operation { index, .. } => {
-                let moment = processes.step(event).map(|step| step.moment);
+                let moment = processes.follow(event).map(|step| step.moment);
                 let id = ("operation", *index as u64);
                 match moment {
                     Some(OperationEvent::Over) => self.end(event.at, id, Some(&what)),

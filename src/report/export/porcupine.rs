@@ -14,8 +14,12 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use serde::Serialize;
+use serde_json::Value;
 
-use crate::history::{Completion, Invocation, Outcome, value};
+use crate::history::key::KeyOperation;
+use crate::history::operation::{Completion, Invocation, Outcome};
+use crate::history::released::stored_offset;
+use crate::history::value;
 use crate::raft::note::Note;
 use crate::raft::view::RoleKind;
 use crate::report::export::processes::{OperationEvent, Processes};
@@ -26,6 +30,10 @@ use crate::trace::{Event, Place, words};
 
 /// The history of a trace.
 pub fn export(events: &[Event]) -> String {
+    write(&TypedEvent::all(events))
+}
+
+pub(super) fn write(events: &[TypedEvent<'_>]) -> String {
     let end = events.last().map_or(Instant::ZERO, |event| event.at);
     format!(
         "{{\"version\":1,\"unit\":\"ns\",\"events\":[{}],\"annotations\":[{}]}}\n",
@@ -58,12 +66,16 @@ enum Told<'a> {
 #[derive(Serialize)]
 #[serde(tag = "f", rename_all = "lowercase")]
 enum Asked {
-    Append { values: Vec<String> },
+    Append {
+        values: Vec<String>,
+    },
     Tail,
-    Read { from: u64 },
-    Get { key: u32 },
-    Put { key: u32, value: String },
-    Cas { from: Option<String>, key: u32, to: String },
+    Read {
+        from: u64,
+    },
+    /// The name as `f`, the key and the arguments.
+    #[serde(untagged)]
+    OnKey(BTreeMap<&'static str, Value>),
 }
 
 #[derive(Serialize)]
@@ -92,13 +104,13 @@ fn lines(items: &[impl Serialize]) -> String {
     if lines.is_empty() { String::new() } else { format!("\n{}\n", lines.join(",\n")) }
 }
 
-fn calls_and_returns(events: &[Event], end: Instant) -> Vec<Line<'_>> {
+fn calls_and_returns<'e>(events: &'e [TypedEvent<'_>], end: Instant) -> Vec<Line<'e>> {
     let failed: BTreeSet<usize> = events.iter().filter_map(failed).collect();
-    let mut processes = Processes::new(events);
+    let mut processes = Processes::of(events);
     let mut out = Vec::new();
     let mut open: BTreeMap<usize, usize> = BTreeMap::new();
     for event in events {
-        let Some(step) = processes.step(event) else { continue };
+        let Some(step) = processes.follow(event) else { continue };
         if failed.contains(&step.index) {
             continue;
         }
@@ -121,9 +133,9 @@ fn calls_and_returns(events: &[Event], end: Instant) -> Vec<Line<'_>> {
 }
 
 /// The number of an operation that did not happen, where an event says so.
-fn failed(event: &Event) -> Option<usize> {
-    match TypedEvent::of(event).kind {
-        Kind::Operation { index, operation } if operation.outcome == Outcome::Failed => Some(index),
+fn failed(event: &TypedEvent<'_>) -> Option<usize> {
+    match &event.kind {
+        Kind::Operation { index, operation } if operation.outcome == Outcome::Failed => Some(*index),
         _ => None,
     }
 }
@@ -138,24 +150,26 @@ fn asked(ask: &Invocation) -> Asked {
         Invocation::Append { values } => Asked::Append { values: names(values) },
         Invocation::Tail => Asked::Tail,
         Invocation::Read { from } => Asked::Read { from: *from },
-        Invocation::Get { key } => Asked::Get { key: *key },
-        Invocation::Put { key, value } => Asked::Put { key: *key, value: value::word(*value) },
-        Invocation::Cas { key, from, to } => {
-            Asked::Cas { from: from.map(value::word), key: *key, to: value::word(*to) }
+        Invocation::Key(KeyOperation { key, command }) => {
+            let arguments = command.arguments().map(|(name, value)| (name, value.map(value::word).into()));
+            Asked::OnKey(arguments.chain([("f", command.name().into()), ("key", (*key).into())]).collect())
         }
     }
 }
 
 fn answered(told: &Completion) -> Answered<'_> {
     match told {
-        Completion::Appended { offset } | Completion::Put { offset } => Answered::Written { offset: *offset },
+        Completion::Appended { offset } => Answered::Written { offset: *offset },
+        Completion::Written { offset } => Answered::Written { offset: stored_offset(*offset) },
         Completion::Tail { end } => Answered::Tail { end: *end },
         Completion::Read { values, next } => {
             let values = values.iter().map(|&(offset, value)| (offset, value::name(value))).collect();
             Answered::Read { next: *next, values }
         }
         Completion::Got { value } => Answered::Got { value: value.map(value::word) },
-        Completion::Compared { offset, found } => Answered::Compared { found: found.map(value::word), offset: *offset },
+        Completion::Compared { offset, found } => {
+            Answered::Compared { found: found.map(value::word), offset: stored_offset(*offset) }
+        }
         Completion::Unreadable { reason } => Answered::Unreadable { unreadable: reason },
     }
 }
@@ -165,11 +179,11 @@ fn names(values: &[u64]) -> Vec<String> {
 }
 
 /// Faults as moments; leaderships, and times at which a node was down, as spans.
-fn annotations(events: &[Event], end: Instant) -> Vec<Annotation> {
+fn annotations(events: &[TypedEvent<'_>], end: Instant) -> Vec<Annotation> {
     let mut out = Vec::new();
     let mut spans: BTreeMap<Place, (Instant, String)> = BTreeMap::new();
     for event in events {
-        let begun = match TypedEvent::of(event).kind {
+        let begun = match &event.kind {
             Kind::Fault(_) => {
                 out.push(annotation("faults", event.at, event.at, &words::event(event)));
                 continue;

@@ -6,8 +6,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::history::{ClientId, Completion, Invocation, Operation, Outcome};
-use crate::trace::Event;
+use crate::history::ClientId;
+use crate::history::operation::{Operation, Outcome};
 use crate::trace::typed::{Kind, TypedEvent};
 
 pub use crate::compat::report::export_processes::*;
@@ -22,7 +22,7 @@ pub enum OperationEvent {
 
 /// An event of an operation, with its process.
 #[derive(Clone, Copy, Debug)]
-pub struct Step<'a> {
+pub(crate) struct OperationStep<'a> {
     /// Whether the operation begins or ends.
     pub moment: OperationEvent,
     pub process: usize,
@@ -30,8 +30,6 @@ pub struct Step<'a> {
     pub index: usize,
     /// The operation, with its answer if it is over.
     pub operation: &'a Operation,
-    /// The event itself.
-    pub event: &'a Event,
 }
 
 /// The processes of a run.
@@ -46,10 +44,10 @@ pub struct Processes {
 
 impl Processes {
     /// Processes for the clients of a trace, the first of each having the client's number.
-    pub fn new(events: &[Event]) -> Processes {
+    pub(crate) fn of(events: &[TypedEvent<'_>]) -> Processes {
         let mut processes = Processes::default();
         for event in events {
-            if let Kind::Operation { operation, .. } = TypedEvent::of(event).kind {
+            if let Kind::Operation { operation, .. } = &event.kind {
                 let client = operation.client;
                 processes.idle.entry(client).or_default().insert(client.0 as usize);
                 processes.next = processes.next.max(client.0 as usize + 1);
@@ -59,33 +57,21 @@ impl Processes {
     }
 
     /// The step of an operation that an event stands for, if any. Events must be given in their order.
-    pub fn step<'a>(&mut self, event: &'a Event) -> Option<Step<'a>> {
-        let Kind::Operation { index, operation } = TypedEvent::of(event).kind else { return None };
+    pub(crate) fn follow<'a>(&mut self, event: &'a TypedEvent<'_>) -> Option<OperationStep<'a>> {
+        let Kind::Operation { index, ref operation } = event.kind else { return None };
         let idle = self.idle.entry(operation.client).or_default();
         if let Some(process) = self.busy.remove(&index) {
-            // A write with an impossible answer may still happen, as one without an answer.
-            let is_over = match (&operation.outcome, &operation.ask) {
-                (Outcome::Open, _) => false,
-                (Outcome::Ok(told), Invocation::Put { .. } | Invocation::Cas { .. }) => {
-                    matches!(told, Completion::Put { .. } | Completion::Compared { .. })
-                }
-                (
-                    Outcome::Ok(_),
-                    Invocation::Append { .. } | Invocation::Tail | Invocation::Read { .. } | Invocation::Get { .. },
-                )
-                | (Outcome::Failed, _) => true,
-            };
-            if is_over {
+            if operation.outcome != Outcome::Open && !is_write_in_doubt(operation) {
                 idle.insert(process);
             }
-            return Some(Step { moment: OperationEvent::Over, process, index, operation, event });
+            return Some(OperationStep { moment: OperationEvent::Over, process, index, operation });
         }
         let process = match idle.pop_first() {
             Some(process) => process,
             None => self.another(),
         };
         self.busy.insert(index, process);
-        Some(Step { moment: OperationEvent::Asked, process, index, operation, event })
+        Some(OperationStep { moment: OperationEvent::Asked, process, index, operation })
     }
 
     /// An unused process.
@@ -98,4 +84,10 @@ impl Processes {
     pub fn under_way(&self) -> impl Iterator<Item = (usize, usize)> {
         self.busy.iter().map(|(index, process)| (*index, *process))
     }
+}
+
+/// Whether it is a write to a key with an impossible answer. It may still happen, as one without an answer.
+pub(super) fn is_write_in_doubt(operation: &Operation) -> bool {
+    operation.ask.on_key().is_some_and(|asked| asked.command.writes().is_some())
+        && matches!(&operation.outcome, Outcome::Ok(told) if !operation.ask.is_answered_by(told))
 }

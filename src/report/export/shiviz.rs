@@ -26,7 +26,10 @@ type Clock = BTreeMap<Place, u64>;
 
 /// The log of a trace.
 pub fn export(events: &[Event]) -> String {
-    let events = TypedEvent::all(events);
+    write(&TypedEvent::all(events))
+}
+
+pub(super) fn write(events: &[TypedEvent<'_>]) -> String {
     let is_violation = |event: &TypedEvent<'_>| matches!(event.kind, Kind::Violated(_));
     let end = events.iter().rposition(is_violation).map_or(events.len(), |last| last + 1);
     let is_hidden = |kind: &Kind<'_>| match kind {

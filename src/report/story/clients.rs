@@ -1,7 +1,7 @@
 //! The moments of clients: their requests, and the answers with the role of the node that gave them.
 
 use crate::check::Details;
-use crate::history::{Completion, Invocation, Outcome};
+use crate::history::operation::{Completion, Invocation, Outcome};
 use crate::raft::note::Note;
 use crate::raft::view::RoleKind;
 use crate::report::story::past::Past;
@@ -57,7 +57,7 @@ pub fn refusal(past: &Past<'_>) -> Vec<Moment> {
 
 /// The answer to an operation, with the role of the node that gave it. For an append, also the essential moments of its record.
 pub fn answer(past: &Past<'_>, operation: u64) -> Vec<Moment> {
-    let Some((row, asked)) = past.answer(operation) else { return Vec::new() };
+    let Some((row, asked)) = past.answered(operation) else { return Vec::new() };
     let mut told = Vec::new();
     let by = sender(past, row).map_or(String::new(), |(node, sent)| {
         let epoch = past.value(node, Field::Epoch, sent);
@@ -65,7 +65,7 @@ pub fn answer(past: &Past<'_>, operation: u64) -> Vec<Moment> {
         told.extend(leader.map(|(row, epoch)| Moment::new(Weight::Around, row, format!("leads epoch {epoch}"))));
         format!(" (by {})", state(past, node, sent))
     });
-    told.push(Moment::essential(row, format!("{}{by}", words::operation(asked))));
+    told.push(Moment::essential(row, format!("{}{by}", words::of_operation(asked))));
     if let (Invocation::Append { .. }, Outcome::Ok(Completion::Appended { offset })) = (&asked.ask, &asked.outcome)
         && let Some(epoch) = past.epoch_at(*offset, row)
     {

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use crate::history::Operation;
+use crate::history::operation::Operation;
 use crate::raft::note::Note;
 use crate::raft::view::RoleKind;
 use crate::report::tracks::{self, Field, Track};
@@ -28,7 +28,7 @@ impl<'e> Past<'e> {
 
     /// The same for a whole trace.
     pub(crate) fn with_states(events: &'e [Event], states: &'e NodeStates) -> Option<Past<'e>> {
-        let mut trace = TypedEvent::all(events);
+        let mut trace = TypedEvent::all_with(events, &states.operations);
         let last = trace.iter().rposition(|event| matches!(event.kind, Kind::Violated(_)))?;
         trace.truncate(last + 1);
         Some(Past { events: &events[..=last], tracks: tracks::of(&trace), trace, states })
@@ -109,10 +109,10 @@ impl<'e> Past<'e> {
     }
 
     /// The event by which a client got the answer to an operation, and the operation.
-    pub fn answer(&self, operation: u64) -> Option<(usize, &'e Operation)> {
+    pub(crate) fn answered(&self, operation: u64) -> Option<(usize, &Operation)> {
         self.trace.iter().enumerate().find_map(|(row, event)| match &event.kind {
             Kind::Operation { index, operation: of } if *index as u64 == operation && of.returned.is_some() => {
-                Some((row, *of))
+                Some((row, &**of))
             }
             _ => None,
         })

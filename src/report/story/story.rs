@@ -46,7 +46,7 @@ impl Story {
         moments.splice(..0, tail.iter().map(KeptTail::moment).chain(voters::joint(past)));
         // The checker finds contradictory answers when the run ends. The story ends with the last of these answers.
         let answers = subjects.iter().filter_map(|subject| match subject {
-            Subject::Answer { operation } => past.answer(*operation),
+            Subject::Answer { operation } => past.answered(*operation),
             _ => None,
         });
         let end = answers.map(|(row, _)| row).max().filter(|_| !kinds::servers::has(&details.kind));
