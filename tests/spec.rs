@@ -17,6 +17,8 @@ mod history;
 mod importers;
 #[path = "spec/jobs.rs"]
 mod jobs;
+#[path = "spec/known.rs"]
+mod known;
 #[path = "spec/limits.rs"]
 mod limits;
 #[path = "spec/log.rs"]

@@ -1,6 +1,7 @@
 //! A quorum survives its addresses: wrong ones, new ones, a voter at two of them, and one name for several nodes.
 
 use std::fs;
+use std::io::Write;
 use std::net::TcpListener;
 use std::process::Command;
 use std::thread::sleep;
@@ -158,7 +159,12 @@ fn a_copy_of_a_voter_does_not_make_the_log_grow() {
 
 /// `localhost` with the port of node 1, where node 2 leads at the second address, `::1`. `None` on a machine without IPv6.
 fn leader_at_second_address(name: &str) -> Option<(Quorum, String)> {
-    TcpListener::bind("[::1]:0").inspect_err(|error| eprintln!("SKIPPED: ::1: {error}")).ok()?;
+    if let Err(error) = TcpListener::bind("[::1]:0") {
+        assert!(std::env::var("KRAFTBED_REQUIRE_CLIENTS").as_deref() != Ok("1"), "the gate needs ::1: {error}");
+        // Not through `eprintln!`, which a test that passes keeps to itself.
+        writeln!(std::io::stderr(), "SKIPPED: {name} needs ::1: {error}").expect("a terminal, or a file");
+        return None;
+    }
     let mut quorum = Quorum::prepare(name, 3, Start::default());
     let at = format!("[::1]:{}", quorum.port(1));
     configure(&quorum, 2, &at, &format!("controller.quorum.bootstrap.servers={at}"));

@@ -37,18 +37,23 @@ fn directories_of_earlier_releases_open_whole_and_stay_whole() {
 fn a_lone_voter_goes_on_after_kafkas_snapshot() {
     let cases: [(&str, Harm, usize); 4] = [
         ("missing", |log| fs::remove_file(log).expect("a file of this test"), 0),
-        ("empty", |log| cut(log, 0), 0),
+        ("empty", |log| cut(log, 0), 1),
         ("cut", |log| cut(log, 5000), 1),
         ("damaged", damage, 1),
     ];
-    for (name, harm, folders) in cases {
+    for (name, harm, segments) in cases {
         let mut quorum = kafkas(&format!("kafka-{name}"), 1, Start::default());
         harm(&files(&quorum, 1, "log")[0]);
         quorum.launch(1);
         // Offset 150 has the record of the new leader.
         assert_eq!(produce(&mut client(&quorum, 1), &numbers(0..1)), Offset(151), "{name}");
-        assert!(strays(&quorum, 1).len() >= folders, "{name}: {}", quorum.said(1, "stderr"));
-        assert!(folders == 0 || quorum.said(1, "stderr").contains("new records get their offsets"), "{name}");
+        let said = quorum.said(1, "stderr");
+        let aside = strays(&quorum, 1).into_iter().flat_map(|folder| fs::read_dir(folder).expect("a folder").flatten());
+        let aside = Vec::from_iter(aside.map(|entry| entry.file_name().to_string_lossy().into_owned()));
+        let count = |ending| aside.iter().filter(|file| file.ends_with(ending)).count();
+        // The log does not continue the three older snapshots.
+        assert_eq!([count(".checkpoint"), count(".log")], [3, segments], "{name}: {aside:?}: {said}");
+        assert_eq!(said.contains("new records get their offsets"), segments > 0, "{name}: {said}");
         quorum.kill(1);
         quorum.launch(1);
         assert_eq!(read_from(&mut client(&quorum, 1), Offset(150)), numbers(0..1), "{name}");

@@ -3,7 +3,6 @@
 #![expect(clippy::disallowed_methods, reason = "histories are files")]
 
 use std::fs;
-use std::io::Write;
 use std::path::{Path, PathBuf};
 
 use kraftbed::campaign::check::{Checked, Options, Unreadable, Verdict, check, check_file};
@@ -11,6 +10,8 @@ use kraftbed::campaign::reading::{Loaded, Watch, load};
 use kraftbed::history::Model;
 use kraftbed::history::format::{FailedCas, Format, Hints, NilRead, import};
 use kraftbed::prng::Prng;
+
+use crate::known::{self, Known};
 
 fn folder() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/histories")
@@ -37,6 +38,10 @@ fn fixtures() -> Vec<PathBuf> {
 
 fn options(hints: Hints) -> Options {
     Options { hints, time_max: None, bytes_max: 1 << 30, steps_max: 1_000_000, jobs: 2 }
+}
+
+fn hints_of(path: &Path) -> Hints {
+    Hints { model: path.ends_with("producer.jsonl").then_some(Model::Producer), ..Hints::default() }
 }
 
 fn checked(path: &Path, hints: Hints) -> Result<Checked, Unreadable> {
@@ -68,8 +73,7 @@ fn every_fixture_has_its_verdict() {
     let mut text = String::new();
     for path in fixtures() {
         let name = path.file_name().expect("a file").to_string_lossy().into_owned();
-        let hints = Hints { model: name.starts_with("producer").then_some(Model::Producer), ..Hints::default() };
-        let checked = checked(&path, hints).unwrap_or_else(|error| panic!("{name}:{error}"));
+        let checked = checked(&path, hints_of(&path)).unwrap_or_else(|error| panic!("{name}:{error}"));
         let model = checked.model();
         let dialect = checked.dialect.as_ref().map_or(String::new(), |dialect| format!(" {dialect}"));
         text += &format!("{name}: {} {}, {} operations{dialect}\n", checked.format(), model, checked.operations);
@@ -271,35 +275,17 @@ fn no_file_makes_an_importer_panic() {
     assert!(mistakes > 1_000 && histories > 1_000, "{mistakes} mistakes, {histories} histories");
 }
 
-/// The collection of recorded histories is not part of the repository: `KRAFTBED_CORPUS` names its folder, or it lies beside it.
-/// Its `README.md` needs a table of six columns: the file first, the verdict fifth, and the number of operations last.
 #[test]
 fn recorded_histories_have_their_known_verdicts() {
-    let beside = Path::new(env!("CARGO_MANIFEST_DIR")).join("../shared/data/histories");
-    let corpus = std::env::var_os("KRAFTBED_CORPUS").map_or(beside, PathBuf::from);
-    let Ok(table) = fs::read_to_string(corpus.join("README.md")) else {
-        // Not through `eprintln!`, which a test that passes keeps to itself.
-        let why =
-            format!("SKIPPED: no recorded histories at {}; KRAFTBED_CORPUS names their folder\n", corpus.display());
-        std::io::stderr().write_all(why.as_bytes()).expect("a terminal, or a file");
-        return;
-    };
-    let mut count = 0;
-    for row in table.lines() {
-        let cells: Vec<&str> = row.split('|').map(str::trim).collect();
-        let [_, file, _, _, _, verdict, operations, _] = cells[..] else { continue };
-        let is_legal = match verdict {
-            _ if verdict.starts_with("NOT linearizable") => false,
-            "linearizable" => true,
-            _ => continue,
-        };
-        let checked = checked(&corpus.join(file), Hints::default()).unwrap_or_else(|error| panic!("{file}:{error}"));
-        let expected = operations.split(' ').next().and_then(|count| count.parse().ok());
-        assert_eq!(Some(checked.operations), expected, "operations of {file}");
+    for Known { path, is_legal, operations } in known::own().into_iter().chain(known::collection()) {
+        let file = path.display();
+        let checked = checked(&path, hints_of(&path)).unwrap_or_else(|error| panic!("{file}:{error}"));
+        assert_eq!(checked.operations, operations, "operations of {file}");
         match checked.verdict {
             Verdict::Linearizable => assert!(is_legal, "{file} is linearizable"),
             Verdict::NotLinearizable { message, core, orders } => {
-                let is_object = !checked.models.iter().any(|model| matches!(model, Model::Log | Model::Producer));
+                let has_no_orders = |model: &Model| matches!(model, Model::Log | Model::Producer | Model::Set);
+                let is_object = !checked.models.iter().any(has_no_orders);
                 let is_small = core.len() < 12;
                 assert!(!orders.is_empty() || !is_object || !is_small, "{file}: nobody says why: {message}");
                 assert!(!is_legal, "{file}: {message}");
@@ -307,11 +293,7 @@ fn recorded_histories_have_their_known_verdicts() {
             }
             Verdict::Undecided { why } => panic!("{file}: {why}"),
         }
-        count += 1;
     }
-    // A collection that the user names may be small.
-    let least = if std::env::var_os("KRAFTBED_CORPUS").is_some() { 1 } else { 180 };
-    assert!(count >= least, "{count} histories with a verdict in the table of {}", corpus.display());
 }
 
 /// What the fixtures come to.

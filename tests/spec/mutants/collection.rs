@@ -1,9 +1,7 @@
-//! Recorded histories of the collection, bent: [`super`] does it to runs.
+//! Histories of files, bent: [`super`] does it to runs.
 #![expect(clippy::disallowed_methods, reason = "histories are files")]
 
 use std::fs;
-use std::io::Write;
-use std::path::{Path, PathBuf};
 
 use kraftbed::history::engine::Budget;
 use kraftbed::history::engine::core::until;
@@ -13,33 +11,34 @@ use kraftbed::history::objects::{Action, Entry, OPEN};
 use kraftbed::prng::Prng;
 
 use crate::history::breadth;
+use crate::known::{self, Known};
 
 #[test]
-fn bent_histories_of_the_collection_are_caught_or_true() {
-    let beside = Path::new(env!("CARGO_MANIFEST_DIR")).join("../shared/data/histories");
-    let corpus = std::env::var_os("KRAFTBED_CORPUS").map_or(beside, PathBuf::from);
-    let Ok(table) = fs::read_to_string(corpus.join("README.md")) else {
-        // Not through `eprintln!`, which a test that passes keeps to itself.
-        let why =
-            format!("SKIPPED: no histories to bend at {}; KRAFTBED_CORPUS names their folder\n", corpus.display());
-        std::io::stderr().write_all(why.as_bytes()).expect("a terminal, or a file");
-        return;
-    };
-    let (mut prng, mut count, mut skipped) = (Prng::new(18, 0), [0, 0], 0);
-    for file in table.lines().filter_map(|row| row.split('|').nth(1)).map(|file| corpus.join(file.trim())) {
-        if !file.is_file() || fs::metadata(&file).is_ok_and(|file| file.len() > FILE_BYTES_MAX) {
+fn bent_histories_of_files_are_caught_or_true() {
+    let [caught, right] = judge_bent(&known::own(), 8 * ROUNDS);
+    assert!(caught > 100 && right > 100, "{caught} caught, {right} true");
+    let collection = known::collection();
+    let [caught, right] = judge_bent(&collection, ROUNDS);
+    // A collection that the user names may be small.
+    assert!(collection.len() < 180 || caught > 200 && right > 400, "{caught} caught, {right} true");
+}
+
+/// Bends each object's history so many times, and compares two deciders. Counts the caught and the true ones.
+fn judge_bent(histories: &[Known], rounds: u32) -> [u32; 2] {
+    let (mut prng, mut count) = (Prng::new(18, 0), [0, 0]);
+    for Known { path: file, .. } in histories {
+        if fs::metadata(file).is_ok_and(|file| file.len() > FILE_BYTES_MAX) {
             continue;
         }
-        let bytes = fs::read(&file).expect("a file that can be read");
+        let bytes = fs::read(file).expect("a file that can be read");
         let Some(history) = import(&bytes, &Hints::default()).ok().and_then(|imported| imported.subject.objects) else {
             continue;
         };
         for part in parts(&history).into_iter().take(3) {
             let begun = begun(&part.entries);
-            for _ in 0..ROUNDS {
+            for _ in 0..rounds {
                 let Some(entries) = bend(&mut prng, &begun) else { continue };
                 if entries.iter().filter(|entry| entry.ret == OPEN).count() > super::OPEN_MAX {
-                    skipped += 1;
                     continue;
                 }
                 let expected = breadth::decide(&history, &entries).is_ok();
@@ -54,9 +53,7 @@ fn bent_histories_of_the_collection_are_caught_or_true() {
             }
         }
     }
-    println!("{skipped} skipped, caught and true: {count:?}");
-    // A collection that the user names may be small.
-    assert!(std::env::var_os("KRAFTBED_CORPUS").is_some() || count[0] > 200 && count[1] > 400, "{count:?}");
+    count
 }
 
 /// A history of one object until so many of its operations have returned.
@@ -98,7 +95,7 @@ fn bend(prng: &mut Prng, entries: &[Entry]) -> Option<Vec<Entry>> {
 /// Returns of an object that are looked at.
 const RETURNS: usize = 20;
 
-/// Times that each object's history is bent.
+/// Times that each object's history in the collection is bent.
 const ROUNDS: u32 = 8;
 
 /// Files beyond this are about speed.

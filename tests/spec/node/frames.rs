@@ -83,9 +83,10 @@ fn a_frame_of_too_many_elements_is_refused() {
 /// What real clients ask is answered, whatever they asked, in a frame that carries their correlation id.
 #[test]
 fn every_request_of_real_clients_is_answered() {
-    for (name, bytes) in
-        captured().into_iter().filter(|(name, _)| name.starts_with("java-") || name.starts_with("kcat-"))
-    {
+    let mut requests = captured();
+    requests.retain(|(name, _)| name.starts_with("java-") || name.starts_with("kcat-"));
+    assert!(!requests.is_empty(), "no captured frame has the name of a client");
+    for (name, bytes) in requests {
         let start = RequestStart::parse(&bytes).expect("a header");
         let is_served = Api::find(start.key).is_some_and(|api| api.offer().serves(start.version));
         let answer = super::stage::answer_to(bytes);
