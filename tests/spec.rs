@@ -1,6 +1,8 @@
 //! The specification: golden scripts for log, raft, node and checkers; bytes of real brokers; naive twins; histories against
 //! all their orders; decoders under mutation. One binary, because each test binary links the whole codec.
 
+#[path = "support/cases.rs"]
+mod cases;
 #[path = "spec/check.rs"]
 mod check;
 #[path = "spec/client.rs"]

@@ -13,11 +13,13 @@ use kraftbed::scenario::settings::SETTINGS;
 use kraftbed::scenario::text::{parse_duration, parse_rate, parse_ratio, parse_signed};
 use kraftbed::scenario::{Plan, Scenario, ScenarioError, keys};
 
+use crate::cases;
+
 #[test]
 fn every_shipped_scenario_draws_with_every_seed() {
     for (name, scenario) in shipped() {
         let raw = serde_json::from_str(&read(&format!("scenarios/{name}.json"))).expect("is JSON");
-        for seed in 0..100 {
+        for seed in cases::sample(10, 0..100) {
             let plan = scenario.draw(seed, &name);
             assert_eq!((plan.name.as_str(), plan.seed), (name.as_str(), seed));
             assert_within_ranges(&raw, &plan);
@@ -62,7 +64,7 @@ fn a_resolved_scenario_is_a_scenario_and_draws_the_same_plan() {
     // A `Plan` has no place for the key `quorum`. `tests/world/voter_scenarios.rs` resolves full plans.
     let is_dynamic = |name: &str| read(&format!("scenarios/{name}.json")).contains(r#""quorum": "dynamic""#);
     for (name, scenario) in shipped().into_iter().filter(|(name, _)| !is_dynamic(name)) {
-        for seed in 0..50 {
+        for seed in cases::sample(5, 0..50) {
             let plan = scenario.draw(seed, &name);
             let text = plan.to_scenario_text();
             let resolved = parse("scenario.json", &text);
@@ -176,7 +178,7 @@ fn what_the_reader_takes_the_schema_takes() {
     let pages = read("scenarios/README.md") + &read("scenarios/REFERENCE.md");
     let blocks = pages.split("```json\n").skip(1).filter_map(|rest| rest.split("```").next());
     for text in texts.iter().map(String::as_str).chain(blocks) {
-        for _ in 0..100 {
+        for _ in cases::sample(20, 0..100) {
             let mut value = serde_json::from_str(text).expect("is JSON");
             damage(&mut value, &mut prng);
             let damaged = serde_json::to_string_pretty(&value).expect("is JSON");

@@ -2,6 +2,7 @@
 
 use serde_json::Value;
 
+use crate::cases;
 use crate::foreign::toy_in_one_file;
 use crate::program::Desk;
 
@@ -91,7 +92,7 @@ fn a_follower_that_copies_record_by_record_makes_progress() {
     desk.write("late.json", scenario);
     let facts = r#""role", "epoch", "leader", "vote", "high_watermark", "log_end""#;
     assert!(slow.contains(facts), "the toy lists its facts");
-    for core in [slow.replacen(facts, r#""role", "epoch", "leader""#, 1), slow] {
+    for core in cases::sample(1, [slow.replacen(facts, r#""role", "epoch", "leader""#, 1), slow]) {
         desk.write("slow.py", core);
         let told = desk.json(&["run", "late.json", "--core", "python3 slow.py"], 0);
         assert!(told["operations"].as_u64() > Some(700), "{told}");

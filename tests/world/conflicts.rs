@@ -5,6 +5,7 @@ use kraftbed::sim::recorder::Trace;
 use kraftbed::time::Instant;
 use serde_json::Value;
 
+use crate::cases;
 use crate::plants::caught;
 use crate::program::{Desk, ROOT};
 use crate::{golden, seeds};
@@ -35,7 +36,7 @@ fn a_conflict_is_a_few_operations_and_the_same_everywhere() {
     let mut planted = Library::new(format!("{ROOT}/scenarios")).planted().expect("they ship");
     planted.retain(|named| HISTORY_JUDGES.contains(&named.scenario.expect().violates.as_deref().unwrap_or_default()));
     assert!(planted.len() >= 12, "{} plants are caught by what clients were told alone", planted.len());
-    let desk = Desk::new("conflicts");
+    let (desk, planted) = (Desk::new("conflicts"), cases::sample(3, planted));
     for (name, seed) in
         seeds::all(planted.iter().map(|named| Ok((&named.name, caught(named, Trace::Digest)?.outcome.seed))))
     {

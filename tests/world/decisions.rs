@@ -11,6 +11,7 @@ use kraftbed::scenario::{FaultKind, FullPlan, Scenario};
 use kraftbed::sim::recorder::Trace;
 use kraftbed::sim::{Finished, RunOptions, run};
 
+use crate::cases;
 use crate::plants::{play, shipped};
 use crate::program::Desk;
 use crate::seeds;
@@ -67,7 +68,7 @@ pub fn assert_replays(named: &Named, first: &Finished) {
 
 #[test]
 fn a_resolved_run_replays_to_the_same_digest_with_nothing_left_to_draw() {
-    for (named, seed) in SAMPLE.map(|(name, seed)| (shipped(name), seed)) {
+    for (named, seed) in cases::sample(3, SAMPLE).into_iter().map(|(name, seed)| (shipped(name), seed)) {
         assert_replays(&named, &play(&named, seed, Trace::Recorded));
     }
 }
@@ -77,7 +78,7 @@ fn without_decisions_a_neutral_run_meets_no_fault() {
     for name in
         ["standard", "network_faults", "disk_faults", "process_faults", "clock_faults", "datagrams", "lost_disks"]
     {
-        for seed in 1..=3 {
+        for seed in cases::sample(1, 1..=3) {
             let neutral = Plan { otherwise: DefaultDraw::Neutral, ..plan(name, seed) };
             let outcome = run(&neutral, RunOptions::default()).outcome;
             assert_eq!(outcome.verdict, Verdict::Passed, "{name} seed {seed}");

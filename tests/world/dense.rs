@@ -1,9 +1,11 @@
 //! Dense runs and weights, as a user of the commands meets them.
 #![expect(clippy::disallowed_methods, reason = "tests read what the program wrote")]
 
+use kraftbed::campaign::{Library, Named};
 use serde_json::{Value, json};
 
-use crate::program::{Desk, ROOT};
+use crate::cases;
+use crate::program::Desk;
 
 /// Saves a scenario of four seconds with short timeouts, and these keys in `faults`.
 fn save(desk: &Desk, file: &str, faults: &Value, weight: u64) {
@@ -19,9 +21,7 @@ fn save(desk: &Desk, file: &str, faults: &Value, weight: u64) {
 #[test]
 fn the_resolved_scenario_of_a_dense_run_replays_it() {
     let desk = Desk::new("dense resolved");
-    for file in std::fs::read_dir(format!("{ROOT}/scenarios/dense")).expect("a folder") {
-        let path = file.expect("a file").path();
-        let name = path.file_stem().and_then(|name| name.to_str()).expect("a name");
+    for Named { name, .. } in &cases::sample(3, Library::built_in().find("dense").expect("they ship")) {
         for seed in ["1", "2"] {
             let told = desk.json(&["run", name, "--seed", seed], 0);
             let again = desk.json(&["run", &format!("sim-results/{name}/{seed}/scenario.json")], 0);

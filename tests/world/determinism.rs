@@ -6,6 +6,7 @@ use kraftbed::campaign::{SweepOptions, sweep};
 use kraftbed::quirk::{Quirk, Quirks};
 use kraftbed::sim::recorder::Trace;
 
+use crate::cases;
 use crate::program::Desk;
 use crate::sample::{SAMPLE, digest_here};
 use crate::scenarios::options;
@@ -32,7 +33,7 @@ fn a_seed_has_one_digest_in_two_processes() {
 fn a_sweep_has_one_digest_whatever_the_jobs_and_the_shares() {
     let wanted = ["light", "network_faults", "canElectInitialLeader"];
     let digest = |change: &dyn Fn(&mut SweepOptions)| {
-        let mut options = options(&wanted, 5);
+        let mut options = options(&wanted, if cases::are_all() { 5 } else { 2 });
         change(&mut options);
         let result = sweep(&options, &AtomicBool::new(false), &|_| {});
         (result.runs, result.digest)

@@ -10,6 +10,8 @@ use kraftbed::outcome::Verdict;
 use kraftbed::scenario::Scenario;
 use kraftbed::sim::{RunOptions, run};
 
+use crate::cases;
+
 #[test]
 fn a_scenario_written_here_runs_and_is_judged() {
     let text = r#"{
@@ -77,7 +79,7 @@ impl Property<Detailed> for Commits {
 
 #[test]
 fn every_scenario_runs_with_a_property_of_the_program() {
-    for named in Library::built_in().sound().expect("they ship") {
+    for named in cases::sample(8, Library::built_in().sound().expect("they ship")) {
         let commits = Commits::default();
         let outcome = Run::new(&named.scenario).seed(1).property(commits.clone()).finish().outcome;
         let without = run_full(&named.scenario.draw_full(1, &named.name), RunOptions::default()).outcome;

@@ -11,6 +11,7 @@ use kraftbed::sim::recorder::Trace;
 use kraftbed::sim::{Finished, RunOptions, run_with};
 use kraftbed::trace::{Event, EventKind};
 
+use crate::cases;
 use crate::plants::showing;
 use crate::program::{Desk, ROOT};
 use crate::seeds;
@@ -51,7 +52,7 @@ fn a_trace_has_each_log_end_that_a_core_tells() {
 /// A thread has processes of its own, so equal digests here are equal digests in two processes.
 #[test]
 fn the_toy_passes_and_a_seed_has_one_digest_in_two_processes() {
-    let sweep = || (1..=10).map(|seed| run_toy(seed).outcome).collect::<Vec<_>>();
+    let sweep = || cases::sample(3, 1..=10).into_iter().map(|seed| run_toy(seed).outcome).collect::<Vec<_>>();
     let (here, there) = std::thread::scope(|scope| {
         let there = scope.spawn(sweep);
         (sweep(), there.join().expect("no run panics"))
@@ -69,7 +70,7 @@ fn clients_of_the_toy_get_no_answers_to_batches_without_acknowledgements() {
     let text = std::fs::read_to_string(&path).expect("a scenario");
     let mut scenario = Scenario::parse(&path, &text, &[]).expect("a valid scenario");
     scenario.set_core(&toy(""));
-    for seed in 1..=5 {
+    for seed in cases::sample(1, 1..=5) {
         let outcome = run(&scenario.draw(seed, "without_acknowledgements"), RunOptions::default()).outcome;
         assert_eq!(outcome.verdict, Verdict::Passed, "seed {seed}");
     }
@@ -82,12 +83,15 @@ fn a_toy_that_votes_twice_is_caught_and_its_failure_becomes_smaller() {
     let core = toy("--vote-twice");
     let (seed, _) = showing(&desk, &["foreign.json", "--core", &core], "FAILED epochs_and_votes_move_forward");
     // One thread has one process of the core, several have several; that must not matter.
-    let [alone, together] = ["1", "3"].map(|jobs| {
+    let shrink = |jobs: &str| {
         let answer = desk.call(&["shrink", "foreign.json", "--seed", &seed, "--core", &core, "--jobs", jobs]);
         assert_eq!(answer.code, 0, "{}", answer.stderr);
         answer.stdout
-    });
-    assert_eq!(alone, together);
+    };
+    let alone = shrink("1");
+    if cases::are_all() {
+        assert_eq!(alone, shrink("3"));
+    }
     assert!(alone.contains("epochs_and_votes_move_forward"), "{alone}");
     assert!(!alone.contains("\"workload\""), "votes need no clients: {alone}");
 }
@@ -194,7 +198,8 @@ fn core_check_says_what_to_mend() {
         assert!(bad.code == 1 && is_named, "{by}: {told}");
     };
     // Most of the time of a check are pauses.
-    std::thread::scope(|scope| (0..mistakes.len()).for_each(|number| _ = scope.spawn(move || try_one(number))));
+    let numbers = cases::sample(3, 0..mistakes.len());
+    std::thread::scope(|scope| numbers.into_iter().for_each(|number| _ = scope.spawn(move || try_one(number))));
 }
 
 /// The first mistakes of an author: a word on standard output, and a wrong field in the greeting.

@@ -3,6 +3,7 @@
 
 use kraftbed::campaign::Known;
 
+use crate::cases;
 use crate::foreign::{toy, toy_in_one_file};
 use crate::plants::showing;
 use crate::program::Desk;
@@ -152,7 +153,19 @@ fn known_findings_are_counted_apart_and_cured() {
         run.stdout
     );
     assert!(told["known"]["replay"].to_string().contains("+vote_once'"), "that replay line carries the cure: {told}");
+    if cases::are_all() {
+        core_check_knows_the_finding(&desk);
+    }
 
+    let cured = |seeds: &str| {
+        let core = toy("");
+        desk.call(&["sweep", "foreign.json", "--seeds", seeds, "--core", &core, "--known", "known.json"]).stdout
+    };
+    assert!(cured("10").contains("GONE votes_twice"), "all seeds that the list names were tried");
+    assert!(!cured("9").contains("GONE"), "one more seed could show it");
+}
+
+fn core_check_knows_the_finding(desk: &Desk) {
     // The check has one faulty run, with a fixed seed. So the search shifts the toy's own seeds, until two candidates meet.
     let check = |known: &str| desk.call(&["core", "check", "python3 shifted.py --vote-twice", "--known", known]);
     seeds::all([seeds::find("two candidates in core check", 50, |seed| {
@@ -164,13 +177,6 @@ fn known_findings_are_counted_apart_and_cured() {
     let checked = check("known.json");
     assert_eq!(checked.code, 0, "{}{}", checked.stdout, checked.stderr);
     assert!(checked.stdout.starts_with("known   check_faults, seed 1: votes_twice: "), "{}", checked.stdout);
-
-    let cured = |seeds: &str| {
-        let core = toy("");
-        desk.call(&["sweep", "foreign.json", "--seeds", seeds, "--core", &core, "--known", "known.json"]).stdout
-    };
-    assert!(cured("10").contains("GONE votes_twice"), "all seeds that the list names were tried");
-    assert!(!cured("9").contains("GONE"), "one more seed could show it");
 }
 
 /// Each core has its own findings, and a cure reaches the cores that the scenario names.

@@ -6,6 +6,7 @@ use std::fs;
 use kraftbed::trace::{codec, timeline};
 use serde_json::{Value, json};
 
+use crate::cases;
 use crate::program::{Answer, Desk};
 
 /// Runs a scenario of three voters with these further keys.
@@ -43,7 +44,7 @@ fn all_files_of_a_run_have_limits() {
     let truncate = |length: u64| json!({"type": "truncate", "length": length});
     let [sync, remove, sync_names] = ["sync", "remove", "sync_names"].map(|kind| json!({"type": kind}));
     let (far, bytes) = (120_000_000, "all files of a run have at most 805306368 bytes, and with \"f6\"");
-    for (count, outputs, expected) in [
+    let limits = [
         (8, json!([write(far)]), bytes),
         (8, json!([write(0), truncate(far), remove]), bytes),
         (8, json!([write(far), sync, truncate(0)]), bytes),
@@ -51,7 +52,8 @@ fn all_files_of_a_run_have_limits() {
         (100_001, json!([remove]), "a node uses at most 100000 names"),
         // Space that is given back does not count. The run ends without a verdict, because this core does nothing else.
         (8, json!([write(far), sync, remove, sync_names]), "UNDECIDED"),
-    ] {
+    ];
+    for (count, outputs, expected) in cases::sample(1, limits) {
         let said = run_with_files("limits of files", count, &outputs);
         assert!(said.contains(expected), "{outputs}: {said}");
     }
@@ -95,7 +97,7 @@ fn the_refusal_of_a_number_names_its_range() {
 fn the_files_of_a_long_run_have_all_events_whether_it_passes_or_fails() {
     let desk = Desk::new("long run");
     let workload = json!([{"clients": 3, "kind": "append", "rate": "100/s"}]);
-    for (expect, is_passed) in [(json!({}), true), (json!({"leader_changes": 1000}), false)] {
+    for (expect, is_passed) in cases::sample(1, [(json!({"leader_changes": 1000}), false), (json!({}), true)]) {
         let answer = run(&desk, json!({"workload": workload, "duration": "40s", "expect": expect}), &["--trace"]);
         assert_eq!(answer.code == 0, is_passed, "{}", answer.stderr);
         let folder = desk.folder.join("sim-results/x/1");

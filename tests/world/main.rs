@@ -3,6 +3,8 @@
 mod baselines;
 mod busy_loops;
 mod cache;
+#[path = "../support/cases.rs"]
+mod cases;
 mod check;
 mod commands;
 mod conflicts;

@@ -6,6 +6,7 @@ use std::process::Stdio;
 
 use serde_json::Value;
 
+use crate::cases;
 use crate::program::{Desk, FAILS};
 use crate::shell;
 
@@ -506,7 +507,7 @@ fn an_exported_history_is_judged_as_the_run_was() {
         ("duplicate_acked_at_end", &[], 1),
         ("duplicate_acked_at_end", &["--model", "producer"], 1),
     ];
-    for (scenario, model, code) in runs {
+    for (scenario, model, code) in cases::sample(3, runs) {
         desk.call(&["run", scenario]);
         let run = format!("sim-results/{scenario}/1");
         exported(&desk, &run, "jepsen");

@@ -8,6 +8,7 @@ use kraftbed::scenario::Scenario;
 use kraftbed::sim::recorder::Trace;
 use kraftbed::sim::{Finished, RunOptions, run};
 
+use crate::cases;
 use crate::decisions::assert_replays;
 use crate::program::{Answer, Desk, ROOT};
 use crate::seeds;
@@ -47,7 +48,8 @@ const SEEDS_OF_HARMLESS: u64 = 4;
 
 #[test]
 fn every_plant_that_does_harm_is_caught_and_its_resolved_scenario_fails_again() {
-    let planted = Quirk::ALL.iter().filter(|plant| !plant.is_harmless()).map(|plant| shipped(plant.name()));
+    let harmful = cases::sample(8, Quirk::ALL.iter().filter(|plant| !plant.is_harmless()));
+    let planted = harmful.iter().map(|plant| shipped(plant.name()));
     seeds::all(planted.map(|named| caught(&named, Trace::Recorded).map(|finished| assert_replays(&named, &finished))));
 }
 

@@ -10,6 +10,7 @@ use std::path::{Path, PathBuf};
 
 use regex_lite::Regex;
 
+use crate::cases;
 use crate::program::{Answer, Desk, ROOT};
 
 /// The README and the guides that it must name, from the root of the repository.
@@ -222,6 +223,8 @@ fn all_hold(page: &str, folder: &str, commands: impl Fn() -> Vec<Command>) {
                 command.output.clear();
                 command.holds(&desk);
             }
+            // That search takes long, and kept.rs makes shorter ones.
+            "keep" | "sweep" if !cases::are_all() && command.words.contains(&"kept".into()) => command.has_flags(&desk),
             "check" if command.words[1].starts_with("--") => command.has_flags(&desk),
             "sweep" | "run" | "shrink" | "keep" | "list" | "report" | "export" | "merge" | "check" => {
                 command.holds(&desk)

@@ -10,6 +10,7 @@ use kraftbed::quirk::Quirks;
 use kraftbed::scenario::Scenario;
 use kraftbed::sim::RunOptions;
 
+use crate::cases;
 use crate::program::ROOT;
 
 /// A sweep of these scenarios, `each` seeds of every one.
@@ -40,6 +41,7 @@ fn examples_of_the_page_pass() {
     let properties: Vec<&str> = check::all().into_iter().map(|(name, _)| name).collect();
     let fence = "`".repeat(3);
     let begin = format!("{fence}json\n");
+    assert!(page.contains(&begin), "the pages have no example");
     for text in page.split(&begin).skip(1).filter_map(|rest| rest.split(&fence).next()) {
         let scenario = Scenario::parse("example.json", text, &properties).expect("a scenario");
         if !scenario.quirks().is_empty() {
@@ -54,7 +56,8 @@ fn examples_of_the_page_pass() {
 
 #[test]
 fn what_ships_passes() {
-    let result = sweep(&options(&[&format!("{ROOT}/scenarios")], 2), &AtomicBool::new(false), &|_| {});
+    let each = if cases::are_all() { 2 } else { 1 };
+    let result = sweep(&options(&[&format!("{ROOT}/scenarios")], each), &AtomicBool::new(false), &|_| {});
 
     let told: Vec<String> = result
         .failures

@@ -8,6 +8,7 @@ use kraftbed::scenario::{FaultKind, Plan, Scenario};
 use kraftbed::sim::recorder::Trace;
 use kraftbed::sim::run;
 
+use crate::cases;
 use crate::plants::{caught, play};
 use crate::program::{Desk, ROOT};
 use crate::seeds;
@@ -133,7 +134,8 @@ fn seven_moved_nodes_find_each_other_behind_one_name() {
         "faults": { "outage": true, "examined": false }, "steps": [{ "at": "1990ms", "do": { "move": "all" } }]
     }"#;
     desk.write("x.json", scenario);
-    assert_eq!(desk.json(&["sweep", "x.json", "--seeds", "200"], 0)["passed"], 200);
+    let runs = if cases::are_all() { 200 } else { 20 };
+    assert_eq!(desk.json(&["sweep", "x.json", "--seeds", &runs.to_string()], 0)["passed"], runs);
 }
 
 /// The leader announces a wrong address. Its probes are announcements, too, and several arrive within one backoff of a follower.
