@@ -4,7 +4,7 @@
 //!
 //! Source: KAFKA-17751 and KAFKA-19605 (poll timers that spin).
 
-use crate::check::event::Seen;
+use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::process::Kind;
 use crate::check::{BuiltIn, Description, Detailed, End, Interests, Ledger};
 
@@ -40,7 +40,8 @@ impl BuiltIn for NoBusyLoop {
     }
 
     fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
-        let second = seen.observation.at.0 / 1_000_000_000;
+        let ObservedEvent::Invoked { operation, .. } = seen.observation.what else { return Ok(()) };
+        let second = operation.invoked.0 / 1_000_000_000;
         self.invoked = (second, if second == self.invoked.0 { self.invoked.1 + 1 } else { 1 });
         self.invoked_max = self.invoked_max.max(self.invoked.1);
         Ok(())
@@ -80,7 +81,6 @@ pub(crate) fn steps_max(work: u64, nodes: usize) -> u64 {
 mod tests {
     use super::*;
     use crate::check::WorkDone;
-    use crate::check::event::ObservedEvent;
     use crate::check::fixture::{Stage, mark, tail};
     use crate::history::Outcome;
 
