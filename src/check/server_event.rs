@@ -26,10 +26,10 @@ pub(crate) enum ServerEvent<'a> {
         waited: Duration,
     },
     Watching,
-    /// `key` is `None` if no client has such a key.
+    /// `key` is `None` if no client has such a key, and `value` for a delete.
     Watched {
         key: Option<u32>,
-        value: u64,
+        value: Option<u64>,
         revision: Option<u64>,
     },
     /// The node's watch has had enough time to see the last put.

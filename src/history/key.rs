@@ -21,8 +21,15 @@ pub(crate) struct KeyOperation {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Command {
     Get,
-    Put { value: u64 },
-    Cas { from: Held, to: u64 },
+    Put {
+        value: u64,
+    },
+    Cas {
+        from: Held,
+        to: u64,
+    },
+    /// It also succeeds if the key is missing.
+    Delete,
 }
 
 /// The facts about a command from which all other code works.
@@ -43,6 +50,7 @@ impl Command {
             Command::Get => ("get", None, None),
             Command::Put { value } => ("put", None, Some(Some(value))),
             Command::Cas { from, to } => ("cas", Some(from), Some(Some(to))),
+            Command::Delete => ("delete", None, Some(None)),
         };
         Description { name, expects, writes }
     }
@@ -53,6 +61,7 @@ impl Command {
             ("get", None, None) => Command::Get,
             ("put", None, Some(Some(value))) => Command::Put { value },
             ("cas", Some(from), Some(Some(to))) => Command::Cas { from, to },
+            ("delete", None, Some(None)) => Command::Delete,
             _ => return None,
         })
     }
@@ -65,6 +74,7 @@ impl Command {
             Command::Cas { from, to } => {
                 ("compare-and-set", format!("key {key} from {} to {}", word(from), value::word(to)))
             }
+            Command::Delete => ("delete", format!("key {key}")),
         }
     }
 

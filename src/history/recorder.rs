@@ -143,6 +143,23 @@ fn released(operations: Vec<live::Operation>) -> Vec<Operation> {
 mod tests {
     use super::*;
     use crate::history::Completion;
+    use crate::history::key::Command;
+
+    #[test]
+    fn the_released_history_ends_before_a_delete() {
+        let (mut history, written) =
+            (RunHistory::default(), live::Outcome::Ok(live::Completion::Written { offset: None }));
+        for (client, command) in (0..).zip([Command::Put { value: 1 }, Command::Put { value: 2 }, Command::Delete]) {
+            history.invoked(Instant(1), ClientId(client), 0, command.on(0).into());
+            if client == 0 {
+                history.returned(Instant(1), ClientId(0), 0, written.clone());
+            }
+        }
+        history.returned(Instant(1), ClientId(1), 0, written);
+        history.invoked(Instant(2), ClientId(0), 1, Command::Get.on(0).into());
+        let outcomes = Vec::from_iter(history.take_released().into_iter().map(|operation| operation.outcome));
+        assert_eq!(outcomes, [Outcome::Ok(Completion::Put { offset: 0 }), Outcome::Open]);
+    }
 
     #[test]
     fn an_open_operation_has_no_return() {

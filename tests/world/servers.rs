@@ -1,5 +1,7 @@
 //! The clients, the operator and the audit of whole servers, tried with a mock.
 
+use serde_json::Value;
+
 use crate::designs::{passes, run, violates};
 use crate::program::Desk;
 
@@ -22,6 +24,39 @@ fn a_start_may_give_up_once_and_a_follower_may_refuse_gets() {
 }
 
 #[test]
+fn only_a_server_with_the_feature_gets_deletes() {
+    let desk = desk("deletes");
+    let has_deletes = ["", "deletes"].map(|feature| {
+        passes(run(&desk, feature));
+        desk.read("sim-results/busy/1/history.jsonl").contains(r#""f":"delete""#)
+    });
+    assert_eq!(has_deletes, [false, true]);
+}
+
+#[test]
+fn a_result_shows_the_delete_that_a_get_has_missed() {
+    let (desk, folder) = (desk("stale delete"), "sim-results/busy/1");
+    violates("kv_linearizable", run(&desk, "deletes get_forgets_deletes"));
+    let read = |file: &str| desk.read(&format!("{folder}/{file}"));
+    let (history, conflict) =
+        (read("history.jsonl"), serde_json::from_str::<Value>(&read("linearizability.json")).unwrap());
+    let index = conflict["core"][0]["index"].as_u64().expect("an operation");
+    assert!(history.lines().nth(index as usize + 1).unwrap().contains(r#""f":"delete""#), "{conflict}");
+    assert!(read("events.jsonl").contains(&format!(r#""operation":{index},"#)));
+    for format in ["jepsen", "porcupine"] {
+        passes(desk.call(&["export", folder, "--to", format]));
+    }
+    assert!(read("porcupine.json").contains(r#"{"f":"delete","key":"#));
+    for file in ["history.jsonl", "history.edn"].map(|file| format!("{folder}/{file}")) {
+        assert_eq!(desk.json(&["check", &file], 1)["histories"][0]["verdict"], "not_linearizable");
+    }
+    for source in [folder, &format!("{folder}/history.jsonl")] {
+        desk.call(&["report", source, "-o", "page.html"]);
+        assert!(desk.read("page.html").contains(": delete\""), "{source}");
+    }
+}
+
+#[test]
 fn each_mistake_of_a_server_violates_its_property() {
     let desk = desk("mistakes");
     for (mistake, property, words) in [
@@ -35,6 +70,9 @@ fn each_mistake_of_a_server_violates_its_property() {
         ("loses_on_3", "replicas_agree", "key 0 is nil on node 3"),
         ("watch_skips", "watches_see_writes", "the watch of node"),
         ("stale_get", "kv_linearizable", "the operations that conflict"),
+        ("deletes get_local_forgets_deletes", "acked_puts_survive", "the write of nil to key"),
+        ("deletes get_local_forgets_deletes_on_3", "replicas_agree", "on node 3 and nil on node"),
+        ("deletes watch_skips_deletes", "watches_see_writes", "without having seen nil under key"),
     ] {
         let answer = run(&desk, mistake);
         assert!(answer.stdout.contains(words), "{mistake}: {}{}", answer.stdout, answer.stderr);

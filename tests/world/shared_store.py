@@ -12,13 +12,13 @@ Json = dict[str, Any]
 HELLO: Json = {
     **{"type": "hello_ok", "protocol": 1, "name": "store", "version": "1", "wire": "opaque", "files": "opaque"},
     **{"disk": "blocking", "operations": [], "reads": "linearizable", "view": [], "faults": ["kill"]},
-    "features": ["key_values", "local_reads", "watches", "joins"],
+    "features": ["key_values", "local_reads", "watches", "joins", *(["deletes"] if "deletes" in sys.argv else [])],
 }
 
 
 class World:
     def __init__(self) -> None:
-        self.writes: list[tuple[str, str]] = []
+        self.writes: list[tuple[str, str | None]] = []
         self.members = {0, 1, 2}
         self.kills: dict[int, int] = defaultdict(int)
         self.watched: dict[int, int] = {}
@@ -33,6 +33,7 @@ class World:
         outputs = [] if message["type"] == "tick" else [{**self.serve(node, message), "in_reply_to": message["msg_id"]}]
         new, self.watched[node] = self.writes[self.watched[node] :], len(self.writes)
         seen = new[-1:] if "watch_skips" in sys.argv else new
+        seen = [write for write in seen if write[1] or "watch_skips_deletes" not in sys.argv]
         outputs += [{"type": "watched", "key": key, "value": value} for key, value in seen]
         return {"next": message["now"] + 200, "outputs": outputs}
 
@@ -54,7 +55,11 @@ class World:
             return {"type": "change_ok"}
         is_stale = "stale_get" in sys.argv and kind == "get" and message["now"] < 1000
         is_lost = (kind, key) == ("get_local", "k0") and ("loses" in sys.argv or f"loses_on_{node}" in sys.argv)
-        found = None if is_stale or is_lost else dict(self.writes).get(key)
+        forgets_deletes = any(f"{kind}_forgets_deletes{place}" in sys.argv for place in ("", f"_on_{node}"))
+        values = dict(write for write in self.writes if write[1] or not forgets_deletes)
+        found = None if is_stale or is_lost else values.get(key)
+        if kind == "delete" and found:
+            self.writes.append((key, None))
         if kind == "put" or (kind == "cas" and found == message["from"]):
             self.writes.append((key, message["value"]))
         return {"type": kind.removesuffix("_local") + "_ok", "value": found}

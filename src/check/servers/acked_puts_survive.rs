@@ -1,6 +1,7 @@
 //! When the faults are over, each key of a whole server holds a value that no acknowledged write has replaced.
 //!
 //! A write replaces the missing key, each write that had returned before its invocation, and the value that it has compared with.
+//! A delete is a write of nil, and clients delete a key at most once.
 //!
 //! Source: the Raft paper, section 5.3: committed entries are durable.
 
@@ -29,7 +30,8 @@ impl AckedPutsSurvive {
         }
         let replaces = |write: &Operation| {
             source.is_none_or(|source| history[source].precedes(write))
-                || write.ask.on_key().is_some_and(|write| write.command.expects() == Some(found))
+                // A write that has compared with nil may have come before the delete.
+                || found.is_some() && write.ask.on_key().is_some_and(|write| write.command.expects() == Some(found))
         };
         let &(lost, value) =
             writes.find(|(index, _)| history[*index].returned.is_some() && replaces(&history[*index]))?;
@@ -75,8 +77,9 @@ mod tests {
 
     use super::*;
     use crate::check::fixture::Stage;
-    use crate::check::fixture::servers::put;
-    use crate::history::operation::Outcome;
+    use crate::check::fixture::servers::{delete, put};
+    use crate::history::key::Command;
+    use crate::history::operation::{Completion, Outcome};
 
     fn ends_with(value: Option<u64>) -> Result<(), String> {
         let refused = Operation { outcome: Outcome::Failed, ..put(5, 8, Some(9)) };
@@ -89,6 +92,30 @@ mod tests {
     fn an_open_or_concurrent_write_may_be_the_last() {
         for value in [1, 3, 4] {
             ends_with(Some(value)).unwrap();
+        }
+    }
+
+    #[test]
+    fn a_deleted_key_is_missing_until_it_is_written_again() {
+        let create = |invoked, returned| Operation {
+            ask: Command::Cas { from: None, to: 1 }.on(0).into(),
+            outcome: Outcome::Ok(Completion::Compared { offset: None, found: None }),
+            ..put(1, invoked, Some(returned))
+        };
+        let ends_with = |value, history: &[Operation]| {
+            let event = ServerEvent::LastValues { key: 0, found: &[(0, value)], waited: Duration::ZERO };
+            Stage::of(AckedPutsSurvive::default(), 1).serve(0, event, history)
+        };
+        ends_with(None, &[create(0, 1), delete(2, Some(3))]).unwrap();
+        for value in [None, Some(1)] {
+            ends_with(value, &[create(0, 1), delete(2, None)]).unwrap();
+            ends_with(value, &[create(0, 3), delete(1, Some(2))]).unwrap();
+        }
+        let returned = ends_with(Some(1), &[create(0, 1), delete(2, Some(3))]).unwrap_err();
+        assert!(returned.starts_with("the write of nil to key 0 was acknowledged and is lost"), "{returned}");
+        let refused = Operation { outcome: Outcome::Failed, ..delete(2, Some(3)) };
+        for history in [[delete(0, Some(1)), create(2, 3)], [create(0, 1), refused]] {
+            assert!(ends_with(None, &history).unwrap_err().starts_with("the write of 1 to key 0"));
         }
     }
 

@@ -1,7 +1,7 @@
 //! A watch sees each write since its beginning once, and all watches see one order, which agrees with real time.
 //!
-//! Each value is written once, so it names its write. Two watches have the same order and no gap if each write has the same
-//! successor in both.
+//! Each value is written once, and each key is deleted at most once, so a key and its new value name a write. Two watches have the
+//! same order and no gap if each write has the same successor in both. The delete of a missing key need not be seen.
 //!
 //! Source: etcd's API guarantees: events are ordered, unique and reliable.
 
@@ -11,15 +11,15 @@ use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::servers::Kind;
 use crate::check::server_event::ServerEvent;
 use crate::check::{BuiltIn, Description, Detailed, Evidence, Interests};
-use crate::history::key::word;
+use crate::history::key::{Held, word};
 use crate::history::operation::Operation;
 
 /// Writes are named by their index in the history.
 #[derive(Debug, Default)]
 pub(crate) struct WatchesSeeWrites {
-    /// The value of each operation so far, if it was a write.
-    values: Vec<Option<u64>>,
-    writes: BTreeMap<u64, usize>,
+    /// The key and the value of each operation so far, if it was a write.
+    values: Vec<Option<(u32, Held)>>,
+    writes: BTreeMap<(u32, Held), usize>,
     /// The last watch of each node.
     watches: BTreeMap<usize, Watch>,
     /// The successor and the revision of each write, with the node that saw it first.
@@ -39,15 +39,23 @@ struct Watch {
 impl WatchesSeeWrites {
     fn follow(&mut self, history: &[Operation]) {
         for (index, operation) in history.iter().enumerate().skip(self.values.len()) {
-            let value = operation.written().and_then(|(_, value)| value);
+            let value = operation.written();
             self.values.push(value);
             self.writes.extend(value.map(|value| (value, index)));
-            self.watches.values_mut().for_each(|watch| watch.unseen.extend(value.map(|_| index)));
+            if value.is_some_and(|(key, value)| value.is_some() || self.is_present(key, operation, history)) {
+                self.watches.values_mut().for_each(|watch| watch.unseen.extend([index]));
+            }
         }
     }
 
+    /// Whether the key certainly has a value when its only delete takes effect.
+    fn is_present(&self, key: u32, delete: &Operation, history: &[Operation]) -> bool {
+        let mut puts = self.writes.range((key, Some(0))..=(key, Some(u64::MAX))).map(|(_, &put)| &history[put]);
+        puts.any(|put| put.written().is_some() && put.precedes(delete))
+    }
+
     fn sees(&mut self, node: usize, write: usize, history: &[Operation]) -> Option<Kind> {
-        let (watch, name) = (self.watches.entry(node).or_default(), |write: usize| word(self.values[write]));
+        let (watch, name) = (self.watches.entry(node).or_default(), |write: usize| name(self.values[write]));
         if !watch.seen.insert(write) {
             return Some(Kind::WatchRepeats { value: name(write), operation: write });
         }
@@ -75,12 +83,20 @@ impl WatchesSeeWrites {
         let (other_revision, other_node) = *self.revisions.entry(operation).or_insert((revision, node));
         let value = self.values[operation];
         (revision != other_revision).then(|| Kind::RevisionsDiffer {
-            value: word(value),
+            value: name(value),
             revision,
             other_node,
             other_revision,
             operation,
         })
+    }
+}
+
+/// A write in words: its value, and for a delete also its key.
+fn name(write: Option<(u32, Held)>) -> String {
+    match write {
+        Some((key, None)) => format!("nil under key {key}"),
+        _ => word(write.and_then(|(_, value)| value)),
     }
 }
 
@@ -107,20 +123,21 @@ impl BuiltIn for WatchesSeeWrites {
             }
             ServerEvent::Watched { key, value, revision } => {
                 self.events += 1;
-                let is_written =
-                    |write: &usize| key.is_some_and(|key| history[*write].written() == Some((key, Some(value))));
-                match self.writes.get(&value).copied().filter(is_written) {
+                let write = key.and_then(|key| self.writes.get(&(key, value)).copied());
+                match write.filter(|&write| history[write].written().is_some()) {
                     Some(write) => {
                         self.sees(node, write, history).or_else(|| self.has_revision(node, write, revision?))
                     }
-                    None => Some(Kind::WatchSeesUnwritten { value: word(Some(value)) }),
+                    None => Some(Kind::WatchSeesUnwritten {
+                        value: key.map_or_else(|| word(value), |key| name(Some((key, value)))),
+                    }),
                 }
             }
             ServerEvent::WatchWaited { waited } => {
                 let mut unseen = self.watches.get(&node).into_iter().flat_map(|watch| &watch.unseen).copied();
                 let missed =
                     unseen.find(|&write| history[write].returned.is_some() && history[write].written().is_some());
-                missed.map(|operation| Kind::WatchStalls { value: word(self.values[operation]), waited, operation })
+                missed.map(|operation| Kind::WatchStalls { value: name(self.values[operation]), waited, operation })
             }
             _ => None,
         };
@@ -136,7 +153,7 @@ impl BuiltIn for WatchesSeeWrites {
 mod tests {
     use super::*;
     use crate::check::fixture::Stage;
-    use crate::check::fixture::servers::put;
+    use crate::check::fixture::servers::{delete, put};
 
     /// Each node watches from the third write on, and sees its values with their revisions. The outcome of value 3 is unknown.
     fn watch(nodes: &[&[(u64, u64)]]) -> Result<(), String> {
@@ -145,7 +162,11 @@ mod tests {
         (0..nodes.len()).try_for_each(|node| stage.serve(node, ServerEvent::Watching, &history[..2]))?;
         for (node, events) in nodes.iter().enumerate() {
             for &(value, revision) in *events {
-                stage.serve(node, ServerEvent::Watched { key: Some(0), value, revision: Some(revision) }, &history)?;
+                stage.serve(
+                    node,
+                    ServerEvent::Watched { key: Some(0), value: Some(value), revision: Some(revision) },
+                    &history,
+                )?;
             }
             stage.serve(node, ServerEvent::WatchWaited { waited: Default::default() }, &history)?;
         }
@@ -155,6 +176,25 @@ mod tests {
     #[test]
     fn a_watch_may_begin_early_and_an_open_write_may_come_late_or_never() {
         watch(&[&[(2, 2), (4, 3), (5, 4)], &[(4, 3), (5, 4), (3, 5)]]).unwrap();
+    }
+
+    #[test]
+    fn a_delete_must_be_seen_if_the_key_was_there() {
+        let watch = |history: &[Operation], values: &[Held]| {
+            let mut stage = Stage::of(WatchesSeeWrites::default(), 1);
+            stage.serve(0, ServerEvent::Watching, &[])?;
+            let mut events = values.iter().map(|&value| ServerEvent::Watched { key: Some(0), value, revision: None });
+            events.try_for_each(|event| stage.serve(0, event, history))
+        };
+        let present = [put(1, 0, Some(1)), delete(2, Some(3)), put(2, 4, Some(5))];
+        watch(&present, &[Some(1), None, Some(2)]).unwrap();
+        assert!(watch(&present, &[Some(1), Some(2)]).unwrap_err().contains("without having seen nil under key 0"));
+        assert!(watch(&present, &[Some(1), None, None]).unwrap_err().contains("twice"));
+        assert!(watch(&present[..1], &[Some(1), None]).unwrap_err().contains("never written"));
+        let perhaps_missing = [put(1, 0, Some(3)), delete(1, Some(2)), put(2, 4, Some(5))];
+        watch(&perhaps_missing, &[Some(1), Some(2)]).unwrap();
+        watch(&perhaps_missing, &[Some(1), None, Some(2)]).unwrap();
+        assert!(watch(&perhaps_missing, &[Some(1), Some(2), None]).is_err());
     }
 
     #[test]

@@ -99,6 +99,11 @@ func (s *store) CompareAndSet(ctx context.Context, key string, from, value []byt
 	return valueOf(response.Responses[0].GetResponseRange().Kvs), nil
 }
 
+func (s *store) Delete(ctx context.Context, key string) error {
+	_, err := s.client.Delete(ctx, key)
+	return err
+}
+
 func valueOf(found []*mvccpb.KeyValue) []byte {
 	if len(found) == 0 {
 		return nil

@@ -15,6 +15,7 @@ pub(crate) fn of_object(history: &ObjectHistory, entry: &Entry) -> String {
     let label = match (entry.action, history.model) {
         (Action::Read, Model::Kv) => with_value("get"),
         (Action::Read, _) => with_value("read"),
+        (Action::Write, Model::Kv) if entry.a == NIL => "delete".to_owned(),
         (Action::Write, Model::Kv) => with_value("put"),
         (Action::Write, _) => with_value("write"),
         (Action::Cas, _) => words.cas(entry),

@@ -8,15 +8,21 @@ import (
 	"slices"
 )
 
-// A Store is the client of one node's server. It may also be a [LocalReader], [Watcher], [MemberChanger] and [Stopper].
-// Each call gets a goroutine, and a context that ends after [Node.RequestTimeout]. For errors, see [ErrRefused].
-// Shutdown comes when all calls have returned. No value is empty, so nil stands for a missing key.
+// A Store is the client of one node's server. It may also be a [Deleter], [LocalReader], [Watcher], [MemberChanger]
+// and [Stopper]. Each call gets a goroutine, and a context that ends after [Node.RequestTimeout]. For errors, see
+// [ErrRefused]. Shutdown comes when all calls have returned. No value is empty, so nil stands for a missing key.
 type Store interface {
 	Put(ctx context.Context, key string, value []byte) error
 	// Get must be linearizable.
 	Get(ctx context.Context, key string) ([]byte, error)
 	// CompareAndSet puts the value if the key has from. In both cases, it returns the value that the key had before.
 	CompareAndSet(ctx context.Context, key string, from, value []byte) (found []byte, err error)
+}
+
+// A Deleter can remove keys.
+type Deleter interface {
+	// Delete must be linearizable. It also succeeds if the key is missing.
+	Delete(ctx context.Context, key string) error
 }
 
 // A LocalReader can read its own replica, which may lag. Replicas must agree once the faults are over.
@@ -32,9 +38,10 @@ type Watcher interface {
 	Watch(ctx context.Context) (iter.Seq[Write], error)
 }
 
-// A Write is a put or a successful compare-and-set.
+// A Write is a put, a successful compare-and-set, or a delete. A watch may leave out the delete of a missing key.
 type Write struct {
-	Key   string
+	Key string
+	// Value is nil for a delete.
 	Value []byte
 	// Revision must be the same on all nodes. It is 0 if the server does not number its writes.
 	Revision uint64
@@ -78,6 +85,9 @@ func MainStore[S Store](core Core, start func(*Node) (S, error)) {
 // storeHello answers the first message. Only the type of the store matters.
 func (c *Core) storeHello(store Store) map[string]any {
 	features := []Feature{"key_values"}
+	if _, is := store.(Deleter); is {
+		features = append(features, "deletes")
+	}
 	if _, is := store.(LocalReader); is {
 		features = append(features, "local_reads")
 	}

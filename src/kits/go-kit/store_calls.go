@@ -61,6 +61,11 @@ func (n *Node) onPut(m *message) {
 	n.serveChange(m, "put_ok", func(ctx context.Context, s Store) error { return s.Put(ctx, key, value) })
 }
 
+func (n *Node) onDelete(m *message) {
+	key := m.Key
+	n.serveChange(m, "delete_ok", func(ctx context.Context, s Store) error { return s.(Deleter).Delete(ctx, key) })
+}
+
 func (n *Node) onGet(m *message) {
 	key := m.Key
 	n.serveValue(m, "get_ok", func(ctx context.Context, s Store) ([]byte, error) { return s.Get(ctx, key) })

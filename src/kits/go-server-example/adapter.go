@@ -41,9 +41,15 @@ func (s store) CompareAndSet(ctx context.Context, key string, from, value []byte
 
 // The methods below are optional. These lines make the compiler check their signatures.
 var (
+	_ kit.Deleter     = store{}
 	_ kit.LocalReader = store{}
 	_ kit.Watcher     = store{}
 )
+
+func (s store) Delete(ctx context.Context, key string) error {
+	_, err := s.server.Call(ctx, Request{Operation: Delete, Entry: Entry{Key: key}})
+	return err
+}
 
 func (s store) GetLocal(_ context.Context, key string) ([]byte, error) {
 	return s.server.Local(key), nil

@@ -13,7 +13,7 @@ import (
 
 type Entry struct {
 	Key   string
-	Value []byte
+	Value []byte // Nil for a delete.
 }
 
 type Log struct {

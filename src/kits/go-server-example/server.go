@@ -34,6 +34,7 @@ const (
 	Get Operation = iota
 	Put
 	CompareAndSet
+	Delete
 	Copy
 )
 
@@ -142,6 +143,9 @@ func (s *Server) execute(ctx context.Context, request Request) Response {
 	found := s.find(request.Key)
 	if request.Operation == Put || request.Operation == CompareAndSet && bytes.Equal(found, request.From) {
 		s.append(request.Entry)
+	}
+	if request.Operation == Delete && found != nil {
+		s.append(Entry{Key: request.Key})
 	}
 	return Response{Found: found}
 }

@@ -72,3 +72,34 @@ impl Reader<'_> {
         self.optional("value", |reader| reader.number("value"))
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::time::Instant;
+    use crate::trace::states::NodeStates;
+    use crate::trace::{Event, codec};
+
+    #[test]
+    fn later_operations_are_read_as_written_and_damage_is_no_panic() {
+        let commands = [Command::Delete, Command::Get, Command::Put { value: 7 }, Command::Cas { from: None, to: 8 }];
+        let of_keys = commands.map(|command| (command.on(3).into(), Outcome::Ok(command.completion(Some(5)))));
+        let events = (0..).zip(of_keys.into_iter().chain([(Invocation::Tail, Outcome::Failed)])).map(
+            |(index, (ask, outcome))| {
+                let operation =
+                    Operation { client: ClientId(2), ask, invoked: Instant(1), returned: Some(Instant(9)), outcome };
+                OperationEvent { event: Some(EventId(index as u64)), index, operation }
+            },
+        );
+        let (states, mut bytes) =
+            (NodeStates { operations: LaterOperations(events.collect()), ..NodeStates::default() }, Vec::new());
+        codec::write(0, std::iter::empty::<&Event>(), Some(&states), &mut bytes).unwrap();
+        assert_eq!(codec::decode_with_states(&bytes), Ok((Vec::new(), states)));
+        for at in 0..bytes.len() {
+            assert!(codec::decode_with_states(&bytes[..at]).is_err(), "cut at {at}");
+            let mut damaged = bytes.clone();
+            damaged[at] ^= 1;
+            assert_ne!(codec::decode_with_states(&damaged), codec::decode_with_states(&bytes), "flipped at {at}");
+        }
+    }
+}

@@ -169,6 +169,8 @@ pub(crate) enum Output {
     StartFailed {
         text: String,
     },
+    /// The answer to a write without a condition.
+    #[serde(alias = "delete_ok")]
     PutOk {
         in_reply_to: u64,
     },
@@ -183,7 +185,8 @@ pub(crate) enum Output {
     Watching {},
     Watched {
         key: String,
-        value: Blob,
+        /// `None` for a delete.
+        value: Option<Blob>,
         revision: Option<u64>,
     },
     ChangeOk {

@@ -76,7 +76,9 @@ fn fold(output: &Output, digest: &mut Digest) {
             add_named(digest, value.as_ref().map_or(b"missing", |value| &value.0), &[*in_reply_to]);
         }
         Output::Watching {} => add_named(digest, b"watching", &[]),
-        Output::Watched { key, value, revision } => add(digest, &[known(*revision)], &[key.as_bytes(), &value.0]),
+        Output::Watched { key, value, revision } => {
+            add(digest, &[known(*revision)], &[key.as_bytes(), value.as_ref().map_or(b"missing", |value| &value.0)]);
+        }
         Output::ChangeOk { in_reply_to } | Output::PutOk { in_reply_to } => digest.word(*in_reply_to),
         Output::BeginSync { id, file } => add(digest, &[18, *id], &[file.as_deref().unwrap_or_default().as_bytes()]),
     }

@@ -75,12 +75,14 @@ pub(crate) enum Feature {
     SeparateVoteWrites,
     /// A leader that restarts may lead its epoch again.
     ResumedLeadership,
-    /// The core is a whole key-value server. The next two features need this one.
+    /// The core is a whole key-value server. The next three features need this one.
     KeyValues,
     /// The message `get_local`.
     LocalReads,
     /// The outputs `watching` and `watched`.
     Watches,
+    /// The message `delete`, and `watched` without a value.
+    Deletes,
     /// The messages `add_member` and `remove_member`, for a whole server or with `members`.
     Joins,
     /// The message `list_blocked`.
@@ -119,6 +121,7 @@ impl Feature {
         Feature::KeyValues,
         Feature::LocalReads,
         Feature::Watches,
+        Feature::Deletes,
         Feature::Joins,
         Feature::BlockedTasks,
         Feature::Limits,
@@ -155,6 +158,7 @@ impl Feature {
             Feature::KeyValues => "key_values",
             Feature::LocalReads => "local_reads",
             Feature::Watches => "watches",
+            Feature::Deletes => "deletes",
             Feature::Joins => "joins",
             Feature::BlockedTasks => "blocked_tasks",
             Feature::Limits => "limits",

@@ -14,6 +14,7 @@ use crate::sim::HostId;
 use crate::sim::cluster::{Cluster, Hooks, NodeEvent};
 use crate::sim::foreign::Rule;
 use crate::sim::foreign::answer::Output;
+use crate::sim::foreign::features::Feature;
 use crate::sim::foreign::host::{Breach, CRASH_CHARS_MAX, Next};
 use crate::sim::foreign::server_calls::{Call, Reply, parse_key};
 use crate::sim::roster::Roster;
@@ -105,6 +106,9 @@ impl Cluster<'_> {
         host: HostId,
         output: Output,
     ) -> Result<Next, Breach> {
+        if matches!(output, Output::Watched { value: None, .. }) && !self.cores().has_feature(host, Feature::Deletes) {
+            return Err((Rule::ValidJson, "`watched` has no `value`, but `features` lacks `deletes`".to_owned()));
+        }
         let Some(servers) = &mut self.servers else {
             return Err((Rule::ValidJson, "an output of a whole server, but `features` lacks `key_values`".to_owned()));
         };
@@ -135,14 +139,15 @@ impl Cluster<'_> {
                 self.record_text(host, || "begins a watch".to_owned());
                 self.show_server(Some(host), ServerEvent::Watching);
             }
-            Output::Watched { key, value, revision } if node.is_watching => {
-                let (key, value) = (parse_key(&key), servers.decode(&value.0));
+            Output::Watched { key: name, value, revision } if node.is_watching => {
+                let (key, value) = (parse_key(&name), value.map(|value| servers.decode(&value.0)));
                 if let Some(key) = key {
                     hooks.on_node_event(self, host, NodeEvent::Watched { key });
                 }
                 self.record_text(host, || {
                     let at = revision.map_or(String::new(), |revision| format!(" at revision {revision}"));
-                    format!("its watch sees {}{at}", value::word(value))
+                    let deleted = || format!("the delete of {name:?}");
+                    format!("its watch sees {}{at}", value.map_or_else(deleted, value::word))
                 });
                 self.show_server(Some(host), ServerEvent::Watched { key, value, revision });
             }

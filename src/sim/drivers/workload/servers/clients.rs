@@ -1,8 +1,10 @@
 //! The clients of a whole server. Each has one operation at a time, and stops when the faults are over.
 //!
 //! They contend for the newest few keys, and keep opening new ones. With fixed keys, the next put would hide a lost write.
+//! They delete a key at most once, so that the judge can tell which delete a watch sees.
 
 use std::cell::RefCell;
+use std::collections::BTreeSet;
 use std::rc::Rc;
 use std::time::Duration;
 
@@ -17,6 +19,7 @@ use crate::sim::cluster::{Answer, Cluster, NodeEvent};
 use crate::sim::drivers::operator::Operator;
 use crate::sim::drivers::workload::servers::audit::Audit;
 use crate::sim::drivers::workload::{Check, Workload};
+use crate::sim::foreign::features::Feature;
 use crate::sim::foreign::server_calls::{Caller, Reply};
 use crate::sim::scheduled::Timer;
 use crate::time::Instant;
@@ -27,6 +30,8 @@ pub(crate) struct KeyClients {
     clients: Vec<KeyClient>,
     /// By key: the last value that any client has seen.
     keys: Vec<Option<u64>>,
+    /// The keys for which a delete was invoked.
+    deleted: BTreeSet<u32>,
     /// The operator takes its draws from the same sequence.
     draws: Rc<RefCell<Prng>>,
     audit: Audit,
@@ -84,7 +89,7 @@ impl KeyClients {
     /// Clients with this work, which have done nothing yet.
     pub fn new(work: impl Iterator<Item = ClientWork>, draws: Rc<RefCell<Prng>>) -> KeyClients {
         let clients = work.map(|work| KeyClient { work, invoked: 0, asked: None, node: None }).collect();
-        KeyClients { clients, keys: Vec::new(), draws, audit: Audit::default() }
+        KeyClients { clients, keys: Vec::new(), deleted: BTreeSet::new(), draws, audit: Audit::default() }
     }
 
     /// The key behind those of the clients, for the audit's put.
@@ -92,7 +97,7 @@ impl KeyClients {
         self.keys.len() as u32
     }
 
-    fn draw(&mut self, client: usize) -> KeyOperation {
+    fn draw(&mut self, cluster: &Cluster<'_>, client: usize) -> KeyOperation {
         let KeyClient { work, invoked, .. } = self.clients[client];
         let mut draws = self.draws.borrow_mut();
         let (value, keys) = (value::number(work.client, invoked), self.keys.len() as u64);
@@ -103,6 +108,11 @@ impl KeyClients {
             return Command::Put { value }.on(keys as u32);
         }
         let key = draws.range(keys.saturating_sub(CONTENDED_KEYS)..keys) as u32;
+        // Every node applies a delete, and shows it to its watch.
+        let has_deletes = cluster.roster().nodes().all(|node| cluster.cores().has_feature(node, Feature::Deletes));
+        if has_deletes && draws.chance(1, 8) && self.deleted.insert(key) {
+            return Command::Delete.on(key);
+        }
         match draws.below(if work.reads == Reads::None { 4 } else { 8 }) {
             0..2 => Command::Put { value }.on(key),
             2..4 => Command::Cas { from: self.keys[key as usize], to: value }.on(key),
@@ -124,7 +134,7 @@ impl KeyClients {
         let Some(to) = any_ready(&mut same.into_iter()).or_else(|| any_ready(&mut cluster.roster().nodes())) else {
             return self.schedule(cluster, client, now);
         };
-        let ask = self.draw(client);
+        let ask = self.draw(cluster, client);
         let request = cluster.servers().request(ask);
         self.clients[client] = KeyClient { work, invoked: invoked + 1, asked: Some((ask, now)), node: Some(to) };
         cluster.operation_invoked(client, SERIAL, ask.into());
