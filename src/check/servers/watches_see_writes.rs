@@ -1,7 +1,8 @@
 //! A watch sees each write since its beginning once, and all watches see one order, which agrees with real time.
 //!
 //! Each value is written once, and each key is deleted at most once, so a key and its new value name a write. Two watches have the
-//! same order and no gap if each write has the same successor in both. The delete of a missing key need not be seen.
+//! same order and no gap if each write has the same successor in both. The delete of a missing key has no event, so a watch
+//! must see a delete only after an acknowledged write to that key which it must see too.
 //!
 //! Source: etcd's API guarantees: events are ordered, unique and reliable.
 
@@ -42,16 +43,17 @@ impl WatchesSeeWrites {
             let value = operation.written();
             self.values.push(value);
             self.writes.extend(value.map(|value| (value, index)));
-            if value.is_some_and(|(key, value)| value.is_some() || self.is_present(key, operation, history)) {
-                self.watches.values_mut().for_each(|watch| watch.unseen.extend([index]));
+            let Some((key, value)) = value else { continue };
+            for watch in self.watches.values_mut() {
+                // A key from before the watch may have been lost in a restart, which other properties report.
+                let is_watched = |put: usize| watch.seen.contains(&put) || watch.unseen.contains(&put);
+                let mut puts = self.writes.range((key, Some(0))..=(key, Some(u64::MAX))).map(|(_, &put)| put);
+                let is_before = |put: usize| history[put].written().is_some() && history[put].precedes(operation);
+                if value.is_some() || puts.any(|put| is_watched(put) && is_before(put)) {
+                    watch.unseen.insert(index);
+                }
             }
         }
-    }
-
-    /// Whether the key certainly has a value when its only delete takes effect.
-    fn is_present(&self, key: u32, delete: &Operation, history: &[Operation]) -> bool {
-        let mut puts = self.writes.range((key, Some(0))..=(key, Some(u64::MAX))).map(|(_, &put)| &history[put]);
-        puts.any(|put| put.written().is_some() && put.precedes(delete))
     }
 
     fn sees(&mut self, node: usize, write: usize, history: &[Operation]) -> Option<Kind> {
@@ -195,6 +197,14 @@ mod tests {
         watch(&perhaps_missing, &[Some(1), Some(2)]).unwrap();
         watch(&perhaps_missing, &[Some(1), None, Some(2)]).unwrap();
         assert!(watch(&perhaps_missing, &[Some(1), Some(2), None]).is_err());
+    }
+
+    #[test]
+    fn a_watch_is_not_accused_of_a_key_that_was_lost_before_it() {
+        let history = [put(1, 0, Some(1)), delete(2, Some(3)), put(2, 4, Some(5))];
+        let mut stage = Stage::of(WatchesSeeWrites::default(), 1);
+        stage.serve(0, ServerEvent::Watching, &history[..1]).unwrap();
+        stage.serve(0, ServerEvent::Watched { key: Some(0), value: Some(2), revision: None }, &history).unwrap();
     }
 
     #[test]
