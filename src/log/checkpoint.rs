@@ -12,6 +12,11 @@
 //! All files are replaced atomically, so after a power loss a file contains the old text or the new one. Any other text
 //! means that the disk has lost or damaged data, and the errors here give the byte.
 
+use std::borrow::Cow;
+use std::fmt::{self, Write};
+
+use smallvec::SmallVec;
+
 use crate::ids::{DirectoryId, Epoch, Offset, ReplicaId, uuid_from_text, uuid_to_text};
 use crate::log::{EpochIndex, EpochStart, MetaProperties};
 
@@ -26,10 +31,10 @@ pub struct TextError {
 
 /// The text of `leader-epoch-checkpoint`.
 pub(crate) fn write_epochs(epochs: &EpochIndex) -> String {
-    let mut text = format!("0\n{}\n", epochs.entries().len());
-    for entry in epochs.entries() {
-        text.push_str(&format!("{} {}\n", entry.epoch, entry.start));
-    }
+    let (entries, mut text) = (epochs.entries(), String::with_capacity(128));
+    let mut line = |line: fmt::Arguments<'_>| writeln!(text, "{line}").expect("invariant: a string takes any text");
+    line(format_args!("0\n{}", entries.len()));
+    entries.iter().for_each(|entry| line(format_args!("{} {}", entry.epoch, entry.start)));
     text
 }
 
@@ -68,7 +73,7 @@ pub fn read_recovery_point(bytes: &[u8]) -> Result<Option<Offset>, TextError> {
     let mut point = None;
     for _ in 0..count {
         let line = lines.next("a topic, a partition and an offset")?;
-        let fields: Vec<&str> = line.text.split(' ').collect();
+        let fields: SmallVec<[&str; 3]> = line.text.split(' ').collect();
         let [topic, partition, offset] = fields[..] else {
             return Err(line.error("a topic, a partition and an offset"));
         };
@@ -137,7 +142,7 @@ const FORMER_DIRECTORIES: &str = "kraftbed.former.directory.ids=";
 /// Parses `meta.properties`, version 0 or 1. (Kafka: `MetaProperties`.)
 pub(crate) fn read_meta(bytes: &[u8]) -> Result<MetaProperties, TextError> {
     let mut lines = Lines::of(bytes)?;
-    let mut properties = Vec::new();
+    let mut properties = SmallVec::<[_; 8]>::new();
     while let Some(line) = lines.try_next() {
         let text = line.text.trim_start();
         if text.is_empty() || text.starts_with(['#', '!']) {
@@ -199,7 +204,10 @@ pub fn escape(value: &str) -> String {
 }
 
 /// Undoes [`escape`], as `java.util.Properties.load` does; `None` for an incomplete escape.
-fn unescape(value: &str) -> Option<String> {
+fn unescape(value: &str) -> Option<Cow<'_, str>> {
+    if !value.contains('\\') {
+        return Some(value.into());
+    }
     let mut units: Vec<u16> = Vec::with_capacity(value.len());
     let mut characters = value.chars();
     while let Some(character) = characters.next() {
@@ -219,7 +227,7 @@ fn unescape(value: &str) -> Option<String> {
         };
         units.extend(plain.encode_utf16(&mut [0; 2]).iter());
     }
-    String::from_utf16(&units).ok()
+    String::from_utf16(&units).ok().map(Cow::Owned)
 }
 
 /// The lines of a file, with the current position.

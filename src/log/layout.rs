@@ -23,7 +23,7 @@
 //! Index files do not follow these rules: they are written when a segment is sealed or closed, and recovery rebuilds
 //! them. They are synced before a snapshot lets recovery skip their segment. `snapshots` has the operations on snapshots.
 //!
-//! An ordinary append is one write and one sync of the active segment, and copies no record.
+//! An ordinary append is one write and one sync of the active segment. Only a small one copies its records.
 
 pub(in crate::log) mod snapshots;
 
@@ -269,9 +269,9 @@ impl Layout {
         if !first_of_epoch.is_empty() {
             Replaced::LeaderEpochCheckpoint.replace(checkpoint::write_epochs(&self.epochs), out);
         }
-        let mut run = Run { at: self.segments.last().map_or(0, Segment::bytes), bytes: Vec::new() };
+        let mut first_unwritten = 0;
         let mut has_new_segment = false;
-        for batch in batches {
+        for (index, batch) in batches.iter().enumerate() {
             let (base, epoch) = (batch.base_offset(), batch.leader_epoch());
             assert!(base == self.end(), "an append begins at the log's end {}, not at {base}", self.end());
             assert!(
@@ -281,7 +281,8 @@ impl Layout {
             let is_full = self.segments.last().is_some_and(|active| self.is_full_for(active, batch));
             self.rolls_next = false;
             if is_full {
-                self.seal(std::mem::take(&mut run), out);
+                self.seal(&batches[first_unwritten..index], out);
+                first_unwritten = index;
                 // Otherwise the directory entry of the next segment could survive without that of this one, and the log
                 // would seem to begin or continue there.
                 if std::mem::take(&mut has_new_segment) {
@@ -293,11 +294,10 @@ impl Layout {
                 self.reserved = 0;
                 has_new_segment = true;
             }
-            batch.gather(&mut run.bytes);
             self.active().push(batch);
         }
         let file = FileName::Segment(self.active().base());
-        self.write(run, out);
+        self.write(&batches[first_unwritten..], out);
         out.push(FileOp::Sync { file });
         if has_new_segment {
             out.push(FileOp::SyncDirectory(Directory::Partition));
@@ -310,8 +310,8 @@ impl Layout {
         active.bytes() > 0 && (self.rolls_next || bytes > self.settings.segment_bytes || !active.can_hold(batch))
     }
 
-    /// Writes the collected batches to the active segment, and reserves more space when the reserved space is used up.
-    fn write(&mut self, mut run: Run, out: &mut Vec<FileOp>) {
+    /// Writes the last batches of the active segment, and reserves more space when the reserved space is used up.
+    fn write(&mut self, batches: &[RecordBatch], out: &mut Vec<FileOp>) {
         let (base, bytes) = (self.active().base(), self.active().bytes());
         let file = FileName::Segment(base);
         let is_short = bytes > self.reserved;
@@ -320,20 +320,19 @@ impl Layout {
             self.reserved = ahead.min(self.settings.segment_bytes.max(bytes));
         }
         // Kafka's reader ignores reserved space that is too short for a header, so it needs no mark.
-        if self.reserved > bytes + HEADER_UP_TO_MAGIC as u64 {
-            run.bytes.push(Bytes::from_static(&END_MARK));
-        }
-        out.push(FileOp::Write { file, at: run.at, bytes: run.bytes });
+        let mark: &[u8] = if self.reserved > bytes + HEADER_UP_TO_MAGIC as u64 { &END_MARK } else { &[] };
+        let size_bytes = batches.iter().map(RecordBatch::size_bytes).sum();
+        out.push(FileOp::Write { file, at: bytes - size_bytes as u64, bytes: buffers(batches, size_bytes, mark) });
         if is_short && self.settings.preallocate_bytes > 0 {
             out.push(FileOp::Preallocate { file, length: self.reserved });
         }
     }
 
     /// Ends the active segment. Its final length is durable before the next segment is written.
-    fn seal(&mut self, run: Run, out: &mut Vec<FileOp>) {
+    fn seal(&mut self, unwritten: &[RecordBatch], out: &mut Vec<FileOp>) {
         let before = out.len();
-        if !run.bytes.is_empty() {
-            self.write(run, out);
+        if !unwritten.is_empty() {
+            self.write(unwritten, out);
         }
         self.trim(out);
         let active = self.active();
@@ -424,11 +423,18 @@ impl Layout {
     }
 }
 
-/// Batches that are written together.
-#[derive(Default)]
-struct Run {
-    at: u64,
-    bytes: Vec<Bytes>,
+/// The buffers of a write: these batches of this total size, and then the mark.
+fn buffers(batches: &[RecordBatch], size_bytes: usize, mark: &'static [u8]) -> Vec<Bytes> {
+    if size_bytes <= COPIED_BYTES_MAX {
+        let mut whole = Vec::with_capacity(size_bytes + mark.len());
+        batches.iter().for_each(|batch| batch.copy_to(&mut whole));
+        whole.extend_from_slice(mark);
+        return vec![whole.into()];
+    }
+    let mut parts = Vec::with_capacity(2 * batches.len() + 1);
+    batches.iter().for_each(|batch| batch.gather(&mut parts));
+    parts.extend((!mark.is_empty()).then(|| Bytes::from_static(mark)));
+    parts
 }
 
 /// Writes both index files, and returns their names. An empty index is not written, because Kafka creates it again.
@@ -456,6 +462,9 @@ fn remove_indexes(base: Offset, out: &mut Vec<FileOp>) {
     out.push(FileOp::Remove { file: FileName::Index(base) });
     out.push(FileOp::Remove { file: FileName::TimeIndex(base) });
 }
+
+/// Up to this size, a copy of the batches in one buffer is cheaper than two buffers for each batch.
+const COPIED_BYTES_MAX: usize = 4 << 10;
 
 /// The most `.index` files in memory.
 const INDEXES_MAX: usize = 8;

@@ -27,6 +27,7 @@ use std::collections::BTreeMap;
 use std::collections::VecDeque;
 
 use bytes::{Buf, BufMut};
+use smallvec::SmallVec;
 
 use crate::ids::Offset;
 use crate::log::Measure;
@@ -96,7 +97,7 @@ impl ProducerTable {
         while !bytes.is_empty() {
             let mut entry = bytes.split_off(..SAVED_BYTES)?;
             let id = entry.get_i64();
-            let batches = table.written.entry(id).or_default();
+            let batches = table.written.entry(id).or_insert_with(|| VecDeque::with_capacity(REMEMBERED));
             let written = Written {
                 base: Offset(entry.get_u64()),
                 end: Offset(entry.get_u64()),
@@ -123,7 +124,8 @@ impl ProducerTable {
     ///  producer id   base   end    first sequence   last sequence   epoch   is_complete
     /// ```
     pub(crate) fn save(&self) -> Vec<u8> {
-        let mut out = vec![u8::from(self.has_forgotten())];
+        let mut out = Vec::with_capacity(1 + self.written.len() * REMEMBERED * SAVED_BYTES);
+        out.put_u8(self.has_forgotten().into());
         for &id in self.written.keys() {
             for written in self.window(id) {
                 out.put_i64(id);
@@ -318,26 +320,28 @@ impl ProducerTable {
     }
 
     /// The batches that decide about the next one: the last five of the producer's newest epoch.
-    fn window(&self, producer_id: i64) -> Vec<Written> {
-        let Some(batches) = self.written.get(&producer_id) else { return Vec::new() };
-        let Some(newest) = batches.back().filter(|newest| !self.is_forgotten(newest.base)) else { return Vec::new() };
+    fn window(&self, producer_id: i64) -> SmallVec<[Written; REMEMBERED]> {
+        let Some(batches) = self.written.get(&producer_id) else { return SmallVec::new() };
+        let Some(newest) = batches.back().filter(|newest| !self.is_forgotten(newest.base)) else {
+            return SmallVec::new();
+        };
         let first = batches.iter().rposition(|written| written.is_first).unwrap_or(0);
         let from = batches.len().saturating_sub(REMEMBERED).max(first);
         batches.range(from..).filter(|written| written.epoch == newest.epoch).copied().collect()
+    }
+
+    /// The batches of all windows, with their producers. A restored table marks the first batch of each window, which
+    /// changes no answer, so the marks are left out.
+    fn windows(&self) -> impl Iterator<Item = (i64, Written)> {
+        let unmarked = |id| self.window(id).into_iter().map(move |it| (id, Written { is_first: false, ..it }));
+        self.written.keys().copied().flat_map(unmarked)
     }
 }
 
 impl PartialEq for ProducerTable {
     /// Two tables are equal if they answer alike now, whatever else they keep for truncations.
     fn eq(&self, other: &ProducerTable) -> bool {
-        let known = |table: &ProducerTable| -> Vec<(i64, Vec<Written>)> {
-            // A restored table marks the first batch of each window, which changes no answer.
-            let unmarked = |written| Written { is_first: false, ..written };
-            let windows =
-                table.written.keys().map(|&id| (id, Vec::from_iter(table.window(id).into_iter().map(unmarked))));
-            windows.filter(|(_, window)| !window.is_empty()).collect()
-        };
-        self.has_forgotten() == other.has_forgotten() && known(self) == known(other)
+        self.has_forgotten() == other.has_forgotten() && self.windows().eq(other.windows())
     }
 }
 

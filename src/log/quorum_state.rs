@@ -5,6 +5,8 @@
 //! and a zero UUID for "no directory". An unreadable file stops the node, because a replica that has forgotten its vote
 //! may vote twice.
 
+use std::fmt::{self, Write};
+
 use serde_json::{Map, Value};
 
 use crate::ids::{DirectoryId, Epoch, ReplicaId, ReplicaKey};
@@ -35,24 +37,54 @@ impl QuorumState {
         let leader = self.leader.map_or(NONE, ReplicaId::as_i32);
         let epoch = self.epoch.as_i32();
         let voted = self.vote.map_or(NONE, |vote| vote.id.as_i32());
+        let mut text = String::with_capacity(TEXT_BYTES_USUAL);
+        let mut put = |part: fmt::Arguments<'_>| text.write_fmt(part).expect("invariant: a string takes any text");
+        let cluster = if self.version == 0 { r#""clusterId":"","# } else { "" };
+        put(format_args!(r#"{{{cluster}"leaderId":{leader},"leaderEpoch":{epoch},"votedId":{voted},"#));
         if self.version == 0 {
-            let voters: Vec<String> = self.voters.iter().map(|id| format!("{{\"voterId\":{id}}}")).collect();
-            let voters = voters.join(",");
-            return format!(
-                "{{\"clusterId\":\"\",\"leaderId\":{leader},\"leaderEpoch\":{epoch},\"votedId\":{voted},\
-                 \"appliedOffset\":0,\"currentVoters\":[{voters}],\"data_version\":0}}"
-            );
+            put(format_args!(r#""appliedOffset":0,"currentVoters":["#));
+            for (index, id) in self.voters.iter().enumerate() {
+                put(format_args!(r#"{}{{"voterId":{id}}}"#, if index > 0 { "," } else { "" }));
+            }
+            put(format_args!(r#"],"data_version":0}}"#));
+        } else {
+            let directory = self.vote.and_then(|vote| vote.directory).unwrap_or(NO_DIRECTORY);
+            put(format_args!(r#""votedDirectoryId":"{directory}","data_version":1}}"#));
         }
-        let directory = self.vote.and_then(|vote| vote.directory).unwrap_or(NO_DIRECTORY);
-        format!(
-            "{{\"leaderId\":{leader},\"leaderEpoch\":{epoch},\"votedId\":{voted},\
-             \"votedDirectoryId\":\"{directory}\",\"data_version\":1}}"
-        )
+        text
     }
 
     /// Parses the first line of the file, whatever the order of its keys.
     pub fn parse(bytes: &[u8]) -> Result<QuorumState, TextError> {
         let line = bytes.split(|&byte| byte == b'\n').next().unwrap_or_default();
+        QuorumState::parse_usual(line).map_or_else(|| QuorumState::parse_any(line), Ok)
+    }
+
+    /// Parses a line that is exactly as [`QuorumState::to_text`] writes it, without a tree of JSON values.
+    fn parse_usual(line: &[u8]) -> Option<QuorumState> {
+        let line = std::str::from_utf8(line).ok()?;
+        let of_static = line.strip_prefix(r#"{"clusterId":"","#);
+        let mut rest = of_static.or(line.strip_prefix('{'))?;
+        let leader = ReplicaId::from_i32(take_number(&mut rest, r#""leaderId":"#)?);
+        let epoch = Epoch::from_i32(take_number(&mut rest, r#","leaderEpoch":"#)?)?;
+        let voted = ReplicaId::from_i32(take_number(&mut rest, r#","votedId":"#)?);
+        if of_static.is_none() {
+            let directory = rest.strip_prefix(r#","votedDirectoryId":""#)?.strip_suffix(r#"","data_version":1}"#)?;
+            let directory = Some(DirectoryId::parse(directory)?).filter(|directory| *directory != NO_DIRECTORY);
+            let vote = voted.map(|id| ReplicaKey { id, directory });
+            return Some(QuorumState { epoch, leader, vote, version: 1, voters: Vec::new() });
+        }
+        rest = rest.strip_prefix(r#","appliedOffset":0,"currentVoters":["#)?;
+        let mut voters = Vec::new();
+        while rest != r#"],"data_version":0}"# {
+            let before = if voters.is_empty() { r#"{"voterId":"# } else { r#",{"voterId":"# };
+            voters.push(ReplicaId::from_i32(take_number(&mut rest, before)?)?);
+            rest = rest.strip_prefix('}')?;
+        }
+        Some(QuorumState { epoch, leader, vote: voted.map(ReplicaKey::of), version: 0, voters })
+    }
+
+    fn parse_any(line: &[u8]) -> Result<QuorumState, TextError> {
         let object: Map<String, Value> = serde_json::from_slice(line).map_err(|error| TextError {
             at: error.column().saturating_sub(1) as u64,
             reason: format!("expected one line of JSON, found {error}"),
@@ -74,6 +106,15 @@ impl QuorumState {
         };
         Ok(QuorumState { epoch, leader, vote, version, voters })
     }
+}
+
+/// Takes `before` and a number of JSON from −1 on.
+fn take_number(rest: &mut &str, before: &str) -> Option<i32> {
+    let text = rest.strip_prefix(before)?;
+    let number;
+    (number, *rest) = text.split_at(text.find([',', '}'])?);
+    let is_json = matches!(number.as_bytes(), b"-1" | b"0" | [b'1'..=b'9', ..]);
+    number.parse().ok().filter(|_| is_json)
 }
 
 /// The keys of the line. Its errors contain the position.
@@ -119,8 +160,36 @@ impl Fields<'_> {
     }
 }
 
+/// Enough for the text with five voters.
+const TEXT_BYTES_USUAL: usize = 256;
+
 /// Kafka's number for "no leader" and "no vote".
 const NONE: i32 = -1;
 
 /// Kafka's UUID for "no directory". (Kafka: `ReplicaKey.NO_DIRECTORY_ID`.)
 const NO_DIRECTORY: DirectoryId = DirectoryId([0; 16]);
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::prng::Prng;
+
+    #[test]
+    fn both_parsers_agree_on_written_and_on_damaged_lines() {
+        let mut prng = Prng::new(1, 0);
+        for _ in 0..5_000 {
+            let version = prng.below(2) as u8;
+            let mut id = || ReplicaId::from_i32(prng.below(13) as i32 - 1);
+            let (leader, voted) = (id(), id());
+            let voters = Vec::from_iter([id(), id(), id()].into_iter().flatten().filter(|_| version == 0));
+            let directory = (version == 1).then(|| DirectoryId([1 + prng.below(255) as u8; 16]));
+            let (epoch, vote) = (Epoch(prng.below(200) as u32), voted.map(|id| ReplicaKey { id, directory }));
+            let state = QuorumState { epoch, leader, vote, version, voters };
+            let mut line = state.to_text().into_bytes();
+            assert_eq!(QuorumState::parse_usual(&line), Some(state));
+            let at = prng.below(line.len() as u64) as usize;
+            line.splice(at..at + prng.below(2) as usize, [*prng.pick(b"0-+9, }\"\\")]);
+            assert_eq!(QuorumState::parse(&line), QuorumState::parse_any(&line), "{}", line.escape_ascii());
+        }
+    }
+}

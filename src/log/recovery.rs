@@ -248,11 +248,11 @@ impl Recovery {
     }
 
     /// Takes the bytes of the last requested range.
-    pub fn supply(&mut self, bytes: Bytes) {
+    pub fn supply(&mut self, mut bytes: Bytes) {
         let demanded = self.demanded.expect("bytes are supplied only after a range was demanded");
         assert!(self.supplied.is_none(), "a range is supplied once");
-        let length = usize::try_from(demanded.length).unwrap_or(usize::MAX).min(bytes.len());
-        self.supplied = Some(bytes.slice(..length));
+        bytes.truncate(usize::try_from(demanded.length).unwrap_or(usize::MAX));
+        self.supplied = Some(bytes);
     }
 
     /// Where a file of the log is missing or empty whose records were durable once: its first offset, and that of the next file. No

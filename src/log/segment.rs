@@ -131,6 +131,9 @@ impl Segment {
             self.offsets.push(OffsetEntry { last_offset, position });
             self.times.extend(self.next_time());
         }
+        if self.places.is_empty() {
+            self.places.reserve(PLACES_USUAL);
+        }
         self.places.push(Place { offset, position });
         self.bytes += batch.size_bytes() as u64;
         self.end = batch.end();
@@ -193,8 +196,9 @@ impl Segment {
     /// The content of the `.timeindex` file of a sealed or closed segment. Its last entry has the largest timestamp.
     /// (Kafka: `LogSegment.onBecomeInactiveSegment`.)
     pub fn time_index(&self) -> Bytes {
-        let mut out = BytesMut::with_capacity((self.times.len() + 1) * 12);
-        for entry in self.times.iter().copied().chain(self.next_time()) {
+        let last = self.next_time();
+        let mut out = BytesMut::with_capacity((self.times.len() + usize::from(last.is_some())) * 12);
+        for entry in self.times.iter().copied().chain(last) {
             out.put_i64(entry.timestamp);
             out.put_u32(entry.last_offset);
         }
@@ -214,6 +218,9 @@ pub(in crate::log) const INDEX_ENTRY_BYTES: u64 = 8;
 /// The least distance between a batch and the last index entry at which the batch gets an entry of its own. (Kafka:
 /// `index.interval.bytes`.)
 pub(in crate::log) const INDEX_INTERVAL_BYTES: u32 = 4096;
+
+/// The first size of the list of places.
+const PLACES_USUAL: usize = 32;
 
 /// Kafka's value for a missing timestamp. (Kafka: `RecordBatch.NO_TIMESTAMP`.)
 const NO_TIMESTAMP: i64 = -1;

@@ -26,7 +26,7 @@ use crate::ids::{Epoch, Offset};
 use crate::log::{ProducerTable, SnapshotId};
 use crate::plant::{Plant, Plants};
 use crate::record::batch::seal_again;
-use crate::record::{BatchBuilder, ControlRecord, DecodeError, RecordBatch, VoterRecord};
+use crate::record::{BatchBuilder, Batches, ControlRecord, DecodeError, RecordBatch, VoterRecord};
 use crate::time::Timestamp;
 
 /// The state that the committed records below `id.end` leave.
@@ -64,7 +64,7 @@ impl Snapshot {
         let (mut at, mut next) = (0, Offset::ZERO);
         while at < bytes.len() && controls.last() != Some(&ControlRecord::SnapshotFooter) {
             let in_file = |error: DecodeError| DecodeError { at: at + error.at, ..error };
-            let batch = RecordBatch::parse(&bytes.slice(at..)).map_err(in_file)?;
+            let batch = RecordBatch::parse_from(bytes, at)?;
             if batch.base_offset() != next {
                 return Err(DecodeError::new(at, "offset", next.to_string(), batch.base_offset()));
             }
@@ -94,6 +94,19 @@ impl Snapshot {
         Ok(Snapshot { id, written, controls, state: SnapshotState::parse(id, &values)? })
     }
 
+    /// Only the time in the header, if the batches of the file are undamaged and end with the footer.
+    pub fn parse_written(bytes: &Bytes) -> Option<Timestamp> {
+        let mut batches = Batches::of(bytes);
+        let first = batches.next()?.ok().filter(|first| first.is_control() && first.base_offset() == Offset::ZERO)?;
+        let header = first.records().next()?.ok()?;
+        let last = batches.try_fold(first, |last, next| next.ok().filter(|next| next.base_offset() == last.end()))?;
+        match (ControlRecord::parse(&header.key?, &header.value?).ok()?, ControlRecord::parse_batch(&last).ok()?.pop()?)
+        {
+            (ControlRecord::SnapshotHeader { last_contained }, ControlRecord::SnapshotFooter) => Some(last_contained),
+            _ => None,
+        }
+    }
+
     /// [`Snapshot::parse`] in a node that may have planted bugs.
     pub fn verify(id: SnapshotId, bytes: &Bytes, plants: Plants) -> Result<Snapshot, DecodeError> {
         match plants.contains(Plant::SnapshotSkipsChecksums) {
@@ -107,32 +120,45 @@ impl Snapshot {
         let control =
             |base, records: &[ControlRecord]| BatchBuilder::control(base, self.id.epoch, self.written, records);
         let header = ControlRecord::SnapshotHeader { last_contained: self.written };
-        let mut batch = control(Offset::ZERO, &[&[header], &self.controls[..]].concat());
-        let mut parts = Vec::new();
-        for value in self.values(piece_bytes) {
-            batch.gather(&mut parts);
+        let first = control(Offset::ZERO, &[&[header], &self.controls[..]].concat());
+        let (mut file, mut next) = (Vec::with_capacity(FILE_BYTES_USUAL), first.end());
+        first.copy_to(&mut file);
+        self.each_value(piece_bytes, &mut |value| {
             let mut builder = BatchBuilder::new(self.written);
-            builder.push(None, Some(&value));
-            batch = builder.build().stamped(batch.end(), self.id.epoch);
-        }
-        batch.gather(&mut parts);
-        control(batch.end(), &[ControlRecord::SnapshotFooter]).gather(&mut parts);
-        parts.concat().into()
+            builder.push(None, Some(value));
+            let batch = builder.build_at(next, self.id.epoch);
+            batch.copy_to(&mut file);
+            next = batch.end();
+        });
+        control(next, &[ControlRecord::SnapshotFooter]).copy_to(&mut file);
+        file.shrink_to_fit();
+        file.into()
     }
 
     /// The values of the data records.
     pub fn values(&self, piece_bytes: usize) -> Vec<Bytes> {
-        let Some(state) = &self.state else { return Vec::new() };
-        let mut first = MARK.to_vec();
-        first.put_u16(VERSION);
-        first.put_u64(self.id.end.0);
-        first.put_u32(self.id.epoch.0);
-        first.put_slice(state.machine_name.as_bytes());
-        let mut values = vec![first.into()];
-        for (section, bytes) in (1u8..).zip([&state.producers.save()[..], &state.times, &state.machine]) {
-            values.extend(bytes.chunks(piece_bytes).map(|piece| Bytes::from([&[section], piece].concat())));
-        }
+        let mut values = Vec::new();
+        self.each_value(piece_bytes, &mut |value| values.push(Bytes::copy_from_slice(value)));
         values
+    }
+
+    fn each_value(&self, piece_bytes: usize, visit: &mut dyn FnMut(&[u8])) {
+        let Some(state) = &self.state else { return };
+        let mut value = Vec::with_capacity(FILE_BYTES_USUAL);
+        value.put_slice(MARK);
+        value.put_u16(VERSION);
+        value.put_u64(self.id.end.0);
+        value.put_u32(self.id.epoch.0);
+        value.put_slice(state.machine_name.as_bytes());
+        visit(&value);
+        for (section, bytes) in (1u8..).zip([&state.producers.save()[..], &state.times, &state.machine]) {
+            for piece in bytes.chunks(piece_bytes) {
+                value.clear();
+                value.push(section);
+                value.put_slice(piece);
+                visit(&value);
+            }
+        }
     }
 
     /// The control records with the offset from which they count. (Kafka: `KRaftControlRecordStateMachine`.)
@@ -156,12 +182,15 @@ impl SnapshotState {
         if named != id {
             return Err(DecodeError::new(0, "snapshot id", format!("{id} as in its name"), named));
         }
-        let mut sections = [Vec::new(), Vec::new(), Vec::new()];
-        for value in &values[1..] {
-            let Some((section @ 1..=3, piece)) = value.split_first() else { return Err(malformed("section")) };
-            sections[usize::from(section - 1)].extend_from_slice(piece);
+        if values[1..].iter().any(|value| !matches!(value.first(), Some(1..=3))) {
+            return Err(malformed("section"));
         }
-        let [producers, times, machine] = sections;
+        let [producers, times, machine] = [1, 2, 3].map(|section| {
+            let pieces = || values[1..].iter().filter_map(|value| value.strip_prefix(&[section]));
+            let mut bytes = Vec::with_capacity(pieces().map(<[u8]>::len).sum());
+            pieces().for_each(|piece| bytes.extend_from_slice(piece));
+            bytes
+        });
         Ok(Some(SnapshotState {
             producers: ProducerTable::restored(&producers, id.end).ok_or_else(|| malformed("producers"))?,
             times: times.into(),
@@ -191,6 +220,9 @@ pub(crate) const FORMAT_VERSION: &str = "snapshot format version";
 
 const MARK: &[u8] = b"kraftbed";
 const VERSION: u16 = 1;
+
+/// The first size of the buffers in which a snapshot is encoded.
+const FILE_BYTES_USUAL: usize = 1000;
 
 /// The most bytes of a section in one record. Kafka reads batches of up to 8 MiB.
 pub(crate) const PIECE_BYTES: usize = 256 << 10;

@@ -98,11 +98,16 @@ impl RecordBatch {
         parse_at(buffer, 0, Stamped::Yes)
     }
 
+    /// The same for the batch that begins at byte `at`.
+    pub(crate) fn parse_from(buffer: &Bytes, at: usize) -> Result<RecordBatch, DecodeError> {
+        parse_at(buffer, at, Stamped::Yes)
+    }
+
     /// Parses several batches in a row. An incomplete batch at the end is left out, as by Kafka's readers.
     pub fn parse_all(buffer: &Bytes) -> Result<Vec<RecordBatch>, DecodeError> {
         let mut batches = Batches::of(buffer);
         let mut all = Vec::new();
-        while !batches.is_cut_short() {
+        while !is_cut_short(&buffer[batches.at..]) {
             let Some(batch) = batches.next().transpose()? else { break };
             if all.is_empty() {
                 // Most batches of a log have a similar size.
@@ -136,6 +141,12 @@ impl RecordBatch {
         out.push(self.body.clone());
     }
 
+    /// Appends a copy of the header and the body.
+    pub(crate) fn copy_to(&self, out: &mut Vec<u8>) {
+        out.extend_from_slice(&self.encode_header());
+        out.extend_from_slice(&self.body);
+    }
+
     /// The size of the whole batch in bytes.
     pub fn size_bytes(&self) -> usize {
         HEADER_BYTES + self.body.len()
@@ -148,7 +159,7 @@ impl RecordBatch {
 
     /// The offset after the last record.
     pub fn end(&self) -> Offset {
-        self.header.base_offset + u64::from(self.header.last_offset_delta) + 1
+        self.header.end()
     }
 
     /// The epoch of the leader that appended the batch.
@@ -164,7 +175,7 @@ impl RecordBatch {
 
     /// Whether the batch contains control records.
     pub fn is_control(&self) -> bool {
-        self.header.attributes & CONTROL != 0
+        self.header.is_control()
     }
 
     /// The codec of the body; `None` if its number is unknown.
@@ -205,13 +216,6 @@ impl<'a> Batches<'a> {
     pub fn of(buffer: &'a Bytes) -> Batches<'a> {
         Batches { buffer, at: 0, is_over: false }
     }
-
-    /// Whether the remaining bytes are shorter than their length field says, as at the end of an incomplete read.
-    fn is_cut_short(&self) -> bool {
-        let rest = &self.buffer[self.at..];
-        claimed_length(rest)
-            .is_none_or(|length| usize::try_from(length).is_ok_and(|length| rest.len() < LENGTH_END + length))
-    }
 }
 
 impl Iterator for Batches<'_> {
@@ -231,6 +235,33 @@ impl Iterator for Batches<'_> {
 }
 
 impl BatchHeader {
+    /// The headers of the whole and valid batches at the start of these bytes, for readers that need no records.
+    pub(crate) fn of_valid_batches(mut bytes: &[u8]) -> impl Iterator<Item = BatchHeader> {
+        std::iter::from_fn(move || {
+            if is_cut_short(bytes) {
+                return None;
+            }
+            let header = verified_header(bytes, 0, Stamped::Yes).ok()?;
+            bytes = &bytes[header.batch_bytes()..];
+            Some(header)
+        })
+    }
+
+    /// Whether the batch contains control records.
+    pub(crate) fn is_control(&self) -> bool {
+        self.attributes & CONTROL != 0
+    }
+
+    /// The size of the whole batch in bytes.
+    pub(crate) fn batch_bytes(&self) -> usize {
+        LENGTH_END + self.length as usize
+    }
+
+    /// The offset after the last record.
+    pub(crate) fn end(&self) -> Offset {
+        self.base_offset + u64::from(self.last_offset_delta) + 1
+    }
+
     /// The encoded header.
     pub(in crate::record) fn encode(&self) -> [u8; HEADER_BYTES] {
         let mut out = [0; HEADER_BYTES];
@@ -279,14 +310,22 @@ enum Stamped {
     No,
 }
 
-/// The length field of the batch at the start, if it is complete.
-fn claimed_length(buffer: &[u8]) -> Option<i32> {
-    let field = buffer.get(8..LENGTH_END)?;
-    Some(i32::from_be_bytes(field.try_into().expect("invariant: four bytes")))
+/// Whether these bytes are shorter than the length field of their first batch says, as at the end of an incomplete read.
+fn is_cut_short(bytes: &[u8]) -> bool {
+    let Some(field) = bytes.get(8..LENGTH_END) else { return true };
+    let length = i32::from_be_bytes(field.try_into().expect("invariant: four bytes"));
+    usize::try_from(length).is_ok_and(|length| bytes.len() < LENGTH_END + length)
 }
 
 /// Parses the batch that begins at byte `at`.
 fn parse_at(buffer: &Bytes, at: usize, stamped: Stamped) -> Result<RecordBatch, DecodeError> {
+    let header = verified_header(buffer, at, stamped)?;
+    Ok(RecordBatch { header, body: buffer.slice(at + HEADER_BYTES..at + header.batch_bytes()) })
+}
+
+/// The header of the batch that begins at byte `at`, if the batch is whole and has the right checksum.
+#[inline]
+fn verified_header(buffer: &[u8], at: usize, stamped: Stamped) -> Result<BatchHeader, DecodeError> {
     let rest = &buffer[at..];
     let Some(fixed) = rest.first_chunk::<HEADER_BYTES>() else {
         return Err(DecodeError::new(at, "batch header", format!("{HEADER_BYTES} bytes"), rest.len()));
@@ -330,7 +369,7 @@ fn parse_at(buffer: &Bytes, at: usize, stamped: Stamped) -> Result<RecordBatch, 
         return Err(DecodeError { fault: Fault::Checksum, ..error });
     }
     header.check(at)?;
-    Ok(RecordBatch { header, body: buffer.slice(at + HEADER_BYTES..at + LENGTH_END + whole) })
+    Ok(header)
 }
 
 /// The bytes of a header field at this position; the page of this module shows the positions.

@@ -81,7 +81,12 @@ impl BatchBuilder {
 
     /// Seals the batch with base offset 0 and epoch 0, as a producer sends it. There must be at least one record.
     pub fn build(self) -> RecordBatch {
-        self.seal(Offset::ZERO, Epoch::ZERO, 0)
+        self.build_at(Offset::ZERO, Epoch::ZERO)
+    }
+
+    /// Seals the batch for this place in the log.
+    pub(crate) fn build_at(self, base_offset: Offset, epoch: Epoch) -> RecordBatch {
+        self.seal(base_offset, epoch, 0)
     }
 
     /// A control batch with these records, for this place in the log.

@@ -8,6 +8,8 @@
 //! Messages are written in version 0. For LEADER_CHANGE, version 1 can be read, too; its directory ids are skipped.
 //! Unknown tagged fields are skipped.
 
+use std::sync::Arc;
+
 use crate::ids::{DirectoryId, Endpoint, Listener, ReplicaId, ReplicaKey};
 use crate::record::compress::Compression;
 use crate::record::primitives::{Reader, put_compact_text, put_uvarint};
@@ -90,7 +92,8 @@ impl ControlRecord {
 
     /// The encoded value. For an unknown type, it contains only the version.
     pub fn encode_value(&self) -> Vec<u8> {
-        let mut out = vec![0, 0];
+        let mut out = Vec::with_capacity(VALUE_BYTES_USUAL);
+        out.extend([0, 0]);
         match self {
             ControlRecord::LeaderChange { leader, voters, granting } => {
                 put_id(&mut out, *leader);
@@ -134,7 +137,10 @@ impl ControlRecord {
             }
             SNAPSHOT_FOOTER => ControlRecord::SnapshotFooter,
             KRAFT_VERSION => ControlRecord::KRaftVersion(value.i16("kraft version")?),
-            _ => ControlRecord::Voters(read_list(&mut value, "voters", VoterRecord::read)?),
+            _ => {
+                let mut name = None;
+                ControlRecord::Voters(read_list(&mut value, "voters", |value| VoterRecord::read(value, &mut name))?)
+            }
         };
         value.skip_tags()?;
         match value.remaining() {
@@ -150,11 +156,14 @@ impl VoterRecord {
         ReplicaKey { id: self.id, directory: Some(self.directory) }
     }
 
-    fn read(value: &mut Reader<'_>) -> Result<VoterRecord, DecodeError> {
+    /// `last_name` is the name of the listener that was read last. Most listeners have the same one, and share it.
+    fn read(value: &mut Reader<'_>, last_name: &mut Option<Arc<str>>) -> Result<VoterRecord, DecodeError> {
         let id = read_id(value, "voter id")?;
         let directory = DirectoryId(value.uuid("voter directory")?);
         let endpoints = read_list(value, "endpoints", |value| {
-            let name = value.compact_text("listener name")?.into();
+            let name = value.compact_text("listener name")?;
+            last_name.take_if(|last| **last != *name);
+            let name = Arc::clone(last_name.get_or_insert_with(|| name.into()));
             let endpoint = Endpoint { host: value.compact_text("host")?.into(), port: value.u16("port")? };
             value.skip_tags()?;
             Ok(Listener { name, endpoint })
@@ -185,7 +194,7 @@ impl VoterRecord {
 fn read_list<T>(
     value: &mut Reader<'_>,
     what: &'static str,
-    read: impl Fn(&mut Reader<'_>) -> Result<T, DecodeError>,
+    mut read: impl FnMut(&mut Reader<'_>) -> Result<T, DecodeError>,
 ) -> Result<Vec<T>, DecodeError> {
     let count = value.compact_length(what)?;
     let mut list = Vec::new();
@@ -229,6 +238,9 @@ const SNAPSHOT_HEADER: i16 = 3;
 const SNAPSHOT_FOOTER: i16 = 4;
 const KRAFT_VERSION: i16 = 5;
 const KRAFT_VOTERS: i16 = 6;
+
+/// Enough for the record of five voters with short host names.
+const VALUE_BYTES_USUAL: usize = 256;
 
 /// An empty list of tagged fields.
 const NO_TAGS: u8 = 0;

@@ -64,8 +64,8 @@ pub const CRATES: &[(&str, &str)] = &[
     ("bytes", "*"),
     // Maps of a few entries, which a tree makes expensive.
     ("litemap", "*"),
-    // Nearly every frame has a single buffer, and a quorum has few voters.
-    ("smallvec", "protocol client server check"),
+    // Lists of a few entries: nearly every frame has a single buffer, and a quorum has few voters.
+    ("smallvec", "*"),
     // Seeded randomness has one door, so that its streams can be numbered; that of the operating system has another.
     ("rand_chacha", "prng"),
     ("rand", "prng server/entropy"),

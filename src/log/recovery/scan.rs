@@ -275,7 +275,7 @@ impl Scan {
         if (bytes.len() as u64) < size {
             return Ok(Next::Read(self.range(self.at, remaining.min(self.read_bytes).max(size))));
         }
-        let batch = match RecordBatch::parse(&bytes.slice(..size as usize)) {
+        let batch = match RecordBatch::parse_from(&self.window.bytes, self.window.bytes.len() - bytes.len()) {
             Ok(batch) => batch,
             Err(error) => {
                 return Ok(self.suspect(format!("{}: expected {}, found {}", error.what, error.expected, error.found)));
@@ -373,12 +373,9 @@ impl Scan {
 
 impl Window {
     /// The bytes from a position of the file on; empty if there are none.
-    fn from(&self, at: u64) -> Bytes {
+    fn from(&self, at: u64) -> &[u8] {
         let skip = at.checked_sub(self.at).and_then(|skip| usize::try_from(skip).ok());
-        match skip.filter(|&skip| skip <= self.bytes.len()) {
-            Some(skip) => self.bytes.slice(skip..),
-            None => Bytes::new(),
-        }
+        skip.and_then(|skip| self.bytes.get(skip..)).unwrap_or_default()
     }
 }
 
