@@ -6,6 +6,8 @@
 
 use std::cmp::Ordering;
 
+use smallvec::SmallVec;
+
 /// The counterparts of `sort`, `sort_by` and `sort_by_key`.
 pub(crate) trait Sort<T> {
     fn sort_stable_by(&mut self, compare: impl Fn(&T, &T) -> Ordering);
@@ -31,12 +33,12 @@ impl<T> Sort<T> for [T] {
 }
 
 /// The swaps that sort a slice of this length. `compare` takes the indexes before any swap.
-fn swaps(length: usize, compare: &dyn Fn(usize, usize) -> Ordering) -> Vec<(usize, usize)> {
-    let mut swaps = Vec::new();
+fn swaps(length: usize, compare: &dyn Fn(usize, usize) -> Ordering) -> SmallVec<[(usize, usize); SHORT]> {
+    let mut swaps = SmallVec::new();
     if (1..length).all(|index| compare(index - 1, index).is_le()) {
         return swaps;
     }
-    let mut sources = Vec::from_iter(0..length);
+    let mut sources = SmallVec::<[usize; SHORT]>::from_iter(0..length);
     sources.sort_by(|&one, &other| compare(one, other));
     // The first element of each cycle of the permutation is passed along it, to its place at the end.
     for first in 0..length {
@@ -52,6 +54,9 @@ fn swaps(length: usize, compare: &dyn Fn(usize, usize) -> Ordering) -> Vec<(usiz
     }
     swaps
 }
+
+/// Slices up to this length are sorted without an allocation.
+const SHORT: usize = 8;
 
 #[cfg(test)]
 mod tests {

@@ -11,6 +11,8 @@
 use std::cmp::Reverse;
 use std::collections::{BinaryHeap, VecDeque};
 
+use smallvec::SmallVec;
+
 use crate::log::Measure;
 use crate::raft::Ticket;
 use crate::time::Instant;
@@ -32,6 +34,9 @@ pub(super) struct Waiting<T> {
     /// The request's content.
     pub what: T,
 }
+
+/// Requests that have ended their wait. The usual ones are the fetches of two followers.
+pub(super) type Taken<T> = SmallVec<[Waiting<T>; 2]>;
 
 impl<T> Default for Parked<T> {
     fn default() -> Parked<T> {
@@ -63,11 +68,13 @@ impl<T> Parked<T> {
     }
 
     /// Takes all requests that `fits` accepts, in the order of their tickets.
-    pub fn take_all(&mut self, mut fits: impl FnMut(&Waiting<T>) -> bool) -> Vec<Waiting<T>> {
-        let Some(first) = self.waiting.iter().position(&mut fits) else { return Vec::new() };
-        let mut taken = Vec::new();
-        let behind = self.waiting.split_off(first);
-        for (index, parked) in behind.into_iter().enumerate() {
+    pub fn take_all(&mut self, mut fits: impl FnMut(&Waiting<T>) -> bool) -> Taken<T> {
+        let mut taken = Taken::new();
+        let Some(first) = self.waiting.iter().position(&mut fits) else { return taken };
+        // Each request from the first one on leaves at the front, and returns at the back unless it is taken.
+        self.waiting.rotate_left(first);
+        for index in 0..self.waiting.len() - first {
+            let parked = self.waiting.pop_front().expect("invariant: the queue has so many requests");
             if index == 0 || fits(&parked) {
                 taken.push(parked);
             } else {
@@ -79,10 +86,10 @@ impl<T> Parked<T> {
     }
 
     /// Takes all requests whose deadline has come.
-    pub fn take_due(&mut self, now: Instant) -> Vec<Waiting<T>> {
+    pub fn take_due(&mut self, now: Instant) -> Taken<T> {
         match self.deadline() {
             Some(earliest) if earliest <= now => self.take_all(|parked| parked.deadline <= now),
-            _ => Vec::new(),
+            _ => Taken::new(),
         }
     }
 

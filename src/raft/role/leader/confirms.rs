@@ -14,6 +14,8 @@
 //! The script `a_fetch_sent_before_the_read_confirms_nothing` replays this. Confirms share rounds: one answered fetch
 //! counts for all confirms that arrived before the answer.
 
+use smallvec::SmallVec;
+
 use crate::ids::ReplicaKey;
 use crate::plant::Plant;
 use crate::raft::context::Context;
@@ -147,7 +149,7 @@ impl Leader {
         if needed == 0 {
             return u64::MAX;
         }
-        let mut moments: Vec<u64> =
+        let mut moments: SmallVec<[u64; 8]> =
             self.replicas.iter().filter(|replica| replica.confirms(ctx)).map(ReplicaState::recognised_after).collect();
         moments.sort();
         moments.len().checked_sub(needed).map_or(0, |index| moments[index])
