@@ -107,9 +107,9 @@ pub(in crate::client) fn encode_general(
 
 /// The bytes of a batch in one piece, as a Produce request carries them.
 pub fn batch_bytes(batch: &RecordBatch) -> Bytes {
-    let mut parts = Vec::with_capacity(2);
-    batch.gather(&mut parts);
-    parts.concat().into()
+    let mut bytes = Vec::with_capacity(batch.size_bytes());
+    batch.copy_to(&mut bytes);
+    bytes.into()
 }
 
 /// Decodes a response in the general way.

@@ -11,7 +11,7 @@ use bytes::{BufMut, Bytes, BytesMut};
 use smallvec::smallvec;
 
 use crate::client::message::{Request, Response, endpoint, millis};
-use crate::protocol::codec::{self, put_varint};
+use crate::protocol::codec::{self, put_text, put_varint};
 use crate::protocol::fields::{EMPTY_TEXT, Fields, NO_ELEMENTS, NO_TAGS, NULL, ONE_ELEMENT};
 use crate::protocol::special::{LATEST, READ_COMMITTED};
 use crate::protocol::{Api, Frame};
@@ -22,7 +22,11 @@ pub fn write(request: &Request, version: i16, correlation: i32, client: &str) ->
     if !is_usual(api, version) {
         return None;
     }
-    let mut frame = codec::begin_request(api, version, correlation, client);
+    let copied: &[u8] = match request {
+        Request::Produce { records, .. } if records.len() <= COPIED_BYTES_MAX => records,
+        _ => &[],
+    };
+    let mut frame = codec::begin_request_with_records(api, version, correlation, client, copied.len());
     match request {
         Request::Produce { topic, records, timeout, acks } => {
             frame.put_u8(NULL); // transactional_id
@@ -30,9 +34,13 @@ pub fn write(request: &Request, version: i16, correlation: i32, client: &str) ->
             frame.put_i32(millis(*timeout));
             put_our_partition(&mut frame, topic);
             put_varint(&mut frame, u32::try_from(records.len() + 1).expect("invariant: a batch is below 2 GiB"));
-            let tags = Bytes::from_static(&[NO_TAGS; 3]); // Of the partition, the topic and the request.
-            let front = codec::sealed(frame, records.len() + tags.len());
-            return Some(Frame { parts: smallvec![front, records.clone(), tags] });
+            if copied.len() < records.len() {
+                let tags = Bytes::from_static(&[NO_TAGS; 3]); // Of the partition, the topic and the request.
+                let front = codec::sealed(frame, records.len() + tags.len());
+                return Some(Frame { parts: smallvec![front, records.clone(), tags] });
+            }
+            frame.put_slice(copied);
+            frame.put_slice(&[NO_TAGS; 2]);
         }
         Request::Fetch { topic, leader_epoch, from, wait_max, bytes_max } => {
             let bytes_max = i32::try_from(*bytes_max).unwrap_or(i32::MAX);
@@ -143,11 +151,28 @@ fn read_tail(fields: &mut Fields<'_>) -> Option<Response> {
 }
 
 fn read_metadata(fields: &mut Fields<'_>) -> Option<Response> {
-    let _throttle_time = fields.i32()?;
     let mut brokers = Vec::new();
+    let on_broker = |id, host: &str, port| brokers.extend(endpoint(host, port).map(|endpoint| (id, endpoint)));
+    let (error, leader, epoch) = read_brokers_and_leader(fields, on_broker)?;
+    Some(Response::Metadata { error, brokers, leader, epoch })
+}
+
+/// The error, the leader and the epoch in the response to a Metadata of this version, for a reader that needs no brokers.
+pub(crate) fn read_leader(version: i16, frame: &[u8]) -> Option<(i16, i32, i32)> {
+    let mut fields = Fields { rest: frame };
+    let _correlation = fields.i32().filter(|_| is_usual(Api::Metadata, version))?;
+    fields.expect(NO_TAGS)?;
+    read_brokers_and_leader(&mut fields, |_, _, _| {}).filter(|_| fields.rest == [NO_TAGS])
+}
+
+/// Passes on the id, the host and the port of each broker. Returns the error, the leader and the epoch.
+fn read_brokers_and_leader(
+    fields: &mut Fields<'_>,
+    mut on_broker: impl FnMut(i32, &str, i32),
+) -> Option<(i16, i32, i32)> {
+    let _throttle_time = fields.i32()?;
     for _ in 0..read_count(fields)? {
-        let (id, host, port) = (fields.i32()?, fields.compact_text()?, fields.i32()?);
-        brokers.extend(endpoint(host, port).map(|endpoint| (id, endpoint)));
+        on_broker(fields.i32()?, fields.compact_text()?, fields.i32()?);
         fields.expect(NULL)?; // rack
         fields.expect(NO_TAGS)?;
     }
@@ -167,8 +192,7 @@ fn read_metadata(fields: &mut Fields<'_>) -> Option<Response> {
     fields.expect(NO_TAGS)?;
     let _authorized_operations = fields.i32()?;
     fields.expect(NO_TAGS)?;
-    let error = if topic_error != 0 { topic_error } else { partition_error };
-    Some(Response::Metadata { error, brokers, leader, epoch })
+    Some((if topic_error != 0 { topic_error } else { partition_error }, leader, epoch))
 }
 
 /// Reads the start of the lists of topics and partitions, which may hold only partition 0, up to its index.
@@ -193,10 +217,8 @@ fn put_our_partition(frame: &mut BytesMut, topic: &str) {
     frame.put_i32(0);
 }
 
-fn put_text(frame: &mut BytesMut, text: &str) {
-    put_varint(frame, u32::try_from(text.len() + 1).expect("invariant: a name is below 32 KiB"));
-    frame.put_slice(text.as_bytes());
-}
+/// Up to this size, a copy of the records is cheaper than a frame in three parts.
+const COPIED_BYTES_MAX: usize = 4 << 10;
 
 #[cfg(test)]
 #[path = "usual_frames_tests.rs"]

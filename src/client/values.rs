@@ -15,8 +15,9 @@
 
 use std::fmt;
 
-use bytes::Bytes;
+use bytes::{BufMut, Bytes};
 use litemap::LiteMap;
+use smallvec::SmallVec;
 
 use crate::digest::Digest;
 use crate::history::{Completion, value};
@@ -30,8 +31,9 @@ pub fn encode(number: u64, value_bytes: usize) -> Bytes {
     let mut bytes = Vec::with_capacity(value_bytes.max(NUMBER_BYTES));
     bytes.extend_from_slice(&number.to_be_bytes());
     if value_bytes > NUMBER_BYTES {
-        bytes.extend_from_slice(value::name(number).as_bytes());
         bytes.resize(value_bytes, PADDING);
+        value::write_name(number, &mut Overwriting { rest: &mut bytes[NUMBER_BYTES..] })
+            .expect("invariant: a name that is too long is cut");
     }
     Bytes::from(bytes)
 }
@@ -54,6 +56,18 @@ fn is_encoding(number: u64, bytes: &[u8]) -> bool {
 fn is_padding(bytes: &[u8]) -> bool {
     let is_whole = |piece: &[u8]| piece.iter().fold(0, |differs, byte| differs | (byte ^ PADDING)) == 0;
     bytes.chunks(64).all(is_whole)
+}
+
+/// Overwrites the bytes in `rest` with the text written to it, up to their end.
+struct Overwriting<'a> {
+    rest: &'a mut [u8],
+}
+
+impl fmt::Write for Overwriting<'_> {
+    fn write_str(&mut self, text: &str) -> fmt::Result {
+        self.rest.put_slice(&text.as_bytes()[..text.len().min(self.rest.len())]);
+        Ok(())
+    }
 }
 
 /// Compares the text written to it with the bytes in `rest`, up to their end.
@@ -83,8 +97,11 @@ pub fn read(from: Offset, batches: &[RecordBatch]) -> Completion {
 #[derive(Clone, Debug, Default)]
 pub struct Reader {
     quirks: Plants,
-    known: LiteMap<Offset, (RecordBatch, Vec<(u64, u64)>)>,
+    known: LiteMap<Offset, (RecordBatch, BatchValues)>,
 }
+
+/// The offsets and the numbers of the values in a batch.
+type BatchValues = SmallVec<[(u64, u64); 2]>;
 
 impl Reader {
     /// A consumer that remembers nothing yet.
@@ -125,7 +142,7 @@ impl Reader {
         Ok(values)
     }
 
-    fn remember(&mut self, batch: &RecordBatch, values: Vec<(u64, u64)>) {
+    fn remember(&mut self, batch: &RecordBatch, values: BatchValues) {
         if self.known.len() >= KNOWN_BATCHES_MAX {
             self.known.clear();
         }
@@ -135,8 +152,8 @@ impl Reader {
     }
 }
 
-fn read_batch(batch: &RecordBatch) -> Result<Vec<(u64, u64)>, InvalidRecord> {
-    let mut values = Vec::with_capacity(1);
+fn read_batch(batch: &RecordBatch) -> Result<BatchValues, InvalidRecord> {
+    let mut values = BatchValues::new();
     batch.each_value(|offset, value| {
         let value = value.unwrap_or_default();
         if Command::parse(value).is_none() {

@@ -54,9 +54,14 @@ impl RequestStart {
 
 /// The client id in a request frame, for messages to people: at most 100 bytes, and empty if there is none.
 pub fn client_id(frame: &[u8]) -> String {
-    let Some((length, rest)) = frame.get(8..).and_then(|rest| rest.split_first_chunk()) else { return String::new() };
-    let length = usize::try_from(i16::from_be_bytes(*length)).unwrap_or(0);
-    String::from_utf8_lossy(&rest[..length.min(CLIENT_ID_SHOWN_BYTES).min(rest.len())]).into_owned()
+    let id = client_id_bytes(frame);
+    String::from_utf8_lossy(&id[..id.len().min(CLIENT_ID_SHOWN_BYTES)]).into_owned()
+}
+
+/// The whole client id, as far as the frame has it.
+pub(crate) fn client_id_bytes(frame: &[u8]) -> &[u8] {
+    let Some((length, rest)) = frame.get(8..).and_then(|rest| rest.split_first_chunk()) else { return &[] };
+    &rest[..usize::try_from(i16::from_be_bytes(*length)).unwrap_or(0).min(rest.len())]
 }
 
 /// Decodes the body of a request frame with this API and a supported version.
@@ -105,12 +110,29 @@ pub fn encode_request<T: Encodable>(api: Api, version: i16, correlation: i32, cl
 
 /// The header of a request, with room for a small body.
 pub fn begin_request(api: Api, version: i16, correlation: i32, client: &str) -> BytesMut {
-    Header::of_request(api, version).begin_request(RequestStart { key: api.key(), version, correlation }, client)
+    begin_request_with_records(api, version, correlation, client, 0)
+}
+
+/// The same with room for `record_bytes` more.
+pub(crate) fn begin_request_with_records(
+    api: Api,
+    version: i16,
+    correlation: i32,
+    client: &str,
+    record_bytes: usize,
+) -> BytesMut {
+    let start = RequestStart { key: api.key(), version, correlation };
+    Header::of_request(api, version).begin_request(start, client, record_bytes)
 }
 
 /// Encodes a response.
 pub fn encode_response<T: Encodable>(api: Api, version: i16, correlation: i32, body: &T) -> Frame {
     Header::of_response(api, version).encode_response(version, correlation, body)
+}
+
+/// The header of a response with tagged fields, in a buffer for a frame of `frame_bytes`.
+pub(crate) fn begin_flexible_response(correlation: i32, frame_bytes: usize) -> BytesMut {
+    Header::Tagged.begin_response(correlation, frame_bytes)
 }
 
 /// Whether a header ends with tagged fields: request header 2 and response header 1 do.
@@ -158,9 +180,9 @@ impl Header {
         decode_checked(version, rest, start)
     }
 
-    /// As [`begin_request`].
-    pub fn begin_request(self, start: RequestStart, client: &str) -> BytesMut {
-        let mut buffer = BytesMut::with_capacity(256);
+    /// As [`begin_request_with_records`].
+    pub fn begin_request(self, start: RequestStart, client: &str, record_bytes: usize) -> BytesMut {
+        let mut buffer = BytesMut::with_capacity(SMALL_FRAME_BYTES + record_bytes);
         buffer.put_i32(0); // The length, which `sealed` writes.
         buffer.put_i16(start.key);
         buffer.put_i16(start.version);
@@ -175,14 +197,14 @@ impl Header {
 
     /// As [`encode_response`].
     pub fn encode_response<T: Encodable>(self, version: i16, correlation: i32, body: &T) -> Frame {
-        let mut buffer = self.begin_response(correlation, 0);
+        let mut buffer = self.begin_response(correlation, SMALL_FRAME_BYTES);
         body.encode(&mut buffer, version).expect("invariant: a response is built for its version");
         Frame::of(sealed(buffer, 0))
     }
 
-    /// The header of a response, with room for a small body and `record_bytes` more.
-    pub fn begin_response(self, correlation: i32, record_bytes: usize) -> BytesMut {
-        let mut buffer = BytesMut::with_capacity(256 + record_bytes);
+    /// The header of a response, in a buffer for a frame of `frame_bytes`.
+    pub fn begin_response(self, correlation: i32, frame_bytes: usize) -> BytesMut {
+        let mut buffer = BytesMut::with_capacity(frame_bytes);
         buffer.put_i32(0);
         buffer.put_i32(correlation);
         if self == Header::Tagged {
@@ -192,7 +214,8 @@ impl Header {
     }
 }
 
-/// Writes the frame's length into the first four bytes. `more` bytes follow in other parts.
+/// Writes the frame's length into the first four bytes. `more` bytes follow in other parts. Unless the buffer is exactly full,
+/// this needs another allocation.
 pub fn sealed(mut buffer: BytesMut, more: usize) -> Bytes {
     let length = u32::try_from(buffer.len() + more - LENGTH_BYTES).expect("invariant: frames are bounded");
     buffer[..LENGTH_BYTES].copy_from_slice(&length.to_be_bytes());
@@ -239,6 +262,15 @@ pub fn put_varint(buffer: &mut BytesMut, mut value: u32) {
     }
     buffer.put_u8(value as u8);
 }
+
+/// Writes a string after its compact length.
+pub(crate) fn put_text(buffer: &mut BytesMut, text: &str) {
+    put_varint(buffer, u32::try_from(text.len() + 1).expect("invariant: a name is below 32 KiB"));
+    buffer.put_slice(text.as_bytes());
+}
+
+/// Enough for most frames without records.
+pub(crate) const SMALL_FRAME_BYTES: usize = 256;
 
 /// The bytes of a correlation id, with which a response frame begins.
 const CORRELATION_BYTES: usize = 4;

@@ -6,7 +6,7 @@ use kafka_protocol::messages::fetch_response::PartitionData;
 use kafka_protocol::protocol::Encodable;
 use smallvec::SmallVec;
 
-use crate::protocol::codec::{Header, put_varint, sealed};
+use crate::protocol::codec::{Header, SMALL_FRAME_BYTES, put_varint, sealed};
 use crate::protocol::{Api, Frame};
 use crate::record::{HEADER_BYTES, RecordBatch};
 
@@ -40,8 +40,12 @@ impl FetchWriter {
     /// Writes the header, and makes room for these batches.
     pub fn begin(version: i16, correlation: i32, batches: &[RecordBatch]) -> FetchWriter {
         let copied = |batch| HEADER_BYTES + if is_copied(batch) { batch.body.len() } else { 0 };
-        let buffer =
-            Header::of_response(Api::Fetch, version).begin_response(correlation, batches.iter().map(copied).sum());
+        FetchWriter::with_capacity(version, correlation, SMALL_FRAME_BYTES + batches.iter().map(copied).sum::<usize>())
+    }
+
+    /// Writes the header into a buffer for a frame of `frame_bytes`.
+    pub(crate) fn with_capacity(version: i16, correlation: i32, frame_bytes: usize) -> FetchWriter {
+        let buffer = Header::of_response(Api::Fetch, version).begin_response(correlation, frame_bytes);
         FetchWriter { version, buffer, first: None, shared: Vec::new() }
     }
 

@@ -12,7 +12,6 @@ use crate::protocol::codec::{self, Header, RequestStart};
 use crate::protocol::schema::Shape;
 use crate::protocol::{Api, Frame};
 use crate::record::DecodeError;
-use crate::sort::Sort;
 
 /// Apart from [`Api`], because about forty released functions and types name that enum, which can get no variant.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -65,7 +64,7 @@ impl MaintenanceApi {
 
     /// As [`codec::begin_request`].
     pub fn begin_request(self, version: i16, correlation: i32, client: &str) -> BytesMut {
-        Header::Tagged.begin_request(RequestStart { key: self.key(), version, correlation }, client)
+        Header::Tagged.begin_request(RequestStart { key: self.key(), version, correlation }, client, 0)
     }
 
     /// As [`codec::encode_request`].
@@ -101,13 +100,14 @@ pub(crate) fn decode_response<T: Decodable>(shape: &Shape, version: i16, rest: B
 }
 
 /// These ranges of an ApiVersions response and those of the APIs in this file, in the order of their keys.
-pub(crate) fn with_maintenance_apis(ranges: impl Iterator<Item = ApiVersion>) -> Vec<ApiVersion> {
-    let range = |api: MaintenanceApi| {
+pub(crate) fn with_maintenance_apis(ranges: impl ExactSizeIterator<Item = ApiVersion>) -> Vec<ApiVersion> {
+    let mut all = Vec::with_capacity(ranges.len() + MaintenanceApi::ALL.len());
+    all.extend(ranges);
+    for api in MaintenanceApi::ALL {
         let (min, max) = api.versions();
-        ApiVersion::default().with_api_key(api.key()).with_min_version(min).with_max_version(max)
-    };
-    let mut all: Vec<ApiVersion> = ranges.chain(MaintenanceApi::ALL.map(range)).collect();
-    all.sort_stable_by_key(|range| range.api_key);
+        let range = ApiVersion::default().with_api_key(api.key()).with_min_version(min).with_max_version(max);
+        all.insert(all.partition_point(|before: &ApiVersion| before.api_key < api.key()), range);
+    }
     all
 }
 

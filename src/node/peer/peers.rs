@@ -19,7 +19,7 @@
 
 use std::rc::Rc;
 
-use bytes::Bytes;
+use bytes::{Buf, Bytes};
 use kafka_protocol::messages::{ApiVersionsRequest, ApiVersionsResponse};
 use kafka_protocol::protocol::StrBytes;
 
@@ -80,6 +80,8 @@ pub struct Peers {
     peers: Vec<Peer>,
     next_connection: ConnectionId,
     correlation: i32,
+    /// The last ApiVersions response with its version and its result. Nearly all connections get the same one.
+    negotiated: Option<(i16, Bytes, Common)>,
     /// The range of `kraft.version` that this node reports with its listeners.
     pub(crate) kraft_versions: (i16, i16),
 }
@@ -102,7 +104,13 @@ struct Call {
 impl Peers {
     /// No connections yet. `correlation` is random, so that two incarnations do not use the same numbers.
     pub fn new(correlation: i32) -> Peers {
-        Peers { peers: Vec::new(), next_connection: ConnectionId::FIRST_OUTBOUND, correlation, kraft_versions: (0, 0) }
+        Peers {
+            peers: Vec::new(),
+            next_connection: ConnectionId::FIRST_OUTBOUND,
+            correlation,
+            negotiated: None,
+            kraft_versions: (0, 0),
+        }
     }
 
     /// Sends a request, at once or as soon as its connection is ready.
@@ -193,8 +201,8 @@ impl Peers {
         let (_, state) = self.peers[index].link.as_ref()?;
         let understood = match *state {
             Outbound::Connecting => None,
-            Outbound::Negotiating { version, correlation } => read_versions(&frame, version, correlation)
-                .and_then(|theirs| self.on_versions(index, connection, version, &theirs, names, out)),
+            Outbound::Negotiating { version, correlation } => after_correlation(frame, correlation)
+                .and_then(|rest| self.on_versions(index, connection, version, rest, names, out)),
             Outbound::Ready(common) => self.on_answer(index, common, frame, decoded, names).map(Some),
         };
         if let Some(Some(PeerResponse::Replica(_, Ok(response)))) = &understood {
@@ -244,31 +252,38 @@ impl Peers {
         self.peers.iter_mut().filter(is_to).for_each(|peer| peer.close(out));
     }
 
-    /// Handles the response to an ApiVersions of this version. `None` if it has an error that no other version avoids.
+    /// Handles the response to an ApiVersions of this version. `rest` begins after the correlation id. `None` if it is
+    /// malformed, or has an error that no other version avoids.
     fn on_versions(
         &mut self,
         index: usize,
         connection: ConnectionId,
         version: i16,
-        theirs: &ApiVersionsResponse,
+        rest: Bytes,
         names: &Names,
         out: &mut Vec<Output>,
     ) -> Option<Option<PeerResponse>> {
-        match theirs.error_code {
-            0 => {
-                let common = Common::of(theirs);
-                self.peers[index].link = Some((connection, Outbound::Ready(common)));
-                let is_waiting = self.peers[index].call.is_some();
-                Some(is_waiting.then(|| self.dispatch(index, connection, common, names, out)).flatten())
+        let common = match &self.negotiated {
+            Some((same, response, common)) if *same == version && *response == rest => *common,
+            _ => {
+                let (shape, response) = (&schema::API_VERSIONS_RESPONSE, Bytes::copy_from_slice(&rest));
+                let theirs: ApiVersionsResponse =
+                    codec::decode_response(Api::ApiVersions, shape, version, rest).ok()?;
+                match theirs.error_code {
+                    0 => self.negotiated.insert((version, response, Common::of(&theirs))).2,
+                    UNSUPPORTED_VERSION if version > 0 => {
+                        let range = theirs.api_keys.iter().find(|range| range.api_key == Api::ApiVersions.key());
+                        let lower = range.map_or(0, |range| range.max_version).clamp(0, version - 1);
+                        self.negotiate(index, connection, lower, names, out);
+                        return Some(None);
+                    }
+                    _ => return None,
+                }
             }
-            UNSUPPORTED_VERSION if version > 0 => {
-                let range = theirs.api_keys.iter().find(|range| range.api_key == Api::ApiVersions.key());
-                let lower = range.map_or(0, |range| range.max_version).clamp(0, version - 1);
-                self.negotiate(index, connection, lower, names, out);
-                Some(None)
-            }
-            _ => None,
-        }
+        };
+        self.peers[index].link = Some((connection, Outbound::Ready(common)));
+        let is_waiting = self.peers[index].call.is_some();
+        Some(is_waiting.then(|| self.dispatch(index, connection, common, names, out)).flatten())
     }
 
     /// Handles the response to the current request. `None` if the frame is no such response.
@@ -283,7 +298,7 @@ impl Peers {
         let peer = &mut self.peers[index];
         let call = peer.call.as_ref()?;
         let (version, correlation) = call.sent?;
-        let rest = after_correlation(&frame, correlation)?;
+        let rest = after_correlation(frame, correlation)?;
         let outcome = match (&call.body, decoded) {
             (Body::Replica(id, _), Some(DecodedFrame::Response(response))) => {
                 PeerResponse::Replica(*id, Ok(Rc::unwrap_or_clone(response)))
@@ -485,13 +500,6 @@ fn complaint(peer: &Endpoint, names: &Names, error: ErrorCode) -> Option<Output>
     Some(Output::Complaint { about, line })
 }
 
-/// Decodes the ApiVersions response. `None` if the frame is no such response.
-fn read_versions(frame: &Bytes, version: i16, correlation: i32) -> Option<ApiVersionsResponse> {
-    let rest = after_correlation(frame, correlation)?;
-    codec::decode_response(Api::ApiVersions, &schema::API_VERSIONS_RESPONSE, version, rest).ok()
-}
-
-fn after_correlation(frame: &Bytes, expected: i32) -> Option<Bytes> {
-    let found = i32::from_be_bytes(*frame.first_chunk()?);
-    (found == expected).then(|| frame.slice(4..))
+fn after_correlation(mut frame: Bytes, expected: i32) -> Option<Bytes> {
+    (frame.try_get_i32().ok()? == expected).then_some(frame)
 }

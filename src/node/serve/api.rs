@@ -18,6 +18,7 @@ use crate::node::serve::exchange::{Caller, Context, Handled, OutgoingResponse, P
 use crate::node::serve::fetch;
 use crate::node::serve::offsets;
 use crate::node::serve::produce;
+use crate::node::serve::usual_frames;
 use crate::node::wire::names::LeaderAt;
 use crate::node::wire::peer_request::DecodedFrame;
 use crate::node::wire::replica_fetch;
@@ -44,7 +45,10 @@ pub(crate) fn serve(
         return Ok(raft(cx, ticket, Ok(limited(cx, asked.request.clone()))));
     }
     match cx.caller.api {
-        Api::Produce => Ok(produce::produce(cx, ticket, cx.decode(&schema::PRODUCE_REQUEST, frame)?, frame.len())),
+        Api::Produce => match usual_frames::read_produce(frame, cx.caller.version, cx.names) {
+            Some(asked) => Ok(produce::produce_usual(cx, ticket, &asked, frame)),
+            None => Ok(produce::produce(cx, ticket, cx.decode(&schema::PRODUCE_REQUEST, frame)?, frame.len())),
+        },
         Api::Fetch => {
             if let Some(fetch) = replica_fetch::read_request(frame, cx.caller.version, cx.names) {
                 return Ok(raft(cx, ticket, Ok(limited(cx, Request::Fetch(fetch)))));
@@ -59,6 +63,9 @@ pub(crate) fn serve(
             }
         }
         Api::ListOffsets => Ok(offsets::list_offsets(cx, ticket, &cx.decode(&schema::LIST_OFFSETS_REQUEST, frame)?)),
+        Api::Metadata if usual_frames::is_metadata(frame, cx.caller.version, cx.names) => {
+            Ok(describe::our_metadata(cx))
+        }
         Api::Metadata => Ok(describe::metadata(cx, &cx.decode(&schema::METADATA_REQUEST, frame)?)),
         Api::OffsetFetch => Ok(offset_fetch(cx, &cx.decode(&schema::OFFSET_FETCH_REQUEST, frame)?)),
         Api::FindCoordinator => Ok(find_coordinator(cx, &cx.decode(&schema::FIND_COORDINATOR_REQUEST, frame)?)),

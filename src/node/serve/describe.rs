@@ -15,11 +15,13 @@ use kafka_protocol::messages::{
     BrokerId, DescribeClusterRequest, DescribeClusterResponse, DescribeQuorumRequest, DescribeQuorumResponse,
     MetadataRequest, MetadataResponse, TopicName, UpdateRaftVoterRequest, UpdateRaftVoterResponse,
 };
+use smallvec::SmallVec;
 use uuid::Uuid;
 
 use crate::ids::{Endpoint, Epoch, Listener, Offset, ReplicaId};
 use crate::node::serve::errors;
 use crate::node::serve::exchange::{Context, Handled, OutgoingResponse, leader_id};
+use crate::node::serve::usual_frames;
 use crate::node::vote_right::why_no_vote;
 use crate::node::wire::translate;
 use crate::node::wire::voter_changes::LISTENERS_MAX;
@@ -50,6 +52,15 @@ pub(crate) fn metadata(cx: &Context<'_>, asked: &MetadataRequest) -> Handled {
         .with_topics(topics);
     let error = errors::first_error(response.topics.iter().map(|topic| topic.error_code));
     Handled::frame(cx.respond(&response), error)
+}
+
+/// Answers the usual Metadata, which names our topic alone.
+pub(super) fn our_metadata(cx: &Context<'_>) -> Handled {
+    let brokers: SmallVec<[_; 8]> = brokers(cx, &cx.replica.published()).collect();
+    Handled::frame(
+        usual_frames::write_metadata(cx.caller.correlation, &brokers, &partition(cx), cx.names),
+        errors::NONE,
+    )
 }
 
 fn topic(cx: &Context<'_>, asked: &MetadataRequestTopic) -> MetadataResponseTopic {
@@ -102,7 +113,7 @@ fn brokers<'a>(cx: &'a Context<'a>, published: &'a Published<'a>) -> impl Iterat
 }
 
 /// The voters. A node without configured voters learns them from the leader.
-fn members(cx: &Context<'_>, published: &Published<'_>) -> Vec<ReplicaId> {
+fn members(cx: &Context<'_>, published: &Published<'_>) -> SmallVec<[ReplicaId; 8]> {
     match published.voters.is_empty() {
         true => cx.listeners.ids().collect(),
         false => published.voters.iter().map(|voter| voter.key.id).collect(),

@@ -10,6 +10,7 @@
 //! | [`describe`] | Metadata, DescribeCluster, DescribeQuorum and UpdateRaftVoter |
 //! | [`coordinators`] | FindCoordinator, OffsetFetch and InitProducerId |
 //! | [`partitions`] | finds the one partition among those that a request names |
+//! | `usual_frames` | a faster reader and writer for the usual Produce and Metadata |
 //! | [`errors`] | the error code of each API for a refusal of the replica |
 
 pub mod api;
@@ -22,3 +23,4 @@ pub mod offsets;
 pub mod partitions;
 pub mod produce;
 pub mod times;
+mod usual_frames;

@@ -11,6 +11,7 @@ use kafka_protocol::messages::{BrokerId, ProduceRequest, ProduceResponse};
 use crate::node::serve::errors;
 use crate::node::serve::exchange::{Context, Handled, OutgoingResponse, PartitionPlace, PendingResponse, leader_id};
 use crate::node::serve::partitions::{PartitionSearch, deadline_after};
+use crate::node::serve::usual_frames;
 use crate::node::wire::fetched::detached;
 use crate::node::wire::names::LeaderAt;
 use crate::node::wire::translate;
@@ -22,8 +23,6 @@ use crate::time::Timestamp;
 
 /// Handles a Produce. The batch for our partition becomes a proposal.
 pub(crate) fn produce(cx: &Context<'_>, ticket: Ticket, asked: ProduceRequest, frame_bytes: usize) -> Handled {
-    let is_silent = asked.acks == 0 && !cx.config.raft.quirks.contains(Plant::SilentBatchesAnswered);
-    let unless_silent = |served: Handled| if is_silent { served.silenced() } else { served };
     let mut search = PartitionSearch::new(cx, 13);
     let mut records = None;
     let mut topics = Vec::with_capacity(asked.topic_data.len());
@@ -44,9 +43,54 @@ pub(crate) fn produce(cx: &Context<'_>, ticket: Ticket, asked: ProduceRequest, f
         let answer = TopicProduceResponse::default().with_name(topic.name).with_topic_id(topic.topic_id);
         topics.push(answer.with_partition_responses(partitions));
     }
-    let mut response = ProduceResponse::default().with_responses(topics);
-    let Some(place) = search.ours else {
-        return unless_silent(Handled::frame(cx.respond(&response), search.error));
+    let response = ProduceResponse::default().with_responses(topics);
+    let proposal = Proposal {
+        acks: asked.acks,
+        timeout_ms: asked.timeout_ms,
+        is_transactional: asked.transactional_id.is_some(),
+        records: records.unwrap_or_default(),
+        frame_bytes,
+    };
+    propose(cx, ticket, proposal, response, search.ours.ok_or(search.error))
+}
+
+/// The same for a Produce that names our partition alone.
+pub(super) fn produce_usual(
+    cx: &Context<'_>,
+    ticket: Ticket,
+    asked: &usual_frames::Produce<'_>,
+    frame: &Bytes,
+) -> Handled {
+    let partitions = vec![PartitionProduceResponse::default().with_base_offset(-1)];
+    let topic = TopicProduceResponse::default().with_name(cx.names.topic.clone()).with_partition_responses(partitions);
+    let (acks, timeout_ms, records) = (asked.acks, asked.timeout_ms, frame.slice_ref(asked.records));
+    let proposal = Proposal { acks, timeout_ms, is_transactional: false, records, frame_bytes: frame.len() };
+    let place = PartitionPlace { topic: 0, partition: 0 };
+    propose(cx, ticket, proposal, ProduceResponse::default().with_responses(vec![topic]), Ok(place))
+}
+
+/// The part of a Produce that is about our partition.
+struct Proposal {
+    acks: i16,
+    timeout_ms: i32,
+    is_transactional: bool,
+    records: Bytes,
+    frame_bytes: usize,
+}
+
+/// `place` is that of our partition in the response, or else the first error in it.
+fn propose(
+    cx: &Context<'_>,
+    ticket: Ticket,
+    asked: Proposal,
+    mut response: ProduceResponse,
+    place: Result<PartitionPlace, i16>,
+) -> Handled {
+    let is_silent = asked.acks == 0 && !cx.config.raft.quirks.contains(Plant::SilentBatchesAnswered);
+    let unless_silent = |served: Handled| if is_silent { served.silenced() } else { served };
+    let place = match place {
+        Ok(place) => place,
+        Err(error) => return unless_silent(Handled::frame(cx.respond(&response), error)),
     };
     let acks = match asked.acks {
         0 => Acks::None,
@@ -54,11 +98,11 @@ pub(crate) fn produce(cx: &Context<'_>, ticket: Ticket, asked: ProduceRequest, f
         -1 => Acks::All,
         _ => return refused(cx, response, place, Refused::new(errors::INVALID_REQUIRED_ACKS, "acks is -1, 0 or 1")),
     };
-    if asked.transactional_id.is_some() {
+    if asked.is_transactional {
         let why = Refused::new(errors::INVALID_RECORD, "there are no transactions here");
         return unless_silent(refused(cx, response, place, why));
     }
-    match batch(cx, records.unwrap_or_default(), frame_bytes) {
+    match batch(cx, asked.records, asked.frame_bytes) {
         Ok(batch) => {
             response.responses[place.topic].partition_responses[place.partition].error_code = errors::NONE;
             let deadline = deadline_after(cx, asked.timeout_ms);
@@ -182,14 +226,18 @@ pub fn produced(
         }
         other => unreachable!("a proposal is answered with {other:?}"),
     }
-    let error = partition.error_code;
+    let (error, offsets) = (partition.error_code, (partition.base_offset, partition.log_start_offset));
     if error == errors::NOT_LEADER_OR_FOLLOWER && cx.caller.version >= 10 {
         partition.current_leader = LeaderIdAndEpoch::default()
             .with_leader_id(leader_id(&published))
             .with_leader_epoch(published.epoch.as_i32());
         response.node_endpoints = cx.leader_at(&published).into_iter().map(produce_endpoint).collect();
     }
-    let reply = OutgoingResponse::Frame(cx.respond(&response), error);
+    let is_ours = |topic: &TopicProduceResponse| topic.name == cx.names.topic && topic.partition_responses.len() == 1;
+    let is_alone = matches!(&response.responses[..], [topic] if is_ours(topic));
+    let usual = (is_alone && error == errors::NONE)
+        .then(|| usual_frames::write_produced(cx.caller.version, cx.caller.correlation, offsets, cx.names));
+    let reply = OutgoingResponse::Frame(usual.flatten().unwrap_or_else(|| cx.respond(&response)), error);
     match why {
         Some(why) => reply.because(why),
         None => reply,

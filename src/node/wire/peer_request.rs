@@ -5,11 +5,13 @@ use std::rc::Rc;
 use bytes::Bytes;
 use kafka_protocol::messages::FetchRequest;
 
+use crate::ids::Endpoint;
 use crate::node::wire::answers;
 use crate::node::wire::names::Names;
 use crate::node::wire::replica_fetch;
 use crate::node::wire::translate::{self, Fetcher};
 use crate::protocol::codec::RequestStart;
+use crate::protocol::fields::Fields;
 use crate::protocol::maintenance::api_name;
 use crate::protocol::{Api, codec, schema};
 use crate::raft::{Request, Response};
@@ -67,12 +69,27 @@ fn replica_fetch_of(frame: &Bytes, version: i16, names: &Names) -> Option<Reques
 
 /// The response to an observed request; `None` if the frame has another correlation id.
 pub fn answer(frame: &Bytes, asked: &PeerRequest, names: &Names) -> Option<Response> {
-    let correlation = i32::from_be_bytes(*frame.first_chunk()?);
-    if correlation != asked.correlation {
+    answer_after(None, frame, asked, names)
+}
+
+/// The same after an earlier response with this endpoint. Nearly all responses repeat it, and share its host name.
+pub(crate) fn answer_after(
+    known: Option<&Endpoint>,
+    frame: &Bytes,
+    asked: &PeerRequest,
+    names: &Names,
+) -> Option<Response> {
+    let mut fields = Fields { rest: frame };
+    if fields.i32()? != asked.correlation {
         return None;
     }
-    let epoch = translate::epoch_of(&asked.request);
-    answers::answer(asked.api, asked.version, frame.slice(4..), epoch, names).ok()
+    let (version, epoch) = (asked.version, translate::epoch_of(&asked.request));
+    if asked.api == Api::Fetch
+        && let Some(response) = replica_fetch::read_response_in(frame, fields, version, epoch, names, known)
+    {
+        return Some(response);
+    }
+    answers::answer(asked.api, version, frame.slice_ref(fields.rest), epoch, names).ok()
 }
 
 /// The API, version and correlation id of a request frame, in the form `Fetch v17#5`.

@@ -104,10 +104,22 @@ fn read_high_watermark(fields: &mut Fields<'_>) -> Option<SaidHighWatermark> {
 
 /// Reads the response to a request that was sent in epoch `asked_in`. `rest` begins after the correlation id.
 pub fn read_response(rest: &Bytes, version: i16, asked_in: Epoch, names: &Names) -> Option<Response> {
+    read_response_in(rest, Fields { rest }, version, asked_in, names, None)
+}
+
+/// The same for these fields of a frame. If the response names the `known` endpoint, it shares its host name.
+pub(crate) fn read_response_in(
+    frame: &Bytes,
+    mut fields: Fields<'_>,
+    version: i16,
+    asked_in: Epoch,
+    names: &Names,
+    known: Option<&Endpoint>,
+) -> Option<Response> {
     if !VERSIONS.contains(&version) {
         return None;
     }
-    let mut fields = Fields { rest };
+    let frame_bytes = fields.rest.len();
     fields.expect(NO_TAGS)?;
     let _throttle_time = fields.i32()?;
     if fields.i16()? != ErrorCode::None.code() {
@@ -123,7 +135,7 @@ pub fn read_response(rest: &Bytes, version: i16, asked_in: Epoch, names: &Names)
     fields.expect(NO_ELEMENTS)?; // aborted_transactions
     let _preferred_replica = fields.i32()?;
     let records = fields.compact_bytes()?;
-    let records = rest.slice_ref(records);
+    let records = frame.slice_ref(records);
     let (mut diverging, mut leader, mut snapshot) = ((-1, -1), (-1, -1), (-1, -1));
     let mut expected_tags = 0..3;
     for _ in 0..fields.u8()? {
@@ -144,7 +156,7 @@ pub fn read_response(rest: &Bytes, version: i16, asked_in: Epoch, names: &Names)
 
     let endpoint = match fields.u8()? {
         0 => None,
-        1 if version >= 16 => read_endpoint(&mut fields, leader.0)?,
+        1 if version >= 16 => read_endpoint(&mut fields, leader.0, known)?,
         _ => return None,
     };
     if !fields.rest.is_empty() {
@@ -154,7 +166,7 @@ pub fn read_response(rest: &Bytes, version: i16, asked_in: Epoch, names: &Names)
         (Some(epoch), Some(end)) => Fetched::Diverging { epoch, end },
         _ => match (Offset::from_i64(snapshot.0), Epoch::from_i32(snapshot.1)) {
             (Some(end), Some(epoch)) => Fetched::Snapshot(SnapshotId { end, epoch }),
-            _ => Fetched::Records(batches(records, rest.len()).ok()?),
+            _ => Fetched::Records(batches(records, frame_bytes).ok()?),
         },
     };
     Some(Response {
@@ -167,7 +179,7 @@ pub fn read_response(rest: &Bytes, version: i16, asked_in: Epoch, names: &Names)
 }
 
 /// Reads the only endpoint of a response: tag 0 of the whole message.
-fn read_endpoint(fields: &mut Fields<'_>, leader: i32) -> Option<Option<Endpoint>> {
+fn read_endpoint(fields: &mut Fields<'_>, leader: i32, known: Option<&Endpoint>) -> Option<Option<Endpoint>> {
     fields.expect(0)?;
     let size = fields.varint()? as usize;
     let mut fields = Fields { rest: fields.bytes(size)? };
@@ -178,7 +190,8 @@ fn read_endpoint(fields: &mut Fields<'_>, leader: i32) -> Option<Option<Endpoint
     fields.expect(NULL)?; // rack
     fields.expect(NO_TAGS)?;
     let port = u16::try_from(port).ok().filter(|_| id == leader);
-    fields.rest.is_empty().then(|| port.map(|port| Endpoint::new(host, port)))
+    let host = || known.filter(|known| *known.host == *host).map_or_else(|| host.into(), |known| known.host.clone());
+    fields.rest.is_empty().then(|| port.map(|port| Endpoint { host: host(), port }))
 }
 
 /// Writes the request of a replica.
@@ -186,7 +199,13 @@ pub fn write_request(fetch: &FetchRequest, version: i16, correlation: i32, names
     let (true, Some(replica)) = (VERSIONS.contains(&version), fetch.replica) else { return None };
     let cluster_bytes = u8::try_from(names.cluster.len()).ok().filter(|&bytes| bytes < 126)?;
     let client = names.client.as_bytes();
-    let mut frame = BytesMut::with_capacity(REQUEST_BYTES_MAX + client.len() + names.cluster.len());
+    let directory = replica.directory.filter(|directory| version >= 17 && directory.0 != [0; UUID_BYTES]);
+    let high_watermark = match fetch.high_watermark {
+        SaidHighWatermark::Known(known) if version >= 18 => Some(known.map_or(-1, Offset::as_i64)),
+        _ => None,
+    };
+    let tag_bytes = directory.map_or(0, |_| 2 + UUID_BYTES) + high_watermark.map_or(0, |_| 2 + 8);
+    let mut frame = BytesMut::with_capacity(REQUEST_FIXED_BYTES + client.len() + names.cluster.len() + tag_bytes);
     frame.put_i32(0); // The length, which is written last.
     frame.put_i16(Api::Fetch.key());
     frame.put_i16(version);
@@ -211,11 +230,6 @@ pub fn write_request(fetch: &FetchRequest, version: i16, correlation: i32, names
     frame.put_i32(fetch.last_epoch.map_or(-1, Epoch::as_i32));
     frame.put_i64(-1); // log_start_offset
     frame.put_i32(0); // partition_max_bytes
-    let directory = replica.directory.filter(|directory| version >= 17 && directory.0 != [0; UUID_BYTES]);
-    let high_watermark = match fetch.high_watermark {
-        SaidHighWatermark::Known(known) if version >= 18 => Some(known.map_or(-1, Offset::as_i64)),
-        _ => None,
-    };
     frame.put_u8(u8::from(directory.is_some()) + u8::from(high_watermark.is_some()));
     if let Some(directory) = directory {
         frame.put_slice(&[0, UUID_BYTES as u8]);
@@ -250,7 +264,15 @@ pub fn write_response(
         return None;
     }
     let batches = if let Fetched::Records(batches) = &fetched.found { &batches[..] } else { &[] };
-    let mut writer = FetchWriter::begin(version, correlation, batches);
+    // The field exists from version 16 on, and KRaft fills it from 17 on.
+    let leader = leader.filter(|_| version >= 17);
+    let mut writer = match batches {
+        [] => {
+            let endpoint_bytes = leader.map_or(0, |leader| ENDPOINT_FIXED_BYTES + leader.endpoint.host.len());
+            FetchWriter::with_capacity(version, correlation, EMPTY_RESPONSE_BYTES + endpoint_bytes)
+        }
+        _ => FetchWriter::begin(version, correlation, batches),
+    };
     let buffer = &mut writer.buffer;
     buffer.put_i32(0); // throttle_time_ms
     buffer.put_i16(ErrorCode::None.code());
@@ -289,8 +311,7 @@ pub fn write_response(
         buffer.put_u8(NO_TAGS);
     }
     buffer.put_u8(NO_TAGS);
-    // The field exists from version 16 on, and KRaft fills it from 17 on.
-    match leader.filter(|_| version >= 17) {
+    match leader {
         Some(leader) => write_endpoint(buffer, leader)?,
         None => buffer.put_u8(NO_TAGS),
     }
@@ -313,8 +334,14 @@ fn write_endpoint(buffer: &mut BytesMut, leader: &LeaderAt) -> Option<()> {
 const VERSIONS: std::ops::RangeInclusive<i16> = 15..=18;
 const API_VERSION_AND_CORRELATION_BYTES: usize = 8;
 const UUID_BYTES: usize = 16;
-/// Every part of a request but the client id and the cluster id, rounded up.
-const REQUEST_BYTES_MAX: usize = 192;
+
+// The exact sizes save an allocation for each frame: see `codec::sealed`.
+/// A request without the client id, the cluster id and the tagged fields of the partition.
+const REQUEST_FIXED_BYTES: usize = 109;
+/// A response without records, a diverging epoch, a snapshot and an endpoint.
+const EMPTY_RESPONSE_BYTES: usize = 87;
+/// An endpoint without its host.
+const ENDPOINT_FIXED_BYTES: usize = 14;
 
 #[cfg(test)]
 #[path = "replica_fetch_tests.rs"]

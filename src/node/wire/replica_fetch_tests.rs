@@ -80,6 +80,12 @@ fn damaged(frame: &Bytes, prng: &mut Prng) -> Bytes {
     Bytes::from(bytes)
 }
 
+/// The unused bytes in the buffer of a frame.
+fn spare_bytes(frame: Frame) -> usize {
+    let buffer = frame.into_payload().try_into_mut().expect("the frame has no other owner");
+    buffer.capacity() - buffer.len()
+}
+
 #[test]
 fn requests_are_written_and_read_as_by_the_general_way() {
     let (names, mut prng) = (names(), Prng::new(1, 0));
@@ -90,6 +96,7 @@ fn requests_are_written_and_read_as_by_the_general_way() {
         let general = codec::encode_request(Api::Fetch, version, 9, &names.client, &body);
         if let Some(frame) = write_request(&fetch, version, 9, &names) {
             assert_eq!(frame.payload(), general.payload(), "version {version}: {fetch:?}");
+            assert_eq!(spare_bytes(frame), 0, "version {version}: {fetch:?}");
             written += 1;
         }
         let frame = damaged(&general.payload(), &mut prng);
@@ -115,6 +122,9 @@ fn responses_are_written_and_read_as_by_the_general_way() {
         let general = translate::fetch_answer(version, 9, &response, fetched, leader, &names);
         if let Some(frame) = write_response(version, 9, &response, fetched, leader, &names) {
             assert_eq!(frame.payload(), general.payload(), "version {version}: {response:?}");
+            if fetched.found == Fetched::Records(Vec::new()) {
+                assert_eq!(spare_bytes(frame), 0, "version {version}: {response:?}");
+            }
             written += 1;
         }
         let rest = damaged(&general.payload().slice(4..), &mut prng);
