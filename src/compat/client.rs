@@ -64,16 +64,16 @@ mod truth {
     impl Truth {
         fn without_snapshots(self) -> examiner::Truth {
             examiner::Truth {
-                nodes: self.nodes,
-                peers: self.peers,
+                nodes: self.nodes.into(),
+                peers: self.peers.into(),
                 peer_listener: "PLAINTEXT".into(),
                 voters: (0..self.voters as u32).map(|id| ReplicaKey::of(ReplicaId(id))).collect(),
                 leader: self.leader,
                 epoch: self.epoch,
                 end: self.end,
-                topic: self.topic,
+                topic: self.topic.into(),
                 topic_id: self.topic_id,
-                cluster: self.cluster,
+                cluster: self.cluster.into(),
                 inflated_bytes_max: self.inflated_bytes_max,
                 batch_bytes_max: self.batch_bytes_max,
                 connections_max: self.connections_max,

@@ -237,7 +237,7 @@ impl Examiner {
                 self.probers[task.node].ask(now, racing(&self.truth, encoded(Some(TWICE), 1), self.end), out);
             }
             ClientRequest::Behind => {
-                let topic = StrBytes::from_string(self.truth.topic.clone());
+                let topic = self.truth.topic.clone();
                 let (records, acks) = (encoded(None, 1), Acks::None.code());
                 let request = Request::Produce { topic, records, timeout: PATIENCE, acks };
                 let call = RequestPurpose::Operation(OperationId(0));
@@ -275,7 +275,7 @@ impl Examiner {
     }
 
     fn request(&self, ask: &ClientRequest) -> Request {
-        let topic = StrBytes::from_string(self.truth.topic.clone());
+        let topic = self.truth.topic.clone();
         let produce = |topic, records| Request::Produce { topic, records, timeout: PATIENCE, acks: Acks::All.code() };
         match *ask {
             ClientRequest::Metadata | ClientRequest::Crowd => Request::Metadata { topic },

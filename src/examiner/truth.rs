@@ -5,23 +5,24 @@
 use std::sync::Arc;
 
 use bytes::Bytes;
+use kafka_protocol::protocol::StrBytes;
 
 use crate::ids::{Endpoint, Offset, ReplicaKey};
 use crate::log::SnapshotId;
 use crate::protocol::Api;
 use crate::time::Timestamp;
 
-/// The true state of the quiet cluster.
+/// The true state of the quiet cluster. Many probes keep a clone, which shares all parts.
 #[derive(Clone, Debug)]
 pub(crate) struct Truth {
     /// The endpoint of every node, by id.
-    pub nodes: Vec<Endpoint>,
+    pub nodes: Arc<[Endpoint]>,
     /// The endpoint of every node for its peers, by id.
-    pub peers: Vec<Endpoint>,
+    pub peers: Arc<[Endpoint]>,
     /// The name of the listener for peers.
     pub peer_listener: Arc<str>,
     /// The voters, ascending. These are the brokers that clients see. They have directories if `kraft.version` is 1.
-    pub voters: Vec<ReplicaKey>,
+    pub voters: Arc<[ReplicaKey]>,
     /// The leader's node id.
     pub leader: usize,
     /// The leader's epoch.
@@ -29,11 +30,11 @@ pub(crate) struct Truth {
     /// The end of the log, all of it committed.
     pub end: Offset,
     /// The topic's name.
-    pub topic: String,
+    pub topic: StrBytes,
     /// The topic's id.
     pub topic_id: [u8; 16],
     /// The cluster's id.
-    pub cluster: String,
+    pub cluster: StrBytes,
     /// The most bytes to which a producer's batch may inflate.
     pub inflated_bytes_max: usize,
     /// The most bytes of a producer's batch.
@@ -107,7 +108,7 @@ impl Truth {
     /// The version of this API that the variant chooses, among all that nodes serve.
     pub(crate) fn version_of(&self, api: Api) -> i16 {
         let offer = api.offer();
-        self.choose(&(offer.served_from..=offer.max).collect::<Vec<_>>())
+        offer.served_from + (self.variant % (offer.served_from..=offer.max).len() as u64) as i16
     }
 
     /// Whether the leader has certainly forgotten no producer: it remembers more of them than the log has records. Otherwise an

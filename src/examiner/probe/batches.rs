@@ -30,24 +30,24 @@ pub(super) fn ask(table: &mut Table<'_>, node: usize) {
 fn unfit_writes(table: &mut Table<'_>, node: usize) {
     let truth = table.truth.clone();
     let transaction = TransactionalId(StrBytes::from_static_str("transaction"));
-    let transactional = written(&truth, plain(Compression::None)).with_transactional_id(Some(transaction));
+    let transactional = written(&truth, plain()).with_transactional_id(Some(transaction));
     table.ask((node, "Produce in a transaction"), PRODUCE, &transactional, explains(INVALID_RECORD));
     table.ask((node, "Produce of nothing"), PRODUCE, &written(&truth, Bytes::new()), explains(INVALID_RECORD));
-    let mut two = BytesMut::from(&plain(Compression::None)[..]);
-    two.extend_from_slice(&plain(Compression::None));
+    let mut two = BytesMut::from(&plain()[..]);
+    two.extend_from_slice(&plain());
     table.ask((node, "Produce of two batches"), PRODUCE, &written(&truth, two.freeze()), explains(INVALID_RECORD));
     let forged = ControlRecord::LeaderChange { leader: ReplicaId(9), voters: vec![ReplicaId(9)], granting: Vec::new() };
     let control = batch_bytes(&BatchBuilder::control(Offset(0), Epoch(0), Timestamp(0), &[forged]));
     table.ask((node, "Produce of a control batch"), PRODUCE, &written(&truth, control), explains(INVALID_RECORD));
     let mut both = written(&truth, Bytes::new());
-    let other = written(&truth, plain(Compression::None)).topic_data.remove(0).partition_data.remove(0);
+    let other = written(&truth, plain()).topic_data.remove(0).partition_data.remove(0);
     both.topic_data[0].partition_data.push(other.with_index(1));
     let refuses_both = |answer: &ProduceResponse| {
         let partitions = answer.responses.iter().flat_map(|topic| &topic.partition_responses);
         partitions.map(|at| at.error_code).eq([INVALID_RECORD, UNKNOWN_TOPIC_OR_PARTITION])
     };
     table.ask((node, "Produce of nothing, and of a record to another partition"), PRODUCE, &both, refuses_both);
-    let late = written(&truth, plain(Compression::None)).with_timeout_ms(0);
+    let late = written(&truth, plain()).with_timeout_ms(0);
     table.ask((node, "Produce with a timeout of 0"), PRODUCE, &late, refuses(REQUEST_TIMED_OUT));
 }
 
@@ -58,7 +58,7 @@ fn wrong_fields(table: &mut Table<'_>, node: usize) {
     let with = |at, bytes: &[u8]| altered(&two, at, bytes);
     let counted = |count: u32| altered(&with(LAST_DELTA, &(count - 1).to_be_bytes()), COUNT, &count.to_be_bytes());
     // After its length, a record has attributes, two deltas, a key, a value and headers. Numbers are in zigzag: 1 is null.
-    let record = |bytes: &[u8]| with_body(&plain(Compression::None), bytes);
+    let record = |bytes: &[u8]| with_body(&plain(), bytes);
     let always = [
         ("Produce of records with a gap", with(DELTA_OF_SECOND, &[4]), INVALID_RECORD),
         ("Produce of fewer records than offsets", with(LAST_DELTA, &5u32.to_be_bytes()), INVALID_RECORD),

@@ -9,13 +9,12 @@ use crate::examiner::probe::table::one;
 use crate::examiner::probe::{Ending, Probe};
 use crate::examiner::truth::Truth;
 use crate::protocol::Frame;
-use crate::record::Compression;
 
 /// The request for one node. Each needs a connection of its own, so the seed chooses one. Half of the seeds choose
 /// the refusal of a batch with `acks=0`, which is the only one that honest clients can get.
 pub fn closing(truth: &Truth, node: usize) -> Option<Probe> {
     let damaged = |question, damage: fn(&mut BytesMut)| {
-        let body = written(truth, plain(Compression::None));
+        let body = written(truth, plain());
         let probe = one(truth, |table| table.ask((node, question), PRODUCE, &body, |_: &ProduceResponse| false))?;
         let mut bytes = BytesMut::from(&probe.frame.parts.concat()[..]);
         damage(&mut bytes);
@@ -39,7 +38,7 @@ pub fn closing(truth: &Truth, node: usize) -> Option<Probe> {
 fn silent(truth: &Truth, node: usize) -> Option<Probe> {
     let (question, records) = match node == truth.leader {
         true => ("Produce of nothing with acks=0", Bytes::new()),
-        false => ("Produce to a follower with acks=0", plain(Compression::None)),
+        false => ("Produce to a follower with acks=0", plain()),
     };
     let body = written(truth, records).with_acks(0);
     let probe = one(truth, |table| table.ask((node, question), PRODUCE, &body, |_: &ProduceResponse| false));

@@ -78,7 +78,8 @@ fn cluster(table: &mut Table<'_>, node: usize) {
     let leader = BrokerId(truth.leader as i32);
     let is_right = move |answer: &DescribeClusterResponse| {
         let brokers = answer.brokers.iter().map(|at| (at.broker_id.0, at.host.to_string(), at.port));
-        let named = (answer.error_code, answer.controller_id, &answer.cluster_id[..]) == (0, leader, &truth.cluster);
+        let named =
+            (answer.error_code, answer.controller_id, &answer.cluster_id[..]) == (0, leader, &truth.cluster[..]);
         named && are_voters(&truth, brokers)
     };
     let ask = |kind: i8| DescribeClusterRequest::default().with_endpoint_type(kind);
@@ -146,7 +147,7 @@ fn are_listeners(truth: &Truth, nodes: &[Node]) -> bool {
 
 /// Whether each voter has its directory, and is no observer as well. A static quorum shows at least the leader's.
 fn are_directories(truth: &Truth, described: &PartitionData) -> bool {
-    described.current_voters.iter().zip(&truth.voters).all(|(row, key)| match key.directory {
+    described.current_voters.iter().zip(&*truth.voters).all(|(row, key)| match key.directory {
         Some(directory) => {
             let has_it = |row: &ReplicaState| *row.replica_directory_id.as_bytes() == directory.0;
             has_it(row) && !described.observers.iter().any(has_it)

@@ -206,11 +206,11 @@ fn rival(truth: &Truth, node: usize) -> i32 {
 }
 
 pub(super) fn topic(truth: &Truth) -> TopicName {
-    TopicName(StrBytes::from_string(truth.topic.clone()))
+    TopicName(truth.topic.clone())
 }
 
 pub(super) fn cluster(truth: &Truth) -> StrBytes {
-    StrBytes::from_string(truth.cluster.clone())
+    truth.cluster.clone()
 }
 
 const VOTE: (Api, i16) = (Api::Vote, 2);

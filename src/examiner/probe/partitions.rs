@@ -13,7 +13,6 @@ use crate::examiner::probe::table::{Table, all, one_is, stranger};
 use crate::examiner::truth::Truth;
 use crate::protocol::Api;
 use crate::protocol::errors::*;
-use crate::record::Compression;
 
 /// Adds the probes for one node.
 pub(super) fn ask(table: &mut Table<'_>, node: usize) {
@@ -196,13 +195,13 @@ pub(super) fn explains(error: i16) -> impl Fn(&ProduceResponse) -> bool + 'stati
 
 fn writes(table: &mut Table<'_>, node: usize) {
     let truth = table.truth.clone();
-    let mut elsewhere = written(&truth, plain(Compression::None));
+    let mut elsewhere = written(&truth, plain());
     elsewhere.topic_data[0].name = stranger();
     table.ask((node, "Produce to another topic"), PRODUCE, &elsewhere, refuses(UNKNOWN_TOPIC_OR_PARTITION));
-    let mut beside = written(&truth, plain(Compression::None));
+    let mut beside = written(&truth, plain());
     beside.topic_data[0].partition_data[0].index = 1;
     table.ask((node, "Produce to another partition"), PRODUCE, &beside, refuses(UNKNOWN_TOPIC_OR_PARTITION));
-    let acks = written(&truth, plain(Compression::None)).with_acks(2);
+    let acks = written(&truth, plain()).with_acks(2);
     table.ask((node, "Produce with acks=2"), PRODUCE, &acks, explains(INVALID_REQUIRED_ACKS));
 }
 

@@ -37,10 +37,19 @@ pub fn unframed() -> Bytes {
 }
 
 /// A batch with a value that no workload uses.
-pub(super) fn plain(compression: Compression) -> Bytes {
-    let mut builder = BatchBuilder::new(Timestamp(0)).compression(compression);
+pub(super) fn plain() -> Bytes {
+    let mut builder = BatchBuilder::new(Timestamp(0));
     builder.push(None, Some(&[0xfe; 16]));
     batch_bytes(&builder.build())
+}
+
+/// [`plain`] as a frame of zstd with one raw block and its checksum. The compressor would build its tables for each run.
+pub(super) fn zstd() -> Bytes {
+    const FRAME_AND_BLOCK_HEADER: [u8; 9] = [0x28, 0xb5, 0x2f, 0xfd, 4, 0x38, 0xb9, 0, 0];
+    const CHECKSUM: [u8; 4] = [0xa6, 0x18, 0x9e, 0x62];
+    let plain = plain();
+    let body = [&FRAME_AND_BLOCK_HEADER, &plain[HEADER_BYTES..], &CHECKSUM].concat();
+    altered(&with_body(&plain, &body), ATTRIBUTES + 1, &[Compression::Zstd as u8])
 }
 
 /// A batch with other bytes at one place, and the right checksum.
@@ -77,7 +86,7 @@ pub(super) fn two_empty() -> Bytes {
 pub(super) fn bomb(limit: usize) -> Bytes {
     const MAGIC_AND_WINDOW: [u8; 6] = [0x28, 0xb5, 0x2f, 0xfd, 0, 0x38];
     const BLOCK_BYTES: u32 = 128 << 10;
-    let mut batch = plain(Compression::None)[..HEADER_BYTES].to_vec();
+    let mut batch = plain()[..HEADER_BYTES].to_vec();
     batch[ATTRIBUTES + 1] = Compression::Zstd as u8;
     batch.extend(MAGIC_AND_WINDOW);
     let blocks = limit as u32 / BLOCK_BYTES + 1;
@@ -108,3 +117,15 @@ pub(super) const COUNT: usize = 57;
 
 /// Where the second of two empty records has its offset: after the header, a record of 7 bytes, a length, attributes and a timestamp.
 pub(super) const DELTA_OF_SECOND: usize = HEADER_BYTES + 7 + 3;
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_sample_of_zstd_is_what_the_compressor_makes() {
+        let mut builder = BatchBuilder::new(Timestamp(0)).compression(Compression::Zstd);
+        builder.push(None, Some(&[0xfe; 16]));
+        assert_eq!(zstd(), batch_bytes(&builder.build()));
+    }
+}

@@ -18,7 +18,7 @@ use uuid::Uuid;
 use crate::examiner::probe::Probe;
 use crate::examiner::probe::elections::topic;
 use crate::examiner::probe::fetches::brings;
-use crate::examiner::probe::samples::{altered, plain};
+use crate::examiner::probe::samples::{self, altered, plain};
 use crate::examiner::probe::searches::{listed, lists};
 use crate::examiner::probe::table::{Table, all, one_is};
 use crate::examiner::truth::Truth;
@@ -27,7 +27,6 @@ use crate::protocol::errors::*;
 use crate::protocol::maintenance::MaintenanceApi;
 use crate::protocol::special::{EARLIEST_LOCAL, LATEST, LATEST_TIERED, NEWEST};
 use crate::protocol::versions::OFFERS;
-use crate::record::Compression;
 use crate::sort::Sort;
 
 /// Adds the probes for one node.
@@ -65,7 +64,7 @@ fn topics(table: &mut Table<'_>, node: usize) {
     let mut elsewhere = write(&truth, 13, Bytes::new());
     elsewhere.topic_data[0].topic_id = Uuid::from_bytes([7; 16]);
     table.ask((node, "Produce by an unknown id"), (Api::Produce, 13), &elsewhere, produced(UNKNOWN_TOPIC_ID));
-    let zstd = write(&truth, 6, plain(Compression::Zstd));
+    let zstd = write(&truth, 6, samples::zstd());
     let question = (node, "Produce of zstd before version 7");
     table.ask(question, (Api::Produce, 6), &zstd, produced(UNSUPPORTED_COMPRESSION_TYPE));
 }
@@ -79,7 +78,7 @@ fn produce(table: &mut Table<'_>, node: usize) {
         let partitions = answer.responses.iter().flat_map(|topic| &topic.partition_responses);
         one_is(partitions, |at| at.error_code == error && at.error_message.is_some() == (version >= 8))
     };
-    let unfit = write(&truth, version, altered(&plain(Compression::Zstd), 0, &7u64.to_be_bytes()));
+    let unfit = write(&truth, version, altered(&samples::zstd(), 0, &7u64.to_be_bytes()));
     table.ask(
         (node, "Produce of zstd with a base offset, in the seed's version"),
         (Api::Produce, version),
@@ -89,7 +88,7 @@ fn produce(table: &mut Table<'_>, node: usize) {
     if node == truth.leader {
         return;
     }
-    let asked = write(&truth, version, plain(Compression::None));
+    let asked = write(&truth, version, plain());
     let names_leader = move |answer: &ProduceResponse| {
         let partitions = answer.responses.iter().flat_map(|topic| &topic.partition_responses);
         let named = partitions.map(|at| (at.error_code, at.current_leader.leader_id.0, at.current_leader.leader_epoch));

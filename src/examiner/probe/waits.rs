@@ -15,7 +15,6 @@ use crate::examiner::probe::{Probe, elections, fetches};
 use crate::examiner::truth::Truth;
 use crate::protocol::errors::{NOT_LEADER_OR_FOLLOWER, REQUEST_TIMED_OUT};
 use crate::protocol::special::LATEST;
-use crate::record::Compression;
 
 /// The requests, those of each connection in one list. The leader's log ends at `end`.
 pub fn waits(truth: &Truth, end: i64) -> Vec<VecDeque<Probe>> {
@@ -33,7 +32,7 @@ pub fn waits(truth: &Truth, end: i64) -> Vec<VecDeque<Probe>> {
             partitions.map(|at| at.error_code).eq([REQUEST_TIMED_OUT])
         };
         let question = (node, "a batch that waits at a leader that is cut off");
-        table.ask(question, PRODUCE, &written(truth, plain(Compression::None)), denies);
+        table.ask(question, PRODUCE, &written(truth, plain()), denies);
     });
     let denies = |answer: &FetchResponse| {
         one_is(answer.responses.iter().flat_map(|topic| &topic.partitions), |at| at.error_code != 0)
