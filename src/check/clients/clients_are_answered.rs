@@ -333,9 +333,12 @@ impl Served {
 
     /// A response that waits behind another one may have been confirmed by the voters before these.
     fn follow_voters(&mut self, own: &State, voters: &VoterSet) {
-        let before = std::mem::replace(&mut self.voters, voters.clone());
+        let before = &self.voters;
         for asked in self.connections.iter_mut().flat_map(|(_, connection)| &mut connection.unanswered) {
-            asked.is_confirmed |= content::confirmations(&before, own, &self.fetched, asked) >= before.majority();
+            asked.is_confirmed |= content::confirmations(before, own, &self.fetched, asked) >= before.majority();
+        }
+        if before != voters {
+            self.voters = voters.clone();
         }
     }
 

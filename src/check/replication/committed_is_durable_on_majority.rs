@@ -43,11 +43,11 @@ impl BuiltIn for CommittedIsDurableOnMajority {
         let sets = mirror.majorities().iter().filter(|voters| !voters.is_empty());
         for (voters, mark) in sets.flat_map(|voters| seen.ledger.freshly_committed().map(move |mark| (voters, mark))) {
             self.judged += 1;
-            let holders =
-                Vec::from_iter(voters.keys().filter(|&key| holds(seen, key, mark)).map(|key| key.id.0 as usize));
             let is_held = |set: &VoterSet| set.keys().filter(|&key| holds(seen, key, mark)).count() >= set.majority();
             let former = || seen.ledger.former_majorities(seen.observation.node, mark);
-            if holders.len() < voters.majority() && !former().is_some_and(|sets| sets.iter().all(is_held)) {
+            if !is_held(voters) && !former().is_some_and(|sets| sets.iter().all(is_held)) {
+                let holders =
+                    Vec::from_iter(voters.keys().filter(|&key| holds(seen, key, mark)).map(|key| key.id.0 as usize));
                 let (offset, epoch, voters) = (mark.base, mark.epoch, voters.len());
                 let joint = joint_nodes(mirror.majorities());
                 return self.violated(

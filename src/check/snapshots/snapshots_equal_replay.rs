@@ -88,7 +88,10 @@ fn sorted_controls(snapshot: &Snapshot) -> Vec<ControlRecord> {
 
 /// The data records of another application than kraftbed's are not read.
 fn difference(snapshot: &Snapshot, replayed: &Snapshot) -> Option<Kind> {
-    let (controls, owed_controls) = (sorted_controls(snapshot), sorted_controls(replayed));
+    let [controls, owed_controls] = match snapshot.controls == replayed.controls {
+        true => [Vec::new(), Vec::new()],
+        false => [snapshot, replayed].map(sorted_controls),
+    };
     let (part, difference) = match snapshot.state.as_ref().zip(replayed.state.as_ref()) {
         _ if controls != owed_controls => {
             ("voters", first_difference("item", &items(&controls), &items(&owed_controls)))

@@ -23,6 +23,9 @@
 
 mod indexes;
 
+use std::borrow::Cow;
+use std::fmt::Write;
+
 use bytes::Bytes;
 use litemap::LiteMap;
 
@@ -35,7 +38,7 @@ use crate::check::{BuiltIn, Damage, Description, Detailed, Evidence, FilesAtRest
 use crate::ids::{Epoch, Offset};
 use crate::log::FileName;
 use crate::raft::note::{Note, SnapshotNote};
-use crate::record::Batches;
+use crate::record::BatchHeader;
 use crate::time::Timestamp;
 
 #[derive(Debug, Default)]
@@ -173,10 +176,10 @@ fn look(
     }
     time_indexes_are_there(disk, &segments[..finished], cuts)?;
     for (file, line) in disk.owed {
-        let (file, line) = (*file, line.clone());
+        let file = *file;
         let text = text(disk, file).ok_or(Kind::FileMissing { file })?;
-        if !text.lines().any(|found| *found == line) {
-            return Err(Kind::LineMissing { file, line, text });
+        if !text.lines().any(|found| found == line) {
+            return Err(Kind::LineMissing { file, line: line.clone(), text: text.into() });
         }
     }
     Ok(())
@@ -190,14 +193,14 @@ fn segments(disk: &FilesAtRest<'_>) -> Result<Vec<Segment>, Kind> {
         _ => None,
     });
     for (base, file, bytes) in files {
-        let mut segment = Segment { base, batches: Vec::new(), bytes: 0 };
-        for batch in Batches::of(bytes).map_while(Result::ok) {
-            if batch.base_offset() != segment.end() {
-                let (offset, end_offset) = (batch.base_offset(), segment.end());
+        let mut segment = Segment { base, batches: Vec::with_capacity(16), bytes: 0 };
+        for header in BatchHeader::of_valid_batches(bytes) {
+            if header.base_offset != segment.end() {
+                let (offset, end_offset) = (header.base_offset, segment.end());
                 return Err(Kind::SegmentGapInside { file, offset, end_offset });
             }
-            let (base, end, bytes) = (batch.base_offset(), batch.end(), batch.size_bytes() as u64);
-            let (epoch, time) = (batch.header.leader_epoch, batch.header.max_timestamp);
+            let (base, end, bytes) = (header.base_offset, header.end(), header.batch_bytes() as u64);
+            let (epoch, time) = (header.leader_epoch, header.max_timestamp);
             segment.batches.push(StoredBatch { base, end, epoch, time, position: segment.bytes, bytes });
             segment.bytes += bytes;
         }
@@ -304,22 +307,24 @@ fn start_and_epochs_fit(
         let epochs = segments.iter().flat_map(|segment| segment.batches.chunk_by(|one, next| one.epoch == next.epoch));
         starts.extend(epochs.map(|batches| (batches[0].epoch, batches[0].base)));
         starts.dedup_by_key(|(epoch, _)| *epoch);
-        let lines: String = starts.iter().map(|(epoch, start)| format!("{epoch} {start}\n")).collect();
-        format!("0\n{}\n{lines}", starts.len())
+        starts.iter().fold(format!("0\n{}\n", starts.len()), |mut text, (epoch, start)| {
+            writeln!(text, "{epoch} {start}").expect("invariant: a string takes any text");
+            text
+        })
     };
     let owed = listed(Offset(start.0.saturating_sub(1)));
     match text(disk, FileName::LeaderEpochCheckpoint) {
         None if owed == "0\n0\n" => Ok(()),
         Some(found) if found == owed || found == listed(start) => Ok(()),
-        found => Err(Kind::EpochsListedWrongly { found: found.unwrap_or_default(), owed }),
+        found => Err(Kind::EpochsListedWrongly { found: found.unwrap_or_default().into(), owed }),
     }
 }
 
 /// With voters from the configuration, Kafka writes version 0 of `quorum-state`, and releases before KIP-853 read no other.
 fn quorum_state_is_static(disk: &FilesAtRest<'_>) -> Result<(), Kind> {
-    let is_static = |text: &String| text.contains(r#""currentVoters":["#) && text.contains(r#""data_version":0"#);
+    let is_static = |text: &str| text.contains(r#""currentVoters":["#) && text.contains(r#""data_version":0"#);
     match text(disk, FileName::QuorumState).filter(|text| !is_static(text)) {
-        Some(text) => Err(Kind::QuorumStateNotStatic { text }),
+        Some(text) => Err(Kind::QuorumStateNotStatic { text: text.into() }),
         None => Ok(()),
     }
 }
@@ -335,7 +340,7 @@ fn recovery_point_in_the_log(disk: &FilesAtRest<'_>, segments: &[Segment]) -> Re
     };
     let point = text.strip_prefix("0\n1\n__cluster_metadata 0 ").and_then(|rest| rest.strip_suffix('\n'));
     let Some(point) = point.and_then(|point| point.parse().ok()).map(Offset) else {
-        return Err(Kind::RecoveryPointUnreadable { text });
+        return Err(Kind::RecoveryPointUnreadable { text: text.into() });
     };
     match () {
         () if point > end => Err(Kind::RecoveryPointPastLog { offset: point, end_offset: end }),
@@ -365,8 +370,8 @@ fn bytes<'a>(disk: &FilesAtRest<'a>, file: FileName) -> Option<&'a Bytes> {
     disk.files.iter().find(|(name, _)| *name == file).map(|(_, bytes)| bytes)
 }
 
-fn text(disk: &FilesAtRest<'_>, file: FileName) -> Option<String> {
-    bytes(disk, file).map(|bytes| String::from_utf8_lossy(bytes).into_owned())
+fn text<'a>(disk: &FilesAtRest<'a>, file: FileName) -> Option<Cow<'a, str>> {
+    bytes(disk, file).map(|bytes| String::from_utf8_lossy(bytes))
 }
 
 #[cfg(test)]

@@ -127,7 +127,11 @@ impl Requests {
             needless_until: if voter == node { NEVER } else { Instant::ZERO },
             ..owed
         };
-        self.owed = if self.is_fetching { vec![owed] } else { voters().map(to_voter).collect() };
+        self.owed.clear();
+        match self.is_fetching {
+            true => self.owed.push(owed),
+            false => self.owed.extend(voters().map(to_voter)),
+        }
         let heartbeat = if role == RoleKind::Leader { heartbeat_period(settings) } else { Duration::ZERO };
         self.pause = settings.retry_backoff + heartbeat;
     }

@@ -1,6 +1,7 @@
 //! Compares the index files with the batches of their segments.
 
 use bytes::Bytes;
+use smallvec::SmallVec;
 
 use crate::check::kinds::first_difference;
 use crate::check::kinds::storage::Kind;
@@ -8,11 +9,14 @@ use crate::check::storage::files_are_in_order::{Segment, bytes};
 use crate::check::{FilesAtRest, IdleReason};
 use crate::log::FileName;
 
+/// The entries of an index, which are few in a small segment.
+type Entries<T> = SmallVec<[T; 8]>;
+
 /// An entry of `.index` is the last offset of a batch, relative to the segment, and where that batch begins. Of a segment
 /// that is closed all of them are owed.
 pub(super) fn offset_index_is_true(disk: &FilesAtRest<'_>, segment: &Segment, rest: IdleReason) -> Result<(), Kind> {
     let file = FileName::Index(segment.base);
-    let mut owed = Vec::new();
+    let mut owed = Entries::new();
     let mut indexed = 0;
     for batch in segment.batches.iter().filter(|_| rest == IdleReason::Closed) {
         if batch.position - indexed > INDEX_INTERVAL_BYTES {
@@ -23,7 +27,7 @@ pub(super) fn offset_index_is_true(disk: &FilesAtRest<'_>, segment: &Segment, re
     let Some(bytes) = bytes(disk, file) else {
         return if owed.is_empty() { Ok(()) } else { Err(Kind::FileMissing { file }) };
     };
-    let found: Vec<(u32, u32)> = bytes.chunks(8).map(|entry| (number(entry, 0), number(entry, 4))).collect();
+    let found: Entries<(u32, u32)> = bytes.chunks(8).map(|entry| (number(entry, 0), number(entry, 4))).collect();
     if rest == IdleReason::Closed && found != owed {
         let difference = first_difference("offset and position of entry", &found, &owed);
         return Err(Kind::IndexDiffers { file, found: format!("{found:?}"), owed: format!("{owed:?}"), difference });
@@ -44,7 +48,7 @@ pub(super) fn time_index_is_true(disk: &FilesAtRest<'_>, segment: &Segment) -> R
     let file = FileName::TimeIndex(segment.base);
     let Some(bytes) = bytes(disk, file) else { return Ok(()) };
     let time = |entry: &[u8]| (u64::from(number(entry, 0)) << 32 | u64::from(number(entry, 4))) as i64;
-    let found: Vec<(i64, u32)> = bytes.chunks(12).map(|entry| (time(entry), number(entry, 8))).collect();
+    let found: Entries<(i64, u32)> = bytes.chunks(12).map(|entry| (time(entry), number(entry, 8))).collect();
     let is_true = |&(time, last): &(i64, u32)| segment.batch_that_ends_with(last).is_some_and(|it| it.time.0 == time);
     let ascends = found.windows(2).all(|pair| pair[0].0 < pair[1].0 && pair[0].1 < pair[1].1);
     match found.iter().find(|entry| !is_true(entry)) {
