@@ -30,6 +30,17 @@ pub(crate) mod fault_counts {
 pub(crate) mod image {
     #[doc(hidden)]
     pub use crate::sim::image::CrashModel as Liberties;
+
+    use crate::ids::Offset;
+    use crate::sim::decide::Stream;
+    use crate::sim::disk::Disk;
+    use crate::sim::image::{CrashModel, SyncedFiles, copy_after_loss};
+
+    /// A copy of the disk as a power loss at this time might leave it, without the segments below `from` and their indexes.
+    /// The disk itself does not change.
+    pub fn imagine(disk: &Disk, from: Offset, crash_model: CrashModel, stream: &mut Stream) -> Disk {
+        copy_after_loss(disk, from, SyncedFiles::Copied, crash_model, stream)
+    }
 }
 
 pub(crate) mod marks {

@@ -21,11 +21,9 @@ impl Network {
 
     /// Ends the connections that the kernel of a paused process has accepted, and the process never will.
     pub(super) fn drop_backlog(&mut self, world: &mut Context<'_>, host: HostId, presence: HostState) {
-        for number in self.connections.in_order() {
+        for number in self.connections.in_order_if(|it| it.ends[1].host == host && it.is_in_backlog) {
             let connection = &mut self.connections[number];
-            if connection.ends[1].host != host || !std::mem::take(&mut connection.is_in_backlog) {
-                continue;
-            }
+            connection.is_in_backlog = false;
             connection.lanes[0].in_flight.clear();
             connection.lanes[0].blocked = 0;
             if presence == HostState::Down {
@@ -38,7 +36,7 @@ impl Network {
     /// A paused host continues. Packets that its kernel kept arrive at once, and so before its timers. Some belong to connections
     /// that the process does not know yet, or has closed.
     pub fn host_continues(&mut self, world: &mut Context<'_>, host: HostId) {
-        for number in self.connections.in_order() {
+        for number in self.connections.in_order_if(|it| it.lanes.iter().any(|lane| lane.blocked > 0)) {
             for lane in 0..2 {
                 if self.receiver(number, lane) == host {
                     self.unblock(world, number, lane, Some(Duration::ZERO));

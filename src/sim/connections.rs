@@ -48,6 +48,8 @@ pub struct Connections {
     places: Vec<Option<Connection>>,
     free: Vec<u32>,
     opened: u64,
+    /// The empty queues of connections that have ended, for the next ones.
+    spare_queues: Vec<VecDeque<Packet>>,
 }
 
 /// A connection between two hosts, accepted or not.
@@ -97,7 +99,8 @@ pub struct Direction {
 impl Connections {
     /// Gives a new connection a place.
     pub fn open(&mut self, ends: [End; 2]) -> u32 {
-        let lanes = [Direction::default(), Direction::default()];
+        let mut lane = || Direction { in_flight: self.spare_queues.pop().unwrap_or_default(), ..Direction::default() };
+        let lanes = [lane(), lane()];
         let (is_accepted, is_in_backlog, serial) = (false, false, self.opened);
         let connection = Some(Connection { ends, lanes, is_accepted, is_in_backlog, awaited: 0, serial });
         self.opened += 1;
@@ -125,17 +128,23 @@ impl Connections {
         let is_open = connection.ends.iter().any(|end| end.is_open);
         let is_empty = connection.lanes.iter().all(|lane| lane.in_flight.is_empty() && lane.blocked == 0);
         if connection.awaited == 0 && !is_open && is_empty {
-            self.places[place as usize] = None;
+            let lanes = self.places[place as usize].take().into_iter().flat_map(|ended| ended.lanes);
+            self.spare_queues.extend(lanes.map(|lane| lane.in_flight));
             self.free.push(place);
         }
     }
 
     /// The places of all connections, in the order in which these were opened.
     pub fn in_order(&self) -> Vec<u32> {
-        let held = (0..).zip(&self.places).filter_map(|(place, held)| Some((held.as_ref()?.serial, place)));
-        let mut held: Vec<(u64, u32)> = held.collect();
-        held.sort_stable();
-        held.into_iter().map(|(_, place)| place).collect()
+        self.in_order_if(|_| true)
+    }
+
+    /// The same for the connections that are wanted.
+    pub(crate) fn in_order_if(&self, is_wanted: impl Fn(&Connection) -> bool) -> Vec<u32> {
+        let held = (0..).zip(&self.places).filter(|(_, held)| held.as_ref().is_some_and(&is_wanted));
+        let mut places = Vec::from_iter(held.map(|(place, _)| place));
+        places.sort_stable_by_key(|&place| self[place].serial);
+        places
     }
 
     /// When the last packet that is under way arrives, unless a cut or a paused host keeps it.

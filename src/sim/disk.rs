@@ -8,16 +8,16 @@
 //! one that the synced file or directory needs.
 //!
 //! **Invariants**
-//! - the durable bytes of a file are `File::platter_length` many: those of the cache up to where `File::parted` begins, and
-//!   from there on those of `parted`, if there is one.
+//! - the durable bytes of a file are `File::platter_length` many: those of `File::parted` in its range, and elsewhere
+//!   those of the cache.
 //! - operations are carried out one after another, in the order of the [`FileQueue`].
 
 pub(super) mod journal;
 pub(crate) mod tree;
 
 use std::borrow::Cow;
-use std::collections::{BTreeSet, VecDeque};
-use std::ops::{Index, IndexMut};
+use std::collections::VecDeque;
+use std::ops::{Index, IndexMut, Range};
 
 use bytes::Bytes;
 use litemap::LiteMap;
@@ -42,7 +42,7 @@ pub struct File {
     pub cache: Vec<u8>,
     /// Length of the durable bytes.
     pub platter_length: usize,
-    /// The end of the durable bytes, where the cache may differ from them.
+    /// The range of the durable bytes in which the cache may differ from them.
     pub parted: Option<CacheMismatch>,
 }
 
@@ -51,7 +51,6 @@ pub struct File {
 pub struct CacheMismatch {
     /// Where in the file they begin.
     from: usize,
-    /// All durable bytes from there on.
     bytes: Vec<u8>,
 }
 
@@ -89,7 +88,10 @@ impl File {
     /// The durable bytes.
     pub fn durable(&self) -> Cow<'_, [u8]> {
         match &self.parted {
-            Some(CacheMismatch { from, bytes }) => Cow::Owned([&self.cache[..*from], bytes].concat()),
+            Some(CacheMismatch { from, bytes }) => {
+                let behind = self.cached(from + bytes.len()..self.platter_length);
+                Cow::Owned([&self.cache[..*from], bytes, behind].concat())
+            }
             None => Cow::Borrowed(&self.cache[..self.platter_length]),
         }
     }
@@ -109,18 +111,27 @@ impl File {
         self.parted.is_none() && self.platter_length >= bytes
     }
 
-    /// Keeps the durable bytes apart before cache bytes below `from` change.
-    fn part(&mut self, from: usize) {
-        let known_from = self.parted.as_ref().map_or(self.platter_length, |parted| parted.from);
-        if from < known_from {
-            let mut bytes = self.cache[from..known_from].to_vec();
-            bytes.extend(self.parted.take().map(|parted| parted.bytes).unwrap_or_default());
-            self.parted = Some(CacheMismatch { from, bytes });
+    /// The bytes of the cache in a range. An empty one may lie behind its end.
+    fn cached(&self, range: Range<usize>) -> &[u8] {
+        if range.is_empty() { &[] } else { &self.cache[range] }
+    }
+
+    /// Keeps the durable bytes in this range apart, before the cache changes there.
+    fn part(&mut self, Range { start, end }: Range<usize>) {
+        if start >= self.platter_length {
+            return;
         }
+        let CacheMismatch { from, mut bytes } =
+            self.parted.take().unwrap_or(CacheMismatch { from: start, bytes: Vec::new() });
+        bytes.extend_from_slice(self.cached(from + bytes.len()..end.min(self.platter_length)));
+        if start < from {
+            bytes = [&self.cache[start..from], &bytes].concat();
+        }
+        self.parted = Some(CacheMismatch { from: from.min(start), bytes });
     }
 
     fn write(&mut self, at: usize, bytes: &[Bytes]) {
-        self.part(at);
+        self.part(at..at + bytes.iter().map(Bytes::len).sum::<usize>());
         if self.cache.len() < at {
             self.cache.resize(at, 0);
         }
@@ -144,7 +155,7 @@ impl File {
     }
 
     fn resize(&mut self, length: usize) {
-        self.part(length);
+        self.part(length..self.platter_length);
         self.make_room(length.saturating_sub(self.cache.len()));
         self.cache.resize(length, 0);
     }
@@ -250,7 +261,9 @@ impl Disk {
     /// Keeps metadata in order from here on. Everything on the disk must be durable.
     pub(crate) fn begin_journal(&mut self) {
         self.files.journal = None;
-        self.files.journal = Some(Box::new(Journal { changes: Vec::new(), twin: self.copy(&|_, _| true) }));
+        let named = self.named_files();
+        let twin = self.copy(&|number, _| named.binary_search(&number).is_ok());
+        self.files.journal = Some(Box::new(Journal { changes: Vec::new(), twin }));
     }
 
     /// Whether metadata is kept in order.
@@ -447,12 +460,9 @@ impl Disk {
     }
 
     fn sync_directory(&mut self, directory: Directory) {
-        let (covered, rest): (Vec<EntryChange>, Vec<EntryChange>) =
-            self.pending.iter().partition(|change| change.directory() == directory);
-        for change in covered {
+        for change in self.pending.extract_if(.., |change| change.directory() == directory) {
             change.apply(&mut self.durable_names);
         }
-        self.pending = rest;
         if self.files.are_many() {
             self.forget_files();
         }
@@ -460,13 +470,21 @@ impl Disk {
 
     /// Frees files without a name. Dirty files stay: their losses in a power failure are still drawn.
     pub(super) fn forget_files(&mut self) {
+        let named = self.named_files();
+        self.files.retain(|number, file| named.binary_search(&number).is_ok() || file.is_dirty());
+    }
+
+    /// The files that have a name, or may have one after a power loss, in ascending order.
+    pub(super) fn named_files(&self) -> Vec<FileNumber> {
         let named = self.names.values().chain(self.durable_names.values()).copied();
         let pending = self.pending.iter().filter_map(|change| match *change {
             EntryChange::Create(_, number) | EntryChange::Rename(_, _, number) => Some(number),
             EntryChange::Remove(_) => None,
         });
-        let named: BTreeSet<FileNumber> = named.chain(pending).collect();
-        self.files.retain(|number, file| named.contains(&number) || file.is_dirty());
+        let mut named = Vec::from_iter(named.chain(pending));
+        named.sort();
+        named.dedup();
+        named
     }
 }
 
@@ -477,7 +495,7 @@ impl File {
         }
         match &self.parted {
             Some(CacheMismatch { from, bytes }) if *from < length => {
-                bytes[..length - from] == self.cache[*from..length]
+                bytes.iter().zip(&self.cache[*from..length]).all(|(durable, cached)| durable == cached)
             }
             Some(_) | None => true,
         }

@@ -20,7 +20,7 @@
 //! An ordered disk makes no draws of its own. The loss is drawn for a twin with POSIX's model, and the disk takes the nearest state
 //! that its own model allows. So a seed gives the same run under both models, up to the first loss that only `posix` allows.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use litemap::LiteMap;
 
@@ -55,8 +55,26 @@ pub struct Loss {
     pub kinds: Vec<FaultKind>,
 }
 
+/// The content that the copy of a disk gives to files without unsynced bytes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum SyncedFiles {
+    Copied,
+    /// Not for an ordered disk, whose loss depends on these files too.
+    Empty,
+}
+
 /// Changes the disk as a power loss would: reads then return the surviving bytes, and these are durable.
 pub fn lose_power(disk: &mut Disk, crash_model: CrashModel, stream: &mut Stream) -> Loss {
+    let is_ordered = disk.is_ordered() && disk.files.tree.is_none();
+    let loss = lose_unsynced(disk, crash_model, stream);
+    if is_ordered {
+        disk.begin_journal();
+    }
+    loss
+}
+
+/// The same, but an ordered disk is left without a journal.
+fn lose_unsynced(disk: &mut Disk, crash_model: CrashModel, stream: &mut Stream) -> Loss {
     disk.forget_queue();
     if let Some(tree) = &mut disk.files.tree {
         return tree.lose_power(crash_model, stream);
@@ -66,26 +84,35 @@ pub fn lose_power(disk: &mut Disk, crash_model: CrashModel, stream: &mut Stream)
     }
     let mut loss = Loss::default();
     lose_entries(disk, crash_model, stream, &mut loss);
-    let counted: BTreeSet<FileNumber> = counted_files(disk).collect();
     for (number, file) in disk.files.iter_mut().filter(|(_, file)| file.is_dirty()) {
         let kind = lose_sectors(file, crash_model, stream);
-        loss.kinds.extend(kind.filter(|_| counted.contains(&number)));
+        loss.kinds.extend(kind.filter(|_| counted_files(&disk.names).any(|counted| counted == number)));
     }
     loss
 }
 
 /// A copy of the disk as a power loss at this time might leave it, without the segments below `from` and their indexes.
 /// The disk itself does not change.
-pub fn imagine(disk: &Disk, from: Offset, crash_model: CrashModel, stream: &mut Stream) -> Disk {
+pub(crate) fn copy_after_loss(
+    disk: &Disk,
+    from: Offset,
+    synced_files: SyncedFiles,
+    crash_model: CrashModel,
+    stream: &mut Stream,
+) -> Disk {
     let is_below = |name: &FileName| match name {
         FileName::Segment(base) | FileName::Index(base) | FileName::TimeIndex(base) => *base < from,
         _ => false,
     };
-    let below: BTreeSet<FileNumber> =
-        disk.names.iter().filter(|(name, _)| is_below(name)).map(|(_, &number)| number).collect();
+    let mut synced = if synced_files == SyncedFiles::Copied { disk.named_files() } else { Vec::new() };
+    for (_, number) in disk.names.iter().filter(|(name, _)| is_below(name)) {
+        if let Ok(place) = synced.binary_search(number) {
+            synced.remove(place);
+        }
+    }
     // The losses of an unsynced file are drawn even if the file is not wanted: later draws depend on them.
-    let mut copy = disk.copy(&|number, file| file.is_dirty() || !below.contains(&number));
-    lose_power(&mut copy, crash_model, stream);
+    let mut copy = disk.copy(&|number, file| file.is_dirty() || synced.binary_search(&number).is_ok());
+    lose_unsynced(&mut copy, crash_model, stream);
     copy.files.journal = None;
     for names in [&mut copy.names, &mut copy.durable_names] {
         names.retain(|name, _| !is_below(name));
@@ -116,7 +143,6 @@ fn lose_in_order(disk: &mut Disk, journal: Journal, crash_model: CrashModel, str
     }
     disk.pending.clear();
     (disk.names, disk.durable_names) = (image.names.clone(), image.names);
-    disk.begin_journal();
     loss
 }
 
@@ -201,13 +227,13 @@ fn lose_entries(disk: &mut Disk, crash_model: CrashModel, stream: &mut Stream, l
     if lost > 0 && crash_model.entries {
         loss.kinds.push(FaultKind::LostEntries);
     }
-    disk.names = disk.durable_names.clone();
+    disk.names.clone_from(&disk.durable_names);
 }
 
 /// The files whose losses count as faults. Indexes do not, because recovery always rebuilds them.
-fn counted_files(disk: &Disk) -> impl Iterator<Item = FileNumber> {
+fn counted_files(names: &LiteMap<FileName, FileNumber>) -> impl Iterator<Item = FileNumber> {
     let is_index = |name: &FileName| matches!(name, FileName::Index(_) | FileName::TimeIndex(_));
-    disk.names.iter().filter(move |(name, _)| !is_index(name)).map(|(_, &number)| number)
+    names.iter().filter(move |(name, _)| !is_index(name)).map(|(_, &number)| number)
 }
 
 /// Leaves the file as the power loss has left it. Returns the kind of fault if the result is neither the old nor the
@@ -256,7 +282,7 @@ pub fn unsynced_sectors(disk: &Disk) -> usize {
     // A planned power loss comes at the same time under both models.
     let disk = disk.files.journal.as_ref().map_or(disk, |journal| &journal.twin);
     let of = |file: &File| if file.is_dirty() { changed_sectors(&file.durable(), &file.cache).len() } else { 0 };
-    counted_files(disk).map(|number| of(&disk.files[number])).max().unwrap_or(0)
+    counted_files(&disk.names).map(|number| of(&disk.files[number])).max().unwrap_or(0)
 }
 
 /// The numbers of the sectors in which two states of a file differ, ascending.

@@ -19,7 +19,7 @@ use crate::scenario::drawn::Plan;
 use crate::sim::HostId;
 use crate::sim::cluster::faults::fault_counts::FaultCounts;
 use crate::sim::cluster::faults::held::{Impaired, Link as LinkOf};
-use crate::sim::connections::{Connections, End};
+use crate::sim::connections::{Connection, Connections, End};
 use crate::sim::context::Context;
 use crate::sim::decide::{Decider, Stream};
 use crate::sim::roster::Roster;
@@ -297,9 +297,7 @@ impl Network {
 
     /// The numbers of the connections that are open at both ends.
     pub fn standing(&self) -> Vec<u32> {
-        let mut standing = self.connections.in_order();
-        standing.retain(|&number| self.connections[number].ends.iter().all(|end| end.is_open));
-        standing
+        self.connections.in_order_if(|connection| connection.ends.iter().all(|end| end.is_open))
     }
 
     /// The receiver of this direction.
@@ -504,7 +502,10 @@ impl Network {
     }
 
     fn unblock_link(&mut self, world: &mut Context<'_>, from: HostId, to: HostId) {
-        for number in self.connections.in_order() {
+        let is_blocked = |connection: &Connection| {
+            connection.ends.iter().zip(&connection.lanes).any(|(sender, lane)| sender.host == from && lane.blocked > 0)
+        };
+        for number in self.connections.in_order_if(is_blocked) {
             for lane in 0..2 {
                 if self.hosts_of(number, lane) == (from, to) {
                     self.unblock(world, number, lane, None);

@@ -40,17 +40,18 @@ impl Cluster<'_> {
     }
 
     fn boot_step(&mut self, hooks: &mut impl Hooks, host: HostId) {
+        let options = self.hosts[host].recovery_options(&self.plan);
+        let (is_only_voter, snapshots) = (options.is_only_voter, self.snapshots);
         loop {
-            let options = self.hosts[host].recovery_options(&self.plan);
-            let (is_only_voter, snapshots) = (options.is_only_voter, self.snapshots);
             let state = &mut self.hosts[host];
             let State::Booting(boot) = &mut state.state else { return };
             if let Some(op) = boot.format.pop_front() {
                 return self.boot_op(host, op);
             }
             let disk = &state.disk;
-            let recovery =
-                boot.recovery.get_or_insert_with(|| Recovery::with_snapshots(&disk.listing(), options, snapshots));
+            let recovery = boot
+                .recovery
+                .get_or_insert_with(|| Recovery::with_snapshots(&disk.listing(), options.clone(), snapshots));
             match catch_unwind(AssertUnwindSafe(|| recovery.demand())) {
                 Err(panic) => return self.node_panicked(hooks, host, &panic_message(&*panic)),
                 Ok(Ok(Demand::Read(range))) => {

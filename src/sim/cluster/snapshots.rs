@@ -24,16 +24,16 @@ impl Cluster<'_> {
     /// Handles a note of any core, before the outputs of its step are carried out.
     pub(super) fn snapshot_noted(&mut self, host: HostId, note: SnapshotNote) {
         use SnapshotEvent as E;
-        let (event, details) = match &note {
-            SnapshotNote::Saved { id, bytes } => (E::Saved, format!("{}, {bytes} bytes", named(*id))),
-            SnapshotNote::Downloading { id } => (E::Downloading, named(*id)),
-            SnapshotNote::Abandoned { id, why } => (E::Abandoned, format!("{}: {why}", named(*id))),
-            SnapshotNote::Installing { id } => (E::Installing, named(*id)),
-            SnapshotNote::Installed { id, bytes } => (E::Installed, format!("{}, {bytes} bytes", named(*id))),
-            SnapshotNote::Restored { id, .. } => (E::Restored, named(*id)),
-            SnapshotNote::Cleaned { start } => (E::Cleaned, start.to_string()),
-            SnapshotNote::KeepsLog { id } => (E::KeepsLog, named(*id)),
-            SnapshotNote::Damaged { from } => (E::Damaged, from.to_string()),
+        let event = match note {
+            SnapshotNote::Saved { .. } => E::Saved,
+            SnapshotNote::Downloading { .. } => E::Downloading,
+            SnapshotNote::Abandoned { .. } => E::Abandoned,
+            SnapshotNote::Installing { .. } => E::Installing,
+            SnapshotNote::Installed { .. } => E::Installed,
+            SnapshotNote::Restored { .. } => E::Restored,
+            SnapshotNote::Cleaned { .. } => E::Cleaned,
+            SnapshotNote::KeepsLog { .. } => E::KeepsLog,
+            SnapshotNote::Damaged { .. } => E::Damaged,
         };
         self.monitor.coverage.snapshot_event(event);
         match event {
@@ -43,7 +43,7 @@ impl Cluster<'_> {
             _ => {}
         }
         let place = self.hosts.place(host);
-        self.monitor.recorder.record(self.now, place, || EventKind::State { what: event.text(&details) });
+        self.monitor.recorder.record(self.now, place, || EventKind::State { what: event.text(&details(&note)) });
         self.monitor.show_snapshot_note(view_of!(self), host, &note);
     }
 
@@ -109,6 +109,17 @@ pub(super) fn snapshot_settings(plan: &Plan, cores: &ForeignNodes<'_>) -> Snapsh
         verify_bytes: (8 << 10) / divisor(5) as usize,
         verify_pause: Duration::from_secs(1) / divisor(4),
         plants: plan.plants,
+    }
+}
+
+/// For the trace: the snapshot or the offset that a note is about.
+fn details(note: &SnapshotNote) -> String {
+    use SnapshotNote as N;
+    match note {
+        N::Saved { id, bytes } | N::Installed { id, bytes } => format!("{}, {bytes} bytes", named(*id)),
+        N::Abandoned { id, why } => format!("{}: {why}", named(*id)),
+        N::Downloading { id } | N::Installing { id } | N::Restored { id, .. } | N::KeepsLog { id } => named(*id),
+        N::Cleaned { start: offset } | N::Damaged { from: offset } => offset.to_string(),
     }
 }
 

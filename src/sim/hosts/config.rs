@@ -64,10 +64,13 @@ pub(crate) fn node_config_with(plan: &Plan, settings: &Settings, id: HostId) -> 
     // Enough for the batches of these clients. Small limits are cheap to examine.
     config.inflated_bytes_max = 2 * BATCH_BYTES + 64 * value_bytes_max(plan);
     config.raft.batch_bytes_max = config.raft.batch_bytes_max.min(config.inflated_bytes_max);
-    if plan.workload.iter().any(|work| work.kind.is_about_keys()) {
-        config.machine = MachineKind::Kv;
-    }
+    config.machine = machine_kind(plan);
     config
+}
+
+/// The state machine of all nodes.
+pub(crate) fn machine_kind(plan: &Plan) -> MachineKind {
+    if plan.workload.iter().any(|work| work.kind.is_about_keys()) { MachineKind::Kv } else { MachineKind::Log }
 }
 
 /// The most bytes of records that may be in a leader's memory and not yet durable: its limit, which the last batch may

@@ -13,16 +13,21 @@
 use std::iter;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
+use bytes::Bytes;
+
 use crate::ids::Offset;
 use crate::log::checkpoint::{read_epochs, write_epochs};
 use crate::log::recovery::{Demand, RecoveryOptions};
-use crate::log::{Cleanup, Discarded, EpochIndex, EpochStart, FileName, FileOp, Recovered, Recovery, SnapshotSettings};
+use crate::log::{
+    Cleanup, Discarded, EpochIndex, EpochStart, FileName, FileOp, FileRange, Recovered, Recovery, SnapshotSettings,
+};
 use crate::scenario::drawn::Plan;
 use crate::sim::HostId;
+use crate::sim::decide::Stream;
 use crate::sim::disk::Disk;
 use crate::sim::hosts::Host;
 use crate::sim::hosts::config::crash_model;
-use crate::sim::image::imagine;
+use crate::sim::image::{CrashModel, SyncedFiles, copy_after_loss};
 use crate::sim::monitor::{ClusterView, Monitor};
 use crate::sim::panics::panic_message;
 
@@ -40,14 +45,9 @@ impl Monitor {
         let state = &cluster.hosts[host];
         let settings = Some(*cluster.snapshots).filter(|settings| settings.cleanup == Cleanup::Delete);
         let from = if settings.is_some() { Offset::ZERO } else { state.marks.audit_from() };
-        let mut image = imagine(&state.disk, from, crash_model(cluster.plan), &mut self.audits);
-        if !image.names.contains_key(&FileName::MetaProperties) {
-            return None;
-        }
-        if from > Offset::ZERO {
-            trim_epochs(&mut image, from);
-        }
-        Some(recover_copy(image, state.recovery_options(cluster.plan), settings))
+        let image = Image::new(&state.disk, from, crash_model(cluster.plan), &mut self.audits);
+        image.content(FileName::MetaProperties)?;
+        Some(recover_copy(&image, state.recovery_options(cluster.plan), settings))
     }
 }
 
@@ -68,32 +68,72 @@ pub(crate) fn audited_once_in(plan: &Plan, host: &Host, op: &FileOp) -> Option<u
     }
 }
 
-/// Lets the epoch checkpoint begin where the log does, as it is after a snapshot. One that cannot be read stays as it is.
-fn trim_epochs(image: &mut Disk, from: Offset) {
-    let Some(&number) = image.names.get(&FileName::LeaderEpochCheckpoint) else { return };
-    let Ok(epochs) = read_epochs(&image.files[number].cache) else { return };
-    let Some(epoch) = epochs.epoch_at(from) else { return };
+/// A disk after a power loss, as recovery reads it. Only the files that the loss may change are copies.
+struct Image<'a> {
+    disk: &'a Disk,
+    copy: Disk,
+    /// The epoch checkpoint of a log that does not begin at 0.
+    epochs: Option<String>,
+}
+
+impl<'a> Image<'a> {
+    /// The image without the segments below `from`.
+    fn new(disk: &'a Disk, from: Offset, crash_model: CrashModel, stream: &mut Stream) -> Image<'a> {
+        let synced_files = if disk.is_ordered() { SyncedFiles::Copied } else { SyncedFiles::Empty };
+        let copy = copy_after_loss(disk, from, synced_files, crash_model, stream);
+        let mut image = Image { disk, copy, epochs: None };
+        if from > Offset::ZERO {
+            image.epochs = image.content(FileName::LeaderEpochCheckpoint).and_then(|text| trimmed_epochs(text, from));
+        }
+        image
+    }
+
+    fn content(&self, file: FileName) -> Option<&[u8]> {
+        let &number = self.copy.names.get(&file)?;
+        let original = &self.disk.files[number];
+        Some(match &self.epochs {
+            Some(epochs) if file == FileName::LeaderEpochCheckpoint => epochs.as_bytes(),
+            _ if self.disk.is_ordered() || original.is_dirty() => &self.copy.files[number].cache,
+            _ => &original.cache,
+        })
+    }
+
+    fn listing(&self) -> Vec<(FileName, u64)> {
+        self.copy.names.keys().map(|&file| (file, self.content(file).unwrap_or_default().len() as u64)).collect()
+    }
+
+    fn read(&self, range: FileRange) -> Bytes {
+        let rest = self.content(range.file).and_then(|bytes| bytes.get(range.at as usize..)).unwrap_or_default();
+        Bytes::copy_from_slice(&rest[..rest.len().min(range.length as usize)])
+    }
+}
+
+/// An epoch checkpoint that begins where the log does, as it is after a snapshot; `None` if it cannot be read.
+fn trimmed_epochs(text: &[u8], from: Offset) -> Option<String> {
+    let epochs = read_epochs(text).ok()?;
     let later = epochs.entries().iter().copied().filter(|entry| entry.start > from);
-    let kept = iter::once(EpochStart { epoch, start: from }).chain(later).collect();
-    let trimmed = EpochIndex::from_entries(kept).expect("invariant: the end of an index ascends as the index does");
-    image.files[number].settle(write_epochs(&trimmed).into_bytes());
+    let kept = iter::once(EpochStart { epoch: epochs.epoch_at(from)?, start: from }).chain(later).collect();
+    Some(write_epochs(
+        &EpochIndex::from_entries(kept).expect("invariant: the end of an index ascends as the index does"),
+    ))
 }
 
 /// The real recovery, run to its end over a copy of a disk.
 fn recover_copy(
-    mut disk: Disk,
+    image: &Image<'_>,
     options: RecoveryOptions,
     snapshots: Option<SnapshotSettings>,
 ) -> Result<(Recovered, Vec<Discarded>), String> {
     let recovered = catch_unwind(AssertUnwindSafe(|| {
         let mut recovery = match snapshots {
-            Some(settings) => Recovery::with_snapshots(&disk.listing(), options, settings),
-            None => Recovery::new(&disk.listing(), options),
+            Some(settings) => Recovery::with_snapshots(&image.listing(), options, settings),
+            None => Recovery::new(&image.listing(), options),
         };
         loop {
             match recovery.demand() {
-                Ok(Demand::Read(range)) => recovery.supply(disk.read(range)),
-                Ok(Demand::File(op)) => disk.carry_out(&op),
+                Ok(Demand::Read(range)) => recovery.supply(image.read(range)),
+                // Recovery reads nothing after its first repair.
+                Ok(Demand::File(_)) => {}
                 Ok(Demand::Finished) => {
                     let discarded = recovery.discarded().to_vec();
                     return Ok((recovery.finish().0, discarded));
@@ -119,7 +159,6 @@ const NAMES_BETWEEN_AUDITS: u64 = 24;
 mod tests {
     use super::*;
     use crate::scenario::Scenario;
-    use crate::sim::image::CrashModel;
     use crate::sim::monitor::recorder::Trace;
     use crate::sim::world::World;
     use crate::time::Instant;
@@ -141,9 +180,8 @@ mod tests {
         for host in world.cluster.hosts().iter() {
             let from = host.marks.audit_from();
             let mut recover = |from: Offset| {
-                let mut image = imagine(&host.disk, from, CrashModel::default(), &mut draws);
-                trim_epochs(&mut image, from);
-                recover_copy(image, host.recovery_options(&plan), None).expect("the directory is sound").0
+                let image = Image::new(&host.disk, from, CrashModel::default(), &mut draws);
+                recover_copy(&image, host.recovery_options(&plan), None).expect("the directory is sound").0
             };
             let (whole, newest) = (recover(Offset::ZERO), recover(from));
             assert!(newest.tail.len() * 4 < whole.tail.len(), "{} of {}", newest.tail.len(), whole.tail.len());

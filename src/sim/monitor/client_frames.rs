@@ -10,7 +10,7 @@ use crate::check::ClientResponse;
 use crate::check::step::{ClientRequest, ResponseFrame};
 use crate::client::message::{Hint, Response};
 use crate::client::snapshots::Chunk;
-use crate::client::usual_frames::expect_one_partition;
+use crate::client::usual_frames::{expect_one_partition, read_leader};
 use crate::ids::{Epoch, Offset, ReplicaId};
 use crate::protocol::Api;
 use crate::protocol::codec::{RequestStart, skip_client_id};
@@ -68,7 +68,12 @@ impl ResponseFrame for ToClient<'_> {
             ClientRequest::Produce { .. } => Api::Produce,
             ClientRequest::Fetch { .. } => Api::Fetch,
             ClientRequest::ListOffsets { .. } => Api::ListOffsets,
-            ClientRequest::Metadata => Api::Metadata,
+            ClientRequest::Metadata => match read_leader(Api::Metadata.spoken().1, self.0) {
+                Some((error, leader, epoch)) => {
+                    return Some(ClientResponse { error, leader: named(leader, epoch), high_watermark: None });
+                }
+                None => Api::Metadata,
+            },
             ClientRequest::ApiVersions | ClientRequest::InitProducerId => return None,
         };
         let hinted = |hint: Option<Hint>| hint.and_then(|hint| named(hint.leader, hint.epoch));

@@ -60,7 +60,7 @@ impl Files for Disk {
 
     fn written(&self, id: SnapshotId) -> Option<Timestamp> {
         let bytes = self.read(FileRange { file: FileName::Snapshot(id), at: 0, length: u64::MAX });
-        Snapshot::parse(id, &bytes).ok().map(|snapshot| snapshot.written)
+        Snapshot::parse_written(&bytes)
     }
 }
 

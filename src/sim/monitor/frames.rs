@@ -105,7 +105,7 @@ impl Monitor {
         // A node cannot know where an address leads after a move, so its requests count for the intended receiver.
         let peer = match purpose {
             Purpose::Probe => None,
-            _ if !cluster.plan.varies_addresses() => acceptor,
+            _ if !self.varies_addresses => acceptor,
             Purpose::Replica(id) => Some(HostId(id.0)),
             Purpose::Bootstrap => acceptor.or(Some(host)),
         };
@@ -133,7 +133,7 @@ impl Monitor {
             }
             None => self.peer_requests.hear(host, connection, &bytes),
         };
-        self.show_message(cluster, host, connection, &heard);
+        self.show_message(cluster, (host, peer), connection, &heard);
         if let (true, PeerMessage::Nothing, Some(follower)) = (answers_fetch, &heard, peer) {
             self.show_unreadable_fetch_answer(cluster, host, follower);
         }
@@ -274,11 +274,17 @@ impl Monitor {
     }
 
     /// Shows the judge a message to a replica.
-    fn show_message(&mut self, cluster: &ClusterView<'_>, host: HostId, connection: ConnectionId, heard: &PeerMessage) {
+    fn show_message(
+        &mut self,
+        cluster: &ClusterView<'_>,
+        (host, peer): (HostId, Option<HostId>),
+        connection: ConnectionId,
+        heard: &PeerMessage,
+    ) {
         let without_offset;
         let what = match heard {
             // A request of a node to itself, which Kafka sends as well, promises nothing to others.
-            _ if cluster.network.peer(host, connection) == Some(host) => None,
+            _ if peer == Some(host) => None,
             PeerMessage::Asked(asked) => match &asked.request {
                 // Kafka's brokers do not sync what they fetch, and no leader counts their copy: the offset promises nothing.
                 Request::Fetch(fetch) if cluster.is_broker(host) => {

@@ -9,7 +9,7 @@ use crate::examiner::flood::FLOOD_CLIENT;
 use crate::node::wire::peer_request::DecodedFrame;
 use crate::node::{self, Input};
 use crate::protocol::ConnectionId;
-use crate::protocol::codec::client_id;
+use crate::protocol::codec::client_id_bytes;
 use crate::raft::RoleKind;
 use crate::sim::HostId;
 use crate::sim::hosts::Host;
@@ -98,7 +98,7 @@ impl Monitor {
         let Some(client) = from.index().checked_sub(cluster.hosts.len()).filter(|_| !cluster.plan.datagram) else {
             return false;
         };
-        client < cluster.clients.len() || client_id(frame) == FLOOD_CLIENT
+        client < cluster.clients.len() || client_id_bytes(frame) == FLOOD_CLIENT.as_bytes()
     }
 
     /// The connection and the frame of this input, if it is a FetchSnapshot between nodes or its response.

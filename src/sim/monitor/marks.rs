@@ -14,13 +14,11 @@ mod snapshots;
 
 use std::ops::Range;
 
-use bytes::Bytes;
-
 use crate::check::{BatchMark, Damage, DiskView, DurabilityGap, MarkLog};
 use crate::ids::{Epoch, Offset};
 use crate::log::file::Directory;
 use crate::log::{FileName, FileOp, FileRange, QuorumState};
-use crate::record::{Batches, HEADER_BYTES, RecordBatch};
+use crate::record::{BatchHeader, HEADER_BYTES, RecordBatch};
 use crate::sim::disk::{Disk, EntryChange};
 use crate::sim::monitor::marks::shown::ShownLog;
 use crate::sim::monitor::marks::snapshots::SnapshotFiles;
@@ -371,19 +369,15 @@ impl Marks {
                 && base >= from
                 && !self.snapshots.is_replaced(name, disk)
             {
-                self.read_valid(base, &Bytes::copy_from_slice(&disk.files[number].cache));
+                self.read_valid(base, &disk.files[number].cache);
             }
         }
     }
 
     /// Reads a whole segment: batches up to the first that is incomplete.
-    fn read_valid(&mut self, segment: Offset, bytes: &Bytes) {
-        let mut end = 0;
-        for batch in Batches::of(bytes).map_while(Result::ok) {
-            end += batch.size_bytes() as u64;
-            self.marks.push(BatchMark::of(&batch));
-            self.places.push(Place { segment, end });
-        }
+    fn read_valid(&mut self, segment: Offset, bytes: &[u8]) {
+        let valid = BatchHeader::of_valid_batches(bytes).map(|header| header.batch_bytes()).sum();
+        self.read_batches(segment, 0, &bytes[..valid]);
     }
 
     /// A reader stops at the first gap behind the batch of that index.
@@ -399,7 +393,7 @@ impl Marks {
         let bytes = number.map(|&number| disk.files[number].durable()).unwrap_or_default();
         if *bytes != *self.quorum_bytes {
             self.quorum = QuorumState::parse(&bytes).ok();
-            self.quorum_bytes = bytes.into_owned();
+            (*bytes).clone_into(&mut self.quorum_bytes);
         }
     }
 

@@ -42,6 +42,8 @@ pub(crate) struct Monitor {
     pub(super) history: History,
     pub(super) upkeep: Upkeep,
     pub(super) peer_requests: PeerRequests,
+    /// [`Plan::varies_addresses`], which reads all steps.
+    pub(super) varies_addresses: bool,
     pub(super) arrived_changes: Vec<ArrivedChange>,
     pub(super) frame_times: FrameTimes,
     pub(super) replay: Replay,
@@ -65,6 +67,7 @@ impl Monitor {
             exchanges: Exchanges::default(),
             history: History::default(),
             upkeep: Upkeep::default(),
+            varies_addresses: plan.varies_addresses(),
             peer_requests: PeerRequests::new(Names::of(&node_config(plan, HostId(0)))),
             arrived_changes: Vec::new(),
             frame_times: FrameTimes::default(),

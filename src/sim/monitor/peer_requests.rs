@@ -7,6 +7,7 @@ use bytes::Bytes;
 use litemap::LiteMap;
 
 use crate::check::step::SnapshotFetch;
+use crate::ids::Endpoint;
 use crate::node::wire::names::Names;
 use crate::node::wire::peer_request::{self, DecodedFrame, PeerRequest};
 use crate::protocol::ConnectionId;
@@ -22,6 +23,8 @@ pub use crate::compat::sim::peer_requests::*;
 pub struct PeerRequests {
     pub(super) names: Names,
     waiting: LiteMap<(HostId, ConnectionId), VecDeque<Waiting>>,
+    /// The endpoint that a response has named last.
+    endpoint: Option<Endpoint>,
 }
 
 #[derive(Debug)]
@@ -51,7 +54,7 @@ pub enum PeerMessage {
 impl PeerRequests {
     /// Requests between the nodes of a quorum of these names.
     pub fn new(names: Names) -> PeerRequests {
-        PeerRequests { names, waiting: LiteMap::new() }
+        PeerRequests { names, waiting: LiteMap::new(), endpoint: None }
     }
 
     /// A frame leaves a node.
@@ -63,8 +66,13 @@ impl PeerRequests {
         // An answer that cannot be read ends its request, too. Otherwise no later answer would be read.
         let ended = frame.first_chunk().and_then(|number| self.end(host, connection, i32::from_be_bytes(*number)));
         let Some(Waiting::Request(asked)) = ended else { return PeerMessage::Nothing };
-        let response = peer_request::answer(frame, &asked, &self.names);
-        response.map_or(PeerMessage::Nothing, |response| PeerMessage::Answered(asked, Rc::new(response)))
+        let Some(response) = peer_request::answer_after(self.endpoint.as_ref(), frame, &asked, &self.names) else {
+            return PeerMessage::Nothing;
+        };
+        if response.endpoint.is_some() && response.endpoint != self.endpoint {
+            self.endpoint.clone_from(&response.endpoint);
+        }
+        PeerMessage::Answered(asked, Rc::new(response))
     }
 
     /// Whether a frame that leaves a node answers the Fetch that has waited longest on its connection.

@@ -3,6 +3,7 @@
 //! The committed batches are copied from the disks before any node can remove them: when a snapshot gets its name.
 
 use std::collections::BTreeMap;
+use std::rc::Rc;
 use std::time::Duration;
 
 use crate::check::event::{ObservedEvent, StoredBytes};
@@ -15,9 +16,10 @@ use crate::node::applied::AppliedState;
 use crate::plant::Plants;
 use crate::raft::SnapshotNote;
 use crate::record::RecordBatch;
+use crate::scenario::drawn::Plan;
 use crate::sim::HostId;
 use crate::sim::hosts::Host;
-use crate::sim::hosts::config::node_config;
+use crate::sim::hosts::config::machine_kind;
 use crate::sim::monitor::marks::Finding;
 use crate::sim::monitor::{ClusterView, Monitor};
 use crate::time::Timestamp;
@@ -26,7 +28,7 @@ use crate::time::Timestamp;
 pub(crate) struct Replay {
     batches: Vec<RecordBatch>,
     /// The state and the machine's digest at each offset that was asked for.
-    states: BTreeMap<Offset, (Snapshot, u64)>,
+    states: BTreeMap<Offset, (Rc<Snapshot>, u64)>,
 }
 
 impl Replay {
@@ -39,10 +41,11 @@ impl Replay {
         }
     }
 
-    /// The state after the batches below `end`; `None` unless a committed batch ends there. `state` is that of an empty log.
-    fn state_at(&mut self, end: Offset, mut state: AppliedState) -> Option<&(Snapshot, u64)> {
+    /// The state after the batches below `end`; `None` unless a committed batch ends there.
+    fn state_at(&mut self, end: Offset, plan: &Plan) -> Option<&(Rc<Snapshot>, u64)> {
         if !self.states.contains_key(&end) {
             let last = self.batches.binary_search_by_key(&end, RecordBatch::end).ok()?;
+            let mut state = AppliedState::new(machine_kind(plan), plan.settings.producers_max, Plants::NONE);
             let mut first = 0;
             if let Some((from, (earlier, _))) = self.states.range(..end).next_back() {
                 state.restore(earlier);
@@ -50,7 +53,7 @@ impl Replay {
             }
             self.batches[first..=last].iter().for_each(|batch| state.apply(batch, &mut Vec::new()));
             let id = SnapshotId { end, epoch: self.batches[last].leader_epoch() };
-            self.states.insert(end, (state.snapshot(id, Timestamp(0)), state.digest()));
+            self.states.insert(end, (Rc::new(state.snapshot(id, Timestamp(0))), state.digest()));
         }
         self.states.get(&end)
     }
@@ -63,10 +66,9 @@ impl Monitor {
         &self.replay.batches
     }
 
-    fn replayed(&mut self, cluster: &ClusterView<'_>, host: HostId, end: Offset) -> Option<(Snapshot, u64)> {
+    fn replayed(&mut self, cluster: &ClusterView<'_>, end: Offset) -> Option<(Rc<Snapshot>, u64)> {
         self.committed_batches(cluster);
-        let config = node_config(cluster.plan, host);
-        self.replay.state_at(end, AppliedState::new(config.machine, config.raft.producers_max, Plants::NONE)).cloned()
+        self.replay.state_at(end, cluster.plan).cloned()
     }
 
     /// Shows the judge what has changed about the snapshots in a node's files.
@@ -75,8 +77,8 @@ impl Monitor {
             let replayed;
             let what = match finding {
                 Finding::Named(id, ref content) => {
-                    replayed = self.replayed(cluster, host, id.end).map(|(state, _)| state);
-                    ObservedEvent::SnapshotNamed { id, content: content.as_deref(), replayed: replayed.as_ref() }
+                    replayed = self.replayed(cluster, id.end).map(|(state, _)| state);
+                    ObservedEvent::SnapshotNamed { id, content: content.as_deref(), replayed: replayed.as_deref() }
                 }
                 // A node that has lost its snapshot removes its log.
                 Finding::Start { .. } if cluster.hosts[host].marks.damage != Damage::None => continue,
@@ -92,7 +94,7 @@ impl Monitor {
         let stored;
         let state = match *note {
             SnapshotNote::Restored { id, machine } => {
-                let replayed = self.replayed(cluster, host, id.end).map(|(_, digest)| digest);
+                let replayed = self.replayed(cluster, id.end).map(|(_, digest)| digest);
                 Some(ObservedEvent::Restored { id, machine, replayed })
             }
             SnapshotNote::Cleaned { start } if cluster.snapshots.cleanup == Cleanup::Keep => {

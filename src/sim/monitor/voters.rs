@@ -1,5 +1,7 @@
 //! Reads the voters of a node from its files and from the writes that it queues, for the judge, and records their changes.
 
+use std::borrow::Cow;
+
 use bytes::Bytes;
 
 use crate::check::event::ObservedEvent;
@@ -9,7 +11,7 @@ use crate::log::snapshot::Snapshot;
 use crate::log::{FileName, FileOp, FileRange, SnapshotId};
 use crate::node::output::Output;
 use crate::raft::VoterSet;
-use crate::record::{Batches, ControlRecord, RecordBatch};
+use crate::record::{BatchHeader, ControlRecord, RecordBatch};
 use crate::sim::HostId;
 use crate::sim::hosts::Host;
 use crate::sim::monitor::{ClusterView, Monitor};
@@ -50,10 +52,19 @@ impl Monitor {
         else {
             return;
         };
-        let bytes = Bytes::from(bytes.concat());
-        let mut batches = Batches::of(&bytes).map_while(Result::ok).peekable();
-        let Some(from) = batches.peek().map(RecordBatch::base_offset) else { return };
-        let records = batches.filter(RecordBatch::is_control).filter_map(|batch| written(&batch)).collect();
+        let bytes = match &bytes[..] {
+            [only] => Cow::Borrowed(only),
+            parts => Cow::Owned(Bytes::from(parts.concat())),
+        };
+        let (mut from, mut records, mut at) = (None, Vec::new(), 0);
+        for header in BatchHeader::of_valid_batches(&bytes) {
+            from.get_or_insert(header.base_offset);
+            if header.is_control() {
+                records.extend(RecordBatch::parse_from(&bytes, at).ok().and_then(|batch| written(&batch)));
+            }
+            at += header.batch_bytes();
+        }
+        let Some(from) = from else { return };
         self.run_judge.judge.ledger_mut().enter_write(host.index(), from, records);
     }
 
@@ -69,9 +80,9 @@ impl Monitor {
         }
         let offset = self.run_judge.ledger().offset_of(host.index(), view.voters);
         let is_former = |key: ReplicaKey| !key.admits(cluster.hosts.present_key(key));
-        let what = voter_phrase::voters(view.voters.keys().map(|key| (key.id, is_former(key))), offset);
+        let what = || voter_phrase::voters(view.voters.keys().map(|key| (key.id, is_former(key))), offset);
         self.nodes[host.index()].shown_voters = Some(view.voters.keys().collect());
-        self.recorder.record(cluster.now, Place::Node(host.0), || EventKind::State { what });
+        self.recorder.record(cluster.now, Place::Node(host.0), || EventKind::State { what: what() });
         if let Some(level) = cluster.hosts[host].node().map(|node| node.replica().kraft_version()) {
             self.show(cluster, Some(host), ObservedEvent::KraftVersion(level));
         }

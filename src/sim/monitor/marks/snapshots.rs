@@ -170,7 +170,7 @@ impl Marks {
                 // A power loss can undo a truncation. A recovery may still repair that overlap, or is accused of it.
                 let overlap = self.marks.iter_from(self.places.first).filter(|mark| mark.base >= next).count();
                 self.shorten(self.marks.len() - overlap);
-                self.read_valid(next, &Bytes::copy_from_slice(&disk.files[number].cache));
+                self.read_valid(next, &disk.files[number].cache);
             }
             self.keep_contiguous(self.places.first.saturating_sub(1));
             self.cut_rotten(base);
@@ -200,7 +200,7 @@ impl Marks {
             segments(disk).partition(|(_, number)| self.snapshots.replaced.contains(number));
         if let (Some(&(base, number)), Some(&(next, _))) = (replaced.last(), kept.first()) {
             let mut last = Marks::default();
-            last.read_valid(base, &Bytes::copy_from_slice(&disk.files[number].cache));
+            last.read_valid(base, &disk.files[number].cache);
             self.snapshots.findings.push(Finding::Hole { end: last.marks.last().map_or(base, |mark| mark.end), next });
         }
     }
