@@ -15,8 +15,6 @@ pub mod timeline;
 pub(crate) mod typed;
 pub mod words;
 
-pub(crate) use phrase::{entries as entry_phrase, voters as voter_phrase};
-
 use crate::history::Operation;
 use crate::raft::note::Note;
 use crate::scenario::fault::FaultKind;

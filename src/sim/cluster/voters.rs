@@ -7,7 +7,7 @@ use crate::raft::VoterNote;
 use crate::sim::HostId;
 use crate::sim::cluster::Cluster;
 use crate::sim::monitor::coverage::VoterMark;
-use crate::trace::{EventKind, voter_phrase};
+use crate::trace::{EventKind, phrase};
 
 impl Cluster<'_> {
     /// Removes the static list of a node that is about to start, if that is safe and the seed says so.
@@ -38,7 +38,7 @@ impl Cluster<'_> {
 
     /// Handles a note of kraftbed's own node.
     pub(super) fn voters_noted(&mut self, host: HostId, note: VoterNote) {
-        let what = voter_phrase::note(&note);
+        let what = phrase::voters::note(&note);
         match note {
             VoterNote::Changed { offset, .. } => {
                 let earlier = std::mem::replace(&mut self.hosts[host].identity.voters_offset, offset);

@@ -182,7 +182,20 @@ mod tests {
     use crate::protocol::Api;
     use crate::raft::message::{BeginQuorumEpochRequest, Request};
     use crate::raft::voters::VoterSet;
+    use crate::trace::typed::Kind;
+    use crate::trace::{EventKind, Place};
     use crate::{node, raft};
+
+    #[test]
+    fn reports_know_by_its_text_that_a_message_is_not_shown_whole() {
+        for (bytes, is_opaque) in [(&[0, 1][..], true), (&[b'a'; TEXT_CHARS_MAX + 1], true), (b"ping", false)] {
+            let sent = EventKind::Sent { to: Place::Node(1), what: describe_opaque(bytes) };
+            assert!(
+                matches!(Kind::of(&sent), Kind::Sent { message, .. } if message.is_opaque == is_opaque),
+                "{sent:?}"
+            );
+        }
+    }
 
     #[test]
     fn an_answer_that_cannot_be_read_ends_its_request() {

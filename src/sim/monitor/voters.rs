@@ -15,7 +15,7 @@ use crate::record::{BatchHeader, ControlRecord, RecordBatch};
 use crate::sim::HostId;
 use crate::sim::hosts::Host;
 use crate::sim::monitor::{ClusterView, Monitor};
-use crate::trace::{EventKind, Place, voter_phrase};
+use crate::trace::{EventKind, Place, phrase};
 
 impl Monitor {
     /// Reads the bootstrap checkpoint of a node, before the first look at its process.
@@ -80,7 +80,7 @@ impl Monitor {
         }
         let offset = self.run_judge.ledger().offset_of(host.index(), view.voters);
         let is_former = |key: ReplicaKey| !key.admits(cluster.hosts.present_key(key));
-        let what = || voter_phrase::voters(view.voters.keys().map(|key| (key.id, is_former(key))), offset);
+        let what = || phrase::voters::voters(view.voters.keys().map(|key| (key.id, is_former(key))), offset);
         self.nodes[host.index()].shown_voters = Some(view.voters.keys().collect());
         self.recorder.record(cluster.now, Place::Node(host.0), || EventKind::State { what: what() });
         if let Some(level) = cluster.hosts[host].node().map(|node| node.replica().kraft_version()) {

@@ -390,3 +390,54 @@ impl Effect {
         })
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::scenario::Scenario;
+    use crate::sim::decide::Decider;
+    use crate::sim::monitor::recorder::Trace;
+    use crate::trace::typed::Kind;
+    use crate::trace::{EventKind, Place};
+
+    #[test]
+    fn reports_know_the_victim_of_a_fault_by_its_sentence() {
+        let scenario = Scenario::parse("three.json", r#"{ "about": "Three voters.", "version": 1, "voters": 3 }"#, &[]);
+        let plan = scenario.expect("a scenario").plan(1, "three");
+        let hosts = Hosts::new(&plan, &Decider::of(&plan, Trace::Digest));
+        let read = |effect: &Effect| {
+            let stored =
+                EventKind::Fault { kind: None, what: effect.sentence(&Source::Step, &hosts).expect("a sentence") };
+            let Kind::Fault(fault) = Kind::of(&stored) else { panic!("no fault: {stored:?}") };
+            assert_eq!(fault.places, [Place::Node(1)], "{stored:?}");
+            (fault.node, fault.effect)
+        };
+        let (host, restart, file) = (HostId(1), PlannedRestart::Drawn, || "wal".to_owned());
+        let on_the_process = [
+            (Effect::Crash { host, kind: Fault::Kill, restart }, None),
+            (Effect::Crash { host, kind: Fault::Power, restart }, Some(NodeFault::PowerLoss)),
+            (Effect::KillTwice { host, repairs: 1 }, None),
+            (Effect::CrashInRecovery { host, kind: Fault::Kill }, None),
+            (Effect::Restart { host }, None),
+            (Effect::Pause { host, lasting: None }, Some(NodeFault::Pause)),
+            (Effect::Shutdown { host, within: Duration::ZERO }, None),
+            (Effect::Resign { host }, None),
+            (Effect::Wipe { host }, Some(NodeFault::DiskLoss)),
+            (Effect::ReplaceDisk { host, why: "damage".to_owned() }, None),
+            (Effect::StopOnFullDisk { host }, None),
+            (Effect::ChangeAddress { host, address: "elsewhere".into() }, None),
+            (Effect::Advertise { host, address: Advertised::NoHost }, None),
+        ];
+        for (effect, node_fault) in on_the_process {
+            assert_eq!(read(&effect), (Some(1), node_fault), "{effect:?}");
+        }
+        let on_its_devices = [
+            Effect::FailSync { host },
+            Effect::SyncError { host, id: 0, file: file() },
+            Effect::MoveWallClock { host, kind: Fault::Jump, by_ms: 5 },
+        ];
+        for effect in on_its_devices {
+            assert_eq!(read(&effect), (None, None), "{effect:?}");
+        }
+    }
+}

@@ -29,7 +29,7 @@ use crate::sim::foreign::members::Members;
 use crate::sim::foreign::snapshots::checked_id;
 use crate::sim::monitor::marks::Holder;
 use crate::time::Timestamp;
-use crate::trace::{EventKind, entry_phrase};
+use crate::trace::{EventKind, phrase};
 
 /// The fields of the outputs `stored` and `recovered`.
 #[derive(Clone, Debug, Default, Deserialize)]
@@ -219,7 +219,7 @@ impl Cluster<'_> {
         shown.share(self.monitor.ledger().committed());
         let end = shown.view(state.marks.damage).durable_end();
         if end > before {
-            self.record_text(host, || entry_phrase::synced(end));
+            self.record_text(host, || phrase::entries::synced(end));
         }
     }
 
@@ -290,10 +290,10 @@ impl Cluster<'_> {
         if let Some(cut) = state.marks.shown.as_mut().and_then(|shown| shown.write(Offset(from), &marks, holder)) {
             self.monitor.ledger_mut().enter_replaced(host.index(), cut);
             self.monitor.recorded_log(host).on_replaced(cut);
-            self.record_text(host, || entry_phrase::cut(cut));
+            self.record_text(host, || phrase::entries::cut(cut));
         }
         if let Some(last) = marks.last().filter(|_| file.is_some()) {
-            self.record_text(host, || entry_phrase::written(Offset(from)..last.end, last.epoch));
+            self.record_text(host, || phrase::entries::written(Offset(from)..last.end, last.epoch));
         }
         Ok(records)
     }
@@ -308,7 +308,7 @@ impl Cluster<'_> {
         let holder = Holder { file, disk: &state.disk };
         state.marks.shown.iter_mut().for_each(|shown| shown.vote(election(epoch, candidate), holder));
         if file.is_some() && self.monitor.recorder.is_on() && durable != Some((epoch, candidate.is_some())) {
-            self.record_text(host, || entry_phrase::vote(epoch, candidate));
+            self.record_text(host, || phrase::entries::vote(epoch, candidate));
         }
     }
 

@@ -261,3 +261,24 @@ const REMEMBERED_MIN: usize = 1 << 15;
 
 /// The most characters of a kind that a trace keeps.
 const KIND_CHARS_MAX: usize = 40;
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::trace::typed::{Api, Kind};
+    use crate::trace::{EventKind, Place};
+
+    #[test]
+    fn reports_know_a_labelled_message_by_its_text() {
+        for (name, api) in
+            [("vote", Api::Vote), ("pre_vote", Api::PreVote), ("append", Api::Append), ("ping", Api::Other)]
+        {
+            for direction in ["request", "response"] {
+                let fields = serde_json::json!({ "kind": format!("{name}_{direction}"), "epoch": 4, "end": 9 });
+                let label: Label = serde_json::from_value(fields).expect("a label");
+                let sent = EventKind::Sent { to: Place::Node(1), what: label.text() };
+                assert!(matches!(Kind::of(&sent), Kind::Sent { message, .. } if message.api == api), "{sent:?}");
+            }
+        }
+    }
+}
