@@ -5,8 +5,8 @@
 //! changes nothing in a run, so the second run must have the same digest. A thread makes one run at a time, or several in
 //! turn if another core than kraftbed's plays nodes.
 //!
-//! At the time limit, runs get five more seconds. A core that is silent for five seconds leaves all its runs undecided,
-//! up to 16; the first has its standard error.
+//! At the time limit, runs get five more seconds, and are then undecided. `admission` begins none that is likely to need more.
+//! A core that is silent for five seconds leaves all its runs undecided, up to 16; the first has its standard error.
 #![expect(clippy::disallowed_types, reason = "campaigns bring threads and clocks")]
 
 use std::cmp::Reverse;
@@ -16,6 +16,7 @@ use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::sync::{Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
+use crate::campaign::admission::Admission;
 use crate::campaign::attempts::{Made, is_silent, run_with_cures};
 use crate::campaign::judged;
 use crate::campaign::known::{Cured, FindingList, Tally};
@@ -52,7 +53,7 @@ pub(crate) struct SweepSettings {
     pub jobs: usize,
     /// This share of the runs: `(m, n)` is the m-th of n, from 1.
     pub partition: (u64, u64),
-    /// Begin no run after this, and stop the others soon.
+    /// Begin no run after this, nor one that is unlikely to end in time. A run that must be stopped is undecided.
     pub time_limit: Option<Duration>,
     /// Begin no run after so many failed.
     pub failures_max: Option<u64>,
@@ -202,7 +203,7 @@ pub(crate) enum Update<'a> {
     /// The first seed that has come out differently the second time.
     Nondeterministic(&'a Named, u64),
     Undecided(&'a Named, &'a Finished, &'a NodeStates),
-    /// A signal or the time limit has stopped this run, so it does not count.
+    /// A signal has stopped this run, so it does not count.
     Unfinished(&'a Named, u64),
 }
 
@@ -221,7 +222,6 @@ pub(crate) fn run_sweep(
         options,
         interrupted,
         report,
-        began,
         deal,
         total,
         // No thread takes the work of another.
@@ -234,8 +234,10 @@ pub(crate) fn run_sweep(
         shared: &shared,
     };
     let work_in_turn = || {
-        limits::set_time_limit(options.time_limit.and_then(|limit| began.checked_add(limit)));
-        in_turn((0..sweeper.worlds).map(|_| sweeper.work()));
+        let limit = options.time_limit.and_then(|limit| began.checked_add(limit));
+        limits::set_time_limit(limit);
+        let admission = Admission::new(limit);
+        in_turn((0..sweeper.worlds).map(|_| sweeper.work(&admission)));
     };
     std::thread::scope(|scope| {
         let threads: Vec<_> = (0..threads).map(|_| scope.spawn(work_in_turn)).collect();
@@ -257,7 +259,6 @@ struct Sweeper<'a> {
     options: &'a SweepSettings,
     interrupted: &'a AtomicBool,
     report: &'a (dyn Fn(Update<'_>) + Sync),
-    began: Instant,
     deal: Schedule<'a>,
     /// The number of runs in `deal`.
     total: u64,
@@ -277,9 +278,11 @@ struct Sweeper<'a> {
 
 impl Sweeper<'_> {
     /// Makes one run after another, until none is left or the sweep ends early.
-    async fn work(&self) {
+    async fn work(&self, admission: &Admission) {
         let lock = || self.shared.lock().expect("invariant: no run panics while it counts");
-        while let Some((scenario, seed)) = self.deal.run(self.next.fetch_add(1, Ordering::Relaxed)) {
+        while admission.admit().await
+            && let Some((scenario, seed)) = self.deal.run(self.next.fetch_add(1, Ordering::Relaxed))
+        {
             if self.is_over(&lock().0) {
                 lock().0.partial = true;
                 return;
@@ -290,10 +293,9 @@ impl Sweeper<'_> {
             }
             let named = &self.options.scenarios[scenario];
             let _underway = RunUnderway { named, seed, shared: self.shared };
-            let began = Instant::now();
-            let (cured, violations) = run_with_cures(named, seed, self.options, self.interrupted).await;
-            // Runs that take turns share the time.
-            let wall_ms = u64::try_from(began.elapsed().as_millis()).unwrap_or(u64::MAX) / self.worlds;
+            let ((cured, violations), cost) =
+                admission.run(run_with_cures(named, seed, self.options, self.interrupted)).await;
+            let wall_ms = u64::try_from(cost.as_millis()).unwrap_or(u64::MAX);
             let (sweep, failures) = &mut *lock();
             let Some(cured) = cured else {
                 sweep.partial = true;
@@ -345,8 +347,7 @@ impl Sweeper<'_> {
 
     /// Whether no further run may begin.
     fn is_over(&self, sweep: &Sweep) -> bool {
-        self.options.time_limit.is_some_and(|limit| self.began.elapsed() >= limit)
-            || self.options.failures_max.is_some_and(|most| self.failed_anew.load(Ordering::Relaxed) >= most)
+        self.options.failures_max.is_some_and(|most| self.failed_anew.load(Ordering::Relaxed) >= most)
             || self.has_misfit.load(Ordering::Relaxed)
             || self.interrupted.load(Ordering::Relaxed)
             || sweep.panicked.is_some()
@@ -488,7 +489,7 @@ impl Sweep {
         recorded
     }
 
-    /// How the sweep ends, unless a signal ended it. One that a time limit cut short is judged by the runs it made.
+    /// How the sweep ends, unless a signal ended it. One that a time limit cut short is judged by all runs that it began.
     pub fn exit(&self) -> Exit {
         let mut unexpected = self.failures.iter().filter(|failure| !failure.is_as_expected);
         let liveness_only = unexpected.all(|failure| crate::check::is_liveness(&failure.property));

@@ -90,7 +90,7 @@ thread_local! {
 pub(super) const INTERVAL: Duration = Duration::from_millis(250);
 
 /// How long the runs that are under way at a time limit may go on.
-const OVERTIME: Duration = Duration::from_secs(5);
+pub(crate) const OVERTIME: Duration = Duration::from_secs(5);
 
 /// How long failures are replayed for their pages. `docker stop` and GitHub Actions send SIGKILL ten seconds after the signal.
 const OVERTIME_AFTER_SIGNAL: Duration = Duration::from_secs(4);

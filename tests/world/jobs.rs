@@ -125,7 +125,30 @@ fn the_folder_of_an_undecided_run_replays() {
 #[test]
 fn the_time_limit_stops_a_run_that_crawls() {
     let swept = desk("crawls", "time.sleep(1.5)").call(&[&SWEEP[..], &["--time-limit=2s"]].concat());
-    assert!(swept.code == 4 && swept.stdout.contains("2 unfinished runs"), "{}", swept.stdout);
+    assert!(
+        swept.code == 3 && unfolded(&swept.stdout).contains("the time limit has stopped the run"),
+        "{}",
+        swept.stdout
+    );
+}
+
+#[test]
+fn a_quick_run_does_not_pass_a_sweep_whose_slow_run_was_stopped() {
+    let desk = desk("quick and slow", "time.sleep(1.5)");
+    desk.write("a_quick.json", r#"{"about": "No clients.", "version": 1, "voters": 1, "duration": "1s"}"#);
+    let words = [&SWEEP[..1], &["a_quick.json"], &SWEEP[1..], &["--time-limit=6s"]].concat();
+    let swept = desk.call(&words);
+    assert!(swept.code == 3 && swept.stdout.contains("2 runs: 1 passed, 0 failed, 1 undecided"), "{}", swept.stdout);
+    assert!(read(&desk, "junit.xml").contains(r#"errors="1""#));
+    assert_eq!(desk.call(&["merge", "sim-results/sweep", "-o", "joined"]).code, 3);
+}
+
+/// Sixteen of these runs at once would take longer than the limit and its overtime.
+#[test]
+fn a_slow_core_that_is_sound_passes_within_a_time_limit() {
+    let words = ["sweep", "calm.json", "--seeds", "40", "-j1", "--core", "exec python3 core.py", "--time-limit=2s"];
+    let told = desk("slow and sound", "time.sleep(0.05)").json(&words, 0);
+    assert_eq!((&told["partial"], &told["undecided"]), (&true.into(), &0.into()), "{told}");
 }
 
 #[test]

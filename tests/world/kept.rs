@@ -101,7 +101,12 @@ fn a_failure_that_no_other_seed_shows_promises_nothing() {
     desk.write(&resolved, desk.read(&resolved).replace("\"restarts_as_leader\"", ""));
     let replay = call(&desk, &format!("run {result}"), 0).stderr;
     assert!(replay.contains("failed leaders_are_elected before") && replay.contains("`keep`"), "{replay}");
-    assert!(call(&desk, &format!("keep {result} --time-limit 1s"), 3).stdout.contains("\nTOO RARE kept/"));
+    let hurried = call(&desk, &format!("keep {result} --time-limit 1ms"), 3).stderr;
+    assert!(
+        hurried.contains("no file is written") && !desk.folder.join("kept/leaders_are_elected.json").exists(),
+        "{hurried}"
+    );
+    assert!(call(&desk, &format!("keep {result} --time-limit 3s"), 3).stdout.contains("\nTOO RARE kept/"));
     assert!(
         desk.read("kept/leaders_are_elected.json").contains(r#"{"any": "voters"}"#),
         "the original is the fallback"

@@ -146,3 +146,12 @@ fn a_smaller_scenario_that_cannot_be_written_is_shown() {
     assert_eq!(answer.code, 2);
     assert!(answer.stdout.contains("\"voters\": 3"), "{}", answer.stdout);
 }
+
+#[test]
+fn a_search_ends_at_its_time_limit_with_a_scenario_that_fails() {
+    let desk = Desk::new("shrink time");
+    let answer =
+        desk.call(&["shrink", "standard", "--seed", "2", "--plant", "restarts_as_leader", "--time-limit", "1ms"]);
+    assert!(answer.code == 0 && answer.stdout.contains("the search ended at its time limit"), "{}", answer.stdout);
+    assert!(desk.call(&["run", "sim-results/standard/2/smaller.json"]).stdout.contains("leaders_are_elected"));
+}

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Component, Path, PathBuf};
+use std::time::Duration;
 
 use crate::campaign::store::files::{WriteError, put_at_once};
 use crate::campaign::store::{build, evidence, files};
@@ -83,7 +84,9 @@ pub(crate) fn of(
 
 /// Whether a sweep lacks runs that its limits allowed.
 fn is_interrupted(result: &Sweep, options: &SweepSettings) -> bool {
-    let is_late = options.time_limit.is_some_and(|limit| result.wall >= limit);
+    // A sweep begins no run that may take longer than the time left.
+    let slowest = Duration::from_millis(result.made.iter().map(|run| run.wall_ms).max().unwrap_or(0));
+    let is_late = options.time_limit.is_some_and(|limit| result.wall + slowest >= limit);
     let has_failed_enough = options.failures_max.is_some_and(|most| result.failed >= most);
     result.panicked.is_some() || result.partial && !is_late && !has_failed_enough
 }

@@ -79,6 +79,10 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
         return Ok(exit);
     }
     let file = file.ok_or_else(|| format!("{} cannot be kept: it needs its plant, or several cores", named.path))?;
+    if file.kept.tried == 0 {
+        complain("kraftbed: no new seed was run to its end in time, so no file is written; try a longer --time-limit");
+        return Ok(Exit::Undecided);
+    }
     let path = files::put_new(&arguments.to, &failure.property, file.text.as_bytes());
     // The search took minutes, so its result is shown even if it cannot be written.
     say_lines(&file.text)?;

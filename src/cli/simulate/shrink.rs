@@ -1,8 +1,12 @@
 //! `kraftbed shrink SCENARIO --seed N`: the smallest scenario in which a run fails in the same way.
+#![expect(clippy::disallowed_types, reason = "commands have a clock")]
 
 use std::error::Error;
 use std::os::unix::ffi::OsStrExt;
 use std::path::{Path, PathBuf};
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::mpsc::{self, RecvTimeoutError};
+use std::time::{Duration, Instant};
 
 use crate::campaign::shrinker::simplifications::parts_in_words;
 use crate::campaign::shrinker::{NotShrunk, Progress, ShrinkOptions, Shrunk, shrink};
@@ -38,6 +42,9 @@ pub struct Arguments {
     /// kraftbed's; each is one to two minutes of a processor]
     #[arg(long, value_parser = numbers::whole(1..=u64::MAX))]
     events_max: Option<u64>,
+    /// End the search after this time, such as 90s or 1h, with the smallest scenario so far. [default: 10m]
+    #[arg(long, value_parser = numbers::duration, allow_hyphen_values = true)]
+    time_limit: Option<Duration>,
 }
 
 /// Runs it.
@@ -48,16 +55,21 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     let ((named, plan), jobs) = (arguments.run.find("shrink")?, arguments.run.jobs()?);
     let named = &named;
     let options = ShrinkOptions { jobs, events_max: arguments.events_max.unwrap_or(usual_events_max(&plan)) };
-    let shrunk = match search_smaller(&plan, &options, &interrupted) {
+    let (time_limit, began) = (arguments.time_limit.unwrap_or(USUAL_TIME_LIMIT), Instant::now());
+    let shrunk = match search_smaller(&plan, &options, time_limit, &interrupted) {
         Ok(shrunk) => shrunk,
         Err(why) => return say_not_shrunk(named, &plan, why),
     };
+    let is_late = began.elapsed() >= time_limit;
     let replay = show::replay(named, plan.seed, &arguments.run.plant, &FindingList::default(), None);
     let file = write_original(named, &plan, (&shrunk.original.finished, &shrunk.original.states), &replay)
         .and_then(|folder| write_smaller(&shrunk.text, &folder, arguments.file.as_deref()));
     // The search took minutes, so its result is shown even if it cannot be written.
     say_lines(&shrunk.text)?;
     say_shrunk(&shrunk, &file?, &options)?;
+    if is_late {
+        say("the search ended at its time limit; with a longer --time-limit it may find a smaller one")?;
+    }
     Ok(interrupted.exit().unwrap_or(Exit::Passed))
 }
 
@@ -106,14 +118,26 @@ fn say_shrunk(shrunk: &Shrunk, file: &Path, options: &ShrinkOptions) -> Result<(
 pub(crate) fn search_smaller(
     plan: &Plan,
     options: &ShrinkOptions,
+    time_limit: Duration,
     interrupted: &Interrupted,
 ) -> Result<Shrunk, NotShrunk> {
     let line = ProgressLine::new("{bar:32} {percent}% of the events  {msg}", Detail::Brief);
-    let shrunk = shrink(plan, options, interrupted.flag(), &|Progress { runs, events, parts }| {
+    let report = |Progress { runs, events, parts }| {
         let percent = events * 100 / options.events_max;
         let (runs, parts) = (counted(runs, "run"), counted(parts, "part"));
         let message = format!("{runs}, {parts} left of {} seed {}", plain::line(&plan.name), plan.seed);
         line.show((events, options.events_max), &format!("{percent}% of the events"), message);
+    };
+    let (must_end, is_interrupted, began) = (&AtomicBool::new(false), interrupted.flag(), Instant::now());
+    let shrunk = std::thread::scope(|scope| {
+        let (_running, ended) = mpsc::channel::<()>();
+        scope.spawn(move || {
+            while ended.recv_timeout(Duration::from_millis(50)) == Err(RecvTimeoutError::Timeout) {
+                must_end
+                    .store(began.elapsed() >= time_limit || is_interrupted.load(Ordering::Relaxed), Ordering::Relaxed);
+            }
+        });
+        shrink(plan, options, must_end, &report)
     });
     line.clear();
     shrunk
@@ -150,3 +174,6 @@ pub fn replay_of(file: &Path) -> String {
 pub(crate) fn usual_events_max(plan: &Plan) -> u64 {
     if plan.cores.is_empty() { 20_000_000 } else { 5_000_000 }
 }
+
+/// The time of one search, unless a flag says otherwise. Only a slow core needs so long for its events.
+pub(crate) const USUAL_TIME_LIMIT: Duration = Duration::from_secs(600);

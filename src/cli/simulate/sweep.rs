@@ -58,7 +58,7 @@ pub struct Arguments {
     /// in Slurm, GitLab and others. Kubernetes needs auto/n, for n jobs.
     #[arg(long, value_parser = shards::parse, default_value = "slice:1/1")]
     partition: Share,
-    /// Begin no run after this time, such as 90s or 5m. Runs that have not ended five seconds later are stopped.
+    /// Begin no run after this time, such as 90s or 5m. A run that has not ended five seconds later is undecided.
     #[arg(long, value_parser = parse_limit, allow_hyphen_values = true)]
     time_limit: Option<Duration>,
     /// Stop a run after this many events; it is then undecided. [default: 100000000]
@@ -151,7 +151,9 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
         remark(format_args!("the known findings were not compared with the release: {why}"));
     }
     let (kept, mut unkept) = keep(&options, &result, &states);
-    let index = index_of(&index_folder, &options, (&result, &states), &kept);
+    let mut index = index_of(&index_folder, &options, (&result, &states), &kept);
+    // Also after the time limit, a signal leaves runs without a verdict.
+    index.shards[0].is_interrupted |= log.unfinished_words().is_some();
     let comparison = options.baseline.as_ref().map(|baseline| baseline.compare(&index));
     let comparison = comparison.as_ref();
     let verdict = verdict(arguments, &result, &index, comparison);
@@ -443,7 +445,9 @@ fn make_smaller(
         let Some(folder) = folder.as_ref().filter(|_| !is_old && interrupted.exit().is_none()) else { continue };
         let plan = plan_for(&failure.named, failure.seed, options.plants);
         let search = ShrinkOptions { jobs: options.jobs, events_max: shrink::usual_events_max(&plan) };
-        let Ok(shrunk) = shrink::search_smaller(&plan, &search, interrupted) else { continue };
+        let Ok(shrunk) = shrink::search_smaller(&plan, &search, shrink::USUAL_TIME_LIMIT, interrupted) else {
+            continue;
+        };
         files::put(&folder.join(files::SMALLER), shrunk.text.as_bytes())?;
     }
     Ok(())

@@ -94,7 +94,7 @@ impl SweepLog<'_> {
         self.line.print(&format!("{headline}\nreplay: {}", replay_of(named, seed, self.options)));
     }
 
-    /// A sentence with the runs that a signal or the time limit has stopped.
+    /// A sentence with the runs that a signal has stopped.
     pub fn unfinished_words(&self) -> Option<String> {
         let runs = self
             .unfinished

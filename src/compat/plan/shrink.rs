@@ -1,6 +1,7 @@
 //! The released parts of the search for a smaller scenario.
 
 use std::sync::atomic::AtomicBool;
+use std::time::Duration;
 
 use crate::campaign::shrinker::trials::{Failed, Trials};
 use crate::campaign::shrinker::{self, NotShrunk, Progress, ShrinkOptions, simplifications};
@@ -65,7 +66,7 @@ pub fn shrink(
 
 /// Makes the failure of a plan smaller, and shows how far the search is.
 pub fn search(plan: &Plan, options: &ShrinkOptions, interrupted: &Interrupted) -> Result<Shrunk, NotShrunk> {
-    converted(plan, |plan| command::search_smaller(plan, options, interrupted))
+    converted(plan, |plan| command::search_smaller(plan, options, Duration::MAX, interrupted))
 }
 
 /// The events of one search, unless a flag says otherwise: one to two minutes of a processor.
