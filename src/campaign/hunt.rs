@@ -65,7 +65,7 @@ fn hunt_one(options: &HuntOptions, named: &Named, plant: Plant, interrupted: &At
     let expected = named.scenario.expect().violates.as_deref();
     let within = named.scenario.catches_within();
     let swept = |options: SweepSettings| {
-        let (result, _) = run_sweep(&options, interrupted, &|_| {});
+        let (result, ..) = run_sweep(&options, interrupted, &|_| {});
         assert_eq!(result.panicked, None, "invariant: the simulator does not panic");
         result
     };

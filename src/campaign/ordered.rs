@@ -3,7 +3,7 @@
 //! The seed is run once more with metadata in order. Both runs make the same draws, and are equal up to the first power loss whose
 //! result the stricter model forbids: see [`crate::sim::image`].
 
-use crate::campaign::sweep::{Failure, Sweep, SweepSettings, plan_for};
+use crate::campaign::sweep::{Failure, SweepSettings, plan_for};
 use crate::foreign::runner;
 use crate::outcome::{Outcome, Verdict};
 use crate::report::schema::disks::OrderedRun;
@@ -32,14 +32,11 @@ pub(crate) fn compare(plan: &Plan, outcome: &Outcome, options: RunOptions) -> Op
     Some(OrderedRun { property, same_failure, verdict: again.exit().word().to_owned() })
 }
 
-/// The same for each recorded failure of a sweep.
-pub(crate) fn compare_failures(sweep: &Sweep, options: &SweepSettings) -> Vec<Option<OrderedRun>> {
+/// The same for a failure of a sweep, if it is recorded.
+pub(crate) fn compare_failure(failure: &Failure, options: &SweepSettings) -> Option<OrderedRun> {
     let limits = RunOptions { events_max: options.events_max, ..RunOptions::default() };
-    let of = |failure: &Failure| {
-        let outcome = &failure.finished.as_ref()?.outcome;
-        compare(&plan_for(&failure.named, failure.seed, options.plants), outcome, limits)
-    };
-    sweep.failures.iter().map(of).collect()
+    let outcome = &failure.finished.as_ref()?.outcome;
+    compare(&plan_for(&failure.named, failure.seed, options.plants), outcome, limits)
 }
 
 /// The evidence of a failure, and a last line with the result of the comparison.

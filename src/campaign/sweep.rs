@@ -32,6 +32,7 @@ use crate::report::index::{Run, RunFailure, count_pairs, digest_of};
 use crate::report::schema::sweep::KnownViolation;
 use crate::scenario::FaultKind;
 use crate::scenario::drawn::Plan;
+use crate::scenario::fault::Severity;
 use crate::sim::foreign::turns::in_turn;
 use crate::sim::monitor::recorder::Trace;
 use crate::sim::runner::Played;
@@ -127,6 +128,26 @@ pub struct Failure {
     pub finished: Option<Finished>,
 }
 
+/// The runs of an unexpected failure that have its lowest severity.
+pub(crate) struct Mildest {
+    pub severity: Severity,
+    pub failure: Failure,
+    /// Those of its recorded run.
+    pub states: NodeStates,
+}
+
+impl Mildest {
+    /// Whether these runs belong to that group.
+    pub fn is_in(&self, group: &Failure) -> bool {
+        !group.is_as_expected && group.signature == self.failure.signature
+    }
+
+    /// Whether one of them has the smallest seed of that group.
+    pub fn is_smallest_of(&self, group: &Failure) -> bool {
+        self.is_in(group) && (group.seed, &group.named.path) == (self.failure.seed, &self.failure.named.path)
+    }
+}
+
 /// The result of a sweep.
 #[derive(Debug, Default)]
 pub struct Sweep {
@@ -207,12 +228,12 @@ pub(crate) enum Update<'a> {
     Unfinished(&'a Named, u64),
 }
 
-/// Runs a sweep. `interrupted` ends it early. The states are those of the first failures.
+/// Runs a sweep. `interrupted` ends it early. The states are those of the first failures. The mildest runs are not recorded yet.
 pub(crate) fn run_sweep(
     options: &SweepSettings,
     interrupted: &AtomicBool,
     report: &(dyn Fn(Update<'_>) + Sync),
-) -> (Sweep, Vec<NodeStates>) {
+) -> (Sweep, Vec<NodeStates>, Vec<Mildest>) {
     let began = Instant::now();
     let deal = Schedule::new(&options.scenarios, options.seeds, options.seed_base, options.partition);
     let total = deal.runs();
@@ -246,12 +267,13 @@ pub(crate) fn run_sweep(
     });
     let total = total - sweeper.skipped.into_inner();
     let (mut sweep, failures) = shared.into_inner().expect("invariant: no run panics while it counts");
-    sweep.failures = in_order(failures.into_values().collect(), &sweep.made, options);
+    let (failures, mildest) = in_order(failures, &sweep.made, options);
+    sweep.failures = failures;
     let states = sweep.record_failures(options);
     judged::count_missing_evidence(&mut sweep, options);
     sweep.partial |= sweep.runs < total;
     sweep.wall = began.elapsed();
-    (sweep, states)
+    (sweep, states, mildest)
 }
 
 /// The state that the threads of a sweep share.
@@ -355,14 +377,46 @@ impl Sweeper<'_> {
     }
 }
 
-/// Unexpected failures first. Among them, those that the baseline lacks; then the most frequent.
-fn in_order(mut failures: Vec<Failure>, made: &[Run], options: &SweepSettings) -> Vec<Failure> {
+/// Unexpected failures first. Among them, those that the baseline lacks; then the most frequent. The mildest runs of the
+/// unexpected ones have the same order, except that their severity counts before the frequency.
+fn in_order(groups: Groups, made: &[Run], options: &SweepSettings) -> (Vec<Failure>, Vec<Mildest>) {
+    let (mut failures, mut mildest) = (Vec::new(), Vec::new());
+    for ((.., severity), failure) in groups {
+        match severity {
+            None => failures.push(failure),
+            Some(severity) => mildest.push(Mildest { severity, failure, states: NodeStates::default() }),
+        }
+    }
+    mildest.dedup_by(|harsher, milder| harsher.failure.signature == milder.failure.signature);
     let unseen = made.iter().filter(|run| !options.is_in_baseline(run));
     let unseen: BTreeSet<&String> = unseen.filter_map(|run| run.trouble.as_ref()?.signature.as_ref()).collect();
     let rank =
         |it: &Failure| (it.is_as_expected, !unseen.contains(&it.signature), Reverse(it.count), it.signature.clone());
     failures.sort_by_cached_key(rank);
-    failures
+    let place = |it: &Mildest| failures.iter().position(|group| it.is_in(group));
+    mildest.sort_by_cached_key(|it| (!unseen.contains(&it.failure.signature), it.severity, place(it)));
+    (failures, mildest)
+}
+
+/// Runs the smallest seed again, recorded; it must fail as it did in the sweep. `None` if no time is left for that.
+fn record(
+    failure: &mut Failure,
+    nondeterminism: &mut Option<(String, u64, u64, u64)>,
+    options: &SweepSettings,
+) -> Option<NodeStates> {
+    let plan = plan_for(&failure.named, failure.seed, options.plants);
+    let recorded = RunOptions { trace: Trace::Recorded, ..options.run() };
+    let Played { finished, states, .. } = runner::play_in_time(&plan, recorded)?;
+    if is_silent(&plan, &finished.outcome) {
+        return Some(states);
+    }
+    if finished.outcome.digest != failure.digest {
+        let digests = (failure.named.name.clone(), failure.seed, failure.digest, finished.outcome.digest);
+        nondeterminism.get_or_insert(digests);
+    }
+    // A run that did not fail again says nothing about the failure.
+    failure.finished = Some(finished).filter(|again| again.outcome.signature().as_ref() == Some(&failure.signature));
+    Some(states)
 }
 
 /// The plan of a scenario with a seed and additional planted bugs, as the cores that play it can play it.
@@ -372,8 +426,11 @@ pub(crate) fn plan_for(named: &Named, seed: u64, plants: Plants) -> Plan {
     runner::fit(plan)
 }
 
-/// A sweep so far, and its failures by signature.
-type Shared = Mutex<(Sweep, BTreeMap<(bool, String), Failure>)>;
+/// A sweep so far, and its failures.
+type Shared = Mutex<(Sweep, Groups)>;
+
+/// Failures by whether they are expected, by signature, and by severity. The group without a severity has the runs of all.
+type Groups = BTreeMap<(bool, String, Option<Severity>), Failure>;
 
 /// A run that has begun. If it panics, it ends the sweep, which still gives the results of all other runs.
 struct RunUnderway<'a> {
@@ -392,30 +449,33 @@ impl Drop for RunUnderway<'_> {
     }
 }
 
-fn note_failure(failures: &mut BTreeMap<(bool, String), Failure>, named: &Named, outcome: &Outcome) {
+fn note_failure(failures: &mut Groups, named: &Named, outcome: &Outcome) {
     let Verdict::Violated(violation) = &outcome.verdict else { return };
     let signature = outcome.signature().unwrap_or_default();
     let is_as_expected = outcome.as_expected(named.scenario.expect()) == Some(true);
-    let failure = failures.entry((is_as_expected, signature.clone())).or_insert_with(|| Failure {
-        named: named.clone(),
-        seed: outcome.seed,
-        digest: outcome.digest,
-        property: violation.property.to_owned(),
-        details: outcome.details.clone(),
-        signature,
-        is_as_expected,
-        count: 0,
-        runs_of: BTreeMap::new(),
-        finished: None,
-    });
-    failure.count += 1;
-    *failure.runs_of.entry(named.name.clone()).or_default() += 1;
-    // Runs end in any order, so equal seeds are told apart by what does not depend on it.
-    if (outcome.seed, &named.path) < (failure.seed, &failure.named.path) {
-        failure.named = named.clone();
-        failure.seed = outcome.seed;
-        failure.digest = outcome.digest;
-        failure.details.clone_from(&outcome.details);
+    let own = (!is_as_expected).then(|| Some(Severity::of(outcome)));
+    for severity in [None].into_iter().chain(own) {
+        let failure = failures.entry((is_as_expected, signature.clone(), severity)).or_insert_with(|| Failure {
+            named: named.clone(),
+            seed: outcome.seed,
+            digest: outcome.digest,
+            property: violation.property.to_owned(),
+            details: outcome.details.clone(),
+            signature: signature.clone(),
+            is_as_expected,
+            count: 0,
+            runs_of: BTreeMap::new(),
+            finished: None,
+        });
+        failure.count += 1;
+        *failure.runs_of.entry(named.name.clone()).or_default() += 1;
+        // Runs end in any order, so equal seeds are told apart by what does not depend on it.
+        if (outcome.seed, &named.path) < (failure.seed, &failure.named.path) {
+            failure.named = named.clone();
+            failure.seed = outcome.seed;
+            failure.digest = outcome.digest;
+            failure.details.clone_from(&outcome.details);
+        }
     }
 }
 
@@ -467,26 +527,20 @@ impl Sweep {
         }
     }
 
-    /// Runs the smallest seed of each way to fail again, recorded; it must fail as it did in the sweep.
+    /// Records the smallest seed of the first ways to fail.
     fn record_failures(&mut self, options: &SweepSettings) -> Vec<NodeStates> {
-        let mut recorded = Vec::new();
-        for failure in self.failures.iter_mut().take(RECORDED_MAX) {
-            let plan = plan_for(&failure.named, failure.seed, options.plants);
-            let played = runner::play_in_time(&plan, RunOptions { trace: Trace::Recorded, ..options.run() });
-            let Some(Played { finished, states, .. }) = played else { break };
-            recorded.push(states);
-            if is_silent(&plan, &finished.outcome) {
-                continue;
+        let first = self.failures.iter_mut().take(RECORDED_MAX);
+        first.map_while(|failure| record(failure, &mut self.nondeterminism, options)).collect()
+    }
+
+    /// Records the first of the mildest runs, except those that are recorded as the smallest seed of their group.
+    pub(crate) fn record_mildest(&mut self, mildest: &mut [Mildest], options: &SweepSettings) {
+        for mildest in mildest.iter_mut().take(RECORDED_MAX) {
+            if !self.failures.iter().take(RECORDED_MAX).any(|group| mildest.is_smallest_of(group)) {
+                let Some(states) = record(&mut mildest.failure, &mut self.nondeterminism, options) else { return };
+                mildest.states = states;
             }
-            if finished.outcome.digest != failure.digest {
-                let digests = (failure.named.name.clone(), failure.seed, failure.digest, finished.outcome.digest);
-                self.nondeterminism.get_or_insert(digests);
-            }
-            // A run that did not fail again says nothing about the failure.
-            failure.finished =
-                Some(finished).filter(|again| again.outcome.signature().as_ref() == Some(&failure.signature));
         }
-        recorded
     }
 
     /// How the sweep ends, unless a signal ended it. One that a time limit cut short is judged by all runs that it began.

@@ -2,7 +2,8 @@
 //!
 //! One table describes all kinds. Plans and the simulator use `Fault`. [`FaultKind`] has the released kinds and never
 //! grows; results, traces and the greetings of other cores name those. To add a kind:
-//! 1. Add a row under `unreleased`. No family has it, so users' scenarios stay as they are. Name it in the shipped swarms.
+//! 1. Add a row under `unreleased`, and its `severity`. No family has it, so users' scenarios stay as they are. Name it in the
+//!    shipped swarms.
 //! 2. Give it an `Effect` in `sim/cluster/faults/effect.rs`, which counts it, records it and carries it out.
 //! 3. Let the nemesis choose that effect, in `sim/drivers/nemesis/choices.rs`. (A fault of single frames or syncs needs neither
 //!    step: `sim/net.rs` or `sim/cluster/storage.rs` draws it, and calls `FaultCounts::add_described`.)
@@ -156,7 +157,36 @@ faults! {
     }
 }
 
+/// The harm that a fault can do, the mildest first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Severity {
+    NoFault,
+    /// Faults of the network and of clocks, pauses and slow syncs. No process ends.
+    Timing,
+    /// Processes end, and their files keep all that they wrote.
+    Kills,
+    PowerLosses,
+    /// Writes or syncs fail.
+    DiskErrors,
+    /// Synced data is lost or damaged.
+    DiskDamage,
+}
+
 impl Fault {
+    /// Its rank when a sweep looks for the run with the mildest faults.
+    pub(crate) fn severity(self) -> Severity {
+        match self {
+            Fault::Cut | Fault::CutOneWay | Fault::Isolate | Fault::Reset | Fault::Stall => Severity::Timing,
+            Fault::Jitter | Fault::Drop | Fault::Duplicate | Fault::Reorder | Fault::SlowSync => Severity::Timing,
+            Fault::Pause | Fault::TaskStall | Fault::Resign => Severity::Timing,
+            Fault::Drift | Fault::Offset | Fault::Jump => Severity::Timing,
+            Fault::Kill | Fault::KillInRecovery | Fault::Shutdown | Fault::Move | Fault::Advertise => Severity::Kills,
+            Fault::Power | Fault::Torn | Fault::LostSectors | Fault::LostEntries => Severity::PowerLosses,
+            Fault::FailedSync | Fault::DiskFull => Severity::DiskErrors,
+            Fault::Wipe | Fault::Rot => Severity::DiskDamage,
+        }
+    }
+
     pub(crate) fn row(self) -> &'static Row {
         &ROWS[self as usize]
     }

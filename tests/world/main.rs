@@ -33,6 +33,7 @@ mod known_lists;
 mod library;
 mod limits;
 mod memory;
+mod mildest;
 mod namesakes;
 mod outputs;
 mod places;

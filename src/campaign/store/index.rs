@@ -14,6 +14,7 @@ use crate::report::index::baseline::{Baseline, Comparison};
 use crate::report::index::json::Additions;
 use crate::report::index::{self, Index, Nondeterminism, Shard, SweepOrigin, Swept, Totals, html, json};
 use crate::report::schema::baseline::StoredBaseline;
+use crate::report::schema::mildest::MildestKey;
 use crate::trace::states::NodeStates;
 
 /// The file for machines.
@@ -116,7 +117,8 @@ pub(crate) fn unjudged(options: &SweepSettings) -> Vec<String> {
     all.into_iter().flatten().collect()
 }
 
-fn told(failure: &Failure, states: &NodeStates, options: &SweepSettings) -> index::Failure {
+/// The details of a failure, without its folder.
+pub(crate) fn told(failure: &Failure, states: &NodeStates, options: &SweepSettings) -> index::Failure {
     let plan = plan_for(&failure.named, failure.seed, options.plants);
     let causes = failure.finished.as_ref().map(|finished| evidence::of_failure(&plan, finished, states));
     index::Failure { causes: causes.unwrap_or_default(), folder: None }
@@ -143,7 +145,7 @@ pub(crate) fn write_files(
 ) -> Result<(), WriteError> {
     put_at_once(&folder.join(JSON), json::file_text(index, additions, comparison).as_bytes())?;
     let _ = std::fs::remove_file(folder.join(EARLIER));
-    put_at_once(&folder.join(HTML), html::render(index, &additions.builds, comparison).as_bytes())
+    put_at_once(&folder.join(HTML), html::render(index, additions, comparison).as_bytes())
 }
 
 /// Reads the earlier sweep in this file or folder, for a command that writes its own index to `output`.
@@ -170,11 +172,18 @@ pub(crate) fn read_baseline(asked: &Path, output: &Path) -> Result<Baseline, Str
     Ok(Baseline::new(file.display().to_string(), &index))
 }
 
-/// The additions of these shards together.
-pub(crate) fn additions_of(shards: &[PathBuf]) -> Result<Additions, String> {
+/// The additions of these shards together. Folders are named as seen from `seen_from`.
+pub(crate) fn additions_of(shards: &[PathBuf], seen_from: &Path) -> Result<Additions, String> {
     let kept = shards.first().map(|file| files::keys_in(file)).unwrap_or_default();
     let mut all = Additions { builds: builds_of(shards)?, kept, ..Additions::default() };
-    shards.iter().for_each(|file| all.warnings.join(files::keys_in(file)));
+    for file in shards {
+        all.warnings.join(files::keys_in(file));
+        let MildestKey { mut mildest } = files::keys_in(file);
+        for folder in mildest.iter_mut().filter_map(|line| line.folder.as_mut()) {
+            *folder = relative(seen_from, &file.parent().unwrap_or(Path::new(".")).join(&folder));
+        }
+        all.mildest.join(mildest);
+    }
     Ok(all)
 }
 
@@ -227,7 +236,7 @@ pub fn read(file: &Path, seen_from: &Path) -> Result<Index, String> {
 }
 
 /// A path as seen from a folder: `../light/1` for `sim-results/light/1` from `sim-results/sweep`.
-fn relative(from: &Path, path: &Path) -> String {
+pub(crate) fn relative(from: &Path, path: &Path) -> String {
     let absolute = |path: &Path| std::path::absolute(path).map(|path| plain(&path)).unwrap_or_default();
     let (from, path) = (absolute(from), absolute(path));
     let shared = from.iter().zip(&path).take_while(|(one, other)| one == other).count();

@@ -18,6 +18,8 @@ use crate::report::index::join::join;
 use crate::report::index::json::Additions;
 use crate::report::index::{Index, Nondeterminism};
 use crate::report::junit;
+use crate::report::schema::mildest::MildestKey;
+use crate::sort::Sort;
 
 /// Arguments of `merge`.
 #[derive(Debug, clap::Args)]
@@ -44,7 +46,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     warn_of_format("--output", Some(&arguments.output));
     arguments.junit.iter().for_each(|file| files::void_junit(file));
     let (joined, files) = read_and_join(arguments)?;
-    let additions = index::additions_of(&files)?;
+    let additions = index::additions_of(&files, &arguments.output)?;
     let written = [index::JSON, index::HTML].map(|file| arguments.output.join(file));
     written.iter().try_for_each(|file| files::apart(file, &files))?;
     if let Some(junit) = &arguments.junit {
@@ -93,7 +95,7 @@ fn print(
     exit: Exit,
     page: Option<&Path>,
 ) -> Result<(), Unwritten> {
-    say_failures(joined, comparison)?;
+    say_failures(joined, &additions.mildest, comparison)?;
     warnings::say_all(&additions.warnings)?;
     say_undecided(joined)?;
     say_gaps(joined)?;
@@ -132,19 +134,29 @@ fn write(
     }
 }
 
-/// Says each unexpected failure, and those of the baseline that are gone.
-fn say_failures(joined: &Index, comparison: Option<&Comparison>) -> Result<(), Unwritten> {
-    for way in joined.ways().iter().filter(|way| !way.is_as_expected) {
+/// Says each unexpected failure by its mildest run, the mildest first, and those of the baseline that are gone.
+fn say_failures(joined: &Index, mildest: &MildestKey, comparison: Option<&Comparison>) -> Result<(), Unwritten> {
+    let unexpected = joined.ways().into_iter().filter(|way| !way.is_as_expected);
+    let mut ways =
+        Vec::from_iter(unexpected.map(|way| (way.trouble.signature.as_ref().and_then(|it| mildest.of(it)), way)));
+    ways.sort_stable_by_key(|(line, _)| line.map(|line| line.severity));
+    for (line, way) in ways {
         let signature = way.trouble.signature.as_deref().unwrap_or_default();
         if let Some(old) = baseline::old_text(comparison, signature, Detail::Verbose) {
             say_lines(old.trim_end())?;
             continue;
         }
         let property = way.trouble.property.as_deref().unwrap_or_default();
-        say_folded(format_args!("FAILED {property}: {}", show::headline(&way.trouble.message)))?;
+        let milder = line.filter(|line| line.runs < way.count);
+        let (message, replay) =
+            milder.map_or((&way.trouble.message, &way.trouble.replay), |it| (&it.message, &it.replay));
+        say_folded(format_args!("FAILED {property}: {}", show::headline(message)))?;
         let rule = plain::folded(&kinds::rule_line(property, way.trouble.details.as_ref()));
-        let new = baseline::new_text(signature, comparison, &way.trouble.replay);
-        say_lines(format!("{rule}replay: {}\n{new}", plain::line(&way.trouble.replay)).trim_end())?;
+        let new = baseline::new_text(signature, comparison, replay);
+        let runs = milder.map_or(String::new(), |line| {
+            format!("{} runs fail this way; this is one of {}\n", way.count, line.severity.words(line.runs))
+        });
+        say_lines(format!("{rule}replay: {}\n{runs}{new}", plain::line(replay)).trim_end())?;
     }
     baseline::say_changes(joined, comparison)
 }

@@ -25,6 +25,7 @@ pub mod report;
 pub mod run;
 pub mod shards;
 pub mod show;
+mod shown_failures;
 pub mod shrink;
 pub mod sweep;
 mod sweep_log;

@@ -11,14 +11,15 @@ use crate::campaign::shrinker::ShrinkOptions;
 use crate::campaign::store::files::WriteError;
 use crate::campaign::store::results::Remarks;
 use crate::campaign::store::{files, index, results};
-use crate::campaign::sweep::{plan_for, run_sweep};
-use crate::campaign::{Library, Named, Sweep, SweepSettings, ordered, release};
+use crate::campaign::sweep::{Mildest, plan_for, run_sweep};
+use crate::campaign::{Failure, Library, Named, Sweep, SweepSettings, ordered, release};
 use crate::cli::shared::detail::{self, Detail};
 use crate::cli::shared::numbers;
 use crate::cli::shared::signals::Interrupted;
 use crate::cli::shared::stdout::{Unwritten, complain, complain_lines, remark, say_folded, say_lines};
 use crate::cli::simulate::code_coverage::{self, Measurement};
 use crate::cli::simulate::shards::{self, Share};
+use crate::cli::simulate::shown_failures::{self, ShownFailure};
 use crate::cli::simulate::sweep_log::SweepLog;
 use crate::cli::simulate::sweep_summary::{KeptFailure, Summary, replay, replay_of};
 use crate::cli::simulate::{baseline, core_name, environment, known, left_out, overrides, show, shrink};
@@ -144,24 +145,29 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     let unannounced = if arguments.output == "text" { announce(arguments, &options).err() } else { None };
     // The speed of the sweep does not include the time to build cores, to write results and to make failures smaller.
     let (detail, building) = (arguments.detail.detail(), descendants_cpu_time());
-    let (mut result, states, log) = run_with_progress(&options, &interrupted, detail);
+    let (mut result, states, mildest, log) = run_with_progress(&options, &interrupted, detail);
     let cpu = cpu_time() + descendants_cpu_time().saturating_sub(building);
     let (coverage, unmeasured) = write_coverage(measurement.as_ref(), &interrupted);
     if let Err(why) = release::compare(&mut result, &options, interrupted.flag(), &|line| remark(line)) {
         remark(format_args!("the known findings were not compared with the release: {why}"));
     }
-    let (kept, mut unkept) = keep(&options, &result, &states);
+    let mut unkept = None;
+    let all_states = states.iter().chain(std::iter::repeat(NodeStates::NONE));
+    let kept = keep(&options, result.failures.iter().zip(all_states), &mut unkept);
+    let milder = keep(&options, mildest.iter().map(|it| (&it.failure, &it.states)), &mut unkept);
+    let shown = shown_failures::all(&kept, &mildest, &milder);
     let mut index = index_of(&index_folder, &options, (&result, &states), &kept);
     // Also after the time limit, a signal leaves runs without a verdict.
     index.shards[0].is_interrupted |= log.unfinished_words().is_some();
     let comparison = options.baseline.as_ref().map(|baseline| baseline.compare(&index));
     let comparison = comparison.as_ref();
     let verdict = verdict(arguments, &result, &index, comparison);
-    let additions = Additions { builds: builds_of(&options), warnings: log.warnings.clone(), kept: tests };
+    let mildest = shown_failures::key(&shown, &index, &options, &index_folder);
+    let additions = Additions { builds: builds_of(&options), warnings: log.warnings.clone(), kept: tests, mildest };
     let unindexed = write(arguments, &additions, &index, comparison, interrupted.exit().unwrap_or(verdict)).err();
     // The search takes minutes. If the job is killed meanwhile, the result of the sweep is there.
     if arguments.shrink && unkept.is_none() {
-        unkept = make_smaller(&options, &kept, comparison, &interrupted).err();
+        unkept = make_smaller(&options, &shown, comparison, &interrupted).err();
     }
     // A signal may have come meanwhile.
     let exit = interrupted.exit().unwrap_or(verdict);
@@ -169,7 +175,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
         options: &options,
         result: &result,
         index: &index,
-        kept: &kept,
+        shown: &shown,
         additions: &additions,
         log: &log,
         comparison,
@@ -227,17 +233,18 @@ fn run_with_progress<'a>(
     options: &'a SweepSettings,
     interrupted: &Interrupted,
     detail: Detail,
-) -> (Sweep, Vec<NodeStates>, SweepLog<'a>) {
+) -> (Sweep, Vec<NodeStates>, Vec<Mildest>, SweepLog<'a>) {
     let log = Mutex::new(SweepLog::new(options, detail));
-    let (result, states) = run_sweep(options, interrupted.flag(), &|update| {
+    let (mut result, states, mut mildest) = run_sweep(options, interrupted.flag(), &|update| {
         log.lock().unwrap_or_else(PoisonError::into_inner).on_update(update)
     });
+    result.record_mildest(&mut mildest, options);
     let log = log.into_inner().unwrap_or_else(PoisonError::into_inner);
     log.line.clear();
     if let Some((path, seed)) = &result.panicked {
         complain(format_args!("kraftbed: the run of {path} with seed {seed} panicked; the other results follow"));
     }
-    (result, states, log)
+    (result, states, mildest, log)
 }
 
 /// How the command ends, unless a signal comes or its results cannot be written.
@@ -411,36 +418,33 @@ fn prepare(arguments: &Arguments, index_folder: &Path) -> Result<Prepared, Box<d
 /// Writes the folders of failures. Where one cannot be written, the others are not tried.
 fn keep<'a>(
     options: &SweepSettings,
-    result: &'a Sweep,
-    states: &'a [NodeStates],
-) -> (Vec<KeptFailure<'a>>, Option<WriteError>) {
+    failures: impl Iterator<Item = (&'a Failure, &'a NodeStates)>,
+    unwritten: &mut Option<WriteError>,
+) -> Vec<KeptFailure<'a>> {
     let mut kept = Vec::new();
-    let mut unwritten = None;
-    let states = states.iter().chain(std::iter::repeat(NodeStates::NONE));
-    for ((failure, states), ordered) in
-        result.failures.iter().zip(states).zip(ordered::compare_failures(result, options))
-    {
+    for (failure, states) in failures {
+        let ordered = ordered::compare_failure(failure, options);
         let folder = failure.finished.as_ref().filter(|_| unwritten.is_none()).and_then(|finished| {
             let plan = plan_for(&failure.named, failure.seed, options.plants);
             let replay = replay(failure, options);
             let remarks =
                 Remarks { replay: Some(&replay), ordered: ordered.clone(), states: Some(states), ..Remarks::default() };
             let written = results::write_run(&failure.named, &show::results_root(), &plan, finished, remarks);
-            written.map_err(|error| unwritten = Some(error)).ok()
+            written.map_err(|error| *unwritten = Some(error)).ok()
         });
         kept.push(KeptFailure { failure, states, folder, ordered });
     }
-    (kept, unwritten)
+    kept
 }
 
 /// Writes a smaller scenario into the folder of each failure that is not old.
 fn make_smaller(
     options: &SweepSettings,
-    kept: &[KeptFailure<'_>],
+    shown: &[ShownFailure<'_>],
     comparison: Option<&Comparison>,
     interrupted: &Interrupted,
 ) -> Result<(), WriteError> {
-    for KeptFailure { failure, folder, .. } in kept {
+    for KeptFailure { failure, folder, .. } in shown.iter().map(|it| it.run) {
         let is_old = comparison.is_some_and(|comparison| comparison.is_all_old(&failure.signature));
         let Some(folder) = folder.as_ref().filter(|_| !is_old && interrupted.exit().is_none()) else { continue };
         let plan = plan_for(&failure.named, failure.seed, options.plants);

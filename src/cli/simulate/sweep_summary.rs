@@ -10,6 +10,7 @@ use crate::campaign::{Failure, Named, Sweep, SweepSettings, coverage};
 use crate::check;
 use crate::cli::shared::detail::Detail;
 use crate::cli::shared::stdout::{Unwritten, say, say_folded, say_lines};
+use crate::cli::simulate::shown_failures::ShownFailure;
 use crate::cli::simulate::sweep_log::SweepLog;
 use crate::cli::simulate::{baseline, code_coverage, known, show, shrink, warnings};
 use crate::foreign::builds;
@@ -32,8 +33,8 @@ pub(super) struct Summary<'a> {
     pub options: &'a SweepSettings,
     pub result: &'a Sweep,
     pub index: &'a Index,
-    /// The failures of `result`, in their order.
-    pub kept: &'a [KeptFailure<'a>],
+    /// The failures of `result`, in the order of the output.
+    pub shown: &'a [ShownFailure<'a>],
     pub additions: &'a Additions,
     pub log: &'a SweepLog<'a>,
     pub comparison: Option<&'a Comparison>,
@@ -54,12 +55,22 @@ pub(super) struct KeptFailure<'a> {
     pub ordered: Option<OrderedRun>,
 }
 
+impl KeptFailure<'_> {
+    /// The violation of its smallest seed in a sentence.
+    pub fn message<'a>(&'a self, index: &'a Index) -> &'a str {
+        let Failure { seed, named, signature, .. } = self.failure;
+        let is_smallest = |run: &&Run| run.seed == *seed && index.scenarios[run.scenario].path == named.path;
+        let trouble = index.runs.iter().filter(is_smallest).find_map(|run| run.trouble.as_deref());
+        trouble.map_or(signature, |trouble| &trouble.message)
+    }
+}
+
 impl Summary<'_> {
     /// The output for programs.
     pub fn json(&self) -> String {
         let keys = BaselineKey { baseline: self.comparison.map(|comparison| &comparison.report) };
         let keys = Joined { file: keys, keys: Joined { file: &self.additions.warnings, keys: &self.additions.kept } };
-        let keys = Joined { file: keys, keys: self.coverage };
+        let keys = Joined { file: keys, keys: Joined { file: self.coverage, keys: &self.additions.mildest } };
         schema::pretty(&Joined { file: output(self.result, self.options, self.exit, self.cpu), keys })
     }
 
@@ -89,7 +100,8 @@ impl Summary<'_> {
 
     /// Says each failure, and those of the baseline that are gone.
     fn say_failures(&self) -> Result<(), Unwritten> {
-        for kept @ KeptFailure { failure, .. } in self.kept {
+        for shown in self.shown {
+            let failure = shown.run.failure;
             let comparison = self.comparison.filter(|_| !failure.is_as_expected);
             if failure.is_as_expected && self.detail == Detail::Brief {
                 let (word, property, runs) = (show::word_of(true), &failure.property, counted(failure.count, "run"));
@@ -101,7 +113,7 @@ impl Summary<'_> {
                 say_lines(old.trim_end())?;
             } else {
                 let new = baseline::new_text(&failure.signature, comparison, &replay(failure, self.options));
-                say_lines(failure_text(kept, self.index, self.options) + &new)?;
+                say_lines(failure_text(shown, self.index, self.options) + &new)?;
             }
         }
         baseline::say_changes(self.index, self.comparison)
@@ -176,7 +188,8 @@ fn say_details(result: &Sweep, options: &SweepSettings, cpu: Duration) -> Result
     Ok(())
 }
 
-fn failure_text(kept: &KeptFailure<'_>, index: &Index, options: &SweepSettings) -> String {
+fn failure_text(shown: &ShownFailure<'_>, index: &Index, options: &SweepSettings) -> String {
+    let ShownFailure { group, mildest, run: kept } = *shown;
     let (failure, folder) = (kept.failure, kept.folder.as_deref());
     let replay = replay(failure, options);
     let told = match &failure.finished {
@@ -194,19 +207,16 @@ fn failure_text(kept: &KeptFailure<'_>, index: &Index, options: &SweepSettings) 
         None => {
             let word = show::word_of(failure.is_as_expected);
             let rule = check::kinds::rule_line(&failure.property, failure.details.as_ref());
-            let is_smallest =
-                |run: &&Run| run.seed == failure.seed && index.scenarios[run.scenario].path == failure.named.path;
-            let trouble = index.runs.iter().filter(is_smallest).find_map(|run| run.trouble.as_deref());
-            let headline = show::headline(trouble.map_or(&failure.signature, |trouble| &trouble.message));
+            let headline = show::headline(kept.message(index));
             plain::folded(&format!("{word} {}: {}\n{rule}", failure.property, plain::line(headline)))
                 + &format!("replay: {replay}\n")
         }
     };
-    let scenarios = match failure.runs_of.len() {
+    let scenarios = match group.runs_of.len() {
         1 => format!("of {}", plain::line(&failure.named.name)),
         several => format!("in {several} scenarios"),
     };
-    let (count, seed) = (failure.count, failure.seed);
+    let (count, seed) = (group.count, failure.seed);
     let smaller = folder.map(|folder| folder.join(files::SMALLER)).filter(|file| file.exists());
     let cores = builds::replay_options(failure.named.scenario.cores(), None);
     let smaller = smaller.map_or(String::new(), |file| format!("smaller: {}{cores}\n", shrink::replay_of(&file)));
@@ -216,7 +226,10 @@ fn failure_text(kept: &KeptFailure<'_>, index: &Index, options: &SweepSettings) 
         let core = builds::core_options(failure.named.scenario.core(), failure.named.scenario.cores());
         format!("keep it: {} keep {}{core}\n", show::program(), plain::path_word(folder.as_os_str().as_bytes()))
     });
-    format!("{told}{smaller}{keep}{kind}{count} of {runs} {verb} this way, {scenarios}; seed {seed} is the smallest\n")
+    let milder = mildest.filter(|mildest| mildest.failure.count < count);
+    let among = milder.map_or(String::new(), |it| format!(" of {}", it.severity.words(it.failure.count)));
+    let counts = format!("{count} of {runs} {verb} this way, {scenarios}; seed {seed} is the smallest{among}\n");
+    format!("{told}{smaller}{keep}{kind}{}", plain::folded(&counts))
 }
 
 /// The command that shows the failure with its smallest seed.

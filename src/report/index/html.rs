@@ -11,9 +11,11 @@ use crate::outcome::Exit;
 use crate::outcome::core_build::CoreBuild;
 use crate::report::html::{escaped_text, filled, hash};
 use crate::report::index::baseline::Comparison;
+use crate::report::index::json::Additions;
 use crate::report::index::numbers::{digits, grouped};
 use crate::report::index::{FailureGroup, Index, Run, SweepOrigin, heat, property_tables, table};
 use crate::report::schema::baseline::ComparedFailure;
+use crate::report::schema::mildest::{MildestKey, MildestLine};
 use crate::report::schema::sweep::KnownFinding;
 use crate::sort::Sort;
 
@@ -21,11 +23,11 @@ pub use crate::compat::report::index_html::*;
 
 /// The page as the text of an HTML file.
 pub fn page(index: &Index) -> String {
-    render(index, &[], None)
+    render(index, &Additions::default(), None)
 }
 
-/// The same, with the builds of the cores that have played, and the comparison with a baseline.
-pub(crate) fn render(index: &Index, builds: &[CoreBuild], comparison: Option<&Comparison>) -> String {
+/// The same, with the additions and the comparison with a baseline.
+pub(crate) fn render(index: &Index, additions: &Additions, comparison: Option<&Comparison>) -> String {
     let policy = format!(
         "default-src 'none'; script-src '{}'; style-src '{}'; base-uri 'none'; form-action 'none'",
         hash(SCRIPT),
@@ -40,9 +42,9 @@ pub(crate) fn render(index: &Index, builds: &[CoreBuild], comparison: Option<&Co
         ("script", SCRIPT.to_owned()),
         ("badge", badge(exit)),
         ("sentence", sentence(index) + &String::from_iter(compared)),
-        ("facts", facts(index, builds)),
+        ("facts", facts(index, &additions.builds)),
         ("properties", property_tables::section(index)),
-        ("ways", failures(index, comparison)),
+        ("ways", failures(index, &additions.mildest, comparison)),
         ("heat", heat::map(index)),
         ("pairs", table::pairs(index)),
         ("marks", table::marks(index)),
@@ -132,9 +134,13 @@ fn shard(shard: &crate::report::index::Shard) -> String {
 }
 
 /// The section with the groups of failures and the known findings; empty if there are none.
-fn failures(index: &Index, comparison: Option<&Comparison>) -> String {
-    let groups: String =
-        index.ways().iter().enumerate().map(|(number, way)| way_to_fail(index, number, way, comparison)).collect();
+fn failures(index: &Index, mildest: &MildestKey, comparison: Option<&Comparison>) -> String {
+    let groups: String = index
+        .ways()
+        .iter()
+        .enumerate()
+        .map(|(number, way)| way_to_fail(index, number, way, mildest, comparison))
+        .collect();
     match groups + &known(index) + &comparison.map_or(String::new(), gone) {
         articles if articles.is_empty() => articles,
         articles => {
@@ -177,7 +183,35 @@ fn compared_row(failure: &ComparedFailure, replay: &str) -> String {
     format!("<dt>{word}</dt><dd>in {runs}; {reason}{}</dd>\n", other.unwrap_or_default())
 }
 
-fn way_to_fail(index: &Index, number: usize, way: &FailureGroup<'_>, comparison: Option<&Comparison>) -> String {
+/// The row about the mildest runs of a group that has harsher ones. `replay` is the line that the group shows already.
+fn mildest_row(line: &MildestLine, replay: &str) -> String {
+    let mut row = format!("<dt>mildest</dt><dd>{}", line.severity.words(line.runs));
+    if line.replay != replay {
+        let (link, replay) = (line.folder.as_deref().map(link).unwrap_or_default(), escaped_text(&line.replay));
+        write!(row, ", first seed {}{link}<br><code>{replay}</code>", line.seed).expect(WRITES);
+        row.push_str(&causes(&line.causes));
+    }
+    row + "</dd>\n"
+}
+
+/// The story of a failure, folded; empty if its run was not recorded.
+fn causes(text: &str) -> String {
+    match text {
+        "" => String::new(),
+        _ => format!(
+            "<details><summary>the events that led to it</summary><pre>{}</pre></details>\n",
+            escaped_lines(text)
+        ),
+    }
+}
+
+fn way_to_fail(
+    index: &Index,
+    number: usize,
+    way: &FailureGroup<'_>,
+    mildest: &MildestKey,
+    comparison: Option<&Comparison>,
+) -> String {
     let FailureGroup { smallest, trouble, count, .. } = way;
     let judged = index.judged(smallest);
     let property = trouble.property.as_deref().unwrap_or_default();
@@ -197,9 +231,11 @@ fn way_to_fail(index: &Index, number: usize, way: &FailureGroup<'_>, comparison:
     if let Some(rule) = kinds::rule(property, trouble.details.as_ref()) {
         writeln!(text, "<p>The rule: {}</p>", escaped_text(rule)).expect(WRITES);
     }
+    let mildest = mildest.of(signature).filter(|line| !way.is_as_expected && line.runs < *count);
+    let mildest = mildest.map_or(String::new(), |line| mildest_row(line, &trouble.replay));
     writeln!(
         text,
-        "<dl>\n<dt>runs</dt><dd><b>{}</b> of {}: {}</dd>\n<dt>smallest seed</dt><dd>{} of {}{}</dd>\n\
+        "<dl>\n<dt>runs</dt><dd><b>{}</b> of {}: {}</dd>\n{mildest}<dt>smallest seed</dt><dd>{} of {}{}</dd>\n\
          <dt>replay</dt><dd><code>{}</code></dd>\n{compared}</dl>",
         digits(*count),
         grouped(index.runs.len() as u64, "run"),
@@ -210,11 +246,7 @@ fn way_to_fail(index: &Index, number: usize, way: &FailureGroup<'_>, comparison:
         escaped_text(&trouble.replay)
     )
     .expect(WRITES);
-    if let Some(failure) = details.filter(|failure| !failure.causes.is_empty()) {
-        let causes = escaped_lines(&failure.causes);
-        writeln!(text, "<details><summary>the events that led to it</summary><pre>{causes}</pre></details>")
-            .expect(WRITES);
-    }
+    text.extend(details.map(|failure| causes(&failure.causes)));
     text.push_str("</article>\n");
     text
 }

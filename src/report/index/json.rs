@@ -22,6 +22,7 @@ use crate::report::index::{
     Failure, FailureGroup, Index, Nondeterminism, Run, RunFailure, Shard, SweepOrigin, Swept, Totals,
 };
 use crate::report::schema::baseline::BaselineKey;
+use crate::report::schema::mildest::MildestKey;
 use crate::report::schema::read::{Misfit, read as read_as};
 use crate::report::schema::sweep::{FailureLine, NondeterminismLine, RunLine, ScenarioLine, ShardLine, SweepFile};
 use crate::report::schema::warnings::WarningsKey;
@@ -42,6 +43,7 @@ pub(crate) struct Additions {
     pub builds: Vec<CoreBuild>,
     pub warnings: WarningsKey,
     pub kept: KeptKey,
+    pub mildest: MildestKey,
 }
 
 /// The same, with the additions and the comparison with a baseline.
@@ -52,6 +54,7 @@ pub(crate) fn file_text(index: &Index, additions: &Additions, comparison: Option
     let file =
         Joined { file: file_of(index), keys: StoredBuilds { core_builds: additions.builds.clone(), cannot_apply } };
     let file = Joined { file, keys: Joined { file: &additions.warnings, keys: &additions.kept } };
+    let file = Joined { file, keys: &additions.mildest };
     let file = Joined { file, keys: BaselineKey { baseline: comparison.map(|comparison| &comparison.report) } };
     file.serialize(&mut serializer).expect("invariant: names are keys, and a vector takes all bytes");
     out.push(b'\n');

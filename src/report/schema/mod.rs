@@ -16,6 +16,7 @@
 //! Results with another core have two further keys. `core_builds` has the name, version, runtime and libraries of each
 //! core. `cannot_apply` lists the unchecked properties that are about other kinds of core.
 //! The key `warnings` has each kind of warning, with its `message`, `property`, `replay`, `runs` and `seed`.
+//! `src/report/schema/mildest.rs` describes the key `mildest` of a sweep that has failed.
 //! `src/outcome/coverage.rs` describes the key `coverage` of `sweep --coverage`.
 //!
 //! Each `seed` and `seed_base` also stands as a text, in `seed_text` and `seed_base_text`: JavaScript rounds large numbers.
@@ -31,6 +32,7 @@ pub(crate) mod disks;
 pub mod history;
 pub mod hunt;
 pub(crate) mod list;
+pub(crate) mod mildest;
 pub mod perf;
 pub mod read;
 pub mod run;
