@@ -71,6 +71,7 @@ fn each_mistake_of_a_server_violates_its_property() {
         ("watch_skips", "watches_see_writes", "the watch of node"),
         ("stale_get", "kv_linearizable", "the operations that conflict"),
         ("deletes get_local_forgets_deletes", "acked_puts_survive", "the write of nil to key"),
+        ("deletes get_forgets_deletes get_local_forgets_deletes", "acked_puts_survive", "also not linearizable"),
         ("deletes get_local_forgets_deletes_on_3", "replicas_agree", "on node 3 and nil on node"),
         ("deletes watch_skips_deletes", "watches_see_writes", "without having seen nil under key"),
     ] {

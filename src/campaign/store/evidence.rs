@@ -73,16 +73,19 @@ fn stack(finished: &Finished) -> String {
 
 /// The operations that conflict; `None` if the violation is of another kind.
 fn of_clients(plan: &Plan, finished: &Finished, states: &NodeStates, violation: &Violation) -> Option<String> {
-    if !check::judging(Subject::History).any(|property| property == violation.property) {
+    let details = finished.outcome.details.as_ref()?;
+    let is_of_server = check::kinds::servers::has(&details.kind);
+    if !is_of_server && !check::judging(Subject::History).any(|property| property == violation.property) {
         return None;
     }
     let checked = check_history(plan, &states.operations.history(&finished.history)).ok()?;
-    let Checked::NotLinearizable { core, orders, .. } = &checked.verdict else { return None };
-    let (details, conflict) = (finished.outcome.details.as_ref()?, checked.details.as_ref()?);
-    if !details.is_same_conflict(conflict) {
-        return None;
+    let Checked::NotLinearizable { message, core, orders } = &checked.verdict else { return None };
+    let conflict = format!("the operations that conflict:\n\n{}\n", of_core(core, orders, Clock::Nanoseconds));
+    if is_of_server {
+        // The history is judged last. A watch or the last values may only show the effect of a wrong answer.
+        return Some(format!("the history is also not linearizable: {}\n{conflict}", plain::line(message)));
     }
-    Some(format!("the operations that conflict:\n\n{}\n", of_core(core, orders, Clock::Nanoseconds)))
+    details.is_same_conflict(checked.details.as_ref()?).then_some(conflict)
 }
 
 /// The operations of a core, a line each, and why no order of them works, unless the message of the violation says so.
