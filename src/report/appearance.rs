@@ -1,4 +1,4 @@
-//! What the page needs to draw an event, besides its kind and its words. So its scripts parse no text.
+//! The facts by which the page draws an event, besides its kind and its words. So its scripts parse no text.
 
 use crate::scenario::fault::FaultKind;
 use crate::trace::typed::{Api, DiskChange, Kind, TypedEvent};

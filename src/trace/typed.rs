@@ -98,7 +98,7 @@ pub(crate) struct Fault<'e> {
     pub kind: Option<FaultKind>,
     /// The node that it hits, if it hits one alone.
     pub node: Option<u32>,
-    /// What happens to that node, if reports tell it from other faults.
+    /// Its effect on that node, if reports tell it from other faults.
     pub effect: Option<NodeFault>,
     /// Whether that node stops between two file operations.
     pub is_between_operations: bool,

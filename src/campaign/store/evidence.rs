@@ -71,7 +71,7 @@ fn stack(finished: &Finished) -> String {
     if lines.is_empty() { String::new() } else { format!("{heading}:\n\n{}\n", shown.collect::<String>()) }
 }
 
-/// The operations that conflict; `None` if the violation is of another kind.
+/// The operations that conflict; `None` unless the violation is that conflict, or one of a whole server.
 fn of_clients(plan: &Plan, finished: &Finished, states: &NodeStates, violation: &Violation) -> Option<String> {
     let details = finished.outcome.details.as_ref()?;
     let is_of_server = check::kinds::servers::has(&details.kind);

@@ -59,7 +59,8 @@ pub struct Arguments {
     /// in Slurm, GitLab and others. Kubernetes needs auto/n, for n jobs.
     #[arg(long, value_parser = shards::parse, default_value = "slice:1/1")]
     partition: Share,
-    /// Begin no run after this time, such as 90s or 5m. A run that has not ended five seconds later is undecided.
+    /// Begin only runs that are likely to end within this time, such as 90s or 5m. A run that has not ended five seconds later
+    /// is undecided.
     #[arg(long, value_parser = parse_limit, allow_hyphen_values = true)]
     time_limit: Option<Duration>,
     /// Stop a run after this many events; it is then undecided. [default: 100000000]

@@ -1,4 +1,4 @@
-//! What the cluster and the drivers tell the monitor, and what they ask it.
+//! The calls from the cluster and the drivers to the monitor.
 
 use crate::check::event::ObservedEvent;
 use crate::check::server_event::ServerEvent;
@@ -104,7 +104,7 @@ impl Cluster<'_> {
         self.monitor.recorder.record(self.now, place, || EventKind::Violated { property, message });
     }
 
-    /// What the judge knows to be committed, and the voters of each node.
+    /// The records that the judge knows to be committed, and the voters of each node.
     pub(crate) fn ledger(&self) -> &Ledger {
         self.monitor.ledger()
     }

@@ -75,7 +75,7 @@ pub(crate) struct Host {
     /// The number of repairs in recovery after which the process dies, and how: by a kill or a power loss.
     pub dies_in_boot_after: Option<(u64, Fault)>,
 
-    // What the monitor reads.
+    // The monitor reads these fields.
     /// The batches in its log files.
     pub marks: Marks,
     pub work: WorkCounter,

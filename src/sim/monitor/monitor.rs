@@ -113,7 +113,7 @@ impl Monitor {
         &mut self.logs[host.index()]
     }
 
-    /// What the judge knows to be committed, and the voters of each node.
+    /// The records that the judge knows to be committed, and the voters of each node.
     pub fn ledger(&self) -> &Ledger {
         self.run_judge.ledger()
     }
