@@ -163,7 +163,7 @@ const Lanes = (() => {
     return colours[name === 'prospective' ? 'candidate' : name === 'ready' ? 'follower' : name] ?? colours.unattached
   }
 
-  // What a message is about decides its colour.
+  // The subject of a message decides its colour.
   const COLOURS = { [Run.S.preVote]: 'vote', [Run.S.vote]: 'vote', [Run.S.replication]: 'fetch', [Run.S.epoch]: 'epoch' }
   function messageColour(row) {
     const found = COLOURS[Run.subkind[row]]

@@ -24,7 +24,7 @@ pub(super) struct WatchedNode {
 }
 
 impl Monitor {
-    /// A process takes its first step. `payload` is its part of the digest, and `what` its words in the trace.
+    /// A process takes its first step. `payload` goes into the digest, and the closure gives the text for the trace.
     pub(crate) fn on_started(
         &mut self,
         cluster: &ClusterView<'_>,
