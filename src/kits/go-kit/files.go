@@ -124,7 +124,12 @@ func (f File) sync() error {
 	if observe := f.node.disk.beforeSync; observe != nil {
 		observe(f)
 	}
-	return f.node.sync("sync", f.report)
+	succeed := f.beginSync()
+	err := f.node.sync("sync", f.report)
+	if err == nil {
+		succeed()
+	}
+	return err
 }
 
 func (n *Node) sync(blockingKind string, report func(kind string) *output) error {

@@ -26,6 +26,9 @@ type inode struct {
 	syncs     int    // Under way.
 	isShared  bool   // ContentAtStart has the same data.
 	mirror    mirror // nil unless the file is mapped.
+
+	syncedChildren map[string]*inode // At the beginning of the last sync that has succeeded.
+	unsyncedFrom   *int              // The first byte that an earlier process has left unsynced, if any.
 }
 
 // A mirror gets each change of a file's content.
@@ -56,15 +59,16 @@ func (n *Node) mount(start *message) {
 		switch {
 		case found.Directory:
 			e.link(n.newDirectory())
-			continue
 		case found.Link != "":
 			first, _ := d.root.walk(found.Link)
 			e.link(first.inode())
 		default:
 			e.link(n.restoredFile(found))
 		}
-		file := e.inode()
-		d.found[found.Path], d.foundZeros[found.Path] = file.data, file.size-len(file.data)
+		e.restoreUnsynced(found)
+		if file := e.inode(); !file.isDirectory() {
+			d.found[found.Path], d.foundZeros[found.Path] = file.data, file.size-len(file.data)
+		}
 	}
 }
 
@@ -86,6 +90,7 @@ func (n *Node) newFile() *inode {
 func (n *Node) newDirectory() *inode {
 	directory := n.newFile()
 	directory.permissions, directory.children = 0o700, map[string]*inode{}
+	directory.syncedChildren = map[string]*inode{}
 	return directory
 }
 

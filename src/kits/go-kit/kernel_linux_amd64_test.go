@@ -32,6 +32,22 @@ func TestNodeSeesOnlyTheTreeOfItsStart(t *testing.T) {
 		[]string{"result /: true 0 0", "result /d: true 0 0", "result /d/f: " + file, "result /g: " + file, ""})
 }
 
+func TestNodeKnowsWhatNoSyncHasCovered(t *testing.T) {
+	p := startProgram(t, library(), withLinux)
+	p.ask(0, "start", object{"settings": object{"log": true}, "tree": []object{
+		{"path": "log", "length": 600, "unsynced_name": true, "unsynced_from": 512},
+	}})
+	for _, step := range []struct{ action, answer, unsynced string }{
+		{"sync_root", "sync_failed", "true false true"},
+		{"store", "synced", "true false false"},
+		{"sync_root", "synced", "false false false"},
+	} {
+		p.act(0, step.action)
+		p.ask(0, step.answer, object{})
+		expect(t, p.act(0, "unsynced").texts("log"), step.unsynced)
+	}
+}
+
 func TestDiskErrorsReachTheProgram(t *testing.T) {
 	p := startProgram(t, library(), withLinux)
 	expect(t, p.act(0, "store").texts("log"), "write: 3000 <nil>")

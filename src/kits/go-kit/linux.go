@@ -16,7 +16,7 @@ const Linux Feature = "linux"
 // prepareLinux adds the protocol's features to the answer to hello, and hides the machine's proxy and folders.
 func prepareLinux(hello map[string]any) {
 	features := slices.DeleteFunc(hello["features"].([]Feature), func(f Feature) bool { return f == Linux })
-	hello["features"] = append(features, "resets")
+	hello["features"] = append(features, "resets", "unsynced_files")
 	if err := checkPlatform(); err != nil {
 		clear(hello)
 		hello["type"], hello["code"], hello["text"] = "error", 10, "the adapter does not fit "+err.Error()

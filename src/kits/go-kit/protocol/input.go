@@ -101,6 +101,11 @@ func (in *input) treeEntry() (e TreeEntry) {
 			e.Length = int(in.number())
 		case "parts":
 			in.array(func() { e.Parts = append(e.Parts, in.part()) })
+		case "unsynced_name":
+			e.UnsyncedName = in.setting() == true
+		case "unsynced_from":
+			at := int(in.number())
+			e.UnsyncedFrom = &at
 		default:
 			in.ok = false
 		}

@@ -36,6 +36,9 @@ type TreeEntry struct {
 	Directory  bool
 	Length     int
 	Parts      []Part // All other bytes are zeros.
+
+	UnsyncedName bool `json:"unsynced_name"`
+	UnsyncedFrom *int `json:"unsynced_from"`
 }
 
 type Part struct {

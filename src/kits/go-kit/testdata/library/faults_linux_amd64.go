@@ -13,7 +13,7 @@ import (
 func init() {
 	maps.Copy(parts, map[string]func(network){
 		"files": fileCalls, "sockets": socketCalls, "limits": socketLimits,
-		"store": store, "map": writeToMapping, "serve": serve, "call": call,
+		"store": store, "map": writeToMapping, "serve": serve, "call": call, "sync_root": syncRoot,
 		"list":    func(network) { showFiles("/") },
 		"symlink": func(network) { check(os.Symlink("a", "b")) },
 	})
@@ -24,6 +24,8 @@ func store(network) {
 	result("write", outcome(file.Write(make([]byte, 3000))))
 	result("sync", file.Sync())
 }
+
+func syncRoot(network) { result("sync", must(os.Open("/")).Sync()) }
 
 func writeToMapping(network) {
 	file := must(os.Create("mapped"))

@@ -49,6 +49,11 @@ type server struct{ node *kit.Node }
 func (server) View() kit.View { return kit.View{Role: kit.Follower, Leader: kit.None, Vote: kit.None} }
 
 func (s server) Append(name []byte) (uint64, error) {
+	if string(name) == "unsynced" {
+		file := s.node.File("log")
+		result("unsynced", file.HasUnsyncedName(), file.InheritsUnsynced(512), file.InheritsUnsynced(513))
+		return 1, nil
+	}
 	if hasLinux {
 		parts[string(name)](loopback)
 		return 1, nil
