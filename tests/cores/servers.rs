@@ -56,6 +56,21 @@ fn nightly_etcd_replays_and_has_its_findings() {
     seeds::all(defects().iter().map(|name| meets("etcd-server", name)));
 }
 
+#[test]
+fn nightly_a_kill_before_a_sync_harms_etcd_only_without_the_workaround() {
+    if !is_there("etcd-server", &["go"]) {
+        return;
+    }
+    for (name, harm) in [("reopened_database", "freepages"), ("reopened_wal", "tocommit")] {
+        let (folder, scenario) = (folder(name), format!("etcd_server_{name}"));
+        let sweep = ["sweep", &scenario, "--seeds", "20", "--power-loss", "ordered", "--core", "etcd-server"];
+        let (code, told) = call(&folder, &[&sweep[..], &["--known", "none"]].concat());
+        assert!(code == 1 && told.contains(harm), "{told}");
+        let (code, told) = call(&folder, &sweep);
+        assert!(code == 0 && told.contains(&format!("{name}_not_synced")), "{told}");
+    }
+}
+
 /// Each sweep has its scenario's share of 300 default runs. The settings turn off the causes of this version's other bugs.
 #[test]
 fn nightly_default_scenarios_find_the_lost_write_and_the_skipped_entry_of_etcd_3_5_2() {
@@ -87,9 +102,9 @@ fn nightly_each_test_of_etcds_defects_fails_until_the_fixes_are_applied() {
     let (_, told) = go(&copy, &["test", "-trimpath", "-vet=off"]);
     assert_eq!(told.matches("DEFECT: ").count(), defects().len(), "{told}");
     shell(
-        r#"module=go.etcd.io/etcd/server/v3
-        cp -R "$(go list -m -f '{{.Dir}}' $module)" server; chmod -R u+w server
-        git init --quiet; git apply fixes/*; go mod edit -replace $module=./server"#,
+        r#"copy() { cp -R "$(go list -m -f '{{.Dir}}' $1)" $2; chmod -R u+w $2; go mod edit -replace $1=./$2; }
+        copy go.etcd.io/etcd/server/v3 server; copy go.etcd.io/bbolt bbolt
+        git init --quiet; git apply fixes/*"#,
     );
     let (has_passed, told) = go(&copy, &["test", "-trimpath", "-vet=off"]);
     assert!(has_passed, "{told}");

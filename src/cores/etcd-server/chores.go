@@ -19,7 +19,7 @@ func (s *store) startChores() {
 	var ctx context.Context
 	ctx, s.chores.stop = context.WithCancel(context.Background())
 	s.chores.running.Go(func() { s.repeat(ctx, "compact_every_ms", s.compact) })
-	s.chores.running.Go(func() { s.repeat(ctx, "defragment_every_ms", s.defragment) })
+	s.chores.running.Go(func() { s.repeat(ctx, "defragment_every_ms", s.defragmentOrCure) })
 }
 
 func (s *store) Shutdown() {
@@ -56,13 +56,5 @@ func (s *store) compact(ctx context.Context) error {
 		s.chores.compacted = revision
 		_, err = s.client.Compact(ctx, revision)
 	}
-	return err
-}
-
-func (s *store) defragment(ctx context.Context) error {
-	if s.node.IsOn(defragmentDirectly) {
-		return s.defragmentWithoutClient()
-	}
-	_, err := s.client.Defragment(ctx, "")
 	return err
 }

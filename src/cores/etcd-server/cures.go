@@ -1,14 +1,21 @@
-// The workarounds of the findings in known/all.json. They use only etcd's files, its public functions and its log.
+// The workarounds of the findings in known/all.json. Each acts only at its cause, and reports that. They use etcd's
+// files, its public functions and its log, and ask the kit what is not durable.
 
 package main
 
 import (
-	"bytes"
+	"context"
+	"encoding/binary"
 	"errors"
+	"fmt"
+	"math"
 	"os"
 	"path/filepath"
 	"reflect"
+	"runtime"
 	"slices"
+	"strconv"
+	"strings"
 
 	"go.uber.org/zap"
 
@@ -20,29 +27,73 @@ const (
 	discardEmptyMember   = "discard_empty_member"
 	discardFirstDB       = "discard_first_db"
 	defragmentDirectly   = "defragment_directly"
+	syncReopenedDB       = "sync_reopened_db"
+	syncReopenedWAL      = "sync_reopened_wal"
 	syncNewFolders       = "sync_new_folders"
 	syncInstalledDB      = "sync_installed_db"
 	syncWALFolder        = "sync_wal_folder"
 	syncEachPurge        = "sync_each_purge"
 )
 
-var cures = map[string]kit.Setting{
-	repeatNewestSnapshot: kit.Off(), discardEmptyMember: kit.Off(), discardFirstDB: kit.Off(),
-	syncInstalledDB: kit.Off(), syncWALFolder: kit.Off(), syncEachPurge: kit.Off(),
+// cures has the finding of each switch, and what a node would do without it.
+var cures = map[string]struct{ finding, would string }{
+	repeatNewestSnapshot: {"older_snapshot_prevents_start", "start from a snapshot that is not its newest"},
+	discardEmptyMember:   {"first_start_leaves_no_members", "start from a WAL without members"},
+	discardFirstDB:       {"first_start_tears_database", "open a database whose first write is torn"},
+	defragmentDirectly:   {"embedded_defragment_panics", "panic in Defragment"},
+	syncReopenedDB:       {"reopened_database_not_synced", "reuse pages that the database on its disk still needs"},
+	syncReopenedWAL:      {"reopened_wal_not_synced", "rely on records of its WAL that are not durable"},
+	syncNewFolders:       {"new_folders_not_synced", "write to a WAL whose path is not durable"},
+	syncInstalledDB:      {"installed_database_not_synced", "take a snapshot while the name of its database is not durable"},
+	syncWALFolder:        {"reopened_segment_not_synced", "fill a segment whose name is not durable"},
+	syncEachPurge:        {"purge_leaves_gap", "read a purged segment, and fail at the gap behind it"},
+}
+
+func cureSetting(cure string) kit.Setting {
 	// Without these, about every second run would end in their findings.
-	defragmentDirectly: kit.On(), syncNewFolders: kit.On(),
+	if cure == defragmentDirectly || cure == syncNewFolders {
+		return kit.On()
+	}
+	return kit.Off()
+}
+
+func report(node *kit.Node, cure string) {
+	text := fmt.Sprintf("node %d would %s", node.ID, cures[cure].would)
+	node.Cured(kit.Cure{Switch: cure, Finding: cures[cure].finding, Text: text})
 }
 
 const (
 	memberFolder = dataFolder + "/member"
 	walFolder    = memberFolder + "/wal"
 	snapFolder   = memberFolder + "/snap"
+	database     = snapFolder + "/db"
+
+	// A database of bbolt begins with two meta pages. Its first write has two more pages.
+	pageBytes, metaPages, firstPages = 4096, 2, 4
 )
 
 // cureFiles runs before etcd starts. It reads quietly, so that a run without the cause keeps its schedule.
 func cureFiles(node *kit.Node) error {
-	if node.IsOn(discardEmptyMember) && isEmptyMember(node) || node.IsOn(discardFirstDB) && hasOnlyDatabase() {
-		return os.RemoveAll(memberFolder)
+	switch {
+	case node.IsOn(discardEmptyMember) && isEmptyMember(node):
+		report(node, discardEmptyMember)
+		// The database goes first, because only the WAL shows the cause again after a crash.
+		if err := errors.Join(os.RemoveAll(snapFolder), syncFile(memberFolder)); err != nil {
+			return err
+		}
+		return os.RemoveAll(walFolder)
+	case node.IsOn(discardFirstDB) && len(segments(node)) == 0 && isTorn(node.File(database).ContentAtStart()):
+		report(node, discardFirstDB)
+		return os.Remove(database)
+	}
+	// A sync after each purge would change most runs. Completing the purge here has the same result.
+	if purged := beforeLastGap(segments(node)); node.IsOn(syncEachPurge) && len(purged) > 0 {
+		report(node, syncEachPurge)
+		for _, name := range purged {
+			if err := os.Remove(name); err != nil {
+				return err
+			}
+		}
 	}
 	if node.IsOn(repeatNewestSnapshot) {
 		return putNewestSnapshotLast(node)
@@ -52,41 +103,85 @@ func cureFiles(node *kit.Node) error {
 
 // cureAt runs in the goroutine that logs this message.
 func cureAt(message string, node *kit.Node) {
-	switch {
-	case message == "starting local member" && node.IsOn(syncNewFolders):
-		syncFolders(node, walFolder, snapFolder, dataFolder, "/")
-	case message == "opened backend db" && node.IsOn(syncInstalledDB):
-		syncFolders(node, snapFolder)
-	case message == "restarting local member" && node.IsOn(syncWALFolder) && endsWithNewSegment(),
-		message == "purged" && node.IsOn(syncEachPurge):
-		syncFolders(node, walFolder)
+	switch message {
+	case "opened backend db":
+		syncInherited(node, syncReopenedDB, database, metaPages*pageBytes)
+	case "starting local member":
+		for _, name := range append(segments(node), database, memberFolder, dataFolder) {
+			syncName(node, syncNewFolders, name)
+		}
+	case "restarting local member":
+		all := segments(node)
+		syncInherited(node, syncReopenedWAL, slices.Max(all), math.MaxInt)
+		// The name of the first segment belongs to syncNewFolders.
+		if len(all) > 1 {
+			syncName(node, syncWALFolder, slices.Max(all))
+		}
+	case "triggering snapshot":
+		// Until now, the former database would do: a start installs the leader's again, and replays the WAL.
+		syncName(node, syncInstalledDB, database)
 	}
 }
 
-func syncFolders(node *kit.Node, names ...string) {
-	for _, name := range names {
-		folder, err := os.Open(name)
-		if err == nil {
-			err = errors.Join(folder.Sync(), folder.Close())
-		}
-		if err != nil {
-			node.Crash(err.Error())
-		}
+func syncName(node *kit.Node, cure, name string) {
+	if node.IsOn(cure) && node.File(name).HasUnsyncedName() {
+		addSync(node, cure, filepath.Dir(name))
 	}
 }
 
-// endsWithNewSegment is true if the last segment of the WAL has only the records that etcd writes before its rename.
-func endsWithNewSegment() bool {
-	const headerBytesMax = 128
-	segments, _ := filepath.Glob(walFolder + "/*.wal")
-	content, err := os.ReadFile(slices.Max(segments))
-	return err == nil && len(bytes.TrimRight(content, "\x00")) <= headerBytesMax
+func syncInherited(node *kit.Node, cure, name string, firstBytes int) {
+	if node.IsOn(cure) && node.File(name).InheritsUnsynced(firstBytes) {
+		addSync(node, cure, name)
+	}
 }
 
-func hasOnlyDatabase() bool {
-	_, database := os.Stat(snapFolder + "/db")
-	_, log := os.Stat(walFolder)
-	return database == nil && errors.Is(log, os.ErrNotExist)
+func addSync(node *kit.Node, cure, name string) {
+	report(node, cure)
+	if err := syncFile(name); err != nil {
+		node.Crash(err.Error())
+	}
+}
+
+func syncFile(name string) error {
+	file, err := os.Open(name)
+	if err != nil {
+		return err
+	}
+	return errors.Join(file.Sync(), file.Close())
+}
+
+// segments returns the files of the WAL, oldest first.
+func segments(node *kit.Node) (names []string) {
+	node.Quietly(func() { names, _ = filepath.Glob(walFolder + "/*.wal") })
+	return names
+}
+
+func beforeLastGap(segments []string) []string {
+	sequence := func(at int) uint64 {
+		digits, _, _ := strings.Cut(filepath.Base(segments[at]), "-")
+		number, _ := strconv.ParseUint(digits, 16, 64)
+		return number
+	}
+	for at := len(segments) - 1; at > 0; at-- {
+		if sequence(at) != sequence(at-1)+1 {
+			return segments[:at]
+		}
+	}
+	return nil
+}
+
+// isTorn is true if a database has a part of its first write. Every page that bbolt writes has a type.
+func isTorn(content []byte) bool {
+	const typeAt = 8
+	if len(content) < firstPages*pageBytes {
+		return len(content) > 0
+	}
+	for page := range slices.Chunk(content[:firstPages*pageBytes], pageBytes) {
+		if binary.LittleEndian.Uint16(page[typeAt:]) == 0 {
+			return true
+		}
+	}
+	return false
 }
 
 // isEmptyMember is true if the WAL has no term. The member has then neither voted nor acknowledged an entry.
@@ -111,6 +206,7 @@ func putNewestSnapshotLast(node *kit.Node) error {
 	if newest >= len(snapshots)-1 {
 		return nil
 	}
+	report(node, repeatNewestSnapshot)
 	repairWAL(zap.NewNop(), walFolder)
 	log, err := openWAL(zap.NewNop(), walFolder, snapshots[newest])
 	if err != nil {
@@ -134,6 +230,35 @@ func number(record any, name string) uint64 {
 		return field.Uint()
 	}
 	return 0
+}
+
+// defragmentOrCure repeats the work without the client if that one panics, which it does before any change.
+func (s *store) defragmentOrCure(ctx context.Context) (err error) {
+	defer func() {
+		if !s.node.IsOn(defragmentDirectly) || !hasPanickedIn("v3rpc.(*maintenanceServer).Defragment") {
+			return
+		}
+		_ = recover()
+		report(s.node, defragmentDirectly)
+		err = s.defragmentWithoutClient()
+	}()
+	_, err = s.client.Defragment(ctx, "")
+	return err
+}
+
+// hasPanickedIn says whether this function itself has dereferenced nil. A deferred function must call it.
+func hasPanickedIn(function string) bool {
+	stack := make([]uintptr, 16)
+	frames := runtime.CallersFrames(stack[:runtime.Callers(0, stack)])
+	for frame, hasMore := frames.Next(); hasMore; frame, hasMore = frames.Next() {
+		if frame.Function == "runtime.sigpanic" || frame.Function == "runtime.panicmem" {
+			for hasMore && strings.HasPrefix(frame.Function, "runtime.") {
+				frame, hasMore = frames.Next()
+			}
+			return strings.HasSuffix(frame.Function, function)
+		}
+	}
+	return false
 }
 
 func (s *store) defragmentWithoutClient() error {

@@ -6,7 +6,9 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"net/url"
+	"slices"
 	"strings"
 
 	"github.com/prometheus/client_golang/prometheus"
@@ -27,7 +29,7 @@ func main() {
 	prometheus.DefaultRegisterer = prometheus.WrapRegistererWithPrefix("", nil)
 	kit.MainStore(kit.Core{
 		Name: "etcd-server", Version: version.Version, SourceHash: folderHash,
-		Packages: []string{"go.etcd.io"}, Settings: settings(),
+		Packages: []string{"go.etcd.io"}, Settings: settings(), ReportingCures: slices.Sorted(maps.Keys(cures)),
 	}, start)
 }
 

@@ -4,7 +4,6 @@
 package main
 
 import (
-	"maps"
 	"net/url"
 	"reflect"
 	"time"
@@ -30,7 +29,9 @@ func settings() map[string]kit.Setting {
 		"defragment_every_ms": kit.Range(500, 50_000),
 		"rewatch_every_ms":    kit.Range(500, 50_000),
 	}
-	maps.Copy(all, cures)
+	for cure := range cures {
+		all[cure] = cureSetting(cure)
+	}
 	return all
 }
 

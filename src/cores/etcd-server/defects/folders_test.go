@@ -108,7 +108,7 @@ func traced(t *testing.T, test func(trace)) {
 		return
 	}
 	file := filepath.Join(t.TempDir(), "trace")
-	command := exec.Command("strace", "--seccomp-bpf", "-fyo", file, "-e", "trace=/sync$,/^rename,/^unlink",
+	command := exec.Command("strace", "--seccomp-bpf", "-fyo", file, "-e", "trace=/sync$,/^rename,/^unlink,pwrite64",
 		os.Args[0], "-test.run=^"+t.Name()+"$")
 	command.Env = append(os.Environ(), "DEFECTS_TRACE="+file)
 	if output, err := command.CombinedOutput(); err != nil {
@@ -116,12 +116,23 @@ func traced(t *testing.T, test func(trace)) {
 	}
 }
 
-// hasSync says whether the folder was synced after the last change of this name, or at all if the name is empty.
-func (file trace) hasSync(folder, changed string) bool {
-	content, err := os.ReadFile(string(file))
+// hasSync says whether the path was synced after the last change of this name, or at all if the name is empty.
+func (file trace) hasSync(path, changed string) bool {
+	calls := string(read(string(file)))
+	calls = calls[max(0, strings.LastIndex(calls, `"`+changed+`"`)):]
+	return regexp.MustCompile(`sync\(\d+<` + regexp.QuoteMeta(path) + `>`).MatchString(calls)
+}
+
+// syncsFirst says whether a sync of this file has come before its first pwrite.
+func (file trace) syncsFirst(name string) bool {
+	first := regexp.MustCompile(`(sync|pwrite64)\(\d+<` + regexp.QuoteMeta(name) + `>`).Find(read(string(file)))
+	return strings.HasPrefix(string(first), "sync")
+}
+
+func read(name string) []byte {
+	content, err := os.ReadFile(name)
 	check(err)
-	content = content[max(0, strings.LastIndex(string(content), `"`+changed+`"`)):]
-	return regexp.MustCompile(`sync\(\d+<` + regexp.QuoteMeta(folder) + `>`).Match(content)
+	return content
 }
 
 func lastFile(pattern string) string { return slices.Max(files(pattern)) }
