@@ -116,8 +116,14 @@ func (n *node) runThreads() {
 	for _, done := range n.writer.due() {
 		_ = n.core.Step(pass(done))
 	}
-	for _, request := range n.applier.due() {
+	if len(n.applier.waiting) > 0 && n.applier.stalledTicks == 0 {
 		n.tellView()
+		n.runApplier()
+	}
+}
+
+func (n *node) runApplier() {
+	for _, request := range n.applier.due() {
 		n.apply(request.Entries)
 		n.clients.confirm(nil)
 		for _, response := range request.Responses {
@@ -146,9 +152,8 @@ func (n *node) tickThreads() {
 	n.work()
 }
 
-// applyAll comes before a snapshot of the leader. The core takes its members at once, so no earlier change may follow.
+// applyAll ends a stall of the state machine.
 func (n *node) applyAll() {
 	n.applier.stalledTicks = 0
-	n.runThreads()
-	n.work()
+	n.runApplier()
 }

@@ -26,7 +26,7 @@ type clients struct {
 	reads   []openRead
 	// The open changes of voters, by the index of their entry.
 	changes map[uint64]uint64
-	// The forwarded operations that this leader has taken.
+	// The forwarded proposals that this leader has taken.
 	admitted     map[tag]bool
 	term, leader uint64
 }
@@ -77,8 +77,12 @@ func (c *clients) append(m *message) {
 	c.appends = append(c.appends, m.ID)
 }
 
-// admit says whether the core may get a forwarded operation. The network can double it, and the library would then take it twice.
+// admit says whether the core may get a forwarded proposal. The network can double it, and the library would then take it twice.
+// An empty proposal does no harm.
 func (c *clients) admit(data []byte) bool {
+	if len(data) == 0 {
+		return true
+	}
 	asked := tagOf(data)
 	if c.core.BasicStatus().RaftState != raft.StateLeader || asked.term != c.term || c.admitted[asked] {
 		return false

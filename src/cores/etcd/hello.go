@@ -24,20 +24,21 @@ func hello() map[string]any {
 		"faults": strings.Fields(`cut cut_one_way isolate reset stall jitter drop duplicate reorder pause drift kill power
 			torn lost_sectors lost_entries slow_sync failed_sync kill_in_recovery shutdown resign`),
 		"features": strings.Fields(`log entries labels snapshots members members_when_applied joint_changes joins background_syncs resets
-			settings promises limits`),
+			settings promises limits cures`),
+		"cures": declaredCures(),
 		"settings": map[string]any{
 			"pre_vote": flag, "check_quorum": flag, "joint_always": flag,
-			"message_bytes": []int{16, 1 << 20}, "inflight_messages": []int{1, 32}, "inflight_bytes": []int{256, 1 << 24},
-			"entries_kept": []int{0, 255}, "apply_bytes": []int{16, 1 << 20},
+			"message_bytes": []int{0, 1 << 20}, "inflight_messages": []int{1, 32}, "inflight_bytes": []int{256, 1 << 24},
+			"entries_kept": []int{0, 255}, "apply_bytes": []int{1, 1 << 20},
 			"async_storage": flag, "stall_ticks": []int{1, 15}, "late_advance": flag, "keeps_applied": flag,
 			"short_reads": flag, "late_compaction": flag, "snapshot_on_demand": flag,
-			"report_ticks": []int{1, 15}, "reports_only_failures": flag, "suspects_leader": flag,
+			"report_ticks": []int{1, 15}, "reports_only_failures": flag, "suspects_leader": flag, "stray_calls": flag,
 		},
 		"limits": map[string]string{"appends_in_flight": "inflight_messages"},
 		"promises": map[string][]string{
 			"calm_answers": {}, "prompt_handover": {}, "datagram_reads": {},
 			"confirmed_reads": {}, "caught_up_successor": {}, "handover_gives_up": {}, "applies_before_campaign": {},
-			"adopts_epochs": {}, "proved_commits": {},
+			"adopts_epochs": {}, "proved_commits": {}, "prompt_reads": {},
 			"harmless_isolation": {"pre_vote", "check_quorum"}, "leader_steps_down": {"check_quorum"}, "harmless_removal": {"check_quorum"},
 		},
 	}

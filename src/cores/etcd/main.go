@@ -79,6 +79,10 @@ func step(m *message, nodes map[place]*node, out *output) {
 	}
 	next := nodes[at].step(m)
 	out.EndArray()
+	if cures := &nodes[at].cures; len(cures.reports) > 0 {
+		out.JSON("cured", cures.reports)
+		cures.reports = nil
+	}
 	if next != never {
 		out.Number("next", uint64(next))
 	}

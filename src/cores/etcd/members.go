@@ -1,7 +1,6 @@
 package main
 
 import (
-	"reflect"
 	"slices"
 
 	"go.etcd.io/raft/v3"
@@ -27,6 +26,10 @@ func membersOf(voters, outgoing []uint64) members {
 
 func isMember(state confState, id uint64) bool {
 	return slices.Contains(slices.Concat(state.Voters, state.VotersOutgoing, state.Learners), id)
+}
+
+func isVoter(state confState, id uint64) bool {
+	return slices.Contains(state.Voters, id) || slices.Contains(state.VotersOutgoing, id)
 }
 
 // after is the result of a change. It is calculated here and not by the library, because the judge compares the two.
@@ -76,9 +79,6 @@ func (n *node) changeMembers(m *message) {
 		n.clients.fail(m.ID, 11, "these are the voters already")
 	case len(wanted) == 0:
 		n.clients.fail(m.ID, 11, "the last voter must stay")
-	case n.settings.IsOn("resign_before_removal") && n.removesNeededLeader(wanted):
-		n.leaveToOneOf(wanted)
-		n.clients.fail(m.ID, 11, "another leader must remove this one")
 	default:
 		if err := n.core.ProposeConfChange(n.proposalOf(changes)); err != nil {
 			n.clients.fail(m.ID, 11, err.Error())
@@ -146,43 +146,17 @@ func (n *node) applyFirstMembers() {
 	}
 	add(pb.ConfChangeAddNode, n.journal.first.Voters)
 	add(pb.ConfChangeAddLearnerNode, n.journal.first.Learners)
-	n.tellMembers()
+	n.tellMembers(membersOf(n.members.Voters, nil))
 }
 
-// removesNeededLeader is true if this node leaves, and the voters that stay are no majority of the present ones.
-func (n *node) removesNeededLeader(wanted []uint64) bool {
-	leaves := func(id uint64) bool { return !slices.Contains(wanted, id) }
-	staying := slices.DeleteFunc(slices.Clone(n.members.Voters), leaves)
-	return leaves(n.core.BasicStatus().ID) && len(staying) <= len(n.members.Voters)/2
+// applyChange shows the voters that the library returns.
+func (n *node) applyChange(change pb.ConfChangeI) {
+	n.members = pass(n.core.ApplyConfChange(change))
+	n.tellMembers(membersOf(n.members.Voters, n.members.VotersOutgoing))
 }
 
-// noticeNewVoter is the workaround for a voter that has missed a change, and has used up the term of a voter that it does not
-// know. From then on it asks for pre-votes, and answers lower terms with its own.
-func (n *node) noticeNewVoter(received *pb.Message) {
-	kind, term, from := get(received.Type), get(received.Term), get(received.From)
-	isUsedUp := kind == pb.MsgVote && term <= n.told.term || kind == pb.MsgHeartbeat && term < n.told.term
-	if !isUsedUp || !n.settings.IsOn("pre_vote_when_outdated") || slices.Contains(n.members.Voters, from) {
-		return
-	}
-	preVote := reflect.ValueOf(n.core).Elem().FieldByName("raft").Elem().FieldByName("preVote")
-	*(*bool)(preVote.Addr().UnsafePointer()) = true
-	if kind == pb.MsgVote && term < n.told.term {
-		received.Type = set(pb.MsgPreVote) // The library refuses this aloud, and would ignore the vote request.
-	}
-}
-
-// leaveToOneOf hands leadership to a voter that stays. If none does, the first new one is added, so that it can take over later.
-func (n *node) leaveToOneOf(wanted []uint64) {
-	if stays := slices.IndexFunc(wanted, func(id uint64) bool { return slices.Contains(n.members.Voters, id) }); stays >= 0 {
-		n.core.TransferLeader(wanted[stays])
-		return
-	}
-	_ = n.core.ProposeConfChange(pass(&pb.ConfChangeV2{Changes: []change{newChange(pb.ConfChangeAddNode, wanted[0])}}))
-}
-
-func (n *node) tellMembers() {
+func (n *node) tellMembers(told members) {
 	if n.settings.IsOn("members") {
-		told := membersOf(n.members.Voters, n.members.VotersOutgoing)
 		n.out.Begin("members").JSON("voters", told.Voters).JSON("outgoing", told.Outgoing).End()
 	}
 }

@@ -28,6 +28,8 @@ type node struct {
 	random   *rand.ChaCha8
 	tickMs   int64
 	tickAt   int64
+	ticks    uint64
+	cures    cures
 	// The time at which a leader that was asked to stop does so without a successor.
 	stopAt int64
 	told   *view
@@ -70,6 +72,7 @@ func newNode(start *message, out *output) *node {
 	binary.BigEndian.PutUint64(seed[:], start.Seed)
 	binary.BigEndian.PutUint64(seed[8:], uint64(start.Node))
 	n := &node{out: out, settings: start.Settings, random: rand.NewChaCha8(seed), stopAt: never}
+	n.cures.forwarded = map[tag]uint64{}
 	// Etcd calls an observer a learner.
 	first := pass(&pb.ConfState{Voters: fromOne(start.Voters), Learners: fromOne(start.Observers)})
 	n.journal = openJournal(start.Files[journalFile], first, out)
@@ -112,13 +115,13 @@ func (n *node) config(id uint64) *raft.Config {
 	if n.settings.IsOn("log") {
 		lines = logWriter{n.out}
 	}
-	messageBytes := max(1, n.settings.Number("message_bytes", 1<<20))
+	messageBytes := n.settings.Number("message_bytes", 1<<20)
 	return &raft.Config{
 		ID: id, Storage: n.storage, ElectionTick: ticksOfElection, HeartbeatTick: 1,
 		PreVote: n.settings.IsOn("pre_vote"), CheckQuorum: n.settings.IsOn("check_quorum"), StepDownOnRemoval: true,
 		MaxSizePerMsg: messageBytes, MaxInflightBytes: max(messageBytes, n.settings.Number("inflight_bytes", 1<<24)),
 		MaxInflightMsgs: int(max(1, n.settings.Number("inflight_messages", 256))), MaxUncommittedEntriesSize: uncommittedBytesMax,
-		MaxCommittedSizePerReady: n.settings.Number("apply_bytes", 0), AsyncStorageWrites: n.settings.IsOn("async_storage"),
+		MaxCommittedSizePerReady: n.settings.Number("apply_bytes", 1<<20), AsyncStorageWrites: n.settings.IsOn("async_storage"),
 		Logger: &raft.DefaultLogger{Logger: log.New(lines, "", 0)},
 	}
 }
@@ -176,6 +179,7 @@ func (n *node) step(m *message) int64 {
 
 // work goes on until the core asks for nothing more.
 func (n *node) work() {
+	n.observe()
 	if n.unadvanced != nil {
 		n.core.Advance(*n.unadvanced)
 		n.unadvanced = nil
@@ -184,6 +188,7 @@ func (n *node) work() {
 		ready := n.core.Ready()
 		n.act(&ready)
 	}
+	n.observe()
 	n.tellView()
 }
 
@@ -192,27 +197,12 @@ func (n *node) receive(bytes []byte) {
 	check(unmarshal(bytes, received))
 	n.hasHeardPeer = true
 	n.confirmSnapshots(received)
-	n.noticeNewVoter(received)
-	kind := get(received.Type)
-	if kind == pb.MsgSnap && n.settings.IsOn("async_storage") {
-		n.applyAll()
-	}
-	if kind == pb.MsgReadIndex && n.holdsReads() {
+	isProposal := get(received.Type) == pb.MsgProp
+	if isProposal && !n.clients.admit(received.Entries[0].Data) || !n.admits(received) {
 		return
 	}
-	isTakenOnce := kind == pb.MsgProp || kind == pb.MsgReadIndex && n.settings.IsOn("drop_repeated_reads")
-	if !isTakenOnce || n.clients.admit(received.Entries[0].Data) {
-		_ = n.core.Step(pass(received)) // An error says that the message is of no use here.
-	}
-}
-
-// holdsReads is the workaround for a lone voter, which the library lets read before it has committed in its term.
-func (n *node) holdsReads() bool {
-	if !n.settings.IsOn("read_after_own_commit") || n.told.role != "leader" || len(n.members.Voters) > 1 {
-		return false
-	}
-	term, _ := n.journal.Term(n.told.commit)
-	return term != n.told.term
+	_ = n.core.Step(pass(received)) // An error says that the message is of no use here.
+	n.learnDemotion()
 }
 
 // tick does not make up for the ticks that the node has missed, like a ticker of Go.
@@ -225,18 +215,20 @@ func (n *node) tick(now int64) {
 	}
 	n.storage.compact()
 	n.reportSnapshots()
-	wasTransferring := n.core.BasicStatus().LeadTransferee != raft.None
+	n.writeAfterTransfer()
+	n.repeatWaitingReads()
 	n.core.Tick()
-	if status := n.core.BasicStatus(); wasTransferring && status.LeadTransferee == raft.None &&
-		status.RaftState == raft.StateLeader && len(n.members.VotersOutgoing) > 0 && n.settings.IsOn("write_after_transfer") {
-		_ = n.core.Propose(nil) // If it is refused, other entries are under way, and serve as well.
-	}
 	n.maybeLeaveJoint()
+	n.strayCall()
+	n.ticks++
 	n.tickAt = now + n.tickMs
 }
 
 // act does what the core asks for, in the order that etcd prescribes: messages leave when the disk holds what they say.
 func (n *node) act(ready *raft.Ready) {
+	if !raft.IsEmptySnap(ready.Snapshot) {
+		n.applyAll() // The state machine gets entries and snapshots in their order.
+	}
 	before := n.journal.hard
 	n.journal.save(ready)
 	n.tellView()
@@ -277,8 +269,7 @@ func (n *node) apply(entries []entry) {
 		n.unsavedBytes += uint64(len(committed.Data))
 		n.clients.apply(committed)
 		if changes := changesOf(committed); changes != nil {
-			n.members = pass(n.core.ApplyConfChange(pass(changes)))
-			n.tellMembers()
+			n.applyChange(pass(changes))
 		}
 	}
 	if len(entries) > 0 {

@@ -53,7 +53,9 @@ func (n *node) restore(from snapshot) {
 		n.unsavedBytes = 0
 		n.tellSnapshot("restored", from).End()
 	}
-	n.tellMembers()
+	// The library has restored its voters by itself, and the judge compares those with the log.
+	voters := n.core.Status().Config.Voters
+	n.tellMembers(membersOf(voters[0].Slice(), voters[1].Slice()))
 }
 
 func (n *node) tellSnapshot(kind string, of snapshot) *output {

@@ -22,6 +22,7 @@ func (n *node) send(sent *pb.Message) {
 		ticks := max(1, n.settings.Number("report_ticks", 1))
 		n.snapshotsSent = append(n.snapshotsSent, sentSnapshot{to, get(sent.Snapshot.Metadata.Index), raft.SnapshotFailure, ticks})
 	}
+	n.tellDemotion(sent)
 	bytes, err := marshal(sent)
 	check(err)
 	label(sent, n.out)
@@ -29,7 +30,7 @@ func (n *node) send(sent *pb.Message) {
 }
 
 // snapshotFor need not return the snapshot that the core has asked for: etcd sends a newer one, and CockroachDB also an older one.
-// A node refuses a snapshot from before it was added.
+// The library demands that the receiver is a member in it, and drops any other.
 func (n *node) snapshotFor(receiver uint64) snapshot {
 	if saved := n.journal.snapshot(); isMember(saved.Metadata.ConfState, receiver) && n.draws(2) {
 		return saved
