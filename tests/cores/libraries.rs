@@ -51,6 +51,8 @@ fn etcd_has_the_stale_read_until_version_3_7() {
             meets("etcd:3.6.0", "repeated_read_confirms_later_reads"),
             meets("etcd", "demoted_leader_blocks_election"),
             meets("etcd", "lone_voter_reads_before_its_first_commit"),
+            meets("etcd", "lone_voter_keeps_waiting_reads"),
+            meets("etcd", "late_change_follows_snapshot"),
         ]);
         let (scenario, seed) = &runs[0];
         assert_eq!(findings("etcd:3.7.0", scenario, *seed), Ok(Vec::new()));
@@ -59,7 +61,15 @@ fn etcd_has_the_stale_read_until_version_3_7() {
 
 #[test]
 fn raft_rs_has_its_findings() {
-    let findings = ["repeated_read_confirms_later_reads", "lone_voter_sends_before_its_term_is_synced"];
+    let findings = [
+        "repeated_read_confirms_later_reads",
+        "lone_voter_sends_before_its_term_is_synced",
+        "lone_voter_campaigns_during_sync",
+        "campaign_during_install_panics",
+        "removed_leader_keeps_leading",
+        "snapshot_request_blocks_appends",
+        "batch_joins_empty_append",
+    ];
     seeds::all(findings.map(|finding| meets("raft-rs", finding)));
 }
 

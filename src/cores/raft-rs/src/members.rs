@@ -7,7 +7,6 @@ use std::collections::BTreeSet;
 use protobuf::Message as _;
 use raft::prelude::ConfChangeType::{AddLearnerNode, AddNode, RemoveNode};
 use raft::prelude::{ConfChange, ConfChangeSingle, ConfChangeTransition, ConfChangeV2, ConfState, Entry, EntryType};
-use raft::{INVALID_ID, StateRole};
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 
@@ -89,10 +88,6 @@ pub fn apply(core: &mut Core, entry: &Entry) {
         _ => core.apply_conf_change(&ConfChangeV2::parse_from_bytes(&entry.data).expect("a change")),
     };
     applied.expect("a committed change fits the members");
-    // raft-rs leaves it to the application to depose a leader that no longer votes.
-    if core.raft.state == StateRole::Leader && !core.raft.promotable() {
-        core.raft.become_follower(core.raft.term, INVALID_ID);
-    }
 }
 
 /// No entry has the first members, so a node that joins without a snapshot takes them before the first change.

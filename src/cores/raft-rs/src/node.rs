@@ -3,17 +3,17 @@
 use std::collections::{BTreeMap, VecDeque};
 
 use raft::prelude::{ConfState, Config, Entry, Message, RawNode, Snapshot};
-use raft::{INVALID_ID, Ready, StateRole};
+use raft::{GetEntriesContext, INVALID_ID, Ready, StateRole};
 use serde_json::{Value, json};
 
 use crate::clients::Clients;
 use crate::conversation::{Input, Outputs, decode};
 use crate::journal::Journal;
-use crate::members;
 use crate::settings::{Settings, TICKS_OF_ELECTION};
 use crate::store::Store;
 use crate::transport::Transport;
 use crate::workarounds::Workarounds;
+use crate::{calls, members};
 
 pub type Core = RawNode<Store>;
 
@@ -28,6 +28,10 @@ pub struct Node {
     first_members: ConfState,
     /// The messages that wait for a sync, by the number of its `Ready`.
     unsynced: BTreeMap<u64, Vec<Message>>,
+    /// The leader's snapshots that wait for a sync, by the same number.
+    installing: BTreeMap<u64, Snapshot>,
+    /// The fetches of entries that are under way, each with the tick at which it ends.
+    fetches: Vec<(u64, GetEntriesContext)>,
     /// Committed entries that wait for the state machine.
     unapplied: VecDeque<Entry>,
     seed: u64,
@@ -54,10 +58,12 @@ impl Node {
             journal,
             transport: Transport::default(),
             clients: Clients::default(),
-            workarounds: Workarounds::default(),
+            workarounds: Workarounds::new(input.settings),
             settings: input.settings,
             first_members: members::first(input),
             unsynced: BTreeMap::new(),
+            installing: BTreeMap::new(),
+            fetches: Vec::new(),
             unapplied: VecDeque::new(),
             seed: input.seed,
             ticks: 0,
@@ -78,11 +84,12 @@ impl Node {
             || json!({"type": "error", "in_reply_to": input.msg_id, "code": 11, "text": "no leader takes it here"});
         match input.kind.as_str() {
             "tick" if input.now >= self.tick_at => self.tick(input.now, out),
-            "message" => self.receive(input),
+            "message" => self.receive(input, out),
             "reset" => self.core.report_unreachable(input.src + 1),
             "synced" => {
                 self.send_synced(input.id, out);
                 self.core.on_persist_ready(input.id);
+                self.install(input.id, out);
             }
             "append" | "change_voters" | "add_member" | "remove_member" => match self.propose(input) {
                 Some(index) => drop(self.clients.proposals.insert(index, input.msg_id)),
@@ -93,6 +100,23 @@ impl Node {
             "resign" if self.is_leader() => self.resign(),
             _ => {}
         }
+        let next = if self.delays_ready(input) { input.now + 1 } else { self.work(out) };
+        let reports = std::mem::take(&mut self.workarounds.reports);
+        let cured = (!reports.is_empty()).then(|| ("cured", Value::Array(reports)));
+        [("next", next.into())].into_iter().chain(cured).collect()
+    }
+
+    /// A new role, term or vote is shown at once, because the judge compares it with the message. So are a snapshot's members.
+    fn delays_ready(&self, input: &Input) -> bool {
+        let raft = &self.core.raft;
+        let is_shown =
+            |(role, facts): (_, [u64; 5])| role == raft.state && facts[..3] == [raft.term, raft.leader_id, raft.vote];
+        let is_drawn = self.settings.late_ready && input.kind == "message" && self.random(input.now).is_multiple_of(4);
+        is_drawn && self.view.is_some_and(is_shown) && self.core.snap().is_none() && self.core.has_ready()
+    }
+
+    /// Goes on until the core asks for nothing more. Returns the time of the next tick.
+    fn work(&mut self, out: &mut Outputs) -> u64 {
         while self.core.has_ready() || self.can_apply() {
             if self.core.has_ready() { self.act(out) } else { self.apply(out) }
         }
@@ -100,13 +124,16 @@ impl Node {
         if self.settings.snapshots && self.clients.unsaved_bytes > self.settings.snapshot_bytes {
             self.save_snapshot(out);
         }
-        let cured = self.workarounds.report.take().map(|report| ("cured", json!([report])));
-        [("next", self.tick_at.into())].into_iter().chain(cured).collect()
+        self.tick_at
     }
 
-    fn receive(&mut self, input: &Input) {
-        let message = self.transport.receive(input, &self.core);
-        if let Some(message) = self.workarounds.filter(message, &mut self.core, &self.settings) {
+    fn receive(&mut self, input: &Input, out: &mut Outputs) {
+        let mut message = self.transport.receive(input, &self.core);
+        if message.term > self.core.raft.term {
+            // The judge must see what the node has done in its term before it leaves it.
+            self.work(out);
+        }
+        if self.workarounds.admits(&mut message, &mut self.core) {
             // An error says that the message is of no use here.
             drop(self.core.step(message));
         }
@@ -123,13 +150,14 @@ impl Node {
     }
 
     fn tick(&mut self, now: u64, out: &mut Outputs) {
+        self.work(out);
         (self.ticks, self.tick_at) = (self.ticks + 1, now + self.settings.tick_ms());
         self.serve_store(out);
         self.transport.report_snapshots(&mut self.core);
         if self.is_leader() {
             members::leave_joint(&mut self.core);
         }
-        if self.is_leader() && self.settings.resize_windows {
+        if self.settings.resize_windows || self.settings.stray_calls {
             self.resize_windows();
         }
         // raft-rs draws its election timeouts from the thread's generator, and reads them only in a tick.
@@ -138,26 +166,34 @@ impl Node {
         }
         let timeout = TICKS_OF_ELECTION + self.random(self.timer_start) % TICKS_OF_ELECTION;
         self.core.raft.set_randomized_election_timeout(timeout);
-        // A lone voter wins at once, and raft-rs asserts that the log of a new leader is synced.
-        if self.is_leader() || self.unsynced.is_empty() || !self.core.raft.prs().is_singleton() {
+        let is_campaign_due = self.core.raft.promotable() && self.core.raft.election_elapsed + 1 >= timeout;
+        if !is_campaign_due || self.workarounds.may_campaign(&self.core) {
             self.core.tick();
         }
+        self.workarounds.tick(&mut self.core);
+        let random = self.random(!self.ticks);
+        calls::stray(&mut self.core, &mut self.workarounds, &self.settings, self.ticks, random);
     }
 
-    /// Provides the snapshot and the entries that the store has lacked since the last tick.
+    /// Provides the snapshot and the entries that the store has lacked.
     fn serve_store(&mut self, out: &mut Outputs) {
-        let applied = self.core.raft.raft_log.applied;
-        if self.core.store().wants_snapshot.take() && applied > self.core.store().snapshot.get_metadata().index {
+        if self.core.store().wants_snapshot.take() {
             self.save_snapshot(out);
         }
-        let fetches = self.core.store().fetches.take();
-        self.core.mut_store().cache_start = if self.settings.evict_entries && fetches.is_empty() { applied } else { 0 };
-        fetches.into_iter().for_each(|fetch| self.core.on_entries_fetched(fetch));
+        for fetch in self.core.store().fetches.take() {
+            let delay = self.random(self.ticks << 16 | self.fetches.len() as u64) % self.settings.fetch_ticks.max(1);
+            self.fetches.push((self.ticks + delay as u64, fetch));
+        }
+        let ended = Vec::from_iter(self.fetches.extract_if(.., |(tick, _)| *tick <= self.ticks));
+        let applied = self.core.raft.raft_log.applied;
+        self.core.mut_store().cache_start = if self.settings.evict_entries && ended.is_empty() { applied } else { 0 };
+        ended.into_iter().for_each(|(_, fetch)| self.core.on_entries_fetched(fetch));
     }
 
     fn resize_windows(&mut self) {
         for id in Vec::from_iter(self.core.raft.prs().iter().map(|(id, _)| *id)) {
-            let window = 1 + self.random(self.ticks + id) % self.core.raft.max_inflight;
+            let most = self.core.raft.max_inflight;
+            let window = if self.settings.resize_windows { 1 + self.random(self.ticks + id) % most } else { most };
             self.core.raft.adjust_max_inflight_msgs(id, window);
         }
         self.core.raft.maybe_free_inflight_buffers();
@@ -174,21 +210,23 @@ impl Node {
             self.journal.write(self.core.store(), ready.snapshot(), ready.entries(), out);
         }
         self.tell_view(out);
-        if self.settings.sync_new_term
-            && is_new_vote
-            && self.core.raft.prs().is_singleton()
-            && !ready.messages().is_empty()
-        {
-            self.workarounds.sync_new_term(out);
+        if is_new_vote && !ready.messages().is_empty() {
+            self.workarounds.sync_new_term(&self.core, out);
         }
-        self.transport.send(ready.take_messages(), out);
+        self.send(ready.take_messages(), out);
         let leader = (self.core.raft.term, self.core.raft.leader_id);
         if std::mem::replace(&mut self.leader, leader) != leader {
             self.clients.fail(out);
         }
         self.clients.confirm(ready.take_read_states());
+        let has_snapshot = !ready.snapshot().is_empty();
+        if has_snapshot {
+            self.unapplied.clear();
+            self.installing.insert(ready.number(), ready.snapshot().clone());
+        }
         self.unapplied.extend(ready.take_committed_entries());
-        let must_block = is_new_vote || !ready.snapshot().is_empty() || self.unsynced.len() >= SYNCS_MAX;
+        let must_block =
+            is_new_vote || has_snapshot && !self.settings.background_installs || self.unsynced.len() >= SYNCS_MAX;
         let is_in_background = if ready.must_sync() { !must_block } else { !self.unsynced.is_empty() };
         if self.settings.async_storage && is_in_background {
             self.begin_sync(ready, out);
@@ -210,20 +248,23 @@ impl Node {
     fn sync(&mut self, mut ready: Ready, out: &mut Outputs) {
         out.extend(ready.must_sync().then(Journal::sync));
         self.send_synced(ready.number(), out);
-        self.transport.send(ready.take_persisted_messages(), out);
-        let snapshot = ready.snapshot().clone();
+        self.send(ready.take_persisted_messages(), out);
         let mut light = self.core.advance_append(ready);
-        if !snapshot.is_empty() {
-            self.install(&snapshot, out);
-        }
+        self.install(u64::MAX, out);
         self.tell_view(out);
-        self.transport.send(light.take_messages(), out);
+        self.send(light.take_messages(), out);
         self.unapplied.extend(light.take_committed_entries());
+    }
+
+    fn send(&mut self, mut messages: Vec<Message>, out: &mut Outputs) {
+        messages.retain(|message| self.workarounds.may_send(message, &self.core));
+        self.transport.send(messages, out);
     }
 
     fn send_synced(&mut self, number: u64, out: &mut Outputs) {
         while let Some(first) = self.unsynced.first_entry().filter(|first| *first.key() <= number) {
-            self.transport.send(first.remove(), out);
+            let messages = first.remove();
+            self.send(messages, out);
         }
     }
 
@@ -237,6 +278,7 @@ impl Node {
                     members::adopt(&mut self.core, &self.first_members);
                 }
                 members::apply(&mut self.core, &entry);
+                self.workarounds.step_down_on_removal(&mut self.core);
                 members::tell(&self.core, out);
                 // The change may confirm reads. The judge counts the new voters from the next view on.
                 self.view = None;
@@ -249,6 +291,9 @@ impl Node {
 
     /// Saves the state machine, and compacts the log.
     fn save_snapshot(&mut self, out: &mut Outputs) {
+        if self.clients.end() <= self.core.store().snapshot.get_metadata().index {
+            return;
+        }
         let (mut snapshot, hard, end) = (self.clients.snapshot(), self.core.raft.hard_state(), self.clients.end());
         snapshot.mut_metadata().term = self.core.raft.raft_log.term(end).expect("the last applied entry");
         snapshot.mut_metadata().set_conf_state(members::in_force(&self.core));
@@ -259,13 +304,15 @@ impl Node {
         out.extend([Journal::sync(), event("saved", &store.snapshot), json!({"type": "cleaned", "start": end})]);
     }
 
-    /// Replaces the state machine by the leader's snapshot.
-    fn install(&mut self, snapshot: &Snapshot, out: &mut Outputs) {
-        out.push(event("installed", snapshot));
-        self.unapplied.clear();
-        self.clients.restore(snapshot, out);
-        members::tell(&self.core, out);
-        self.core.advance_apply_to(self.clients.end());
+    /// Replaces the state machine by the leader's snapshots that are synced with the `Ready` of this number.
+    fn install(&mut self, number: u64, out: &mut Outputs) {
+        while let Some(first) = self.installing.first_entry().filter(|first| *first.key() <= number) {
+            let snapshot = first.remove();
+            out.push(event("installed", &snapshot));
+            self.clients.restore(&snapshot, out);
+            members::tell(&self.core, out);
+            self.core.advance_apply_to(self.clients.end());
+        }
     }
 
     /// Hands leadership to the voter that has most of the log.

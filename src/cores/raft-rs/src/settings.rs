@@ -15,33 +15,45 @@ pub fn hello() -> Value {
                    "kill", "power", "torn", "lost_sectors", "lost_entries", "slow_sync", "failed_sync", "kill_in_recovery", "resign"],
         "features": ["entries", "labels", "settings", "promises", "limits", "snapshots", "background_syncs", "resets",
                      "members", "members_when_applied", "joint_changes", "joins", "cures"],
-        "cures": {"reporting": ["sync_new_term"]},
+        "cures": {"reporting": ["sync_new_term", "drop_repeated_reads", "pre_vote_when_outdated", "campaign_after_sync",
+                                "step_down_on_removal", "withdraw_snapshot_request", "drop_old_snapshot", "drop_shifted_batch"]},
         "settings": {"pre_vote": flag, "check_quorum": flag, "skip_bcast_commit": flag, "batch_append": flag,
-                     "message_bytes": [16, 1 << 20], "apply_bytes": [16, 1 << 20], "inflight_messages": [1, 32],
+                     "message_bytes": [0, 1 << 20], "apply_bytes": [0, 1 << 20], "inflight_messages": [1, 32],
                      "async_storage": flag, "evict_entries": flag, "resize_windows": flag, "auto_leave": flag,
-                     "entries_kept": [0, 100], "change_ticks": [1, 12]},
+                     "entries_kept": [0, 100], "change_ticks": [1, 12], "fetch_ticks": [1, 8],
+                     "background_installs": flag, "late_ready": flag, "stray_calls": flag, "request_snapshots": flag},
         "limits": {"appends_in_flight": "inflight_messages"},
         "promises": {"prompt_handover": [], "datagram_reads": [], "confirmed_reads": [], "caught_up_successor": [], "handover_gives_up": [],
-                     "adopts_epochs": [], "applies_before_campaign": [], "harmless_removal": ["check_quorum"],
+                     "adopts_epochs": [], "prompt_reads": [], "applies_before_campaign": [], "harmless_removal": ["check_quorum"],
                      "harmless_isolation": ["pre_vote", "check_quorum"], "leader_steps_down": ["check_quorum"]},
     })
 }
 
-/// The `settings` of `start`. The private ones are options of raft-rs.
+/// The `settings` of `start`. The first ones are options of raft-rs.
 #[derive(Clone, Copy, Default, Deserialize)]
 #[serde(default)]
 pub struct Settings {
-    pre_vote: bool,
-    check_quorum: bool,
+    pub pre_vote: bool,
+    pub check_quorum: bool,
     skip_bcast_commit: bool,
-    batch_append: bool,
+    pub batch_append: bool,
     message_bytes: Option<u64>,
     apply_bytes: Option<u64>,
     inflight_messages: Option<usize>,
     /// The node goes on during a sync of entries.
     pub async_storage: bool,
-    /// Applied entries leave the cache, and a leader that needs them gets them at its next tick.
+    /// With `async_storage`, it also goes on during the sync of a leader's snapshot.
+    pub background_installs: bool,
+    /// The node sometimes takes a further input before its next `Ready`.
+    pub late_ready: bool,
+    /// Applied entries leave the cache, and a leader that needs them gets them later.
     pub evict_entries: bool,
+    /// Each such fetch takes up to so many ticks, so that fetches overtake each other.
+    pub fetch_ticks: usize,
+    /// Ticks make the calls of [`crate::calls`].
+    pub stray_calls: bool,
+    /// Followers ask for snapshots that they do not need.
+    pub request_snapshots: bool,
     /// Each tick gives each follower another window of appends, up to `inflight_messages`.
     pub resize_windows: bool,
     /// raft-rs leaves a joint configuration by itself. Otherwise the adapter proposes that.
@@ -60,11 +72,16 @@ pub struct Settings {
     pub sync_new_term: bool,
     pub drop_repeated_reads: bool,
     pub pre_vote_when_outdated: bool,
+    pub campaign_after_sync: bool,
+    pub step_down_on_removal: bool,
+    pub withdraw_snapshot_request: bool,
+    pub drop_old_snapshot: bool,
+    pub drop_shifted_batch: bool,
 }
 
 impl Settings {
     pub fn config(&self, id: u64) -> Config {
-        let max_size_per_msg = self.message_bytes.unwrap_or(1 << 20).max(1);
+        let max_size_per_msg = self.message_bytes.unwrap_or(1 << 20);
         Config {
             election_tick: TICKS_OF_ELECTION,
             heartbeat_tick: 2,

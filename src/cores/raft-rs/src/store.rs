@@ -1,6 +1,6 @@
 //! The `Storage` that raft-rs reads: the content of the journal, in memory.
 //!
-//! Like a store on a disk, it can answer that entries or a snapshot are not ready yet. The node's next tick provides them.
+//! Like a store on a disk, it can answer that entries or a snapshot are not ready yet. A later tick of the node provides them.
 
 use std::cell::{Cell, RefCell};
 
@@ -87,7 +87,7 @@ impl Storage for Store {
         Ok(self.entries[self.entries.len() - 1].index)
     }
 
-    /// A node ignores a snapshot in which it is no member.
+    /// raft-rs demands that the receiver is a member in the snapshot, and drops any other.
     fn snapshot(&self, index_min: u64, to: u64) -> Result<Snapshot> {
         let last = self.snapshot.get_metadata();
         let ConfState { voters, voters_outgoing, learners, .. } = last.get_conf_state();

@@ -20,13 +20,15 @@ pub struct Transport {
 
 impl Transport {
     pub fn send(&mut self, messages: Vec<Message>, out: &mut Outputs) {
+        let reopened = self.reopened.clone();
         for message in messages {
             if message.msg_type == MessageType::MsgSnapshot {
                 self.snapshots.insert(message.to, SnapshotStatus::Failure);
             }
             let mut label = label(&message);
             // kraftbed counts the appends in flight anew after one without `from`.
-            if message.msg_type == MessageType::MsgAppend && self.reopened.remove(&message.to) {
+            if message.msg_type == MessageType::MsgAppend && reopened.contains(&message.to) {
+                self.reopened.remove(&message.to);
                 label = json!({"type": "label", "kind": "append_request", "epoch": message.term, "end": label["end"]});
             }
             let bytes = encode(&message.write_to_bytes().expect("a message has bytes"));
