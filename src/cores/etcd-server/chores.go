@@ -19,9 +19,10 @@ func (s *store) startChores() {
 	var ctx context.Context
 	ctx, s.chores.stop = context.WithCancel(context.Background())
 	s.chores.running.Go(func() { s.repeat(ctx, "compact_every_ms", s.compact) })
-	s.chores.running.Go(func() { s.repeat(ctx, "defragment_every_ms", s.defragmentOrCure) })
+	s.chores.running.Go(func() { s.repeat(ctx, "defragment_every_ms", s.defragment) })
 }
 
+// Shutdown first ends the chores, because the documentation of Stop forbids later calls.
 func (s *store) Shutdown() {
 	s.chores.stop()
 	s.chores.running.Wait()
@@ -41,13 +42,13 @@ func (s *store) interval(setting string) time.Duration {
 	return time.Duration(1+rand.N(1+2*s.node.Number(setting, 1000))) * time.Millisecond
 }
 
-// wait returns false if the context ends or the server stops.
+// wait returns false if the context ends.
 func (s *store) wait(ctx context.Context, duration time.Duration) bool {
 	select {
 	case <-time.After(duration):
 	case <-ctx.Done():
 	}
-	return ctx.Err() == nil && !s.isStopping()
+	return ctx.Err() == nil
 }
 
 func (s *store) compact(ctx context.Context) error {
@@ -56,5 +57,10 @@ func (s *store) compact(ctx context.Context) error {
 		s.chores.compacted = revision
 		_, err = s.client.Compact(ctx, revision)
 	}
+	return err
+}
+
+func (s *store) defragment(ctx context.Context) error {
+	_, err := useDatabase(s, func() (any, error) { return nil, s.defragmentOrCure(ctx) })
 	return err
 }

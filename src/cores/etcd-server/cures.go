@@ -16,6 +16,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"go.uber.org/zap"
 
@@ -27,6 +28,7 @@ const (
 	discardEmptyMember   = "discard_empty_member"
 	discardFirstDB       = "discard_first_db"
 	defragmentDirectly   = "defragment_directly"
+	refuseAfterRemoval   = "refuse_after_removal"
 	syncReopenedDB       = "sync_reopened_db"
 	syncReopenedWAL      = "sync_reopened_wal"
 	syncNewFolders       = "sync_new_folders"
@@ -41,6 +43,7 @@ var cures = map[string]struct{ finding, would string }{
 	discardEmptyMember:   {"first_start_leaves_no_members", "start from a WAL without members"},
 	discardFirstDB:       {"first_start_tears_database", "open a database whose first write is torn"},
 	defragmentDirectly:   {"embedded_defragment_panics", "panic in Defragment"},
+	refuseAfterRemoval:   {"removed_member_panics", "use its database after its removal has closed it"},
 	syncReopenedDB:       {"reopened_database_not_synced", "reuse pages that the database on its disk still needs"},
 	syncReopenedWAL:      {"reopened_wal_not_synced", "rely on records of its WAL that are not durable"},
 	syncNewFolders:       {"new_folders_not_synced", "write to a WAL whose path is not durable"},
@@ -50,8 +53,8 @@ var cures = map[string]struct{ finding, would string }{
 }
 
 func cureSetting(cure string) kit.Setting {
-	// Without these, about every second run would end in their findings.
-	if cure == defragmentDirectly || cure == syncNewFolders {
+	// Without these, about every second run that can meet their findings would end there.
+	if cure == defragmentDirectly || cure == refuseAfterRemoval || cure == syncNewFolders {
 		return kit.On()
 	}
 	return kit.Off()
@@ -230,6 +233,28 @@ func number(record any, name string) uint64 {
 		return field.Uint()
 	}
 	return 0
+}
+
+// useDatabase makes a call that reads the database on its own goroutine.
+func useDatabase[Result any](s *store, call func() (Result, error)) (none Result, err error) {
+	if s.node.IsOn(refuseAfterRemoval) && s.isStopping() {
+		report(s.node, refuseAfterRemoval)
+		return none, kit.ErrRefused
+	}
+	s.databaseUsers++
+	defer func() { s.databaseUsers-- }()
+	return call()
+}
+
+// keepDatabaseForItsUsers is attached to the server, which closes its database only after such functions have returned.
+func (s *store) keepDatabaseForItsUsers() {
+	<-s.etcd.Server.StoppingNotify()
+	if s.node.IsOn(refuseAfterRemoval) && s.databaseUsers > 0 {
+		report(s.node, refuseAfterRemoval)
+		for s.databaseUsers > 0 {
+			time.Sleep(10 * time.Millisecond)
+		}
+	}
 }
 
 // defragmentOrCure repeats the work without the client if that one panics, which it does before any change.

@@ -38,6 +38,8 @@ type store struct {
 	etcd   *embed.Etcd
 	client *clientv3.Client
 	chores chores
+
+	databaseUsers int // Calls of useDatabase that have not returned.
 }
 
 const dataFolder = "/data"
@@ -69,6 +71,7 @@ func start(node *kit.Node) (*store, error) {
 	case <-etcd.Server.ReadyNotify():
 	}
 	s := &store{node: node, etcd: etcd, client: v3client.New(etcd.Server)}
+	etcd.Server.GoAttach(s.keepDatabaseForItsUsers)
 	s.startChores()
 	return s, nil
 }
@@ -81,7 +84,7 @@ func (s *store) Put(ctx context.Context, key string, value []byte) error {
 }
 
 func (s *store) Get(ctx context.Context, key string) ([]byte, error) {
-	response, err := s.client.Get(ctx, key)
+	response, err := s.read(ctx, key)
 	if err != nil {
 		return nil, err
 	}
@@ -104,6 +107,10 @@ func (s *store) CompareAndSet(ctx context.Context, key string, from, value []byt
 func (s *store) Delete(ctx context.Context, key string) error {
 	_, err := s.client.Delete(ctx, key)
 	return err
+}
+
+func (s *store) read(ctx context.Context, key string, options ...clientv3.OpOption) (*clientv3.GetResponse, error) {
+	return useDatabase(s, func() (*clientv3.GetResponse, error) { return s.client.Get(ctx, key, options...) })
 }
 
 func valueOf(found []*mvccpb.KeyValue) []byte {

@@ -13,7 +13,7 @@ import (
 )
 
 func (s *store) GetLocal(ctx context.Context, key string) ([]byte, error) {
-	response, err := s.readLocally(ctx, key)
+	response, err := s.read(ctx, key, clientv3.WithSerializable())
 	if err != nil {
 		return nil, err
 	}
@@ -21,7 +21,7 @@ func (s *store) GetLocal(ctx context.Context, key string) ([]byte, error) {
 }
 
 // Watch begins at an older revision. Now and then it pauses and resumes, as a client does that has lost its connection.
-// It ends if its next revision is compacted.
+// It ends if its next revision is compacted, or its server has stopped.
 func (s *store) Watch(ctx context.Context) (iter.Seq[kit.Write], error) {
 	present, err := s.revision(ctx)
 	if err != nil {
@@ -29,7 +29,7 @@ func (s *store) Watch(ctx context.Context) (iter.Seq[kit.Write], error) {
 	}
 	next := max(1, present+1-rand.Int64N(2+int64(s.node.Number("kept_revisions", 10))))
 	return func(yield func(kit.Write) bool) {
-		for s.watchForAWhile(ctx, &next, yield) && s.wait(ctx, rand.N(s.node.ElectionTimeout()/2)) {
+		for s.watchForAWhile(ctx, &next, yield) && s.wait(ctx, rand.N(s.node.ElectionTimeout()/2)) && !s.isStopping() {
 			s.node.Logf("the watch resumes at revision %d", next)
 		}
 	}, nil
@@ -53,16 +53,9 @@ func (s *store) watchForAWhile(ctx context.Context, next *int64, yield func(kit.
 }
 
 func (s *store) revision(ctx context.Context) (int64, error) {
-	response, err := s.readLocally(ctx, "any key")
+	response, err := s.read(ctx, "any key", clientv3.WithSerializable())
 	if err != nil {
 		return 0, err
 	}
 	return response.Header.Revision, nil
-}
-
-func (s *store) readLocally(ctx context.Context, key string) (*clientv3.GetResponse, error) {
-	if s.isStopping() {
-		return nil, kit.ErrRefused
-	}
-	return s.client.Get(ctx, key, clientv3.WithSerializable())
 }
