@@ -35,13 +35,13 @@ fn nightly_a_checkout_fails_if_it_shows_a_finding_far_more_often_than_its_releas
         return;
     }
     let list = lists().into_iter().find(|list| list.name == "regression/hashicorp_lookalikes").expect("the list");
-    let checkout = Injector::new(&list).edited("frequent", &["a heartbeat stores the old term after its own"]);
-    let (core, folder) = (format!("hashicorp:{}", checkout.display()), folder("more frequent"));
-    let sweep = ["sweep", "dense_losses", "--seeds", "300", "--core", &core, "--junit", "j.xml"];
-    let risen = "the known finding heartbeat_races_main_loop has become more frequent";
+    let checkout = Injector::new(&list).edited("frequent", &["BootstrapCluster stores no entry"]);
+    let (core, folder) = (format!("hashicorp:{} +live_bootstrap=false", checkout.display()), folder("more frequent"));
+    let sweep = ["sweep", "hashicorp_replay", "--seeds", "40", "--core", &core, "--junit", "j.xml"];
+    let risen = "the known finding torn_bootstrap_leaves_no_voters has become more frequent";
     for command in [&sweep[..], &["merge", "sim-results", "-o", "joined", "--junit", "j.xml"]] {
         let (code, told) = call(&folder, command);
-        assert!(code == 1 && told.contains(risen) && told.contains("300 passed"), "{told}");
+        assert!(code == 1 && told.contains(risen) && told.contains("40 passed"), "{told}");
         assert!(std::fs::read_to_string(folder.join("j.xml")).expect("the report").contains(risen));
     }
 }

@@ -147,6 +147,9 @@ fn hashicorp_has_its_findings_with_and_without_the_simulator() {
         meets("hashicorp", "replay_skips_voters"),
         meets("hashicorp", "long_replay_blocks_start"),
         meets("hashicorp", "failed_write_changes_voters"),
+        meets("hashicorp", "torn_bootstrap_leaves_no_voters"),
+        meets("hashicorp", "own_snapshot_overtaken"),
+        meets("hashicorp", "transfer_trusts_next_index"),
         meets("hashicorp:1.7.3", "torn_vote_skips_log_check"),
     ]);
     let defects = Path::new(env!("CARGO_MANIFEST_DIR")).join("src/cores/hashicorp/defects");

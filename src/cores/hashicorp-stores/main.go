@@ -16,9 +16,6 @@ func main() {
 	core.Features = append(core.Features, kit.Linux)
 	core.Packages = append(core.Packages, "github.com/hashicorp/raft-wal")
 	core.Settings[walSetting], core.Settings[segmentSetting] = kit.Switch(), kit.Range(1<<10, 1<<20)
-	for _, cure := range storeCures {
-		core.Settings[cure] = kit.Off()
-	}
 	kit.Main(core, func(node *kit.Node) *limited { return &limited{server: start(node)} })
 }
 

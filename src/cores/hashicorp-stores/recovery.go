@@ -30,9 +30,8 @@ func openStore(node *kit.Node, logger hclog.Logger) *store {
 	var err error
 	s.snapshotFiles, err = raft.NewFileSnapshotStoreWithLogger(".", snapshotsKept, logger)
 	check(err)
-	// No store syncs the name of its own folder, and a kill may have come between a rename and its sync.
+	// The root is the application's, which must make the names of the stores' folders durable.
 	node.File(".").Sync()
-	node.File(snapshotFolder).Sync()
 	if _, err := os.Stat(logFolder); err == nil {
 		s.open(logFolder)
 		s.apply(s.readLog())
@@ -42,8 +41,8 @@ func openStore(node *kit.Node, logger hclog.Logger) *store {
 	return s
 }
 
-// create renames a complete folder. After a crash between the two writes of BootstrapCluster, the library would
-// refuse to bootstrap again. A node that is to join gets no servers, and may have its folder already.
+// create renames a complete folder, because bbolt's README says that a power loss can corrupt a database during its
+// creation. So no bootstrap is torn here. A node that is to join gets no servers, and may have its folder already.
 func (s *store) create(config *raft.Config, transport raft.Transport, first raft.Configuration) {
 	if s.backend != nil {
 		return
@@ -69,7 +68,7 @@ func (s *store) open(folder string) {
 	if s.node.IsOn(walSetting) {
 		s.database = s.node.File(path.Join(folder, metadb.FileName))
 		s.backend, err = wal.Open(folder, wal.WithLogger(s.logger), wal.WithSegmentSize(s.node.Number(segmentSetting, 0)),
-			wal.WithSegmentFiler(segments{segment.NewFiler(folder, fs.New()), s.node}))
+			wal.WithSegmentFiler(segments{segment.NewFiler(folder, fs.New()), s, s.backend != nil}))
 	} else {
 		s.database = s.node.File(path.Join(folder, "raft.db"))
 		s.backend, err = boltdb.New(boltdb.Options{Path: s.database.Name(), MsgpackUseNewTimeFormat: true})
@@ -101,6 +100,7 @@ func (s *store) readSnapshots() {
 	all, err := s.snapshotFiles.List()
 	check(err)
 	for i, listed := range all {
+		s.syncFoundSnapshot(listed.ID)
 		if meta, state, err := s.snapshotFiles.Open(listed.ID); err == nil {
 			found := snapshot{Meta: *meta}
 			check(binary.Read(state, binary.BigEndian, &found.State))

@@ -5,7 +5,6 @@ package main
 import (
 	"errors"
 	"fmt"
-	"math/rand/v2"
 	"slices"
 	"time"
 
@@ -16,6 +15,7 @@ import (
 const transferAttempts = 3
 
 func (s *server) Append(value []byte) (uint64, error) {
+	s.mayCallSoon()
 	if s.node.IsOn("notify_channel") && !s.isNotifiedLeader {
 		return 0, fmt.Errorf("%w: NotifyCh has announced no leadership", kit.ErrRefused)
 	}
@@ -32,6 +32,7 @@ func (s *server) Append(value []byte) (uint64, error) {
 // AwaitRead needs one barrier in each term, after which the state machine has all entries of earlier leaders.
 // Later reads only verify that the node still leads.
 func (s *server) AwaitRead() error {
+	s.mayCallSoon()
 	term := s.raft.CurrentTerm()
 	if s.barrierTerm != term || s.node.IsOn(barrierReads) {
 		err := await(s.raft.Barrier(s.node.RequestTimeout()))
@@ -40,7 +41,7 @@ func (s *server) AwaitRead() error {
 		}
 		return err
 	}
-	err := s.verifyLeader()
+	err := s.verifyLeader(term)
 	if err == nil && s.raft.CurrentTerm() != term {
 		return raft.ErrLeadershipLost
 	}
@@ -48,16 +49,16 @@ func (s *server) AwaitRead() error {
 }
 
 func (s *server) Resign() {
-	for range transferAttempts {
-		if s.raft.State() != raft.Leader || s.transfers() {
-			return
-		}
+	hasTransferred := s.firstTransfer()
+	for attempts := 1; !hasTransferred && attempts < transferAttempts && s.raft.State() == raft.Leader; attempts++ {
+		// A named voter may be down, so after a failure the library chooses.
+		hasTransferred = s.transfers(s.raft.LeadershipTransfer)
 	}
 }
 
 // Shutdown lets a leader wait for its successor, which may need this node's vote.
 func (s *server) Shutdown() {
-	if s.raft.State() == raft.Leader && s.transfers() {
+	if s.raft.State() == raft.Leader && s.firstTransfer() {
 		timeout := s.node.ElectionTimeout()
 		for begin := time.Now(); s.shown.Leader == kit.None && time.Since(begin) < timeout; {
 			time.Sleep(timeout / 50)
@@ -67,24 +68,25 @@ func (s *server) Shutdown() {
 	check(s.raft.Shutdown().Error())
 }
 
+// firstTransfer may name any node. If that is no other voter, the library must refuse, and then chooses itself.
+func (s *server) firstTransfer() bool {
+	if !s.node.IsOn("named_successor") {
+		return s.transfers(s.raft.LeadershipTransfer)
+	}
+	named := s.anyNode()
+	canLead := named != s.node.ID && slices.Contains(s.voters(), named)
+	return s.transfers(func() raft.Future { return s.raft.LeadershipTransferToServer(idOf(named), addressOf(named)) }) ||
+		!canLead && s.transfers(s.raft.LeadershipTransfer)
+}
+
 // transfers returns whether a transfer of leadership has succeeded.
-func (s *server) transfers() bool {
+func (s *server) transfers(begin func() raft.Future) bool {
 	s.unfinishedTransfers++
-	if s.beginTransfer().Error() != nil {
+	if begin().Error() != nil {
 		return false
 	}
 	s.unfinishedTransfers--
 	return true
-}
-
-func (s *server) beginTransfer() raft.Future {
-	others := slices.DeleteFunc(s.voters(), func(voter int) bool { return voter == s.node.ID })
-	// The named voter may be down, so after a failure the library chooses.
-	if !s.node.IsOn("named_successor") || len(others) == 0 || s.unfinishedTransfers > 1 {
-		return s.raft.LeadershipTransfer()
-	}
-	successor := others[rand.N(len(others))]
-	return s.raft.LeadershipTransferToServer(idOf(successor), addressOf(successor))
 }
 
 // await marks the errors that the library returns before it has written an entry.

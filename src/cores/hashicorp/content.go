@@ -18,6 +18,7 @@ type content struct {
 	node       *kit.Node
 	syncTime   time.Duration // Of the last transaction.
 	syncsBegun []time.Time   // Of the transactions that are not yet durable.
+	reported   []cure
 
 	values      values
 	wholeVote   kit.Vote // The last vote of which both writes are durable.

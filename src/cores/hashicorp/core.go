@@ -26,7 +26,7 @@ func declare(name string) kit.Core {
 	settings := map[string]kit.Setting{
 		"pre_vote":         kit.Switch(),
 		"batch_apply":      kit.Switch(),
-		"append_entries":   kit.Range(1, 64),
+		"append_entries":   kit.Range(1, 1024),
 		"rpcs_in_flight":   kit.Range(1, 8),
 		"trailing_logs":    kit.Range(0, 255),
 		"short_lease":      kit.Switch(),
@@ -34,6 +34,8 @@ func declare(name string) kit.Core {
 		"notify_channel":   kit.Switch(),
 		"named_successor":  kit.Switch(),
 		"address_provider": kit.Switch(),
+		extraCallsSetting:  kit.Switch(),
+		barrierReads:       kit.Off(),
 
 		"log_cache":              kit.Switch(),
 		"cached_entries":         kit.Range(1, 512),
@@ -43,11 +45,8 @@ func declare(name string) kit.Core {
 		"user_snapshots":         kit.Switch(),
 		"snapshot_delay_percent": kit.Range(0, 127), // Of the election timeout, at most.
 	}
-	for _, cure := range cures {
-		settings[cure] = kit.Off()
-	}
-	for _, cure := range defaultCures {
-		settings[cure] = kit.On()
+	for _, name := range cureNames {
+		settings[name] = kit.Off()
 	}
 	return kit.Core{
 		Name:           name,
@@ -57,11 +56,10 @@ func declare(name string) kit.Core {
 		Features:       []kit.Feature{kit.Entries, kit.Labels, kit.Snapshots, kit.InitialState, kit.SeparateVoteWrites},
 		HasObservers:   true,
 		Settings:       settings,
-		ReportingCures: append([]string{clearOldCandidate}, defaultCures...),
+		ReportingCures: cureNames,
 		Promises: map[string][]string{
 			"prompt_handover": {}, "leader_steps_down": {}, "datagram_reads": {}, "harmless_isolation": {"pre_vote"},
-			// Not caught_up_successor: a transfer trusts nextIndex, which the follower may not have confirmed.
-			"proved_commits": {}, "harmless_removal": {},
+			"caught_up_successor": {}, "proved_commits": {}, "harmless_removal": {}, "prompt_reads": {},
 		},
 	}
 }

@@ -7,16 +7,21 @@ import (
 	"net"
 	"runtime"
 	"slices"
+	"time"
 
 	"github.com/hashicorp/raft"
 )
 
 type pipeline struct {
 	raft.AppendPipeline
-	server        *server
-	peer          raft.ServerID
-	unconfirmed   []*raft.AppendEntriesResponse // The transport fills them in.
-	hasReadFailed bool
+	server *server
+	peer   raft.ServerID
+	open   []pipelinedCall // From the first one without a success on.
+}
+
+type pipelinedCall struct {
+	call
+	response *raft.AppendEntriesResponse // The transport fills it in.
 }
 
 func (t *transport) AppendEntriesPipeline(id raft.ServerID, to raft.ServerAddress) (raft.AppendPipeline, error) {
@@ -25,7 +30,8 @@ func (t *transport) AppendEntriesPipeline(id raft.ServerID, to raft.ServerAddres
 		return nil, err
 	}
 	p := &pipeline{AppendPipeline: inner, server: t.server, peer: id}
-	if t.server.node.IsOn(endFailedPipeline) || t.server.node.IsOn(dropUnansweredAppend) {
+	t.server.pipelines = append(t.server.pipelines, p)
+	if t.server.node.IsOn(dropUnansweredAppend.name) {
 		(*field[net.Conn](inner, "conn", "conn")).(*dialed).pipeline = p
 	}
 	return p, nil
@@ -34,24 +40,46 @@ func (t *transport) AppendEntriesPipeline(id raft.ServerID, to raft.ServerAddres
 func (p *pipeline) AppendEntries(
 	request *raft.AppendEntriesRequest, response *raft.AppendEntriesResponse,
 ) (raft.AppendFuture, error) {
-	p.unconfirmed = slices.DeleteFunc(p.unconfirmed, func(r *raft.AppendEntriesResponse) bool { return r.Success })
-	isRefused := len(p.unconfirmed) > 0 && p.unconfirmed[0].Term > 0
-	if (isRefused || p.hasReadFailed) && p.server.node.IsOn(endFailedPipeline) {
+	s := p.server
+	if p.isJammed() && s.store.cures(endFailedPipeline, "block for ever in its pipeline to node %s", p.peer) {
 		return nil, raft.ErrPipelineShutdown
 	}
-	if p.server.isSilenced() {
+	if s.isSilenced() {
 		return nil, errDiskHangs
 	}
-	p.unconfirmed = append(p.unconfirmed, response)
-	p.server.noteCall(p.peer, &response.Success)
+	p.open = append(p.open, pipelinedCall{s.beginAppend(p.peer, request), response})
 	return p.AppendPipeline.AppendEntries(request, response)
 }
 
+func (p *pipeline) Close() error {
+	err := p.AppendPipeline.Close()
+	p.collectAnswers()
+	p.server.pipelines = slices.DeleteFunc(p.server.pipelines, func(other *pipeline) bool { return other == p })
+	return err
+}
+
+func (p *pipeline) collectAnswers() {
+	for ; len(p.open) > 0 && p.open[0].response.Success; p.open = p.open[1:] {
+		p.server.noteAnswer(p.open[0].call, time.Time{})
+	}
+}
+
+// isJammed says whether the appends behind a refused one fill the transport: its two channels, and the goroutine
+// between them. The library reads no further response after a refusal.
+func (p *pipeline) isJammed() bool {
+	p.collectAnswers()
+	room := 2*cap(p.Consumer()) + 1
+	return len(p.open) > room && p.open[0].response.Term > 0
+}
+
 // onReadError may end the transport's goroutine before it hands the library an empty response. The library's next
-// append then finds the pipeline closed.
+// append then finds the pipeline closed. While a majority answers, the false contact hardly moves the lease.
 func (p *pipeline) onReadError() {
-	p.hasReadFailed = true
-	if p.server.node.IsOn(dropUnansweredAppend) {
+	s := p.server
+	voters := s.voters()
+	isRecent := func(a answer) bool { return time.Since(a.contact) < s.node.ElectionTimeout()*3/4 }
+	if s.raft.State() == raft.Leader && slices.Contains(voters, nodeOf(p.peer)) && !s.hasMajority(voters, isRecent) &&
+		s.store.cures(dropUnansweredAppend, "renew its lease with a failed append to node %s", p.peer) {
 		check(p.Close())
 		runtime.Goexit()
 	}

@@ -8,6 +8,7 @@ import (
 	"log"
 	"math/rand/v2"
 	"reflect"
+	"sync"
 	"time"
 
 	"github.com/hashicorp/go-hclog"
@@ -20,10 +21,12 @@ type server struct {
 	raft  *raft.Raft
 	store *store
 	log   *logStore
+	loop  mainLoop
 
 	stopping         context.Context
 	stop             context.CancelFunc
 	isNotifiedLeader bool // The last value from NotifyCh.
+	reloading        sync.Mutex
 
 	shown       kit.View
 	ledTerm     uint64 // The last term that this node has led.
@@ -31,8 +34,11 @@ type server struct {
 
 	unfinishedTransfers int           // They have failed, or not returned.
 	transferFrom        raft.ServerID // The last leader that has asked this node to take over.
-	overtakenTerm       uint64        // Of the last candidacy that a heartbeat of a later term has ended.
-	calls               []call        // Only with a cure of VerifyLeader.
+
+	moment    moment
+	answers   map[int]answer
+	pipelines []*pipeline
+	changed   signal // By an answer, or by a change of role.
 }
 
 // entryBytes converts the scenario's distance between snapshots, because the library counts entries.
@@ -42,12 +48,14 @@ const never = 365 * 24 * time.Hour
 
 func start(node *kit.Node) *server {
 	config := configOf(node)
-	s := &server{node: node, store: openStore(node, config.Logger)}
+	s := &server{node: node, store: openStore(node, config.Logger), answers: map[int]answer{}}
+	s.loop.requests = make(chan raft.RPC, 1)
 	s.stopping, s.stop = context.WithCancel(context.Background())
 	transport := newTransport(s, config.Logger)
 	if s.store.values.Term == 0 && !node.IsOn(liveBootstrapSetting) {
 		s.store.create(config, transport, firstConfiguration(node))
 	}
+	s.store.finishTornBootstrap(firstConfiguration(node))
 	s.log = &logStore{server: s}
 	s.log.open()
 	if config.NoSnapshotRestoreOnStart && len(s.store.snapshots) > 0 {
@@ -57,6 +65,7 @@ func start(node *kit.Node) *server {
 	var err error
 	s.raft, err = raft.NewRaft(config, newMachine(node), s.log, s.store, snapshots{s}, transport)
 	check(err)
+	s.followMainLoop()
 	s.takeReplayedVoters()
 	if node.IsOn(liveBootstrapSetting) {
 		// Every node tries at every start, and relies on the library's refusal.
@@ -68,6 +77,8 @@ func start(node *kit.Node) *server {
 	// A filter runs within each change of role or leader, so no such change is missed.
 	s.raft.RegisterObserver(raft.NewObserver(nil, false, func(observed *raft.Observation) bool {
 		s.forgetOldTransfer(observed)
+		s.changed.wakeAll()
+		s.mayCallSoon()
 		node.ShowView()
 		return false
 	}))
@@ -143,7 +154,7 @@ func (s *server) View() kit.View {
 		view.Role, view.Leader = kit.Candidate, kit.None
 	case state == raft.Candidate:
 		view.Role = kit.Prospective
-	case view.Term == s.ledTerm:
+	case view.Term == s.ledTerm && view.Term > 0:
 		view.Role = kit.Resigned
 	}
 	s.shown = view

@@ -18,8 +18,6 @@ type store struct {
 	staged  transaction // It is written with the next entries.
 }
 
-const bootstrapTerm = 1
-
 func openStore(node *kit.Node, _ hclog.Logger) *store {
 	journal, records := node.OpenJournal("journal")
 	s := &store{content: content{node: node, logs: map[uint64]raft.Log{}}, journal: journal}
@@ -89,12 +87,11 @@ func (l *logStore) GetCommitIndex() (uint64, error) {
 func (s *store) replayableIndex(committed uint64) uint64 {
 	const queuedBatchesMax = 128
 	room := queuedBatchesMax * s.node.Number("append_entries", 1)
-	for index := s.newestSnapshot().Index + 1; index <= committed && s.node.IsOn(limitReplay); index++ {
+	for index := s.newestSnapshot().Index + 1; index <= committed; index++ {
 		if s.logs[index].Type != raft.LogNoop {
 			room--
 		}
-		if room < 0 {
-			s.reportCure(limitReplay, "long_replay_blocks_start", "would never return from NewRaft")
+		if room < 0 && s.cures(limitReplay, "never return from NewRaft") {
 			return index - 1
 		}
 	}
@@ -118,11 +115,6 @@ func (s *store) SetUint64(key []byte, value uint64) error {
 	switch string(key) {
 	case termKey:
 		changed.Term = value
-		// After a crash between the two writes of BootstrapCluster, the library would refuse to bootstrap again.
-		if value == bootstrapTerm && s.end() == 0 {
-			s.staged.Values = &changed
-			return nil
-		}
 	case voteTermKey:
 		changed.VoteTerm, changed.Candidate = value, s.candidateOfHalfVote(value)
 	default:

@@ -46,7 +46,14 @@ func (s *server) takeSnapshots(interval time.Duration, threshold uint64) {
 // shortenTimeouts ends the long timeouts of a start, at the time when the usual one would expire.
 func (s *server) shortenTimeouts(usual time.Duration) {
 	time.Sleep(usual + rand.N(usual))
+	check(s.reload(func(c *raft.ReloadableConfig) { c.HeartbeatTimeout, c.ElectionTimeout = usual, usual }))
+}
+
+// reload takes the lock that the documentation of ReloadableConfig demands.
+func (s *server) reload(change func(*raft.ReloadableConfig)) error {
+	s.reloading.Lock()
+	defer s.reloading.Unlock()
 	config := s.raft.ReloadableConfig()
-	config.HeartbeatTimeout, config.ElectionTimeout = usual, usual
-	check(s.raft.ReloadConfig(config))
+	change(&config)
+	return s.raft.ReloadConfig(config)
 }

@@ -15,8 +15,7 @@ import (
 // A transport shows each request to the cures before the library gets it. Without a cure it changes nothing.
 type transport struct {
 	*raft.NetworkTransport
-	server   *server
-	requests chan raft.RPC
+	server *server
 }
 
 const pooledConnsMax = 3
@@ -34,37 +33,68 @@ func newTransport(s *server, logger hclog.Logger) *transport {
 		config.ServerAddressProvider = addressProvider{}
 	}
 	network := raft.NewNetworkTransportWithConfig(config)
-	t := &transport{network, s, make(chan raft.RPC)}
+	t := &transport{network, s}
 	go func() {
 		for rpc := range network.Consumer() {
-			if !s.intercepts(rpc) {
-				t.requests <- rpc
+			if !s.skipsOlderSnapshot(rpc) {
+				s.loop.offer(rpc)
 			}
 		}
 	}()
 	return t
 }
 
-func (t *transport) Consumer() <-chan raft.RPC { return t.requests }
+// beforeRequest runs on the library's main goroutine. The cures may change the request.
+func (s *server) beforeRequest(request any) {
+	switch request := request.(type) {
+	case *raft.AppendEntriesRequest:
+		// A lone voter asks for no vote. Refused as a leader, it campaigns in the term after its own.
+		s.stopUsingUpTerms(nodeOf(request.ID), request.Term+1)
+		if request.Term >= s.raft.CurrentTerm() {
+			s.limitCommitToRequest(request)
+			s.skipEntriesOfSnapshot(request)
+		}
+	case *raft.RequestVoteRequest:
+		s.beforeVote(&request.RPCHeader, request.Term, request.LastLogTerm, request.LastLogIndex)
+	case *raft.RequestPreVoteRequest:
+		s.beforeVote(&request.RPCHeader, request.Term, request.LastLogTerm, request.LastLogIndex)
+	case *raft.TimeoutNowRequest:
+		s.beforeTimeoutNow(request)
+	}
+}
+
+func (t *transport) Consumer() <-chan raft.RPC { return t.server.loop.requests }
 
 func (t *transport) SetHeartbeatHandler(fastPath func(raft.RPC)) {
-	t.NetworkTransport.SetHeartbeatHandler(func(rpc raft.RPC) {
-		if request := rpc.Command.(*raft.AppendEntriesRequest); t.server.queuesHeartbeat(request) {
-			t.requests <- rpc
-		} else {
-			t.server.noteFastHeartbeat(request)
-			fastPath(rpc)
-		}
-	})
+	t.NetworkTransport.SetHeartbeatHandler(func(rpc raft.RPC) { t.server.onHeartbeat(rpc, fastPath) })
+}
+
+func (t *transport) RequestPreVote(
+	id raft.ServerID, to raft.ServerAddress, request *raft.RequestPreVoteRequest, response *raft.RequestPreVoteResponse,
+) error {
+	err := t.NetworkTransport.RequestPreVote(id, to, request, response)
+	if response.Granted {
+		t.server.suspendElectionTimer()
+	}
+	t.server.withholdLatePreVote(request, response)
+	return err
 }
 
 func (t *transport) RequestVote(
 	id raft.ServerID, to raft.ServerAddress, request *raft.RequestVoteRequest, response *raft.RequestVoteResponse,
 ) error {
-	t.server.fitTimeoutToDisk()
-	err := t.server.retried(func() error { return t.NetworkTransport.RequestVote(id, to, request, response) })
-	response.Granted = response.Granted && !t.server.dropsVote(request)
+	err := t.requestVote(id, to, request, response)
+	t.server.withholdLateVote(request, response)
 	return err
+}
+
+func (t *transport) TimeoutNow(
+	id raft.ServerID, to raft.ServerAddress, request *raft.TimeoutNowRequest, response *raft.TimeoutNowResponse,
+) error {
+	if t.server.isTransferEarly(nodeOf(id)) {
+		return errNotCaughtUp
+	}
+	return t.NetworkTransport.TimeoutNow(id, to, request, response)
 }
 
 func (t *transport) AppendEntries(
@@ -73,11 +103,11 @@ func (t *transport) AppendEntries(
 	if t.server.isSilenced() {
 		return errDiskHangs
 	}
-	// The library uses the response again for its next call.
-	hasSucceeded := false
-	t.server.noteCall(id, &hasSucceeded)
+	begun := t.server.beginAppend(id, request)
 	err := t.NetworkTransport.AppendEntries(id, to, request, response)
-	hasSucceeded = err == nil && response.Success
+	if err == nil && response.Success {
+		t.server.noteAnswer(begun, time.Now())
+	}
 	return err
 }
 
@@ -85,8 +115,12 @@ func (t *transport) InstallSnapshot(
 	id raft.ServerID, to raft.ServerAddress,
 	request *raft.InstallSnapshotRequest, response *raft.InstallSnapshotResponse, data io.Reader,
 ) error {
-	t.server.noteCall(id, &response.Success)
-	return t.NetworkTransport.InstallSnapshot(id, to, request, response, data)
+	begun := call{nodeOf(id), request.Term, request.LastLogIndex, t.server.nextMoment()}
+	err := t.NetworkTransport.InstallSnapshot(id, to, request, response, data)
+	if err == nil && response.Success {
+		t.server.noteAnswer(begun, time.Now())
+	}
+	return err
 }
 
 type addressProvider struct{}

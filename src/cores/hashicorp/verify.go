@@ -1,47 +1,97 @@
-// The cures of VerifyLeader. The library still decides. They doubt its success only if it had enough responses, and
-// needed one of the wrong kind. A success without enough responses is another bug, and reaches the judge.
+// The followers' answers, and the cures of VerifyLeader. The library still decides. The cures doubt its success only
+// if it had enough responses, and needed one of the wrong kind. A success without enough responses is another bug, and
+// reaches the judge.
 
 package main
 
 import (
 	"reflect"
 	"slices"
+	"time"
 
 	"github.com/hashicorp/raft"
 )
 
-// A call is a request whose success the library counts for VerifyLeader.
+// A call is an append, a heartbeat or a snapshot for a follower.
 type call struct {
-	peer         int
-	hasSucceeded *bool
+	peer      int
+	term, end uint64
+	sent      moment
 }
 
-func (s *server) noteCall(peer raft.ServerID, hasSucceeded *bool) {
-	if s.node.IsOn(verifyWithVoters) || s.node.IsOn(verifyWithNewRequests) {
-		s.calls = append(s.calls, call{nodeOf(peer), hasSucceeded})
+// A moment orders the calls, answers and reads of one node.
+type moment uint64
+
+// An answer sums up the successful calls to one follower.
+type answer struct {
+	sent, came    moment // The latest of each.
+	term, matched uint64
+	contact       time.Time // Without the calls in pipelines.
+}
+
+func (s *server) nextMoment() moment {
+	s.moment++
+	return s.moment
+}
+
+func (s *server) beginAppend(peer raft.ServerID, request *raft.AppendEntriesRequest) call {
+	return call{nodeOf(peer), request.Term, request.PrevLogEntry + uint64(len(request.Entries)), s.nextMoment()}
+}
+
+func (s *server) noteAnswer(c call, contact time.Time) {
+	a := s.answers[c.peer]
+	a.sent, a.came = max(a.sent, c.sent), s.nextMoment()
+	if c.term > a.term || c.term == a.term && c.end > a.matched {
+		a.term, a.matched = c.term, c.end
+	}
+	if !contact.IsZero() {
+		a.contact = contact
+	}
+	s.answers[c.peer] = a
+	s.changed.wakeAll()
+}
+
+func (s *server) collectAnswers() {
+	for _, p := range s.pipelines {
+		p.collectAnswers()
 	}
 }
 
-// verifyLeader repeats a doubtful verification with a barrier.
-func (s *server) verifyLeader() error {
-	open := slices.DeleteFunc(slices.Clone(s.calls), func(c call) bool { return *c.hasSucceeded })
-	sent, voters, hadStalls := len(s.calls), s.voters(), s.node.HasStalls()
+// verifyLeader holds a doubtful success back, until a majority of the voters has answered later requests.
+func (s *server) verifyLeader(term uint64) error {
+	s.collectAnswers()
+	begin, voters, hadStalls := s.nextMoment(), s.voters(), s.node.HasStalls()
 	future := s.raft.VerifyLeader()
 	if err := await(future); err != nil || !hasQuorum(future) {
 		return err
 	}
-	for _, voters := range [][]int{voters, s.voters()} {
-		all, ofVoters := s.confirmations(slices.Concat(open, s.calls[sent:]), voters)
-		_, valid := s.confirmations(s.calls[sent:], voters)
-		majority := len(voters)/2 + 1
-		neededNonvoter := all >= majority && ofVoters < majority
-		// A stalled goroutine may count a response that has arrived before the read.
-		neededEarlier := (ofVoters >= majority || hadStalls) && valid < majority
-		if neededNonvoter && s.node.IsOn(verifyWithVoters) || neededEarlier && s.node.IsOn(verifyWithNewRequests) {
-			return await(s.raft.Barrier(0))
+	s.collectAnswers()
+	if !s.doubts(begin, voters, hadStalls) && !s.doubts(begin, s.voters(), hadStalls) {
+		return nil
+	}
+	for !s.hasMajority(s.voters(), func(a answer) bool { return a.sent > begin }) {
+		if s.raft.State() != raft.Leader || s.raft.CurrentTerm() != term {
+			return raft.ErrLeadershipLost
 		}
+		s.changed.wait()
 	}
 	return nil
+}
+
+func (s *server) doubts(begin moment, voters []int, hadStalls bool) bool {
+	if s.hasMajority(voters, func(a answer) bool { return a.sent > begin }) {
+		return false
+	}
+	hasCome, counted := func(a answer) bool { return a.came > begin }, 1
+	for _, a := range s.answers {
+		if hasCome(a) {
+			counted++
+		}
+	}
+	hasVoters := s.hasMajority(voters, hasCome)
+	// A stalled goroutine may count a response that has arrived before the read.
+	return !hasVoters && counted > len(voters)/2 && s.store.cures(verifyWithVoters, "confirm a read with a nonvoter") ||
+		(hasVoters || hadStalls) && s.store.cures(verifyWithNewRequests, "confirm a read with a request from before it")
 }
 
 // hasQuorum says whether the library has counted as many responses as it wanted.
@@ -51,18 +101,8 @@ func hasQuorum(verification raft.Future) bool {
 	return votes.CanInt() && wanted.CanInt() && wanted.Int() > 0 && votes.Int() >= wanted.Int()
 }
 
-// confirmations counts this node, and the peers with a successful call.
-func (s *server) confirmations(calls []call, voters []int) (all, ofVoters int) {
-	nodes := map[int]bool{s.node.ID: true}
-	for _, c := range calls {
-		if *c.hasSucceeded {
-			nodes[c.peer] = true
-		}
-	}
-	for _, voter := range voters {
-		if nodes[voter] {
-			ofVoters++
-		}
-	}
-	return len(nodes), ofVoters
+// hasMajority counts this node, and the voters with such an answer.
+func (s *server) hasMajority(voters []int, counts func(answer) bool) bool {
+	isMissing := func(voter int) bool { return voter != s.node.ID && !counts(s.answers[voter]) }
+	return len(slices.DeleteFunc(slices.Clone(voters), isMissing)) > len(voters)/2
 }

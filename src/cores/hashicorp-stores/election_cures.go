@@ -1,0 +1,1 @@
+../hashicorp/election_cures.go

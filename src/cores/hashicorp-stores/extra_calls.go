@@ -1,0 +1,1 @@
+../hashicorp/extra_calls.go

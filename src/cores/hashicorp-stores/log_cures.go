@@ -1,0 +1,1 @@
+../hashicorp/log_cures.go

@@ -1,0 +1,1 @@
+../hashicorp/main_loop.go

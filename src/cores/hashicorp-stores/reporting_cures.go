@@ -1,1 +1,0 @@
-../hashicorp/reporting_cures.go
