@@ -54,6 +54,8 @@ type slowLog struct {
 	node *node
 }
 
+func (s slowLog) StoreLog(log *raft.Log) error { return s.StoreLogs([]*raft.Log{log}) }
+
 func (s slowLog) StoreLogs(logs []*raft.Log) error {
 	if err := s.node.cluster.pass(event{kind: logWrite, from: s.node}); err != nil {
 		time.Sleep(10 * time.Millisecond)

@@ -3,6 +3,7 @@
 package defects
 
 import (
+	"io"
 	"slices"
 	"testing"
 	"time"
@@ -68,6 +69,40 @@ func TestOlderSnapshotInstalled(t *testing.T) {
 
 		if after := c.applied(); len(after) < len(before) {
 			cl.Fatalf("the state machine of c goes back from %q to %q, and stays there for %v", before, after, patience)
+		}
+	})
+}
+
+// takeSnapshot calls setLastSnapshot even if installSnapshot has stored a newer snapshot meanwhile. As a leader, the
+// node then finds no term for the entry at the newer snapshot, and sends that snapshot again and again.
+func TestOwnSnapshotOvertaken(t *testing.T) {
+	run(t, options{voters: 3, trailingLogs: 1}, func(cl *cluster, a, b, c *node) {
+		// InmemSnapshotStore would keep only the snapshot that was begun last.
+		files, err := raft.NewFileSnapshotStore(cl.TempDir(), 2, io.Discard)
+		cl.must(err)
+		c.snapshots = files
+		c.restart()
+		cl.elect(a)
+		a.commit("1")
+		time.Sleep(time.Second)
+		slowWrite := cl.hold(event{kind: snapshotWrite, from: c})
+		c.Snapshot()
+		slowWrite.await()
+		cl.lose(event{entries, a, c}, event{snapshot, a, c})
+		a.commit("2", "3", "4", "5")
+		cl.must(a.Snapshot().Error())
+		time.Sleep(time.Second)
+		cl.lose(event{entries, a, b})
+		a.commit("6")
+		slowWrite.release()
+		time.Sleep(time.Second)
+		cl.isolate(a)
+		cl.elect(c)
+		c.propose("7")
+
+		if !eventually(func() bool { return slices.Contains(b.applied(), "7") }) {
+			cl.Fatalf("two of three voters commit nothing for %v: c has sent %d snapshots, and b has applied %q",
+				patience, c.transport.snapshotsSent.Load(), b.applied())
 		}
 	})
 }

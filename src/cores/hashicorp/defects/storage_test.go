@@ -72,6 +72,27 @@ type undeletableLog struct{ raft.LogStore }
 
 func (undeletableLog) DeleteRange(_, _ uint64) error { return errors.New("the disk is full") }
 
+// BootstrapCluster stores the term before the configuration, and HasExistingState takes that term for a whole state.
+// A failed write leaves the same state as a crash between the two.
+func TestTornBootstrapLeavesNoVoters(t *testing.T) {
+	inBubble(t, func(t *testing.T) {
+		cl := &cluster{T: t}
+		a := cl.add("a", options{})
+		a.log = slowLog{a.log, a}
+		alone := raft.Configuration{Servers: []raft.Server{{ID: a.id, Address: a.address()}}}
+		cl.lose(event{kind: logWrite, from: a})
+		_ = raft.BootstrapCluster(a.config, a.log, a.store, a.snapshots, a.transport, alone)
+		cl.heal()
+		a.start()
+		defer cl.shutdown()
+		err := a.BootstrapCluster(alone).Error()
+
+		if !eventually(a.leads) {
+			cl.Fatalf("a does not lead in %v: it has the members %v, and the second bootstrap says: %v", patience, members(a), err)
+		}
+	})
+}
+
 // NewRaft looks for configurations only behind the entries that restoreFromCommittedLogs has replayed.
 func TestReplaySkipsVoters(t *testing.T) {
 	run(t, options{voters: 3}, func(cl *cluster, a, b, c *node) {
