@@ -20,6 +20,11 @@ pub trait Core: Sized + Send + Sync + 'static {
         Extensions::default()
     }
 
+    /// The switches of [`Hello::settings`] that call [`cures::report`](crate::cures::report). A sweep turns them on from the start.
+    fn reporting_cures() -> Vec<&'static str> {
+        Vec::new()
+    }
+
     /// Recovers the node and spawns its tasks. The other methods are called after it has returned.
     fn start(start: Start) -> impl Future<Output = Self> + Send;
 

@@ -9,7 +9,7 @@ use rand::SeedableRng;
 use rand::rngs::Xoshiro256PlusPlus;
 
 use crate::protocol::{self, Output};
-use crate::{Feature, Hello, blocked, facts, files, machine, network, tasks};
+use crate::{Feature, Hello, blocked, cures, facts, files, machine, network, tasks};
 
 pub struct Context {
     pub hello: Arc<Hello>,
@@ -19,6 +19,7 @@ pub struct Context {
     pub write_faults: files::WriteFaults,
     pub machine: machine::Machine,
     pub shown: facts::Shown,
+    pub cures: cures::Reports,
     pub stalls: Option<tasks::Stalls>,
     pub polls: blocked::Polls,
     pub is_logging: bool,
@@ -40,6 +41,7 @@ impl Context {
             write_faults: files::WriteFaults::default(),
             machine: machine::Machine::default(),
             shown: facts::Shown::default(),
+            cures: cures::Reports::default(),
             stalls: None,
             polls: blocked::Polls::default(),
             is_logging: false,

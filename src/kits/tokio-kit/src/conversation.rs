@@ -26,7 +26,7 @@ pub fn serve<C: Core>() -> io::Result<()> {
     log_lines::install();
     watchdog::install()?;
     let hello = Arc::new(C::hello());
-    let declaration = hello::declaration(&hello, &C::extensions());
+    let declaration = hello::declaration(&hello, &C::extensions(), &C::reporting_cures());
     let (main, turns) = mpsc::channel();
     Box::new(Conversation::new(stdout, main)).pass_on();
     for (mut conversation, input) in turns {

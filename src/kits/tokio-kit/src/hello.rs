@@ -141,7 +141,7 @@ pub enum Limit {
 }
 
 /// The fields of `hello_ok`. These features are no variants of [`Feature`], because adapters may match on all of them.
-pub(crate) fn declaration(hello: &Hello, extensions: &Extensions) -> Value {
+pub(crate) fn declaration(hello: &Hello, extensions: &Extensions, reporting_cures: &[&str]) -> Value {
     let has_limits = !extensions.limits.is_empty();
     let further = [
         ("blocked_tasks", true),
@@ -149,12 +149,16 @@ pub(crate) fn declaration(hello: &Hello, extensions: &Extensions) -> Value {
         ("directories", extensions.disk_errors),
         ("disk_errors", extensions.disk_errors),
         ("limits", has_limits),
+        ("cures", !reporting_cures.is_empty()),
     ];
     let further = further.into_iter().filter(|(_, is_declared)| *is_declared).map(|(name, _)| json!(name));
     let mut fields = json!(hello);
     fields["features"] = hello.features.iter().map(|feature| json!(feature)).chain(further).collect();
     if has_limits {
         fields["limits"] = json!(extensions.limits);
+    }
+    if !reporting_cures.is_empty() {
+        fields["cures"] = json!({ "reporting": reporting_cures });
     }
     fields
 }

@@ -13,8 +13,8 @@ use tokio::sync::SetOnce;
 use crate::context::{self, Context};
 use crate::protocol::{self, Input, Kind, Output, SparseFile};
 use crate::{
-    Core, Failure, Hello, Start, blocked, bytes, clock, crashes, files, machine, network, random, tasks, unsupported,
-    watchdog,
+    Core, Failure, Hello, Start, blocked, bytes, clock, crashes, cures, files, machine, network, random, tasks,
+    unsupported, watchdog,
 };
 
 pub struct Node<C> {
@@ -65,6 +65,7 @@ impl<C: Core> Node<C> {
             protocol::write(line, &next);
             line.push(b',');
         }
+        cures::write_reports(line);
         line.extend(b"\"outputs\":[");
         context::with(|context| line.append(&mut context.outputs));
         line.extend(b"]}");
