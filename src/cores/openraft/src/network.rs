@@ -113,8 +113,10 @@ pub struct Peer {
 
 impl Peer {
     async fn append(&self, request: AppendEntriesRequest<Types>, option: RPCOption) -> CallResult<append::Response> {
-        // A leader can tell its followers of a commit before it tells its storage.
-        self.network.store.lock().on_commit(request.leader_commit);
+        // A leader can tell its followers of its commit before it tells its storage. It also passes on what it has heard
+        // of earlier leaders' commits. These are no commits of its own, and a snapshot may still truncate them.
+        let own_commit = request.leader_commit.filter(|last| last.leader_id == request.vote.leader_id);
+        self.network.store.lock().on_commit(own_commit);
         Ok(append::from_wire(self.call(Request::Append(request), option).await?))
     }
 

@@ -32,9 +32,7 @@ pub fn hello() -> Hello {
     hello.faults.extend(["resign", "shutdown", "disk_full"]);
     hello.features.extend([Feature::Entries, Feature::Labels, Feature::Snapshots, Feature::Members]);
     hello.features.extend([Feature::JointChanges, Feature::InitialState]);
-    // Only the alpha resumes an epoch. But the feature also lets a leader learn of an earlier leader's commit, which
-    // later versions take even from an append that they refuse.
-    hello.features.push(Feature::ResumedLeadership);
+    hello.features.extend(cfg!(alpha).then_some(Feature::ResumedLeadership));
     hello.settings.extend([
         ("pre_vote", Setting::ON_OR_OFF),
         ("check_quorum", Setting::ON_OR_OFF),
