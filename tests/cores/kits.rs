@@ -203,11 +203,17 @@ fn openraft_passes_where_it_differs_from_other_cores_within_rafts_rules() {
     passes_with("openraft", &cases);
 }
 
+#[test]
+fn openraft_reports_its_findings() {
+    let findings = ["restarted_leader_skips_pre_vote", "learner_campaigns_after_transfer"];
+    seeds::all(findings.map(|finding| meets("openraft", finding)));
+}
+
 /// The gate skips it, because a second build of openraft takes minutes.
 #[test]
 fn nightly_openrafts_alpha_may_resume_its_leadership_but_not_reuse_a_log_id() {
     let alpha = "openraft:0.10.0-alpha.37";
-    seeds::all([meets(alpha, "restored_leader_reuses_log_id")]);
+    seeds::all(["restored_leader_reuses_log_id", "full_channel_blocks_node"].map(|finding| meets(alpha, finding)));
     let cases = [
         (Behaviour::CommitIsShownAfterItsEpoch, "dense_elections"),
         (Behaviour::RemovedLeaderResumes, "dense_disks"),
@@ -220,11 +226,16 @@ fn nightly_openrafts_alpha_may_resume_its_leadership_but_not_reuse_a_log_id() {
 fn passes_with(core: &str, cases: &[(Behaviour, &str)]) {
     seeds::all(cases.iter().map(|(behaviour, scenario)| {
         seeds::find(&format!("{core}: {behaviour:?}"), 3000, |seed| {
-            let run = ["run", scenario, "--seed", &seed.to_string(), "--core", core, "--trace"];
+            let (seed, is_alpha) = (seed.to_string(), core.contains("alpha"));
+            let mut run = vec!["run", scenario, "--seed", seed.as_str(), "--core", core, "--trace"];
+            if is_alpha {
+                // Its workaround would keep leaders from resuming their epochs. Without it, a run may fail.
+                run.extend(["--known", "none"]);
+            }
             let (code, told) = call(&folder(&format!("{behaviour:?}")), &run);
-            let is_shown = !told.contains("\nKNOWN ") && behaviours(&told).contains(behaviour);
-            assert!(code == 0 || code != 2 && !is_shown, "{}", run.join(" "));
-            is_shown.then_some(()).ok_or_else(|| "the trace lacks it, or has a known finding".to_owned())
+            let is_shown = behaviours(&told).contains(behaviour);
+            assert!(code == 0 || code != 2 && (is_alpha || !is_shown), "{}", run.join(" "));
+            (is_shown && code == 0).then_some(()).ok_or_else(|| "the trace lacks it, or has a finding".to_owned())
         })
     }));
 }

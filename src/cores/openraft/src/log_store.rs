@@ -48,7 +48,10 @@ impl RaftLogStorage<Types> for LogStore {
     }
 
     async fn append<I: IntoIterator<Item = Entry>>(&mut self, entries: I, flushed: IOFlushed<Types>) -> io::Result<()> {
-        self.store.lock().change(Change::Append(entries.into_iter().collect()))?;
+        let (mut store, entries) = (self.store.lock(), Vec::from_iter(entries));
+        let first = store.log.last().next_index();
+        store.change(Change::Append(entries))?;
+        store.unsynced_appends.push_back(first);
         self.unflushed.send(flushed).map_err(|_| io::Error::other("the task that syncs the log has ended"))
     }
 
@@ -80,6 +83,7 @@ impl RaftLogReader<Types> for SharedStore {
     async fn try_get_log_entries<R: RangeBounds<u64>>(&mut self, range: R) -> io::Result<Vec<Entry>> {
         // A read from a real disk lets other tasks run.
         tasks::scheduling_point().await;
+        self.delay().await;
         Ok(self.lock().log.entries.range(range).map(|(_, entry)| entry.clone()).collect())
     }
 
@@ -93,12 +97,23 @@ impl RaftLogReader<Types> for SharedStore {
     }
 }
 
-/// One sync serves all appends that came during the sync before.
+/// One sync serves all appends that came during the sync before. openraft allows their callbacks in any order.
 async fn flush(store: SharedStore, mut callbacks: mpsc::UnboundedReceiver<IOFlushed<Types>>) {
     while let Some(first) = callbacks.recv().await {
         let batch = Vec::from_iter(iter::successors(Some(first), |_| callbacks.try_recv().ok()));
         let synced = store.lock().log_file.try_sync();
         let result = synced.await.map_err(|error| error.to_string());
-        batch.into_iter().for_each(|callback| callback.io_completed(result.clone().map_err(io::Error::other)));
+        store.lock().unsynced_appends.drain(..batch.len());
+        for callback in batch {
+            let (store, result) = (store.clone(), result.clone().map_err(io::Error::other));
+            if store.lock().delay_max.is_none() {
+                callback.io_completed(result);
+                continue;
+            }
+            tasks::spawn(async move {
+                store.delay().await;
+                callback.io_completed(result);
+            });
+        }
     }
 }

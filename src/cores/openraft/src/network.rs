@@ -6,7 +6,6 @@ use std::time::Duration;
 use futures_util::future::{self, BoxFuture, Either};
 use futures_util::stream::{BoxStream, Stream, StreamExt};
 use kit::NodeId;
-use kit::files::{self, Target};
 use kit::network::{self, Caller, Label, LogEnd};
 use openraft::errors::{RPCError, ReplicationClosed, StreamingError, Unreachable};
 use openraft::network::{RPCOption, stream_append_sequential};
@@ -16,10 +15,10 @@ use openraft::{AnyError, LogIdOptionExt, RaftNetworkFactory, RaftNetworkV2};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
-use crate::append;
 use crate::node::Node;
-use crate::store::{LOG_FILE, SavedSnapshot, SharedStore};
+use crate::store::{SavedSnapshot, SharedStore};
 use crate::types::{Snapshot, Types, Vote, epoch, last_epoch};
+use crate::{append, cures};
 
 #[derive(Serialize, Deserialize)]
 pub enum Request {
@@ -30,6 +29,8 @@ pub enum Request {
     Transfer(TransferLeaderRequest<Types>),
     /// A follower asks for the result of [`Node::read_index`].
     ReadIndex,
+    /// The operator makes a node campaign.
+    Elect,
 }
 
 impl Request {
@@ -56,17 +57,20 @@ impl Request {
             Self::Snapshot(vote, snapshot) => {
                 let end = snapshot.state.end;
                 let response = raft.install_full_snapshot(vote, snapshot.into()).await.ok()?;
-                if node.syncs_after_snapshot {
-                    files::sync(Target::File(LOG_FILE)).await;
-                }
                 // The leader counts this response as it counts one to an append.
                 let confirmed = (response.vote == vote).then_some(end);
+                if node.syncs_after_snapshot && confirmed.is_some() {
+                    cures::sync_confirmed_entries(&node.store, end).await;
+                }
                 caller.reply(Label::append_response(epoch(response.vote.leader_id), confirmed), response);
             }
             Self::Transfer(request) => {
                 caller.reply(Label::other("transfer_response"), raft.handle_transfer_leader(request).await.ok()?);
             }
             Self::ReadIndex => caller.reply(Label::other("read_index_response"), node.read_index().await),
+            Self::Elect => {
+                caller.reply(Label::other("elect_response"), raft.trigger().elect(fastrand::bool()).await.ok()?)
+            }
         }
         Some(())
     }
@@ -88,6 +92,7 @@ impl Request {
             Self::Snapshot(vote, snapshot) => Label::snapshot_request(epoch(vote.leader_id), snapshot.state),
             Self::Transfer(_) => Label::other("transfer_request"),
             Self::ReadIndex => Label::other("read_index_request"),
+            Self::Elect => Label::other("elect_request"),
         }
     }
 }
@@ -96,6 +101,7 @@ impl Request {
 pub struct Network {
     pub store: SharedStore,
     pub is_pipelined: bool,
+    pub transfers_only_to_voters: bool,
 }
 
 impl RaftNetworkFactory<Types> for Network {
@@ -173,6 +179,10 @@ impl RaftNetworkV2<Types> for Peer {
         request: TransferLeaderRequest<Types>,
         option: RPCOption,
     ) -> CallResult<TransferLeaderResponse<Types>> {
+        let is_checked = self.network.transfers_only_to_voters && *request.to_node_id() == self.node;
+        if is_checked && cures::drops_transfer(&self.network.store.lock(), self.node) {
+            return Err(Unreachable::new(&AnyError::error("the target is a learner")).into());
+        }
         Ok(self.call(Request::Transfer(request), option).await?)
     }
 

@@ -13,19 +13,22 @@ use openraft::{ChangeMembers, EntryPayload, Precondition, ServerState};
 
 use crate::log_store::LogStore;
 use crate::network::{Network, Request};
-use crate::settings;
 use crate::state_machine::StateMachine;
 use crate::store::SharedStore;
+use crate::stray_calls::StrayCalls;
 use crate::types::{LogId, Membership, Raft, StoredMembership, Types, members};
+use crate::{cures, settings};
 
 #[derive(Clone)]
 pub struct Node {
     id: NodeId,
     pub raft: Raft,
-    /// A cure: the alpha confirms a snapshot at once if its log has these entries, even before they are synced.
+    pub store: SharedStore,
     pub syncs_after_snapshot: bool,
     election_timeout: Duration,
     read_option: LinearizerOption,
+    /// `None` if this node resigns only by a handover to its best successor.
+    careless_resignation: Option<StrayCalls>,
     /// The last entry at the start, if this node has restored its leadership. Only the alpha does that without an election.
     restored_up_to: Option<LogId>,
 }
@@ -41,23 +44,41 @@ impl Core for Node {
         settings::extensions()
     }
 
+    fn reporting_cures() -> Vec<&'static str> {
+        cures::ALL.into()
+    }
+
     async fn start(start: Start) -> Self {
         let store = SharedStore::recover(&start);
         let restored_up_to = store.lock().last_as_leader();
         let (log, machine) = (LogStore::new(store.clone(), &start), StateMachine::recover(store.clone()));
-        let network = Network { store: store.clone(), is_pipelined: start.is_on("pipeline") };
-        let raft = Raft::new(start.node, Arc::new(settings::config(&start)), network, log, machine).await;
+        let network = Network {
+            store: store.clone(),
+            is_pipelined: start.is_on("pipeline"),
+            transfers_only_to_voters: start.is_on(cures::TRANSFER_TO_VOTERS),
+        };
+        let config = settings::config(&start, &store.lock());
+        let raft = Raft::new(start.node, Arc::new(config), network, log, machine).await;
         let raft = raft.unwrap_or_else(|error| panic!("openraft cannot start: {error}"));
+        store.lock().on_started(&raft);
+        let (election_timeout, takes_snapshots) = (start.election_timeout(), start.is_on("snapshots"));
+        let keeps_lone_leader = start.is_on(cures::KEEP_LONE_LEADER);
+        let stray_calls = StrayCalls { raft: raft.clone(), election_timeout, takes_snapshots, keeps_lone_leader };
         let node = Self {
             id: start.node,
-            syncs_after_snapshot: start.is_on("sync_after_snapshot"),
+            syncs_after_snapshot: start.is_on(cures::SYNC_AFTER_SNAPSHOT),
             raft,
-            election_timeout: start.election_timeout(),
+            store,
+            election_timeout,
+            careless_resignation: (!start.is_on("best_successor")).then(|| stray_calls.clone()),
             read_option: settings::read_option(&start),
             restored_up_to,
         };
-        tasks::spawn(node.clone().supervise(store));
-        if start.is_on("snapshots") && start.is_on("timed_snapshots") {
+        tasks::spawn(node.clone().supervise());
+        if start.is_on("stray_calls") {
+            tasks::spawn(stray_calls.call_regularly());
+        }
+        if takes_snapshots && start.is_on("timed_snapshots") {
             tasks::spawn(node.clone().compact_regularly());
         }
         node
@@ -105,14 +126,20 @@ impl Core for Node {
     }
 
     async fn resign(&self) {
-        if let Some(successor) = self.successor() {
-            let _ = self.raft.trigger().transfer_leader(successor).await;
+        if let Some(stray_calls) = &self.careless_resignation {
+            let vote = self.raft.server_metrics().borrow_watched().vote;
+            stray_calls.depose().await;
+            tokio::time::sleep(self.election_timeout / 2).await;
+            if self.raft.server_metrics().borrow_watched().vote != vote {
+                return;
+            }
         }
+        self.hand_over().await;
     }
 
     async fn shutdown(&self) {
         if self.successor().is_some() {
-            self.resign().await;
+            self.hand_over().await;
             let wait = self.raft.wait(Some(self.election_timeout));
             let _ = wait.metrics(|metrics| metrics.current_leader.is_some_and(|id| id != self.id), "handover").await;
         }
@@ -133,13 +160,14 @@ impl Node {
     }
 
     /// Completes changes of voters while openraft runs, and crashes the node if openraft stops with an error.
-    async fn supervise(self, store: SharedStore) {
+    async fn supervise(self) {
         let mut server = self.raft.server_metrics();
         while self.raft.metrics().borrow_watched().running_state.is_ok() {
             let state = server.borrow_and_update().clone();
             if state.state == ServerState::Learner {
-                store.lock().on_learner(state.vote);
+                self.store.lock().on_learner(state.vote);
             }
+            self.store.lock().show();
             let members = members(state.membership_config.membership());
             let is_complete = members.outgoing.is_empty() && members.voters.contains(&self.id);
             if state.state == ServerState::Leader && !is_complete {
@@ -155,7 +183,7 @@ impl Node {
         }
     }
 
-    /// openraft stays in a joint configuration whose call has failed, and lets a demoted leader go on leading.
+    /// As documented, openraft stays in a joint configuration whose call has failed, and lets a demoted leader go on leading.
     async fn complete_change(&self) {
         let state = self.raft.server_metrics().borrow_watched().clone();
         if state.membership_config != state.committed_membership_config {
@@ -165,7 +193,13 @@ impl Node {
         if !members.outgoing.is_empty() {
             let _ = self.change(&state.membership_config, members.voters).await;
         } else if !members.voters.contains(&self.id) && state.membership_config.nodes().any(|(id, ())| *id == self.id) {
-            self.resign().await;
+            self.hand_over().await;
+        }
+    }
+
+    async fn hand_over(&self) {
+        if let Some(successor) = self.successor() {
+            let _ = self.raft.trigger().transfer_leader(successor).await;
         }
     }
 

@@ -11,17 +11,27 @@
 //! | `pipeline` | The network sends several appends before the first response. |
 //! | `read_index` | `ReadIndex`. Otherwise reads rely on half of the lease, because clocks drift. The alpha always has it. |
 //! | `fast_reads` | `enable_relaxed_read` and `enable_local_lease_read`, after the alpha |
-//! | `channel_size` | the sizes of all three channels, after the alpha |
+//! | `channel_size` | the sizes of all three channels. For the alpha, seeds draw no small ones. |
 //! | `apply_buffer` | `enable_unbounded_state_machine_buffer`, after the alpha |
 //! | `batch_entries` | `max_append_entries` and `api_batch_capacity` |
 //! | `linger` | `api_batch_linger_ms` is 1. |
 //! | `early_broadcast` | `broadcast_submitted_on_append` |
 //! | `few_heartbeats` | `heartbeat_min_interval` |
 //! | `timed_snapshots` | The application triggers snapshots and purges, too. |
+//! | `purge_entries` | `purge_batch_size` |
+//! | `log_reversion` | `allow_log_reversion`, although no node loses its log |
+//! | `keep_backoff` | `reset_backoff_on_transfer_leader` is off. |
+//! | `quick_step_down` | `removed_leader_step_down` has no delay. |
+//! | `late_storage` | Reads of the log, the state machine and callbacks of flushes may be late, and callbacks overtake each other. |
+//! | `stray_calls` | Each node makes [calls at random](crate::stray_calls), in any role. |
+//! | `best_successor` | `resign` hands over to the voter with the longest log. Otherwise it first tries a transfer to any node, a campaign of any node, or a pause of heartbeats. |
 
 use kit::{Extensions, Fact, Feature, Hello, Limit, Setting, Start};
 use openraft::raft::linearizable_read::LinearizerOption;
 use openraft::{Config, ReadPolicy, SnapshotPolicy, StepDownPolicy};
+
+use crate::cures;
+use crate::store::Store;
 
 pub fn hello() -> Hello {
     let mut hello = Hello::new("openraft", env!("OPENRAFT_VERSION"));
@@ -45,20 +55,27 @@ pub fn hello() -> Hello {
         ("early_broadcast", Setting::ON_OR_OFF),
         ("few_heartbeats", Setting::ON_OR_OFF),
         ("timed_snapshots", Setting::ON_OR_OFF),
-        ("read_entries", Setting::Number(2, 4096)),
-        ("channel_size", Setting::Number(1, 65536)),
-        ("batch_entries", Setting::Number(1, 4096)),
+        ("log_reversion", Setting::ON_OR_OFF),
+        ("keep_backoff", Setting::ON_OR_OFF),
+        ("quick_step_down", Setting::ON_OR_OFF),
+        ("late_storage", Setting::ON_OR_OFF),
+        ("stray_calls", Setting::ON_OR_OFF),
+        ("best_successor", Setting::ON_OR_OFF),
+        ("purge_entries", Setting::Number(0, 7)),
+        ("read_entries", Setting::Number(1, 4096)),
+        ("channel_size", Setting::Number(if cfg!(alpha) { cures::DEFAULT_CHANNEL_SIZE_MIN } else { 1 }, 65536)),
+        ("batch_entries", Setting::Number(0, 4096)),
         ("payload_entries", Setting::Number(1, 300)),
         ("entries_kept", Setting::Number(0, 100)),
-        ("no_leader_restore", Setting::OFF),
-        ("sync_after_snapshot", Setting::OFF),
     ]);
+    hello.settings.extend(cures::ALL.map(|switch| (switch, Setting::OFF)));
     hello.promises.extend([
         ("datagram_reads", vec![]),
         ("confirmed_reads", vec!["read_index"]),
         ("proved_commits", vec![]),
         ("harmless_removal", vec![]),
-        ("prompt_handover", vec![]),
+        ("prompt_reads", vec![]),
+        ("prompt_handover", vec!["best_successor"]),
         ("harmless_isolation", vec!["pre_vote", "check_quorum"]),
     ]);
     hello
@@ -86,30 +103,37 @@ pub fn read_option(start: &Start) -> LinearizerOption {
     option.with_relaxed(start.is_on("fast_reads"))
 }
 
-pub fn config(start: &Start) -> Config {
+pub fn config(start: &Start, store: &Store) -> Config {
     let defaults = Config::default();
     let timeout_ms = start.election_timeout().as_millis() as u64;
     let snapshot_policy = match start.number("snapshot_bytes") {
         Some(bytes) if start.is_on("snapshots") => SnapshotPolicy::LogsSinceLast(bytes.div_ceil(ENTRY_BYTES).max(1)),
         _ => SnapshotPolicy::Never,
     };
-    // Nodes of the alpha can hang when a channel is full.
-    let channel_size = start.number("channel_size").filter(|_| !cfg!(alpha));
+    let channel_size = cures::channel_size(start);
     let config = Config {
         // A follower first waits for the leader's lease, which is the maximum. So it campaigns after 1.5 to 2 timeouts.
         election_timeout_min: timeout_ms / 2,
         election_timeout_max: timeout_ms,
         heartbeat_interval: timeout_ms / 3,
         install_snapshot_timeout: timeout_ms,
-        // Retries renew the leases of followers. The longest delay lets them replace a leader that hears no response.
+        // As documented, a leader that hears no response goes on sending, which renews the leases of its followers.
+        // The longest delay lets them replace it.
         backoff: format!("{}ms ...{}ms", timeout_ms / 4, 3 * timeout_ms).into(),
         snapshot_policy,
         max_payload_entries: start.number("payload_entries").unwrap_or(defaults.max_payload_entries),
         max_in_snapshot_log_to_keep: start.number("entries_kept").unwrap_or(defaults.max_in_snapshot_log_to_keep),
         quorum_loss_probe_interval: start.is_on("check_quorum").then_some(3 * timeout_ms),
         enable_pre_vote: Some(start.is_on("pre_vote")),
-        enable_leader_restore: Some(!start.is_on("no_leader_restore")),
-        removed_leader_step_down: StepDownPolicy::After(timeout_ms / 2),
+        enable_leader_restore: Some(store.restores_leader),
+        removed_leader_step_down: StepDownPolicy::After(if start.is_on("quick_step_down") {
+            0
+        } else {
+            timeout_ms / 2
+        }),
+        purge_batch_size: start.number("purge_entries").unwrap_or(defaults.purge_batch_size),
+        allow_log_reversion: Some(start.is_on("log_reversion")),
+        reset_backoff_on_transfer_leader: Some(!start.is_on("keep_backoff")),
         heartbeat_min_interval: start.is_on("few_heartbeats").then_some(timeout_ms / 12),
         api_channel_size: channel_size,
         notification_channel_size: channel_size,

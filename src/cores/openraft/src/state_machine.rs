@@ -36,6 +36,7 @@ impl RaftStateMachine<Types> for StateMachine {
     where
         S: Stream<Item = io::Result<EntryResponder<Types>>> + Unpin,
     {
+        self.store.delay().await;
         while let Some((entry, client)) = entries.try_next().await? {
             let value = match entry.payload {
                 EntryPayload::Normal(value) => Some(value),
@@ -60,6 +61,7 @@ impl RaftStateMachine<Types> for StateMachine {
     }
 
     async fn install_snapshot(&mut self, meta: &SnapshotMeta, state: machine::Snapshot) -> io::Result<()> {
+        self.store.delay().await;
         facts::snapshot(SnapshotEvent::Installing, state);
         save(&self.store, SavedSnapshot { meta: meta.clone(), state })?.await?;
         facts::snapshot(SnapshotEvent::Installed, state);
@@ -83,6 +85,7 @@ impl RaftSnapshotBuilder<Types> for SnapshotBuilder {
     type SnapshotData = machine::Snapshot;
 
     async fn build_snapshot(&mut self) -> io::Result<Snapshot> {
+        self.store.delay().await;
         save(&self.store, self.snapshot.clone())?.await?;
         facts::snapshot(SnapshotEvent::Saved, self.snapshot.state);
         Ok(self.snapshot.clone().into())

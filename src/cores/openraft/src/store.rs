@@ -1,19 +1,26 @@
 //! A node's vote, log and snapshot: in memory and in two journals. The log store and the state machine share them.
 //!
 //! The facts for the judge come from here too. openraft derives a node's role from its vote, and its calls to the
-//! storage come in the true order, whereas its metrics lag and skip states.
+//! storage come in the true order, whereas its metrics lag and skip states. The voters are those of the metrics,
+//! whenever these describe the log that the store has.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, VecDeque};
 use std::io;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::time::Duration;
 
 use kit::facts::{self, Members, Role, Stored, View};
 use kit::journal::Journal;
 use kit::{NodeId, Start, machine};
+use openraft::async_runtime::WatchReceiver;
+use openraft::metrics::{RaftDataMetrics, RaftServerMetrics};
+use openraft::type_config::alias::WatchReceiverOf;
 use openraft::{EntryPayload, LogIdOptionExt};
 use serde::{Deserialize, Serialize};
 
-use crate::types::{Entry, LeaderId, LogId, Membership, SnapshotMeta, Vote, describe, epoch, members};
+use crate::cures;
+use crate::stray_calls::up_to;
+use crate::types::{Entry, LeaderId, LogId, Membership, Raft, SnapshotMeta, Types, Vote, describe, epoch, members};
 
 #[derive(Clone)]
 pub struct SharedStore(Arc<Mutex<Store>>);
@@ -26,6 +33,14 @@ impl SharedStore {
     pub fn lock(&self) -> MutexGuard<'_, Store> {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
+
+    /// With `late_storage`, lets some operations end late.
+    pub async fn delay(&self) {
+        let delay_max = self.lock().delay_max;
+        if let Some(longest) = delay_max.filter(|_| fastrand::u8(..LATE_ONE_IN) == 0) {
+            tokio::time::sleep(up_to(longest)).await;
+        }
+    }
 }
 
 pub struct Store {
@@ -34,7 +49,14 @@ pub struct Store {
     pub log_file: Journal<Change>,
     pub snapshot_file: Journal<SavedSnapshot>,
     pub read_entries_max: u64,
-    node: NodeId,
+    pub delay_max: Option<Duration>,
+    /// The first offset of each append that waits for its sync.
+    pub unsynced_appends: VecDeque<u64>,
+    /// The value of `enable_leader_restore`.
+    pub restores_leader: bool,
+    pub node: NodeId,
+    /// `None` until openraft has started.
+    metrics: Option<Metrics>,
     /// Counts while the log is empty: openraft cuts a conflicting log before it installs a snapshot.
     first_membership: Membership,
     role: Role,
@@ -53,11 +75,6 @@ impl Store {
         }
         facts::recovered(&found);
 
-        let role = match log.leader() == Some(start.node) {
-            true if cfg!(alpha) && !start.is_on("no_leader_restore") => Role::Leader,
-            true => Role::Resigned,
-            false => Role::Follower,
-        };
         let (log_file, snapshot_file) = (Journal::open(start, LOG_FILE), Journal::open(start, SNAPSHOT_FILE));
         let high_watermark = log.committed.next_index();
         let is_founder = start.voters.contains(&start.node) || start.observers.contains(&start.node);
@@ -72,11 +89,19 @@ impl Store {
             log_file,
             snapshot_file,
             read_entries_max,
+            delay_max: start.is_on("late_storage").then(|| start.election_timeout() / 20),
+            unsynced_appends: VecDeque::new(),
+            restores_leader: true,
             node,
+            metrics: None,
             first_membership,
-            role,
+            role: Role::Follower,
             high_watermark,
         };
+        store.restores_leader = cures::restores_leader(start, &store);
+        if store.log.leader() == Some(node) {
+            store.role = if cfg!(alpha) && store.restores_leader { Role::Leader } else { Role::Resigned };
+        }
         if is_founder && store.log.last().is_none() {
             let written = store.write(Change::Append(vec![first_entry(store.first_membership.clone())]));
             written.unwrap_or_else(|error| panic!("the node cannot start: {error}"));
@@ -100,7 +125,8 @@ impl Store {
         Ok(())
     }
 
-    /// Writes a snapshot without a sync. One that was built while a newer one was installed is dropped.
+    /// Writes a snapshot without a sync. One that was built while a newer one was installed is dropped, because openraft
+    /// demands that the current snapshot covers the purged entries.
     pub fn save_snapshot(&mut self, snapshot: SavedSnapshot) -> io::Result<()> {
         if snapshot.state.end > self.snapshot_end() {
             self.snapshot_file.try_append(&snapshot, &Stored::default().snapshot(snapshot.state))?;
@@ -108,6 +134,10 @@ impl Store {
             self.show();
         }
         Ok(())
+    }
+
+    pub fn on_started(&mut self, raft: &Raft) {
+        self.metrics = Some(Metrics { data: raft.data_metrics(), server: raft.server_metrics() });
     }
 
     /// A removed leader becomes a learner and keeps its vote, so only the metrics show that.
@@ -142,7 +172,7 @@ impl Store {
         Ok(())
     }
 
-    fn show(&self) {
+    pub fn show(&self) {
         facts::members(self.members());
         facts::view(View {
             role: self.role,
@@ -158,15 +188,33 @@ impl Store {
         self.log.last().filter(|_| self.role == Role::Leader)
     }
 
+    /// The stored memberships, the last one first.
+    pub fn memberships(&self) -> impl Iterator<Item = &Membership> {
+        let in_log = self.log.memberships.range(self.snapshot_end()..).rev().map(|(_, membership)| membership);
+        in_log.chain(self.snapshot.iter().map(|snapshot| snapshot.meta.last_membership.membership()))
+    }
+
+    /// openraft's effective membership. The stored one counts only while the metrics are behind the store, or ahead of it.
     fn members(&self) -> Members {
-        let in_log = self.log.memberships.range(self.snapshot_end()..).next_back().map(|(_, last)| last);
-        let in_snapshot = self.snapshot.as_ref().map(|snapshot| snapshot.meta.last_membership.membership());
-        members(in_log.or(in_snapshot).unwrap_or(&self.first_membership))
+        let last = match &self.snapshot {
+            Some(snapshot) if snapshot.state.end >= self.log.last().next_index() => snapshot.meta.last_log_id,
+            _ => self.log.last(),
+        };
+        match self.metrics.as_ref().filter(|metrics| metrics.data.borrow_watched().last_log == last) {
+            Some(metrics) => members(metrics.server.borrow_watched().membership_config.membership()),
+            None => members(self.memberships().next().unwrap_or(&self.first_membership)),
+        }
     }
 
     fn snapshot_end(&self) -> u64 {
         self.snapshot.as_ref().map_or(0, |snapshot| snapshot.state.end)
     }
+}
+
+/// openraft updates both at once.
+struct Metrics {
+    data: WatchReceiverOf<Types, RaftDataMetrics<Types>>,
+    server: WatchReceiverOf<Types, RaftServerMetrics<Types>>,
 }
 
 #[derive(Clone, Serialize, Deserialize)]
@@ -249,3 +297,4 @@ fn first_entry(membership: Membership) -> Entry {
 
 pub const LOG_FILE: &str = "log";
 const SNAPSHOT_FILE: &str = "snapshots";
+const LATE_ONE_IN: u8 = 4;
