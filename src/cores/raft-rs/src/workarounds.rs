@@ -22,7 +22,7 @@ pub struct Workarounds {
     forwarded: BTreeMap<Vec<u8>, u64>,
     /// The term in which this node has first ignored an unknown voter, since it last had a leader.
     used_up_term: Option<u64>,
-    /// The ticks for which this node has waited for the snapshot that it has requested.
+    /// The ticks in which this node has heard a leader, and has not got the snapshot that it has requested.
     waited_ticks: usize,
     /// The ticks for which this leader has owed a snapshot of entries that it has not committed.
     owed_ticks: usize,
@@ -72,8 +72,9 @@ impl Workarounds {
         let (wanted, log) = (core.raft.pending_request_snapshot, &core.raft.raft_log);
         let is_owing = core.raft.prs().iter().any(|(_, follower)| follower.pending_request_snapshot > log.committed);
         self.owed_ticks = if is_owing { self.owed_ticks + 1 } else { 0 };
-        let is_waiting = wanted != INVALID_INDEX && core.raft.leader_id != INVALID_ID;
-        self.waited_ticks = if is_waiting { self.waited_ticks + 1 } else { 0 };
+        let hears_leader =
+            core.raft.leader_id != INVALID_ID && core.raft.election_elapsed <= core.raft.heartbeat_timeout();
+        self.waited_ticks = if wanted == INVALID_INDEX { 0 } else { self.waited_ticks + usize::from(hears_leader) };
         let is_stuck =
             self.waited_ticks >= TICKS_OF_ELECTION && (wanted > log.committed || log.last_term() < core.raft.term);
         if is_stuck && self.settings.withdraw_snapshot_request {
