@@ -104,6 +104,7 @@ impl Injector<'_> {
                 let manifest = package.and_then(|it| it["manifest_path"].as_str()).expect("the adapter uses the crate");
                 copy_all(&Path::new(manifest).with_file_name(""), &copy.join(name));
                 append(&adapter.join("Cargo.toml"), &format!("[patch.crates-io]\n{name}.path = '../../{name}'\n"));
+                append(&copy.join(name).join("src/lib.rs"), &CRATE_SWITCH.replace("FILE", &switch));
                 return copy.join(name);
             }
         }
@@ -216,6 +217,12 @@ const CARGO_FILES: [(&str, &str); 3] =
 const RUST_SWITCH: &str = "fn is_on(name: &str) -> bool {
     static CHOSEN: std::sync::OnceLock<String> = std::sync::OnceLock::new();
     CHOSEN.get_or_init(|| std::fs::read_to_string(FILE).unwrap()) == name
+}";
+
+/// It reads the file at each call, because one process serves the tests of several bugs.
+const CRATE_SWITCH: &str = "#[allow(dead_code)]
+fn is_on(name: &str) -> bool {
+    std::fs::read_to_string(FILE).unwrap() == name
 }";
 
 /// It is not in a package of Kafka's, so it reads a file of the machine.

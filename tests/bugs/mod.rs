@@ -84,8 +84,8 @@ pub struct Edit {
     #[serde(default)]
     pub after: Vec<String>,
     pub old: String,
-    /// `$OLD` stands for the old text. In Kafka and in our node, `$ON` is true while this bug is tried. The bugs that have
-    /// it in every edit share one build, and in tests one Java process.
+    /// `$OLD` stands for the old text. In Kafka, in a crate and in our node, `$ON` is true while this bug is tried. The bugs
+    /// that have it in every edit share one build, and in tests one process.
     pub new: String,
 }
 
