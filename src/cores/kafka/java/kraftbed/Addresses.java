@@ -7,20 +7,24 @@ import java.util.List;
 final class Addresses {
     static final int PORT = 9092;
 
+    /** Whether the only bootstrap server is a name for all nodes. */
+    final boolean hasBootstrapName;
+    /** Whether every node keeps its address throughout the run, and advertises it. */
+    final boolean areFixed;
     private final List<String> hosts;
     private final List<String> bootstrapHosts;
     private final String advertisedHost;
     private final boolean usesStableNames;
 
     Addresses(Message start, Cures cures) {
-        boolean areFixed = start.hosts.isEmpty();
+        areFixed = start.hosts.isEmpty();
         hosts = areFixed ? start.nodes().sorted().map(id -> "n" + id).toList() : start.hosts;
         usesStableNames = cures.has(Cure.STABLE_NAMES);
-        boolean isName = !areFixed && !start.bootstrapHosts.equals(hosts);
-        if (isName ? cures.has(Cure.LIST_BOOTSTRAP_SERVERS) : usesStableNames)
-            bootstrapHosts = start.nodes().sorted().map(Addresses::stableName).toList();
+        hasBootstrapName = !areFixed && !start.bootstrapHosts.equals(hosts);
+        if (hasBootstrapName)
+            bootstrapHosts = start.bootstrapHosts;
         else
-            bootstrapHosts = isName ? start.bootstrapHosts : hosts;
+            bootstrapHosts = usesStableNames ? start.nodes().sorted().map(Addresses::stableName).toList() : hosts;
         boolean advertisesOwn = areFixed || cures.has(Cure.ADVERTISE_OWN_HOST);
         advertisedHost = advertisesOwn ? hosts.get(start.node) : start.advertisedHost;
     }

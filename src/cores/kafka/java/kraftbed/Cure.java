@@ -29,78 +29,92 @@ public enum Cure {
     EPOCH_FROM_SNAPSHOT(Kind.REPORTS, "Log.lastFetchedEpoch", "Log.latestSnapshotId", "Log.endOffset"),
     /** A leader drops the empty batch of a refused append, if a control record has taken its offset. */
     DROP_EMPTY_BATCH(Kind.REPORTS, "internals.BatchAccumulator.nextOffset"),
-
-    /** As REST_AS_OBSERVER. In 4.1, a follower also waits while its time for UpdateRaftVoter has come. */
-    REST_WHEN_IDLE(Kind.REPAIRS, "UnattachedState.hasElectionTimeoutExpired", "FollowerState.hasFetchTimeoutExpired"),
-    /** A start that finds records syncs them. */
-    SYNC_ON_START(Kind.REPAIRS, "Log.flush"),
-    /** A start that finds a snapshot syncs the directory. */
-    SYNC_NAMES_ON_START(Kind.REPAIRS),
-    /** The truncation of a segment is synced, and so is its new name before its removal. */
-    SYNC_ON_TRUNCATE(Kind.REPAIRS),
-    /** The recovery ends the log before a batch whose offset does not follow the batch before it. */
-    CHECK_OFFSETS(Kind.REPAIRS),
-    /** A start removes the empty segment of an interrupted install, so that Kafka replaces the log again. */
-    REPEAT_INSTALL(Kind.REPAIRS),
-    /** The task that writes a truncated epoch checkpoint runs before the next poll. */
-    TASKS_AT_ONCE(Kind.REPAIRS),
+    /** In 4.1, a follower waits while its time for UpdateRaftVoter has come. It includes REST_AS_OBSERVER. */
+    REST_WHEN_IDLE(Kind.REPORTS, "UnattachedState.hasElectionTimeoutExpired", "FollowerState.hasFetchTimeoutExpired"),
+    /** A controller syncs the records that it has recovered, if Kafka has not. */
+    SYNC_ON_START(Kind.REPORTS, "Log.flush"),
+    /** A node syncs the name of a recovered snapshot before that snapshot replaces other files. */
+    SYNC_NAMES_ON_START(Kind.REPORTS),
+    /** A truncation is synced. The removal of the first segment is synced before that of the next. */
+    SYNC_ON_TRUNCATE(Kind.REPORTS),
+    /** The recovery ends the log before an intact batch whose offset does not follow the batch before it. */
+    CHECK_OFFSETS(Kind.REPORTS),
+    /** A start repeats an interrupted install, if the recovery has left its hole. */
+    REPEAT_INSTALL(Kind.REPORTS, "Log.truncateTo", "Log.truncateToLatestSnapshot"),
+    /** The task that rewrites the epoch checkpoint runs before an append that the old file would misname. */
+    TASKS_AT_ONCE(Kind.REPORTS),
     /** A node that lost an election starts without its vote for itself. In 3.9, a vote stays beside the leader. */
-    KEEP_VOTE(Kind.REPAIRS, "ElectionState.voters"),
-    /** After a truncation or an install, the core looks for voter records from the new end of its log on. */
-    REREAD_VOTERS(Kind.REPAIRS, "internals.KRaftControlRecordStateMachine.nextOffset", "Log.truncateToEndOffset",
-        "Log.truncateToLatestSnapshot"),
-    /** The core reads its voters again if a snapshot just below a voter record has dropped the committed ones. */
-    KEEP_COMMITTED_VOTERS(Kind.REPAIRS, "internals.KRaftControlRecordStateMachine.nextOffset",
+    KEEP_VOTE(Kind.REPORTS, "ElectionState.voters", "QuorumState.initialize", "KafkaRaftClient.endOffset"),
+    /** In 3.9, a single voter that was stopped as a candidate starts without its vote for itself. */
+    FORGET_LONE_CANDIDACY(Kind.REPORTS, "ElectionState.voters"),
+    /** The core reads a voter record, or an installed snapshot, that ends below the former end of its log. */
+    REREAD_VOTERS(Kind.REPORTS, "internals.KRaftControlRecordStateMachine.nextOffset", "Log.truncateToEndOffset",
+        "Log.truncateToLatestSnapshot", "Log.latestSnapshot", "Log.highWatermark"),
+    /** The core reads its voters again if a snapshot just below an uncommitted voter record has dropped them. */
+    KEEP_COMMITTED_VOTERS(Kind.REPORTS, "internals.KRaftControlRecordStateMachine.nextOffset",
         "internals.KRaftControlRecordStateMachine.updateState",
         "internals.KRaftControlRecordStateMachine.lastVoterSetOffset",
         "internals.KRaftControlRecordStateMachine.voterSetAtOffset"),
-    /** A follower truncates its records of later epochs than that of the snapshot which it begins to download. */
-    TRUNCATE_BEFORE_DOWNLOAD(Kind.REPAIRS, "Log.lastFetchedEpoch", "Log.truncateToEndOffset"),
+    /** A follower truncates the epochs above that of an offered snapshot, and downloads it only if it still must. */
+    TRUNCATE_BEFORE_DOWNLOAD(Kind.REPORTS, "Log.lastFetchedEpoch", "Log.truncateToEndOffset"),
     /** A snapshot that is still being written when the core installs a later one gets no name. */
-    DROP_LATE_SNAPSHOTS(Kind.REPAIRS),
+    DROP_LATE_SNAPSHOTS(Kind.REPORTS),
+    /** In 3.9, a snapshot that the core accepts inside a batch is written at the end of that batch. */
+    ALIGN_SNAPSHOTS(Kind.REPORTS),
     /** A refusal of FetchSnapshot gets empty records in place of null. */
-    FILL_SNAPSHOT_REFUSALS(Kind.REPAIRS),
+    FILL_SNAPSHOT_REFUSALS(Kind.REPORTS),
+    /** A late response whose records have been replaced leaves as it would have left at once. */
+    SEND_AT_ONCE(Kind.REPORTS),
     /** A leader resigns when its own removal is committed after the request has timed out. */
-    RESIGN_WHEN_REMOVED(Kind.REPAIRS, "internals.KRaftControlRecordStateMachine.lastVoterSetOffset"),
-    /** An observer grants pre-votes when its fetch timeout is over. */
-    GRANT_AFTER_FETCH_TIMEOUT(Kind.REPAIRS, "FollowerState.hasFetchTimeoutExpired",
-        "FollowerState.hasFetchedFromLeader"),
-    /** An idle follower takes further endpoints of its leader without the transition that drops its pending Fetch. */
-    KEEP_PENDING_FETCH(Kind.REPAIRS, "FollowerState.leaderEndpoints"),
-    /** A node survives a message that names it as the leader of an epoch of which it knows no leader. */
-    DROP_OWN_LEADERSHIP(Kind.REPAIRS),
-    /** A response with INVALID_VOTER_KEY is sent late, in place of a backoff. */
-    DELAY_WRONG_KEY(Kind.REPAIRS),
-    /** An unattached voter looks for the leader. */
-    FETCH_WHEN_UNATTACHED(Kind.REPAIRS, "KafkaRaftClient.maybeSendAnyVoterFetch"),
-    /** The backoff of a candidate stays random. */
-    RANDOM_BACKOFF(Kind.REPAIRS),
+    RESIGN_WHEN_REMOVED(Kind.REPORTS, "internals.KRaftControlRecordStateMachine.lastVoterSetOffset"),
+    /** A leader that is no voter resigns when its only voter has stopped fetching. */
+    CHECK_LAST_VOTER(Kind.REPORTS, "LeaderState.checkQuorumTimer", "LeaderState.timeUntilCheckQuorumExpires"),
+    /** An observer grants a pre-vote when its fetch timeout is over. */
+    GRANT_AFTER_FETCH_TIMEOUT(Kind.REPORTS, Versions.HAS_PRE_VOTE, "FollowerState.hasFetchTimeoutExpired",
+        "FollowerState.hasFetchedFromLeader", "QuorumState.canGrantVote"),
+    /** One of four or more voters grants the pre-vote of the successor that its resigned leader has named first. */
+    GRANT_AFTER_RESIGNATION(Kind.REPORTS, Versions.HAS_PRE_VOTE, "FollowerState.hasFetchedFromLeader",
+        "QuorumState.canGrantVote"),
+    /** A candidate that times out before its first Vote request for the third time gets its timeout again. */
+    RESTART_ELECTION_TIMER(Kind.REPORTS, "CandidateState.electionTimer", "CandidateState.electionTimeoutMs",
+        "CandidateState.hasElectionTimeoutExpired"),
+    /** A candidate backs off when it has repeated ten Vote requests at once after INVALID_VOTER_KEY. */
+    DELAY_WRONG_KEY(Kind.REPORTS),
+    /** In 3.9, the backoff of a candidate is drawn again if it is cut after the third election. */
+    RANDOM_BACKOFF(Kind.REPORTS),
+    /** An idle follower with a short fetch timeout takes further endpoints of its leader, and keeps its Fetch. */
+    KEEP_PENDING_FETCH(Kind.REPORTS, "FollowerState.leaderEndpoints"),
+    /** A node survives being named as the leader of an epoch that it has resigned, or of which it knows no leader. */
+    DROP_OWN_LEADERSHIP(Kind.REPORTS),
+    /**
+     * A follower that its leader's address has refused takes another address from BeginQuorumEpoch. After two election
+     * timeouts of refusals, it connects again and asks a bootstrap server.
+     */
+    LEAVE_WRONG_ADDRESS(Kind.REPORTS, "KafkaRaftClient." + FetchCures.ASK_BOOTSTRAP, "FollowerState.leaderEndpoints"),
+    /** A node goes through the addresses of a bootstrap name when one has refused it for two election timeouts. */
+    LIST_BOOTSTRAP_SERVERS(Kind.REPORTS),
+    /** Before 4.2, a named leader becomes a bootstrap server of an observer whose fetch timeout is over. */
+    BOOTSTRAP_FROM_ALL(Kind.REPORTS, "KafkaRaftClient.requestManager", "RequestManager.bootstrapServers",
+        "FollowerState.leaderNode", "FollowerState.hasFetchTimeoutExpired"),
+    /** In 3.9.0, a voter that may have been removed, and starts without a leader, looks for one. */
+    FETCH_WHEN_UNATTACHED(Kind.REPORTS, "KafkaRaftClient." + FetchCures.ASK_BOOTSTRAP),
+    /** In 3.9.0, a follower skips the UpdateRaftVoter that it is about to send. */
+    SKIP_VOTER_UPDATES(Kind.REPORTS, !Versions.HAS_PRE_VOTE, "FollowerState.resetUpdateVoterPeriod",
+        "FollowerState.hasUpdateVoterPeriodExpired"),
 
     /** A leader that is asked to remove itself resigns, so that its successor removes it. */
     RESIGN_BEFORE_REMOVAL(Kind.AVOIDS),
     /** A follower cannot fetch its removal from an even number of voters until that is committed. */
     WITHHOLD_REMOVAL(Kind.AVOIDS, "internals.KRaftControlRecordStateMachine.lastVoterSetOffset",
         "internals.KRaftControlRecordStateMachine.voterSetAtOffset"),
-    /** The time for UpdateRaftVoter never comes. */
-    SKIP_VOTER_UPDATES(Kind.AVOIDS, "FollowerState.resetUpdateVoterPeriod"),
-    /** All voters are bootstrap servers. */
-    BOOTSTRAP_FROM_ALL(Kind.AVOIDS),
-    /** No response with records is delayed. */
-    SEND_AT_ONCE(Kind.AVOIDS),
-    /** The application asks for snapshots only at the end of a batch. */
-    ALIGN_SNAPSHOTS(Kind.AVOIDS),
     /** A node advertises the address at which it listens. */
     ADVERTISE_OWN_HOST(Kind.AVOIDS),
     /** Nodes connect to each other by names that move with them. */
-    STABLE_NAMES(Kind.AVOIDS),
-    /** Each node is a bootstrap server of its own, in place of one name for all. */
-    LIST_BOOTSTRAP_SERVERS(Kind.AVOIDS);
+    STABLE_NAMES(Kind.AVOIDS);
 
     enum Kind {
-        /** It changes nothing until it prevents the violation, and then reports that. Sweeps switch it on at once. */
+        /** It changes nothing until its cause is present, and then reports that. Runs have it from the start. */
         REPORTS,
-        /** It does what a fix would do, and only where the cause is present. */
-        REPAIRS,
         /** It keeps the run from the situation. The circumstances in known/all.json decide when it is switched on. */
         AVOIDS
     }
@@ -112,8 +126,14 @@ public enum Cure {
     private final Kind kind;
 
     Cure(Kind kind, String... members) {
+        this(kind, true, members);
+    }
+
+    /** A version in which the cure never acts needs none of its members. */
+    Cure(Kind kind, boolean mayAct, String... members) {
         this.kind = kind;
-        misfit = Arrays.stream(members).map(Versions::lack).filter(Objects::nonNull).findFirst().orElse(null);
+        misfit = Arrays.stream(members).filter(member -> mayAct).map(Versions::lack).filter(Objects::nonNull)
+            .findFirst().orElse(null);
     }
 
     /** The field {@code cures} of {@code hello_ok}. */

@@ -25,7 +25,7 @@ public final class Cures {
     }
 
     /** Tells the simulator that a cure has prevented a finding. The text goes on from "node 1 would". */
-    void report(Cure cure, String finding, String text) {
+    public void report(Cure cure, String finding, String text) {
         if (reported.add(finding))
             outputs.tellCured(cure.word, finding, "node " + node + " would " + text);
     }

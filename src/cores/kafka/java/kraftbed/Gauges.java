@@ -45,8 +45,7 @@ final class Gauges {
             check("log-end-offset", core.logEndOffset());
             check("log-end-epoch", (int) Versions.callLog(storage.log, "lastFetchedEpoch"));
         }
-        // This cure puts a vote into the file of which the core does not know.
-        if (!cures.has(Cure.KEEP_VOTE))
+        if (!storage.elections.hidesVote())
             checkElection(quorum);
         if (!COUNTS_VOTERS)
             return;

@@ -9,7 +9,6 @@ import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.FetchSnapshotRequestData;
 import org.apache.kafka.common.message.FetchSnapshotResponseData;
-import org.apache.kafka.common.message.VoteResponseData;
 import org.apache.kafka.common.network.ListenerName;
 import org.apache.kafka.common.network.Send;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -48,11 +47,11 @@ import java.util.function.Supplier;
  * core may have truncated the segment and appended other records (KAFKA-18723).
  */
 final class Incoming {
-    /** A response that the network thread sends at a later time. A connection has at most one. */
-    private record Late(long at, int connection, Send response) { }
+    /** A response that the network thread sends at a later time. A connection has at most one. A cure keeps its frame as it was made. */
+    private record Late(long at, int connection, Send response, ByteBuffer made) { }
 
     /** A response that waits for the end of a stall. */
-    private record Held(int connection, Supplier<Send> response) { }
+    private record Held(int connection, Supplier<Send> response, ByteBuffer made) { }
 
     private final Function<RaftRequest.Inbound, CompletionStage<ApiMessage>> handler;
     private final Outputs outputs;
@@ -115,24 +114,24 @@ final class Incoming {
 
     void sendDue() {
         if (!stall.isOn()) {
-            stalled.forEach(held -> late.add(new Late(stall.end(), held.connection, held.response.get())));
+            stalled.forEach(held -> late.add(new Late(stall.end(), held.connection, held.response.get(), held.made)));
             stalled.clear();
         }
         while (!late.isEmpty() && late.peek().at <= clock.milliseconds()) {
             Late due = late.poll();
-            send(due.connection, due.response);
+            send(due.connection, due.response, due.made);
         }
     }
 
     /** A former leader may have replaced the records that its responses name. A random end of the stall would mostly miss this moment. */
     void onAppendAsFollower() {
-        if (stalled.stream().anyMatch(held -> connections.containsKey(held.connection) && canBeRead(held.response.get())))
+        if (stalled.stream().anyMatch(held -> connections.containsKey(held.connection) && frameOf(held.response.get()) != null))
             stall.endEarly();
     }
 
     /** Returns whether the network thread has begun a stall, which it does for most resignations while stalls are possible. */
     boolean tryStall() {
-        return !cures.has(Cure.SEND_AT_ONCE) && random.nextInt(4) > 0 && stall.tryBegin();
+        return random.nextInt(4) > 0 && stall.tryBegin();
     }
 
     /** Whether the network thread stalls, and no response waits for it yet. */
@@ -184,7 +183,10 @@ final class Incoming {
         if (cures.has(Cure.FILL_SNAPSHOT_REFUSALS) && body instanceof FetchSnapshotResponseData chunk)
             chunk.topics().stream().flatMap(topic -> topic.partitions().stream())
                 .filter(partition -> partition.errorCode() != 0 && partition.unalignedRecords() == null)
-                .forEach(partition -> partition.setUnalignedRecords(FetchResponse.recordsOrFail(new FetchResponseData.PartitionData())));
+                .forEach(partition -> {
+                    partition.setUnalignedRecords(FetchResponse.recordsOrFail(new FetchResponseData.PartitionData()));
+                    cures.report(Cure.FILL_SNAPSHOT_REFUSALS, "snapshot_refusal_cannot_be_sent", "fail to write its refusal of FetchSnapshot");
+                });
         Send response = SendBuilder.buildResponseSend(head, body, version);
         int delayMs = hasRecords(body) ? sendDelay.getAsInt() : 0;
         if (body instanceof FetchSnapshotResponseData && stall.isPossible())
@@ -193,23 +195,30 @@ final class Incoming {
         if (slowsSearches && body instanceof FetchResponseData fetched
             && refusals.compute(connection, (key, count) -> !isRefusal(fetched) ? 0 : count == null ? 1 : count + 1) > QUICK_REFUSALS)
             delayMs = REFUSAL_DELAY_MS;
-        if (cures.has(Cure.DELAY_WRONG_KEY) && body instanceof VoteResponseData vote && vote.topics().stream()
-            .flatMap(topic -> topic.partitions().stream()).anyMatch(partition -> partition.errorCode() == Errors.INVALID_VOTER_KEY.code()))
-            delayMs = REFUSAL_DELAY_MS;
-        if (hasRecords(body) && !cures.has(Cure.SEND_AT_ONCE) && stall.delaysWork())
-            stalled.add(new Held(connection, () -> SendBuilder.buildResponseSend(head, body, version)));
-        else if (delayMs > 0)
-            late.add(new Late(clock.milliseconds() + delayMs, connection, response));
+        boolean isHeld = hasRecords(body) && stall.delaysWork();
+        if (!isHeld && delayMs == 0) {
+            send(connection, response, null);
+            return;
+        }
+        Supplier<Send> again = () -> SendBuilder.buildResponseSend(head, body, version);
+        ByteBuffer made = cures.has(Cure.SEND_AT_ONCE) && hasRecords(body) ? frameOf(again.get()) : null;
+        if (isHeld)
+            stalled.add(new Held(connection, again, made));
         else
-            send(connection, response);
+            late.add(new Late(clock.milliseconds() + delayMs, connection, response, made));
     }
 
-    private void send(int connection, Send response) {
+    private void send(int connection, Send response, ByteBuffer made) {
         Deque<ByteBuffer> requests = connections.get(connection);
         if (requests == null)
             return;
         try {
-            outputs.tell("frame", "connection", connection, "bytes", FrameBuffer.of(response));
+            ByteBuffer frame = FrameBuffer.of(response);
+            if (made != null && !made.equals(frame)) {
+                frame = made;
+                cures.report(Cure.SEND_AT_ONCE, "late_response_has_other_records", "send other records than its core has chosen");
+            }
+            outputs.tell("frame", "connection", connection, "bytes", frame);
         } catch (IOException | KafkaException truncated) {
             close(connection, truncated);
             return;
@@ -225,12 +234,12 @@ final class Incoming {
         outputs.tell("close", "connection", connection);
     }
 
-    private static boolean canBeRead(Send response) {
+    /** Null if the segment no longer has the range of the records. */
+    private static ByteBuffer frameOf(Send response) {
         try {
-            FrameBuffer.of(response);
-            return true;
+            return FrameBuffer.of(response);
         } catch (IOException | KafkaException truncated) {
-            return false;
+            return null;
         }
     }
 

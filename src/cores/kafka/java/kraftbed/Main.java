@@ -75,7 +75,7 @@ public final class Main {
 
     private static List<String> features() {
         List<String> features = new ArrayList<>(List.of("log", "recovery", "listener", "elections", "snapshots", "voters"));
-        features.addAll(List.of("addresses", "cures"));
+        features.addAll(List.of("addresses", "cures", "unsynced_files"));
         if (Versions.HAS_UPGRADE)
             features.add("kraft_upgrade");
         if (Versions.HAS_AUTO_JOIN)

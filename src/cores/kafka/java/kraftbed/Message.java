@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +25,9 @@ final class Message {
     final List<Integer> observers = new ArrayList<>(0);
     JsonNode settings = MissingNode.getInstance();
     final Map<String, byte[]> files = new HashMap<>(0);
+    /** The files, and whether the names, are not durable. A real process cannot know that; it is for cures. */
+    private List<String> unsynced;
+    boolean hasUnsyncedNames = true;
     String cluster = "kraftbed";
     String directory;
     /** The hosts of all nodes by id, and of the bootstrap servers. Both are empty in a run whose addresses never vary. */
@@ -54,6 +58,11 @@ final class Message {
         return Stream.concat(voters.stream(), observers.stream());
     }
 
+    /** Without the feature unsynced_files, that may be any file. */
+    Collection<String> unsyncedFiles() {
+        return unsynced == null ? files.keySet() : unsynced;
+    }
+
     boolean mayChangeVoters() {
         return settings.path("voters").asBoolean();
     }
@@ -82,6 +91,12 @@ final class Message {
                     files.put(file, bytes(json));
                 }
             }
+            case "unsynced" -> {
+                unsynced = new ArrayList<>();
+                while (json.nextToken() != JsonToken.END_ARRAY)
+                    unsynced.add(json.getText());
+            }
+            case "unsynced_names" -> hasUnsyncedNames = json.getBooleanValue();
             case "cluster_id" -> cluster = json.getText();
             case "directory_id" -> directory = json.getText();
             case "hosts", "bootstrap_hosts" -> {

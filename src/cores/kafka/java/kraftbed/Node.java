@@ -5,7 +5,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.feature.SupportedVersionRange;
+import org.apache.kafka.common.message.BeginQuorumEpochRequestData;
+import org.apache.kafka.common.message.EndQuorumEpochRequestData;
 import org.apache.kafka.common.message.UpdateFeaturesRequestData;
+import org.apache.kafka.common.message.VoteRequestData;
+import org.apache.kafka.common.message.VoteResponseData;
 import org.apache.kafka.common.metrics.Metrics;
 import org.apache.kafka.common.network.ListenerName;
 import org.apache.kafka.common.protocol.ApiMessage;
@@ -14,7 +18,9 @@ import org.apache.kafka.raft.KafkaNetworkChannel;
 import org.apache.kafka.raft.KafkaRaftClient;
 import org.apache.kafka.raft.QuorumConfig;
 import org.apache.kafka.raft.QuorumState;
+import org.apache.kafka.raft.RaftMessage;
 import org.apache.kafka.raft.RaftRequest;
+import org.apache.kafka.raft.RaftResponse;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -38,7 +44,7 @@ final class Node {
     static final ListenerName LISTENER = new ListenerName("PLAINTEXT");
 
     private final Outputs outputs;
-    private final Random random;
+    private final Draws random;
     private final Clock clock = new Clock();
     private final Mailbox mailbox = new Mailbox();
     private final Outgoing outgoing;
@@ -60,6 +66,8 @@ final class Node {
     private final Runnable network;
     private final QuorumState quorum;
     private final PollCures pollCures;
+    private final VoteCures voteCures;
+    private final FetchCures fetchCures;
     /** Whether the core asks to be polled again and again, and a cure lets it wait. */
     private boolean isResting;
     /** The length of that wait. It doubles while nothing happens. */
@@ -92,9 +100,9 @@ final class Node {
         Addresses addresses = new Addresses(start, cures);
         AbstractConfig settings = Settings.of(start, addresses, uses);
         QuorumConfig config = new QuorumConfig(settings);
-        random = cures.has(Cure.RANDOM_BACKOFF) ? new RandomBackoff(seed, config.electionBackoffMaxMs()) : new Random(seed);
+        random = new Draws(seed, cures, config.electionTimeoutMs(), config.electionBackoffMaxMs());
         outgoing = new Outgoing(outputs, addresses, clock);
-        incoming = new Incoming(this::handle, outputs, clock, LISTENER, sendDelay(start.settings, cures, seeds.split()), start, cures,
+        incoming = new Incoming(this::handle, outputs, clock, LISTENER, sendDelay(start.settings, seeds.split()), start, cures,
             uses, situations.split());
         channel = new KafkaNetworkChannel(clock, LISTENER,
             Versions.networkClient(outgoing, Node::resolve, name, config.requestTimeoutMs(), clock), config.requestTimeoutMs(), name);
@@ -107,7 +115,7 @@ final class Node {
         // An observer of fixed voters is a broker: it cannot become a voter, has no listener for the quorum, and does not sync what it fetches.
         boolean isController = isVoter || start.mayChangeVoters() || start.settings.path("controller_observers").asBoolean();
         Endpoints listeners = isController ? listeners(start, addresses) : Endpoints.empty();
-        boolean hasFewServers = start.randomFaultsMs() > 0 && !cures.has(Cure.BOOTSTRAP_FROM_ALL) && situations.nextInt(4) > 0;
+        boolean hasFewServers = start.randomFaultsMs() > 0 && situations.nextInt(4) > 0;
         // Kafka asks only its bootstrap servers for the leader, and every node of a static list may have been removed.
         List<InetSocketAddress> bootstrap;
         if (start.mayChangeVoters())
@@ -115,7 +123,7 @@ final class Node {
         else if (isVoter)
             bootstrap = List.of();
         else
-            bootstrap = bootstrapServers(start, cures, addresses, hasFewServers ? 2 : start.voters.size(), seeds.split());
+            bootstrap = bootstrapServers(start, addresses, hasFewServers ? 2 : start.voters.size(), seeds.split());
         Uuid directory = start.directory == null ? new Uuid(1, id) : Uuid.fromString(start.directory);
         requests = new RequestChecks(settings, start.cluster, clock);
         core = Versions.raftClient(storage.log, OptionalInt.of(id), directory, Clients.BYTES,
@@ -134,10 +142,18 @@ final class Node {
         storage.voters = new Voters(core, clients);
         gauges = new Gauges(core, storage, start, clock, cures);
         var listed = QuorumConfig.parseVoterConnections(settings.getList(QuorumConfig.QUORUM_VOTERS_CONFIG));
+        storage.elections.serve(core, storage.voters, random);
         Versions.initialize(core, listed, storage.elections, gauges);
+        if (isController)
+            storage.syncRecovered();
         outsiders = new Outsiders(core, storage.voters, gauges, clock, uses);
         quorum = Versions.quorum(core);
         pollCures = new PollCures(cures, core, storage.voters, addresses, clock);
+        voteCures = new VoteCures(cures, core, storage, clock, config.retryBackoffMs());
+        fetchCures = new FetchCures(cures, core, outgoing, addresses, clock, config, fetchWaitMs(start.settings, config));
+        random.isCandidate = quorum::isCandidate;
+        requests.onSend = voteCures::onSend;
+        mailbox.onTaken = this::beforeHandling;
         view = new View(core, storage.elections, storage.voters, start, outputs)::tell;
         network = () -> outgoing.run(channel);
     }
@@ -205,6 +221,22 @@ final class Node {
         storage.checks.onIdle(isDownloading ? 1 : 0);
         if (!storage.tasks.hasDeletions())
             storage.checks.onDeletionsDone();
+    }
+
+    private void beforeHandling(RaftMessage message) {
+        ApiMessage data = message.data();
+        if (data instanceof VoteRequestData vote)
+            voteCures.onRequest(vote);
+        else if (data instanceof EndQuorumEpochRequestData end)
+            voteCures.onResignation(end);
+        else if (data instanceof BeginQuorumEpochRequestData begin)
+            fetchCures.onAnnouncement(begin, () -> requests.awaitsFetch(epochState()));
+        if (!(message instanceof RaftResponse.Inbound response) || !requests.awaits(response, epochState()))
+            return;
+        if (data instanceof VoteResponseData vote)
+            voteCures.onResponse(response.source().id(), vote);
+        else
+            fetchCures.onResponse(response.source(), data);
     }
 
     private Object epochState() {
@@ -284,6 +316,8 @@ final class Node {
             if (delayedUntil > clock.milliseconds() || mailbox.isUndisturbed() && waitsUntil > clock.milliseconds())
                 return;
             pollCures.beforePoll();
+            voteCures.beforePoll();
+            fetchCures.beforePoll();
             mailbox.beforePoll();
             try {
                 core.poll();
@@ -313,22 +347,21 @@ final class Node {
 
     /**
      * The controller.quorum.bootstrap.servers of an observer: some of the voters, so that the leader may be missing, but
-     * two, because one may stay away. Without any, Kafka takes all voters, and so does the cure for KAFKA-19354.
+     * two, because one may stay away. Without any, Kafka takes all voters.
      */
-    private static List<InetSocketAddress> bootstrapServers(Message start, Cures cures, Addresses addresses, int most,
-        SplittableRandom random) {
+    private static List<InetSocketAddress> bootstrapServers(Message start, Addresses addresses, int most, SplittableRandom random) {
         List<Integer> voters = new ArrayList<>(start.voters);
         Collections.shuffle(voters, new Random(random.nextLong()));
         int drawn = random.nextBoolean() ? 0 : Math.max(2, 1 + random.nextInt(voters.size()));
         if (most < voters.size())
             drawn = most;
-        int count = cures.has(Cure.BOOTSTRAP_FROM_ALL) ? 0 : start.settings.path("bootstrap_servers").asInt(drawn);
+        int count = start.settings.path("bootstrap_servers").asInt(drawn);
         return voters.stream().limit(count).map(addresses::of).toList();
     }
 
-    /** Half of the responses with records are sent at once. So are all with the cure for KAFKA-18723. */
-    private static IntSupplier sendDelay(JsonNode settings, Cures cures, SplittableRandom random) {
-        int longestMs = cures.has(Cure.SEND_AT_ONCE) ? 0 : settings.path("send_delay_ms").asInt(0);
+    /** Half of the responses with records are sent at once. */
+    private static IntSupplier sendDelay(JsonNode settings, SplittableRandom random) {
+        int longestMs = settings.path("send_delay_ms").asInt(0);
         return () -> longestMs > 0 && random.nextBoolean() ? 1 + random.nextInt(longestMs) : 0;
     }
 

@@ -78,6 +78,13 @@ final class Outgoing implements Selectable {
             arrived.disconnected.put(peer, ChannelState.NOT_CONNECTED);
     }
 
+    /** Closes the connection to this peer, and tells the network client that it is lost. */
+    void disconnect(String peer) {
+        if (connections.containsKey(peer))
+            arrived.disconnected.put(peer, ChannelState.NOT_CONNECTED);
+        close(peer);
+    }
+
     @Override public void connect(String peer, InetSocketAddress address, int sendBuffer, int receiveBuffer) {
         lastConnection--;
         connections.put(peer, lastConnection);

@@ -50,34 +50,34 @@ final class PollCures {
     }
 
     void beforePoll() {
-        if (removalTimedOutIn == quorum.epoch() && quorum.isLeader() && !quorum.isVoter() && voters.areCommitted())
-            core.resign(quorum.epoch());
-        if (cures.has(Cure.GRANT_AFTER_FETCH_TIMEOUT) && quorum.isFollower() && !quorum.isVoter()
-                && isOver(quorum.followerStateOrThrow(), "hasFetchTimeoutExpired"))
-            Versions.setField(quorum.followerStateOrThrow(), "hasFetchedFromLeader", false);
-        if (cures.has(Cure.SKIP_VOTER_UPDATES) && IS_3_9_0 && quorum.isFollower())
+        if (quorum.isLeader() && !quorum.isVoter())
+            resignAsObserver();
+        if (cures.has(Cure.SKIP_VOTER_UPDATES) && IS_3_9_0 && quorum.isFollower() && quorum.isVoter()
+                && isOver(quorum.followerStateOrThrow(), "hasUpdateVoterPeriodExpired")
+                && voters.lack(Versions.invoke(quorum, "localVoterNodeOrThrow"))) {
             Versions.invoke(quorum.followerStateOrThrow(), "resetUpdateVoterPeriod", clock.milliseconds());
-        if (cures.has(Cure.FETCH_WHEN_UNATTACHED) && IS_3_9_0 && quorum.isUnattached())
-            Versions.invoke(core, "maybeSendAnyVoterFetch", clock.milliseconds());
+            report(Cure.SKIP_VOTER_UPDATES, "voter_update_cannot_be_sent", "exit on its own UpdateRaftVoter");
+        }
     }
 
     /** Whether a core that polls again and again does so because of a timer that a known finding leaves expired. */
     boolean endsSpin() {
         boolean restsAlways = cures.has(Cure.REST_WHEN_IDLE);
         if (restsAlways && IS_4_1 && quorum.isFollower() && quorum.isVoter())
-            return isOver(quorum.followerStateOrThrow(), "hasUpdateVoterPeriodExpired");
+            return isOver(quorum.followerStateOrThrow(), "hasUpdateVoterPeriodExpired")
+                && report(Cure.REST_WHEN_IDLE, "follower_spins_while_its_fetch_waits", "poll without a pause");
         if (quorum.isVoter() || !restsAlways && !cures.has(Cure.REST_AS_OBSERVER))
             return false;
         boolean isOver = quorum.isFollower() ? isOver(quorum.followerStateOrThrow(), "hasFetchTimeoutExpired")
             : quorum.isUnattached() && isOver(quorum.unattachedStateOrThrow(), "hasElectionTimeoutExpired");
         String finding = quorum.isFollower() ? "observer_spins_after_fetch_timeout" : "observer_spins_without_leader";
-        return isOver && (restsAlways || report(Cure.REST_AS_OBSERVER, finding, "poll without a pause"));
+        // A scenario about another finding sets REST_WHEN_IDLE, and does not count this one.
+        return isOver && (restsAlways && !IS_4_1 || !cures.has(Cure.REST_AS_OBSERVER)
+            || report(Cure.REST_AS_OBSERVER, finding, "poll without a pause"));
     }
 
     /** Passes a request on to the core, and returns the response. */
     CompletionStage<ApiMessage> handle(RaftRequest.Inbound request) {
-        if (cures.has(Cure.KEEP_PENDING_FETCH) && request.data() instanceof BeginQuorumEpochRequestData begin)
-            takeEndpoints(begin);
         boolean removesLeader = request.data() instanceof RemoveRaftVoterRequestData removal && quorum.isLeader()
             && removal.voterId() == quorum.localIdOrThrow();
         if (removesLeader && cures.has(Cure.RESIGN_BEFORE_REMOVAL)) {
@@ -104,22 +104,24 @@ final class PollCures {
             && (followsKnownLeader(message.data()) || dropsOwnLeadership(message.data()));
     }
 
+    private void resignAsObserver() {
+        Object leader = Versions.field(quorum, "state");
+        if (removalTimedOutIn == quorum.epoch() && voters.areCommitted()) {
+            core.resign(quorum.epoch());
+            report(Cure.RESIGN_WHEN_REMOVED, "removed_leader_goes_on", "lead on after the commit of its removal");
+        } else if (cures.has(Cure.CHECK_LAST_VOTER) && voters.keys().size() == 1
+                && (long) Versions.field(Versions.field(leader, "checkQuorumTimer"), "deadlineMs")
+                    <= clock.milliseconds()
+                && (long) Versions.invoke(leader, "timeUntilCheckQuorumExpires", clock.milliseconds()) > 0) {
+            core.resign(quorum.epoch());
+            report(Cure.CHECK_LAST_VOTER, "removed_leader_skips_check_quorum", "lead on without its only voter");
+        }
+    }
+
     private void onRemovalAnswered(ApiMessage response) {
         if (((RemoveRaftVoterResponseData) response).errorCode() == Errors.REQUEST_TIMED_OUT.code()
                 && quorum.isLeader() && !quorum.isVoter())
             removalTimedOutIn = quorum.epoch();
-    }
-
-    /** The core then finds no new endpoint in the request. Only the Fetch of an idle follower waits at the leader. */
-    private void takeEndpoints(BeginQuorumEpochRequestData begin) {
-        boolean isFromLeader = begin.topics().stream().flatMap(topic -> topic.partitions().stream())
-            .anyMatch(it -> it.leaderEpoch() == quorum.epoch() && it.leaderId() == quorum.leaderIdOrSentinel());
-        if (!isFromLeader || !quorum.isFollower() || core.highWatermark().orElse(-1) != core.logEndOffset())
-            return;
-        Object follower = quorum.followerStateOrThrow();
-        Endpoints endpoints = Endpoints.fromBeginQuorumEpochRequest(begin.leaderEndpoints());
-        if (endpoints.size() > ((Endpoints) Versions.field(follower, "leaderEndpoints")).size())
-            Versions.setField(follower, "leaderEndpoints", endpoints);
     }
 
     /** The follower takes this error for a lost connection, and fetches again after its backoff. */
@@ -176,8 +178,14 @@ final class PollCures {
 
     private boolean dropsOwnLeadership(ApiMessage message) {
         Named named = named(message);
-        return cures.has(Cure.DROP_OWN_LEADERSHIP) && named != null && named.leader == quorum.localIdOrThrow()
-            && (named.epoch > quorum.epoch() || !quorum.hasLeader());
+        if (!cures.has(Cure.DROP_OWN_LEADERSHIP) || named == null || named.leader != quorum.localIdOrThrow())
+            return false;
+        if (named.epoch > quorum.epoch() || !quorum.hasLeader())
+            return report(Cure.DROP_OWN_LEADERSHIP, "emptied_leader_is_still_named",
+                "exit on a message that names it as a leader");
+        return quorum.isResigned() && named.epoch == quorum.epoch()
+            && (message instanceof EndQuorumEpochRequestData || message instanceof BeginQuorumEpochRequestData)
+            && report(Cure.DROP_OWN_LEADERSHIP, "resigned_leader_calls_itself", "exit on a request of its own");
     }
 
     private boolean isOver(Object state, String timer) {
@@ -221,6 +229,10 @@ final class PollCures {
         }
         if (message instanceof EndQuorumEpochRequestData end) {
             var partition = end.topics().get(0).partitions().get(0);
+            return new Named(partition.leaderId(), partition.leaderEpoch());
+        }
+        if (message instanceof BeginQuorumEpochRequestData begin) {
+            var partition = begin.topics().get(0).partitions().get(0);
             return new Named(partition.leaderId(), partition.leaderEpoch());
         }
         return null;

@@ -16,12 +16,14 @@ import org.apache.kafka.raft.RaftResponse;
 
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** Checks the core's own requests against its settings, and against the rules of RequestManager. */
 final class RequestChecks {
     private record Sent(int correlation, boolean isFetch, long timesOutAt) { }
 
+    Consumer<RaftRequest.Outbound> onSend = request -> { };
     private final AbstractConfig settings;
     private final String cluster;
     private final Clock clock;
@@ -43,9 +45,20 @@ final class RequestChecks {
                 RaftRequest.Outbound request = (RaftRequest.Outbound) arguments[0];
                 checkFields(request.data());
                 checkTime(request, currentState.get());
+                onSend.accept(request);
             }
             return method.invoke(channel, arguments);
         });
+    }
+
+    /** Whether the core, in this EpochState, waits for this response. */
+    boolean awaits(RaftResponse.Inbound response, Object currentState) {
+        Sent sent = pending.get(response.source().id());
+        return state == currentState && sent != null && sent.correlation == response.correlationId();
+    }
+
+    boolean awaitsFetch(Object currentState) {
+        return state == currentState && pending.values().stream().anyMatch(Sent::isFetch);
     }
 
     /** A poll has taken this message, or null. */

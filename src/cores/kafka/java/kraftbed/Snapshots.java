@@ -51,8 +51,7 @@ final class Snapshots {
         this.tasks = tasks;
         isOn = start.settings.path("snapshots").asBoolean();
         boolean isDrawn = start.randomFaultsMs() > 0 && random.nextInt(4) == 0;
-        isInsideBatch = start.settings.path("snapshots_inside_batches").asBoolean(isDrawn)
-            && !cures.has(Cure.ALIGN_SNAPSHOTS);
+        isInsideBatch = start.settings.path("snapshots_inside_batches").asBoolean(isDrawn);
     }
 
     void onApplied(Batch<byte[]> batch) {
@@ -119,16 +118,21 @@ final class Snapshots {
         int epoch = writer.lastContainedLogEpoch();
         writers--;
         try (writer) {
-            if (cures.has(Cure.DROP_LATE_SNAPSHOTS) && end < installedEnd)
+            if (cures.has(Cure.DROP_LATE_SNAPSHOTS) && end < installedEnd) {
+                cures.report(Cure.DROP_LATE_SNAPSHOTS, "late_snapshot_stays_below_start",
+                    "keep a snapshot that ends below the start of its log");
                 return;
+            }
+            boolean mayDropVoters = cures.has(Cure.KEEP_COMMITTED_VOTERS) && voters.mayChangeAt(end);
             long size = writer.freeze();
             hasFrozenAfterInstall |= end < installedEnd;
             Contract.checkEqual("freeze returns the size of the snapshot", size,
                 folder.bytes(String.format("%020d-%010d.checkpoint", end, epoch)));
             Contract.check(core.latestSnapshotId().filter(id -> id.offset() >= end).isPresent(),
                 "latestSnapshotId counts a frozen snapshot", "it is %s, below %d", core.latestSnapshotId(), end);
-            if (cures.has(Cure.KEEP_COMMITTED_VOTERS))
-                voters.restoreBelow(end);
+            if (mayDropVoters && voters.areKnownOnlyFrom(end) && voters.tryReadAgain())
+                cures.report(Cure.KEEP_COMMITTED_VOTERS, "snapshot_drops_committed_voters",
+                    "forget its committed voters for an uncommitted record");
             outputs.tell("snapshot", "event", "saved", "end", end, "epoch", epoch, "size", size);
         }
     }
@@ -148,7 +152,11 @@ final class Snapshots {
     private Optional<SnapshotWriter<byte[]>> create(KafkaRaftClient<byte[]> core, Batch<byte[]> last) {
         if (isInsideBatch && last.records().size() > 1) {
             try {
-                return Versions.createSnapshot(core, last.lastOffset(), last.epoch(), last.appendTimestamp());
+                var inside = Versions.createSnapshot(core, last.lastOffset(), last.epoch(), last.appendTimestamp());
+                if (inside.isEmpty() || !cures.has(Cure.ALIGN_SNAPSHOTS) || Versions.HAS_PRE_VOTE)
+                    return inside;
+                inside.get().close();
+                cures.report(Cure.ALIGN_SNAPSHOTS, "snapshot_inside_batch", "accept a snapshot that ends in a batch");
             } catch (IllegalArgumentException refusal) {
                 // The core is right, and the run still needs its snapshot.
             }

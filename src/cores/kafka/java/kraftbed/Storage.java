@@ -28,6 +28,7 @@ final class Storage {
     /** Those of the core, from its construction on. */
     Voters voters;
     private final Folder folder;
+    private final Cures cures;
     private final LogCures cured;
     private boolean endsWithAppend;
 
@@ -35,17 +36,20 @@ final class Storage {
     Storage(Message start, Clock clock, Random random, Outputs outputs, Cures cures, Uses uses,
         SplittableRandom situations) {
         JsonNode settings = start.settings;
+        this.cures = cures;
         folder = new Folder(start.files, outputs::tell, cures);
+        folder.cures.beforeRecovery(start.unsyncedFiles(), start.hasUnsyncedNames);
         enter();
-        tasks = new Tasks(clock, random, cures, uses);
+        tasks = new Tasks(clock, random, uses);
+        folder.cures.checkpointTask = tasks;
         snapshots = new Snapshots(start, tasks, folder, outputs, cures, uses, situations);
         checks = new FileChecks(start, folder, snapshots, clock);
         elections = new ElectionFile(cures);
         long segmentMs = random.nextBoolean() ? SEGMENT_MS_DEFAULT : 500 + random.nextInt(5000);
         Object kafkas = Versions.log(start.node, settings.path("segment_ms").asLong(segmentMs),
             checks.retentionBytes, checks.retentionMs, clock, tasks);
-        if (cures.has(Cure.SYNC_ON_START) && start.files.keySet().stream().anyMatch(name -> name.endsWith(".log")))
-            Versions.callLog(kafkas, "flush", true);
+        if (cures.has(Cure.REPEAT_INSTALL))
+            folder.cures.endBeforeInstall().ifPresent(end -> repeatInstall(kafkas, end));
         cured = new LogCures(cures, kafkas, outputs, () -> voters);
         log = Versions.asLog((method, values) -> snapshots.afterCall(kafkas, method, call(method, values)));
     }
@@ -53,6 +57,15 @@ final class Storage {
     /** Must be called before any code of Kafka's runs for this node. */
     void enter() {
         folder.enter();
+    }
+
+    /** The core of a controller is initialized. Its first message may name the end of its log. */
+    void syncRecovered() {
+        if (!cures.has(Cure.SYNC_ON_START) || !folder.cures.hasUnsyncedRecords())
+            return;
+        Versions.callLog(log, "flush", true);
+        cures.report(Cure.SYNC_ON_START, "restarted_voter_vouches_for_unsynced_records",
+            "report records that its last process has not synced");
     }
 
     /** In the order of Kafka's RaftManager. */
@@ -68,6 +81,13 @@ final class Storage {
     /** Whether the last change of the log's end was an append of this process. */
     boolean endsWithAppend() {
         return endsWithAppend;
+    }
+
+    /** Without the empty segment, Kafka sees that the snapshot is ahead of the log. */
+    private void repeatInstall(Object kafkas, long oldEnd) {
+        cures.report(Cure.REPEAT_INSTALL, "install_leaves_hole", "start with a hole in its log");
+        Versions.callLog(kafkas, "truncateTo", oldEnd);
+        Versions.callLog(kafkas, "truncateToLatestSnapshot");
     }
 
     private Object call(Method method, Object[] arguments) throws ReflectiveOperationException {

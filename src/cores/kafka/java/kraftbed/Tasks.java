@@ -1,6 +1,7 @@
 package kraftbed;
 
 import kraftbed.Uses.Use;
+import kraftbed.disk.DiskCures;
 
 import org.apache.kafka.server.util.Scheduler;
 import org.slf4j.LoggerFactory;
@@ -17,7 +18,7 @@ import java.util.concurrent.TimeUnit;
  * The background thread of Kafka's log, which syncs a full segment, rewrites the epoch checkpoint after a truncation,
  * and deletes files. Its tasks keep their order. Each runs between two polls of the core, late by a random time.
  */
-final class Tasks implements Scheduler {
+final class Tasks implements Scheduler, DiskCures.CheckpointTask {
     private static final int LAG_MS_MAX = 20;
     /** The beginning of the name of the task that rewrites the epoch checkpoint. */
     private static final String CHECKPOINT = "leader-epoch-cache-flush";
@@ -32,14 +33,12 @@ final class Tasks implements Scheduler {
         new PriorityQueue<>(Comparator.<Task>comparingLong(task -> task.due).thenComparingLong(task -> task.number));
     private final Clock clock;
     private final Random random;
-    private final Cures cures;
     private long count;
 
-    Tasks(Clock clock, Random random, Cures cures, Uses uses) {
+    Tasks(Clock clock, Random random, Uses uses) {
         this.uses = uses;
         this.clock = clock;
         this.random = random;
-        this.cures = cures;
     }
 
     @Override public ScheduledFuture<?> schedule(String name, Runnable work, long delayMs, long periodMs) {
@@ -65,6 +64,15 @@ final class Tasks implements Scheduler {
 
     @Override public void resizeThreadPool(int size) { }
 
+    @Override public boolean isPending() {
+        return tasks.stream().anyMatch(task -> task.name.startsWith(CHECKPOINT));
+    }
+
+    /** The task writes the present epochs, so it does no harm when it runs again in its turn. */
+    @Override public void runNow() {
+        tasks.stream().filter(task -> task.name.startsWith(CHECKPOINT)).findFirst().ifPresent(this::run);
+    }
+
     boolean hasDeletions() {
         return tasks.stream().anyMatch(task -> task.name.startsWith(DELETION));
     }
@@ -77,10 +85,6 @@ final class Tasks implements Scheduler {
         task.due = clock.milliseconds() + delayMs;
         task.lagMs = random.nextInt(LAG_MS_MAX + 1);
         task.number = count++;
-        if (cures.has(Cure.TASKS_AT_ONCE) && task.name.startsWith(CHECKPOINT)) {
-            task.lagMs = 0;
-            tasks.stream().filter(earlier -> earlier.due <= task.due).forEach(earlier -> earlier.lagMs = 0);
-        }
         tasks.add(task);
     }
 

@@ -78,15 +78,43 @@ final class Voters {
 
     /** Makes the core read its log again from this offset on, or its last snapshot if that is -1. */
     void rewind(long offset) {
-        Versions.setField(history(), "nextOffset", Math.min(offset, (long) Versions.field(history(), "nextOffset")));
+        Versions.setField(history(), "nextOffset", Math.min(offset, firstUnread()));
     }
 
-    /** Makes the core read its snapshot and its log again, if it has voters at the snapshot's end and none below. */
-    void restoreBelow(long end) {
-        if (lastOffset() < end || setAt(end - 1).isPresent() || setAt(end).isEmpty())
-            return;
+    /** The offset from which the core looks for voter records. */
+    long firstUnread() {
+        return (long) Versions.field(history(), "nextOffset");
+    }
+
+    /** Tells the core that its log was truncated to this offset. */
+    void forgetFrom(long end) {
+        history().truncateNewEntries(end);
+    }
+
+    /** Makes the core read its snapshot and log again. Changes nothing if it has no voter record before or after. */
+    boolean tryReadAgain() {
+        long unread = firstUnread();
+        boolean wereRecorded = areRecorded();
         rewind(-1);
         Versions.invoke(history(), "updateState");
+        if (wereRecorded || areRecorded())
+            return true;
+        Versions.setField(history(), "nextOffset", unread);
+        return false;
+    }
+
+    /** Whether a voter record at this offset, which may be uncommitted, follows recorded voters. */
+    boolean mayChangeAt(long offset) {
+        return lastOffset() >= offset && core.highWatermark().orElse(-1) <= offset && setAt(offset - 1).isPresent();
+    }
+
+    boolean areKnownOnlyFrom(long offset) {
+        return setAt(offset - 1).isEmpty() && setAt(offset).isPresent();
+    }
+
+    /** Whether the core would send UpdateRaftVoter with this entry. */
+    boolean lack(Object entry) {
+        return kraftVersion() > 0 && (boolean) Versions.invoke(history().lastVoterSet(), "voterNodeNeedsUpdate", entry);
     }
 
     /** Passes kraft.version on to the core, as a controller does, but answers only after the commit. */

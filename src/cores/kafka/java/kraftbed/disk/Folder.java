@@ -31,10 +31,10 @@ public final class Folder {
     /** That of the node which runs. Kafka's calls name only a path. */
     private static Folder current;
 
+    public final DiskCures cures;
     /** The file behind each buffer that Kafka takes for a memory mapping. */
     final Map<ByteBuffer, Inode> mappings = new IdentityHashMap<>();
     final Outputs outputs;
-    final DiskCures cures;
     private final TreeMap<String, Inode> files = new TreeMap<>();
     /** Whether a name may not be durable. An earlier process may have left such names. */
     private boolean hasUnsyncedNames = true;
@@ -43,10 +43,8 @@ public final class Folder {
 
     public Folder(Map<String, byte[]> contents, Outputs outputs, Cures switches) {
         this.outputs = outputs;
-        cures = new DiskCures(switches);
+        cures = new DiskCures(switches, this);
         contents.forEach((name, bytes) -> files.put(name, new Inode(name, bytes, this)));
-        files.values().forEach(cures::beforeRecovery);
-        cures.beforeRecovery(this);
     }
 
     /** Kafka's file operations go to this folder from here on. */
@@ -102,6 +100,7 @@ public final class Folder {
     Inode findOrCreate(Path path) {
         Inode file = find(path);
         if (file == null) {
+            cures.beforeCreation(name(path));
             file = new Inode(name(path), new byte[0], this);
             files.put(file.name, file);
             changeNames("write", "file", file.name, "at", 0, "bytes", new byte[0]);
@@ -111,13 +110,14 @@ public final class Folder {
 
     void rename(Path from, Path to) throws NoSuchFileException {
         Inode file = open(from);
+        cures.beforeRename(file.name);
         files.remove(file.name);
         file.name = name(to);
         Inode replaced = files.put(file.name, file);
         if (replaced != null)
             replaced.name = null;
         changeNames("rename", "file", name(from), "to", file.name);
-        cures.afterRename(this, name(from));
+        cures.afterRename(name(from));
     }
 
     /** Returns whether there was such a file. */
@@ -135,6 +135,7 @@ public final class Folder {
         if (hasUnsyncedNames)
             outputs.tell("sync_names");
         hasUnsyncedNames = false;
+        cures.afterSyncOfNames();
     }
 
     /** The file, or null. */

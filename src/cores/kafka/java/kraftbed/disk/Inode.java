@@ -28,6 +28,8 @@ final class Inode {
         int count = source.remaining();
         int at = Math.toIntExact(position);
         if (count > 0) {
+            if (name != null)
+                folder.cures.beforeWrite(this, source);
             reserve(at + count);
             source.get(bytes, at, count);
             length = Math.max(length, at + count);
@@ -55,6 +57,10 @@ final class Inode {
         if (isDirty && name != null)
             folder.outputs.tell("sync", "file", name);
         isDirty = false;
+    }
+
+    boolean isDirty() {
+        return isDirty;
     }
 
     int length() {
