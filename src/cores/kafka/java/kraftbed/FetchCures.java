@@ -126,7 +126,8 @@ final class FetchCures {
         leaderRefusesSince = isFromLeader ? Math.min(leaderRefusesSince, now) : NEVER;
         distrustsAddress |= now - leaderRefusesSince > refusalsMaxMs;
         if (isFromLeader && distrustsAddress && cures.has(Cure.LEAVE_WRONG_ADDRESS)) {
-            asksBootstrap = true;
+            // Before 4.1, a voter may fetch from its leader while another Fetch is pending.
+            asksBootstrap = Versions.HAS_UPGRADE || !quorum.isVoter();
             leaveAddress();
         }
         if (source.id() >= 0 || !addresses.hasBootstrapName)
