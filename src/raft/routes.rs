@@ -21,6 +21,8 @@ pub(super) struct Routes {
     spare: VecDeque<Endpoint>,
     /// A bootstrap server that has turned out to be the leader. Only fetches use it, because it may be a name for several nodes.
     detour: Option<Endpoint>,
+    /// Whether the address in use has replaced a failed one, and no fetch has gone to it yet.
+    pub is_untried: bool,
 }
 
 impl Routes {
@@ -39,6 +41,7 @@ impl Routes {
     pub fn on_new_leader(&mut self) {
         self.spare.clear();
         self.detour = None;
+        self.is_untried = false;
     }
 
     /// The address at which a search has found this voter.
@@ -77,7 +80,8 @@ impl Context {
                 self.election.leader_endpoint = Some(next);
             }
         }
-        self.route_to_leader() != Some(&failed)
+        self.routes.is_untried = self.route_to_leader() != Some(&failed);
+        self.routes.is_untried
     }
 
     /// Gives up the unanswered fetch if the leader has another address. After a failed fetch, the next address is in use already,
