@@ -219,6 +219,16 @@ impl Tree {
         all
     }
 
+    /// Whether a sync of its directory has covered this name.
+    pub(crate) fn is_name_synced(&self, path: &str) -> bool {
+        self.entry(path).is_ok_and(|entry| self.durable_names.get(&entry) == self.names.get(&entry))
+    }
+
+    /// The beginning of the first sector that the next sync of this file writes.
+    pub(crate) fn first_unsynced_byte(&self, id: InodeId) -> Option<u64> {
+        self.inodes[&id].dirty.keys().next().map(|sector| sector * crate::sim::image::SECTOR_BYTES as u64)
+    }
+
     /// The last change of a file's content.
     pub fn last_change(&self, id: InodeId) -> Stamp {
         self.inodes[&id].changed

@@ -18,6 +18,7 @@ use crate::sim::cluster::{Cluster, Hooks};
 use crate::sim::disk::tree::Tree;
 use crate::sim::foreign::Rule;
 use crate::sim::foreign::answer::Output;
+use crate::sim::foreign::features::Feature;
 use crate::sim::foreign::host::{Breach, Next};
 use crate::trace::{EventKind, phrase};
 
@@ -29,9 +30,11 @@ impl Cluster<'_> {
     /// Adds the field `tree` to the message `start`.
     pub(super) fn send_tree(&mut self, host: HostId) {
         let (mut first_paths, mut entries) = (BTreeMap::new(), Vec::new());
-        for (path, id, content) in self.tree(host).listing() {
+        let shows_unsynced = self.foreign_nodes.has_feature(host, Feature::UnsyncedFiles);
+        let tree = &*self.tree(host);
+        for (path, id, content) in tree.listing() {
             let first = first_paths.entry(id).or_insert_with(|| path.clone());
-            entries.push(match content {
+            let mut entry = match content {
                 None => json!({ "path": path, "directory": true }),
                 Some(_) if *first != path => json!({ "path": path, "link": first }),
                 Some(file) => {
@@ -39,9 +42,25 @@ impl Cluster<'_> {
                         file.parts().into_iter().map(|(at, it)| json!({ "at": at, "bytes": STANDARD.encode(it) }));
                     json!({ "path": path, "length": file.length, "parts": Vec::from_iter(parts) })
                 }
-            });
+            };
+            if shows_unsynced && !tree.is_name_synced(&path) {
+                entry["unsynced_name"] = true.into();
+            }
+            if let Some(at) = tree.first_unsynced_byte(id).filter(|_| shows_unsynced) {
+                entry["unsynced_from"] = at.into();
+            }
+            entries.push(entry);
         }
         self.foreign_nodes.extend_question(format!(r#","tree":{}"#, serde_json::Value::Array(entries)).as_bytes());
+    }
+
+    /// Adds to the `start` of a core without directories which of its files and names are not durable.
+    pub(super) fn send_unsynced(&mut self, host: HostId) {
+        let disk = &self.hosts[host].disk;
+        let dirty = disk.names.iter().filter(|(_, number)| disk.files[**number].is_dirty());
+        let files = json!(Vec::from_iter(dirty.map(|(&file, _)| self.foreign_nodes.name(host, file))));
+        let fields = format!(r#","unsynced":{files},"unsynced_names":{}"#, disk.names != disk.durable_names);
+        self.foreign_nodes.extend_question(fields.as_bytes());
     }
 
     /// The file that a `stored` names. In a tree it has the number of its inode, which no rename changes.

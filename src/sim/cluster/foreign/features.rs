@@ -85,6 +85,8 @@ pub(crate) enum Feature {
     Deletes,
     /// The messages `add_member` and `remove_member`, for a whole server or with `members`.
     Joins,
+    /// `start` says which names and bytes are not durable, for workarounds.
+    UnsyncedFiles,
     /// The message `list_blocked`.
     BlockedTasks,
     /// `hello_ok` has the field of this name.
@@ -123,6 +125,7 @@ impl Feature {
         Feature::Watches,
         Feature::Deletes,
         Feature::Joins,
+        Feature::UnsyncedFiles,
         Feature::BlockedTasks,
         Feature::Limits,
     ];
@@ -160,6 +163,7 @@ impl Feature {
             Feature::Watches => "watches",
             Feature::Deletes => "deletes",
             Feature::Joins => "joins",
+            Feature::UnsyncedFiles => "unsynced_files",
             Feature::BlockedTasks => "blocked_tasks",
             Feature::Limits => "limits",
         }

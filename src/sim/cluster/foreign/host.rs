@@ -139,6 +139,8 @@ impl Cluster<'_> {
         if self.foreign_nodes.has_feature(host, Feature::Directories) {
             self.send_tree(host);
             self.start_with_full_disk(host);
+        } else if self.foreign_nodes.has_feature(host, Feature::UnsyncedFiles) {
+            self.send_unsynced(host);
         }
         self.stall_tasks(host);
         self.record_idle_server(host);
