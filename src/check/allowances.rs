@@ -42,6 +42,12 @@ table! {
     /// A node drops or replaces a vote that can elect no node: another node has won the epoch, or the vote is for the node itself, which
     /// has stopped campaigning. If it wins all the same, its own vote does not count.
     VoidVote => Warned,
+    /// A node grants a vote to a shorter log, when that candidate has won the epoch already. The vote can elect no other node.
+    LateVote => Warned,
+    /// A beaten candidate keeps its role. It must name the leader, and have its whole log, when the faults are over.
+    CandidateFollows => Warned,
+    /// A leader that reaches a majority leaves a read unanswered, so that its client must try again. The promise `prompt_reads` gives this up.
+    UnansweredRead => Warned,
     /// A node replaces a vote that it has not sent, such as one that is left from the epoch before.
     UnsentVote => Warned,
     /// A node shows the role of a candidate before it has voted for itself. It must have done so when it wins.

@@ -5,6 +5,7 @@
 
 use std::time::Duration;
 
+use crate::check::reach::Nodes;
 use crate::ids::Epoch;
 
 /// A node with another core is about to handle an input.
@@ -16,6 +17,10 @@ pub(crate) struct CoreStep {
     pub may_hand_over: bool,
     /// If the step before handled a message whose epoch Raft has a node adopt: the sender and that epoch.
     pub last_told: Option<(usize, Epoch)>,
+    /// While the node has an unanswered read: the running nodes without a fault on them, or on their link to this node.
+    pub sound_nodes: Nodes,
+    /// The scenario's.
+    pub election_timeout: Duration,
 }
 
 /// The promises of a node's core that hold during the faults, too.
@@ -29,6 +34,8 @@ pub(crate) struct Promises {
     pub caught_up_successor: bool,
     /// It answers a read only when a majority of the voters has confirmed the leader.
     pub confirmed_reads: bool,
+    /// As a leader that reaches a majority, it answers or refuses each read in time.
+    pub prompt_reads: bool,
     /// It campaigns only when it has applied the changes of voters that it knows to be committed.
     pub applies_before_campaign: bool,
     /// It moves to a later epoch in the step that handles a message of that epoch.

@@ -110,6 +110,10 @@ pub(crate) enum ObservedEvent<'a> {
     ReadAnswered {
         arrived_at: Instant,
     },
+    /// Another core answers such a read with an error.
+    ReadRefused {
+        arrived_at: Instant,
+    },
     /// The progress of the replicas, as this leader would report it now.
     Progress(&'a [Progress]),
     /// The replica took note of something.
@@ -312,6 +316,11 @@ pub(crate) enum ObservedEvent<'a> {
     Labelled {
         epoch: Epoch,
         acknowledged: Option<(usize, Offset)>,
+    },
+    /// Any `append_request` leaves.
+    ActsAsLeader {
+        follower: usize,
+        epoch: Epoch,
     },
     /// An `append_request` leaves, whose label has `from` and `end`.
     SendsAppend {

@@ -287,6 +287,11 @@ impl Stage {
         self.judge.note_foreign(node, Default::default(), promises);
     }
 
+    /// The same, for a core that does not come with kraftbed.
+    pub(crate) fn users_core_promises(&mut self, node: usize, promises: Promises) {
+        self.judge.note_foreign(node, crate::check::Allowances { is_warned: true, ..Default::default() }, promises);
+    }
+
     /// A message that was just sent reaches the node.
     pub(crate) fn deliver(&mut self, node: usize, sender: u32, epoch: u32, content: Content) -> Result<(), Violation> {
         let delivery = Delivery { sender: key(sender), epoch: Some(Epoch(epoch)), sent_at: self.at, content };

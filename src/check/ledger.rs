@@ -40,6 +40,9 @@ pub struct Ledger {
     pub(super) granted: BTreeMap<(Epoch, usize), Vec<Grant>>,
     /// The first leader of each epoch, among the nodes of other cores.
     pub(super) winners: BTreeMap<Epoch, ReplicaId>,
+    /// For a core with tasks, the end of the log that each node has acknowledged in each epoch. The leader counts as
+    /// acknowledging the same.
+    pub(super) acknowledged: BTreeMap<(Epoch, usize), Offset>,
     pub(super) voter_records: Vec<Arc<WrittenVoters>>,
     /// The entries with which every node of a core with the feature `initial_state` begins. No leader has written them.
     pub(crate) initial_entries: Vec<BatchMark>,
@@ -166,6 +169,7 @@ impl Ledger {
                 let mirror = self.mirror(node);
                 mirror.campaigned_in = mirror.campaigned_in.max(asked.epoch);
             }
+            ObservedEvent::Labelled { epoch, acknowledged: Some(to) } => self.enter_acknowledgement(node, epoch, to),
             ObservedEvent::Noted(&Note::HighWatermark { to }) => {
                 let mirror = self.mirror(node);
                 mirror.known_committed = mirror.known_committed.max(to);

@@ -70,6 +70,7 @@ mod interests;
 mod judge;
 pub(crate) mod kinds;
 mod ledger;
+mod ledger_acknowledgements;
 mod ledger_voters;
 mod ledger_votes;
 mod liveness;

@@ -3,7 +3,8 @@
 //! When an append returns successfully at offset o, everything up to its last value is committed. Whenever a machine or a
 //! consumer reads committed records, every value is at its acknowledged offset, no value occurs twice, and no refused value
 //! occurs (an open append may occur once, or not at all). When a settled run ends, every acknowledged value was read, and a
-//! majority of the voters holds every committed batch durably (but see [`Allowance::FinalCopiesUncounted`]).
+//! majority of the voters holds every committed batch durably, or waits for a copy that a fault has taken (but see
+//! [`Allowance::FinalCopiesUncounted`]).
 //!
 //! Source: KIP-98 (idempotent producers, exactly once); TLA+ `Durability`, `AckedValueNotLost`.
 //! Values are unique in the run (`history::value`).
@@ -17,7 +18,7 @@ use crate::check::kinds::clients::Kind;
 use crate::check::{BuiltIn, Description, Detailed, End, Evidence, ExercisedBy, Interests, Ledger};
 use crate::history::operation::{Completion, Invocation, Operation, Outcome};
 use crate::history::value;
-use crate::ids::Offset;
+use crate::ids::{Offset, ReplicaKey};
 use crate::record::{Record, RecordBatch};
 
 #[derive(Debug, Default)]
@@ -203,7 +204,13 @@ impl AckedWritesSurvive {
                     disk.log.find_near(index, mark.base).is_some_and(|at| at < disk.durable && disk.log[at] == *mark)
                 })
             };
-            let holders = voters.iter().filter(|voter| holds(voter.key.id.0 as usize)).count();
+            // Only a leader replaces a copy that a fault has taken. A property of progress reports a node that stays behind.
+            let awaits_copy = |voter: ReplicaKey| {
+                let node = voter.id.0 as usize;
+                let (Some(mirror), Some(disk)) = (ledger.node(node), end.disks.get(node)) else { return false };
+                mirror.state.is_none_or(|state| state.flushed < mark.end) && mirror.has_acknowledged(voter, mark, disk)
+            };
+            let holders = voters.keys().filter(|&voter| holds(voter.id.0 as usize) || awaits_copy(voter)).count();
             if holders < voters.majority() {
                 let (offset, voters) = (mark.base, voters.len());
                 return Err(Kind::CommittedFaded { offset, holders, voters });
@@ -426,5 +433,20 @@ mod tests {
             stage.writes_voters(0, 4, &[0, 1])?;
             stage.finish(settled())
         });
+    }
+
+    #[test]
+    fn only_a_copy_that_a_fault_has_taken_may_be_missing_in_the_end() {
+        let ends_after = |loses: fn(&mut Stage, usize)| {
+            let mut stage = Stage::led(AckedWritesSurvive::default());
+            for node in [1, 2] {
+                loses(&mut stage, node);
+                stage.node(node).high_watermark = None;
+                stage.step(node).unwrap();
+            }
+            stage.finish(settled())
+        };
+        ends_after(|stage, node| _ = stage.node(node).wipe()).unwrap();
+        assert!(ends_after(|stage, node| _ = stage.node(node).truncate(0)).is_err());
     }
 }

@@ -5,24 +5,32 @@
 //! wire by a request or an answer. A lone voter wins without a message, so its lead is no claim until its disk has that epoch: after a
 //! crash it may lead an earlier epoch, and a voter that it adds may win this one.
 //!
+//! `appends` judges the senders of another core's appends.
+//!
 //! Source: Raft, Election Safety; TLA+ `ElectionSafety` and `NeverTwoLeadersInSameEpoch`;
 //! Kafka's `SingleLeader`, which forgets an epoch as soon as a larger one appears: this one never forgets.
+
+mod appends;
 
 use std::collections::BTreeMap;
 
 use crate::check::allowances::Allowance;
 use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::election::Kind;
-use crate::check::{BuiltIn, Description, Detailed, Evidence, Interests};
+use crate::check::{BuiltIn, Description, Detailed, Evidence, Interests, of_node};
 use crate::ids::{Epoch, ReplicaId};
 use crate::raft::message::Request;
 use crate::raft::view::RoleKind;
+
+use appends::DoubtfulAppend;
 
 #[derive(Debug, Default)]
 pub struct OneLeaderPerEpoch {
     leaders: BTreeMap<Epoch, Claim>,
     /// The last claim of a leader about itself.
     latest: Option<(Epoch, ReplicaId)>,
+    /// By node.
+    appends: Vec<DoubtfulAppend>,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -82,7 +90,8 @@ impl BuiltIn for OneLeaderPerEpoch {
     };
 
     fn interests(&self) -> Interests {
-        Interests::ELECTION | Interests::QUORUM_STATE | Interests::ELECTION_MESSAGE | Interests::ANSWERED
+        let appends = Interests::ACTS_AS_LEADER | Interests::CORE_STEP;
+        Interests::ELECTION | Interests::QUORUM_STATE | Interests::ELECTION_MESSAGE | Interests::ANSWERED | appends
     }
 
     fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
@@ -98,6 +107,10 @@ impl BuiltIn for OneLeaderPerEpoch {
                 return self.claim(seen, end.epoch, end.leader);
             }
             ObservedEvent::Asked { .. } => return Ok(()),
+            ObservedEvent::ActsAsLeader { .. } | ObservedEvent::CoreStep(_) => {
+                let found = of_node(&mut self.appends, seen.observation.node).observe(seen);
+                return found.map_or(Ok(()), |kind| self.violated(seen, kind));
+            }
             _ => {}
         }
         let Some(mirror) = seen.ledger.node(seen.observation.node) else { return Ok(()) };
@@ -123,7 +136,7 @@ impl BuiltIn for OneLeaderPerEpoch {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::check::fixture::{Stage, answer, begin};
+    use crate::check::fixture::{Stage, answer, begin, vote};
     use crate::raft::message::ResponseBody;
 
     #[test]
@@ -216,5 +229,27 @@ mod tests {
             stage.leads(1, 2)?;
             stage.leads(0, variant.pick(3, 2))
         });
+    }
+
+    #[test]
+    fn only_the_winner_of_an_epoch_sends_its_appends() {
+        let sends = |epoch, shows: fn(&mut Stage) -> Result<(), crate::check::Violation>| {
+            let mut stage = Stage::of(OneLeaderPerEpoch::default(), 3);
+            (0..3).for_each(|node| stage.has_other_core(node));
+            stage.leads(0, 1)?;
+            stage.leads(1, 2)?;
+            stage.follows(0, 1, 2)?;
+            stage.see(0, ObservedEvent::ActsAsLeader { follower: 2, epoch: Epoch(epoch) })?;
+            shows(&mut stage)?;
+            stage.core_ticks(0, 1)
+        };
+        sends(1, |_| Ok(())).expect("a late append of its own epoch");
+        sends(3, |stage| stage.leads(0, 3)).expect("the view follows the append");
+        sends(3, |stage| stage.answer(2, &vote(0, 3, (0, 0)), &answer(3, None, ResponseBody::Vote { granted: true })))
+            .expect("a stalled task has not shown the role");
+        sends(3, |stage| stage.down(0)).expect("the process ends before its view");
+        let message = |epoch| sends(epoch, |_| Ok(())).unwrap_err().message;
+        assert_eq!(message(2), "node 0 has sent node 2 an append of epoch 2, but node 1 has won that epoch");
+        assert!(message(3).ends_with("but no node has won that epoch"));
     }
 }

@@ -18,6 +18,10 @@ kinds! { on node;
          led_epoch.map_or("has never led".into(), |led| format!("led epoch {led}")))
         [rule: "A node names as leader of an epoch only the node that has won that epoch."]
         [was: "two_leaders"]
+    AppendOfNoLeader "append_of_no_leader" { epoch: Epoch, follower_node: usize, leader_node: Option<ReplicaId> }
+        ("node {node} has sent node {follower_node} an append of epoch {epoch}, but {} has won that epoch",
+         leader_node.map_or("no node".into(), |id| format!("node {id}")))
+        [rule: "Only the leader of an epoch sends appends in it. Their receiver takes the sender for its leader."]
 
     // vote_uniqueness
     TwoVotes "two_votes" { epoch: Epoch, candidate_nodes: [ReplicaId; 2] }

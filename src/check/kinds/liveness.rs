@@ -22,6 +22,9 @@ kinds! { on node;
     LeaderNotFollowed "leader_not_followed" { leader_node: ReplicaId, epoch: Epoch, role: RoleKind, own_epoch: Epoch, followed_node: Option<ReplicaId> }
         ("node {leader_node} leads epoch {epoch}, node {node} is {} in epoch {own_epoch} and follows {}", role.name(), name(followed_node))
         [rule: "When the faults are over, every running node learns the current leader and its epoch."]
+    FollowsInOtherRole "follows_in_other_role" { leader_node: ReplicaId, epoch: Epoch, role: RoleKind }
+        ("node {node} knows that node {leader_node} leads epoch {epoch}, and is still {}", role.name())
+        [rule: "A node that learns the leader of its epoch becomes a follower."]
     LeaderLate "leader_late" { took: Duration, owed: Duration }
         ("the last leader was elected {took:?} after the end of the faults, the limit is {owed:?}")
         [rule: "When the faults are over, a leader that stays is elected within a bounded number of election rounds."]
@@ -43,6 +46,11 @@ kinds! { on node;
         ("{unfinished} operations have not ended {after:?} after the end of the faults")
         [rule: "When the faults are over, every operation of a client ends."]
 
+    ReadUnanswered "read_unanswered" { epoch: Epoch, waited: Duration, owed: Duration }
+        ("node {node} leads epoch {epoch}, and has not answered a read after {waited:?}, although a majority without faults has \
+          followed it for more than {owed:?}")
+        [rule: "A leader that has committed in its epoch, and reaches a majority without faults, answers or refuses a read within \
+                five election timeouts."]
     CalmRequestUnanswered "calm_request_unanswered" { request: &'static str, owed: Duration }
         ("in a quiet cluster, node {node} has not answered {request} after {owed:?}")
         [rule: "A core with the promise `calm_answers` serves every read and append in a quiet cluster, through any node."]

@@ -5,7 +5,9 @@
 //!
 //! Source: TLA+ `EventuallyLeaderElected`.
 
+use crate::check::allowances::Allowance;
 use crate::check::event::{ObservedEvent, Seen};
+use crate::check::kinds::ViolationKind;
 use crate::check::kinds::liveness::Kind;
 use crate::check::{BuiltIn, Description, Detailed, End, Evidence, Interests, Ledger};
 use crate::ids::Epoch;
@@ -36,7 +38,10 @@ impl BuiltIn for LeaderEmerges {
 
     fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
         // Leaders after the calm are the result of the judge's drills.
-        self.is_over |= matches!(seen.observation.what, ObservedEvent::Calm);
+        if let ObservedEvent::Calm = seen.observation.what {
+            self.is_over = true;
+            return roles_are_settled(seen);
+        }
         if self.is_over {
             return Ok(());
         }
@@ -85,6 +90,21 @@ impl BuiltIn for LeaderEmerges {
     }
 }
 
+/// In a quiet cluster, each node that names another one as its leader is a follower.
+fn roles_are_settled(seen: &Seen<'_>) -> Result<(), Detailed> {
+    for (node, mirror) in seen.ledger.nodes().iter().enumerate().filter(|_| seen.ledger.is_shown(Evidence::LEADER)) {
+        let Some(state) = mirror.state.filter(|state| state.role != RoleKind::Follower) else { continue };
+        let Some(leader_node) = state.leader.filter(|leader| *leader != state.key.id) else { continue };
+        let kind = Kind::FollowsInOtherRole { leader_node, epoch: state.epoch, role: state.role };
+        let found = kind.violation(LeaderEmerges::DESCRIPTION.name, seen.observation.at, Some(node));
+        if !seen.ledger.allows(node, Allowance::CandidateFollows) {
+            return Err(found);
+        }
+        seen.warnings.add(found);
+    }
+    Ok(())
+}
+
 #[cfg(test)]
 mod tests {
     use std::time::Duration;
@@ -124,5 +144,17 @@ mod tests {
         let mut stage = Stage::led(LeaderEmerges::default());
         assert!(stage.finish(End { settle: Some(late), ..End::default() }).is_err());
         stage.finish(End::default()).unwrap();
+    }
+
+    #[test]
+    fn a_candidate_that_keeps_its_role_still_names_the_leader() {
+        let stage = || Stage::led(LeaderEmerges::default());
+        Allowance::CandidateFollows.still_reports("leader_not_followed", stage, |stage, variant| {
+            stage.node(1).role = RoleKind::Candidate;
+            stage.node(1).leader = variant.pick(stage.node(1).leader, None);
+            stage.step(1)?;
+            stage.see(0, ObservedEvent::Calm)?;
+            stage.finish(settled())
+        });
     }
 }

@@ -14,6 +14,7 @@ use crate::ids::Offset;
 use crate::raft::message::{Request, ResponseBody, SaidHighWatermark};
 use crate::raft::note::Note;
 use crate::raft::view::RoleKind;
+use crate::raft::voters::VoterSet;
 
 #[derive(Debug, Default)]
 pub struct HighWatermarkMovesForward {
@@ -65,10 +66,17 @@ impl HighWatermarkMovesForward {
     }
 }
 
-/// Whether a former leader shows the commit of an entry of its own epoch. That entry must still be durable on a majority.
+/// Whether a former leader shows the commit of an entry of its own epoch, which its voters have acknowledged in that epoch.
 fn is_shown_late(seen: &Seen<'_>, to: Offset) -> bool {
-    let last = seen.ledger.committed_at(Offset(to.0 - 1));
-    seen.allows(Allowance::TaskStalls) && last.is_some_and(|last| seen.ledger.winner(last.epoch) == Some(seen.own_id()))
+    let (ledger, node) = (seen.ledger, seen.observation.node);
+    let (Some(last), Some(mirror)) = (ledger.committed_at(Offset(to.0 - 1)), ledger.node(node)) else { return false };
+    let is_alone = |sets: &[VoterSet]| sets.iter().all(|voters| voters.keys().all(|key| key.id == seen.own_id()));
+    // The voters may have changed since the commit.
+    let at_entry = mirror.voters.majorities(|record| record.offset < last.end);
+    let mut sets = [mirror.majorities(), at_entry].into_iter().chain(ledger.former_majorities(node, &last));
+    let is_committed =
+        !ledger.is_shown(Evidence::MESSAGES) || sets.any(|it| is_alone(it) || ledger.is_acknowledged(it, &last));
+    seen.allows(Allowance::TaskStalls) && ledger.winner(last.epoch) == Some(seen.own_id()) && is_committed
 }
 
 /// The high watermark that a frame names.
@@ -125,7 +133,9 @@ impl BuiltIn for HighWatermarkMovesForward {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::check::Violation;
     use crate::check::fixture::{Stage, mark};
+    use crate::ids::Epoch;
 
     fn led() -> Stage {
         let mut stage = Stage::of(HighWatermarkMovesForward::default(), 3);
@@ -177,12 +187,24 @@ mod tests {
     #[test]
     fn only_the_leader_of_an_entry_may_show_its_commit_late() {
         Allowance::TaskStalls.still_reports("high_watermark_past_leaders", led, |stage, variant| {
-            let node = variant.pick(0, 1);
-            stage.leads(0, 1)?;
-            stage.follows(node, 2, 2)?;
-            stage.node(node).high_watermark(6);
-            stage.step(node)
+            commits_late(stage, variant.pick(0, 1), Epoch(1))
         });
+    }
+
+    #[test]
+    fn a_late_commit_counts_no_copy_of_a_later_epoch() {
+        Allowance::TaskStalls.still_reports("high_watermark_past_leaders", led, |stage, variant| {
+            commits_late(stage, 0, Epoch(variant.pick(1, 2)))
+        });
+    }
+
+    /// Node 1 acknowledges the entries of epoch 1 in this epoch, and the node shows their commit as a follower of epoch 2.
+    fn commits_late(stage: &mut Stage, node: usize, epoch: Epoch) -> Result<(), Violation> {
+        stage.leads(0, 1)?;
+        stage.see(1, ObservedEvent::Labelled { epoch, acknowledged: Some((0, Offset(6))) })?;
+        stage.follows(node, 2, 2)?;
+        stage.node(node).high_watermark(6);
+        stage.step(node)
     }
 
     #[test]

@@ -6,29 +6,16 @@
 //!
 //! Source: Raft §5.4.2; KAFKA-12619.
 
-use std::collections::BTreeMap;
-
 use crate::check::allowances::Allowance;
-use crate::check::event::{ObservedEvent, Seen};
+use crate::check::event::Seen;
 use crate::check::kinds::replication::Kind;
-use crate::check::{BatchMark, BuiltIn, Description, Detailed, Evidence, Interests, Mirror};
-use crate::ids::{Epoch, Offset, ReplicaKey};
+use crate::check::{BuiltIn, Description, Detailed, Evidence, Interests};
+use crate::ids::ReplicaKey;
 use crate::raft::view::RoleKind;
 
 #[derive(Debug, Default)]
 pub struct LeaderCommitsOwnEpoch {
     moves: u64,
-    /// For a core with tasks, the end of the log that each node has acknowledged in each epoch. A leader counts as acknowledging
-    /// the same.
-    acknowledged: BTreeMap<(Epoch, usize), Offset>,
-}
-
-impl LeaderCommitsOwnEpoch {
-    /// Whether a majority has acknowledged a batch in the batch's own epoch. A stalled task may show that commit in a later one.
-    fn was_committed_in_its_epoch(&self, mirror: &Mirror, mark: &BatchMark) -> bool {
-        let has_it = |key: &ReplicaKey| self.acknowledged.get(&(mark.epoch, key.id.0 as usize)) >= Some(&mark.end);
-        mirror.majorities().iter().all(|voters| voters.keys().filter(has_it).count() >= voters.majority())
-    }
 }
 
 impl BuiltIn for LeaderCommitsOwnEpoch {
@@ -40,19 +27,11 @@ impl BuiltIn for LeaderCommitsOwnEpoch {
     };
 
     fn interests(&self) -> Interests {
-        Interests::HIGH_WATERMARK | Interests::LABELLED
+        Interests::HIGH_WATERMARK
     }
 
     fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
         let node = seen.observation.node;
-        if let ObservedEvent::Labelled { epoch, acknowledged } = seen.observation.what {
-            let acknowledged = acknowledged.filter(|_| seen.allows(Allowance::TaskStalls));
-            for (node, end) in acknowledged.into_iter().flat_map(|(leader, end)| [(leader, end), (node, end)]) {
-                let known = self.acknowledged.entry((epoch, node)).or_default();
-                *known = end.max(*known);
-            }
-            return Ok(());
-        }
         let Some(mirror) = seen.ledger.node(node) else { return Ok(()) };
         let Some(state) = mirror.state.filter(|state| state.role == RoleKind::Leader) else { return Ok(()) };
         let before = mirror.before.and_then(|before| before.high_watermark);
@@ -63,7 +42,7 @@ impl BuiltIn for LeaderCommitsOwnEpoch {
         let Some(mark) = committed.find_end(to).map(|index| committed[index]) else { return Ok(()) };
         self.moves += 1;
         let is_recovered = seen.allows(Allowance::ResumedLeadership) && !seen.kinds.overlap(Interests::COMMITTED);
-        if mark.epoch == state.epoch || is_recovered || self.was_committed_in_its_epoch(mirror, &mark) {
+        if mark.epoch == state.epoch || is_recovered || seen.ledger.is_acknowledged(mirror.majorities(), &mark) {
             return Ok(());
         }
         let has_it = |key: ReplicaKey| {
@@ -88,7 +67,9 @@ impl BuiltIn for LeaderCommitsOwnEpoch {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::check::event::ObservedEvent;
     use crate::check::fixture::{Stage, mark};
+    use crate::ids::{Epoch, Offset};
 
     #[test]
     fn older_records_commit_with_one_of_the_own_epoch() {

@@ -152,12 +152,10 @@ impl SaidOnlyDurable {
         self.votes[node] = Some(Vote { log: own, ..known });
         let theirs = (vote.last_epoch.unwrap_or_default(), vote.last_offset.unwrap_or_default());
         if theirs < own {
-            return Err(Kind::VotesForShorterLog {
-                epoch: vote.epoch,
-                candidate_node: candidate.id,
-                end_offsets: [theirs.1, own.1],
-                last_epochs: [theirs.0, own.0],
-            });
+            let (epoch, end_offsets, last_epochs) = (vote.epoch, [theirs.1, own.1], [theirs.0, own.0]);
+            let kind = Kind::VotesForShorterLog { epoch, candidate_node: candidate.id, end_offsets, last_epochs };
+            let has_won = seen.ledger.winner(epoch) == Some(candidate.id);
+            return Self::warn(seen, has_won.then_some(Allowance::LateVote), kind);
         }
         Ok(())
     }
@@ -572,6 +570,16 @@ mod tests {
             stage.ask(0, &vote(0, 2, (0, 0)))?;
             stage.node(0).persist(2, None, variant.pick(Some(0), None));
             stage.leads(0, 2)
+        });
+    }
+
+    #[test]
+    fn only_the_winner_may_get_a_vote_for_a_shorter_log() {
+        let stage = || Stage::of(SaidOnlyDurable::default(), 3);
+        Allowance::LateVote.still_reports("votes_for_shorter_log", stage, |stage, variant| {
+            stage.leads(variant.pick(0, 2), 2)?;
+            stage.node(1).persist(2, None, Some(0)).write(&[mark(0, 3, 2)]).sync();
+            stage.answer(1, &vote(0, 2, (0, 0)), &answer(2, None, ResponseBody::Vote { granted: true }))
         });
     }
 }

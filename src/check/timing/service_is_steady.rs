@@ -36,6 +36,8 @@ pub(crate) struct ServiceIsSteady {
     unsettled_at: Instant,
     /// The leader that must stay.
     established: Option<Leadership>,
+    /// The nodes that have restarted, and have not followed a leader since.
+    returning: Nodes,
     changes: u64,
 }
 
@@ -69,10 +71,9 @@ impl BuiltIn for ServiceIsSteady {
         self.follow(seen.ledger, now);
         let Some((node, kind)) = self.disturbance(seen.ledger, now).or_else(|| self.delay(now)) else { return Ok(()) };
         let found = kind.violation(Self::DESCRIPTION.name, now, Some(node));
-        // The promise `harmless_isolation` is about cuts, and not about restarts.
-        let has_only_cuts = reach.starts.iter().all(|starts| *starts <= 1);
+        // The promise `harmless_isolation` is about cuts, and not about a node that returns from a restart.
         let has_promised =
-            reach.bounds.has_pre_vote && has_only_cuts || places(reach.members).count() < reach.starts.len();
+            reach.bounds.has_pre_vote && self.returning == 0 || places(reach.members).count() < reach.starts.len();
         let is_only_slow = !(has_promised && matches!(kind, Kind::NeedlessElection { .. }));
         if !(is_only_slow && seen.ledger.allows(node, Allowance::SlowRecovery)) {
             return Err(found);
@@ -90,6 +91,8 @@ impl ServiceIsSteady {
     fn on_change(&mut self, reach: &Reach, now: Instant) {
         let before = std::mem::replace(&mut self.reach, reach.clone());
         let has_run_on = |node: usize| reach.starts[node] == before.starts[node];
+        let has_restarted = |node: usize| reach.starts[node] > before.starts.get(node).map_or(1, |it| 1.max(*it));
+        self.returning |= select((1 << reach.starts.len()) - 1, has_restarted);
         let may_stay = reach.bounds.has_pre_vote && (reach.voters, reach.members) == (before.voters, before.members);
         let established = self.established.filter(|it| may_stay && has_run_on(it.node));
         self.established = established
@@ -108,6 +111,7 @@ impl ServiceIsSteady {
         }
         let leadership = places(self.reach.voters).find_map(|node| self.leadership(ledger, node));
         let leader = leadership.and_then(|it| state(ledger, it.node));
+        self.returning &= !leadership.map_or(0, |it| it.supporters);
         let progress = (self.highest_epoch(self.majority), leader.and_then(|leader| leader.high_watermark));
         let is_idle = leader.is_some_and(|leader| leader.high_watermark >= Some(leader.log_end));
         // The time for a copy depends on the size of the log.
@@ -190,8 +194,13 @@ mod tests {
     }
 
     fn wait(stage: &mut Stage, receivers: [Nodes; 3], millis: u32) -> Result<(), Violation> {
+        wait_after(stage, [1; 3], receivers, millis)
+    }
+
+    fn wait_after(stage: &mut Stage, starts: [u32; 3], receivers: [Nodes; 3], millis: u32) -> Result<(), Violation> {
         let bounds = Bounds { contact: MILLI * 10, campaign: MILLI * 20, step_down: None, has_pre_vote: true };
-        let reach = Reach { receivers: receivers.to_vec(), starts: vec![1; 3], members: 0b111, voters: 0b111, bounds };
+        let reach =
+            Reach { receivers: receivers.to_vec(), starts: starts.to_vec(), members: 0b111, voters: 0b111, bounds };
         (0..millis).try_for_each(|_| stage.see(0, ObservedEvent::Reach(&reach)))
     }
 
@@ -225,6 +234,18 @@ mod tests {
             wait(stage, LAST_ALONE, 15)?;
             stage.is(variant.pick(2, 0), RoleKind::Unattached, 2)?;
             wait(stage, CONNECTED, 15)
+        });
+    }
+
+    #[test]
+    fn a_restart_excuses_an_election_only_until_the_node_follows() {
+        Allowance::SlowRecovery.still_reports("needless_election", stage, |stage, variant| {
+            stage.is(2, RoleKind::Unattached, 2)?;
+            wait_after(stage, [1, 1, 2], CONNECTED, 2)?;
+            variant.pick(None, Some(0)).map_or(Ok(()), |leader| stage.follows(2, leader, 2))?;
+            wait_after(stage, [1, 1, 2], CONNECTED, 2)?;
+            stage.is(0, RoleKind::Unattached, 2)?;
+            wait_after(stage, [1, 1, 2], CONNECTED, 1)
         });
     }
 }

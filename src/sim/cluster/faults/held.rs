@@ -39,6 +39,11 @@ impl<T: Copy + PartialEq> Impaired<T> {
         held.map(|held| held.impairment)
     }
 
+    /// Whether a node or link has an impairment of any kind.
+    pub(crate) fn has_any(&self, on: T) -> bool {
+        self.all.iter().any(|held| held.on == on)
+    }
+
     /// Removes and returns those that end.
     pub(super) fn take(&mut self, ends: impl Fn(&Held<T>) -> bool) -> Vec<Held<T>> {
         let (over, rest) = std::mem::take(&mut self.all).into_iter().partition(ends);

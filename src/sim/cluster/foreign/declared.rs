@@ -57,6 +57,7 @@ pub(crate) enum Promise {
     LeaderStepsDown,
     DatagramReads,
     ConfirmedReads,
+    PromptReads,
     CaughtUpSuccessor,
     HandoverGivesUp,
     AppliesBeforeCampaign,
@@ -67,13 +68,14 @@ pub(crate) enum Promise {
 }
 
 impl Promise {
-    pub(crate) const ALL: [Promise; 13] = [
+    pub(crate) const ALL: [Promise; 14] = [
         Promise::CalmAnswers,
         Promise::PromptHandover,
         Promise::HarmlessIsolation,
         Promise::LeaderStepsDown,
         Promise::DatagramReads,
         Promise::ConfirmedReads,
+        Promise::PromptReads,
         Promise::CaughtUpSuccessor,
         Promise::HandoverGivesUp,
         Promise::AppliesBeforeCampaign,
@@ -92,6 +94,7 @@ impl Promise {
             Promise::LeaderStepsDown => "leader_steps_down",
             Promise::DatagramReads => "datagram_reads",
             Promise::ConfirmedReads => "confirmed_reads",
+            Promise::PromptReads => "prompt_reads",
             Promise::CaughtUpSuccessor => "caught_up_successor",
             Promise::HandoverGivesUp => "handover_gives_up",
             Promise::AppliesBeforeCampaign => "applies_before_campaign",
@@ -111,6 +114,7 @@ impl Promise {
             Promise::ConfirmedReads => Evidence::CONFIRMED_READS,
             Promise::CalmAnswers
             | Promise::DatagramReads
+            | Promise::PromptReads
             | Promise::CaughtUpSuccessor
             | Promise::HandoverGivesUp
             | Promise::AppliesBeforeCampaign

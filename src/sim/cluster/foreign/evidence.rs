@@ -36,6 +36,7 @@ impl ForeignNodes<'_> {
             handover_ends_within: makes(Promise::HandoverGivesUp).then_some(timeouts),
             caught_up_successor: makes(Promise::CaughtUpSuccessor),
             confirmed_reads: makes(Promise::ConfirmedReads),
+            prompt_reads: makes(Promise::PromptReads),
             applies_before_campaign: makes(Promise::AppliesBeforeCampaign),
             adopts_epochs: makes(Promise::AdoptsEpochs),
             proved_commits: makes(Promise::ProvedCommits),

@@ -186,6 +186,10 @@ impl Cluster<'_> {
                 self.show(Some(host), what);
                 return Ok(());
             }
+            "append_request" => {
+                self.show(Some(host), ObservedEvent::ActsAsLeader { follower: to.index(), epoch });
+                None
+            }
             "append_response" if label.require("ok", label.ok)? => {
                 Some((to.index(), Offset(label.require("end", label.end)?)))
             }

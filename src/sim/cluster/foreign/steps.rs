@@ -6,6 +6,7 @@ use std::time::Duration;
 
 use crate::check::core_step::CoreStep;
 use crate::check::event::ObservedEvent;
+use crate::check::reach::Nodes;
 use crate::ids::{Epoch, ReplicaId};
 use crate::sim::HostId;
 use crate::sim::cluster::Cluster;
@@ -56,11 +57,26 @@ impl Cluster<'_> {
             _ => {}
         }
         let may_hand_over = matches!(kind, "resign" | "shutdown" | "change_voters" | "remove_member");
-        let step = CoreStep { running: steps.running, may_hand_over, last_told: replace(&mut steps.last_told, told) };
+        let (running, last_told) = (steps.running, replace(&mut steps.last_told, told));
+        let is_reading = steps.open.values().any(|it| matches!(it, Operation::Read { .. }));
+        let sound_nodes = if is_reading { self.sound_nodes(host) } else { 0 };
+        let election_timeout = self.plan.settings.election_timeout;
+        let step = CoreStep { running, may_hand_over, last_told, sound_nodes, election_timeout };
         self.monitor.run_judge.show(&self.hosts, now, Some(host), ObservedEvent::CoreStep(&step));
         if let Fields::Read { .. } = fields {
             self.monitor.run_judge.show(&self.hosts, now, Some(host), ObservedEvent::ReadArrived);
         }
+    }
+
+    /// See [`CoreStep::sound_nodes`].
+    fn sound_nodes(&self, own: HostId) -> Nodes {
+        let is_sound = |&node: &HostId| {
+            let is_impaired =
+                self.faults.impaired.has_any(node) || self.network.impaired.has_any((own.min(node), own.max(node)));
+            let is_cut = node != own && (self.network.is_cut(own, node) || self.network.is_cut(node, own));
+            self.hosts[node].is_up() && !self.hosts[node].is_paused && !is_impaired && !is_cut
+        };
+        self.roster.nodes().filter(is_sound).fold(0, |all, node| all | 1 << node.0)
     }
 
     /// All outputs of the node's last answer are carried out.
@@ -74,6 +90,7 @@ impl Cluster<'_> {
         let Some(node) = self.hosts[host].foreign_mut() else { return };
         let what = match (node.steps.open.remove(&msg_id), done) {
             (Some(Operation::Read { arrived_at }), Done::Read { .. }) => ObservedEvent::ReadAnswered { arrived_at },
+            (Some(Operation::Read { arrived_at }), _) => ObservedEvent::ReadRefused { arrived_at },
             (Some(Operation::Append), Done::Failed { code: NOT_LEADER }) => {
                 ObservedEvent::AppendRefused { applied: node.applied }
             }

@@ -1,0 +1,88 @@
+//! A leader with another core answers or refuses a read, if nothing keeps it from confirming its leadership.
+//!
+//! Only reads count that reach a leader after its first commit in its epoch: Raft lets a node drop the others. A read waits in
+//! [running time](crate::check::core_step), and only while a majority of the voters is free of faults and has recently sent the
+//! leader a message. Any interruption begins the wait anew.
+
+use std::time::Duration;
+
+use crate::check::core_step::CoreStep;
+use crate::check::deliveries::reached_by_majorities;
+use crate::check::event::{ObservedEvent, Seen};
+use crate::check::kinds::liveness::Kind;
+use crate::check::{Mirror, State};
+use crate::ids::{Epoch, Offset, ReplicaKey};
+use crate::raft::view::RoleKind;
+use crate::time::Instant;
+
+/// The unanswered reads of one leader.
+#[derive(Debug, Default)]
+pub(super) struct OpenReads {
+    epoch: Epoch,
+    /// The running time at the last step.
+    running: Duration,
+    /// The oldest first.
+    reads: Vec<Read>,
+}
+
+#[derive(Clone, Copy, Debug)]
+struct Read {
+    arrived_at: Instant,
+    /// The running time at which its wait began.
+    since: Duration,
+}
+
+impl OpenReads {
+    /// Follows an event of the node, and returns the violation if a read has waited for too long.
+    pub fn observe(&mut self, seen: &Seen<'_>, mirror: &Mirror) -> Option<Kind> {
+        let leader = mirror.state.filter(|state| state.role == RoleKind::Leader);
+        if leader.is_none_or(|leader| leader.epoch != self.epoch) {
+            self.reads.clear();
+        }
+        match seen.observation.what {
+            ObservedEvent::CoreStep(step) => return self.on_step(seen, mirror, step),
+            ObservedEvent::ReadArrived => {
+                self.epoch = leader.filter(|leader| has_committed(seen, leader))?.epoch;
+                self.reads.push(Read { arrived_at: seen.observation.at, since: self.running });
+            }
+            ObservedEvent::ReadAnswered { arrived_at } | ObservedEvent::ReadRefused { arrived_at } => {
+                self.reads.remove(self.reads.iter().position(|read| read.arrived_at == arrived_at)?);
+            }
+            _ => {}
+        }
+        None
+    }
+
+    fn on_step(&mut self, seen: &Seen<'_>, mirror: &Mirror, step: &CoreStep) -> Option<Kind> {
+        let (before, oldest) = (std::mem::replace(&mut self.running, step.running), *self.reads.first()?);
+        if !reaches_majority(seen, mirror, step) {
+            self.reads.iter_mut().for_each(|read| read.since = step.running);
+            return None;
+        }
+        // The step that begins now may answer the read, so only the time up to the last one counts.
+        let owed = step.election_timeout * READ_TIMEOUTS;
+        let waited = seen.observation.at.since(oldest.arrived_at);
+        (before > oldest.since + owed).then_some(Kind::ReadUnanswered { epoch: self.epoch, waited, owed })
+    }
+}
+
+/// Whether the leader has committed an entry of its own epoch.
+fn has_committed(seen: &Seen<'_>, leader: &State) -> bool {
+    let last = leader.high_watermark.and_then(|end| seen.ledger.committed_at(Offset(end.0.checked_sub(1)?)));
+    last.is_some_and(|last| last.epoch == leader.epoch)
+}
+
+/// Whether the leader and a majority are free of faults, and that majority has sent a message within an election timeout.
+fn reaches_majority(seen: &Seen<'_>, mirror: &Mirror, step: &CoreStep) -> bool {
+    let (Some(leader), now) = (mirror.state, seen.observation.at) else { return false };
+    let is_sound = |key: ReplicaKey| step.sound_nodes >> key.id.0 & 1 == 1;
+    let sent_at = |voter: ReplicaKey| match voter.admits(leader.key) {
+        true => Some(now),
+        false => mirror.heard_from(voter, leader.epoch).map(|heard| heard.sent_at).max().filter(|_| is_sound(voter)),
+    };
+    let heard_at = reached_by_majorities(mirror.majorities(), sent_at);
+    is_sound(leader.key) && heard_at.is_some_and(|at| now.since(at) <= step.election_timeout)
+}
+
+/// The longest wait of a read, in election timeouts.
+const READ_TIMEOUTS: u32 = 5;
