@@ -216,13 +216,16 @@ fn leaders_named(summary: &Summary, events: &[TypedEvent<'_>]) -> Vec<(String, O
     notes
 }
 
-/// The last fault before the first event of the chain, and how many there were. A story has few events of a long time, and no
-/// faults, so the last fault before its end counts. Jitter is left out, because it hits hundreds of messages.
+/// The last fault before the first event of the chain, and how many there were. A story has few events of a long time, so
+/// the last fault before its end counts, unless the story names faults itself. Jitter is left out, because it hits hundreds of messages.
 fn faults_before(finding: &Finding, events: &[TypedEvent<'_>]) -> Option<(String, Option<usize>)> {
     let (end, what_follows) = match finding.words.is_empty() {
         true => (*finding.causes.first()?, "these events"),
         false => (*finding.causes.last()?, "the violation"),
     };
+    if !finding.words.is_empty() && finding.causes.iter().any(|&row| matches!(events[row].kind, Kind::Fault(_))) {
+        return None;
+    }
     let kind = |event: &TypedEvent<'_>| if let Kind::Fault(fault) = &event.kind { fault.kind } else { None };
     let is_fault = |event: &TypedEvent<'_>| kind(event).is_some_and(|kind| kind != FaultKind::Jitter);
     let row = events[..end].iter().rposition(is_fault)?;

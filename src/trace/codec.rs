@@ -7,9 +7,11 @@
 //!
 //! A place is a tag and, but for the world, a number; a kind is a tag and its fields in the order of their declaration;
 //! a text is its length and UTF-8. In version 2, the `states` of the nodes follow the events. A run
-//! with later `operations` has version 3, in which those follow the states.
+//! with later `operations` has version 3, in which those follow the states. A failed run with lasting faults has version 4, with
+//! their `courses` behind the operations.
 //! The decoder trusts nothing: no length makes it allocate, nothing makes it panic.
 
+mod courses;
 mod operations;
 pub(crate) mod states;
 
@@ -31,6 +33,7 @@ const MAGIC: &[u8; 4] = b"KBED";
 const VERSION: u8 = 1;
 const VERSION_WITH_STATES: u8 = 2;
 const VERSION_WITH_OPERATIONS: u8 = 3;
+const VERSION_WITH_COURSES: u8 = 4;
 /// Distinct fixed words (property names and reasons) that one trace may hold, and the length of each. They are leaked,
 /// because events hold them as `&'static str`; this bounds the leak of one decoding to 64 KiB.
 const WORDS_MAX: usize = 256;
@@ -70,12 +73,13 @@ pub(crate) fn write(
     out: &mut dyn Write,
 ) -> std::io::Result<()> {
     let mut writer = Writer { bytes: MAGIC.to_vec() };
-    let later = states.map(|states| &states.operations).filter(|later| !later.0.is_empty());
-    writer.bytes.push(match (states, later) {
-        (None, _) => VERSION,
-        (Some(_), None) => VERSION_WITH_STATES,
-        (Some(_), Some(_)) => VERSION_WITH_OPERATIONS,
-    });
+    let version = match states {
+        None => VERSION,
+        Some(states) if !states.courses.is_empty() => VERSION_WITH_COURSES,
+        Some(states) if !states.operations.0.is_empty() => VERSION_WITH_OPERATIONS,
+        Some(_) => VERSION_WITH_STATES,
+    };
+    writer.bytes.push(version);
     writer.number(count as u64);
     let (mut id, mut at) = (0, 0);
     for event in events {
@@ -88,8 +92,10 @@ pub(crate) fn write(
         writer.place(event.place);
         writer.kind(&event.kind);
     }
-    states.into_iter().for_each(|states| writer.states(states));
-    later.into_iter().for_each(|later| writer.later_operations(later));
+    let since = |first| states.into_iter().filter(move |_| version >= first);
+    since(VERSION_WITH_STATES).for_each(|states| writer.states(states));
+    since(VERSION_WITH_OPERATIONS).for_each(|states| writer.later_operations(&states.operations));
+    since(VERSION_WITH_COURSES).for_each(|states| writer.courses(&states.courses));
     out.write_all(&writer.bytes)
 }
 
@@ -105,7 +111,7 @@ pub(crate) fn decode_with_states(bytes: &[u8]) -> Result<(Vec<Event>, NodeStates
         return Err(DecodeError { at: 0, what: "magic", found: "other bytes than KBED".into() });
     }
     let version = reader.byte("version")?;
-    if !(VERSION..=VERSION_WITH_OPERATIONS).contains(&version) {
+    if !(VERSION..=VERSION_WITH_COURSES).contains(&version) {
         return Err(DecodeError { at: MAGIC.len(), what: "version", found: version.to_string() });
     }
     let count = reader.number("count of events")?;
@@ -125,6 +131,9 @@ pub(crate) fn decode_with_states(bytes: &[u8]) -> Result<(Vec<Event>, NodeStates
     let mut states = if version >= VERSION_WITH_STATES { reader.states()? } else { NodeStates::default() };
     if version >= VERSION_WITH_OPERATIONS {
         states.operations = reader.later_operations()?;
+    }
+    if version >= VERSION_WITH_COURSES {
+        states.courses = reader.courses()?;
     }
     match reader.bytes.len() - reader.at {
         0 => Ok((events, states)),

@@ -1,4 +1,4 @@
-//! The logs and voters of the nodes over time, and the requests that they repeat at the end of a run.
+//! The logs and voters of the nodes over time, their lasting faults, and the requests that they repeat at the end of a run.
 //!
 //! [`EventKind`](crate::trace::EventKind) is released and gets no new variant, so these facts stand beside the events. Each change
 //! names the event that it follows. Traces of version 1 have none.
@@ -19,6 +19,22 @@ pub(crate) struct NodeStates {
     /// Empty unless the run ends in a violation.
     pub waits: Vec<Wait>,
     pub operations: LaterOperations,
+    /// Empty unless the run ends in a violation.
+    pub courses: Vec<Course>,
+}
+
+/// The time in which a lasting fault is in force at a node: a cut, a pause, an impairment, or an error that its process has got
+/// from the disk.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Course {
+    /// The event of the fault.
+    pub event: EventId,
+    pub node: u32,
+    /// For a cut: all nodes whose link to this one is cut during this time.
+    pub cut_from: Option<NodeSet>,
+    pub began_at: Instant,
+    /// `None` if it lasts to the end of the run.
+    pub ended_at: Option<Instant>,
 }
 
 /// A change of one node.
@@ -119,8 +135,12 @@ pub(crate) enum Purpose {
 
 impl NodeStates {
     /// The states of a trace that has only events.
-    pub const NONE: &NodeStates =
-        &NodeStates { changes: PackedChanges::EMPTY, waits: Vec::new(), operations: LaterOperations(Vec::new()) };
+    pub const NONE: &NodeStates = &NodeStates {
+        changes: PackedChanges::EMPTY,
+        waits: Vec::new(),
+        operations: LaterOperations(Vec::new()),
+        courses: Vec::new(),
+    };
 }
 
 impl Configuration {

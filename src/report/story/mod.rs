@@ -10,7 +10,8 @@
 //! A trace has thousands of events, and the last ones before a violation are mostly routine. So a story starts from the facts of
 //! the violation. They name its [`subjects`]: a record, an epoch, a node that lost data, an answer to a client. Few events of the
 //! trace are about a subject ([`chapters`]): a record is appended, copied, committed, lost; an epoch has candidates, votes and a
-//! leader. The story has these events, the message that led to the violation, and the restarts between them.
+//! leader. The story has these events, the message that led to the violation, the restarts between them, and the `faults` that were in
+//! force at their nodes.
 //!
 //! The story of a violation without a subject is the last events of its node. A result of commit 50809fa has no facts, so its
 //! readers get the chain of causes ([`crate::trace::timeline`]).
@@ -21,6 +22,7 @@ pub mod beliefs;
 pub mod chapters;
 pub mod clients;
 pub mod elections;
+mod faults;
 pub(crate) mod logs;
 mod moment;
 pub mod past;

@@ -8,7 +8,7 @@ use crate::report::story::moment::{Moment, Weight};
 use crate::report::story::past::Past;
 use crate::report::story::subjects::{self, Subject};
 use crate::report::story::tail::KeptTail;
-use crate::report::story::{chapters, clients, remedy, servers, snapshots, voters};
+use crate::report::story::{chapters, clients, faults, remedy, servers, snapshots, voters};
 use crate::sort::Sort;
 use crate::trace::{Event, Place};
 
@@ -66,7 +66,10 @@ impl Story {
             // The track of a log takes an install for its end.
             belief.end = belief.end.max(Some(tail.offsets.end.0));
         }
-        Story { moments: shortened(moments), beliefs, remedy }
+        let mut moments = shortened(moments);
+        moments.extend(faults::in_force(past, &moments));
+        moments.sort_stable_by_key(|moment| moment.row);
+        Story { moments, beliefs, remedy }
     }
 }
 
@@ -107,5 +110,5 @@ fn shortened(mut moments: Vec<Moment>) -> Vec<Moment> {
     moments
 }
 
-/// The most moments in a story, so that a reader can survey them.
+/// The most moments in a story beside its faults, so that a reader can survey them.
 const MOMENTS_MAX: usize = 14;

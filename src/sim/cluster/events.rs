@@ -59,6 +59,7 @@ impl Cluster<'_> {
         }
         self.monitor.record_logs(view_of!(self));
         self.record_faults();
+        self.end_courses();
     }
 
     /// The earliest event, which stays in the queue.

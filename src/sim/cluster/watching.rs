@@ -96,7 +96,9 @@ impl Cluster<'_> {
     pub(crate) fn record_end(&mut self) {
         self.hosts.iter().filter_map(Host::node).for_each(|node| self.monitor.coverage.ended(node));
         self.monitor.record_logs(view_of!(self));
-        let Some(violation) = self.monitor.run_judge.violation() else { return };
+        let Some(violation) = self.monitor.run_judge.violation() else {
+            return self.monitor.recorder.states.courses.clear();
+        };
         let place = violation.node.map_or(Place::World, |node| Place::Node(node as u32));
         let (property, message) = (violation.property, violation.message.clone());
         self.monitor.recorder.states.waits = self.monitor.waits(view_of!(self));

@@ -81,9 +81,14 @@ impl Recorder {
         }
     }
 
+    /// `None` if the run is not recorded.
+    pub(crate) fn last_event(&self) -> Option<EventId> {
+        self.events().last().map(|event| event.id)
+    }
+
     /// Records a change of a node, behind the last event.
     pub(crate) fn change(&mut self, node: u32, what: Change) {
-        let Some(after) = self.events().last().map(|event| event.id) else { return };
+        let Some(after) = self.last_event() else { return };
         self.states.changes.push(NodeChange { after, node, what });
     }
 

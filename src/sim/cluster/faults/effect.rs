@@ -128,7 +128,9 @@ impl Cluster<'_> {
     pub(crate) fn inject(&mut self, hooks: &mut impl Hooks, source: Source, effect: Effect) {
         if let Source::LastPhase(what) = &source {
             self.note(|| what.clone());
+            let event = self.monitor.recorder.last_event();
             self.carry_out_fault(hooks, &source, &effect);
+            event.into_iter().for_each(|event| self.begin_courses(&effect, event));
             return;
         }
         self.prepare_fault(hooks, &effect);
@@ -140,8 +142,10 @@ impl Cluster<'_> {
         if is_recorded && let Some(what) = effect.sentence(&source, &self.hosts) {
             self.monitor.recorder.fault(self.now, kind, || what);
         }
+        let event = self.monitor.recorder.last_event();
         let down_for = self.carry_out_fault(hooks, &source, &effect);
         if is_recorded {
+            event.into_iter().for_each(|event| self.begin_courses(&effect, event));
             let at = if let Effect::Stop(stop) = &effect { stop.planned_at } else { self.now };
             for step in self.steps_for(effect, down_for) {
                 self.faults.enacted.record(at, step);

@@ -12,11 +12,13 @@
 //! | `moves` | nodes that restart at other addresses |
 //! | `rot`, `skipped_damage` | damage to synced bytes, and that which no recovery reads |
 //! | `healing` | the end of all faults |
+//! | `courses` | from when to when each lasting fault is in force, for stories |
 //! | [`enacted`] | the faults of a run, as actions that steps can repeat |
 //! | [`fault_counts`] | how many faults of each kind took effect |
 //!
 //! [`crate::scenario::fault`] lists the kinds of fault, and says how to add one.
 
+mod courses;
 pub(crate) mod cuts;
 mod effect;
 pub mod enacted;
@@ -39,6 +41,7 @@ pub(crate) use effect::{Effect, Source, Stop};
 #[derive(Debug)]
 pub(crate) struct Faults {
     pub cuts: cuts::Cuts,
+    courses: courses::OpenCourses,
     /// Those of links are in the network.
     pub impaired: held::Impaired<HostId>,
     /// Draws which answers to clients are lost.
@@ -60,6 +63,7 @@ impl Faults {
     pub fn new(decider: &Decider, trace: Trace) -> Faults {
         Faults {
             cuts: cuts::Cuts::default(),
+            courses: courses::OpenCourses::default(),
             impaired: held::Impaired::default(),
             lost_answers: decider.stream("answers"),
             slow_reads_until: Instant::ZERO,

@@ -1,0 +1,53 @@
+//! The lasting faults that were in force at the nodes of a story, at the times of its moments.
+
+use std::cmp::Reverse;
+
+use crate::report::story::past::Past;
+use crate::report::story::{Moment, Weight};
+use crate::sort::Sort;
+use crate::time::Instant;
+use crate::trace::states::Course;
+use crate::trace::{Place, words};
+
+/// A moment for each of the few faults that are nearest to the end of the story. `told` is in the order of time.
+pub(super) fn in_force(past: &Past<'_>, told: &[Moment]) -> Vec<Moment> {
+    let mut found: Vec<Moment> = Vec::new();
+    for moment in told.iter().rev().filter(|moment| moment.weight == Weight::Essential) {
+        let mut courses = courses_at(past, moment.row);
+        // One partition has a course at each node. The node that misses the most others says it best.
+        courses.sort_stable_by_key(|it| Reverse((it.event, it.cut_from.map(|nodes| nodes.nodes().count()))));
+        for course in courses {
+            let Ok(row) = past.trace.binary_search_by_key(&course.event, |event| event.id) else { continue };
+            if found.len() < FAULTS_MAX && found.iter().chain(told).all(|moment| moment.row != row) {
+                found.push(Moment::new(Weight::Helpful, row, in_words(past, row, course)));
+            }
+        }
+    }
+    found
+}
+
+/// The faults at the node of an event. A client's event counts at the node that has answered, and the violation of no single node at all.
+fn courses_at<'p>(past: &'p Past<'_>, row: usize) -> Vec<&'p Course> {
+    let is_at_node = |row: &usize| matches!(past.trace[*row].place, Place::Node(_));
+    let event = match past.trace[row].place {
+        Place::Node(_) => Some(row),
+        Place::World => Some(row).filter(|&row| row == past.last()),
+        _ => past.causes(row).take(CAUSES_MAX).find(is_at_node),
+    };
+    let Some(event) = event.map(|row| &past.trace[row]) else { return Vec::new() };
+    let is_here = |course: &&Course| [Place::Node(course.node), Place::World].contains(&event.place);
+    // The fault that ends a process is still in force when its end is seen.
+    let lasts = |course: &&Course| course.began_at <= event.at && course.ended_at.is_none_or(|end| event.at <= end);
+    past.states.courses.iter().filter(is_here).filter(lasts).filter(|course| course.event < event.id).collect()
+}
+
+fn in_words(past: &Past<'_>, row: usize, course: &Course) -> String {
+    let Some(nodes) = course.cut_from else { return words::what(&past.trace[row]) };
+    let until = course.ended_at.map_or(String::new(), |end: Instant| format!(", until {end}"));
+    format!("n{} is cut off from {nodes}{until}", course.node)
+}
+
+const FAULTS_MAX: usize = 3;
+
+/// An answer is a few events away from its node: the arrival of a message, and its sending.
+const CAUSES_MAX: usize = 3;
