@@ -113,6 +113,9 @@ fn search_one(
     let all =
         FindingList { findings: [std::slice::from_ref(wanted), &others.findings].concat(), ..FindingList::default() };
     let seeds = shown_by.seeds;
+    if wanted.violations.is_empty() {
+        return Ok(search_report(wanted, &named.with_cures(wanted.cure.as_deref()), seeds));
+    }
     let mut undecided = None;
     for seed in 1..=seeds {
         let run = |named: &Named| runner::run(&plan_for(named, seed, Plants::NONE), RunOptions::default()).outcome;
@@ -126,4 +129,13 @@ fn search_one(
         }
     }
     Ok(undecided.map_or(Search::NotSeen { seeds }, |seed| Search::Undecided { seeds, seed }))
+}
+
+/// Looks for a finding that has no listed violation, in the reports of its cure.
+fn search_report(wanted: &ListedFinding, named: &Named, seeds: u64) -> Search {
+    let is_reported = |&seed: &u64| {
+        let played = runner::play(&plan_for(named, seed, Plants::NONE), RunOptions::default());
+        played.prevented.iter().any(|report| report.finding == wanted.name)
+    };
+    (1..=seeds).find(is_reported).map_or(Search::NotSeen { seeds }, |seed| Search::Seen { seed })
 }

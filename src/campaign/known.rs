@@ -1,14 +1,16 @@
 //! Known findings: violations of another core that a sweep counts apart, so that it fails for new ones alone.
 //!
 //! A file lists them, for one version of a core or for several (`FindingList`). Each finding names the violations by
-//! which it shows, their circumstances, and its *cure*: a setting of the adapter that takes it away. A run that ends in
-//! a known finding is made again with the cure, because a run ends at its first violation, and others may lie behind
-//! it. Without a cure, the violated property is waived in that run. The last of these runs gives the result of the
-//! seed. A violation that survives the cure was not that finding. `cures` has the two special kinds of cure.
+//! which it shows, their circumstances, and its *cure*: a setting of the adapter that takes it away. If the cure reports when it
+//! acts (`cures`), the finding is recognised at its cause, and no violation counts as that finding.
+//!
+//! Other findings are recognised by their violations. Such a run is made again with the cure, because a run ends at its first
+//! violation, and others may lie behind it. Without a cure, the violated property is waived in that run. The last of these runs gives
+//! the result of the seed. A violation that survives the cure was not that finding.
 //!
 //! Where several cores play the nodes, each has its own list, and a finding belongs only to nodes of its core.
 
-mod cures;
+pub(crate) mod cures;
 pub(crate) mod spelling;
 pub(crate) mod versions;
 
@@ -72,6 +74,8 @@ pub(crate) struct ListedFinding {
     pub ticket: Option<String>,
     /// The setting of the adapter that takes it away; `None` if there is none.
     pub cure: Option<String>,
+    /// Its cure for an adapter that declares `cure` neither as reporting nor as unfit, such as a copy from an earlier release.
+    pub older_adapters: Option<cures::OlderCure>,
     /// Whether the adapter says that the cure cannot work with this build of the core.
     #[serde(skip)]
     pub is_cure_unfit: bool,
@@ -93,7 +97,8 @@ pub(crate) struct ListedFinding {
     /// The runs that show other ways to its cause, which a fix of the first can leave open.
     #[serde(default)]
     pub variants: Vec<ShownBy>,
-    /// The violations by which it shows.
+    /// The violations by which it shows. A finding whose cure reports needs none.
+    #[serde(default)]
     pub violations: Vec<ListedViolation>,
     /// The built-in lists that have it, by path; empty for a list of the user, which is for all cores.
     #[serde(skip)]
@@ -208,16 +213,15 @@ impl Tally {
 impl FindingList {
     /// The findings for these cores: those of a file, none for `none`, or else those that come with kraftbed.
     pub fn choose<'a>(asked: Option<&Path>, cores: impl IntoIterator<Item = &'a str>) -> Result<FindingList, String> {
-        match asked {
-            Some(file) => {
-                let versions: Vec<_> = cores.into_iter().map(lists::version).collect();
-                Ok(read(file)?.of_versions(&versions))
-            }
+        let cores = Vec::from_iter(cores);
+        let list = match asked {
+            Some(file) => read(file)?.of_versions(&Vec::from_iter(cores.iter().copied().map(lists::version))),
             None => {
-                let lists: BTreeSet<_> = cores.into_iter().filter_map(lists::of_core).collect();
-                lists.into_iter().try_fold(FindingList::default(), |all, list| Ok(all.with(&list.path, shipped(list)?)))
+                let mut lists = BTreeSet::from_iter(cores.iter().copied().filter_map(lists::of_core)).into_iter();
+                lists.try_fold(FindingList::default(), |all, list| shipped(list).map(|it| all.with(&list.path, it)))?
             }
-        }
+        };
+        Ok(list.for_older_adapters(&cores))
     }
 
     /// The list of each version: of a file, or else of a core that comes with kraftbed.
@@ -307,13 +311,24 @@ impl FindingList {
     pub async fn take_turns<'a, T: Borrow<Outcome>, E>(
         &self,
         named: &'a Named,
+        run: impl AsyncFnMut(&Named) -> Result<Option<T>, E>,
+    ) -> Result<Option<Cured<'a, T>>, E> {
+        self.by_symptoms(named, &BTreeSet::new(), run).await
+    }
+
+    /// The same, with these cures on in each run. The scenario of the result lacks them.
+    async fn by_symptoms<'a, T: Borrow<Outcome>, E>(
+        &self,
+        named: &'a Named,
+        cures: &BTreeSet<&str>,
         mut run: impl AsyncFnMut(&Named) -> Result<Option<T>, E>,
     ) -> Result<Option<Cured<'a, T>>, E> {
         let (mut named, mut found) = (Cow::Borrowed(named), Vec::new());
         let mut suspected: Option<(&ListedFinding, Option<String>)> = None;
         loop {
-            let Some(made) = run(&named).await? else { return Ok(None) };
-            let next = self.finding(&named, made.borrow());
+            let played = named.with_cures(cures.iter().copied());
+            let Some(made) = run(&played).await? else { return Ok(None) };
+            let next = self.finding(&played, made.borrow());
             if let Some((finding, signature)) = suspected.take() {
                 // Two findings can have one signature, in different circumstances.
                 let is_same = next.is_none() && signature == made.borrow().signature();

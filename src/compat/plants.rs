@@ -5,9 +5,11 @@ use std::sync::atomic::AtomicBool;
 
 use crate::campaign::Named;
 use crate::campaign::hunt::{HuntOptions, PlantHunt, hunt_plants};
-use crate::cli::simulate::known::{self, Again};
-use crate::cli::simulate::show;
+use crate::campaign::sweep::plan_for;
+use crate::cli::simulate::known::Again;
+use crate::cli::simulate::{known_run, show};
 use crate::compat::known::Known;
+use crate::foreign::runner;
 use crate::outcome::Outcome;
 use crate::plant::{Plant, Plants, Quirk};
 use crate::sim::RunOptions;
@@ -121,7 +123,11 @@ pub fn run_cured(
     (named, seed, quirks): (&Named, u64, &[Quirk]),
     (outcome, options): (&Outcome, RunOptions),
 ) -> Option<Again> {
-    known::run_cured(&known.list(), named, seed, &plants_of(quirks), outcome, options).map(|(again, _)| again)
+    let (known, plants) = (known.list(), plants_of(quirks));
+    known.finding(named, outcome)?;
+    let all = plants.iter().copied().fold(Plants::NONE, Plants::and);
+    let play = |named: &Named| runner::play(&plan_for(named, seed, all), options);
+    known_run::play(&known, named, play, |named| show::replay(named, seed, &plants, &known, options.events_max)).known
 }
 
 fn plants_of(quirks: &[Quirk]) -> Vec<Plant> {

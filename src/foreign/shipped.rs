@@ -71,8 +71,11 @@ pub(crate) static SHIPPED: &[Shipped] = &[
         measured: Measured { code: &["go.etcd.io/raft"], without: &[] },
         package: Some(Package { name: "go.etcd.io/raft/v3", repository: "etcd-io/raft", oldest: "3.6.0", part: None }),
         settings: Some(Settings {
-            switches: &["async_storage", "check_quorum", "joint_always", "pre_vote"],
-            numbers: &["apply_bytes", "entries_kept", "inflight_bytes", "inflight_messages", "message_bytes", "stall_ticks"],
+            switches: &[
+                "async_storage", "check_quorum", "joint_always", "keeps_applied", "late_advance", "late_compaction", "pre_vote",
+                "reports_only_failures", "short_reads", "snapshot_on_demand", "stray_calls", "suspects_leader",
+            ],
+            numbers: &["apply_bytes", "entries_kept", "inflight_bytes", "inflight_messages", "message_bytes", "report_ticks", "stall_ticks"],
         }),
     },
     Shipped {
@@ -92,10 +95,10 @@ pub(crate) static SHIPPED: &[Shipped] = &[
         package: None,
         settings: Some(Settings {
             switches: &[
-                "async_storage", "auto_leave", "batch_append", "check_quorum", "evict_entries", "pre_vote", "resize_windows",
-                "skip_bcast_commit",
+                "async_storage", "auto_leave", "background_installs", "batch_append", "check_quorum", "evict_entries", "late_ready",
+                "pre_vote", "request_snapshots", "resize_windows", "skip_bcast_commit", "stray_calls",
             ],
-            numbers: &["apply_bytes", "change_ticks", "entries_kept", "inflight_messages", "message_bytes"],
+            numbers: &["apply_bytes", "change_ticks", "entries_kept", "fetch_ticks", "inflight_messages", "message_bytes"],
         }),
     },
     Shipped {

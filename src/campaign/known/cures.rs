@@ -1,7 +1,8 @@
 //! The two special kinds of cure that an adapter can declare.
 //!
-//! A *reporting* cure changes nothing in a run until it prevents the violation of its finding, and then says so. A sweep switches
-//! it on from the start, and needs no second run. An *unfit* cure cannot work with this build of the core. A run that meets its finding
+//! A *reporting* cure changes nothing in a run until it prevents the violation of its finding, and then says so. Sweeps and
+//! single runs switch it on from the start. They need no second run, which would have another schedule, and could miss another bug.
+//! An *unfit* cure cannot work with this build of the core. A run that meets its finding
 //! ends there: a waived property would let the consequences of the finding look like new failures.
 //!
 //! With the feature `cures`, the field of that name in `hello_ok` can have two keys:
@@ -12,17 +13,74 @@
 //! - `"unfit": {"rest": "it has no field timer"}`. kraftbed names these cures before the first run. A run that ends at
 //!   such a finding counts as passed.
 
-use std::borrow::Cow;
+use std::borrow::{Borrow, Cow};
 use std::collections::BTreeSet;
+use std::convert::Infallible;
+
+use serde::Deserialize;
 
 use crate::campaign::Named;
 use crate::campaign::known::{Cured, FindingList, Found, ListedFinding};
 use crate::foreign::builds;
+use crate::foreign::name::is_command;
 use crate::outcome::{Outcome, Verdict};
 use crate::sim::foreign::answer::Prevented;
 use crate::sim::foreign::core::with_setting;
 
+/// The cure that a finding had before it got one that reports.
+#[derive(Clone, Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct OlderCure {
+    /// `None` if it had none.
+    cure: Option<String>,
+}
+
+/// A run that knows the reports of its cures.
+pub(crate) trait Attempt: Borrow<Outcome> {
+    fn reports(&self) -> &[Prevented];
+}
+
 impl FindingList {
+    /// Runs a seed with the reporting cures, and again with a further cure for each finding that is recognised by its violation.
+    /// `run` also gets the number of the attempt, which is 0 again if a cure has reported an unlisted finding. `None` if `run` gives none.
+    pub async fn by_causes<'a, T: Attempt>(
+        &self,
+        named: &'a Named,
+        mut run: impl AsyncFnMut(&Named, usize) -> Option<T>,
+    ) -> Option<Cured<'a, T>> {
+        let mut reporting = self.reporting_cures(named);
+        loop {
+            let (mut attempts, mut prevented) = (0, Vec::new());
+            let attempt = async |named: &Named| {
+                let made = run(named, attempts).await;
+                let reports = made.iter().flat_map(Attempt::reports);
+                prevented.extend(reports.filter(|report| reporting.contains(report.cure.as_str())).cloned());
+                attempts += 1;
+                Ok::<_, Infallible>(made)
+            };
+            let Ok(cured) = self.by_symptoms(named, &reporting, attempt).await;
+            let mut cured = cured?;
+            match prevented.iter().find(|report| self.reported(named, report).is_none()) {
+                Some(unlisted) => _ = reporting.remove(unlisted.cure.as_str()),
+                None => {
+                    prevented.into_iter().for_each(|report| cured.add_prevented(report));
+                    return Some(cured);
+                }
+            }
+        }
+    }
+
+    /// The list with the older cure of each finding whose present one a user's adapter lacks.
+    pub(super) fn for_older_adapters(mut self, cores: &[&str]) -> FindingList {
+        for declared in cores.iter().filter(|core| is_command(core)).map(|core| builds::declared(core).cures) {
+            let is_declared = |cure: &String| declared.reporting.contains(cure) || declared.unfit.contains_key(cure);
+            for finding in self.findings.iter_mut().filter(|finding| !finding.cure.iter().any(is_declared)) {
+                finding.cure = finding.older_adapters.take().map_or(finding.cure.take(), |older| older.cure);
+            }
+        }
+        self
+    }
+
     /// Notes the cures that do not fit these cores, which have been opened. Returns a line for the user about each.
     pub fn note_unfit_cures<'a>(&mut self, cores: impl IntoIterator<Item = &'a str>) -> BTreeSet<String> {
         let mut lines = BTreeSet::new();
@@ -52,7 +110,7 @@ impl FindingList {
     }
 
     /// The cures of this list that every core of the scenario declares as reporting, and that are not yet on.
-    pub fn reporting_cures(&self, named: &Named) -> BTreeSet<&str> {
+    fn reporting_cures(&self, named: &Named) -> BTreeSet<&str> {
         let cores: BTreeSet<&str> = named.scenario.cores().collect();
         let declared: Vec<Vec<String>> = cores.iter().map(|core| builds::declared(core).cures.reporting).collect();
         let open = self.findings.iter().filter(|finding| cores.iter().any(|core| finding.is_open(core)));
@@ -61,7 +119,7 @@ impl FindingList {
     }
 
     /// The listed finding of a report; `None` if this list does not know it of these cores, so that the cure hides a new failure.
-    pub fn reported(&self, named: &Named, report: &Prevented) -> Option<&ListedFinding> {
+    fn reported(&self, named: &Named, report: &Prevented) -> Option<&ListedFinding> {
         let is_open = |finding: &&ListedFinding| named.scenario.cores().any(|core| finding.is_open(core));
         let is_named = |it: &&ListedFinding| it.name == report.finding && it.cure.as_ref() == Some(&report.cure);
         self.findings.iter().filter(is_named).find(is_open)
@@ -79,7 +137,7 @@ impl Named {
 
 impl<T> Cured<'_, T> {
     /// Counts a finding that a cure has prevented. The scenario gets only the cures that have acted, which give the same run.
-    pub(crate) fn add_prevented(&mut self, Prevented { cure, finding, text }: Prevented) {
+    fn add_prevented(&mut self, Prevented { cure, finding, text }: Prevented) {
         if self.found.iter().all(|found| found.name != finding) {
             self.named.to_mut().scenario.change_cores(|core| with_setting(core, &cure));
             self.found.push(Found { name: finding, cure: Some(cure), message: text });

@@ -92,8 +92,10 @@ A finding:
   ticket         In the core's tracker; null where a search found none.
   violations     How it shows. Each has property, kind, and optional facts that must be equal, all as in verdict.json;
                  a fact that is null must be absent. With circumstances, it matches only if all these words are true.
-                 With scenario, it matches only in the scenario of that name.
-  cure           The workaround: a flag of the adapter that avoids the bug; null if there is none.
+                 With scenario, it matches only in the scenario of that name. Optional if the workaround reports.
+  cure           The workaround: a flag of the adapter that avoids the bug; null if there is none. If it reports
+                 when it acts, it is on from the start of each run, and no violation counts as this finding.
+  older_adapters Optional: {\"cure\": ...} replaces cure for an adapter that does not declare it as reporting.
   power_loss     Optional. posix if the finding shows only under that model of a power loss. A run with ordered that
                  fails like it is then a new failure.
   shown_by       A scenario, and in seeds the number of runs after which the finding counts as gone if none showed it.

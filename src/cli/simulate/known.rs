@@ -1,32 +1,29 @@
-//! Prints the known findings of `run` and `sweep`.
+//! Chooses the list of known findings, and prints those of a sweep.
 
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
 use crate::campaign::known::spelling::Names;
-use crate::campaign::known::{Cured, FindingList, ListedFinding, runs_in_words};
-use crate::campaign::sweep::plan_for;
+use crate::campaign::known::{FindingList, ListedFinding, runs_in_words};
 use crate::campaign::{Library, Named, Sweep, SweepSettings};
 use crate::cli::shared::detail::Detail;
 use crate::cli::shared::stdout::{Unwritten, complain, remark, say_folded, say_lines};
 use crate::cli::simulate::show;
-use crate::foreign::{builds, lists, runner};
+use crate::foreign::{builds, lists};
 use crate::outcome::{Exit, Outcome, Verdict};
 use crate::plain;
 use crate::plain::counted;
-use crate::plant::{Plant, Plants};
+use crate::plant::Plant;
 use crate::report::schema::run::CuredRun;
 use crate::report::schema::sweep::KnownFinding;
-use crate::sim::RunOptions;
-use crate::sim::runner::Played;
 use crate::sort::Sort;
 
 /// The arguments about known findings.
 #[derive(Debug, clap::Args)]
 #[group(skip)]
 pub struct Arguments {
-    /// The known findings of the core: a file, or none. A run that ends in one is repeated with its workaround, and the
-    /// repeated run gives the verdict. [default: the list for the name and version that the core reports]
+    /// The known findings of the core: a file, or none. Their workarounds keep them from failing a run; none shows
+    /// their harm. [default: the list for the name and version that the core reports]
     #[arg(long, value_name = "FILE")]
     known: Option<PathBuf>,
 }
@@ -136,11 +133,11 @@ pub(crate) fn say_seen(result: &Sweep, options: &SweepSettings, detail: Detail) 
     Ok(())
 }
 
-/// A run that ended in a known finding, and was made again with the cure.
+/// The result of a seed that has met known findings.
 pub struct Again {
     /// How the command ends.
     pub exit: Exit,
-    /// How the last of these runs ended.
+    /// How the last run ended.
     pub outcome: Outcome,
     /// The same for people.
     pub text: String,
@@ -149,59 +146,11 @@ pub struct Again {
 }
 
 impl Again {
-    /// The words before the violation that `run` prints. If the repeated run has passed, its verdict follows in [`Again::text`].
+    /// The words before the violation that `run` prints. If a repeated run has passed, its verdict follows in [`Again::text`].
     pub(crate) fn heading(&self) -> &'static str {
         match self.outcome.verdict {
             Verdict::Passed => "violation of",
             Verdict::Violated(_) | Verdict::Undecided(_) => show::word_of(self.exit == Exit::Passed),
         }
     }
-}
-
-/// Makes a run that ended in a known finding again with its cure, and again for as long as it ends in one. `None` where the run ended
-/// in no known finding. If the last run did not pass, it is returned with its scenario, and is shown in place of the first.
-pub(crate) fn run_cured(
-    known: &FindingList,
-    named: &Named,
-    seed: u64,
-    plants: &[Plant],
-    outcome: &Outcome,
-    options: RunOptions,
-) -> Option<(Again, Option<(Named, Played)>)> {
-    let (suspected, _) = known.finding(named, outcome)?;
-    let quirks = plants.iter().copied().fold(Plants::NONE, Plants::and);
-    let mut last = None;
-    let again =
-        |named: &Named| last.insert(runner::play(&plan_for(named, seed, quirks), options)).finished.outcome.clone();
-    let Cured { named, mut made, found } = known.go_on((named, outcome.clone()), again);
-    let is_uncured = known.pass_if_uncured(&named, &mut made);
-    let mut text = String::new();
-    if found.iter().all(|found| found.name != suspected.name) {
-        let (name, cure) = (plain::line(&suspected.name), suspected.cure.as_deref().unwrap_or_default());
-        text +=
-            &format!("this is not the known finding {name}: the violation also occurs with its workaround, +{cure}\n");
-    }
-    for finding in found.iter().filter_map(|found| known.findings.iter().find(|finding| finding.name == found.name)) {
-        let (name, about) = (plain::line(&finding.name), plain::line(finding.description()));
-        let cure = match &finding.cure {
-            Some(cure) if finding.is_cure_unfit => format!("its workaround +{cure} does not fit this build"),
-            Some(cure) => format!("its workaround is +{cure}"),
-            None => "it has no workaround, so the property is waived".to_owned(),
-        };
-        text += &format!("KNOWN {name}: {about}\nticket: {}; {cure}\n", plain::line(finding.ticket()));
-    }
-    let how =
-        if found.iter().all(|found| found.cure.is_some()) { "with the workaround" } else { "without the property" };
-    text += &match made.verdict {
-        Verdict::Passed if is_uncured => {
-            "PASSED: the run has ended at this known finding, and nothing after it was checked\n".to_owned()
-        }
-        Verdict::Passed => format!("PASSED when the run was repeated {how}\n"),
-        Verdict::Violated(_) | Verdict::Undecided(_) => format!("the result above is that of the run repeated {how}\n"),
-    };
-    let replay = show::replay(&named, seed, plants, known, options.events_max);
-    let exit = made.exit_expecting(named.scenario.expect());
-    let result = CuredRun { findings: known.violations(found), replay, verdict: made.exit().word().to_owned() };
-    let shown = last.filter(|_| made.verdict != Verdict::Passed).map(|last| (named.into_owned(), last));
-    Some((Again { exit, outcome: made, text, result }, shown))
 }

@@ -16,6 +16,7 @@ mod findings;
 pub mod hunt;
 pub(crate) mod keep;
 pub mod known;
+pub(crate) mod known_run;
 mod left_out;
 pub mod list;
 pub mod merge;

@@ -14,6 +14,7 @@ use crate::check;
 use crate::cli::shared::detail::{self, Detail};
 use crate::cli::shared::numbers;
 use crate::cli::shared::stdout::{Unwritten, complain, remark, say, say_folded, say_lines};
+use crate::cli::simulate::known_run::{self, Shown};
 use crate::cli::simulate::{core_name, debug, environment, known, origin, overrides, show, warnings};
 use crate::foreign;
 use crate::foreign::runner;
@@ -101,17 +102,17 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     let began = std::time::Instant::now();
     let (until, events_max) = (arguments.until, arguments.events_max);
     let options = RunOptions { trace: Trace::Recorded, until, events_max };
-    // Only a violation leads to a second run, and a violation leaves no events packed.
-    let first = runner::run_packed(&plan, options);
-    let (took, outcome) = (began.elapsed(), &first.finished.outcome);
-    let first_digest = outcome.digest;
-    arguments.debug.end(outcome);
-    let (again, last) = known::run_cured(&known, named, seed, &arguments.plant, outcome, options).unzip();
-    let (named, Played { finished, earlier, states, warnings, .. }) =
-        &last.flatten().unwrap_or_else(|| (named.clone(), first));
+    let mut debugger = Some(&arguments.debug);
+    let play = |named: &Named| {
+        let played = runner::run_packed(&plan_for(named, seed, quirks), options);
+        debugger.take().into_iter().for_each(|debugger| debugger.end(&played.finished.outcome));
+        played
+    };
+    let replay_of = |named: &Named| show::replay(named, seed, &arguments.plant, &known, events_max);
+    let Shown { named, played, first_digest, known: again } = known_run::play(&known, named, play, replay_of);
+    let (named, Played { finished, earlier, states, warnings, .. }) = (&named, &played);
     foreign::misfit(&finished.outcome).map_or(Ok(()), Err)?;
     let plan = plan_for(named, seed, quirks);
-    let replay_of = |named: &Named| show::replay(named, seed, &arguments.plant, &known, events_max);
     let (replay, warnings) = (replay_of(named), warnings::of_run(named, seed, warnings, replay_of));
     let ordered = ordered::compare(&plan, &finished.outcome, options);
     let evidence = evidence::of_failure(&plan, finished, states);
@@ -134,7 +135,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     let doubt = has_passed.then(|| arguments.origin.doubt_of_pass(named, &plan, &run.warnings)).flatten();
     let folder = results::write_run(named, &show::results_root(), &plan, finished, remarks);
     let digest = if arguments.expect_digest == Some(first_digest) { first_digest } else { finished.outcome.digest };
-    let case = run.case(took).with_digests((arguments.expect_digest.unwrap_or(digest), digest));
+    let case = run.case(began.elapsed()).with_digests((arguments.expect_digest.unwrap_or(digest), digest));
     let junit = arguments.junit.as_ref().map(|file| write_junit(file, named, &plan, case));
     let said = if as_json { run.say_json() } else { run.say_text(arguments, folder.as_deref().ok()) };
     unsaid = unsaid.or(said.err());
@@ -158,7 +159,7 @@ struct JudgedRun<'a> {
     plan: &'a Plan,
     finished: &'a Finished,
     earlier: &'a PackedEvents,
-    /// The repetition with a cure, if the first run ended in a known finding.
+    /// The known findings that the seed has met, and the result of its last run.
     again: Option<&'a known::Again>,
     replay: String,
     warnings: WarningsKey,
