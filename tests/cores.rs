@@ -5,6 +5,8 @@
 #![expect(clippy::disallowed_methods, reason = "cores are built with other programs")]
 
 mod bugs;
+#[path = "cores/causes.rs"]
+mod causes;
 #[path = "cores/coverage.rs"]
 mod coverage;
 #[path = "cores/cures.rs"]

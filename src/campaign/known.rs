@@ -85,7 +85,7 @@ pub(crate) struct ListedFinding {
     /// Whether one of its words is misspelt. Then it never counts as gone.
     #[serde(skip)]
     pub is_misspelt: bool,
-    /// Whether a run shows it as soon as a crash could do harm, even if none follows.
+    /// Whether its cause is in many runs in which it does no harm.
     #[serde(default)]
     pub counts_window: bool,
     /// The finding of which this one is a further symptom.

@@ -5,7 +5,7 @@
 //! |---|---|
 //! | `cluster voters=3 cleanup=keep snapshot_bytes=… retention_bytes=… chunk_bytes=… plant=…` | starts new nodes, and waits until node 1 leads |
 //! | `cluster … observers=2 quorum=dynamic` | the same with a bootstrap checkpoint; with `quorum=asking` the voters have no quorum-state |
-//! | `cleanup 3 keep`, `set 3 auto_join` | changes a setting for the next start of a node; also `broker`, `pinned`, `listener`, `no_host`, `bootstrap_name` |
+//! | `cleanup 3 keep`, `set 3 auto_join` | changes a setting for the next start of a node; also `broker`, `pinned`, `listener`, `no_host`, `bootstrap_name`, `slow_requests` |
 //! | `move 3 13`, `listen 3 13`, `advertise 3 13` | the node gets this port in all files; listens there, too; only advertises it |
 //! | `unlucky_name 2` | the bootstrap name gives each connection a dead address, except those of the next 2 probes |
 //! | `silent_addresses` | a connection to an unused address is not refused, and never opens |
@@ -146,6 +146,7 @@ impl Stage {
                 Some("no_host") => {
                     (voters.is_host_guessed, config.advertised[0].endpoint.host) = (true, "machine".into())
                 }
+                Some("slow_requests") => config.raft.request_timeout = 2 * config.raft.fetch_timeout,
                 Some("bootstrap_name") => config.raft.bootstrap = vec![Endpoint::new(addresses::NAME, 0)],
                 _ => return Err("no such setting".into()),
             },

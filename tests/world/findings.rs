@@ -209,3 +209,42 @@ fn the_file_of_one_version_gives_its_findings_to_any_core() {
     let text = std::fs::read_to_string(file("4.3.json")).expect("the file");
     assert_eq!(entries(Ok(serde_json::from_str(&text).expect("a list"))), shipped("kafka:4.3.1"));
 }
+
+/// Gives the adapter a workaround `mended` that reports. It acts at a restart, so it does not help a node that fails in its first life.
+fn desk_with_reporting_cure(name: &str) -> Desk {
+    let desk = desk(name, Some("mended"), &[]);
+    let hello =
+        r#"toy["HELLO"].update(features=[*toy["HELLO"]["features"], "cures"], cures={"reporting": ["mended"]}, "#;
+    let start = r#"    if message["type"] == "start" and message["settings"].get("mended"):
+        failures[place] = life == "0" and "first"
+        cured = [{"cure": "mended", "finding": "fails", "text": "a node would fail"}] if message["files"] else []
+        return {**adapter.answer(message), "cured": cured}
+    if message["type"] == "start":"#;
+    let adapter =
+        ADAPTER.replace(r#"toy["HELLO"].update("#, hello).replace(r#"    if message["type"] == "start":"#, start);
+    desk.write("adapter.py", &adapter);
+    desk
+}
+
+#[test]
+fn a_finding_whose_workaround_reports_excuses_no_violation() {
+    let desk = desk_with_reporting_cure("reporting");
+    let known = run(&desk, FAILS_AFTER_RESTART);
+    assert!(known.code == 0 && known.stdout.contains("+mended has acted: a node would fail"), "{}", known.stdout);
+    assert!(!known.stdout.contains("repeated") && !known.stdout.contains("violation"), "{}", known.stdout);
+    assert_eq!(run_json(&desk, FAILS_AFTER_RESTART, 0)["known"]["findings"][0]["name"], "fails");
+    assert_eq!(desk.call(&["run", "kill.json", "--core", FAILS_AFTER_RESTART, "--known", "none"]).code, 1);
+    // This failure has the listed symptom.
+    let new = run(&desk, FAILS_AT_ONCE);
+    assert!(new.code == 1 && !new.stdout.contains("known finding") && !new.stdout.contains("KNOWN"), "{}", new.stdout);
+}
+
+#[test]
+fn an_adapter_that_lacks_a_reporting_workaround_gets_the_older_one() {
+    let desk = desk("older cure", Some("new_switch"), &[]);
+    assert_eq!(run(&desk, FAILS_AT_ONCE).code, 1);
+    let list = std::fs::read_to_string(desk.folder.join("list.json")).expect("the list");
+    desk.write("list.json", &list.replace(r#""cure""#, r#""older_adapters": {"cure": "mended"}, "cure""#));
+    let known = run(&desk, FAILS_AT_ONCE);
+    assert!(known.code == 0 && known.stdout.contains("its workaround is +mended"), "{}", known.stdout);
+}

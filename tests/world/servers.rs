@@ -99,3 +99,22 @@ fn only_a_whole_server_gets_the_scenarios_of_servers() {
     // Neither core has stalls of tasks, so each would name the scenarios that it leaves out.
     assert_eq!(["python3 core.py", "toy"].map(has_them), [true, false]);
 }
+
+#[test]
+fn a_story_names_the_faults_in_force_at_its_nodes() {
+    let desk = desk("faults in force");
+    let story = |mistake: &str, steps: &str| {
+        let scenario = r#"{ "about": "One fault.", "version": 1, "voters": 3, "duration": "2s",
+            "workload": [{ "clients": 3, "kind": "kv", "rate": "40/s" }], "steps": [STEPS] }"#;
+        desk.write("busy.json", &scenario.replace("STEPS", steps));
+        run(&desk, mistake).stdout
+    };
+    let healed = r#"{ "at": "1ms", "do": { "isolate": 0, "lasting": "1ms" } }"#;
+    let told = story(
+        "stale_get_on_2",
+        &format!(r#"{healed}, {{ "at": "5ms", "do": {{ "isolate": 2, "lasting": "1500ms" }} }}"#),
+    );
+    assert!(told.contains("n2 is cut off from n0 n1, until 1.50") && !told.contains("n0 is cut off"), "{told}");
+    desk.call(&["report", "sim-results/busy/1", "-o", "page.html"]);
+    assert!(desk.read("page.html").contains("n2 is cut off from n0 n1"));
+}

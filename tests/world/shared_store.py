@@ -54,6 +54,7 @@ class World:
             (self.members.add if kind == "add_member" else self.members.remove)(message["member"])
             return {"type": "change_ok"}
         is_stale = "stale_get" in sys.argv and kind == "get" and message["now"] < 1000
+        is_stale |= f"stale_get_on_{node}" in sys.argv and kind == "get" and message["now"] < 1000
         is_lost = (kind, key) == ("get_local", "k0") and ("loses" in sys.argv or f"loses_on_{node}" in sys.argv)
         forgets_deletes = any(f"{kind}_forgets_deletes{place}" in sys.argv for place in ("", f"_on_{node}"))
         values = dict(write for write in self.writes if write[1] or not forgets_deletes)

@@ -101,7 +101,7 @@ A finding:
   shown_by       A scenario, and in seeds the number of runs after which the finding counts as gone if none showed it.
   variants       Optional: a list of further entries like shown_by, for other ways to the same cause. A sweep prints
                  GONE only if it has tried all of them.
-  counts_window  Optional. true if a run shows the finding as soon as a crash could do harm, even if none follows.
+  counts_window  Optional. true if the cause of the finding is in many runs in which it does no harm.
   same_cause_as  Optional: the name of the finding of which this one is a further symptom.";
 
 const CIRCUMSTANCES: &str = "\

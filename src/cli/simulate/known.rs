@@ -105,7 +105,7 @@ pub(crate) fn say_seen(result: &Sweep, options: &SweepSettings, detail: Detail) 
     for KnownFinding { message, name, replay, runs, scenario, seed, ticket } in seen(result, options) {
         let listed = options.known.findings.iter().find(|finding| finding.name == name);
         let counts_window = listed.is_some_and(|finding| finding.counts_window);
-        let window = if counts_window { "; counts windows in which a crash could do harm, not the harm" } else { "" };
+        let window = if counts_window { "; counts the cause, which often does no harm" } else { "" };
         if detail == Detail::Brief {
             let scenario = Path::new(&scenario).file_stem().unwrap_or_default().display();
             let ticket = ticket.map_or(String::new(), |ticket| format!(", {ticket}"));

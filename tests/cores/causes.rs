@@ -1,0 +1,101 @@
+//! The shipped cores recognise their known findings at the cause, and their released copies still do so by the symptom.
+
+use std::collections::BTreeSet;
+use std::fs;
+use std::io::Write;
+use std::path::Path;
+use std::process::{Command, Stdio};
+
+use kraftbed::campaign::Known;
+use kraftbed::foreign::built_in;
+use serde_json::Value;
+
+use crate::patches::{call, folder};
+use crate::{KAFKA, ROOT, is_there, play_shipped};
+
+/// Each core with a list, and the tools that build it.
+const CORES: [(&str, &[&str]); 7] = [
+    ("etcd", &["go"]),
+    ("raft-rs", &[]),
+    ("hashicorp", &["go"]),
+    ("hashicorp-stores", &["go"]),
+    ("openraft", &[]),
+    ("etcd-server", &["go"]),
+    (KAFKA, &["javac", "mvn"]),
+];
+
+#[test]
+fn nightly_a_workaround_that_reports_nothing_changes_none_of_many_runs() {
+    for (core, _) in CORES.into_iter().filter(|(core, tools)| is_there(core, tools)) {
+        keeps_digests(core, 300);
+    }
+}
+
+/// A default sweep has all reporting workarounds on. Each of its runs is repeated with only those that have reported.
+fn keeps_digests(core: &str, runs: u64) {
+    let folder = folder(&format!("causes-{}-{runs}", core.replace(':', "-")));
+    let (_, printed) = call(&folder, &format!("sweep --core {core} --seeds {runs} --jobs 1 --check-determinism 0"));
+    let sweep = fs::read(folder.join("sim-results/sweep/sweep.json")).unwrap_or_else(|_| panic!("{printed}"));
+    let sweep: Value = serde_json::from_slice(&sweep).expect("JSON");
+    assert!(sweep["passed"] == runs, "{printed}");
+    let known = Known::choose(None, [core]).expect("the shipped list");
+    let cure_of = |met: &Value| known.findings.iter().find(|finding| met["name"] == *finding.name)?.cure.as_ref();
+    for run in sweep["runs"].as_array().expect("the runs") {
+        let met = run["known"].as_array().into_iter().flatten();
+        // A run with a waived property has no equal.
+        let Some(cures) = met.map(cure_of).collect::<Option<BTreeSet<_>>>() else { continue };
+        let core = cures.iter().fold(core.to_owned(), |core, cure| format!("{core} +{cure}"));
+        let scenario = Path::new(run["scenario"].as_str().expect("a path")).file_stem().expect("a name");
+        let (scenario, seed) = (scenario.to_string_lossy(), run["seed"].as_u64().expect("a seed"));
+        let digest = play_shipped(&scenario, &core, seed).outcome.digest;
+        assert_eq!(run["digest"], format!("{digest:#018x}"), "{scenario} --seed {seed} --core '{core}'");
+    }
+}
+
+/// `src/cores/README.md` counts these, and one that only Kafka 3.9 has.
+#[test]
+fn nightly_only_six_findings_of_the_newest_cores_are_recognised_by_their_symptoms() {
+    let by_symptom = [
+        "moved_voters_are_not_found",
+        "observer_stays_with_unreachable_leader",
+        "removed_follower_blocks_election",
+        "removed_leader_blocks_election",
+        "slow_network_outlasts_lease",
+        "unreachable_address_is_recorded",
+    ];
+    for (core, _) in CORES.into_iter().filter(|(core, tools)| is_there(core, tools)) {
+        let reporting = reporting_cures(core);
+        for finding in Known::choose(None, [core]).expect("the shipped list").findings {
+            let reports = finding.cure.is_some_and(|cure| reporting.contains(&cure));
+            assert_eq!(reports, !by_symptom.contains(&&*finding.name), "{core}: {}", finding.name);
+        }
+    }
+}
+
+fn reporting_cures(core: &str) -> Vec<String> {
+    let (command, mut shell) = (built_in::command(core, &|_| ()).expect("the core is built"), Command::new("sh"));
+    let mut adapter = shell.args(["-c", &command]).stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().expect("sh");
+    let hello = r#"[{"type":"hello","protocol":1,"features":["cures","settings"]}]"#;
+    writeln!(adapter.stdin.take().expect("a pipe"), "{hello}").expect("the adapter reads");
+    let answer: Value = serde_json::from_slice(&adapter.wait_with_output().expect("an answer").stdout).expect("JSON");
+    serde_json::from_value(answer[0]["cures"]["reporting"].clone()).unwrap_or_else(|_| panic!("{core}: {answer}"))
+}
+
+#[test]
+fn nightly_a_released_copy_of_an_adapter_keeps_its_second_runs() {
+    if !is_there("etcd", &["go"]) {
+        return;
+    }
+    let folder = folder("released-etcd");
+    let mut git = Command::new("git");
+    git.args(["-c", "safe.directory=*", "-C", ROOT, "archive", "-o"]).arg(folder.join("copy.tar"));
+    if !git.args(["8fab931", "src/cores/etcd", "src/kits/go-kit"]).status().is_ok_and(|status| status.success()) {
+        return std::io::stderr().write_all(b"SKIPPED: this checkout lacks the commit 8fab931\n").expect("stderr");
+    }
+    let build = "tar -xf copy.tar && go build -C src/cores/etcd -buildvcs=false -o ../../../core";
+    assert!(Command::new("sh").args(["-c", build]).current_dir(&folder).status().expect("sh").success());
+    let (code, printed) = call(&folder, "sweep leader_demotes_itself --core ./core --seeds 20 --jobs 1");
+    assert!(code == 0 && printed.contains("KNOWN demoted_leader_blocks_election: "), "{printed}");
+    let (code, printed) = call(&folder, "sweep leader_demotes_itself --core ./core --seeds 20 --jobs 1 --known none");
+    assert_eq!(code, 5, "{printed}");
+}
