@@ -54,7 +54,7 @@ func (n *Node) mount(start *message) {
 	d := &n.disk
 	d.root, d.found, d.foundZeros = n.newDirectory(), map[string][]byte{}, map[string]int{}
 	d.faults = writeFaults{fullOneIn: start.DiskFull, hasFailedPages: n.IsOn(keepFailedPages)}
-	for _, found := range start.Tree {
+	for i, found := range start.Tree {
 		e, _ := d.root.walk(found.Path)
 		switch {
 		case found.Directory:
@@ -65,7 +65,7 @@ func (n *Node) mount(start *message) {
 		default:
 			e.link(n.restoredFile(found))
 		}
-		e.restoreUnsynced(found)
+		e.restoreUnsynced(start.Unsynced[i])
 		if file := e.inode(); !file.isDirectory() {
 			d.found[found.Path], d.foundZeros[found.Path] = file.data, file.size-len(file.data)
 		}

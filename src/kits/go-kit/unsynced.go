@@ -30,8 +30,8 @@ func (f File) inode() *inode {
 	return nil
 }
 
-func (e entry) restoreUnsynced(found protocol.TreeEntry) {
-	if e.inode().unsyncedFrom = found.UnsyncedFrom; !found.UnsyncedName {
+func (e entry) restoreUnsynced(found protocol.Unsynced) {
+	if e.inode().unsyncedFrom = found.From; !found.Name {
 		e.directory.syncedChildren[e.name] = e.inode()
 	}
 }

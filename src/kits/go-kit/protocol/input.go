@@ -32,6 +32,12 @@ func readLine(line []byte, messages []Message) ([]Message, error) {
 	if err == nil && messages == nil {
 		err = errors.New("the line does not begin with [")
 	}
+	var trees []struct{ Tree []Unsynced }
+	if err == nil && json.Unmarshal(line, &trees) == nil {
+		for i, of := range trees {
+			messages[i].Unsynced = of.Tree
+		}
+	}
 	return messages, err
 }
 
@@ -81,7 +87,10 @@ func (in *input) message(m *Message) {
 			m.Files = map[string][]byte{}
 			in.object(func(name []byte) { m.Files[string(name)] = in.base64() })
 		case "tree":
-			in.array(func() { m.Tree = append(m.Tree, in.treeEntry()) })
+			in.array(func() {
+				entry, unsynced := in.treeEntry()
+				m.Tree, m.Unsynced = append(m.Tree, entry), append(m.Unsynced, unsynced)
+			})
 		case "cluster_id", "directory_id":
 			in.text()
 		default:
@@ -90,7 +99,7 @@ func (in *input) message(m *Message) {
 	})
 }
 
-func (in *input) treeEntry() (e TreeEntry) {
+func (in *input) treeEntry() (e TreeEntry, unsynced Unsynced) {
 	in.object(func(name []byte) {
 		switch string(name) {
 		case "path":
@@ -102,15 +111,15 @@ func (in *input) treeEntry() (e TreeEntry) {
 		case "parts":
 			in.array(func() { e.Parts = append(e.Parts, in.part()) })
 		case "unsynced_name":
-			e.UnsyncedName = in.setting() == true
+			unsynced.Name = in.setting() == true
 		case "unsynced_from":
 			at := int(in.number())
-			e.UnsyncedFrom = &at
+			unsynced.From = &at
 		default:
 			in.ok = false
 		}
 	})
-	return e
+	return e, unsynced
 }
 
 func (in *input) part() (p Part) {

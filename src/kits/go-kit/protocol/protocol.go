@@ -28,6 +28,7 @@ type Message struct {
 	MaxMs             uint32 `json:"max_ms"`
 	DiskFull          uint32 `json:"disk_full"`
 	Tree              []TreeEntry
+	Unsynced          []Unsynced `json:"-"` // One for each entry of Tree.
 }
 
 // A TreeEntry is a directory, a file, or a further name of the file at Link.
@@ -36,9 +37,12 @@ type TreeEntry struct {
 	Directory  bool
 	Length     int
 	Parts      []Part // All other bytes are zeros.
+}
 
-	UnsyncedName bool `json:"unsynced_name"`
-	UnsyncedFrom *int `json:"unsynced_from"`
+// Unsynced says what no sync has covered of a TreeEntry.
+type Unsynced struct {
+	Name bool `json:"unsynced_name"`
+	From *int `json:"unsynced_from"`
 }
 
 type Part struct {
