@@ -73,9 +73,9 @@ fn is_shown_late(seen: &Seen<'_>, to: Offset) -> bool {
     let is_alone = |sets: &[VoterSet]| sets.iter().all(|voters| voters.keys().all(|key| key.id == seen.own_id()));
     // The voters may have changed since the commit.
     let at_entry = mirror.voters.majorities(|record| record.offset < last.end);
-    let mut sets = [mirror.majorities(), at_entry].into_iter().chain(ledger.former_majorities(node, &last));
+    let mut sets = [mirror.majorities(), at_entry].into_iter().chain(ledger.former_majorities(node, last));
     let is_committed =
-        !ledger.is_shown(Evidence::MESSAGES) || sets.any(|it| is_alone(it) || ledger.is_acknowledged(it, &last));
+        !ledger.is_shown(Evidence::MESSAGES) || sets.any(|it| is_alone(it) || ledger.is_acknowledged(it, last));
     seen.allows(Allowance::TaskStalls) && ledger.winner(last.epoch) == Some(seen.own_id()) && is_committed
 }
 
