@@ -244,7 +244,7 @@ fn an_adapter_that_lacks_a_reporting_workaround_gets_the_older_one() {
     let desk = desk("older cure", Some("new_switch"), &[]);
     assert_eq!(run(&desk, FAILS_AT_ONCE).code, 1);
     let list = std::fs::read_to_string(desk.folder.join("list.json")).expect("the list");
-    desk.write("list.json", &list.replace(r#""cure""#, r#""older_adapters": {"cure": "mended"}, "cure""#));
+    desk.write("list.json", list.replace(r#""cure""#, r#""older_adapters": {"cure": "mended"}, "cure""#));
     let known = run(&desk, FAILS_AT_ONCE);
     assert!(known.code == 0 && known.stdout.contains("its workaround is +mended"), "{}", known.stdout);
 }

@@ -106,7 +106,7 @@ fn a_story_names_the_faults_in_force_at_its_nodes() {
     let story = |mistake: &str, steps: &str| {
         let scenario = r#"{ "about": "One fault.", "version": 1, "voters": 3, "duration": "2s",
             "workload": [{ "clients": 3, "kind": "kv", "rate": "40/s" }], "steps": [STEPS] }"#;
-        desk.write("busy.json", &scenario.replace("STEPS", steps));
+        desk.write("busy.json", scenario.replace("STEPS", steps));
         run(&desk, mistake).stdout
     };
     let healed = r#"{ "at": "1ms", "do": { "isolate": 0, "lasting": "1ms" } }"#;
