@@ -299,24 +299,7 @@ impl FindingList {
     }
 
     /// Makes a run, and makes it again with a cure for as long as it ends in a known finding. `None` if `run` gives none.
-    pub fn run<'a, T: Borrow<Outcome>, E>(
-        &self,
-        named: &'a Named,
-        mut run: impl FnMut(&Named) -> Result<Option<T>, E>,
-    ) -> Result<Option<Cured<'a, T>>, E> {
-        wait(self.take_turns(named, async |named: &Named| run(named)))
-    }
-
-    /// The same, while other runs have their turns.
-    pub async fn take_turns<'a, T: Borrow<Outcome>, E>(
-        &self,
-        named: &'a Named,
-        run: impl AsyncFnMut(&Named) -> Result<Option<T>, E>,
-    ) -> Result<Option<Cured<'a, T>>, E> {
-        self.by_symptoms(named, &BTreeSet::new(), run).await
-    }
-
-    /// The same, with these cures on in each run. The scenario of the result lacks them.
+    /// `cures` are on in each run, and the scenario of the result lacks them.
     async fn by_symptoms<'a, T: Borrow<Outcome>, E>(
         &self,
         named: &'a Named,
@@ -357,8 +340,8 @@ impl FindingList {
         mut again: impl FnMut(&Named) -> Outcome,
     ) -> Cured<'a, Outcome> {
         let mut first = Some(outcome);
-        let run = |named: &Named| Ok::<_, Infallible>(Some(first.take().unwrap_or_else(|| again(named))));
-        let Ok(cured) = self.run(named, run);
+        let run = async |named: &Named| Ok::<_, Infallible>(Some(first.take().unwrap_or_else(|| again(named))));
+        let Ok(cured) = wait(self.by_symptoms(named, &BTreeSet::new(), run));
         cured.expect("invariant: every run is made")
     }
 

@@ -15,6 +15,7 @@ use crate::campaign::{Library, Named};
 use crate::cli::simulate::known::Arguments;
 use crate::outcome::Outcome;
 use crate::report::schema::sweep::KnownViolation;
+use crate::sim::foreign::turns::wait;
 use crate::sim::monitor::circumstances;
 
 /// The findings of a file, or of several.
@@ -92,12 +93,15 @@ impl Known {
     }
 
     /// Makes a run, and makes it again with a cure for as long as it ends in a known finding. `None` if `run` gives none.
+    ///
+    /// A finding that is recognised at its cause need not list its violations. So a run that still fails is made once more
+    /// with the cures of all those findings, which a sweep has on from the start. `found` does not name them.
     pub fn run<'a, T: Borrow<Outcome>, E>(
         &self,
         named: &'a Named,
-        run: impl FnMut(&Named) -> Result<Option<T>, E>,
+        mut run: impl FnMut(&Named) -> Result<Option<T>, E>,
     ) -> Result<Option<Cured<'a, T>>, E> {
-        self.list().run(named, run)
+        wait(self.take_turns(named, async |named: &Named| run(named)))
     }
 
     /// The same, while other runs have their turns.
@@ -106,7 +110,7 @@ impl Known {
         named: &'a Named,
         run: impl AsyncFnMut(&Named) -> Result<Option<T>, E>,
     ) -> Result<Option<Cured<'a, T>>, E> {
-        self.list().take_turns(named, run).await
+        self.list().without_reports(named, run).await
     }
 
     /// The findings of a run, for its results.

@@ -21,6 +21,7 @@ use crate::outcome::{NOTHING_JUDGED, Outcome, Verdict};
 use crate::plain;
 use crate::scenario::Scenario;
 use crate::sim::RunOptions;
+use crate::sim::foreign::answer::Prevented;
 use crate::sim::foreign::core::{is_end, split_settings};
 use crate::sim::foreign::features::Feature;
 use crate::sim::foreign::messages::{Fields, Message, PROTOCOL};
@@ -76,6 +77,7 @@ pub struct Played {
     pub(crate) outcome: Outcome,
     tape: Tape,
     core: String,
+    pub(crate) prevented: Vec<Prevented>,
 }
 
 impl Borrow<Outcome> for Played {
@@ -163,10 +165,11 @@ fn play(
     let scenario = scenario_for(core, (name, text));
     let run = |scenario: &Scenario| {
         let (plan, tape) = (scenario.plan(SEED, name), Rc::new(RefCell::new(Tape::recording())));
-        let outcome = wait(runner::take_turns(&plan, Runner::new(RunOptions::default()), &tape)).finished.outcome;
-        Played { outcome, tape: tape.take(), core: scenario.core().unwrap_or(core).to_owned() }
+        let played = wait(runner::take_turns(&plan, Runner::new(RunOptions::default()), &tape));
+        let core = scenario.core().unwrap_or(core).to_owned();
+        Played { outcome: played.finished.outcome, tape: tape.take(), core, prevented: played.prevented }
     };
-    let (Played { outcome, tape, core }, known) = play_cured(name, scenario, &run);
+    let (Played { outcome, tape, core, .. }, known) = play_cured(name, scenario, &run);
     known.into_iter().for_each(|what| report(&RuleResult::Known { what, scenario: name }));
     let failed = |why: String| Some(RuleResult::Failed { why, scenario: name, core });
     let is_spinning = outcome.details.as_ref().is_some_and(|details| SPINS.contains(&details.kind.as_str()));

@@ -23,7 +23,7 @@ use crate::campaign::Named;
 use crate::campaign::known::{Cured, FindingList, Found, ListedFinding};
 use crate::foreign::builds;
 use crate::foreign::name::is_command;
-use crate::outcome::{Outcome, Verdict};
+use crate::outcome::{Exit, Outcome, Verdict};
 use crate::sim::foreign::answer::Prevented;
 use crate::sim::foreign::core::with_setting;
 
@@ -68,6 +68,26 @@ impl FindingList {
                 }
             }
         }
+    }
+
+    /// For a caller whose runs do not give the reports of their cures: the reporting cures come last, if the run still fails.
+    pub async fn without_reports<'a, T: Borrow<Outcome>, E>(
+        &self,
+        named: &'a Named,
+        mut run: impl AsyncFnMut(&Named) -> Result<Option<T>, E>,
+    ) -> Result<Option<Cured<'a, T>>, E> {
+        let Some(first) = self.by_symptoms(named, &BTreeSet::new(), &mut run).await? else { return Ok(None) };
+        let reporting = self.reporting_cures(&first.named);
+        if reporting.is_empty() || first.made.borrow().exit_expecting(named.scenario.expect()) != Exit::Violated {
+            return Ok(Some(first));
+        }
+        let with_all = first.named.with_cures(reporting).into_owned();
+        let Some(last) = self.by_symptoms(&with_all, &BTreeSet::new(), run).await? else { return Ok(None) };
+        if last.made.borrow().digest == first.made.borrow().digest {
+            return Ok(Some(first));
+        }
+        let found = [first.found, last.found].concat();
+        Ok(Some(Cured { named: Cow::Owned(last.named.into_owned()), made: last.made, found }))
     }
 
     /// The list with the older cure of each finding whose present one a user's adapter lacks.

@@ -4,13 +4,13 @@
 //! `kraftbed core source`: fetches a file of Kafka for a patch.
 
 use std::collections::BTreeSet;
-use std::convert::Infallible;
 use std::error::Error;
 use std::os::unix::ffi::OsStrExt;
 use std::path::{Path, PathBuf};
 
 use crate::campaign::Named;
 use crate::campaign::known::Cured;
+use crate::campaign::known::cures::Attempt;
 use crate::check::{self, Evidence};
 use crate::cli::shared::detail::{self, Detail};
 use crate::cli::shared::stdout::{complain, remark, say, say_folded, say_lines};
@@ -26,8 +26,10 @@ use crate::plain;
 use crate::plain::counted;
 use crate::scenario::Scenario;
 use crate::sim::foreign::CoreError;
+use crate::sim::foreign::answer::Prevented;
 use crate::sim::foreign::core::is_misfit;
 use crate::sim::foreign::declared::Promise;
+use crate::sim::foreign::turns::wait;
 
 /// The arguments.
 #[derive(Debug, clap::Args)]
@@ -122,8 +124,8 @@ fn run_check(core: &str, known: &known::Arguments, detail: Detail) -> Result<Exi
     let known = known.list_for_core(core)?;
     let play_cured = |name: &'static str, scenario: Scenario, run: &dyn Fn(&Scenario) -> Played| {
         let named = Named { name: name.to_owned(), path: name.to_owned(), scenario };
-        let cured = known.run(&named, |named| Ok::<_, Infallible>(Some(run(&named.scenario))));
-        let Ok(Some(Cured { named, mut made, found })) = cured else { unreachable!("every run is made") };
+        let cured = wait(known.by_causes(&named, async |named: &Named, _| Some(run(&named.scenario))));
+        let Cured { named, mut made, found } = cured.expect("invariant: every run is made");
         known.pass_if_uncured(&named, &mut made.outcome);
         (made, found.iter().map(|found| format!("{}: {}", plain::line(&found.name), found.message)).collect())
     };
@@ -161,6 +163,12 @@ fn run_check(core: &str, known: &known::Arguments, detail: Detail) -> Result<Exi
         _ => failure_line(broken.len(), failed),
     };
     unwritten.or(say(end).err()).map_or(Ok(exit), |error| Err(error.into()))
+}
+
+impl Attempt for Played {
+    fn reports(&self) -> &[Prevented] {
+        &self.prevented
+    }
 }
 
 /// The properties that judge a core, and a line for each fact, feature or promise with which more would.

@@ -102,7 +102,7 @@ impl Node {
         }
         let next = if self.delays_ready(input) { input.now + 1 } else { self.work(out) };
         let reports = std::mem::take(&mut self.workarounds.reports);
-        let cured = (!reports.is_empty()).then(|| ("cured", Value::Array(reports)));
+        let cured = (!reports.is_empty()).then_some(("cured", Value::Array(reports)));
         [("next", next.into())].into_iter().chain(cured).collect()
     }
 
