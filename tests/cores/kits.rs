@@ -166,6 +166,7 @@ fn hashicorp_has_its_findings_on_both_real_stores() {
             meets("hashicorp-stores +raft_wal=false", "snapshot_files_not_synced"),
             meets("hashicorp-stores +raft_wal", "sealed_segment_refuses_appends"),
             meets("hashicorp-stores +raft_wal", "reopened_segment_not_synced"),
+            meets("hashicorp-stores +raft_wal=false", "reopened_database_not_synced"),
         ]);
     }
 }

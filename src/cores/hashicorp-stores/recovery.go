@@ -67,10 +67,12 @@ func (s *store) open(folder string) {
 	var err error
 	if s.node.IsOn(walSetting) {
 		s.database = s.node.File(path.Join(folder, metadb.FileName))
+		s.syncDatabase()
 		s.backend, err = wal.Open(folder, wal.WithLogger(s.logger), wal.WithSegmentSize(s.node.Number(segmentSetting, 0)),
 			wal.WithSegmentFiler(segments{segment.NewFiler(folder, fs.New()), s, s.backend != nil}))
 	} else {
 		s.database = s.node.File(path.Join(folder, "raft.db"))
+		s.syncDatabase()
 		s.backend, err = boltdb.New(boltdb.Options{Path: s.database.Name(), MsgpackUseNewTimeFormat: true})
 	}
 	check(err)

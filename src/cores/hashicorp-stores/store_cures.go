@@ -13,8 +13,12 @@ import (
 var (
 	unsealLastSegment  = newCure("unseal_last_segment", "sealed_segment_refuses_appends")
 	syncLastSegment    = newCure("sync_last_segment", "reopened_segment_not_synced")
+	syncFoundDatabase  = newCure("sync_found_database", "reopened_database_not_synced")
 	syncSnapshotFolder = newCure("sync_snapshot_folder", "snapshot_files_not_synced")
 )
+
+// These stores keep no commit index, so this cure never has to act.
+var _ = limitReplay
 
 // segments is raft-wal's default SegmentFiler, unless a cure is on.
 type segments struct {
@@ -39,6 +43,14 @@ func (s segments) RecoverTail(info types.SegmentInfo) (types.SegmentWriter, erro
 		s.store.node.File(logFolder).Sync()
 	}
 	return tail, nil
+}
+
+// syncDatabase acts after a kill between the write and the sync of one of bbolt's two meta pages.
+func (s *store) syncDatabase() {
+	const metaBytes = 2 * 4096
+	if s.database.InheritsUnsynced(metaBytes) && s.cures(syncFoundDatabase, "rely on a commit that no sync has covered") {
+		s.database.Sync()
+	}
 }
 
 // syncSnapshotNames makes the names of a snapshot's two files durable, before its folder is renamed. Each snapshot

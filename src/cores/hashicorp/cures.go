@@ -31,6 +31,7 @@ var (
 	keepLaterVoters       = newCure("keep_later_voters", "install_forgets_later_voters")
 	keepLogBehindSnapshot = newCure("keep_log_behind_snapshot", "install_deletes_acknowledged_entries")
 	keepSnapshotVoters    = newCure("keep_snapshot_voters", "late_append_restores_old_voters")
+	limitReplay           = newCure("limit_replay", "long_replay_blocks_start")
 	preVoteWhenOutdated   = newCure("pre_vote_when_outdated", "outdated_voter_delays_election")
 	queueHeartbeats       = newCure("queue_heartbeats", "heartbeat_races_main_loop")
 	readReplayedVoters    = newCure("read_replayed_voters", "replay_skips_voters")

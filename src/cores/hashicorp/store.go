@@ -83,8 +83,6 @@ func (l *logStore) GetCommitIndex() (uint64, error) {
 	return s.replayableIndex(min(s.commitIndex, s.last)), nil
 }
 
-var limitReplay = newCure("limit_replay", "long_replay_blocks_start")
-
 // replayableIndex has the cure that keeps NewRaft from filling the queue of a state machine that does not run yet.
 func (s *store) replayableIndex(committed uint64) uint64 {
 	const queuedBatchesMax = 128
