@@ -51,8 +51,10 @@ final class Gauges {
             return;
         Voters voters = storage.voters;
         check("number-of-voters", voters.keys().size());
-        Contract.checkEqual("the metric IgnoredStaticVoters follows the log", ignoresStaticVoters,
-            hasStaticVoters && voters.areRecorded());
+        // Kafka does not reset it when a snapshot without voters replaces an uncommitted voter record.
+        if (voters.areRecorded() || !storage.hasInstalled())
+            Contract.checkEqual("the metric IgnoredStaticVoters follows the log", ignoresStaticVoters,
+                hasStaticVoters && voters.areRecorded());
         // The metric follows the request, so it is judged where the request and the log agree.
         if (!quorum.isLeader())
             checkValue("uncommitted-voter-change", null);

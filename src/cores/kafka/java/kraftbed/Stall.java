@@ -10,6 +10,8 @@ import java.util.SplittableRandom;
  */
 final class Stall {
     private static final int FETCH_TIMEOUTS_MAX = 3;
+    /** Kafka closes a deleted file after a minute, and relies on its readers to be done by then. */
+    private static final long LONGEST_MS = 50_000;
 
     private final String thread;
     private final int oneIn;
@@ -27,7 +29,7 @@ final class Stall {
         this.oneIn = oneIn;
         this.clock = clock;
         this.random = random;
-        longestMs = FETCH_TIMEOUTS_MAX * start.settings.path("fetch_timeout_ms").asLong(1);
+        longestMs = Math.min(LONGEST_MS, FETCH_TIMEOUTS_MAX * start.settings.path("fetch_timeout_ms").asLong(1));
         calmAt = clock.milliseconds() - start.now + start.randomFaultsMs();
         isProne = random.nextBoolean();
     }

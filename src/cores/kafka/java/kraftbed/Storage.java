@@ -31,6 +31,7 @@ final class Storage {
     private final Cures cures;
     private final LogCures cured;
     private boolean endsWithAppend;
+    private boolean hasInstalled;
 
     /** Recovers the log from the files of the message. */
     Storage(Message start, Clock clock, Random random, Outputs outputs, Cures cures, Uses uses,
@@ -83,6 +84,10 @@ final class Storage {
         return endsWithAppend;
     }
 
+    boolean hasInstalled() {
+        return hasInstalled;
+    }
+
     /** Without the empty segment, Kafka sees that the snapshot is ahead of the log. */
     private void repeatInstall(Object kafkas, long oldEnd) {
         cures.report(Cure.REPEAT_INSTALL, "install_leaves_hole", "start with a hole in its log");
@@ -95,6 +100,7 @@ final class Storage {
         if (name.equals("maybeClean"))
             checks.beforeCleaning();
         Object result = cured.call(method, arguments);
+        hasInstalled |= name.equals("truncateToLatestSnapshot");
         switch (name) {
             case "appendAsLeader", "appendAsFollower" -> endsWithAppend = true;
             // A cure may truncate before a download.
