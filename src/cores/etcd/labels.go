@@ -26,6 +26,8 @@ func label(m *pb.Message, out *output) {
 		begin("Snap").Number("end", get(m.Snapshot.Metadata.Index))
 	case pb.MsgTimeoutNow:
 		begin("timeout_now")
+	case pb.MsgTransferLeader:
+		begin("transfer_request")
 	case pb.MsgAppResp:
 		begin("append_response").Bool("ok", ok).Number("end", index)
 	case pb.MsgProp, pb.MsgReadIndex:

@@ -68,6 +68,7 @@ fn label(message: &Message) -> Value {
         MessageType::MsgAppendResponse => json!({"kind": "append_response", "ok": ok, "end": end}),
         MessageType::MsgSnapshot => json!({"kind": "snapshot", "end": message.get_snapshot().get_metadata().index}),
         MessageType::MsgTimeoutNow => json!({"kind": "timeout_now"}),
+        MessageType::MsgTransferLeader => json!({"kind": "transfer_request"}),
         // The end 0 says that the message has no entries.
         other => json!({"kind": format!("{other:?}").trim_start_matches("Msg"), "end": 0}),
     };

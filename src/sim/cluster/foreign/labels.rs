@@ -52,6 +52,7 @@ struct Sent {
     delivery: Delivery,
     /// Whether the receiver may stay in an earlier epoch: a pre-vote begins none, and a node that hears its leader may ignore a candidate.
     may_be_ignored: bool,
+    is_transfer_request: bool,
 }
 
 impl Label {
@@ -120,6 +121,11 @@ impl Labels {
         self.find(link, message).filter(|sent| !sent.may_be_ignored)?.delivery.epoch
     }
 
+    /// Whether a message passes on a request to hand the leadership over.
+    pub(super) fn is_transfer_request(&self, link: (HostId, HostId), message: &Bytes) -> bool {
+        self.find(link, message).is_some_and(|sent| sent.is_transfer_request)
+    }
+
     /// Equal messages count as sent when the last one was.
     fn find(&self, link: (HostId, HostId), message: &Bytes) -> Option<Sent> {
         let (sent, digest) = (self.sent.get(&link)?, Digest::of(message));
@@ -136,7 +142,8 @@ impl Labels {
             (label.kind.as_str(), label.ok),
             ("vote_request" | "pre_vote_request", _) | ("pre_vote_response", Some(true) | None)
         );
-        let sent = Sent { delivery: Delivery { sender, epoch, sent_at, content: label.content() }, may_be_ignored };
+        let delivery = Delivery { sender, epoch, sent_at, content: label.content() };
+        let sent = Sent { delivery, may_be_ignored, is_transfer_request: label.kind == "transfer_request" };
         // A transport that sends a message again may no longer know what it means.
         let known = latest.entry(Digest::of(message)).or_insert(sent);
         *known = if epoch.is_some() || known.delivery.epoch.is_none() { sent } else { *known };
@@ -250,7 +257,7 @@ fn vote_request(candidate: HostId, epoch: Epoch, (last_epoch, end): (Epoch, Offs
 }
 
 /// The kinds that the protocol defines.
-pub(super) const KINDS: [&str; 7] = [
+pub(super) const KINDS: [&str; 8] = [
     "vote_request",
     "vote_response",
     "append_request",
@@ -258,6 +265,7 @@ pub(super) const KINDS: [&str; 7] = [
     "pre_vote_request",
     "pre_vote_response",
     "timeout_now",
+    "transfer_request",
 ];
 
 /// The label of a message is known until so many others have been sent on its link.

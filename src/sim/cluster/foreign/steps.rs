@@ -45,6 +45,12 @@ impl Cluster<'_> {
             }
             _ => None,
         };
+        let may_hand_over = match *fields {
+            Fields::Message { src, ref bytes } => {
+                self.foreign_nodes.labels.is_transfer_request((HostId(src), host), &bytes.0)
+            }
+            _ => matches!(kind, "resign" | "shutdown" | "change_voters" | "remove_member"),
+        };
         let Some(node) = self.hosts[host].foreign_mut() else { return };
         // A node may ignore a sender that is outside its cluster, and it shows only its voters.
         let is_known = |sender| node.keys.voters.find(ReplicaId(sender as u32)).is_some();
@@ -56,7 +62,6 @@ impl Cluster<'_> {
             Fields::Read { msg_id, .. } => _ = steps.open.insert(msg_id, Operation::Read { arrived_at: now }),
             _ => {}
         }
-        let may_hand_over = matches!(kind, "resign" | "shutdown" | "change_voters" | "remove_member");
         let (running, last_told) = (steps.running, replace(&mut steps.last_told, told));
         let is_reading = steps.open.values().any(|it| matches!(it, Operation::Read { .. }));
         let sound_nodes = if is_reading { self.sound_nodes(host) } else { 0 };
