@@ -2,10 +2,12 @@
 //!
 //! Raft makes progress only if syncs are much shorter than its timeouts, and it lets any node that misses the leader depose it. So a
 //! user's core fails the demands that go further only if it has made the promise on which they rest. Otherwise it gets a warning.
+//! So does any other core whose leader goes on taking writes while its disk hangs.
 
 use crate::check::kinds::ViolationKind;
 use crate::check::kinds::driver::Kind;
 use crate::check::{self, Evidence};
+use crate::history::operation::{Operation, Outcome};
 use crate::ids::Epoch;
 use crate::scenario::{Fault, FaultKind};
 use crate::sim::HostId;
@@ -70,6 +72,15 @@ impl Ending {
         if let (Some(node), Kind::UntilNotTrue { status, .. } | Kind::StepStuck { status, .. }) = (slow, &mut kind) {
             *status += &format!("; the fault slow_sync still delays the disk of n{}", node.0);
         }
+        if slow.is_some()
+            && cluster.cores().has_any()
+            && !cluster.all_promise(Promise::SlowDisks)
+            && takes_writes(cluster)
+        {
+            // The followers of this leader commit for it, so Raft needs no other leader.
+            let found = kind.violation(check::UNTIL, cluster.now(), None);
+            return cluster.judge().warn(found);
+        }
         self.miss_demand(cluster, check::UNTIL, &kind, slow.map(|_| Promise::SlowDisks))
     }
 
@@ -91,4 +102,11 @@ impl Ending {
             false => cluster.judge().warn(found),
         }
     }
+}
+
+/// Whether a write that was invoked within the last few election timeouts has succeeded.
+fn takes_writes(cluster: &Cluster<'_>) -> bool {
+    let is_recent = |it: &&Operation| cluster.now().since(it.invoked) < cluster.plan().settings.election_timeout * 5;
+    let mut recent = cluster.history().operations().iter().rev().take_while(is_recent);
+    recent.any(|it| matches!(&it.outcome, Outcome::Ok(told) if told.is_of_write()))
 }
