@@ -25,6 +25,13 @@ const CORES: [(&str, &[&str]); 7] = [
 ];
 
 #[test]
+fn a_workaround_that_reports_nothing_changes_no_run() {
+    for (core, _) in CORES[..3].iter().filter(|(core, tools)| is_there(core, tools)) {
+        keeps_digests(core, 6);
+    }
+}
+
+#[test]
 fn nightly_a_workaround_that_reports_nothing_changes_none_of_many_runs() {
     for (core, _) in CORES.into_iter().filter(|(core, tools)| is_there(core, tools)) {
         keeps_digests(core, 300);
@@ -38,7 +45,7 @@ fn keeps_digests(core: &str, runs: u64) {
     let sweep = fs::read(folder.join("sim-results/sweep/sweep.json")).unwrap_or_else(|_| panic!("{printed}"));
     let sweep: Value = serde_json::from_slice(&sweep).expect("JSON");
     assert!(sweep["passed"] == runs, "{printed}");
-    let known = Known::choose(None, [core]).expect("the shipped list");
+    let known = list_of(core);
     let cure_of = |met: &Value| known.findings.iter().find(|finding| met["name"] == *finding.name)?.cure.as_ref();
     for run in sweep["runs"].as_array().expect("the runs") {
         let met = run["known"].as_array().into_iter().flatten();
@@ -52,9 +59,19 @@ fn keeps_digests(core: &str, runs: u64) {
     }
 }
 
-/// `src/cores/README.md` counts these, and one that only Kafka 3.9 has.
 #[test]
-fn nightly_only_six_findings_of_the_newest_cores_are_recognised_by_their_symptoms() {
+fn only_six_findings_of_the_newest_cores_are_recognised_by_their_symptoms() {
+    let is_in_gate = |(core, _): &(&str, _)| !["hashicorp-stores", "etcd-server"].contains(core);
+    CORES.into_iter().filter(is_in_gate).for_each(recognises_causes);
+}
+
+#[test]
+fn nightly_the_findings_of_real_storage_are_recognised_by_their_causes() {
+    CORES.into_iter().for_each(recognises_causes);
+}
+
+/// `src/cores/README.md` counts these exceptions, and one that only Kafka 3.9 has.
+fn recognises_causes((core, tools): (&str, &[&str])) {
     let by_symptom = [
         "moved_voters_are_not_found",
         "observer_stays_with_unreachable_leader",
@@ -63,13 +80,20 @@ fn nightly_only_six_findings_of_the_newest_cores_are_recognised_by_their_symptom
         "slow_network_outlasts_lease",
         "unreachable_address_is_recorded",
     ];
-    for (core, _) in CORES.into_iter().filter(|(core, tools)| is_there(core, tools)) {
+    if is_there(core, tools) {
         let reporting = reporting_cures(core);
-        for finding in Known::choose(None, [core]).expect("the shipped list").findings {
+        for finding in list_of(core).findings {
             let reports = finding.cure.is_some_and(|cure| reporting.contains(&cure));
             assert_eq!(reports, !by_symptom.contains(&&*finding.name), "{core}: {}", finding.name);
         }
     }
+}
+
+/// The list of a core, with the cures of today's adapter. A name without a version gets that of the newest one.
+fn list_of(core: &str) -> Known {
+    let mut lists = Known::lists(None, core.split(':').next().expect("a name")).expect("the shipped lists");
+    lists.retain(|list| !core.contains(':') || list.core.as_deref() == Some(core));
+    lists.pop().expect("a list")
 }
 
 fn reporting_cures(core: &str) -> Vec<String> {
@@ -82,7 +106,7 @@ fn reporting_cures(core: &str) -> Vec<String> {
 }
 
 #[test]
-fn nightly_a_released_copy_of_an_adapter_keeps_its_second_runs() {
+fn a_released_copy_of_an_adapter_keeps_its_second_runs() {
     if !is_there("etcd", &["go"]) {
         return;
     }
