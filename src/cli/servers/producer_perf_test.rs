@@ -217,6 +217,10 @@ fn check(arguments: &Arguments) -> Result<(), &'static str> {
             "--record-key-range should be greater than zero when --key-distribution is range or random.",
         ),
         (
+            !has_keys && arguments.record_key_range.is_some(),
+            "--record-key-range needs --key-distribution range or random.",
+        ),
+        (
             arguments.ours.history.is_some() && arguments.payload_file.is_some(),
             "--history needs values that differ: use --record-size or --payload-monotonic.",
         ),
@@ -461,5 +465,15 @@ mod tests {
             plan(&CommandLine::parse_from(words).arguments).expect("a plan").settings.retries
         };
         assert_eq!((retries("acks=1"), retries("acks=all")), (0, i32::MAX as u32));
+    }
+
+    #[test]
+    fn a_range_of_keys_needs_a_distribution() {
+        let line =
+            "x --topic t --num-records 1 --record-size 9 --throughput -1 --bootstrap-server h:1 --record-key-range 3";
+        let checked =
+            |more: &[&str]| check(&CommandLine::parse_from(line.split(' ').chain(more.iter().copied())).arguments);
+        assert_eq!(checked(&[]), Err("--record-key-range needs --key-distribution range or random."));
+        assert_eq!(checked(&["--key-distribution", "range"]), Ok(()));
     }
 }
