@@ -464,6 +464,7 @@ fn what_another_tool_checks_is_refused_with_its_name() {
             versions,
         ),
         (ok(":send", "[[:send 1 2]]"), "producers and consumers of several logs"),
+        (ok(":crash", "nil"), "producers and consumers of several logs"),
         (ok(":poll", "[[:poll {1 [[0 2]]}]]"), "producers and consumers of several logs"),
     ];
     for (text, said) in cases {

@@ -24,6 +24,14 @@ pub fn of_name(name: &[u8]) -> Option<ParseErrorKind> {
     Some(ParseErrorKind::Elsewhere { what, tool })
 }
 
+/// The error for a client's operation that is not known. Jepsen's Kafka workload has two that only act on the client. A nemesis
+/// may have such a name too, so [`of_name`] lacks them.
+pub fn of_client(name: &[u8]) -> Option<ParseErrorKind> {
+    let (what, tool) = CONSUMERS;
+    let is_of_kafka = matches!(name.strip_prefix(b":").unwrap_or(name), b"crash" | b"debug-topic-partitions" | b"poll");
+    if is_of_kafka { Some(ParseErrorKind::Elsewhere { what, tool }) } else { of_name(name) }
+}
+
 /// Recognises transactions as Elle writes them: `[[:r 1 nil] [:append 2 3]]`.
 pub fn of_value(value: Form, values: &Values) -> Option<ParseErrorKind> {
     let Form::Row(..) = value else { return None };

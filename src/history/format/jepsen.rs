@@ -294,7 +294,7 @@ impl<'b> Map<'b> {
 /// The operation of this name.
 pub fn deed(name: &[u8], at: usize) -> Result<OperationKind, Bad> {
     let unknown = || ParseErrorKind::UnknownOperation { name: format!(":{}", String::from_utf8_lossy(name)) };
-    OperationKind::parse(name).ok_or_else(|| Bad { at, wrong: elsewhere::of_name(name).unwrap_or_else(unknown) })
+    OperationKind::parse(name).ok_or_else(|| Bad { at, wrong: elsewhere::of_client(name).unwrap_or_else(unknown) })
 }
 
 /// Whether an operation of that name can be a client's.

@@ -381,7 +381,7 @@ impl Object {
         let missing = |what| ParseErrorKind::Missing { what };
         let name = line.f.as_deref().ok_or(missing("\"f\""))?;
         let deed = OperationKind::parse(name.as_bytes()).filter(|_| !name.starts_with(':'));
-        let elsewhere = || elsewhere::of_name(name.as_bytes());
+        let elsewhere = || elsewhere::of_client(name.as_bytes());
         let deed = deed
             .ok_or_else(|| elsewhere().unwrap_or_else(|| ParseErrorKind::UnknownOperation { name: name.to_owned() }))?;
         if let Some(wrong) = line.value.and_then(|value| elsewhere::of_value(value, values)) {
