@@ -27,7 +27,7 @@ fn only_the_seed_decides_random_numbers_and_the_order_of_hash_maps() {
     assert_eq!(mixed[5..], alone);
     assert_eq!(
         BTreeSet::from_iter(mixed[..4].concat()).len(),
-        4 * 6,
+        4 * 7,
         "each source differs by seed and step: {mixed:?}"
     );
 }
@@ -162,6 +162,7 @@ const DEPENDENCIES: &str = r#"[dependencies]
 fastrand = "2"
 getrandom02 = { package = "getrandom", version = "0.2" }
 getrandom03 = { package = "getrandom", version = "0.3" }
+libc = "0.2"
 rand07 = { package = "rand", version = "0.7" }"#;
 
 const UNDECIDED: i32 = 75;

@@ -94,6 +94,12 @@ fn draw() {
     let mut bytes = [0; 16];
     getrandom02::getrandom(&mut bytes).expect("entropy");
     println!("getrandom 0.2, by `syscall`: {bytes:?}");
+    // SAFETY: the buffer has that length.
+    assert_eq!(unsafe { libc::getentropy(bytes.as_mut_ptr().cast(), bytes.len()) }, 0);
+    println!("getentropy {bytes:?}");
+    // SAFETY: the pointer may be null.
+    let seconds = unsafe { libc::time(std::ptr::null_mut()) };
+    assert_eq!(seconds as u64, SystemTime::UNIX_EPOCH.elapsed().expect("a later time").as_secs());
 }
 
 thread_local! {

@@ -93,6 +93,14 @@ mod replaced {
             Some(fill(buffer, length) as isize)
         }
 
+        fn getentropy(buffer: *mut u8, length: usize) -> c_int {
+            // The C library refuses more.
+            (length <= 256).then(|| {
+                fill(buffer, length);
+                0
+            })
+        }
+
         // In C it is variadic, and passes on six arguments however many it got.
         fn syscall(number: c_long, a: usize, b: usize, c: usize, d: usize, e: usize, f: usize) -> c_long {
             let operation = b as c_int & libc::FUTEX_CMD_MASK;
@@ -114,6 +122,13 @@ mod replaced {
             clock::read().filter(|_| !time.is_null()).map(|now| {
                 time.write(timeval { tv_sec: now.as_secs() as time_t, tv_usec: now.subsec_micros().into() });
                 0
+            })
+        }
+
+        fn time(copy: *mut time_t) -> time_t {
+            clock::read().map(|now| {
+                copy.as_mut().into_iter().for_each(|copy| *copy = now.as_secs() as time_t);
+                now.as_secs() as time_t
             })
         }
 
