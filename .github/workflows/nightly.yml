@@ -112,6 +112,24 @@ jobs:
       - run: sudo apt-get update && sudo apt-get install --yes strace
       - run: cargo test --locked --test cores nightly_
 
+  # The Go kit edits Go's runtime, so each version that it promises needs its own test.
+  go-versions:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    strategy:
+      fail-fast: false
+      matrix:
+        go: ["1.25", "1.26", "1.27"]
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-go@v5
+        with:
+          go-version: ${{ matrix.go }}
+          cache: false
+      - run: go test -C src/kits/go-kit ./...
+        env:
+          GOTOOLCHAIN: local
+
   # The same seeds each night: a change of the scenarios or of the judge must not lose a bug that default sweeps find.
   real-bugs:
     runs-on: ubuntu-24.04
