@@ -18,6 +18,7 @@ pub(crate) mod ordered;
 pub(crate) mod release;
 mod run;
 pub(crate) mod schedule;
+pub(crate) mod shared_state;
 pub(crate) mod shrinker;
 pub(crate) mod store;
 pub mod sweep;

@@ -36,12 +36,15 @@ fn the_check_notices_a_package_variable_and_a_process_for_each_node_cures_it() {
     let edits = [
         ("type Operation int", "var starts time.Duration\n\ntype Operation int"),
         ("recovered, err :=", "starts++; time.Sleep(starts * time.Millisecond); recovered, err :="),
+        ("s := &Server{", "if starts > 3 && config.Timeout == 500*time.Millisecond { panic(0) }; s := &Server{"),
     ];
     let example = edited_example("package variable", ("go-server", "server.go"), &edits);
     let (code, told) = call(&example, &["core", "check", "./core"]);
     assert!(code != 0 && told.contains("+process_per_node"), "{told}");
     let (code, told) = call(&example, &["core", "check", "./core +process_per_node"]);
     assert_eq!(code, 0, "{told}");
+    let (code, told) = call(&example, &["run", "server_blackout", "--seed", "1", "--core", "./core"]);
+    assert!(code == 1 && told.contains("shared state: this seed passes with +process_per_node"), "{told}");
 }
 
 #[test]

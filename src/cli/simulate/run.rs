@@ -9,7 +9,7 @@ use crate::campaign::store::files::WriteError;
 use crate::campaign::store::results::Remarks;
 use crate::campaign::store::{build, evidence, files, results};
 use crate::campaign::sweep::plan_for;
-use crate::campaign::{FindingList, Library, Named, ordered};
+use crate::campaign::{FindingList, Library, Named, ordered, shared_state};
 use crate::check;
 use crate::cli::shared::detail::{self, Detail};
 use crate::cli::shared::numbers;
@@ -115,7 +115,8 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     let plan = plan_for(named, seed, quirks);
     let (replay, warnings) = (replay_of(named), warnings::of_run(named, seed, warnings, replay_of));
     let ordered = ordered::compare(&plan, &finished.outcome, options);
-    let evidence = evidence::of_failure(&plan, finished, states);
+    let evidence =
+        shared_state::before(evidence::of_failure(&plan, finished, states), &plan, &finished.outcome, options);
     let run = JudgedRun {
         named,
         plan: &plan,

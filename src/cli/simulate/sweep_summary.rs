@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use crate::campaign::store::{evidence, files};
 use crate::campaign::sweep::plan_for;
-use crate::campaign::{Failure, Named, Sweep, SweepSettings, coverage};
+use crate::campaign::{Failure, Named, Sweep, SweepSettings, coverage, shared_state};
 use crate::check;
 use crate::cli::shared::detail::Detail;
 use crate::cli::shared::stdout::{Unwritten, say, say_folded, say_lines};
@@ -26,6 +26,7 @@ use crate::report::schema::baseline::BaselineKey;
 use crate::report::schema::disks::OrderedRun;
 use crate::report::schema::sweep::{FailureOutput, NondeterminismLine, SweepOutput, UndecidedRun};
 use crate::report::schema::{self, Hexadecimal, Joined};
+use crate::sim::RunOptions;
 use crate::trace::states::NodeStates;
 
 /// A sweep that has ended and has been judged.
@@ -78,7 +79,7 @@ impl Summary<'_> {
     pub fn say(&self, page: Option<&Path>, notes: &[String], counts: Option<String>) -> Result<(), Unwritten> {
         self.say_failures()?;
         warnings::say_all(&self.additions.warnings)?;
-        say_unsettled(self.result, self.log)?;
+        say_unsettled(self.result, self.options, self.log)?;
         known::say_seen(self.result, self.options, self.detail)?;
         for what in coverage::missing_marks(self.result, self.options) {
             say(format_args!("never exercised: {what}"))?;
@@ -121,13 +122,16 @@ impl Summary<'_> {
 }
 
 /// Says the first run that did not repeat exactly, the first that is undecided, and those that were stopped.
-fn say_unsettled(result: &Sweep, log: &SweepLog<'_>) -> Result<(), Unwritten> {
+fn say_unsettled(result: &Sweep, options: &SweepSettings, log: &SweepLog<'_>) -> Result<(), Unwritten> {
     if let Some((scenario, seed, first, second)) = &result.nondeterminism {
         say(format_args!(
             "NONDETERMINISM {scenario} seed {seed}: digests {} and {}",
             show::digest(*first),
             show::digest(*second)
         ))?;
+        let named = options.scenarios.iter().find(|named| named.name == *scenario);
+        let suspicion = named.and_then(|named| shared_state::suspicion(&plan_for(named, *seed, options.plants)));
+        suspicion.map_or(Ok(()), say_folded)?;
     }
     if let Some((seed, path, why)) = &result.first_undecided {
         let others =
@@ -195,7 +199,9 @@ fn failure_text(shown: &ShownFailure<'_>, index: &Index, options: &SweepSettings
     let told = match &failure.finished {
         Some(finished) => {
             let plan = plan_for(&failure.named, failure.seed, options.plants);
+            let limits = RunOptions { events_max: options.events_max, ..RunOptions::default() };
             let evidence = evidence::of_failure(&plan, finished, kept.states);
+            let evidence = shared_state::before(evidence, &plan, &finished.outcome, limits);
             show::failure(
                 &finished.outcome,
                 show::word_of(failure.is_as_expected),
