@@ -140,7 +140,7 @@ pub(super) enum Cores {
     DeclaringSeparateVoteWrites,
     DeclaringResumedLeadership,
     DeclaringTaskStalls,
-    /// The nodes whose present process has got an error from its disk, by the feature `disk_errors`.
+    /// The nodes whose present process has got an error from its disk, by the feature `disk_errors`, or has damaged files.
     WithDiskError,
     /// The nodes of a run in which no core comes with kraftbed or sends Kafka's messages. They get a warning.
     Warned,

@@ -9,12 +9,14 @@
 //!   files. The first ones survive.
 //! - A sync of a directory makes them durable up to the last change of a name in it. A sync of a file does so up to its creation
 //!   or the last change of its length; after overwrites alone, it saves no metadata (Linux, `xfs_fsync_seq`).
+//!   That is `fdatasync`. With the feature `directories`, it also goes up to the first write to a block of 4 KiB, and a core can ask
+//!   for `fsync`, which goes up to the file's last write or rename.
 //! - The length that an append gives a file survives only with all earlier changes of metadata. It may be lost although later ones
 //!   survive, so a file that is renamed without a sync may be empty.
 //! - Bytes have no order, as under `posix`. A length may cover appended sectors that were never written, which read as zeros
 //!   (Linux, `ext4_da_do_write_end`). Sectors that were written after a truncation may survive without it.
 //!
-//! The model knows no blocks. It allows in every sector what a file system may allow only in the last block of a file.
+//! Otherwise the model knows no blocks. It allows in every sector what a file system may allow only in the last block of a file.
 //! Neither ext4 nor XFS promises an order across files, and ext4's option `fast_commit` can break it.
 //!
 //! An ordered disk makes no draws of its own. The loss is drawn for a twin with POSIX's model, and the disk takes the nearest state

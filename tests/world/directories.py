@@ -27,11 +27,16 @@ def outputs(message: Json) -> list[Json]:
     match message["type"]:
         case "start" if message["tree"] and "crashes_again" in sys.argv:
             return [CRASH]
+        case "start" if "many_files" in sys.argv:
+            files = [{"type": "write", "file": str(number), "at": 0, "bytes": ""} for number in range(50_001)]
+            return [{"type": "view", "epoch": 0}, *files]
         case "start":
             found = {"type": "log", "text": "found " + json.dumps(message["tree"], sort_keys=True)}
             return [{"type": "view", "epoch": 0}, *([found] if message["tree"] else FORMAT)]
         case "tick" if "invents_error" in sys.argv:
             return [NO_SPACE, CRASH]
+        case "tick" if "spins" in sys.argv:
+            return [{"type": "spins", "text": "in poll"}]
         case "tick":
             greeting = {"type": "send", "dest": (message["node"] + 1) % 3, "bytes": ""}
             return [greeting, {"type": "begin_sync", "id": message["now"], "file": "wal/0"}]
@@ -40,7 +45,7 @@ def outputs(message: Json) -> list[Json]:
         case "sync_failed":
             return [CRASH]
         case "reset":
-            return [{"type": "log", "text": f"reset by {message['src']}"}]
+            return [{"type": "log", "text": f"reset by {message['src']}, killed: {message['killed']}"}]
     return []
 
 

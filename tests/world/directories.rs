@@ -25,7 +25,14 @@ fn a_start_finds_the_synced_tree_without_its_reserved_bytes() {
     let found = format!(r#"found [{{"directory": true, "path": "wal"}}, {file}]"#);
     expect(&desk, (r#"{ "crash": 0, "lasting": "1s" }"#, ""), 0, &["make directory new", "sync wal/0", &found]);
     let link = r#"{"link": "wal/0", "path": "wal/unsynced"}"#;
-    expect(&desk, (r#"{ "kill": 0, "lasting": "1s" }"#, ""), 0, &[link, "reset by 0"]);
+    expect(&desk, (r#"{ "kill": 0, "lasting": "1s" }"#, ""), 0, &[link, "reset by 0, killed: True"]);
+}
+
+#[test]
+fn a_limit_of_the_simulator_is_no_failure_and_an_endless_loop_is_no_panic() {
+    let desk = Desk::new("limits of a tree");
+    expect(&desk, (r#""heal""#, "many_files"), 3, &["pass a limit of the simulator: a run has at most 50000 files"]);
+    expect(&desk, (r#""heal""#, "spins"), 5, &["FAILED no_busy_loop", "is in an endless loop: in poll"]);
 }
 
 #[test]

@@ -105,7 +105,7 @@ fn smallest_known(sweep: &serde_json::Value) -> (&str, u64) {
 }
 
 #[test]
-fn a_sweep_says_that_a_finding_counts_windows() {
+fn a_sweep_says_that_a_finding_counts_its_cause() {
     let desk = Desk::new("known window");
     let known = KNOWN.replace(r#""cure""#, r#""counts_window": true, "cure""#);
     for (file, text) in [("foreign.json", SCENARIO), ("known.json", known.as_str())] {
@@ -113,7 +113,7 @@ fn a_sweep_says_that_a_finding_counts_windows() {
     }
     let core = toy("--vote-twice");
     let sweep = desk.call(&["sweep", "foreign.json", "--seeds", "10", "--core", &core, "--known", "known.json"]);
-    assert!(sweep.stdout.contains("TOY-1; counts windows"), "{}{}", sweep.stdout, sweep.stderr);
+    assert!(sweep.stdout.contains("TOY-1; counts the cause"), "{}{}", sweep.stdout, sweep.stderr);
 }
 
 #[test]

@@ -3,7 +3,7 @@
 use serde_json::Value;
 
 use crate::designs::{passes, run, violates};
-use crate::program::Desk;
+use crate::program::{Answer, Desk};
 
 /// In the scenario, node 1 restarts, and node 3 replaces node 0.
 fn desk(name: &str) -> Desk {
@@ -16,6 +16,18 @@ fn desk(name: &str) -> Desk {
         { "when": { "voters": 3 }, "do": "heal" }] }"#;
     desk.write("busy.json", scenario);
     desk
+}
+
+/// Runs three servers with these steps.
+fn run_steps(desk: &Desk, arguments: &str, steps: &str) -> Answer {
+    let scenario = r#"{ "about": "Few faults.", "version": 1, "voters": 3, "duration": "2s",
+        "workload": [{ "clients": 3, "kind": "kv", "rate": "40/s" }], "steps": [STEPS] }"#;
+    desk.write("busy.json", scenario.replace("STEPS", steps));
+    run(desk, arguments)
+}
+
+fn events(desk: &Desk) -> String {
+    desk.read("sim-results/busy/1/events.jsonl")
 }
 
 #[test]
@@ -103,12 +115,7 @@ fn only_a_whole_server_gets_the_scenarios_of_servers() {
 #[test]
 fn a_story_names_the_faults_in_force_at_its_nodes() {
     let desk = desk("faults in force");
-    let story = |mistake: &str, steps: &str| {
-        let scenario = r#"{ "about": "One fault.", "version": 1, "voters": 3, "duration": "2s",
-            "workload": [{ "clients": 3, "kind": "kv", "rate": "40/s" }], "steps": [STEPS] }"#;
-        desk.write("busy.json", scenario.replace("STEPS", steps));
-        run(&desk, mistake).stdout
-    };
+    let story = |mistake: &str, steps: &str| run_steps(&desk, mistake, steps).stdout;
     let healed = r#"{ "at": "1ms", "do": { "isolate": 0, "lasting": "1ms" } }"#;
     let told = story(
         "stale_get_on_2",
@@ -117,4 +124,63 @@ fn a_story_names_the_faults_in_force_at_its_nodes() {
     assert!(told.contains("n2 is cut off from n0 n1, until 1.50") && !told.contains("n0 is cut off"), "{told}");
     desk.call(&["report", "sim-results/busy/1", "-o", "page.html"]);
     assert!(desk.read("page.html").contains("n2 is cut off from n0 n1"));
+}
+
+#[test]
+fn a_server_that_stops_serving_after_a_disk_error_is_restarted() {
+    let (desk, full) = (desk("disk error"), r#"{ "at": "500ms", "do": { "disk_full": 2, "lasting": "100ms" } }"#);
+    passes(run_steps(&desk, "directories disk_errors stops_after_error", full));
+    assert!(events(&desk).contains("n2 is restarted, because it has got a disk error"));
+    violates("cluster_serves", run_steps(&desk, "directories disk_errors refuses_get_local", full));
+    let stale = run_steps(&desk, "directories disk_errors stale_after_error", full);
+    assert!(stale.stdout.contains("a write of log fails on n2: no space left"), "{}", stale.stdout);
+    violates("kv_linearizable", stale);
+}
+
+#[test]
+fn a_damaged_minority_may_refuse_to_start_but_must_not_answer_wrongly() {
+    let desk = desk("damage");
+    let steps = r#"{ "at": "300ms", "do": { "rot": 2, "lasting": "10ms" } },
+        { "at": "900ms", "do": [{ "rot": 0, "lasting": "10ms" }, { "kill": 0, "lasting": "10ms" }] }"#;
+    for reaction in ["refuses_damage", "crashes_at_damage"] {
+        passes(run_steps(&desk, &format!("directories detects_lost_tails {reaction}"), steps));
+        let events = events(&desk);
+        assert!(events.contains("log is cut to") && events.contains("n0 keeps its data: damaged nodes must stay"));
+    }
+    violates("never_panics", run_steps(&desk, "directories crashes_at_damage crashes_at_restart", steps));
+    let wrong = run_steps(&desk, "directories detects_lost_tails ignores_damage", steps);
+    assert!(wrong.stdout.contains("log is cut to"), "{}", wrong.stdout);
+    violates("replicas_agree", wrong);
+}
+
+#[test]
+fn only_a_server_that_claims_to_notice_damage_gets_it_at_random() {
+    let desk = desk("random damage");
+    let scenario = r#"{ "about": "Rot.", "version": 1, "voters": 3, "duration": "4s",
+        "workload": [{ "clients": 1, "kind": "kv", "rate": "10/s" }], "faults": { "rot": "strong", "every": "100ms" } }"#;
+    desk.write("busy.json", scenario);
+    let damage = ["directories", "directories detects_lost_tails"].map(|features| {
+        passes(run(&desk, features));
+        ["log is cut to", "of log is changed"].map(|words| events(&desk).contains(words))
+    });
+    assert_eq!(damage, [[false, false], [true, false]]);
+}
+
+/// The mock asserts that no operation comes before the second `set_up`, and no third one after a restart.
+#[test]
+fn the_set_up_is_repeated_until_it_succeeds_once() {
+    let desk = desk("set-up");
+    passes(run(&desk, "set_up"));
+    let never = run_steps(&desk, "set_up refuses_set_up", "");
+    assert!(never.stdout.contains("the set-up has not succeeded"), "{}", never.stdout);
+    violates("cluster_serves", never);
+}
+
+#[test]
+fn a_step_finds_the_server_that_says_it_leads() {
+    let (desk, step) =
+        (desk("leader"), r#"{ "when": { "leader": 2 }, "do": { "kill": "leader", "lasting": "10ms" } }"#);
+    passes(run_steps(&desk, "leaders", step));
+    assert!(events(&desk).contains("n2 killed"));
+    assert!(run_steps(&desk, "", step).stderr.contains("which the core does not report"));
 }

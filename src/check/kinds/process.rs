@@ -44,6 +44,9 @@ kinds! { on node;
           committed none and served no client")
         [rule: "A node that has no records to copy or commit and no client to serve sets its timer to a later time."]
         [remedy: "node {node} asks for its next tick at a later time"]
+    TaskSpins "task_spins" { place: String }
+        ("node {node} is in an endless loop: {place}")
+        [rule: "A task that waits for something blocks, sleeps, or reads the clock until a deadline."]
 
     // canary
     Planted "planted" {}

@@ -87,7 +87,7 @@ impl Output {
             live::Output::Truncate { file, length } => Output::Truncate { file, length },
             live::Output::Rename { file, to } => Output::Rename { file, to },
             live::Output::Remove { file } => Output::Remove { file },
-            live::Output::Sync { file } => Output::Sync { file },
+            live::Output::Sync { file, .. } => Output::Sync { file },
             live::Output::SyncNames {} => Output::SyncNames {},
             live::Output::AppendOk { in_reply_to, offset } => Output::AppendOk { in_reply_to, offset },
             live::Output::ReadOk { in_reply_to, records, end } => Output::ReadOk { in_reply_to, records, end },

@@ -9,6 +9,7 @@
 //! - `changes` is the same under both models of a power loss, so both make the same draws. An ordered disk only adds `committed`.
 
 mod content;
+pub(crate) mod damage;
 mod loss;
 #[cfg(test)]
 mod tests;
@@ -57,6 +58,8 @@ struct Inode {
     /// The sectors that a failed sync has left in the cache alone.
     failed: BTreeSet<u64>,
     changed: Stamp,
+    /// The last write that has used a block for the first time, which changes metadata also in a reserved file.
+    took_block: Stamp,
     synced: Stamp,
 }
 
@@ -77,11 +80,20 @@ enum ChangeKind {
     Append { from: u64 },
 }
 
+/// The two calls differ only on an ordered disk.
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum SyncCall {
+    Fsync,
+    Fdatasync,
+}
+
 #[derive(Clone, Debug)]
 struct OpenSync {
     /// `None` stands for all directories.
     inode: Option<InodeId>,
     at: Stamp,
+    /// An ordered disk commits all changes up to this one, and further ones that the file or directory needs.
+    commits: Stamp,
     /// The length and the dirty sectors at its beginning.
     written: Content,
 }
@@ -111,6 +123,9 @@ impl Tree {
             self.record(id, ChangeKind::Append { from });
         }
         let file = self.change_content(id);
+        if file.cache.has_unused_block(at..at + bytes.len() as u64) {
+            file.took_block = file.changed;
+        }
         for sector in file.cache.write(at, bytes) {
             file.dirty.insert(sector, file.changed);
             file.failed.remove(&sector);
@@ -135,6 +150,18 @@ impl Tree {
     /// The directory above it must exist.
     pub fn make_directory(&mut self, path: &str) -> Result<(), String> {
         self.create(self.free_entry(path)?, Inode { is_directory: true, ..Inode::default() });
+        Ok(())
+    }
+
+    /// Adds a directory to the root that no power loss takes.
+    pub fn add_durable_directory(&mut self, path: &str) -> Result<(), String> {
+        let entry @ (ROOT, _) = self.free_entry(path)? else {
+            return Err(format!("{path:?} is `durable`; expected a directory directly in the root"));
+        };
+        self.last_inode += 1;
+        self.inodes.insert(self.last_inode, Inode { is_directory: true, ..Inode::default() });
+        self.durable_names.insert(entry.clone(), self.last_inode);
+        self.names.insert(entry, self.last_inode);
         Ok(())
     }
 
@@ -168,10 +195,18 @@ impl Tree {
     }
 
     /// Begins the sync of a file, of a directory, or else of all directories.
-    pub fn begin_sync(&mut self, path: Option<&str>) -> Result<(), String> {
+    pub fn begin_sync(&mut self, path: Option<&str>, call: SyncCall) -> Result<(), String> {
         let inode = path.map(|path| self.find(path)).transpose()?;
         let written = inode.map(|id| self.inodes[&id].unsynced()).unwrap_or_default();
-        self.syncs.push_back(OpenSync { inode, at: self.now, written });
+        let commits = inode.filter(|id| !self.inodes[id].is_directory).map_or(0, |id| match call {
+            SyncCall::Fdatasync => self.inodes[&id].took_block,
+            // Each write changes the file's times.
+            SyncCall::Fsync => {
+                let last_change = self.changes.iter().rfind(|change| change.inode == id);
+                last_change.map_or(0, |change| change.at).max(self.inodes[&id].changed)
+            }
+        });
+        self.syncs.push_back(OpenSync { inode, at: self.now, commits, written });
         Ok(())
     }
 
@@ -181,12 +216,13 @@ impl Tree {
         let file = sync.inode.filter(|id| !self.inodes[id].is_directory);
         let is_needed = |change: &Change| match file {
             _ if change.at > sync.at => false,
-            // The sync of a file counts as `fdatasync`, which need not wait for a rename.
+            // An `fdatasync` need not wait for a rename.
             Some(id) => change.inode == id && !matches!(change.kind, ChangeKind::Name { from: Some(_), .. }),
             None => change.entries().any(|(directory, _)| sync.inode.is_none_or(|id| id == *directory)),
         };
         if self.model == PowerLoss::Ordered {
-            self.committed = self.committed.max(self.changes.iter().rfind(|it| is_needed(it)).map_or(0, |it| it.at));
+            let last_needed = self.changes.iter().rfind(|it| is_needed(it)).map_or(0, |it| it.at);
+            self.committed = self.committed.max(last_needed).max(sync.commits);
         }
         match file {
             Some(id) => self.sync_content(id, sync),

@@ -20,6 +20,7 @@ use crate::sim::drivers::ending::settle::Calm;
 use crate::sim::drivers::operator::goals::last_progress;
 use crate::sim::drivers::reach::show_reach;
 use crate::sim::drivers::workload::Check;
+use crate::sim::drivers::workload::servers::has_had_time;
 use crate::sim::hosts::{Host, PlannedRestart};
 use crate::sim::scheduled::Timer;
 use crate::time::Instant;
@@ -124,6 +125,14 @@ impl Drivers {
     }
 
     fn follow_check(&mut self, cluster: &mut Cluster<'_>) {
+        // A server may stop serving after a disk error, and an operator then restarts it.
+        for host in cluster.roster().nodes() {
+            if has_had_time(cluster) && cluster.has_got_disk_error(host) {
+                let source = Source::LastPhase(format!("n{} is restarted, because it has got a disk error", host.0));
+                let restart = PlannedRestart::After(PHASE_POLL);
+                cluster.inject(self, source, Effect::Crash { host, kind: Fault::Kill, restart });
+            }
+        }
         let check = self.workload.check(cluster, self.operator.as_ref());
         if let Some(missed) = self.ending.missed_condition.take_if(|_| check == Check::Done) {
             cluster.judge().violate(missed);

@@ -7,7 +7,7 @@ use crate::raft::RoleKind;
 use crate::scenario::drawn::Plan;
 use crate::sim::HostId;
 use crate::sim::decide::Decider;
-use crate::sim::hosts::{Host, mixed_settings};
+use crate::sim::hosts::{Host, State, mixed_settings};
 use crate::sim::net::HostState;
 use crate::sim::roster::Roster;
 use crate::trace::{Place, words};
@@ -28,11 +28,15 @@ impl Hosts {
         self.iter_mut().for_each(|host| host.settings = mixed_settings::draw(plan, host.id));
     }
 
-    /// The node that leads the highest epoch.
+    /// The node that leads the highest epoch. Of whole servers that say they lead, it is the one that began last.
     pub fn leader(&self) -> Option<HostId> {
         let leaders = self.iter().filter_map(|host| Some((host.id, host.view()?)));
         let leaders = leaders.filter(|(_, view)| view.role == RoleKind::Leader);
-        leaders.max_by_key(|(_, view)| view.epoch).map(|(id, _)| id)
+        leaders.max_by_key(|(_, view)| view.epoch).map(|(id, _)| id).or_else(|| {
+            let leads_since =
+                |host: &Host| if let State::Foreign(node) = &host.state { node.leads_since } else { None };
+            self.iter().filter_map(|host| Some((leads_since(host)?, host.id))).max().map(|(_, id)| id)
+        })
     }
 
     /// The present key of the node that has the id of this key.

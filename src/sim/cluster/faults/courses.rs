@@ -25,6 +25,8 @@ enum Condition {
     LinkImpaired(Fault, Link),
     /// The process of this incarnation has got an error from its disk, and still runs.
     DiskError(u32),
+    /// A file of a whole server is damaged. The simulator sees no repair.
+    Damaged,
 }
 
 impl Cluster<'_> {
@@ -46,6 +48,7 @@ impl Cluster<'_> {
             Effect::SyncError { host, .. } | Effect::WriteError { host, .. } => {
                 vec![(host, Condition::DiskError(self.hosts[host].incarnation))]
             }
+            Effect::DamageFile { host, .. } => vec![(host, Condition::Damaged)],
             _ => return,
         };
         begun.into_iter().for_each(|(node, condition)| self.begin_course(node, condition, event));
@@ -83,6 +86,7 @@ impl Cluster<'_> {
             Condition::Impaired(kind) => self.faults.impaired.of(kind, node).is_some(),
             Condition::LinkImpaired(kind, link) => self.network.impaired.of(kind, link).is_some(),
             Condition::DiskError(incarnation) => self.hosts[node].incarnation == incarnation,
+            Condition::Damaged => true,
         }
     }
 

@@ -71,6 +71,8 @@ pub(crate) enum Effect {
     Rot { host: HostId, restart: PlannedRestart },
     /// The disk has got this damage.
     Corrupt { host: HostId, rotted: Rotted },
+    /// A file of a whole server has got this damage.
+    DamageFile { host: HostId, what: String },
     /// The data of the sync must be considered lost, and the node stops (R9).
     FailSync { host: HostId },
     /// A write finds no space, and the node stops.
@@ -205,6 +207,7 @@ impl Cluster<'_> {
                 return self.plan_restart(hooks, host, restart);
             }
             Effect::Corrupt { host, rotted } => self.follow_corruption(host, rotted),
+            Effect::DamageFile { host, .. } => self.note_damaged_server(host),
             Effect::FailSync { host } => {
                 self.power_off(hooks, host);
                 self.restart_unless_kept_down(hooks, host);
@@ -281,6 +284,7 @@ impl Cluster<'_> {
             Effect::CrashInRecovery { .. }
             | Effect::ReplaceDisk { .. }
             | Effect::Corrupt { .. }
+            | Effect::DamageFile { .. }
             | Effect::FailSync { .. }
             | Effect::StopOnFullDisk { .. }
             | Effect::SyncError { .. }
@@ -307,7 +311,7 @@ impl Effect {
             Effect::Shutdown { .. } => Fault::Shutdown,
             Effect::Resign { .. } => Fault::Resign,
             Effect::Wipe { .. } | Effect::Reformat { .. } | Effect::ReplaceDisk { .. } => Fault::Wipe,
-            Effect::Corrupt { .. } => Fault::Rot,
+            Effect::Corrupt { .. } | Effect::DamageFile { .. } => Fault::Rot,
             Effect::FailSync { .. } | Effect::SyncError { .. } | Effect::WriteError { error: WriteError::Io, .. } => {
                 Fault::FailedSync
             }
@@ -360,6 +364,7 @@ impl Effect {
             Effect::Corrupt { host, rotted } => {
                 NodeFault::Corruption.detailed(host.0, format!("{:?}", rotted.corruption))
             }
+            Effect::DamageFile { host, ref what } => NodeFault::Corruption.detailed(host.0, what),
             Effect::FailSync { host } => format!("sync fails on n{}", host.0),
             Effect::StopOnFullDisk { host } => format!("n{} stops: its disk is full", host.0),
             Effect::SyncError { host, ref file, .. } => format!("a sync of {file} fails on n{}", host.0),

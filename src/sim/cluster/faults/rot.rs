@@ -5,6 +5,7 @@
 //!
 //! The newest snapshot may be damaged, too. Damage loses nothing if an older snapshot and the log make up for it, or if a
 //! snapshot replaces the damaged segment. `skipped_damage` has the damage that no recovery reads.
+//! `foreign/file_damage.rs` has the damage of whole servers.
 
 use crate::check::Damage;
 use crate::ids::Offset;
@@ -54,6 +55,9 @@ pub(crate) struct Rotted {
 impl Cluster<'_> {
     /// Whether a node runs with a sound disk that has synced bytes, and must notice their damage.
     pub(crate) fn can_rot(&self, host: HostId) -> bool {
+        if self.servers.is_some() {
+            return self.may_damage_server(host);
+        }
         let state = &self.hosts[host];
         let is_sound = state.marks.damage == Damage::None && !state.marks.has_rot && state.skipped_damage.is_none();
         self.may_vote_later(host) && state.is_started() && is_sound && can_rot(&state.marks, &state.disk)
@@ -62,6 +66,9 @@ impl Cluster<'_> {
     /// Cuts the power of a node and damages its synced bytes.
     pub(super) fn rot(&mut self, hooks: &mut impl Hooks, host: HostId) {
         self.power_off(hooks, host);
+        if self.servers.is_some() {
+            return self.damage_server(hooks, host);
+        }
         let state = &mut self.hosts[host];
         // The power loss may have finished a step of cleaning or of an install.
         if !can_rot(&state.marks, &state.disk) {

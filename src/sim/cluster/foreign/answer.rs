@@ -90,6 +90,9 @@ pub(crate) enum Output {
     /// Make a file's bytes durable.
     Sync {
         file: String,
+        /// Whether it is an `fsync`, and not an `fdatasync`.
+        #[serde(default)]
+        metadata: bool,
     },
     /// Make names durable.
     SyncNames {},
@@ -164,13 +167,16 @@ pub(crate) enum Output {
     Label(Box<Label>),
     /// The members in force.
     Members(Members),
-    /// This and the next six are the outputs of a whole server.
+    /// This and the next seven are the outputs of a whole server.
     Ready {},
+    Leads {
+        leads: bool,
+    },
     StartFailed {
         text: String,
     },
     /// The answer to a write without a condition.
-    #[serde(alias = "delete_ok")]
+    #[serde(alias = "delete_ok", alias = "set_up_ok")]
     PutOk {
         in_reply_to: u64,
     },
@@ -194,6 +200,9 @@ pub(crate) enum Output {
     },
     MakeDirectory {
         file: String,
+        /// Whether the machine has had it from the start, so that no power loss takes it.
+        #[serde(default)]
+        durable: bool,
     },
     /// Give a file a further name.
     Link {
@@ -210,6 +219,12 @@ pub(crate) enum Output {
         id: u64,
         #[serde(default)]
         file: Option<String>,
+        #[serde(default)]
+        metadata: bool,
+    },
+    /// A task of the node runs on and on while no time passes.
+    Spins {
+        text: String,
     },
 }
 

@@ -28,9 +28,9 @@ fn fold(output: &Output, digest: &mut Digest) {
         Output::Truncate { file, length } => add(digest, &[6, *length], &[file.as_bytes()]),
         Output::Rename { file, to } => add(digest, &[7], &[file.as_bytes(), to.as_bytes()]),
         Output::Remove { file } => add(digest, &[8], &[file.as_bytes()]),
-        Output::Sync { file } => add(digest, &[9], &[file.as_bytes()]),
+        Output::Sync { file, .. } => add(digest, &[9], &[file.as_bytes()]),
         Output::SyncNames {} => add(digest, &[10], &[]),
-        Output::MakeDirectory { file } => add(digest, &[], &[b"make_directory", file.as_bytes()]),
+        Output::MakeDirectory { file, .. } => add(digest, &[], &[b"make_directory", file.as_bytes()]),
         Output::Link { file, to } => add(digest, &[], &[b"link", file.as_bytes(), to.as_bytes()]),
         Output::WriteFailed { file, error } => add(digest, &[*error as u64], &[b"write_failed", file.as_bytes()]),
         Output::AppendOk { in_reply_to, offset } => add(digest, &[11, *in_reply_to, *offset], &[]),
@@ -49,6 +49,8 @@ fn fold(output: &Output, digest: &mut Digest) {
         }
         Output::Stopped {} => add(digest, &[16], &[]),
         Output::Crashed { text } => add(digest, &[17], &[text.as_bytes()]),
+        Output::Spins { text } => add(digest, &[], &[b"spins", text.as_bytes()]),
+        Output::Leads { leads } => add_named(digest, b"leads", &[u64::from(*leads)]),
         Output::Log { .. } => {}
         Output::Leadership { epoch, leader } => {
             add_named(digest, b"leadership", &[u64::from(*epoch), leader.map_or(u64::MAX, u64::from)]);
@@ -80,7 +82,9 @@ fn fold(output: &Output, digest: &mut Digest) {
             add(digest, &[known(*revision)], &[key.as_bytes(), value.as_ref().map_or(b"missing", |value| &value.0)]);
         }
         Output::ChangeOk { in_reply_to } | Output::PutOk { in_reply_to } => digest.word(*in_reply_to),
-        Output::BeginSync { id, file } => add(digest, &[18, *id], &[file.as_deref().unwrap_or_default().as_bytes()]),
+        Output::BeginSync { id, file, .. } => {
+            add(digest, &[18, *id], &[file.as_deref().unwrap_or_default().as_bytes()])
+        }
     }
 }
 

@@ -15,7 +15,7 @@ use crate::scenario::script::moment::Operation;
 use crate::sim::HostId;
 use crate::sim::cluster::cluster::view_of;
 use crate::sim::cluster::{Cluster, Hooks};
-use crate::sim::disk::tree::Tree;
+use crate::sim::disk::tree::{SyncCall, Tree};
 use crate::sim::foreign::Rule;
 use crate::sim::foreign::answer::Output;
 use crate::sim::foreign::features::Feature;
@@ -78,8 +78,23 @@ impl Cluster<'_> {
         host: HostId,
         output: &Output,
     ) -> Result<Next, Breach> {
-        let (kind, op) = self.nearest_op(host, output)?;
-        self.admit_tree_op(host, kind, &op)?;
+        if let Output::MakeDirectory { file, durable: true } = output {
+            self.foreign_nodes.file_named(host, file)?;
+            self.tree(host).add_durable_directory(file).map_err(|what| (Rule::ReferencesExist, what))?;
+            return Ok(Next::Output);
+        }
+        let admitted = self.nearest_op(host, output).and_then(|(kind, op)| {
+            self.admit_tree_op(host, kind, &op)?;
+            Ok((kind, op))
+        });
+        // Only the limits of `file_limits` have this rule here. Real storage may pass them without any mistake.
+        if let Err((Rule::ValidJson, limit)) = &admitted {
+            self.monitor
+                .run_judge
+                .give_up(format!("the files of node {} pass a limit of the simulator: {limit}", host.0));
+            return Ok(Next::Nothing);
+        }
+        let (kind, op) = admitted?;
         if self.dies_in_recovery(hooks, host)
             || (kind != Operation::Sync && hooks.stops_before(self, host, &op, Some(kind)))
         {
@@ -89,19 +104,21 @@ impl Cluster<'_> {
         let done = match output {
             Output::Write { file, at, bytes } => tree.write(file, *at, &bytes.0),
             Output::Truncate { file, length } => tree.resize(file, *length),
-            Output::MakeDirectory { file } => tree.make_directory(file),
+            Output::MakeDirectory { file, .. } => tree.make_directory(file),
             Output::Link { file, to } => tree.link(file, to),
             Output::Rename { file, to } => tree.rename(file, to),
             Output::Remove { file } => tree.remove(file),
-            Output::Sync { file } | Output::BeginSync { file: Some(file), .. } => tree.begin_sync(Some(file)),
-            _ => tree.begin_sync(None),
+            Output::Sync { file, metadata } | Output::BeginSync { file: Some(file), metadata, .. } => {
+                tree.begin_sync(Some(file), if *metadata { SyncCall::Fsync } else { SyncCall::Fdatasync })
+            }
+            _ => tree.begin_sync(None, SyncCall::Fsync),
         };
         done.map_err(|what| (Rule::ReferencesExist, what))?;
         if kind == Operation::Sync {
             return Ok(self.queue_sync(hooks, host, &op, output.background_id()));
         }
         let what = || match output {
-            Output::MakeDirectory { file } => format!("make directory {file}"),
+            Output::MakeDirectory { file, .. } => format!("make directory {file}"),
             Output::Link { file, to } => format!("link {file} {to}"),
             _ => phrase::file_op(&op, |file| self.foreign_nodes.path(host, file)),
         };
@@ -137,7 +154,7 @@ impl Cluster<'_> {
                 if is_new { Operation::Create } else { Operation::Write },
                 FileOp::Write { file: named(file)?, at: *at, bytes: vec![bytes.0.clone()] },
             ),
-            Output::MakeDirectory { file } | Output::Link { to: file, .. } => {
+            Output::MakeDirectory { file, .. } | Output::Link { to: file, .. } => {
                 (Operation::Create, FileOp::Write { file: named(file)?, at: 0, bytes: Vec::new() })
             }
             Output::Truncate { file, length } => {
@@ -145,7 +162,7 @@ impl Cluster<'_> {
             }
             Output::Rename { file, to } => (Operation::Rename, FileOp::Rename { from: named(file)?, to: named(to)? }),
             Output::Remove { file } => (Operation::Remove, FileOp::Remove { file: named(file)? }),
-            Output::Sync { file } | Output::BeginSync { file: Some(file), .. } => {
+            Output::Sync { file, .. } | Output::BeginSync { file: Some(file), .. } => {
                 (Operation::Sync, FileOp::Sync { file: named(file)? })
             }
             _ => (Operation::Sync, FileOp::SyncDirectory(Directory::Partition)),

@@ -17,6 +17,7 @@ use crate::sim::foreign::features::Feature;
 use crate::sim::foreign::host::Breach;
 use crate::sim::foreign::messages::Start;
 use crate::sim::foreign::notices::Notice;
+use crate::sim::hosts::State;
 use crate::sim::hosts::config::crash_model;
 
 /// The writes that a process has been told to fail.
@@ -59,6 +60,11 @@ impl WriteFaults {
 }
 
 impl Cluster<'_> {
+    /// Whether the node's present process has got an error from its disk.
+    pub(crate) fn has_got_disk_error(&self, host: HostId) -> bool {
+        matches!(&self.hosts[host].state, State::Foreign(node) if node.write_faults.has_failed)
+    }
+
     /// Tells a running node that the fault `disk_full` begins.
     pub(in crate::sim::cluster) fn fill_disk(&mut self, host: HostId) {
         if let Some(one_in) = self.full_one_in(host) {
@@ -112,7 +118,7 @@ impl Cluster<'_> {
 
     /// Handles the output `crashed`. The text of an excused crash is in no violation, so the trace gets it.
     pub(super) fn on_crashed(&mut self, hooks: &mut impl Hooks, host: HostId, text: &str) {
-        if self.hosts[host].foreign_mut().is_some_and(|node| node.write_faults.has_failed) {
+        if self.has_got_disk_error(host) {
             self.record_text(host, || format!("ends after a disk error: {text}"));
         }
         self.node_panicked(hooks, host, text);

@@ -3,6 +3,7 @@
 //! A fault that never happens proves nothing, and a scenario that waits for its effect would blame the core. So a random fault that
 //! does not fit the core is taken out of the plan, and a scenario with such a step is refused.
 
+use crate::check::Evidence;
 use crate::scenario::Fault;
 use crate::scenario::drawn::Plan;
 use crate::scenario::fault::Source;
@@ -44,10 +45,12 @@ pub(super) fn takes_datagrams(hello: &Hello) -> bool {
 }
 
 /// Why a core cannot play a plan because of its faults. `plays` says whether the core plays a node.
-pub(super) fn refuse(hello: &Hello, plan: &Plan, plays: &dyn Fn(u32) -> bool) -> Option<String> {
+pub(super) fn refuse(hello: &Hello, shown: Evidence, plan: &Plan, plays: &dyn Fn(u32) -> bool) -> Option<String> {
     let name = &hello.name;
     let mut asked = Vec::new();
     plan.steps.iter().flat_map(|step| &step.actions).for_each(|action| asked_for(action, &mut asked));
+    // A step may damage the files of any whole server, also of one that does not claim to notice it.
+    asked.retain(|(kind, _)| *kind != Fault::Rot || !shown.is_of_server());
     for (kind, target) in asked {
         let fault = kind.name();
         let is_taken = match without_effect_on(hello, kind) {

@@ -75,7 +75,7 @@ pub(crate) enum Feature {
     SeparateVoteWrites,
     /// A leader that restarts may lead its epoch again.
     ResumedLeadership,
-    /// The core is a whole key-value server. The next three features need this one.
+    /// The core is a whole key-value server. The next seven features need this one.
     KeyValues,
     /// The message `get_local`.
     LocalReads,
@@ -83,6 +83,14 @@ pub(crate) enum Feature {
     Watches,
     /// The message `delete`, and `watched` without a value.
     Deletes,
+    /// The message `set_up`.
+    SetUp,
+    /// The output `leads`.
+    Leaders,
+    /// The server notices a changed byte in its files, so it gets that kind of `rot` at random.
+    DetectsChangedBytes,
+    /// The same for a file that has lost its end.
+    DetectsLostTails,
     /// The messages `add_member` and `remove_member`, for a whole server or with `members`.
     Joins,
     /// `start` says which names and bytes are not durable, for workarounds.
@@ -124,6 +132,10 @@ impl Feature {
         Feature::LocalReads,
         Feature::Watches,
         Feature::Deletes,
+        Feature::SetUp,
+        Feature::Leaders,
+        Feature::DetectsChangedBytes,
+        Feature::DetectsLostTails,
         Feature::Joins,
         Feature::UnsyncedFiles,
         Feature::BlockedTasks,
@@ -162,6 +174,10 @@ impl Feature {
             Feature::LocalReads => "local_reads",
             Feature::Watches => "watches",
             Feature::Deletes => "deletes",
+            Feature::SetUp => "set_up",
+            Feature::Leaders => "leaders",
+            Feature::DetectsChangedBytes => "detects_changed_bytes",
+            Feature::DetectsLostTails => "detects_lost_tails",
             Feature::Joins => "joins",
             Feature::UnsyncedFiles => "unsynced_files",
             Feature::BlockedTasks => "blocked_tasks",

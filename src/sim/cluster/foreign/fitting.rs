@@ -27,8 +27,10 @@ impl Cores {
         if has_tasks && plan.faults.contains_key(&Fault::Pause) {
             plan.faults.entry(Fault::TaskStall).or_insert(STRENGTHS.len() as u8);
         }
+        let detects_damage = !plan.may_change_voters() && !self.detected_damage().is_empty();
         plan.faults.retain(|&kind, _| {
             hellos.iter().all(|hello| faults::takes(hello, kind))
+                || (kind == Fault::Rot && detects_damage)
                 || (kind == Fault::TaskStall && has_tasks)
                 || (kind == Fault::Wipe && replaces_disks)
                 || (kind.is_about_addresses() && self.without(Feature::Addresses).is_none())
@@ -61,9 +63,8 @@ impl Cores {
         let roster = Roster::initial(plan);
         for (index, hello) in self.players() {
             let name = &hello.name;
-            if let Some(why) =
-                faults::refuse(&self.with_wipes(hello, plan), plan, &|node| self.may_play(index, node as usize))
-            {
+            let plays = |node| self.may_play(index, node as usize);
+            if let Some(why) = faults::refuse(&self.with_wipes(hello, plan), self.evidence(), plan, &plays) {
                 return Some(why);
             }
             if plan.workload.is_empty() && self.evidence().has(Evidence::CLIENTS) && !has_facts(evidence_of(hello)) {
@@ -96,7 +97,8 @@ impl Cores {
         {
             return Some(format!("the scenario waits until a log is cleaned, and {name} has no snapshots"));
         }
-        let waits = plan.conditions().any(|condition| condition.is_about_offsets() || condition.leader.is_some());
+        let tells_leader = self.evidence().is_of_server() && self.without(Feature::Leaders).is_none();
+        let waits = plan.conditions().any(|it| it.is_about_offsets() || (it.leader.is_some() && !tells_leader));
         let awaits_writes = plan.conditions().any(|condition| condition.acknowledged.is_some());
         let counts = plan.expect.leader_changes.is_some();
         let names = plan.steps.iter().flat_map(|step| &step.bind).any(|(_, target)| needs_leader(target));
@@ -107,7 +109,7 @@ impl Cores {
             (waits, Evidence::PROGRESS, "waits for a leader or a high watermark"),
             (counts, leaders | Evidence::HIGH_WATERMARK, "counts the leaders since the first commit"),
             (awaits_writes && !self.evidence().is_of_server(), Evidence::CLIENTS, "waits for acknowledged writes"),
-            (acts, leaders, "has a step about the leader"),
+            (acts && !tells_leader, leaders, "has a step about the leader"),
         ];
         let shown = self.evidence();
         let missing = needs.into_iter().find(|&(is_needed, needed, _)| is_needed && !shown.has(needed));

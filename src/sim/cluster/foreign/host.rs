@@ -143,7 +143,7 @@ impl Cluster<'_> {
             self.send_unsynced(host);
         }
         self.stall_tasks(host);
-        self.record_idle_server(host);
+        self.server_has_started(host);
     }
 
     /// Gives an input to the node's process, or keeps it while the process waits for its disk or its core.
@@ -342,6 +342,7 @@ impl Cluster<'_> {
                 return self.server_output(hooks, host, output);
             }
             Output::Ready {}
+            | Output::Leads { .. }
             | Output::StartFailed { .. }
             | Output::Watching {}
             | Output::Watched { .. }
@@ -400,6 +401,10 @@ impl Cluster<'_> {
                 self.on_crashed(hooks, host, &text.chars().take(CRASH_CHARS_MAX).collect::<String>());
                 return Ok(Next::Nothing);
             }
+            Output::Spins { text } => {
+                self.node_spins(hooks, host, &text);
+                return Ok(Next::Nothing);
+            }
             _ => unreachable!("the caller has carried out this output"),
         }
         Ok(Next::Output)
@@ -448,7 +453,7 @@ impl Cluster<'_> {
             return self.tree_output(hooks, host, &output);
         }
         let op = match output {
-            Output::MakeDirectory { file } | Output::Link { to: file, .. } => {
+            Output::MakeDirectory { file, .. } | Output::Link { to: file, .. } => {
                 return Err((
                     Rule::ValidJson,
                     format!("the directory or link {file:?}, but `features` lacks `directories`"),
@@ -462,7 +467,7 @@ impl Cluster<'_> {
                 FileOp::Rename { from: self.file_there(host, &file)?, to: self.foreign_nodes.file_named(host, &to)? }
             }
             Output::Remove { file } => FileOp::Remove { file: self.foreign_nodes.file_named(host, &file)? },
-            Output::Sync { file } | Output::BeginSync { file: Some(file), .. } => {
+            Output::Sync { file, .. } | Output::BeginSync { file: Some(file), .. } => {
                 FileOp::Sync { file: self.file_there(host, &file)? }
             }
             _ => FileOp::SyncDirectory(Directory::Partition),

@@ -2,9 +2,11 @@
 
 use bytes::Bytes;
 
+use crate::check::NO_BUSY_LOOP;
 use crate::check::event::ObservedEvent;
 use crate::check::kinds::ViolationKind;
 use crate::check::kinds::driver::Kind;
+use crate::check::kinds::process;
 use crate::check::{CORE, Evidence};
 use crate::ids::Offset;
 use crate::log::checkpoint::read_epochs;
@@ -20,7 +22,7 @@ use crate::sim::foreign::Rule;
 use crate::sim::foreign::core::CoreError;
 use crate::sim::foreign::entries::election;
 use crate::sim::foreign::features::Feature;
-use crate::sim::foreign::host::Breach;
+use crate::sim::foreign::host::{Breach, CRASH_CHARS_MAX};
 use crate::sim::foreign::messages::Facts;
 use crate::sim::monitor::run_judge::RunJudge;
 use crate::time::Instant;
@@ -135,6 +137,16 @@ impl Cluster<'_> {
     pub(super) fn breaks_rule(&mut self, host: HostId, rule: Rule, what: &str) {
         let error = self.foreign_nodes.breaks(host, rule, what);
         self.monitor.run_judge.accuse_core(self.now, Some(host), error);
+    }
+
+    /// Handles the output `spins`. If the scenario waives that, the node starts again as after a crash.
+    pub(super) fn node_spins(&mut self, hooks: &mut impl Hooks, host: HostId, text: &str) {
+        let spins = process::Kind::TaskSpins { place: text.chars().take(CRASH_CHARS_MAX).collect() };
+        self.monitor.run_judge.violate(spins.violation(NO_BUSY_LOOP, self.now, Some(host.index())));
+        if !self.monitor.run_judge.is_over() {
+            self.kill(hooks, host);
+            self.restart_unless_kept_down(hooks, host);
+        }
     }
 }
 

@@ -25,7 +25,7 @@
 //!   At the end of a run, it lists its `blocked_tasks`.
 //! - A core with real storage has `directories`, and may get `disk_errors`.
 //! - Drivers have their `own_requests` to such a core. `steps` shows the judge each step, for its promises.
-//! - Whole `servers` show neither their logs nor their roles. Their clients make `server_calls`.
+//! - Whole `servers` do not show their logs. Their clients make `server_calls`, and they may get `file_damage`.
 //! - [`ForeignNodes`] knows which nodes of a world are foreign. Properties that need facts which their cores do not tell are
 //!   not judged.
 
@@ -43,6 +43,7 @@ pub(crate) mod entries;
 mod evidence;
 pub(crate) mod faults;
 pub(crate) mod features;
+mod file_damage;
 mod file_limits;
 mod fitting;
 pub(crate) mod gateway;

@@ -69,6 +69,8 @@ pub struct Foreign {
     pub(crate) after_sync: VecDeque<Output>,
     pub(crate) background_syncs: BackgroundSyncs,
     pub(crate) write_faults: WriteFaults,
+    /// For a whole server: the true time since which it says that it leads.
+    pub(crate) leads_since: Option<Instant>,
     /// Those that wait until the node is idle.
     pub(crate) notices: VecDeque<Notice>,
     /// The end of the last snapshot that it has stored or recovered.
@@ -170,6 +172,7 @@ impl Foreign {
             after_sync: VecDeque::new(),
             background_syncs: BackgroundSyncs::default(),
             write_faults: WriteFaults::default(),
+            leads_since: None,
             notices: VecDeque::new(),
             snapshot_end: Offset::ZERO,
             applied: Offset::ZERO,

@@ -13,7 +13,7 @@ pub(crate) enum Notice {
     DiskFull { one_in: u64 },
     FailWrite,
     DiskOk,
-    Reset { peer: HostId },
+    Reset { peer: HostId, is_killed: bool },
     StallTasks { one_in: u64, max_ms: u64 },
     ResumeTasks,
 }
@@ -39,7 +39,7 @@ impl Cluster<'_> {
                 ("sync_failed", format!(r#","id":{id}"#))
             }
             Some(Notice::DiskFull { one_in }) => ("disk_full", format!(r#","one_in":{one_in}"#)),
-            Some(Notice::Reset { peer }) => ("reset", format!(r#","src":{}"#, peer.0)),
+            Some(Notice::Reset { peer, is_killed }) => ("reset", format!(r#","src":{},"killed":{is_killed}"#, peer.0)),
             Some(Notice::FailWrite) => ("fail_write", String::new()),
             Some(Notice::DiskOk) => ("disk_ok", String::new()),
             Some(Notice::StallTasks { one_in, max_ms }) => {

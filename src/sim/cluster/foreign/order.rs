@@ -24,7 +24,7 @@ pub(super) fn check(outputs: &[Output], has: impl Fn(Feature) -> bool) -> Result
             (Output::Write { file, .. } | Output::Truncate { file, .. } | Output::Rename { to: file, .. }, None) => {
                 unsynced.push(file.as_str());
             }
-            (Output::Sync { file } | Output::BeginSync { file: Some(file), .. }, None) => {
+            (Output::Sync { file, .. } | Output::BeginSync { file: Some(file), .. }, None) => {
                 unsynced.retain(|changed| *changed != file.as_str())
             }
             // A real store syncs before it returns to the adapter, which can describe the write only then.

@@ -4,6 +4,7 @@
 //! scenario's. So faults, clients and all limits of the judge keep pace with the core, and none of them needs to know.
 
 use std::collections::BTreeMap;
+use std::time::Duration;
 
 use crate::sim::HostId;
 use crate::sim::cluster::Cluster;
@@ -42,6 +43,12 @@ impl Cluster<'_> {
         let own_ms = self.foreign_nodes.core(host).and_then(|core| core.declared.election_timeout_ms);
         let scenario_ms = self.plan.settings.election_timeout.as_millis() as u64;
         Pace { nanos: own_ms.map_or(NANOS_PER_MILLI, |own_ms| (scenario_ms * NANOS_PER_MILLI / own_ms).max(1)) }
+    }
+
+    /// The scenario's time in which the clocks of all cores advance by at least this time.
+    pub(crate) fn paced(&self, of_cores: Duration) -> Duration {
+        let times = self.roster.nodes().map(|node| self.pace(node).to_node(of_cores.as_millis() as u64));
+        times.max().unwrap_or_default().since(Instant::ZERO)
     }
 
     /// The `now` of a message to this node.

@@ -47,6 +47,7 @@ struct Given<'l> {
     facts: Facts,
     label: Option<&'l [u8]>,
     ok: Option<bool>,
+    metadata: bool,
     from: Option<u64>,
     last_epoch: Option<u32>,
     entries: Vec<Entry>,
@@ -87,9 +88,11 @@ impl<'l> Text<'l> {
             b"truncate" => Output::Truncate { file: text(given.file)?, length: given.length? },
             b"rename" => Output::Rename { file: text(given.file)?, to: text(given.to)? },
             b"remove" => Output::Remove { file: text(given.file)? },
-            b"sync" => Output::Sync { file: text(given.file)? },
-            b"begin_sync" => Output::BeginSync { id: given.id?, file: Some(text(given.file)?) },
-            b"make_directory" => Output::MakeDirectory { file: text(given.file)? },
+            b"sync" => Output::Sync { file: text(given.file)?, metadata: given.metadata },
+            b"begin_sync" => {
+                Output::BeginSync { id: given.id?, file: Some(text(given.file)?), metadata: given.metadata }
+            }
+            b"make_directory" => Output::MakeDirectory { file: text(given.file)?, durable: false },
             b"sync_names" => Output::SyncNames {},
             b"append_ok" => Output::AppendOk { in_reply_to: given.in_reply_to?, offset: given.offset? },
             b"read_ok" => Output::ReadOk { in_reply_to: given.in_reply_to?, records: given.records?, end: given.end? },
@@ -117,6 +120,7 @@ impl<'l> Text<'l> {
             b"end" => given.end = Some(self.number()?),
             b"digest" => given.digest = Some(self.number()?),
             b"kind" => given.label = Some(self.name()?),
+            b"metadata" => given.metadata = self.truth()?,
             b"ok" => given.ok = Some(self.truth()?),
             b"from" => given.from = Some(self.number()?),
             b"last_epoch" => given.last_epoch = Some(self.node()?),

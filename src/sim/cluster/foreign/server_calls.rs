@@ -3,6 +3,8 @@
 //! No network lies between a caller and a node, so clients also reach a leader that is cut off. Every call ends once: with its
 //! answer, with the end of the node's process, or at its deadline.
 
+use std::fmt;
+
 use bytes::Bytes;
 use serde_json::{Value, json};
 
@@ -40,6 +42,7 @@ pub(super) struct Call {
 pub(crate) enum Caller {
     Client(usize),
     Operator,
+    SetUp,
     AuditWrite,
     AuditGet { key: u32 },
 }
@@ -60,9 +63,22 @@ impl Request {
         Request { kind, fields: vec![("member", member.0.into())], finds_value: false }
     }
 
+    /// The request for the step that a cluster needs once.
+    pub(crate) fn set_up() -> Request {
+        Request { kind: "set_up", fields: Vec::new(), finds_value: false }
+    }
+
     /// A read of a key.
     pub(crate) fn of_key(kind: &'static str, key: u32) -> Request {
         Request { kind, fields: vec![("key", json!(format!("{KEY_PREFIX}{key}")))], finds_value: true }
+    }
+}
+
+impl fmt::Display for Request {
+    /// Its type, and its key or member.
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(self.kind)?;
+        self.fields.first().map_or(Ok(()), |(_, subject)| write!(f, " {subject}"))
     }
 }
 
@@ -109,9 +125,7 @@ impl Cluster<'_> {
         servers.calls_made += 1;
         let call = servers.calls_made;
         servers.calls.insert(call, Call { to, caller, deadline });
-        self.record_message(self.place_of(caller), Place::Node(to.0), || {
-            format!("{} {}", request.kind, request.fields[0].1)
-        });
+        self.record_message(self.place_of(caller), Place::Node(to.0), || request.to_string());
         self.request_of_core(to, OwnRequest::OfServer { call, request });
     }
 
@@ -134,8 +148,8 @@ impl Cluster<'_> {
         let Some(call) = self.servers_mut().calls.remove(&call) else { return Ok(()) };
         let step = self.monitor.recorder.cause();
         self.record_message(Place::Node(host.0), self.place_of(call.caller), || match &reply {
-            Reply::Found(value) => format!("{} {} finds {}", request.kind, request.fields[0].1, word(*value)),
-            other => format!("{} {}: {}", request.kind, request.fields[0].1, other.error().as_deref().unwrap_or("ok")),
+            Reply::Found(value) => format!("{request} finds {}", word(*value)),
+            other => format!("{request}: {}", other.error().as_deref().unwrap_or("ok")),
         });
         self.end_server_call(hooks, &call, reply);
         self.monitor.recorder.caused_by(step);
@@ -156,6 +170,7 @@ impl Cluster<'_> {
     }
 
     fn end_server_call(&mut self, hooks: &mut impl Hooks, call: &Call, reply: Reply) {
+        self.servers_mut().is_set_up |= call.caller == Caller::SetUp && reply == Reply::Done;
         hooks.on_answer(self, Answer::OfServer { from: call.to, caller: call.caller, reply });
     }
 
@@ -163,7 +178,7 @@ impl Cluster<'_> {
         Place::Client(match caller {
             Caller::Client(client) => client,
             Caller::Operator => self.clients.operator_number(),
-            Caller::AuditWrite | Caller::AuditGet { .. } => self.clients.len(),
+            Caller::SetUp | Caller::AuditWrite | Caller::AuditGet { .. } => self.clients.len(),
         } as u32)
     }
 

@@ -27,6 +27,8 @@ pub(crate) struct Servers {
     /// The calls that wait for an answer, by their numbers.
     pub(super) calls: BTreeMap<u64, Call>,
     pub(super) calls_made: u64,
+    /// Whether a `set_up` has succeeded.
+    pub(super) is_set_up: bool,
     /// By client: the size of its values.
     pub(super) value_bytes: Vec<usize>,
 }
@@ -38,6 +40,8 @@ pub(crate) struct ServerNode {
     pub was_ready: bool,
     pub is_removed: bool,
     pub is_watching: bool,
+    /// Whether one of its files has got `rot`.
+    pub is_damaged: bool,
     /// The errors of its starts since it was last ready.
     pub start_errors: Vec<String>,
 }
@@ -49,6 +53,7 @@ impl Servers {
             nodes: vec![ServerNode::default(); Roster::initial(plan).node_count()],
             calls: BTreeMap::new(),
             calls_made: 0,
+            is_set_up: false,
             value_bytes: plan.workload.iter().flat_map(|work| vec![work.value_bytes; work.clients as usize]).collect(),
         }
     }
@@ -129,6 +134,11 @@ impl Cluster<'_> {
                 self.record_text(host, || phrase::READY.to_owned());
                 self.show_server(Some(host), ServerEvent::Ready);
             }
+            Output::Leads { leads } => {
+                let since = leads.then_some(self.now);
+                self.hosts[host].foreign_mut().into_iter().for_each(|process| process.leads_since = since);
+                self.record_text(host, || if leads { "leads" } else { "no longer leads" }.to_owned());
+            }
             Output::StartFailed { text } => {
                 self.on_start_failed(hooks, host, text.chars().take(CRASH_CHARS_MAX).collect());
                 return Ok(Next::Nothing);
@@ -170,9 +180,23 @@ impl Cluster<'_> {
         }
     }
 
-    /// Records the start of a node that is no member.
-    pub(super) fn record_idle_server(&mut self, host: HostId) {
-        if self.servers.is_some() && !self.roster.is_voter(host) {
+    /// Whether the cluster has the feature `set_up`, and that request has not succeeded yet.
+    pub(crate) fn needs_set_up(&self) -> bool {
+        !self.servers().is_set_up
+            && self.roster.nodes().any(|node| self.foreign_nodes.has_feature(node, Feature::SetUp))
+    }
+
+    pub(in crate::sim::cluster) fn note_damaged_server(&mut self, host: HostId) {
+        self.servers_mut().nodes[host.index()].is_damaged = true;
+    }
+
+    /// Lets the new process of a damaged node end, and records the start of a node that is no member.
+    pub(super) fn server_has_started(&mut self, host: HostId) {
+        let Some(servers) = &self.servers else { return };
+        if servers.node(host).is_damaged {
+            self.monitor.run_judge.judge.note_disk_error(host.index());
+        }
+        if !self.roster.is_voter(host) {
             self.record_text(host, || phrase::IDLE.to_owned());
         }
     }

@@ -32,6 +32,7 @@ use crate::sim::foreign::host::Breach;
 use crate::sim::foreign::messages::{Fact, Fields, Reads};
 use crate::sim::foreign::node::Peer;
 use crate::sim::foreign::notices::Notice;
+use crate::sim::hosts::State;
 use crate::sim::monitor::exchanges::Route;
 use crate::sim::monitor::peer_requests::describe_opaque;
 use crate::sim::net::{Acceptor, Packet};
@@ -100,7 +101,8 @@ impl Cluster<'_> {
         let Some((&peer, _)) = node.peers.iter().find(|(_, peer)| peer.connection == connection) else { return };
         node.peers.remove(&peer);
         if self.foreign_nodes.has_feature(host, Feature::Resets) {
-            self.notify(host, Notice::Reset { peer });
+            let is_killed = matches!(self.hosts[peer].state, State::Down);
+            self.notify(host, Notice::Reset { peer, is_killed });
         }
     }
 

@@ -39,6 +39,14 @@ impl Content {
         numbers
     }
 
+    /// Whether these bytes lie in a block of the file system without any written sector.
+    pub(super) fn has_unused_block(&self, bytes: Range<u64>) -> bool {
+        let mut blocks = bytes.start / (BLOCK_SECTORS * SECTOR)..bytes.end.div_ceil(BLOCK_SECTORS * SECTOR);
+        let is_unused =
+            |block: u64| self.sectors.range(block * BLOCK_SECTORS..(block + 1) * BLOCK_SECTORS).next().is_none();
+        !bytes.is_empty() && blocks.any(is_unused)
+    }
+
     pub(super) fn resize(&mut self, length: u64) {
         self.length = length;
         while self.sectors.last_key_value().is_some_and(|(last, _)| last * SECTOR >= length) {
@@ -88,3 +96,4 @@ impl Content {
 }
 
 const SECTOR: u64 = SECTOR_BYTES as u64;
+const BLOCK_SECTORS: u64 = 8;

@@ -24,11 +24,13 @@ fn run(tree: &mut Tree, script: &str) -> Result<(), String> {
             ["link", from, to] => tree.link(from, to)?,
             ["rename", from, to] => tree.rename(from, to)?,
             ["remove", path] => tree.remove(path)?,
-            ["begin", path] => tree.begin_sync(Some(path))?,
+            ["begin", path] => tree.begin_sync(Some(path), SyncCall::Fdatasync)?,
             ["finish"] => tree.finish_sync(),
             ["fail"] => _ = tree.fail_sync(CrashModel::default(), &mut stream()),
-            ["sync", path] => tree.begin_sync(Some(path)).map(|()| tree.finish_sync())?,
-            ["sync_names"] => tree.begin_sync(None).map(|()| tree.finish_sync())?,
+            ["sync", path] => tree.begin_sync(Some(path), SyncCall::Fdatasync).map(|()| tree.finish_sync())?,
+            ["fsync", path] => tree.begin_sync(Some(path), SyncCall::Fsync).map(|()| tree.finish_sync())?,
+            ["provide", path] => tree.add_durable_directory(path)?,
+            ["sync_names"] => tree.begin_sync(None, SyncCall::Fsync).map(|()| tree.finish_sync())?,
             _ => panic!("no step {step:?}"),
         }
     }
@@ -71,6 +73,45 @@ fn a_directory_needs_its_own_sync_unless_metadata_is_ordered() {
     assert_eq!(images(Posix, script), ["", "d/ d/f=x:1"]);
     let is_durable = |tree: Tree| tree.has_durable_path(tree.find("d/f").unwrap());
     assert_eq!([Posix, Ordered].map(|model| is_durable(after(model, script))), [false, true]);
+}
+
+/// The first three cases were seen on ext4, in copies of a mounted image.
+#[test]
+fn an_ordered_disk_keeps_a_rename_when_ext4_does() {
+    for (calls, is_kept) in [
+        ("write a 0 x; sync a; rename a b; fsync b", true),
+        ("write a 0 ; resize a 9000; sync a; rename a b; write b 0 x; sync b", true),
+        ("write a 0 x; sync a; rename a b; sync b", false),
+        ("write a 0 x; resize a 9000; sync a; rename a b; write b 1 y; sync b", false),
+    ] {
+        let is_always_kept = |model| images(model, calls).iter().all(|image| image.starts_with("b="));
+        assert_eq!([Ordered, Posix].map(is_always_kept), [is_kept, false], "{calls}");
+    }
+}
+
+#[test]
+fn a_directory_of_the_machine_needs_no_sync_and_saves_no_other_name() {
+    assert_eq!(images(Posix, "mkdir a; provide tmp"), ["a/ tmp/", "tmp/"]);
+}
+
+#[test]
+fn damage_hits_written_bytes_and_survives_a_power_loss() {
+    let (mut stream, whole) = (stream(), "write empty 0 ; write f 0 abc; resize f 9000; sync f; sync_names");
+    let mut damaged = |kind| {
+        let mut tree = after(Posix, whole);
+        let what = tree.damage(kind, &mut stream).unwrap();
+        tree.lose_power(ALL_FAULTS, &mut stream);
+        let file = tree.inodes[&tree.find("f").unwrap()].cache.clone();
+        (what, file.to_bytes(0), file.length)
+    };
+    for _ in 0..20 {
+        let (what, bytes, length) = damaged(damage::FileDamage::ChangedByte);
+        let changed = Vec::from_iter((0..3).filter(|&at| bytes[at] != b"abc"[at]));
+        assert_eq!((what, changed.len(), length), (format!("byte {} of f is changed", changed[0]), 1, 9000));
+        let (what, bytes, length) = damaged(damage::FileDamage::LostTail);
+        assert!(length < 3 && b"abc".starts_with(&bytes) && what == format!("f is cut to {length} of 9000 bytes"));
+    }
+    assert_eq!(after(Posix, "mkdir d").damage(damage::FileDamage::LostTail, &mut stream), None);
 }
 
 #[test]

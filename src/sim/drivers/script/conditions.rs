@@ -106,6 +106,8 @@ impl Conditions<'_> {
 
     fn leader_is(&self, leader: &LeaderIs) -> bool {
         match leader {
+            // A whole server does not name the leader that it follows.
+            LeaderIs::Agreed if self.evidence.is_of_server() => self.hosts.leader().is_some(),
             LeaderIs::Agreed => {
                 let Some(agreed) = self.hosts.leader().and_then(|leader| self.hosts[leader].view()) else {
                     return false;

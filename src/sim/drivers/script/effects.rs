@@ -146,6 +146,7 @@ fn rot(cluster: &Cluster<'_>, operator: Option<&Operator>, host: HostId, restart
     let why = match cluster.hosts()[host].is_started() {
         false => "it is down",
         true if !cluster.may_vote_later(host) => "it is no voter",
+        true if cluster.cores().evidence.is_of_server() => "damaged nodes must stay a minority of fixed members",
         true => "no more durable faults are allowed, or there is no recovery point",
     };
     Err(format!("n{} keeps its data: {why}", host.0))

@@ -10,6 +10,7 @@ use crate::sim::HostId;
 use crate::sim::cluster::Cluster;
 use crate::sim::decide::{Decider, Stream};
 use crate::sim::drivers::script::targets::leaves_out_named;
+use crate::sim::drivers::workload::servers::patience_with_servers;
 use crate::sim::roster::Roster;
 use crate::sim::scheduled::Timer;
 use crate::sort::Sort;
@@ -159,9 +160,16 @@ impl Script {
         let trigger = &plan.steps.get(self.next)?.trigger;
         let could_fire = (self.armed.at + trigger.after.unwrap_or_default())
             .max(Instant::ZERO + trigger.at.unwrap_or_default().max(plan.duration));
-        let is_late = now.since(Instant::ZERO) >= could_fire.since(Instant::ZERO) + STEP_PATIENCE;
+        let awaits_writes = trigger.when.as_ref().is_some_and(|condition| condition.acknowledged.is_some());
+        // A whole server that has stopped answering is dear to run, and the audit says more about it than a longer wait.
+        let owed = match awaits_writes && cluster.cores().evidence.is_of_server() {
+            true => (cluster.history().answered_at.max(could_fire).since(could_fire) + patience_with_servers(cluster))
+                .min(STEP_PATIENCE),
+            false => STEP_PATIENCE,
+        };
+        let is_late = now >= could_fire + owed;
         let (step, status) = (self.next + 1, || self.progress(cluster.history().acknowledged_writes));
-        is_late.then(|| Kind::StepStuck { step, owed: STEP_PATIENCE, status: status() })
+        is_late.then(|| Kind::StepStuck { step, owed, status: status() })
     }
 
     /// The time for which a step waits, if it waits for one.

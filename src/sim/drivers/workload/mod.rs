@@ -9,7 +9,7 @@
 //! `Cluster::operation_invoked` and `operation_returned`, and the judge checks them there.
 
 pub(crate) mod kafka;
-mod servers;
+pub(super) mod servers;
 
 use std::cell::RefCell;
 use std::fmt;

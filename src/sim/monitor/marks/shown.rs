@@ -276,7 +276,7 @@ mod tests {
             }
             let durable = ["wal/0", "wal", "."].map(|path| {
                 let tree = disk.files.tree.as_mut().unwrap();
-                tree.begin_sync(Some(path)).unwrap();
+                tree.begin_sync(Some(path), crate::sim::disk::tree::SyncCall::Fdatasync).unwrap();
                 tree.finish_sync();
                 log.follow(&FileOp::Sync { file }, &disk);
                 log.durable

@@ -16,12 +16,16 @@ use crate::sim::drivers::operator::Operator;
 use crate::sim::drivers::operator::goals::last_progress;
 use crate::sim::drivers::workload::Check;
 use crate::sim::drivers::workload::servers::clients::{SERIAL, outcome};
+use crate::sim::drivers::workload::servers::set_up::SetUp;
 use crate::sim::foreign::features::Feature;
 use crate::sim::foreign::server_calls::{Caller, Reply, Request};
+use crate::sim::foreign::servers::ServerNode;
 use crate::time::Instant;
 
 #[derive(Debug, Default)]
 pub(super) struct Audit {
+    /// The clients try it first, and the audit goes on with it.
+    pub set_up: SetUp,
     stage: Stage,
     progressed_at: Instant,
     /// The earliest time of the next attempt.
@@ -67,13 +71,14 @@ impl Audit {
         last_key: u32,
         patience: Duration,
     ) -> Check {
-        if cluster.servers().has_open_calls() {
-            return Check::Running;
-        }
         let (now, answered) = (cluster.now(), last_progress(cluster, operator));
         let waited = now.since(self.progressed_at.max(cluster.faults().healed_at.unwrap_or(now)).max(answered));
+        if cluster.servers().has_open_calls() && !(cluster.needs_set_up() && waited > patience) {
+            return Check::Running;
+        }
         let has_agreed = self.close_agreed_keys(cluster, waited);
         let is_done = unready_member(cluster).is_none()
+            && !cluster.needs_set_up()
             && operator.and_then(Operator::first_goal).is_none()
             && self.stage_is_done();
         if is_done && !self.begin_next_stage(last_key) {
@@ -122,8 +127,8 @@ impl Audit {
     }
 
     fn send_requests(&mut self, cluster: &mut Cluster<'_>, key: u32) {
-        let (members, kind) =
-            (cluster.roster().voters().to_vec(), if self.reads_locally(cluster) { "get_local" } else { "get" });
+        let members = cluster.roster().voters().iter().copied().filter(|&node| cluster.servers().node(node).is_ready);
+        let (members, kind) = (Vec::from_iter(members), if self.reads_locally(cluster) { "get_local" } else { "get" });
         let (client, sequence) = (cluster.clients().len(), cluster.history().operations().len());
         let value = value::number(ClientId(client as u32), sequence as u32);
         let write = match self.stage {
@@ -133,12 +138,14 @@ impl Audit {
         };
         if let Some(ask) = write {
             let request = cluster.servers().request(ask);
-            self.watches = members.iter().copied().filter(|&node| cluster.servers().node(node).is_watching).collect();
+            let must_see = |node: &ServerNode| node.is_watching && !node.is_damaged;
+            self.watches = members.iter().copied().filter(|&node| must_see(cluster.servers().node(node))).collect();
             cluster.operation_invoked(client, SERIAL, ask.into());
             // Each attempt asks the next member.
             return cluster.call(Caller::AuditWrite, members[sequence % members.len()], request);
         }
-        for key in Vec::from_iter(self.keys.keys().copied().take(KEYS_AT_ONCE)) {
+        for (&key, replies) in self.keys.iter_mut().take(KEYS_AT_ONCE) {
+            replies.clear();
             for &member in &members {
                 cluster.forget_cause();
                 cluster.call(Caller::AuditGet { key }, member, Request::of_key(kind, key));
@@ -166,6 +173,7 @@ impl Audit {
             match reply {
                 Reply::Found(value) => values.push((node.index(), *value)),
                 Reply::Refused(_) if may_refuse && is_answered => {}
+                _ if cluster.servers().node(*node).is_damaged && is_answered => {}
                 _ => return Err(Some((*node, reply.clone()))),
             }
         }
@@ -193,6 +201,8 @@ impl Audit {
         let (node, request, error) = if let Some(node) = unready {
             let error = cluster.servers().node(node).start_errors.last().cloned();
             return cluster.show_server(Some(node), ServerEvent::NotReady { waited, error: error.as_deref() });
+        } else if cluster.needs_set_up() {
+            (None, "the set-up".to_owned(), self.set_up.error.clone())
         } else if let Some(goal) = goal {
             (None, format!("the request to {goal}"), operator.and_then(|operator| operator.server_error.clone()))
         } else if let Some(&key) = self.keys.keys().next() {
@@ -212,13 +222,24 @@ impl Audit {
     }
 }
 
-/// A member with a start that gives up comes first, because the others may only wait for it.
+/// A member with a start that gives up comes first, because the others may only wait for it. A damaged member has some time to
+/// start, so that its data is read, and then the others go on without it.
 fn unready_member(cluster: &Cluster<'_>) -> Option<HostId> {
-    let unready = cluster.roster().voters().iter().copied().filter(|&node| !cluster.servers().node(node).is_ready);
-    unready.min_by_key(|&node| cluster.servers().node(node).start_errors.is_empty())
+    let (servers, members) = (cluster.servers(), cluster.roster().voters());
+    let goes_on = has_had_time(cluster) && members.iter().any(|&node| servers.node(node).is_ready);
+    let is_awaited = |node: &ServerNode| !(node.is_ready || (node.is_damaged && goes_on));
+    let unready = members.iter().copied().filter(|&node| is_awaited(servers.node(node)));
+    unready.min_by_key(|&node| servers.node(node).start_errors.is_empty())
+}
+
+/// Whether the faults have been over for so long that a sound cluster has usually finished this phase.
+pub(crate) fn has_had_time(cluster: &Cluster<'_>) -> bool {
+    let usual = cluster.plan().settings.election_timeout * USUAL_ELECTIONS;
+    cluster.faults().healed_at.is_some_and(|at| cluster.now().since(at) > usual)
 }
 
 /// Nodes, each with its value of one key.
 type Values = Vec<(usize, Option<u64>)>;
 
 const KEYS_AT_ONCE: usize = 32;
+const USUAL_ELECTIONS: u32 = 20;

@@ -61,6 +61,7 @@ impl Workload for KeyClients {
             Answer::OfServer { caller: Caller::Client(client), reply, .. } => {
                 self.on_operation_ended(cluster, client, &reply)
             }
+            Answer::OfServer { caller: Caller::SetUp, reply, .. } => self.audit.set_up.on_ended(cluster, &reply),
             Answer::OfServer { caller: Caller::AuditWrite, reply, .. } => self.audit.on_write_ended(cluster, &reply),
             Answer::OfServer { caller: Caller::AuditGet { key }, from, reply } => {
                 self.audit.on_get_ended(key, from, reply)
@@ -76,7 +77,8 @@ impl Workload for KeyClients {
     }
 
     fn check(&mut self, cluster: &mut Cluster<'_>, operator: Option<&Operator>) -> Check {
-        let (last_key, patience) = (self.last_key(), self.patience(cluster.plan()));
+        let (last_key, patience) = (self.last_key(), patience_with_servers(cluster));
+        self.audit.set_up.advance(cluster, &mut self.draws.borrow_mut());
         self.audit.advance(cluster, operator, last_key, patience)
     }
 
@@ -128,6 +130,9 @@ impl KeyClients {
         if is_over || work.operations.is_some_and(|most| u64::from(invoked) >= most) {
             return;
         }
+        if !self.audit.set_up.advance(cluster, &mut self.draws.borrow_mut()) {
+            return self.schedule(cluster, client, now);
+        }
         let same = node.filter(|_| self.draws.borrow_mut().chance(2, 3));
         let any_ready =
             |among: &mut dyn Iterator<Item = HostId>| cluster.servers().any_ready(among, &mut self.draws.borrow_mut());
@@ -162,6 +167,11 @@ impl KeyClients {
         let at = since + Duration::from_nanos(self.draws.borrow_mut().below(2 * pace + 1));
         cluster.set_timer(at.max(cluster.now() + PAUSE_MIN), Timer::Client(client as u32));
     }
+}
+
+/// The wait for progress. The fixed timeouts of a server pass faster if its clock does.
+pub(crate) fn patience_with_servers(cluster: &Cluster<'_>) -> Duration {
+    cluster.paced(PATIENCE) + cluster.plan().settings.election_timeout * ELECTIONS_WAITED
 }
 
 pub(super) fn outcome(command: Command, reply: &Reply) -> Outcome {

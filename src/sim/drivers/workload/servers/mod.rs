@@ -1,11 +1,14 @@
-//! The workload of whole key-value servers: cores with the feature `key_values`, which show neither their logs nor their roles.
+//! The workload of whole key-value servers: cores with the feature `key_values`, which do not show their logs.
 //!
 //! | file | job |
 //! |---|---|
+//! | `set_up` | the step that a new cluster needs once |
 //! | `clients` | the operations during the faults |
 //! | `audit` | the reads of all keys on all members, after the faults |
 
 mod audit;
 mod clients;
+mod set_up;
 
 pub(super) use clients::KeyClients;
+pub(in crate::sim::drivers) use {audit::has_had_time, clients::patience_with_servers};
