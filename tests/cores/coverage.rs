@@ -127,6 +127,27 @@ fn nightly_a_project_of_the_go_kit_is_measured_also_with_a_process_for_each_node
 }
 
 #[test]
+fn nightly_the_go_kit_counts_listed_packages_of_another_module() {
+    if !is_there("etcd", &["go"]) {
+        return;
+    }
+    let folder = folder("coverage-go-module");
+    assert_eq!(call(&folder, "core new mine --kit go-server").0, 0);
+    let project = folder.join("mine/raft");
+    fs::create_dir(folder.join("mine/other")).expect("a folder");
+    fs::write(folder.join("mine/other/go.mod"), "module example.com/other").expect("a file");
+    fs::write(folder.join("mine/other/other.go"), "package other\n\nfunc init() { println() }\n").expect("a file");
+    fs::write(project.join("uses.go"), "package main\n\nimport _ \"example.com/other\"\n").expect("a file");
+    let adapter = fs::read_to_string(project.join("adapter.go")).expect("the adapter");
+    fs::write(project.join("adapter.go"), adapter.replace(r#"{"main"}"#, r#"{"main", "example.com/other"}"#))
+        .expect("a file");
+    shell(&project, "go mod edit -require example.com/other@v0.0.0 -replace example.com/other=../other");
+    shell(&project, &format!("GOFLAGS='-trimpath -buildvcs=false' {}", advice(&folder, ("Go kit", "\n"))));
+    let output = sweep(&folder, &["server_alone", "--seeds", "1", "--coverage", "--core", "mine/raft/core"]);
+    assert!(column(&output["coverage"][0]["files"], "file").iter().any(|file| file.ends_with("other.go")), "{output}");
+}
+
+#[test]
 fn nightly_a_copy_of_an_adapter_counts_the_same_files_and_lost_counters_are_reported() {
     if !is_there("etcd", &["go"]) {
         return;
@@ -156,7 +177,7 @@ fn nightly_raft_rs_and_a_project_of_the_tokio_kit_are_measured() {
     assert!(column(&coverage["files"], "file").iter().all(|file| file.starts_with("raft-0.")));
 
     assert_eq!(call(&folder, "core new mine --kit tokio").0, 0);
-    shell(&folder.join("mine/raft"), &format!("{} --target-dir target", advice(&folder, ("  Rust", "\nFor"))));
+    shell(&folder.join("mine/raft"), &format!("{} --target-dir target", advice(&folder, ("  Rust", "\nWithout"))));
     let coverage = measure(&folder, "mine/raft/target/release/adapter");
     assert_eq!(column(&coverage["files"], "file"), ["raft/src/raft.rs"]);
 }

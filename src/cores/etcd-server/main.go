@@ -78,6 +78,11 @@ func start(node *kit.Node) (*store, error) {
 
 func peerURL(id int) *url.URL { return &url.URL{Scheme: "http", Host: kit.Addr(id).Host() + ":2380"} }
 
+func (s *store) Leads() bool {
+	leader := s.etcd.Server.Cluster().Member(s.etcd.Server.Leader())
+	return leader != nil && leader.Name == s.etcd.Server.Cfg.Name
+}
+
 func (s *store) Put(ctx context.Context, key string, value []byte) error {
 	_, err := s.client.Put(ctx, key, string(value))
 	return err

@@ -219,7 +219,7 @@ const BUILDS: &str = r#"Build it with counters:
   Go kit  go run kraftbed/kit/build -cover -o core .
   Rust    LLVM_PROFILE_FILE=/dev/null cargo build --release \
             --config "target.'cfg(all())'.rustflags=['-Cinstrument-coverage']"
-For a Raft in another Go module, replace -cover by -coverpkg=.,MODULE/..."#;
+Without the Go kit, for a Raft in another Go module, replace -cover by -coverpkg=.,MODULE/..."#;
 
 const OTHER_LANGUAGES: &str =
     "Without --coverage, a command can run any language's tool: --core 'coverage run -p toy.py'";

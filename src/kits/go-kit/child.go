@@ -4,7 +4,6 @@ package kit
 
 import (
 	"bufio"
-	"encoding/json"
 	"fmt"
 	"io"
 	"os"
@@ -12,13 +11,23 @@ import (
 )
 
 // ProcessPerNode is a switch of every adapter. With it, each start of a node has a fresh process, and so its own
-// package variables. Runs take several times as long. To have it always, give it the value [On] in [Core.Settings].
+// package variables. Runs take longer. To have it always, give it the value [On] in [Core.Settings].
 const ProcessPerNode = "process_per_node"
 
 type child struct {
 	command  *exec.Cmd
-	messages io.WriteCloser
+	pipes    [2]*os.File // Those of the next two fields.
+	messages io.Writer
 	answers  *bufio.Reader
+	line     []byte
+}
+
+const childMark = "KRAFTBED_GO_KIT_CHILD"
+
+// takeChildMark says whether this process is a child. The node does not see the mark.
+func takeChildMark() bool {
+	defer os.Unsetenv(childMark)
+	return os.Getenv(childMark) != ""
 }
 
 func startChild() (*child, error) {
@@ -27,21 +36,27 @@ func startChild() (*child, error) {
 		return nil, err
 	}
 	command := exec.Command(program, os.Args[1:]...)
-	command.Stderr = os.Stderr
-	messages, err := command.StdinPipe()
+	command.Stderr, command.Env = os.Stderr, append(os.Environ(), childMark+"=1")
+	input, messages, err := os.Pipe()
 	if err != nil {
 		return nil, err
 	}
-	answers, err := command.StdoutPipe()
+	defer input.Close()
+	answers, output, err := os.Pipe()
 	if err != nil {
 		return nil, err
 	}
-	return &child{command, messages, bufio.NewReader(answers)}, command.Start()
+	defer output.Close()
+	command.Stdin, command.Stdout = input, output
+	c := &child{command: command, pipes: [2]*os.File{messages, answers}}
+	c.messages, c.answers = directly(messages), bufio.NewReaderSize(directly(answers), 64<<10)
+	return c, command.Start()
 }
 
 // forward writes the child's answer. If the child has ended, this process ends as it would have with that node.
 func (c *child) forward(m *message, out *output) {
-	if err := json.NewEncoder(c.messages).Encode([]*message{m}); err == nil {
+	c.line = append(append(append(c.line[:0], '['), m.JSON...), "]\n"...)
+	if _, err := c.messages.Write(c.line); err == nil {
 		if line, err := c.answers.ReadBytes('\n'); err == nil {
 			out.TakeLine(line)
 			return
@@ -55,8 +70,9 @@ func (c *child) forward(m *message, out *output) {
 }
 
 func (c *child) kill() {
+	defer c.pipes[1].Close()
 	// A program writes the counters of its coverage only if it ends by itself.
-	if os.Getenv("GOCOVERDIR") != "" && c.messages.Close() == nil {
+	if c.pipes[0].Close() == nil && os.Getenv("GOCOVERDIR") != "" {
 		_ = c.command.Wait()
 		return
 	}
@@ -65,6 +81,5 @@ func (c *child) kill() {
 }
 
 func exitWithoutChild(node int, cause error) {
-	fmt.Fprintf(os.Stderr, "the process of node %d does not run: %v\n", node, cause)
-	os.Exit(exitUndecided)
+	exitBeyondLimit(fmt.Sprintf("the process of node %d does not run: %v", node, cause))
 }

@@ -150,7 +150,7 @@ func (n *Node) serve(m *message, code uint64, operation func(id uint64) error) {
 			code = codeRefused
 		}
 		if err != nil {
-			text := err.Error()
+			text := explained(err)
 			n.report("error").Number("in_reply_to", id).Number("code", code).Text("text", text).End()
 		}
 	}()

@@ -16,6 +16,8 @@ type Listener struct {
 	backlog  []*Conn
 	changed  sync.Cond
 	isClosed bool
+
+	sharesPort bool // With SO_REUSEPORT.
 }
 
 // Listen opens the node's only port. Without it, connections are refused.

@@ -25,6 +25,8 @@ type disk struct {
 	syncs      uint64       // Begun so far.
 	open       []chan error // Syncs end in the order in which they began.
 	beforeSync func(File)
+
+	writtenInStep int // Bytes, by system calls.
 }
 
 // FilesAtStart returns the names that the node has found, sorted.
@@ -85,7 +87,7 @@ func (f File) Rename(to string) File {
 
 // Sync blocks its goroutine until the earlier writes are durable. While the node starts, it stops the whole node.
 func (f File) Sync() {
-	if err := f.sync(); err != nil {
+	if err := f.sync(dataOnly); err != nil {
 		panic("cannot sync " + f.name + ": " + err.Error())
 	}
 }
@@ -120,12 +122,22 @@ func (f File) entry() (e entry, isCached bool) {
 	return e, errno == 0
 }
 
-func (f File) sync() error {
+// A syncScope tells fdatasync from fsync.
+type syncScope bool
+
+const dataOnly, withMetadata syncScope = false, true
+
+func (f File) sync(scope syncScope) error {
 	if observe := f.node.disk.beforeSync; observe != nil {
 		observe(f)
 	}
 	succeed := f.beginSync()
-	err := f.node.sync("sync", f.report)
+	err := f.node.sync("sync", func(kind string) *output {
+		if scope == withMetadata {
+			return f.report(kind).Bool("metadata", true)
+		}
+		return f.report(kind)
+	})
 	if err == nil {
 		succeed()
 	}

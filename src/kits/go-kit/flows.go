@@ -14,13 +14,14 @@ import (
 
 type flow struct {
 	localAddress, remoteAddress netip.AddrPort
-	keepAlive                   time.Duration // 0 if it is off.
+	keepAlive, userTimeout      time.Duration // 0 if it is off.
 
 	// Counts of bytes.
 	written, readByPeer uint64
 	read, reportedRead  uint64
 	owesAck             bool
 	hasSentClose        bool
+	isPeerDead          bool // Its late segments are dropped.
 }
 
 // A bundle has segments for one peer, each behind its size.
@@ -117,25 +118,36 @@ func (s *sockets) tryAccept(peer int, arrived *segment) bool {
 	}
 	f := acceptedFlow(arrived.data)
 	for _, host := range []netip.Addr{f.localAddress.Addr(), netip.IPv4Unspecified()} {
-		if l := s.listeners[netip.AddrPortFrom(host, f.localAddress.Port())]; l != nil {
-			l.add(s.open(peer, arrived.from, f))
+		if all := s.listeners[netip.AddrPortFrom(host, f.localAddress.Port())]; len(all) > 0 {
+			// With SO_REUSEPORT, Linux chooses by a hash of the addresses.
+			all[arrived.from%port(len(all))].add(s.open(peer, arrived.from, f))
 			return true
 		}
 	}
 	return false
 }
 
-// onReset follows a kill of the peer, a refusal of its kernel, or the fault reset.
+// onReset follows a kill of the peer, a refusal of its kernel, or the fault reset. The kernel of a killed process closes
+// its sockets in order, unless they have unread data.
 func (n *Node) onReset(m *message) {
+	const unreadOneIn = 4
 	for _, c := range n.sockets.conns {
-		if c.flow != nil && c.peer == m.Source && !c.isGone() {
+		switch {
+		case c.flow == nil || c.peer != m.Source || c.isGone():
+		case !m.Killed || c.flow.isPeerDead || c.remote == unknownPort || n.scheduler.Draw(unreadOneIn) == 0:
 			c.abort()
+		default:
+			c.flow.isPeerDead, c.flow.readByPeer = true, c.flow.written
+			clear(c.early)
+			c.onSegment(&segment{kind: closeSegment, from: c.remote, number: c.received, received: c.sent})
 		}
 	}
 }
 
 func (s *stream) onFlowSegment(arrived *segment) {
 	switch f := s.flow; {
+	case f.isPeerDead && arrived.kind != resetSegment:
+		return
 	case arrived.kind == dataSegment && s.isClosed && arrived.number >= s.received:
 		s.abort()
 		return
@@ -189,6 +201,12 @@ func (s *stream) wantsKeepAlive() bool {
 	}
 	rounds := min(flowKeepAliveRounds, int(f.keepAlive/s.node.sockets.round())+1)
 	return f.room() == 0 || f.keepAlive > 0 && s.quietRounds >= rounds
+}
+
+func (s *stream) hasPassedUserTimeout() bool {
+	// The first round may have been short, and the peer may delay its acknowledgement for another one.
+	waited := time.Duration(s.quietRounds-2) * s.node.sockets.round()
+	return s.flow != nil && s.flow.userTimeout > 0 && waited >= s.flow.userTimeout
 }
 
 // errno is the error that Linux gives for the failure of the stream, once.

@@ -16,6 +16,7 @@ type inode struct {
 	number   uint64
 	links    []entry           // The root has none, and neither has a removed file.
 	children map[string]*inode // nil for a file.
+	isInDev  bool              // It is /dev, or a device.
 	// The simulator keeps neither of these, so a restart resets them.
 	permissions uint32
 	modified    time.Time

@@ -17,7 +17,7 @@ const withLinux = "WITH_LINUX=1"
 
 func TestSystemCallsGiveTheResultsOfLinuxAndReplay(t *testing.T) {
 	t.Parallel()
-	compareWithPlainGo(t, strings.Fields("files limits connections rpc http sockets"), withLinux)
+	compareWithPlainGo(t, strings.Fields("files limits connections rpc http sockets machine flags vectors"), withLinux)
 }
 
 func TestNodeSeesOnlyTheTreeOfItsStart(t *testing.T) {
@@ -80,6 +80,65 @@ func TestUnknownSystemCallLeavesTheRunUndecided(t *testing.T) {
 	text, err := command.CombinedOutput()
 	expect(t, fmt.Sprint(string(text), err),
 		"node 0: the system call 266 (syscall.symlinkat) is not simulated", "from os.Symlink (", "exit status 75")
+}
+
+func TestNodeHasItsOwnNamesInterfacesAndDefaultTransport(t *testing.T) {
+	p := startProgram(t, library(), withLinux)
+	for node := range 2 {
+		expect(t, fmt.Sprint(p.act(node, "default_client")), "result get: 200 OK")
+	}
+	expectLines(t, "node 1", strings.Split(p.act(1, "names").texts("log"), "\n"), []string{
+		"result addresses: [127.0.0.1/8 192.0.2.1/24]", "result interface: 2 [192.0.2.1/24]",
+		"result host: [192.0.2.0] [node0.] node0.", "result unknown: [true true true true true true]", "",
+	})
+}
+
+func TestDirectoryTmpIsDurableAndOnlyThereWhenNamed(t *testing.T) {
+	p := startProgram(t, library(), withLinux)
+	expect(t, p.act(0, "list").texts("log"), "result /: true 0 0\n")
+	made := p.act(0, "scratch")
+	if !made[0].Durable || made[0].Type != "make_directory" || made[1].Durable {
+		t.Errorf("found %v, expected a durable directory and a plain one", made)
+	}
+}
+
+func TestZerosAreReservedAndLargeWritesTakeTime(t *testing.T) {
+	p := startProgram(t, library(), withLinux)
+	zeros := p.act(0, "zeros")
+	expect(t, zeros.texts("log"), "result zeros: 268435457 [0 7]")
+	if size := len(fmt.Sprint(zeros)); size > 100_000 {
+		t.Errorf("found %d bytes of output, expected no zeros in it", size)
+	}
+	steps := 1
+	for answer := p.act(0, "ones"); answer.texts("append_ok") == ""; steps++ {
+		p.now = p.next
+		answer = p.ask(0, "tick", object{})
+	}
+	expect(t, fmt.Sprint(steps, " steps"), "3 steps")
+}
+
+func TestRunBeginsAtItsStartDate(t *testing.T) {
+	p := startProgram(t, library(), withLinux)
+	expect(t, p.act(0, "date").texts("log"), "2020-01-01")
+	p.ask(0, "start", object{"settings": object{"log": true, "start_date": 20270304}})
+	expect(t, p.act(0, "date").texts("log"), "2027-03-04")
+}
+
+func TestPeerOfKilledProcessUsuallyReadsTheEnd(t *testing.T) {
+	p, endings := startProgram(t, library(), withLinux), map[string]int{}
+	for seed := range 20 {
+		p.start(0, seed)
+		p.start(1, seed)
+		p.exchange(append(p.act(1, "serve"), p.act(0, "greet")...))
+		p.ask(0, "kill", object{})
+		_, ending, _ := strings.Cut(p.ask(1, "reset", object{"src": 0, "killed": true}).texts("log"), "served: 5 ")
+		endings[ending[strings.LastIndex(ending, ":")+1:]]++
+		p.now = 0
+	}
+	if ends, resets := endings["<nil>\n"], endings[" connection reset by peer\n"]; ends <= resets || ends+resets != 20 ||
+		resets == 0 {
+		t.Errorf("found %v, expected mostly the end of the stream, and some resets", endings)
+	}
 }
 
 func TestSocketSurvivesBadNetworkAndLearnsThatItsPeerIsGone(t *testing.T) {

@@ -6,6 +6,8 @@ package kit
 
 import (
 	"fmt"
+	"io"
+	"os"
 	"runtime"
 )
 
@@ -13,6 +15,8 @@ type kernel struct{}
 
 func (*kernel) boot(*Node) {}
 func (*kernel) release()   {}
+
+func directly(file *os.File) io.ReadWriter { return file }
 
 func checkPlatform() error {
 	return fmt.Errorf("%s/%s: the kit simulates os and net only on linux/amd64", runtime.GOOS, runtime.GOARCH)

@@ -32,11 +32,13 @@ func TestSeedAloneDecidesTheOrder(t *testing.T) {
 func TestFailureEndsOnlyItsNodeAndNamesItsPlace(t *testing.T) {
 	p := newProbe(t)
 	for action, cause := range map[string]string{
-		"panic": "on purpose", "fatal": "log.Fatal", "unlock": "unlock of unlocked mutex", "poll": "a goroutine spins",
+		"panic": "on purpose", "fatal": "log.Fatal", "unlock": "unlock of unlocked mutex",
 	} {
 		p.start(0, 1)
 		expect(t, p.act(0, action).texts("crashed"), cause, "main.(*probe).Append (main.go:")
 	}
+	p.start(0, 1)
+	expect(t, p.act(0, "poll").texts("spins"), "while no time passes", "main.(*probe).Append (main.go:")
 }
 
 func TestStandardOutputBecomesLogLines(t *testing.T) {
@@ -157,6 +159,7 @@ type object map[string]any
 type outputs []struct {
 	Type, Text, Bytes, Role, Kind string
 	Dest, Epoch                   int
+	Durable                       bool
 	Commit                        int `json:"high_watermark"`
 }
 

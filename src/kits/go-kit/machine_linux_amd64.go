@@ -3,13 +3,13 @@
 package kit
 
 import (
-	"math/rand/v2"
 	"net/netip"
 	"path"
 	"strconv"
 	"strings"
 	"syscall"
 	"time"
+	"unsafe"
 )
 
 const (
@@ -23,7 +23,7 @@ const (
 
 func (k *kernel) onMachine(c systemCall) (int, errno) {
 	switch c.number {
-	case syscall.SYS_GETPID, syscall.SYS_GETTID:
+	case syscall.SYS_GETPID, syscall.SYS_GETTID, syscall.SYS_GETPGID, syscall.SYS_GETPGRP:
 		return processID + k.node.ID, 0
 	case syscall.SYS_GETPPID:
 		return 1, 0
@@ -48,21 +48,29 @@ func (k *kernel) onMachine(c systemCall) (int, errno) {
 	case syscall.SYS_GETRUSAGE:
 		*pointer[syscall.Rusage](c, 1) = syscall.Rusage{}
 	case syscall.SYS_GETRLIMIT:
-		*pointer[syscall.Rlimit](c, 1) = limitOf(c.int(0))
+		*pointer[syscall.Rlimit](c, 1) = k.limitOf(c.int(0))
 	case syscall.SYS_PRLIMIT64:
 		if old := pointer[syscall.Rlimit](c, 3); old != nil {
-			*old = limitOf(c.int(1))
+			*old = k.limitOf(c.int(1))
+		}
+		if wanted := pointer[syscall.Rlimit](c, 2); wanted != nil {
+			return 0, k.setLimit(c, *wanted)
 		}
 	case syscall.SYS_GETTIMEOFDAY:
 		*pointer[syscall.Timeval](c, 0) = syscall.NsecToTimeval(time.Now().UnixNano())
 	case syscall.SYS_CLOCK_GETTIME:
 		*pointer[syscall.Timespec](c, 1) = syscall.NsecToTimespec(time.Now().UnixNano())
 	case sysGetrandom:
-		into := c.bytes(0)
-		for i := range into {
-			into[i] = byte(rand.Uint32())
-		}
-		return len(into), 0
+		fillAtRandom(c.bytes(0))
+		return c.int(1), 0
+	case syscall.SYS_GETGROUPS:
+		return 0, 0
+	case syscall.SYS_SCHED_GETAFFINITY:
+		mask := unsafe.Slice(pointer[byte](c, 2), c.int(1))
+		clear(mask)
+		return min(len(mask), 8*copy(mask, []byte{1})), 0
+	case syscall.SYS_NANOSLEEP:
+		time.Sleep(time.Duration(pointer[syscall.Timespec](c, 0).Nano()))
 	default:
 		return 0, k.refuse(c, "")
 	}
@@ -74,7 +82,7 @@ func (k *kernel) Resolve(host string) string {
 	if _, err := netip.ParseAddr(host); err == nil {
 		return host
 	}
-	if host == "localhost" {
+	if host = strings.ToLower(strings.TrimSuffix(host, ".")); host == "localhost" {
 		return loopback.String()
 	}
 	number, isNode := strings.CutPrefix(host, hostPrefix)
@@ -83,6 +91,21 @@ func (k *kernel) Resolve(host string) string {
 	}
 	return ""
 }
+
+// NameOf is the reverse of Resolve.
+func (k *kernel) NameOf(address string) string {
+	switch parsed, err := netip.ParseAddr(address); {
+	case err != nil || k.nodeOf(parsed.Unmap()) == None || parsed.IsUnspecified():
+		return ""
+	case parsed.IsLoopback():
+		return "localhost"
+	default:
+		return hostPrefix + strconv.Itoa(k.nodeOf(parsed.Unmap()))
+	}
+}
+
+// OwnAddress is that of the node's interface eth0.
+func (k *kernel) OwnAddress() [4]byte { return Addr(k.node.ID).TCP().AddrPort().Addr().As4() }
 
 func (k *kernel) fileSystem() syscall.Statfs_t {
 	const ext4 = 0xef53
@@ -96,7 +119,26 @@ func (k *kernel) fileSystem() syscall.Statfs_t {
 	}
 }
 
-func limitOf(resource int) syscall.Rlimit {
+// setLimit refuses a limit that the node could reach, because none is enforced.
+func (k *kernel) setLimit(c systemCall, wanted syscall.Rlimit) errno {
+	const fewDescriptors = 1024
+	switch resource, before := c.int(1), k.limitOf(c.int(1)); {
+	case wanted.Cur > wanted.Max:
+		return syscall.EINVAL
+	case wanted.Max > before.Max:
+		return syscall.EPERM
+	case wanted.Cur >= before.Cur, resource == syscall.RLIMIT_CORE:
+	case resource != syscall.RLIMIT_NOFILE || wanted.Cur < fewDescriptors:
+		return k.refuse(c, " for such a low limit")
+	}
+	k.limits[c.int(1)] = wanted
+	return 0
+}
+
+func (k *kernel) limitOf(resource int) syscall.Rlimit {
+	if limit, isSet := k.limits[resource]; isSet {
+		return limit
+	}
 	if resource == syscall.RLIMIT_NOFILE {
 		return syscall.Rlimit{Cur: descriptorsMax, Max: descriptorsMax}
 	}

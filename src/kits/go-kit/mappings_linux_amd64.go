@@ -13,6 +13,7 @@ import (
 type mapping struct {
 	address, size uintptr
 	inode         *inode // nil for anonymous memory.
+	isSynced      bool   // By msync, because it is shared and its file is open for writing.
 }
 
 // A memoryFile is the mirror of a mapped file.
@@ -21,7 +22,12 @@ type memoryFile struct {
 	fd     uintptr
 }
 
-const sysMemfdCreate, memfdCloseOnExec = 319, 1
+const (
+	sysMemfdCreate, memfdCloseOnExec = 319, 1
+	// The last four change only when memory is filled or swapped.
+	knownMapFlags = syscall.MAP_TYPE | syscall.MAP_ANONYMOUS |
+		syscall.MAP_NORESERVE | syscall.MAP_POPULATE | syscall.MAP_NONBLOCK | syscall.MAP_LOCKED
+)
 
 func (k *kernel) mmap(c systemCall) (int, errno) {
 	m, fd := mapping{size: c.arguments[1]}, ^uintptr(0)
@@ -29,11 +35,15 @@ func (k *kernel) mmap(c systemCall) (int, errno) {
 	switch f, isFile := k.find(c.fd(4)).(*openFile); {
 	case flags&syscall.MAP_FIXED != 0:
 		return 0, k.refuse(c, " at a fixed address")
+	case flags&^knownMapFlags != 0:
+		return 0, k.refuse(c, " with these flags")
 	case c.int(1) <= 0 || offset%blockBytes != 0 || flags&syscall.MAP_TYPE == 0:
 		return 0, syscall.EINVAL
 	case flags&syscall.MAP_ANONYMOUS != 0:
-	case !isFile:
+	case k.find(c.fd(4)) == nil:
 		return 0, syscall.EBADF
+	case !isFile:
+		return 0, k.refuse(c, " except for a file")
 	case !f.canRead():
 		return 0, syscall.EACCES
 	case f.inode.isDirectory():
@@ -42,6 +52,7 @@ func (k *kernel) mmap(c systemCall) (int, errno) {
 		return 0, k.refuse(c, " for a mapping that writes to its file")
 	default:
 		m.inode, fd = f.inode, k.mirrorOf(f.inode).fd
+		m.isSynced = flags&syscall.MAP_SHARED != 0 && f.canWrite()
 	}
 	flags = flags&(syscall.MAP_TYPE|syscall.MAP_ANONYMOUS) | syscall.MAP_NORESERVE
 	m.address = k.callLinux(syscall.SYS_MMAP, 0, m.size, protection, flags, fd, offset)
@@ -57,6 +68,43 @@ func (k *kernel) munmap(c systemCall) errno {
 	}
 	k.unmap(at)
 	return 0
+}
+
+// madvise follows the advice that changes what a read returns. The others only change speed.
+func (k *kernel) madvise(c systemCall) errno {
+	switch {
+	case c.arguments[0]%blockBytes != 0:
+		return syscall.EINVAL
+	case c.int(2) == syscall.MADV_REMOVE:
+		return syscall.EOPNOTSUPP
+	case c.int(2) != syscall.MADV_DONTNEED:
+	case k.mappingAt(c) == nil:
+		return k.refuse(c, " with MADV_DONTNEED outside of a mapping of the node")
+	default:
+		k.callLinux(syscall.SYS_MADVISE, c.arguments[0], c.arguments[1], syscall.MADV_DONTNEED)
+	}
+	return 0
+}
+
+// msync has no pages of the mapping to write, but Linux also syncs what write has changed.
+func (k *kernel) msync(c systemCall) errno {
+	switch m := k.mappingAt(c); {
+	case m == nil:
+		return syscall.ENOMEM
+	case m.isSynced && c.int(2)&syscall.MS_SYNC != 0:
+		return k.sync(m.inode, dataOnly)
+	}
+	return 0
+}
+
+// mappingAt returns the mapping that has the range of the first two arguments, or nil.
+func (k *kernel) mappingAt(c systemCall) *mapping {
+	for i, m := range k.mappings {
+		if m.address <= c.arguments[0] && c.arguments[0]+c.arguments[1] <= m.address+m.size {
+			return &k.mappings[i]
+		}
+	}
+	return nil
 }
 
 // release frees what the collector cannot, when the node has ended.

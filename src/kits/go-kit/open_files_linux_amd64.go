@@ -22,7 +22,10 @@ type openFile struct {
 }
 
 const (
-	keepSize = 1 // A mode of fallocate.
+	keepSize           = 1 // A mode of fallocate.
+	seekData, seekHole = 3, 4
+	sectorBytes        = 512
+	reservedZerosMin   = 16 << 10
 	// The protocol's limits for the end of a write, and for any integer.
 	writtenBytesMax  = 128 << 20
 	reservedBytesMax = 1<<53 - 1
@@ -37,8 +40,19 @@ func (f *openFile) handle(c systemCall) (int, errno) {
 		return f.writeAt(f.placeOfWrite(c.int(3)), c.bytes(1))
 	case syscall.SYS_LSEEK:
 		return f.seek(c)
-	case syscall.SYS_FSYNC, syscall.SYS_FDATASYNC:
-		return 0, f.sync()
+	case syscall.SYS_FSYNC:
+		return 0, f.sync(withMetadata)
+	case syscall.SYS_FDATASYNC:
+		return 0, f.sync(dataOnly)
+	case sysSyncfs:
+		return 0, f.kernel.syncAll()
+	case syscall.SYS_PWRITEV:
+		f.kernel.schedulingPoint()
+		return f.writeAt(f.placeOfWrite(c.int(3)), c.gathered())
+	case syscall.SYS_PREADV:
+		return c.scatter(func(into []byte) (int, errno) { return f.readAt(c.int(3), into) })
+	case syscall.SYS_FCHOWN:
+		return 0, changeOwner(c.fd(1), c.fd(2))
 	case syscall.SYS_FTRUNCATE:
 		return 0, f.truncate(c.int(1))
 	case syscall.SYS_FALLOCATE:
@@ -57,7 +71,7 @@ func (f *openFile) handle(c systemCall) (int, errno) {
 		*pointer[syscall.Statfs_t](c, 1) = f.kernel.fileSystem()
 	case syscall.SYS_FCHMOD:
 		f.inode.permissions = uint32(c.int(1)) & permissionBits
-	case syscall.SYS_FCHOWN, syscall.SYS_FADVISE64, syscall.SYS_READAHEAD:
+	case syscall.SYS_FADVISE64, syscall.SYS_READAHEAD:
 	case syscall.SYS_SYNC_FILE_RANGE:
 		// It flushes neither metadata nor the cache of the drive, so it makes nothing durable.
 	default:
@@ -85,6 +99,8 @@ func (f *openFile) readAt(at int, into []byte) (int, errno) {
 		return 0, syscall.EBADF
 	case f.inode.isDirectory():
 		return 0, syscall.EISDIR
+	case f.isMisaligned(at, into):
+		return 0, syscall.EINVAL
 	}
 	return f.inode.read(at, into), 0
 }
@@ -115,10 +131,12 @@ func (f *openFile) writeAt(at int, data []byte) (int, errno) {
 		return 0, syscall.EBADF
 	case len(data) == 0:
 		return 0, 0
-	case at > writtenBytesMax-len(data):
-		f.kernel.giveUp("a write beyond 128 MiB is not simulated, in " + callers(16))
+	case f.isMisaligned(at, data):
+		return 0, syscall.EINVAL
+	case at > reservedBytesMax-len(data):
+		return 0, syscall.EFBIG
 	case i.isRemoved():
-		i.write(at, data)
+		f.store(at, data)
 		return len(data), 0
 	case f.kernel.node.disk.faults.fullOneIn > 0 && at < i.allocated:
 		// A full disk takes what fits. The error comes with the rest.
@@ -131,12 +149,38 @@ func (f *openFile) writeAt(at int, data []byte) (int, errno) {
 	if at+len(data) > i.allocated && file.lacksSpace() {
 		return 0, syscall.ENOSPC
 	}
-	file.reportWrite(at, f.withoutKnownZeros(at, data))
-	i.write(at, data)
+	f.store(at, data)
 	if f.flags&syscall.O_DSYNC != 0 {
-		return len(data), f.sync()
+		return len(data), f.sync(f.flags&syscall.O_SYNC == syscall.O_SYNC)
 	}
 	return len(data), 0
+}
+
+// isMisaligned does not look at the address of the data, which may differ in a replay.
+func (f *openFile) isMisaligned(at int, data []byte) bool {
+	return f.flags&syscall.O_DIRECT != 0 && (at%sectorBytes != 0 || len(data)%sectorBytes != 0)
+}
+
+// store turns many zeros behind the written part of a file into a reservation, which needs no memory.
+func (f *openFile) store(at int, data []byte) {
+	i, end := f.inode, at+len(data)
+	if len(data) >= reservedZerosMin {
+		if used := max(len(bytes.TrimRight(data, "\x00")), len(i.data)-at); len(data)-used >= reservedZerosMin {
+			data = data[:used]
+		}
+	}
+	if len(data) > 0 && at+len(data) > writtenBytesMax {
+		f.kernel.giveUp("a write beyond 128 MiB is not simulated, in " + callers(16))
+	}
+	if len(data) > 0 && !i.isRemoved() {
+		f.kernel.node.disk.writtenInStep += len(data)
+		f.file().reportWrite(at, f.withoutKnownZeros(at, data))
+	}
+	i.write(at, data)
+	if end > i.size {
+		f.kernel.resize(i, end)
+	}
+	i.allocate(end)
 }
 
 // withoutKnownZeros drops the last sectors of a write if they put zeros over zeros, as most pages of a database do.
@@ -145,7 +189,7 @@ func (f *openFile) withoutKnownZeros(at int, data []byte) []byte {
 	if d := &f.kernel.node.disk; d.faults.hasFailedPages || f.inode.syncs > 0 || at+len(data) > f.inode.size {
 		return data
 	}
-	var zeros, old [512]byte
+	var zeros, old [sectorBytes]byte
 	for len(data) > len(zeros) && bytes.HasSuffix(data, zeros[:]) {
 		if f.inode.read(at+len(data)-len(old), old[:]); old != zeros {
 			break
@@ -156,8 +200,15 @@ func (f *openFile) withoutKnownZeros(at int, data []byte) []byte {
 }
 
 func (f *openFile) seek(c systemCall) (int, errno) {
-	if c.int(2) > io.SeekEnd {
-		return 0, f.kernel.refuse(c, " for holes")
+	// A file system may treat a whole file as data.
+	switch at, whence := c.int(1), c.int(2); {
+	case whence < 0 || whence > seekHole:
+		return 0, syscall.EINVAL
+	case whence >= seekData && (at < 0 || at >= f.inode.size):
+		return 0, syscall.ENXIO
+	case whence == seekHole:
+		f.position = f.inode.size
+		return f.position, 0
 	}
 	position := f.origin(c.int(2)) + c.int(1)
 	if position < 0 {
@@ -177,13 +228,25 @@ func (f *openFile) origin(whence int) int {
 	return 0
 }
 
-func (f *openFile) sync() errno {
-	f.inode.syncs++
-	defer func() { f.inode.syncs-- }()
-	if !f.inode.isRemoved() && f.file().sync() != nil {
+func (f *openFile) sync(scope syncScope) errno { return f.kernel.sync(f.inode, scope) }
+
+func (k *kernel) sync(i *inode, scope syncScope) errno {
+	i.syncs++
+	defer func() { i.syncs-- }()
+	if !i.isRemoved() && !i.isInDev && (File{k.node, i.path()}).sync(scope) != nil {
 		return syscall.EIO
 	}
 	return 0
+}
+
+func (k *kernel) syncAll() (err errno) {
+	for left := []*inode{k.node.disk.root}; len(left) > 0; left = left[1:] {
+		for _, name := range slices.Sorted(maps.Keys(left[0].children)) {
+			left = append(left, left[0].children[name])
+		}
+		err = cmp.Or(k.sync(left[0], withMetadata), err)
+	}
+	return err
 }
 
 func (f *openFile) truncate(size int) errno {
@@ -255,9 +318,7 @@ func (f *openFile) list(into []byte) (filled int, err errno) {
 		binary.LittleEndian.PutUint64(record, child.number)
 		binary.LittleEndian.PutUint64(record[8:], uint64(f.position+1))
 		binary.LittleEndian.PutUint16(record[16:], uint16(size))
-		if record[18] = syscall.DT_REG; child.isDirectory() {
-			record[18] = syscall.DT_DIR
-		}
+		record[18] = byte(child.kind() >> 12)
 		copy(record[nameAt:], name)
 		filled += size
 	}

@@ -19,6 +19,9 @@ type pathAt struct {
 const (
 	atWorkingDirectory = -100
 	atRemoveDirectory  = 0x200
+	atEmptyPath        = 0x1000
+	renameNoReplace    = 1
+	openPath           = 0x200000
 	openTemporary      = 0x400000
 	omittedTime        = 1<<30 - 2
 	presentTime        = 1<<30 - 1
@@ -37,7 +40,7 @@ func (k *kernel) entryAt(p pathAt) (entry, errno) {
 		// The protocol has no such names.
 		return entry{}, syscall.EILSEQ
 	case p.text[0] == '/':
-		return k.node.disk.root.walk(p.text)
+		return k.walkFromRoot(p.text)
 	case p.fd == atWorkingDirectory:
 		return k.directory.walk(p.text)
 	case isOpen:
@@ -68,6 +71,8 @@ func (k *kernel) freeEntryAt(p pathAt) (entry, errno) {
 		err = syscall.EEXIST
 	case e.directory.isRemoved():
 		err = syscall.ENOENT
+	case e.directory.isInDev:
+		err = syscall.EACCES
 	case k.fileAt(e).lacksSpace():
 		err = syscall.ENOSPC
 	}
@@ -95,6 +100,10 @@ func (k *kernel) open(p pathAt, flags int, permissions uint32) (int, errno) {
 		return 0, syscall.EISDIR
 	case !i.isDirectory() && flags&syscall.O_DIRECTORY != 0:
 		return 0, syscall.ENOTDIR
+	case flags&(openPath|syscall.O_ASYNC) != 0:
+		k.giveUp("open with O_PATH or O_ASYNC is not simulated, in " + callers(16))
+	case i.isInDev && !i.isDirectory():
+		return k.install(&device{k, i, flags}), 0
 	case flags&syscall.O_TRUNC != 0:
 		k.resize(i, 0)
 	}
@@ -119,7 +128,9 @@ func (k *kernel) onName(c systemCall) errno {
 	case c.number == syscall.SYS_MKDIRAT:
 		return k.makeDirectory(p, uint32(c.int(2)))
 	case c.number == syscall.SYS_RENAMEAT:
-		return k.rename(p, c.pathAt(2))
+		return k.rename(p, c.pathAt(2), 0)
+	case c.number == sysRenameat2:
+		return k.rename(p, c.pathAt(2), c.fd(4))
 	case c.number == syscall.SYS_LINKAT:
 		return k.link(p, c.pathAt(2))
 	default:
@@ -149,6 +160,8 @@ func (k *kernel) link(from, to pathAt) errno {
 		return syscall.ENOENT
 	case i.isDirectory():
 		return syscall.EPERM
+	case i.isInDev:
+		return syscall.EXDEV
 	default:
 		File{k.node, i.path()}.report("link").Text("to", e.path()).End()
 		e.link(i)
@@ -161,6 +174,8 @@ func (k *kernel) remove(p pathAt, flags int) errno {
 	switch i, err := k.inodeAt(p); {
 	case err != 0:
 		return err
+	case i.isInDev:
+		return syscall.EACCES
 	case i.isDirectory() && flags&atRemoveDirectory == 0:
 		return syscall.EISDIR
 	case !i.isDirectory() && flags&atRemoveDirectory != 0:
@@ -174,7 +189,11 @@ func (k *kernel) remove(p pathAt, flags int) errno {
 	return 0
 }
 
-func (k *kernel) rename(fromPath, toPath pathAt) errno {
+func (k *kernel) rename(fromPath, toPath pathAt, flags int) errno {
+	if flags&^renameNoReplace != 0 {
+		// A file system need not have the other flags.
+		return syscall.EINVAL
+	}
 	from, fromErr := k.entryAt(fromPath)
 	to, toErr := k.entryAt(toPath)
 	if err := cmp.Or(fromErr, toErr); err != 0 {
@@ -185,6 +204,10 @@ func (k *kernel) rename(fromPath, toPath pathAt) errno {
 		return syscall.EBUSY
 	case moved == nil || to.directory.isRemoved():
 		return syscall.ENOENT
+	case moved.isInDev || to.directory.isInDev || replaced != nil && replaced.isInDev:
+		return syscall.EXDEV
+	case replaced != nil && flags == renameNoReplace:
+		return syscall.EEXIST
 	case !moved.isDirectory() && (fromPath.wantsDirectory() || toPath.wantsDirectory()):
 		return syscall.ENOTDIR
 	case moved.contains(to.directory):
@@ -203,13 +226,21 @@ func (k *kernel) rename(fromPath, toPath pathAt) errno {
 	return 0
 }
 
-// onInode answers a call about an existing file or directory. Access is always granted, and owners do not change.
+// onInode answers a call about an existing file or directory. Access is always granted.
 func (k *kernel) onInode(p pathAt, c systemCall) errno {
 	i, err := k.inodeAt(p)
+	// These two calls can name an open file by its descriptor alone.
+	isOfOpenFile := c.number == syscall.SYS_NEWFSTATAT && c.int(3)&atEmptyPath != 0 && p.text == "" ||
+		c.number == syscall.SYS_UTIMENSAT && c.arguments[1] == 0
+	if file, isOpen := k.find(p.fd).(*openFile); isOpen && isOfOpenFile {
+		i, err = file.inode, 0
+	}
 	if err != 0 {
 		return err
 	}
 	switch c.number {
+	case syscall.SYS_FCHOWNAT:
+		return changeOwner(c.fd(2), c.fd(3))
 	case syscall.SYS_NEWFSTATAT:
 		*pointer[syscall.Stat_t](c, 2) = i.status()
 	case syscall.SYS_STAT, syscall.SYS_LSTAT:
@@ -231,6 +262,8 @@ func (k *kernel) onInode(p pathAt, c systemCall) errno {
 	case syscall.SYS_TRUNCATE:
 		if i.isDirectory() {
 			return syscall.EISDIR
+		} else if i.isInDev {
+			return syscall.EINVAL
 		}
 		return (&openFile{kernel: k, inode: i, flags: syscall.O_WRONLY}).truncate(c.int(1))
 	}
@@ -245,15 +278,29 @@ func (k *kernel) changeDirectory(to *inode) errno {
 	return 0
 }
 
-func (i *inode) status() syscall.Stat_t {
-	const unitBytes = 512
-	kind, modified := uint32(syscall.S_IFREG), syscall.NsecToTimespec(i.modified.UnixNano())
-	if i.isDirectory() {
-		kind = syscall.S_IFDIR
+// changeOwner takes -1 for an id that stays. A node does not run as root.
+func changeOwner(user, group int) errno {
+	if user != -1 && user != userID || group != -1 && group != userID {
+		return syscall.EPERM
 	}
+	return 0
+}
+
+func (i *inode) kind() uint32 {
+	switch {
+	case i.isDirectory():
+		return syscall.S_IFDIR
+	case i.isInDev:
+		return syscall.S_IFCHR
+	}
+	return syscall.S_IFREG
+}
+
+func (i *inode) status() syscall.Stat_t {
+	modified := syscall.NsecToTimespec(i.modified.UnixNano())
 	return syscall.Stat_t{
-		Dev: 1, Ino: i.number, Nlink: uint64(len(i.links)), Mode: kind | i.permissions, Uid: userID, Gid: userID,
-		Size: int64(i.size), Blksize: blockBytes, Blocks: int64(i.allocated / unitBytes),
+		Dev: 1, Ino: i.number, Nlink: uint64(len(i.links)), Mode: i.kind() | i.permissions, Uid: userID, Gid: userID,
+		Size: int64(i.size), Blksize: blockBytes, Blocks: int64(i.allocated / sectorBytes),
 		Atim: modified, Mtim: modified, Ctim: modified,
 	}
 }

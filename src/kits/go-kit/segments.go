@@ -58,7 +58,7 @@ type sockets struct {
 	conns    []*Conn
 	hasTimer bool
 	// For the feature Linux.
-	listeners map[netip.AddrPort]*Listener
+	listeners map[netip.AddrPort][]*Listener
 	bundles   []*bundle
 }
 
@@ -180,7 +180,7 @@ func (s *stream) onRound() {
 		if s.wantsKeepAlive() {
 			s.transmit(emptySegment, nil, Label{Kind: "tcp_keep_alive"})
 		}
-	case s.quietRounds >= giveUpRounds:
+	case s.quietRounds >= giveUpRounds || s.hasPassedUserTimeout():
 		s.fail(syscall.ETIMEDOUT)
 	case slices.Contains(resendRounds, s.quietRounds):
 		// The Raft has sent the message once, and the judge has seen its label then.

@@ -9,7 +9,6 @@ import (
 	"net/netip"
 	"slices"
 	"syscall"
-	"time"
 )
 
 type socket struct {
@@ -25,18 +24,7 @@ type socket struct {
 	hasToldFailure bool
 }
 
-type socketOption struct{ level, name int }
-
-var (
-	typeOption      = socketOption{syscall.SOL_SOCKET, syscall.SO_TYPE}
-	keepAliveOption = socketOption{syscall.SOL_SOCKET, syscall.SO_KEEPALIVE}
-	keepIdleOption  = socketOption{syscall.IPPROTO_TCP, syscall.TCP_KEEPIDLE}
-)
-
-const (
-	firstFreePort, freePorts = 32768, 28232
-	keepIdleSeconds          = 7200
-)
+const firstFreePort, freePorts = 32768, 28232
 
 func (k *kernel) newSocket(c systemCall) (int, errno) {
 	switch family, kind := c.int(0), c.int(1)&^(syscall.SOCK_NONBLOCK|syscall.SOCK_CLOEXEC); {
@@ -47,7 +35,7 @@ func (k *kernel) newSocket(c systemCall) (int, errno) {
 	case c.int(2) != 0 && c.int(2) != syscall.IPPROTO_TCP:
 		return 0, syscall.EPROTONOSUPPORT
 	}
-	options := map[socketOption]int32{typeOption: syscall.SOCK_STREAM, keepIdleOption: keepIdleSeconds}
+	options := maps.Clone(defaultOptions)
 	return k.install(&socket{kernel: k, flags: syscall.O_RDWR | c.int(1)&syscall.SOCK_NONBLOCK, options: options}), 0
 }
 
@@ -73,10 +61,11 @@ func (s *socket) handle(c systemCall) (int, errno) {
 	case syscall.SYS_SETSOCKOPT:
 		return 0, s.setOption(c)
 	case syscall.SYS_GETSOCKOPT:
-		if *pointer[uint32](c, 4) < 4 {
-			return 0, syscall.EINVAL
-		}
-		*pointer[int32](c, 3), *pointer[uint32](c, 4) = s.option(socketOption{c.int(1), c.int(2)}), 4
+		return 0, s.readOption(c)
+	case syscall.SYS_RECVFROM, syscall.SYS_SENDTO:
+		return s.transfer(c)
+	case syscall.SYS_LSEEK, syscall.SYS_PREAD64, syscall.SYS_PWRITE64:
+		return 0, syscall.ESPIPE
 	case syscall.SYS_FSTAT:
 		*pointer[syscall.Stat_t](c, 1) = syscall.Stat_t{Mode: syscall.S_IFSOCK}
 	default:
@@ -94,10 +83,10 @@ func (s *socket) bind(address netip.AddrPort) errno {
 		return syscall.EINVAL
 	case k.nodeOf(host) != k.node.ID:
 		return syscall.EADDRNOTAVAIL
-	case k.isListenedAt(address):
+	case s.isTaken(address):
 		return syscall.EADDRINUSE
 	}
-	for address.Port() == 0 || k.isListenedAt(address) {
+	for isDrawn := address.Port() == 0; isDrawn && (address.Port() == 0 || k.listenersAt(address) != nil); {
 		k.lastPort = (k.lastPort + 1) % freePorts
 		address = netip.AddrPortFrom(host, firstFreePort+k.lastPort)
 	}
@@ -113,11 +102,12 @@ func (s *socket) listen() errno {
 	case s.conn != nil:
 		return syscall.EINVAL
 	case s.listener != nil:
-	case k.isListenedAt(s.address):
+	case s.isTaken(s.address):
 		return syscall.EADDRINUSE
 	default:
 		s.listener = k.node.newListener()
-		k.node.sockets.listeners[s.address] = s.listener
+		s.listener.sharesPort = s.options[reusePortOption] != 0
+		k.node.sockets.listeners[s.address] = append(k.node.sockets.listeners[s.address], s.listener)
 	}
 	return 0
 }
@@ -193,6 +183,28 @@ func (s *socket) write(data []byte) (size int, err errno) {
 	return 0, err
 }
 
+// transfer is a read or a write with flags.
+func (s *socket) transfer(c systemCall) (int, errno) {
+	flags := c.int(3)
+	if flags&^(syscall.MSG_DONTWAIT|syscall.MSG_NOSIGNAL|syscall.MSG_PEEK) != 0 {
+		return 0, s.kernel.refuse(c, " with these flags")
+	}
+	if flags&syscall.MSG_DONTWAIT != 0 && s.flags&syscall.O_NONBLOCK == 0 {
+		s.flags |= syscall.O_NONBLOCK
+		defer func() { s.flags &^= syscall.O_NONBLOCK }()
+	}
+	if c.number == syscall.SYS_SENDTO {
+		return s.write(c.bytes(1))
+	}
+	if addressBytes := pointer[uint32](c, 5); addressBytes != nil {
+		*addressBytes = 0
+	}
+	if flags&syscall.MSG_PEEK != 0 && s.conn != nil && s.await(reading) && s.conn.hasData() {
+		return copy(c.bytes(1), s.conn.unread[0].data), 0
+	}
+	return s.read(c.bytes(1))
+}
+
 func (s *socket) shutDown(how int) errno {
 	if !s.isConnected() {
 		return syscall.ENOTCONN
@@ -209,7 +221,8 @@ func (s *socket) shutDown(how int) errno {
 func (s *socket) release() {
 	switch c := s.conn; {
 	case s.listener != nil:
-		delete(s.kernel.node.sockets.listeners, s.address)
+		all := s.kernel.node.sockets.listeners
+		all[s.address] = slices.DeleteFunc(all[s.address], func(l *Listener) bool { return l == s.listener })
 		for _, waiting := range s.listener.backlog {
 			waiting.abort()
 		}
@@ -235,40 +248,6 @@ func (s *socket) takeFailure() errno {
 	return s.conn.errno()
 }
 
-// setOption remembers each number. Only keep-alive and a linger time of 0 have an effect.
-func (s *socket) setOption(c systemCall) errno {
-	if c.int(4) < 4 {
-		return syscall.EINVAL
-	}
-	option := socketOption{c.int(1), c.int(2)}
-	switch option {
-	case socketOption{syscall.SOL_SOCKET, syscall.SO_LINGER}:
-		linger := pointer[syscall.Linger](c, 3)
-		s.resetsAtClose = linger.Onoff != 0 && linger.Linger == 0
-	case socketOption{syscall.SOL_SOCKET, syscall.SO_RCVTIMEO}, socketOption{syscall.SOL_SOCKET, syscall.SO_SNDTIMEO}:
-		return s.kernel.refuse(c, " for timeouts")
-	}
-	s.options[option] = *pointer[int32](c, 3)
-	s.applyOptions()
-	return 0
-}
-
-func (s *socket) option(option socketOption) int32 {
-	if option == (socketOption{syscall.SOL_SOCKET, syscall.SO_ERROR}) {
-		return int32(s.takeFailure())
-	}
-	return s.options[option]
-}
-
-func (s *socket) applyOptions() {
-	if s.conn == nil {
-		return
-	}
-	if s.conn.flow.keepAlive = 0; s.options[keepAliveOption] != 0 {
-		s.conn.flow.keepAlive = time.Duration(s.options[keepIdleOption]) * time.Second
-	}
-}
-
 // nodeOf returns None for an address outside the simulated network.
 func (k *kernel) nodeOf(host netip.Addr) int {
 	if host.IsLoopback() || host.IsUnspecified() {
@@ -277,11 +256,21 @@ func (k *kernel) nodeOf(host netip.Addr) int {
 	return NodeAt(netip.AddrPortFrom(host, 0).String())
 }
 
-func (k *kernel) isListenedAt(address netip.AddrPort) bool {
-	return slices.ContainsFunc(slices.Collect(maps.Keys(k.node.sockets.listeners)), func(used netip.AddrPort) bool {
-		isAnyHost := used.Addr().IsUnspecified() || address.Addr().IsUnspecified()
-		return used == address || isAnyHost && used.Port() == address.Port()
+// isTaken is false for an address whose listeners have SO_REUSEPORT, as this socket has.
+func (s *socket) isTaken(address netip.AddrPort) bool {
+	return slices.ContainsFunc(s.kernel.listenersAt(address), func(l *Listener) bool {
+		return !l.sharesPort || s.options[reusePortOption] == 0
 	})
+}
+
+func (k *kernel) listenersAt(address netip.AddrPort) (all []*Listener) {
+	for used, listeners := range k.node.sockets.listeners {
+		isAnyHost := used.Addr().IsUnspecified() || address.Addr().IsUnspecified()
+		if used == address || isAnyHost && used.Port() == address.Port() {
+			all = append(all, listeners...)
+		}
+	}
+	return all
 }
 
 // address reads the second argument.

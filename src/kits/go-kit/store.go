@@ -8,9 +8,10 @@ import (
 	"slices"
 )
 
-// A Store is the client of one node's server. It may also be a [Deleter], [LocalReader], [Watcher], [MemberChanger]
-// and [Stopper]. Each call gets a goroutine, and a context that ends after [Node.RequestTimeout]. For errors, see
-// [ErrRefused]. Shutdown comes when all calls have returned. No value is empty, so nil stands for a missing key.
+// A Store is the client of one node's server. It may also be a [Preparer], [Contender], [Deleter], [LocalReader],
+// [Watcher], [MemberChanger] and [Stopper]. Each call gets a goroutine, and a context that ends after
+// [Node.RequestTimeout]. For errors, see [ErrRefused]. Shutdown comes when all calls have returned. No value is empty,
+// so nil stands for a missing key.
 type Store interface {
 	Put(ctx context.Context, key string, value []byte) error
 	// Get must be linearizable.
@@ -18,6 +19,28 @@ type Store interface {
 	// CompareAndSet puts the value if the key has from. In both cases, it returns the value that the key had before.
 	CompareAndSet(ctx context.Context, key string, from, value []byte) (found []byte, err error)
 }
+
+// A Preparer has a step that a new cluster needs once, such as creating a bucket.
+type Preparer interface {
+	// SetUp is called at any node that is ready, until one call succeeds. A call may repeat work that an earlier one
+	// has done. Clients begin afterwards, and no restart calls it again.
+	SetUp(ctx context.Context) error
+}
+
+// A Contender says whether its node leads, so that faults can aim at the leader. No property depends on the answer.
+type Contender interface {
+	// Leads is called after each step. Mutexes do nothing during the call, and it must not wait.
+	Leads() bool
+}
+
+// With these in [Core.Features], a whole server claims to notice damage to its files, and random faults do that damage.
+// A damaged node may refuse to start, crash or refuse requests, but no client may get a wrong answer.
+const (
+	DetectsChangedBytes Feature = "detects_changed_bytes"
+	DetectsLostTails    Feature = "detects_lost_tails"
+)
+
+const keyValues Feature = "key_values"
 
 // A Deleter can remove keys.
 type Deleter interface {
@@ -64,17 +87,19 @@ func (n *Node) Joins() bool { return n.IsOn("joins") }
 
 // MainStore is [Main] for a whole server. It calls start at each start of a node. That function may wait for time and
 // for peers, and clients call the store when it has returned. S must be a concrete type.
-// The Features, Facts, HasObservers and Promises of the core are not used.
+// The Facts, HasObservers and Promises of the core are not used, and of its Features only [DetectsChangedBytes] and
+// [DetectsLostTails].
 func MainStore[S Store](core Core, start func(*Node) (S, error)) {
+	hello := core.storeHello(*new(S))
 	core.Features = []Feature{Linux}
-	converse(core, core.storeHello(*new(S)), func(n *Node) {
+	converse(core, hello, func(n *Node) {
 		// A spare node waits until it is added.
 		if !slices.Contains(n.Voters, n.ID) {
 			return
 		}
 		store, err := start(n)
 		if err != nil {
-			text := err.Error()
+			text := explained(err)
 			n.end("start_failed").Text("text", text).End()
 			n.scheduler.Halt()
 		}
@@ -84,7 +109,18 @@ func MainStore[S Store](core Core, start func(*Node) (S, error)) {
 
 // storeHello answers the first message. Only the type of the store matters.
 func (c *Core) storeHello(store Store) map[string]any {
-	features := []Feature{"key_values"}
+	features := []Feature{keyValues}
+	for _, damage := range []Feature{DetectsChangedBytes, DetectsLostTails} {
+		if c.has(damage) {
+			features = append(features, damage)
+		}
+	}
+	if _, is := store.(Preparer); is {
+		features = append(features, "set_up")
+	}
+	if _, is := store.(Contender); is {
+		features = append(features, "leaders")
+	}
 	if _, is := store.(Deleter); is {
 		features = append(features, "deletes")
 	}

@@ -13,6 +13,7 @@ type readyStore struct {
 	serving     context.Context
 	stopServing context.CancelFunc
 	calls       sync.WaitGroup
+	leads       bool // As the simulator knows it.
 }
 
 func (n *Node) serveStore(store Store) {
@@ -54,6 +55,25 @@ func (s *readyStore) shutDown() {
 		s.calls.Wait()
 		stopper.Shutdown()
 	}
+}
+
+func (n *Node) showLeadership() {
+	if n.store == nil || n.hasEnded {
+		return
+	}
+	if contender, is := n.store.Store.(Contender); is {
+		leads := false
+		// A server that shuts down may have freed its state.
+		n.Quietly(func() { leads = n.store.serving.Err() == nil && contender.Leads() })
+		if leads != n.store.leads {
+			n.store.leads = leads
+			n.report("leads").Bool("leads", leads).End()
+		}
+	}
+}
+
+func (n *Node) onSetUp(m *message) {
+	n.serveChange(m, "set_up_ok", func(ctx context.Context, s Store) error { return s.(Preparer).SetUp(ctx) })
 }
 
 func (n *Node) onPut(m *message) {

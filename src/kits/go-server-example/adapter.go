@@ -41,10 +41,13 @@ func (s store) CompareAndSet(ctx context.Context, key string, from, value []byte
 
 // The methods below are optional. These lines make the compiler check their signatures.
 var (
+	_ kit.Contender   = store{}
 	_ kit.Deleter     = store{}
 	_ kit.LocalReader = store{}
 	_ kit.Watcher     = store{}
 )
+
+func (s store) Leads() bool { return s.server.Address == s.server.Primary }
 
 func (s store) Delete(ctx context.Context, key string) error {
 	_, err := s.server.Call(ctx, Request{Operation: Delete, Entry: Entry{Key: key}})

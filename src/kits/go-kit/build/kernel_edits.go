@@ -10,7 +10,11 @@ const (
 	syscallEnd = "); return r, 0, Errno(e) }"
 	resolve    = ifKernel +
 		`{ ip := k.Resolve(host); if ip == "" { return nil, newDNSError(errNoSuchHost, host, "") }; host = ip }`
-	pollFile = "internal/poll/fd_poll_runtime.go"
+	noRecords = ifKernel + "{ return nil, simNoSuchHost(name) }"
+
+	pollFile      = "internal/poll/fd_poll_runtime.go"
+	lookupFile    = "net/lookup_unix.go"
+	interfaceFile = "net/interface_linux.go"
 )
 
 var kernelEdits = []edit{
@@ -37,18 +41,26 @@ var kernelEdits = []edit{
 	{"runtime/sema.go", "func poll_runtime_Semacquire(", extendLine,
 		"if SimKernelNow() != nil { semacquire1(addr, false, 0, 0, waitReasonSyncMutexLock); return }"},
 
-	// Names and IP versions. Go would share its answers between nodes, or ask the C library.
+	// Names, interfaces and IP versions. Go would share its answers between nodes, or ask the C library.
 	{"net/lookup.go", "import (", extendLine, `"runtime"`},
 	{"net/lookup.go", "*Resolver) lookupIPAddr(", extendLine, resolve},
 	{"net/lookup.go", "*Resolver) LookupHost(", extendLine, resolve},
+	{lookupFile, "import (", extendLine, `"runtime"`},
+	{lookupFile, ") lookupCNAME(", extendLine, ifKernel + "{ return simCanonicalName(k, name) }"},
+	{lookupFile, ") lookupAddr(", extendLine, ifKernel + "{ return simNames(k, addr) }"},
+	{lookupFile, ") lookupSRV(", extendLine, ifKernel + `{ return "", nil, simNoSuchHost(name) }`},
+	{lookupFile, ") lookupMX(", extendLine, noRecords},
+	{lookupFile, ") lookupNS(", extendLine, noRecords},
+	{lookupFile, ") lookupTXT(", extendLine, noRecords},
+	{interfaceFile, "import (", extendLine, `"runtime"`},
+	{interfaceFile, "func interfaceTable(", extendLine, ifKernel + "{ return simInterfaceTable(k, ifindex), nil }"},
+	{interfaceFile, "func interfaceAddrTable(", extendLine, ifKernel + "{ return simAddressTable(k, ifi), nil }"},
 	{"net/conf.go", "*conf) mustUseGoResolver(", extendLine, ifKernel + "{ return true }"},
 	{"net/ipsock.go", "func supportsIPv4(", extendLine, ifKernel + "{ return true }"},
 	{"net/ipsock.go", "func supportsIPv6(", extendLine, ifKernel + "{ return false }"},
 	{"net/ipsock.go", "func supportsIPv4map(", extendLine, ifKernel + "{ return false }"},
 
-	// A node has one processor and gets no signal. A fault in a mapping ends only the node.
+	// A node has one processor. A fault in a mapping ends only the node.
 	{"runtime/debug.go", "func NumCPU(", extendLine, "if SimKernelNow() != nil { return 1 }"},
-	{"os/signal/signal.go", "import (", extendLine, `"runtime"`},
-	{"os/signal/signal.go", "func Notify(", extendLine, ifKernel + "{ return }"},
 	{"runtime/signal_unix.go", "if gp.paniconfault {", replaceEach, "if gp.paniconfault || SimKernelNow() != nil {"},
 }

@@ -24,8 +24,12 @@ type toolchain struct{ GOROOT, GOVERSION, GOMODCACHE string }
 
 func main() {
 	tools, err := findToolchain()
+	var arguments []string
 	if err == nil {
-		err = tools.build(os.Args[1:])
+		arguments, err = tools.withCountedPackages(os.Args[1:])
+	}
+	if err == nil {
+		err = tools.build(arguments)
 	}
 	if err != nil {
 		fmt.Fprintln(os.Stderr, err)

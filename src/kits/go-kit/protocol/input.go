@@ -22,7 +22,9 @@ func readLine(line []byte, messages []Message) ([]Message, error) {
 	messages = messages[:0]
 	in.array(func() {
 		messages = append(messages, Message{})
-		in.message(&messages[len(messages)-1])
+		m, text := &messages[len(messages)-1], in.rest
+		in.message(m)
+		m.JSON = text[:len(text)-len(in.rest)]
 	})
 	if in.ok && len(in.rest) == 0 {
 		return messages, nil
@@ -33,9 +35,10 @@ func readLine(line []byte, messages []Message) ([]Message, error) {
 		err = errors.New("the line does not begin with [")
 	}
 	var trees []struct{ Tree []Unsynced }
-	if err == nil && json.Unmarshal(line, &trees) == nil {
+	var texts []json.RawMessage
+	if err == nil && json.Unmarshal(line, &trees) == nil && json.Unmarshal(line, &texts) == nil {
 		for i, of := range trees {
-			messages[i].Unsynced = of.Tree
+			messages[i].Unsynced, messages[i].JSON = of.Tree, texts[i]
 		}
 	}
 	return messages, err
@@ -72,6 +75,8 @@ func (in *input) message(m *Message) {
 			m.Key = string(in.text())
 		case "from":
 			m.From = in.base64OrNull()
+		case "killed":
+			m.Killed = in.truth()
 		case "member":
 			m.Member = int(in.number())
 		case "seed":
@@ -105,13 +110,13 @@ func (in *input) treeEntry() (e TreeEntry, unsynced Unsynced) {
 		case "path":
 			e.Path = string(in.text())
 		case "directory":
-			e.Directory = in.setting() == true
+			e.Directory = in.truth()
 		case "length":
 			e.Length = int(in.number())
 		case "parts":
 			in.array(func() { e.Parts = append(e.Parts, in.part()) })
 		case "unsynced_name":
-			unsynced.Name = in.setting() == true
+			unsynced.Name = in.truth()
 		case "unsynced_from":
 			at := int(in.number())
 			unsynced.From = &at
@@ -177,6 +182,14 @@ func (in *input) setting() any {
 		return true
 	}
 	return float64(in.number())
+}
+
+func (in *input) truth() bool {
+	if rest, isFalse := bytes.CutPrefix(in.rest, []byte("false")); isFalse {
+		in.rest = rest
+		return false
+	}
+	return in.setting() == true
 }
 
 func (in *input) skip(byte byte) bool {

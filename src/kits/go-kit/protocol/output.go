@@ -20,6 +20,9 @@ func (o *Output) End()                           { o.close("},") }
 func (o *Output) BeginArray(name string) *Output { return o.Key(name).raw("[") }
 func (o *Output) EndArray() *Output              { return o.close("],") }
 
+// Size is the number of bytes so far.
+func (o *Output) Size() int { return len(o.line) }
+
 // Refuse answers a message that the adapter does not support.
 func (o *Output) Refuse(reason string) {
 	const codeNotSupported = 10

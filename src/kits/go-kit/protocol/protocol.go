@@ -27,8 +27,10 @@ type Message struct {
 	OneIn             uint32 `json:"one_in"`
 	MaxMs             uint32 `json:"max_ms"`
 	DiskFull          uint32 `json:"disk_full"`
+	Killed            bool
 	Tree              []TreeEntry
 	Unsynced          []Unsynced `json:"-"` // One for each entry of Tree.
+	JSON              []byte     `json:"-"` // The whole message, until the next line is read.
 }
 
 // A TreeEntry is a directory, a file, or a further name of the file at Link.

@@ -14,6 +14,7 @@ func init() {
 	maps.Copy(parts, map[string]func(network){
 		"files": fileCalls, "sockets": socketCalls, "limits": socketLimits,
 		"store": store, "map": writeToMapping, "serve": serve, "call": call, "sync_root": syncRoot,
+		"greet":   func(network) { must(must(net.Dial("tcp", "node1:80")).Write([]byte("hello"))) },
 		"list":    func(network) { showFiles("/") },
 		"symlink": func(network) { check(os.Symlink("a", "b")) },
 	})

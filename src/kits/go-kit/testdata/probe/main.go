@@ -10,6 +10,7 @@ import (
 	"reflect"
 	"runtime"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"kraftbed/kit"
@@ -126,7 +127,7 @@ func poll(p *probe) {
 }
 
 func spin(*probe) {
-	for begin := time.Now(); time.Since(begin) < time.Second; {
+	for isDone := new(atomic.Bool); !isDone.Load(); {
 	}
 }
 
