@@ -331,7 +331,7 @@ fn findings_of_the_page() -> Vec<Shown> {
 }
 
 #[test]
-fn every_command_of_the_page_shows_its_finding_and_the_cure_takes_it_away() {
+fn nightly_every_command_of_the_page_shows_its_finding_and_the_cure_takes_it_away() {
     if !is_there(KAFKA, &["javac", "mvn"]) {
         return;
     }

@@ -106,7 +106,7 @@ jobs:
   # The gate builds only the default versions of openraft and of etcd's server.
   slow-tests:
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
+    timeout-minutes: 120
     steps:
       - uses: actions/checkout@v4
       - run: sudo apt-get update && sudo apt-get install --yes strace

@@ -37,7 +37,7 @@ fn maven(project: &Path, profiles: &str, build: &str) -> (usize, usize) {
 }
 
 #[test]
-fn every_test_fails_on_both_releases_and_the_fixes_remove_every_finding() {
+fn nightly_every_test_fails_on_both_releases_and_the_fixes_remove_every_finding() {
     if !is_there(KAFKA, &["javac", "mvn"]) {
         return;
     }
