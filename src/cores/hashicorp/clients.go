@@ -19,6 +19,8 @@ func (s *server) Append(value []byte) (uint64, error) {
 	if s.node.IsOn("notify_channel") && !s.isNotifiedLeader {
 		return 0, fmt.Errorf("%w: NotifyCh has announced no leadership", kit.ErrRefused)
 	}
+	s.openEntries++
+	defer func() { s.openEntries-- }()
 	future := s.raft.Apply(value, s.node.RequestTimeout())
 	if err := await(future); err != nil {
 		return 0, err
@@ -35,7 +37,7 @@ func (s *server) AwaitRead() error {
 	s.mayCallSoon()
 	term := s.raft.CurrentTerm()
 	if s.barrierTerm != term || s.node.IsOn(barrierReads) {
-		err := await(s.raft.Barrier(s.node.RequestTimeout()))
+		err := s.awaitBarrier()
 		if err == nil {
 			s.barrierTerm = term
 		}
@@ -46,6 +48,27 @@ func (s *server) AwaitRead() error {
 		return raft.ErrLeadershipLost
 	}
 	return err
+}
+
+// awaitBarrier gives up behind a long queue, because the library's timeout ends when the barrier is queued. A short
+// queue gets no timer, which would cost a step.
+func (s *server) awaitBarrier() error {
+	const shortBatchesMax = 4
+	queued := s.openEntries + int(s.shown.LastIndex) - int(s.shown.CommitIndex)
+	s.openEntries++
+	defer func() { s.openEntries-- }()
+	barrier := func() error { return await(s.raft.Barrier(s.node.RequestTimeout())) }
+	if queued <= shortBatchesMax*s.node.Number("append_entries", 1) {
+		return barrier()
+	}
+	done := make(chan error, 1)
+	go func() { done <- barrier() }()
+	select {
+	case err := <-done:
+		return err
+	case <-time.After(4 * s.node.ElectionTimeout()):
+		return fmt.Errorf("%w: the barrier waits behind %d entries", kit.ErrRefused, queued)
+	}
 }
 
 func (s *server) Resign() {

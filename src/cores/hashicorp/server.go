@@ -31,6 +31,7 @@ type server struct {
 	shown       kit.View
 	ledTerm     uint64 // The last term that this node has led.
 	barrierTerm uint64 // The last term in which this node has committed a barrier.
+	openEntries int    // The appends and barriers of clients.
 
 	unfinishedTransfers int           // They have failed, or not returned.
 	transferFrom        raft.ServerID // The last leader that has asked this node to take over.
