@@ -5,18 +5,21 @@ package kit
 import (
 	"syscall"
 	"time"
+	"unsafe"
 )
 
 type socketOption struct{ level, name int }
 
 var (
-	errorOption       = socketOption{syscall.SOL_SOCKET, syscall.SO_ERROR}
-	lingerOption      = socketOption{syscall.SOL_SOCKET, syscall.SO_LINGER}
-	keepAliveOption   = socketOption{syscall.SOL_SOCKET, syscall.SO_KEEPALIVE}
-	reusePortOption   = socketOption{syscall.SOL_SOCKET, 15}
-	keepIdleOption    = socketOption{syscall.IPPROTO_TCP, syscall.TCP_KEEPIDLE}
-	userTimeoutOption = socketOption{syscall.IPPROTO_TCP, 18}
-	statisticsOption  = socketOption{syscall.IPPROTO_TCP, syscall.TCP_INFO}
+	errorOption        = socketOption{syscall.SOL_SOCKET, syscall.SO_ERROR}
+	lingerOption       = socketOption{syscall.SOL_SOCKET, syscall.SO_LINGER}
+	keepAliveOption    = socketOption{syscall.SOL_SOCKET, syscall.SO_KEEPALIVE}
+	reusePortOption    = socketOption{syscall.SOL_SOCKET, 15}
+	keepIdleOption     = socketOption{syscall.IPPROTO_TCP, syscall.TCP_KEEPIDLE}
+	userTimeoutOption  = socketOption{syscall.IPPROTO_TCP, 18}
+	readTimeoutOption  = socketOption{syscall.SOL_SOCKET, syscall.SO_RCVTIMEO}
+	writeTimeoutOption = socketOption{syscall.SOL_SOCKET, syscall.SO_SNDTIMEO}
+	statisticsOption   = socketOption{syscall.IPPROTO_TCP, syscall.TCP_INFO}
 )
 
 var defaultOptions = map[socketOption]int32{
@@ -66,6 +69,10 @@ func (s *socket) readOption(c systemCall) errno {
 		return syscall.EINVAL
 	case option == errorOption:
 		value = int32(s.takeFailure())
+	case option == readTimeoutOption || option == writeTimeoutOption:
+		// gRPC reads them for its statistics. They cannot be set, so they are zero.
+		clear(unsafe.Slice(pointer[byte](c, 3), *pointer[uint32](c, 4)))
+		return 0
 	case option == statisticsOption:
 		return syscall.ENOPROTOOPT
 	case !isKnown:

@@ -73,6 +73,11 @@ func flags(network) {
 		_, _, err := syscall.Recvfrom(int(fd), into, syscall.MSG_PEEK|syscall.MSG_DONTWAIT)
 		return err == nil
 	}))
+	check(must(client.(*net.TCPConn).SyscallConn()).Control(func(fd uintptr) {
+		for _, option := range []int{syscall.SO_RCVTIMEO, syscall.SO_SNDTIMEO, syscall.SO_LINGER} {
+			result("option", must(syscall.GetsockoptInt(int(fd), syscall.SOL_SOCKET, option)))
+		}
+	}))
 	result("peeked", string(into), outcome(server.Read(into)), string(into))
 
 	memory := must(syscall.Mmap(-1, 0, 4096, syscall.PROT_READ|syscall.PROT_WRITE, syscall.MAP_PRIVATE|syscall.MAP_ANON))
