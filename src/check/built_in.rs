@@ -147,6 +147,8 @@ pub(crate) enum ExercisedBy {
     WholeServer,
     /// A core with the feature `limits`, which no plan shows.
     DeclaredLimits,
+    /// A core with the feature `assertions`, which no plan shows.
+    Assertions,
     /// The planted bug `canary`.
     CanaryPlant,
 }

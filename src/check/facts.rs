@@ -69,7 +69,7 @@ impl Details {
 }
 
 /// The fact `assertion`: the start of a message, which is the same in all runs.
-pub(super) fn before_numbers(message: &str) -> String {
+pub(crate) fn before_numbers(message: &str) -> String {
     message.split(|c: char| c.is_ascii_digit()).next().unwrap_or_default().trim_end().to_owned()
 }
 

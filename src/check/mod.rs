@@ -55,6 +55,7 @@
 //! voters and the outputs of other cores.
 
 mod allowances;
+pub(crate) mod author_marks;
 mod built_in;
 mod clients;
 pub(crate) mod core_step;
@@ -110,7 +111,9 @@ pub use step::{ClientResponse, NodeSettings, NodeTime};
 
 pub(crate) use allowances::Allowances;
 pub(crate) use built_in::{Description, ExercisedBy, Subject};
+pub(crate) use facts::before_numbers;
 pub(crate) use node_voters::WrittenVoters;
+pub(crate) use process::never_panics::NEVER_PANICS;
 pub(crate) use registry::{descriptions, judging, not_for_kafka, only_for_ours};
 
 use built_in::BuiltIn;

@@ -25,6 +25,17 @@ pub(crate) enum ServerEvent<'a> {
         found: &'a [(usize, Option<u64>)],
         waited: Duration,
     },
+    /// Assertions have held so many times.
+    AssertionHeld {
+        count: u64,
+    },
+    /// An assertion is broken at the event's node, or else at this client. `operations` are indexes of the history.
+    AssertionBroken {
+        name: &'a str,
+        details: &'a str,
+        client: Option<usize>,
+        operations: &'a [usize],
+    },
     Watching,
     /// `key` is `None` if no client has such a key, and `value` for a delete.
     Watched {

@@ -34,6 +34,12 @@ pub(crate) enum Invocation {
         from: u64,
     },
     Key(KeyOperation),
+    /// A part of the workload that the author of a server has written. Only its own assertions judge it. `text` has its arguments and
+    /// its result or error, once it has ended.
+    Authored {
+        name: String,
+        text: String,
+    },
 }
 
 /// How an operation ended.
@@ -62,12 +68,14 @@ pub(crate) enum Completion {
     Written { offset: Option<u64> },
     /// The answer to a write with a condition, which has taken effect if it found the expected value.
     Compared { offset: Option<u64>, found: Held },
+    /// The end of an author's operation.
+    Done,
     /// An answer that no correct server can give. It is always a violation.
     Unreadable { reason: String },
 }
 
 impl Invocation {
-    /// `None` for an operation on the log.
+    /// `None` for any other operation.
     pub fn on_key(&self) -> Option<KeyOperation> {
         if let Invocation::Key(operation) = self { Some(*operation) } else { None }
     }
@@ -78,6 +86,7 @@ impl Invocation {
             Invocation::Append { .. } => matches!(told, Completion::Appended { .. }),
             Invocation::Tail => matches!(told, Completion::Tail { .. }),
             Invocation::Read { .. } => matches!(told, Completion::Read { .. }),
+            Invocation::Authored { .. } => *told == Completion::Done,
             Invocation::Key(KeyOperation { command, .. }) => {
                 discriminant(&command.completion(None)) == discriminant(told)
             }

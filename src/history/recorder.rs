@@ -98,6 +98,13 @@ impl RunHistory {
         index
     }
 
+    /// Sets the text of an author's operation.
+    pub fn describe(&mut self, index: usize, description: String) {
+        if let live::Invocation::Authored { text, .. } = &mut self.operations[index].ask {
+            *text = description;
+        }
+    }
+
     /// All operations, in the order of their invocations.
     pub fn operations(&self) -> &[live::Operation] {
         &self.operations

@@ -124,6 +124,7 @@ impl live::Invocation {
         match self {
             live::Invocation::Append { .. } | live::Invocation::Tail | live::Invocation::Read { .. } => true,
             live::Invocation::Key(operation) => operation.released().is_some(),
+            live::Invocation::Authored { .. } => false,
         }
     }
 
@@ -133,6 +134,7 @@ impl live::Invocation {
             live::Invocation::Tail => Some(Invocation::Tail),
             live::Invocation::Read { from } => Some(Invocation::Read { from }),
             live::Invocation::Key(operation) => operation.released(),
+            live::Invocation::Authored { .. } => None,
         }
     }
 }
@@ -164,6 +166,7 @@ impl live::Outcome {
                     Completion::Compared { offset: stored_offset(offset), found }
                 }
                 live::Completion::Unreadable { reason } => Completion::Unreadable { reason },
+                live::Completion::Done => unreachable!("an author's operation has no released form"),
             },
         })
     }

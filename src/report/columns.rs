@@ -405,7 +405,7 @@ impl Table {
         Some((
             row,
             Exact(line.at.0.into()),
-            *self.place_numbers.get(&words::place(Place::Node(line.node)))?,
+            *self.place_numbers.get(&words::place(line.place))?,
             &line.text,
             line.is_warning(),
         ))

@@ -22,7 +22,7 @@ pub(crate) enum ClusterEvent {
     LaneTimeout { connection: u32, lane: u8 },
     /// An attempt to connect has timed out.
     ConnectTimeout { connection: u32 },
-    /// A node's deadline may have come.
+    /// The deadline of a node, or of a client's machine, may have come.
     Tick { host: HostId },
     /// A disk has finished the operation under way.
     Disk { host: HostId, incarnation: u32 },
@@ -45,6 +45,8 @@ pub(crate) enum ClusterEvent {
 pub(crate) enum Timer {
     /// The deadline of this client of the workload may have come.
     Client(u32),
+    /// This client runs the next part of the workload that its core brings.
+    AuthoredClient(u32),
     /// The operator's next goal or request may be due.
     Operator,
     /// The nemesis chooses its next fault.

@@ -19,7 +19,8 @@ use crate::trace::{Event, EventId, Place, timeline, words};
 pub(crate) struct LogLine {
     /// True time.
     pub(crate) at: Instant,
-    pub(crate) node: u32,
+    /// A node, or the machine of a client.
+    pub(crate) place: Place,
     /// The last event before it.
     pub(crate) after: EventId,
     /// The level, if the core names one, and the message. Control characters are escaped.
@@ -66,25 +67,26 @@ impl LogLine {
     }
 
     fn parse(line: &str) -> Option<LogLine> {
-        let (at, rest) = line.split_once(" n")?;
-        let (node, rest) = rest.split_once(" #")?;
+        let (at, rest) = line.split_once(' ')?;
+        let (place, rest) = rest.split_once(" #")?;
+        let place = words::parse_place(place.trim());
         let (after, text) = rest.split_once("  ")?;
         Some(LogLine {
-            at: parse_time(at.trim_end())?,
-            node: node.trim_end().parse::<u8>().ok()?.into(),
+            at: parse_time(at)?,
+            place: place.filter(|place| matches!(place, Place::Node(..256) | Place::Client(..256)))?,
             after: EventId(after.parse().ok()?),
             text: plain::line(text),
         })
     }
 
-    fn time_and_node(&self) -> String {
-        format!("{:<12}  {:<5}", self.at.to_string(), words::place(Place::Node(self.node)))
+    fn time_and_place(&self) -> String {
+        format!("{:<12}  {:<5}", self.at.to_string(), words::place(self.place))
     }
 }
 
 impl fmt::Display for LogLine {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}  #{}  {}", self.time_and_node(), self.after.0, self.text)
+        write!(f, "{}  #{}  {}", self.time_and_place(), self.after.0, self.text)
     }
 }
 
@@ -99,7 +101,7 @@ pub(crate) fn among(events: impl IntoIterator<Item = Event>, log: &[LogLine]) ->
     events.into_iter().flat_map(move |event| {
         let (behind, later) = rest.split_at(rest.partition_point(|line| line.after <= event.id));
         rest = later;
-        let behind = behind.iter().map(|line| format!("{}  log: {}", line.time_and_node(), line.text));
+        let behind = behind.iter().map(|line| format!("{}  log: {}", line.time_and_place(), line.text));
         std::iter::once(timeline::line(&event)).chain(behind)
     })
 }
@@ -118,7 +120,7 @@ pub(crate) const STANDARD_ERROR: &str = "\nstandard error:\n";
 
 /// The last lines of a node for the text of a failure, with a heading; empty if it has none.
 pub(crate) fn last_of(node: u32, log: &[LogLine]) -> String {
-    let of_node: Vec<&LogLine> = log.iter().filter(|line| line.node == node).collect();
+    let of_node: Vec<&LogLine> = log.iter().filter(|line| line.place == Place::Node(node)).collect();
     let last = &of_node[of_node.len().saturating_sub(LINES_SHOWN)..];
     let row = |line: &&LogLine| format!("  {:<13} {}\n", line.at.to_string(), shortened(&line.text, CHARS_SHOWN));
     match last {

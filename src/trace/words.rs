@@ -120,6 +120,7 @@ pub(crate) fn of_operation(operation: &Operation) -> String {
             let (verb, rest) = command.words(*key);
             format!("{verb} {rest}")
         }
+        Invocation::Authored { name, text } => format!("{name} {text}").trim_end().to_owned(),
     };
     match &operation.outcome {
         Outcome::Open if operation.returned.is_none() => asked,
@@ -130,7 +131,7 @@ pub(crate) fn of_operation(operation: &Operation) -> String {
         Outcome::Ok(Completion::Read { values, next }) => format!("{asked} ⇒ {} values, next {next}", values.len()),
         Outcome::Ok(Completion::Unreadable { reason }) => format!("{asked} ⇒ unreadable: {reason}"),
         Outcome::Ok(Completion::Got { value }) => format!("{asked} ⇒ {}", word(*value)),
-        Outcome::Ok(Completion::Written { offset: None }) => format!("{asked} ⇒ ok"),
+        Outcome::Ok(Completion::Written { offset: None } | Completion::Done) => format!("{asked} ⇒ ok"),
         Outcome::Ok(Completion::Compared { offset: None, found }) => format!("{asked} ⇒ found {}", word(*found)),
         Outcome::Ok(Completion::Written { offset: Some(offset) }) => format!("{asked} ⇒ at {offset}"),
         Outcome::Ok(Completion::Compared { offset: Some(offset), found }) => {

@@ -65,3 +65,4 @@ mod texts;
 mod upgrades;
 mod voter_scenarios;
 mod warnings;
+mod workloads;

@@ -5,11 +5,14 @@ use std::time::Duration;
 use crate::campaign::shrinker::simplifications::{
     changed, fewer_clients, fewer_faults, fewer_nodes, fewer_steps, usual_features, usual_settings,
 };
+use crate::campaign::shrinker::switched_off::fewer_authored_operations;
 use crate::campaign::shrinker::trials::Failed;
+use crate::foreign::builds;
 use crate::scenario::core_settings::{split_settings, with_setting};
 use crate::scenario::dense_keys::DenseKeys;
 use crate::scenario::drawn::Plan;
 use crate::scenario::fault::STRENGTHS;
+use crate::sim::foreign::workload::RATE;
 
 /// One kind of change.
 pub(super) struct Pass {
@@ -24,6 +27,7 @@ pub(super) const PASSES: &[Pass] = &[
     Pass { propose: more_faults, cost_percent_max: 80 },
     Pass { propose: fewer_clients, cost_percent_max: 110 },
     Pass { propose: fewer_nodes, cost_percent_max: 110 },
+    Pass { propose: fewer_authored_operations, cost_percent_max: 110 },
     Pass { propose: far_fewer_faults, cost_percent_max: 120 },
     Pass { propose: fewer_steps, cost_percent_max: 120 },
     Pass { propose: fewer_faults, cost_percent_max: 120 },
@@ -70,12 +74,16 @@ fn far_fewer_faults(plan: &Plan, _: &Failed) -> Vec<Plan> {
     quarters.filter_map(|part| changed(plan, |plan| plan.faults.retain(|kind, _| !part.contains(&kind)))).collect()
 }
 
-/// Lets the seed draw all settings of the core, and then each one.
+/// Lets the seed draw all settings of the core, and then each one. Operations and pauses that are turned off stay so.
 fn fewer_core_settings(plan: &Plan, _: &Failed) -> Vec<Plan> {
     let Some((command, words)) = plan.cores.values().next().map(|core| split_settings(core)) else { return Vec::new() };
+    let declared = builds::declared(command);
+    let is_off = |word: &&str| word.strip_suffix("=0").is_some_and(|it| it == RATE || declared.can_be_turned_off(it));
+    let (off, words): (Vec<&str>, Vec<&str>) = words.into_iter().partition(is_off);
+    let command = off.iter().fold(command.to_owned(), |core, it| with_setting(&core, it));
     let without =
-        |word| words.iter().filter(|it| *it != word).fold(command.to_owned(), |core, it| with_setting(&core, it));
-    let cores = std::iter::once(command.to_owned()).chain(words.iter().map(without));
+        |word| words.iter().filter(|it| *it != word).fold(command.clone(), |core, it| with_setting(&core, it));
+    let cores = std::iter::once(command.clone()).chain(words.iter().map(without));
     cores.filter_map(|core| changed(plan, |plan| plan.cores.values_mut().for_each(|it| it.clone_from(&core)))).collect()
 }
 

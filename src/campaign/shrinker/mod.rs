@@ -9,6 +9,7 @@
 pub(crate) mod options;
 pub(crate) mod search;
 pub(crate) mod simplifications;
+pub(crate) mod switched_off;
 pub(crate) mod trials;
 
 pub(crate) use options::{Progress, ShrinkOptions};

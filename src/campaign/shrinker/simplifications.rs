@@ -4,6 +4,7 @@
 
 use std::time::Duration;
 
+use crate::campaign::shrinker::switched_off::fewer_authored_operations;
 use crate::campaign::shrinker::trials::Failed;
 use crate::client::Kind;
 use crate::client::work::Reads;
@@ -26,6 +27,7 @@ pub(crate) const PASSES: &[Pass] = &[
     Pass { propose: no_decisions, tries: 1 },
     Pass { propose: shorter, tries: 1 },
     Pass { propose: fewer_clients, tries: 8 },
+    Pass { propose: fewer_authored_operations, tries: 8 },
     Pass { propose: fewer_faults, tries: 8 },
     Pass { propose: fewer_steps, tries: 8 },
     Pass { propose: changed_voters, tries: 8 },

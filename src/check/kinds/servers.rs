@@ -5,6 +5,18 @@ use std::time::Duration;
 use crate::check::kinds::table::kinds;
 
 kinds! { on node;
+    // never_panics
+    ClientPanicked "client_panicked" { client: usize, assertion: String, panic: String }
+        ("client {client} of the workload panicked: {panic}")
+        [rule: "No client of a server's workload panics or loops without end, whatever the server and the network do."]
+
+    // assertions_hold
+    AssertionBroken "assertion_broken" { assertion: String, details: String, client: Option<usize>, operations: Vec<usize> }
+        ("the assertion \"{assertion}\" is broken at {}{}{details}",
+         client.map_or(format!("node {node}"), |client| format!("client {client}")),
+         if details.is_empty() { "" } else { ": " })
+        [rule: "Each assertion of the server and of its workload holds whenever it is checked."]
+
     // nodes_start_again
     StartFails "start_fails" { assertion: String, start_error: String }
         ("node {node} cannot start, although the faults are over: {start_error}")

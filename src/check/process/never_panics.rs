@@ -9,6 +9,9 @@ use crate::check::facts::before_numbers;
 use crate::check::kinds::process::Kind;
 use crate::check::{BuiltIn, Description, Detailed, Interests};
 
+/// The name of this property.
+pub(crate) const NEVER_PANICS: &str = "never_panics";
+
 #[derive(Debug, Default)]
 pub struct NeverPanics {
     starts: u64,
@@ -16,7 +19,7 @@ pub struct NeverPanics {
 
 impl BuiltIn for NeverPanics {
     const DESCRIPTION: Description = Description {
-        name: "never_panics",
+        name: NEVER_PANICS,
         statement: "No node panics on any input from peers, clients or its disk (Kafka's RaftEventSimulationTest).",
         ..Description::SAFETY
     };

@@ -9,7 +9,7 @@ use crate::check::kinds;
 use crate::cli::shared::detail::Detail;
 use crate::cli::shared::paths::warn_of_format;
 use crate::cli::shared::stdout::{Unwritten, complain, say, say_folded, say_lines};
-use crate::cli::simulate::{baseline, show, warnings};
+use crate::cli::simulate::{assertions, baseline, show, warnings};
 use crate::outcome::Exit;
 use crate::plain;
 use crate::plain::counted;
@@ -166,6 +166,7 @@ fn say_gaps(joined: &Index) -> Result<(), Unwritten> {
     for what in joined.never_exercised() {
         say(format_args!("never exercised: {what}"))?;
     }
+    assertions::lines(&joined.exercised, Detail::Brief).into_iter().try_for_each(say_folded)?;
     for told in joined.escapes() {
         say_folded(format_args!("not caught: {told}"))?;
     }

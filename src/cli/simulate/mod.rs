@@ -1,5 +1,6 @@
 //! The commands of the simulator, and the options and output that they share.
 
+mod assertions;
 mod baseline;
 mod code_coverage;
 mod consent;

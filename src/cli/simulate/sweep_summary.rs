@@ -12,7 +12,7 @@ use crate::cli::shared::detail::Detail;
 use crate::cli::shared::stdout::{Unwritten, say, say_folded, say_lines};
 use crate::cli::simulate::shown_failures::ShownFailure;
 use crate::cli::simulate::sweep_log::SweepLog;
-use crate::cli::simulate::{baseline, code_coverage, known, show, shrink, warnings};
+use crate::cli::simulate::{assertions, baseline, code_coverage, known, show, shrink, warnings};
 use crate::foreign::builds;
 use crate::outcome::coverage::CoverageKey;
 use crate::outcome::{Exit, fault_counts};
@@ -84,6 +84,7 @@ impl Summary<'_> {
         for what in coverage::missing_marks(self.result, self.options) {
             say(format_args!("never exercised: {what}"))?;
         }
+        assertions::lines(&self.result.exercised, self.detail).into_iter().try_for_each(say_folded)?;
         self.additions.kept.lines(self.index, &self.additions.builds).try_for_each(say_folded)?;
         self.coverage.coverage.iter().flat_map(code_coverage::brief).try_for_each(say_folded)?;
         say_totals(self.result, self.cpu)?;

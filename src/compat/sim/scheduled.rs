@@ -48,7 +48,9 @@ impl World<'_> {
         let network = self.cluster.network();
         let released = match event {
             Scheduled::Cluster(event) => event.into(),
-            Scheduled::Driver(Timer::Client(client)) => ScheduledEvent::ClientTimer { client },
+            Scheduled::Driver(Timer::Client(client) | Timer::AuthoredClient(client)) => {
+                ScheduledEvent::ClientTimer { client }
+            }
             Scheduled::Driver(Timer::Operator) => {
                 ScheduledEvent::ClientTimer { client: self.cluster.clients().operator_number() as u32 }
             }

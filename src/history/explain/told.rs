@@ -65,11 +65,12 @@ fn words(operation: &Operation, offsets: &BTreeSet<u64>) -> String {
         Invocation::Tail => String::new(),
         Invocation::Read { from } => format!("from {from}"),
         Invocation::Key(KeyOperation { key, command }) => command.words(*key).1,
+        Invocation::Authored { text, .. } => text.clone(),
     };
     let told = match &operation.outcome {
         Outcome::Open => "never answered".to_owned(),
         Outcome::Failed => "refused".to_owned(),
-        Outcome::Ok(Completion::Written { offset: None }) => "ok".to_owned(),
+        Outcome::Ok(Completion::Written { offset: None } | Completion::Done) => "ok".to_owned(),
         Outcome::Ok(Completion::Compared { offset: None, found }) => format!("found {}", word(*found)),
         Outcome::Ok(Completion::Appended { offset } | Completion::Written { offset: Some(offset) }) => {
             format!("offset {offset}")

@@ -94,7 +94,7 @@ impl<'b> Line<'b> {
                 });
             }
             seen |= 1 << place;
-            if place == UNKNOWN && line.version.is_none() {
+            if place == UNKNOWN && line.version.is_none() && !line.is_of_workload() {
                 passed.add(at, SkippedKind::Key, key.as_bytes());
             }
         }
@@ -136,6 +136,11 @@ impl<'b> Line<'b> {
             "producers" => of(17, truth(cursor).map(|truth| self.has_producers = truth)),
             _ => of(UNKNOWN, cursor.skip()),
         }
+    }
+
+    /// Whether it is an operation that the author of a server has written.
+    pub(in crate::history::format) fn is_of_workload(&self) -> bool {
+        self.f.as_deref() == Some("workload")
     }
 
     /// Appends of several values, tails, reads from an offset on.

@@ -33,7 +33,7 @@
 //! `f` is one of read, write, cas; get, put, append, delete; enqueue, dequeue; add, remove, contains (with `found`: true or false);
 //! acquire, release. `value` is what was written, or what was found; of a `read` that found a whole set, an array. A `cas` that is `ok` and
 //! `found` something other than `from` changed nothing. Keys that are not known are passed over, and counted. The lines may stand in an
-//! array as well.
+//! array as well. With `"f":"workload"`, a line has an `operation` of a server's own workload and its `description`; no model checks it.
 
 use std::fmt::Write;
 
@@ -94,6 +94,12 @@ fn write_line(index: usize, operation: &live::Operation, line: &mut String) -> s
         Invocation::Tail => line.push_str(",\"f\":\"tail\""),
         Invocation::Read { from } => write!(line, ",\"f\":\"read\",\"from\":{from}")?,
         Invocation::Key(operation) => keys::write_ask(*operation, line)?,
+        Invocation::Authored { name, text } => {
+            line.push_str(",\"f\":\"workload\",\"operation\":");
+            write_text(name, line)?;
+            line.push_str(",\"description\":");
+            write_text(text, line)?;
+        }
     }
     match outcome {
         Outcome::Ok(told) => write_told(told, line)?,
@@ -110,6 +116,7 @@ fn write_told(told: &live::Completion, line: &mut String) -> std::fmt::Result {
     write!(line, ",\"outcome\":\"{word}\"")?;
     match told {
         Completion::Appended { offset } => write!(line, ",\"offset\":{offset}"),
+        Completion::Done => Ok(()),
         Completion::Tail { end } => write!(line, ",\"end\":{end}"),
         Completion::Read { values, next } => {
             line.push_str(",\"values\":[");
@@ -161,13 +168,17 @@ pub fn read<'b>(
     let body = Body::find(bytes, Syntax::Json, allowance, passed)?;
     let mut cursor = Cursor::new(&bytes[..body.end], body.start, Syntax::Json, allowance);
     let mut lines = Lines::default();
-    let mut is_within = false;
+    let (mut is_within, mut has_workload) = (false, false);
     while let Some(next) = cursor.peek()? {
         match next {
             b'{' => {
                 let at = cursor.at();
                 let line = Line::read(&mut cursor, &mut lines.values, passed)?;
-                lines.push(at, line)?;
+                match line.is_of_workload() {
+                    true if std::mem::replace(&mut has_workload, true) => {}
+                    true => passed.note(at, "passed over the operations of a server's own workload".to_owned()),
+                    false => lines.push(at, line)?,
+                }
                 cursor.allow(lines.kept_bytes())?;
             }
             b'[' if !is_within => {

@@ -21,7 +21,7 @@ use crate::history::key::{Held, KeyOperation};
 use crate::history::operation::{Completion, Invocation, Operation, Outcome};
 use crate::history::released::stored_offset;
 use crate::history::value;
-use crate::report::export::processes::{OperationEvent, OperationStep, Processes, is_write_in_doubt};
+use crate::report::export::processes::{OperationEvent, OperationStep, Processes, has_model, is_write_in_doubt};
 use crate::trace::Event;
 use crate::trace::typed::{Fault, Kind, TypedEvent};
 
@@ -34,7 +34,7 @@ pub(super) fn write(events: &[TypedEvent<'_>]) -> String {
     let mut lines = Lines::default();
     lines.add(0, ":type :info, :process :nemesis, :f :kraftbed-history, :value 1");
     let mut processes = Processes::of(events);
-    for event in events {
+    for event in events.iter().filter(has_model) {
         match (&event.kind, processes.follow(event)) {
             (_, Some(step)) => {
                 lines.add(event.at.0, &of_client(&step));
@@ -95,6 +95,7 @@ fn refuted(step: &OperationStep<'_>, processes: &mut Processes) -> Option<[Strin
 fn asked(ask: &Invocation) -> (&'static str, String) {
     match ask {
         Invocation::Append { values } => ("append", list(values.iter().map(|value| name(*value)))),
+        Invocation::Authored { .. } => unreachable!("an export leaves out an author's operations"),
         Invocation::Tail => ("tail", "nil".to_owned()),
         Invocation::Read { from } => ("poll", format!("{{:from {from}}}")),
         Invocation::Key(KeyOperation { key, command }) => match (command.expects(), command.writes()) {
@@ -117,6 +118,7 @@ fn answered(operation: &Operation, told: &Completion, asked: String) -> (&'stati
         Completion::Unreadable { reason } => impossible(reason),
         _ if !operation.ask.is_answered_by(told) => impossible("another answer"),
         Completion::Appended { offset } => ("ok", asked, format!(", :offset {offset}")),
+        Completion::Done => unreachable!("an export leaves out an author's operations"),
         Completion::Tail { end } => ("ok", end.to_string(), String::new()),
         Completion::Read { values, next } => {
             let pairs = values.iter().map(|(offset, value)| format!("[{offset} {}]", name(*value)));

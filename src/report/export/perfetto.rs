@@ -226,7 +226,7 @@ impl Tracks {
     fn add_log(&mut self, log: &[LogLine]) {
         let mut named = BTreeSet::new();
         for line in log {
-            let place = Place::Node(line.node);
+            let place = line.place;
             if named.insert(place) {
                 self.raw(place, LOG, "M", Instant::ZERO, "thread_name", More::of(Args::Name("log")));
             }

@@ -22,7 +22,7 @@ use crate::history::released::stored_offset;
 use crate::history::value;
 use crate::raft::note::Note;
 use crate::raft::view::RoleKind;
-use crate::report::export::processes::{OperationEvent, Processes};
+use crate::report::export::processes::{OperationEvent, Processes, has_model};
 use crate::report::schema::compact;
 use crate::time::Instant;
 use crate::trace::typed::{Kind, TypedEvent};
@@ -109,7 +109,7 @@ fn calls_and_returns<'e>(events: &'e [TypedEvent<'_>], end: Instant) -> Vec<Line
     let mut processes = Processes::of(events);
     let mut out = Vec::new();
     let mut open: BTreeMap<usize, usize> = BTreeMap::new();
-    for event in events {
+    for event in events.iter().filter(has_model) {
         let Some(step) = processes.follow(event) else { continue };
         if failed.contains(&step.index) {
             continue;
@@ -148,6 +148,7 @@ fn line(moment: OperationEvent, id: usize, client: usize, at: Instant, value: To
 fn asked(ask: &Invocation) -> Asked {
     match ask {
         Invocation::Append { values } => Asked::Append { values: names(values) },
+        Invocation::Authored { .. } => unreachable!("an export leaves out an author's operations"),
         Invocation::Tail => Asked::Tail,
         Invocation::Read { from } => Asked::Read { from: *from },
         Invocation::Key(KeyOperation { key, command }) => {
@@ -161,6 +162,7 @@ fn answered(told: &Completion) -> Answered<'_> {
     match told {
         Completion::Appended { offset } => Answered::Written { offset: *offset },
         Completion::Written { offset } => Answered::Written { offset: stored_offset(*offset) },
+        Completion::Done => unreachable!("an export leaves out an author's operations"),
         Completion::Tail { end } => Answered::Tail { end: *end },
         Completion::Read { values, next } => {
             let values = values.iter().map(|&(offset, value)| (offset, value::name(value))).collect();

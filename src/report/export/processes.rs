@@ -7,7 +7,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::history::ClientId;
-use crate::history::operation::{Operation, Outcome};
+use crate::history::operation::{Invocation, Operation, Outcome};
 use crate::trace::typed::{Kind, TypedEvent};
 
 pub use crate::compat::report::export_processes::*;
@@ -84,6 +84,11 @@ impl Processes {
     pub fn under_way(&self) -> impl Iterator<Item = (usize, usize)> {
         self.busy.iter().map(|(index, process)| (*index, *process))
     }
+}
+
+/// Whether another checker can have a model of this event. It has none of an author's operations.
+pub(super) fn has_model(event: &&TypedEvent<'_>) -> bool {
+    !matches!(&event.kind, Kind::Operation { operation, .. } if matches!(operation.ask, Invocation::Authored { .. }))
 }
 
 /// Whether it is a write to a key with an impossible answer. It may still happen, as one without an answer.

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 use std::fmt::Write;
 
+use crate::check::author_marks::AuthorMark;
 use crate::report::html::escaped_text;
 use crate::report::index::Index;
 use crate::report::index::numbers::{digits, grouped};
@@ -66,6 +67,9 @@ pub fn marks(index: &Index) -> String {
         ("stopped_in:", "crashes in the work on snapshots"),
         ("recovery_cut:", "cuts in recovery"),
         ("limit:", "limits reached"),
+        (AuthorMark::Happened.prefix(), "events that must sometimes happen"),
+        (AuthorMark::Held.prefix(), "checks of assertions"),
+        (AuthorMark::Succeeded.prefix(), "successful operations of the workload"),
     ];
     let group = |(prefix, title): &(&str, &str)| {
         let of_group = known.iter().filter_map(|what| Some((*what, what.strip_prefix(prefix)?)));

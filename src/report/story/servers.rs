@@ -19,11 +19,32 @@ pub(super) fn stops(past: &Past<'_>, details: &Details) -> Vec<Moment> {
         }
         _ => past.trace.iter().position(is_named).filter(|_| past.trace.iter().any(is_ready)),
     };
-    let stops = past.trace.iter().enumerate().skip(first.unwrap_or(usize::MAX)).filter(|(_, event)| {
-        (is_ready(event) || is_loss(event) || matches!(event.kind, Kind::Down { .. } | Kind::Started { .. }))
-            && [event.place, Place::World].contains(&accused)
-    });
+    let stops =
+        past.trace.iter().enumerate().skip(first.unwrap_or(usize::MAX)).filter(|(_, event)| match &event.kind {
+            // Only the fault says between which file operations the node has stopped.
+            Kind::Fault(fault) => {
+                fault.is_between_operations && (accused == Place::World || fault.places.contains(&accused))
+            }
+            kind => {
+                (is_ready(event) || is_loss(event) || matches!(kind, Kind::Down { .. } | Kind::Started { .. }))
+                    && [event.place, Place::World].contains(&accused)
+            }
+        });
     stops.take(STOPS_SHOWN).map(|(row, event)| Moment::new(Weight::Helpful, row, words::what(event))).collect()
 }
 
-const STOPS_SHOWN: usize = 6;
+/// The operations that a broken assertion names, and that have no answer: each at its last event.
+pub(super) fn unanswered(past: &Past<'_>, details: &Details) -> Vec<Moment> {
+    let named = details.facts.numbers("operation").into_iter().filter(|_| details.kind == "assertion_broken");
+    let last_event = |named: u64| {
+        past.trace.iter().enumerate().rev().find_map(|(row, event)| match &event.kind {
+            Kind::Operation { index, operation } if *index as u64 == named => {
+                Some(Moment::essential(row, words::numbered(*index, operation)))
+            }
+            _ => None,
+        })
+    };
+    named.filter(|named| past.answered(*named).is_none()).filter_map(last_event).collect()
+}
+
+const STOPS_SHOWN: usize = 8;

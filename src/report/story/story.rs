@@ -78,6 +78,7 @@ fn of_subjects(past: &Past<'_>, details: &Details) -> Vec<Moment> {
     let mut moments: Vec<Moment> =
         subjects::of(details).iter().flat_map(|subject| chapters::of(past, subject)).collect();
     moments.extend(clients::acknowledged_twice(past, details));
+    moments.extend(servers::unanswered(past, details));
     moments.extend(servers::stops(past, details));
     moments.extend(chapters::lasting_faults(past, details));
     let background = [snapshots::of_accused(past, details), voters::of(past, details)].concat();

@@ -41,6 +41,7 @@ impl Cluster<'_> {
                 self.network.lane_timeout(context!(self), connection, lane as usize);
             }
             ClusterEvent::ConnectTimeout { connection } => self.network.connect_timeout(context!(self), connection),
+            ClusterEvent::Tick { host } if host.index() >= self.hosts.len() => self.tick_machine(host),
             ClusterEvent::Tick { host } => self.tick(hooks, host),
             ClusterEvent::Disk { host, incarnation } => self.disk_done(hooks, host, incarnation),
             ClusterEvent::Boot { host, incarnation } => self.boot_done(hooks, host, incarnation),

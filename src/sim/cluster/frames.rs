@@ -60,6 +60,9 @@ impl Cluster<'_> {
     }
 
     fn deliver_to_client(&mut self, hooks: &mut impl Hooks, mut arrival: Arrival) {
+        if self.is_client_machine(arrival.host) {
+            return self.deliver_to_machine(arrival);
+        }
         let is_answer = matches!(arrival.parcel, Packet::Frame { .. });
         if is_answer && arrival.host != self.clients.examiner() && self.answer_is_lost() {
             // The connection is reset while the answer is on its way, so the client cannot know the outcome.

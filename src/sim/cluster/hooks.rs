@@ -14,6 +14,7 @@ use crate::scenario::drawn::Plan;
 use crate::scenario::script::moment::Operation;
 use crate::sim::HostId;
 use crate::sim::cluster::Cluster;
+use crate::sim::foreign::client_machines::WorkloadRequest;
 use crate::sim::foreign::gateway::Done;
 use crate::sim::foreign::own_requests::OwnRequest;
 use crate::sim::foreign::server_calls::{Caller, Reply};
@@ -44,6 +45,8 @@ pub(crate) enum Answer<'a> {
     OfCore { from: HostId, request: OwnRequest, done: Option<&'a Done> },
     /// A call to a whole server has ended.
     OfServer { from: HostId, caller: Caller, reply: Reply },
+    /// A client has ended a part of the workload that its core brings.
+    OfWorkload { client: usize, request: WorkloadRequest, reply: Reply },
 }
 
 /// A change of a node that some driver waits for.

@@ -136,6 +136,7 @@ impl Cluster<'_> {
         self.hosts[host].timer = None;
         self.network.host_continues(context!(self), host);
         self.hosts[host].arm_timer(&mut self.queue, self.now);
+        self.announce_backlog(host);
         self.send_notice(host);
         self.kick_disk(hooks, host);
     }

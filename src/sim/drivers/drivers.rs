@@ -24,6 +24,7 @@ use crate::sim::drivers::operator::Operator;
 use crate::sim::drivers::planned_crashes::PlannedCrashes;
 use crate::sim::drivers::script::script::Script;
 use crate::sim::drivers::spot_checks::SpotChecks;
+use crate::sim::drivers::workload::servers::AuthoredClients;
 use crate::sim::drivers::workload::{self, Workload};
 use crate::sim::foreign::gateway::Done;
 use crate::sim::foreign::own_requests::OwnRequest;
@@ -38,6 +39,8 @@ pub(crate) struct Drivers {
     pub(super) script: Script,
     pub(super) planned_crashes: PlannedCrashes,
     pub(super) workload: Box<dyn Workload>,
+    /// Only if a whole server brings a workload of its own.
+    pub(super) authored: Option<AuthoredClients>,
     /// Only if the voters may change.
     pub(super) operator: Option<Operator>,
     pub(super) spot_checks: SpotChecks,
@@ -56,6 +59,7 @@ impl Drivers {
             script: Script::of(plan, decider),
             planned_crashes: PlannedCrashes::new(cluster),
             workload: workload::of(cluster, &server_draws),
+            authored: AuthoredClients::of(cluster),
             operator: cluster.clients().operator().map(|host| Operator::new(host, decider, server_draws)),
             spot_checks: SpotChecks::new(decider),
             aimed_reads: AimedReads::default(),
@@ -68,6 +72,9 @@ impl Drivers {
     pub fn on_timer(&mut self, cluster: &mut Cluster<'_>, timer: Timer) {
         match timer {
             Timer::Client(client) => self.workload.on_timer(cluster, client as usize),
+            Timer::AuthoredClient(client) => {
+                self.authored.iter_mut().for_each(|clients| clients.on_timer(cluster, client as usize));
+            }
             Timer::Operator => self.operator.iter_mut().for_each(|operator| operator.on_timer(cluster)),
             Timer::Nemesis => self.nemesis_acts(cluster),
             Timer::DelayedFault(number) => self.inject_delayed(cluster, number),
@@ -145,6 +152,9 @@ impl Hooks for Drivers {
                 self.operator.iter_mut().for_each(|operator| operator.end_wish(cluster, 0));
             }
             Answer::OfServer { .. } => self.workload.on_answer(cluster, answer),
+            Answer::OfWorkload { client, request, reply } => {
+                self.authored.iter_mut().for_each(|clients| clients.on_ended(cluster, client, &request, &reply));
+            }
         }
     }
 

@@ -20,7 +20,7 @@ use crate::sim::drivers::ending::settle::Calm;
 use crate::sim::drivers::operator::goals::last_progress;
 use crate::sim::drivers::reach::show_reach;
 use crate::sim::drivers::workload::Check;
-use crate::sim::drivers::workload::servers::has_had_time;
+use crate::sim::drivers::workload::servers::{AuthoredClients, has_had_time};
 use crate::sim::hosts::{Host, PlannedRestart};
 use crate::sim::scheduled::Timer;
 use crate::time::Instant;
@@ -32,6 +32,7 @@ impl Drivers {
             cluster.start(self, host);
         }
         self.workload.start(cluster);
+        self.authored.iter_mut().for_each(|clients| clients.start(cluster));
         if self.operator.is_some() {
             cluster.set_timer(Instant::ZERO, Timer::Operator);
         }
@@ -133,7 +134,12 @@ impl Drivers {
                 cluster.inject(self, source, Effect::Crash { host, kind: Fault::Kill, restart });
             }
         }
-        let check = self.workload.check(cluster, self.operator.as_ref());
+        let audit = match self.authored.as_ref().is_some_and(AuthoredClients::is_checking) {
+            true => Check::Done,
+            false => self.workload.check(cluster, self.operator.as_ref()),
+        };
+        let authored = self.authored.as_mut().filter(|_| audit == Check::Done);
+        let check = authored.map_or(audit, |clients| clients.check(cluster));
         if let Some(missed) = self.ending.missed_condition.take_if(|_| check == Check::Done) {
             cluster.judge().violate(missed);
         }

@@ -3,8 +3,11 @@
 //! Properties judge the behaviour of nodes. Marks show whether a situation arose at all: a sweep that never cut a log below its
 //! recovery point says nothing about such cuts. [`crate::campaign::coverage`] lists the marks that sweeps must reach.
 
+use std::collections::BTreeMap;
+
 use litemap::LiteMap;
 
+use crate::check::author_marks::AuthorMark;
 use crate::log::{Cut, FileName, FileOp};
 use crate::node::Node;
 use crate::protocol::{Api, errors};
@@ -65,6 +68,8 @@ pub struct Coverage {
     changes: LiteMap<(RoleKind, RoleKind), u64>,
     /// The roles of the nodes that faults have hit.
     hits: LiteMap<(Fault, RoleKind), u64>,
+    /// By [`AuthorMark`] and by name.
+    authored: [BTreeMap<String, u64>; 3],
 }
 
 impl Coverage {
@@ -129,6 +134,19 @@ impl Coverage {
         self.count(VOTERS, mark.name());
     }
 
+    /// A count of 0 makes the mark known, so that a sweep can say that no run has reached it.
+    pub(crate) fn count_authored(&mut self, mark: AuthorMark, name: &str, count: u64) {
+        match self.authored[mark as usize].get_mut(name) {
+            Some(sum) => *sum += count,
+            None => _ = self.authored[mark as usize].insert(name.to_owned(), count),
+        }
+    }
+
+    /// The number of names that the author's marks have.
+    pub(crate) fn authored_marks(&self) -> usize {
+        self.authored.iter().map(BTreeMap::len).sum()
+    }
+
     /// Counts the parts that a node has cut from its files in recovery.
     pub fn recovered(&mut self, cuts: &[Cut]) {
         for cut in cuts {
@@ -164,7 +182,10 @@ impl Coverage {
             (RUN_WITH_CHANGE_AND_CLEANING, has_changed && has(SnapshotEvent::Cleaned)),
         ];
         let of_run = of_run.into_iter().filter(|(_, is_reached)| *is_reached).map(|(mark, _)| (mark.to_owned(), 1));
-        counts.chain(changes).chain(answers).chain(hits).chain(of_run)
+        let authored = AuthorMark::ALL.into_iter().flat_map(|mark| {
+            self.authored[mark as usize].iter().map(move |(name, &count)| (format!("{}{name}", mark.prefix()), count))
+        });
+        counts.chain(changes).chain(answers).chain(hits).chain(of_run).chain(authored)
     }
 
     fn count(&mut self, group: &'static str, name: &'static str) {

@@ -77,6 +77,10 @@ impl Monitor {
         };
         let what = sent.and_then(|sent| self.recorder.sent_text(sent));
         self.recorder.begin(cluster.now, to, || EventKind::Received { from, what: what.unwrap_or_else(described) });
+        // The clients of a whole server do not speak Kafka's protocol.
+        if cluster.cores.evidence.is_of_server() && arrival.from.max(arrival.host).index() >= cluster.hosts.len() {
+            return;
+        }
         self.show_arrival(cluster, arrival, bytes, decoded, of_snapshot.as_ref());
         if let Some(frame) = of_snapshot {
             self.snapshot_frame_arrives(cluster, arrival, frame);

@@ -1,7 +1,7 @@
 //! The operations of all clients, as the judge and the trace get them.
 
 use crate::check::event::ObservedEvent;
-use crate::history::operation::{Invocation, Operation, Outcome};
+use crate::history::operation::{Completion, Invocation, Operation, Outcome};
 use crate::history::recorder::RunHistory;
 use crate::history::{self, ClientId};
 use crate::sim::monitor::{ClusterView, Monitor};
@@ -42,9 +42,17 @@ impl Monitor {
         self.recorder.operation(cluster.now, index, operation);
     }
 
+    /// Gives an author's operation the description that comes with its end.
+    pub(crate) fn describe_operation(&mut self, index: usize, description: String) {
+        self.history.recorded.describe(index, description);
+    }
+
     /// An operation has ended.
     pub(crate) fn on_returned(&mut self, cluster: &ClusterView<'_>, client: ClientId, serial: u64, outcome: Outcome) {
-        if let Outcome::Ok(done) = &outcome {
+        // The success of an author's operation does not show that the cluster serves.
+        if let Outcome::Ok(done) = &outcome
+            && *done != Completion::Done
+        {
             self.history.acknowledged_writes += u64::from(done.is_of_write());
             self.history.answered_at = cluster.now;
         }

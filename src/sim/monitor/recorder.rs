@@ -99,10 +99,10 @@ impl Recorder {
     }
 
     /// Records a line of a core's own log, behind the last event.
-    pub(crate) fn log(&mut self, at: Instant, node: u32, level: Option<String>, text: String) {
+    pub(crate) fn log(&mut self, at: Instant, place: Place, level: Option<String>, text: String) {
         let Some(after) = self.events().last().map(|event| event.id) else { return };
         let text = level.into_iter().chain([text]).collect::<Vec<_>>().join(" ");
-        self.log.push(LogLine { at, node, after, text });
+        self.log.push(LogLine { at, place, after, text });
     }
 
     /// The log lines of cores, as the beginning of `core.log`.

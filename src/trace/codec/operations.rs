@@ -2,12 +2,13 @@
 //!
 //! ```text
 //!  count ┤ per event: its id │ index │ 0, and an operation as in an event
-//!  varint│                           │ 1, client │ name │ key │ expects │ writes │ times │ outcome ├
+//!  varint│                           │ 1, client │ name │ key │ expects │ writes │ times │ outcome
+//!        │                           │ 2, client │ name │ text │ times │ 0 open, 1 failed or 2 done ├
 //! ```
 
 use crate::history::ClientId;
 use crate::history::key::{Command, Held, KeyOperation};
-use crate::history::operation::{Invocation, Operation, Outcome};
+use crate::history::operation::{Completion, Invocation, Operation, Outcome};
 use crate::trace::EventId;
 use crate::trace::codec::{DecodeError, Reader, Writer};
 use crate::trace::operations::{LaterOperations, OperationEvent};
@@ -18,14 +19,14 @@ impl Writer {
         for OperationEvent { event, index, operation } in events {
             self.optional(event.map(|event| event.0), Writer::number);
             self.number(*index as u64);
-            match operation.ask {
+            match &operation.ask {
                 Invocation::Append { .. } | Invocation::Tail | Invocation::Read { .. } => {
                     self.number(0);
                     self.operation(
                         &operation.clone().released().expect("invariant: the log's operations are released"),
                     );
                 }
-                Invocation::Key(KeyOperation { key, command }) => {
+                &Invocation::Key(KeyOperation { key, command }) => {
                     self.numbers(&[1, operation.client.0.into()]);
                     self.text(command.name());
                     self.number(key.into());
@@ -34,6 +35,14 @@ impl Writer {
                     }
                     self.times(operation.invoked, operation.returned);
                     self.outcome(&operation.outcome.clone().released());
+                }
+                Invocation::Authored { name, text } => {
+                    self.numbers(&[2, operation.client.0.into()]);
+                    self.text(name);
+                    self.text(text);
+                    self.times(operation.invoked, operation.returned);
+                    let outcome = AUTHORED_OUTCOMES.iter().position(|outcome| *outcome == operation.outcome);
+                    self.number(outcome.expect("invariant: an author's operation has no other outcome") as u64);
                 }
             }
         }
@@ -56,9 +65,18 @@ impl Reader<'_> {
                 let (invoked, returned) = self.times()?;
                 Operation { client, ask, invoked, returned, outcome: Outcome::of_stored(self.outcome()?) }
             }
+            2 => self.authored_operation()?,
             other => return Err(self.error("form of an operation", format!("tag {other}"))),
         };
         Ok(OperationEvent { event, index, operation })
+    }
+
+    fn authored_operation(&mut self) -> Result<Operation, DecodeError> {
+        let client = ClientId(self.small("client")?);
+        let ask = Invocation::Authored { name: self.text("name of an operation")?, text: self.text("description")? };
+        let ((invoked, returned), tag) = (self.times()?, self.small("outcome")?);
+        let outcome = AUTHORED_OUTCOMES.get(tag as usize).ok_or_else(|| self.error("outcome", format!("tag {tag}")))?;
+        Ok(Operation { client, ask, invoked, returned, outcome: outcome.clone() })
     }
 
     fn key_operation(&mut self) -> Result<KeyOperation, DecodeError> {
@@ -73,6 +91,8 @@ impl Reader<'_> {
     }
 }
 
+const AUTHORED_OUTCOMES: &[Outcome] = &[Outcome::Open, Outcome::Failed, Outcome::Ok(Completion::Done)];
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -84,13 +104,13 @@ mod tests {
     fn later_operations_are_read_as_written_and_damage_is_no_panic() {
         let commands = [Command::Delete, Command::Get, Command::Put { value: 7 }, Command::Cas { from: None, to: 8 }];
         let of_keys = commands.map(|command| (command.on(3).into(), Outcome::Ok(command.completion(Some(5)))));
-        let events = (0..).zip(of_keys.into_iter().chain([(Invocation::Tail, Outcome::Failed)])).map(
-            |(index, (ask, outcome))| {
-                let operation =
-                    Operation { client: ClientId(2), ask, invoked: Instant(1), returned: Some(Instant(9)), outcome };
-                OperationEvent { event: Some(EventId(index as u64)), index, operation }
-            },
-        );
+        let authored = Invocation::Authored { name: "transfer".to_owned(), text: "5 to b".to_owned() };
+        let others = [(Invocation::Tail, Outcome::Failed), (authored, Outcome::Ok(Completion::Done))];
+        let events = (0..).zip(of_keys.into_iter().chain(others)).map(|(index, (ask, outcome))| {
+            let operation =
+                Operation { client: ClientId(2), ask, invoked: Instant(1), returned: Some(Instant(9)), outcome };
+            OperationEvent { event: Some(EventId(index as u64)), index, operation }
+        });
         let (states, mut bytes) =
             (NodeStates { operations: LaterOperations(events.collect()), ..NodeStates::default() }, Vec::new());
         codec::write(0, std::iter::empty::<&Event>(), Some(&states), &mut bytes).unwrap();

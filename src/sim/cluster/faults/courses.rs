@@ -8,6 +8,7 @@ use crate::sim::HostId;
 use crate::sim::cluster::Cluster;
 use crate::sim::cluster::faults::Effect;
 use crate::sim::cluster::faults::held::Link;
+use crate::time::Instant;
 use crate::trace::EventId;
 use crate::trace::states::{Course, NodeSet};
 
@@ -27,6 +28,8 @@ enum Condition {
     DiskError(u32),
     /// A file of a whole server is damaged. The simulator sees no repair.
     Damaged,
+    /// A task of the process of this incarnation is paused until this time, or until the faults are over.
+    TaskPaused(u32, Instant),
 }
 
 impl Cluster<'_> {
@@ -49,6 +52,9 @@ impl Cluster<'_> {
                 vec![(host, Condition::DiskError(self.hosts[host].incarnation))]
             }
             Effect::DamageFile { host, .. } => vec![(host, Condition::Damaged)],
+            Effect::PauseTask { host, lasting, .. } => {
+                vec![(host, Condition::TaskPaused(self.hosts[host].incarnation, self.now + lasting))]
+            }
             _ => return,
         };
         begun.into_iter().for_each(|(node, condition)| self.begin_course(node, condition, event));
@@ -87,6 +93,9 @@ impl Cluster<'_> {
             Condition::LinkImpaired(kind, link) => self.network.impaired.of(kind, link).is_some(),
             Condition::DiskError(incarnation) => self.hosts[node].incarnation == incarnation,
             Condition::Damaged => true,
+            Condition::TaskPaused(incarnation, until) => {
+                self.hosts[node].incarnation == incarnation && self.now < until && !self.is_healed()
+            }
         }
     }
 

@@ -105,7 +105,9 @@ pub(crate) enum Effect {
     MoveWallClock { host: HostId, kind: Fault, by_ms: i64 },
     /// A fault that lasts on these nodes.
     Impair { impairment: Impairment, hosts: Vec<HostId> },
-    /// The part of it that concerns one node. `number` is that of [`Cluster::number_impairment`].
+    /// A whole server has paused one of its tasks, at this place in its code.
+    PauseTask { host: HostId, lasting: Duration, place: String },
+    /// The part of an impairment that concerns one node. `number` is that of [`Cluster::number_impairment`].
     ImpairNode { impairment: Impairment, number: u32, host: HostId },
     /// A fault that lasts on the links between two groups of hosts.
     ImpairLinks { impairment: Impairment, number: u32, groups: [Vec<HostId>; 2], links: Vec<Link> },
@@ -224,6 +226,7 @@ impl Cluster<'_> {
             }
             Effect::CutBetween { ref links, .. } => self.cut(links),
             Effect::CutLasts { ref links, lasting } => self.end_cut_after(links, lasting),
+            Effect::PauseTask { .. } => {}
             Effect::Reset { place } => _ = self.network.reset_one(context!(self), |_| place),
             Effect::Heal { hosts: None } => self.heal_all(),
             Effect::Heal { hosts: Some(ref hosts) } => self.heal_nodes(hosts),
@@ -289,6 +292,7 @@ impl Cluster<'_> {
             | Effect::StopOnFullDisk { .. }
             | Effect::SyncError { .. }
             | Effect::WriteError { .. }
+            | Effect::PauseTask { .. }
             | Effect::CutBetween { .. }
             | Effect::Reset { .. }
             | Effect::ChangeAddress { .. }
@@ -316,6 +320,7 @@ impl Effect {
                 Fault::FailedSync
             }
             Effect::StopOnFullDisk { .. } | Effect::WriteError { error: WriteError::NoSpace, .. } => Fault::DiskFull,
+            Effect::PauseTask { .. } => Fault::TaskStall,
             Effect::Reset { .. } => Fault::Reset,
             Effect::ChangeAddress { .. } => Fault::Move,
             Effect::Advertise { .. } => Fault::Advertise,
@@ -365,6 +370,9 @@ impl Effect {
                 NodeFault::Corruption.detailed(host.0, format!("{:?}", rotted.corruption))
             }
             Effect::DamageFile { host, ref what } => NodeFault::Corruption.detailed(host.0, what),
+            Effect::PauseTask { host, lasting, ref place } => {
+                format!("a task of n{} is paused for {lasting:?} in {place}", host.0)
+            }
             Effect::FailSync { host } => format!("sync fails on n{}", host.0),
             Effect::StopOnFullDisk { host } => format!("n{} stops: its disk is full", host.0),
             Effect::SyncError { host, ref file, .. } => format!("a sync of {file} fails on n{}", host.0),
@@ -443,6 +451,7 @@ mod tests {
         let on_its_devices = [
             Effect::FailSync { host },
             Effect::SyncError { host, id: 0, file: file() },
+            Effect::PauseTask { host, lasting: Duration::ZERO, place: "apply".to_owned() },
             Effect::MoveWallClock { host, kind: Fault::Jump, by_ms: 5 },
         ];
         for effect in on_its_devices {

@@ -12,6 +12,7 @@ impl Cluster<'_> {
         self.hosts.iter_mut().for_each(|host| host.stays_down = false);
         self.network.calm(timely(&self.plan));
         self.heal_all();
+        self.client_machines().into_iter().for_each(|host| self.reconnect_peers(host));
     }
 
     /// Ends the faults that wait in one node, and continues it if it is paused.
@@ -19,6 +20,7 @@ impl Cluster<'_> {
         self.hosts[host].dies_in_boot_after = None;
         self.end_skipped_damage(host);
         self.resume(hooks, host);
+        self.end_rare_pauses(host);
         self.reconnect_peers(host);
     }
 

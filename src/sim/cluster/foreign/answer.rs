@@ -4,6 +4,7 @@ use serde::de::Error;
 use serde::{Deserialize, Deserializer};
 use serde_json::Value;
 
+use crate::sim::foreign::assertions::Broken;
 use crate::sim::foreign::blob::Blob;
 use crate::sim::foreign::disk_errors::WriteError;
 use crate::sim::foreign::entries::Stored;
@@ -224,6 +225,28 @@ pub(crate) enum Output {
     },
     /// A task of the node runs on and on while no time passes.
     Spins {
+        text: String,
+    },
+    /// A client has finished a part of the workload, which this text describes.
+    InvokeOk {
+        in_reply_to: u64,
+        #[serde(default)]
+        text: String,
+    },
+    /// An assertion has held so many times.
+    Held {
+        name: String,
+        count: u32,
+    },
+    /// An event that must sometimes happen has done so.
+    Happened {
+        name: String,
+        count: u32,
+    },
+    Broken(Box<Broken>),
+    /// A task of the node waits for this time, at the place that the text names.
+    Paused {
+        ms: u64,
         text: String,
     },
 }

@@ -203,14 +203,15 @@ impl<'c> ForeignNodes<'c> {
         })
     }
 
-    /// The core that a node has at present.
+    /// The core that a node has at present. Clients have the first core of node 0.
     pub(super) fn core(&self, host: HostId) -> Option<&Core> {
         Some(&self.cores.as_ref()?.cores[self.index_of_core(host)?])
     }
 
     fn index_of_core(&self, host: HostId) -> Option<usize> {
         let cores = self.cores.as_ref()?;
-        if self.is_upgraded(host) { cores.upgrade } else { cores.of[host.index()] }
+        let is_client = host.index() >= self.files.len();
+        if self.is_upgraded(host) { cores.upgrade } else { cores.of[if is_client { 0 } else { host.index() }] }
     }
 
     /// Gives a node that is down the core of the upgrade, for good. Returns false if it has that core already.

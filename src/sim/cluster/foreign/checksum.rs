@@ -4,7 +4,7 @@
 //! an adapter writes its JSON.
 
 use crate::digest::Digest;
-use crate::sim::foreign::answer::{Answer, Output};
+use crate::sim::foreign::answer::{Answer, Output, ToldKeys};
 use crate::sim::foreign::messages::Facts;
 
 impl Answer {
@@ -50,6 +50,12 @@ fn fold(output: &Output, digest: &mut Digest) {
         Output::Stopped {} => add(digest, &[16], &[]),
         Output::Crashed { text } => add(digest, &[17], &[text.as_bytes()]),
         Output::Spins { text } => add(digest, &[], &[b"spins", text.as_bytes()]),
+        Output::InvokeOk { in_reply_to, text } => add(digest, &[*in_reply_to], &[b"invoke_ok", text.as_bytes()]),
+        Output::Held { name, count } | Output::Happened { name, count } => {
+            add_named(digest, name.as_bytes(), &[u64::from(*count)]);
+        }
+        Output::Broken(broken) => add(digest, &[], &[b"broken", broken.name.as_bytes()]),
+        Output::Paused { ms, .. } => add_named(digest, b"paused", &[*ms]),
         Output::Leads { leads } => add_named(digest, b"leads", &[u64::from(*leads)]),
         Output::Log { .. } => {}
         Output::Leadership { epoch, leader } => {
@@ -63,12 +69,7 @@ fn fold(output: &Output, digest: &mut Digest) {
             values.iter().for_each(|value| digest.bytes(&value.0));
         }
         Output::Cleaned { start } => add_named(digest, b"cleaned", &[*start]),
-        Output::Keys(keys) => {
-            add_named(digest, b"keys", &[keys.kraft_version as u64]);
-            keys.voters.iter().for_each(|(id, _)| digest.word(u64::from(*id)));
-            let directories = keys.voters.iter().map(|(_, directory)| directory).chain([&keys.vote]);
-            directories.for_each(|text| digest.bytes(text.as_deref().unwrap_or_default().as_bytes()));
-        }
+        Output::Keys(keys) => add_keys(digest, keys),
         Output::Stored(stored) | Output::Recovered(stored) => stored.fold(digest),
         Output::Label(label) => label.fold(digest),
         Output::Members(members) => members.fold(digest),
@@ -86,6 +87,13 @@ fn fold(output: &Output, digest: &mut Digest) {
             add(digest, &[18, *id], &[file.as_deref().unwrap_or_default().as_bytes()])
         }
     }
+}
+
+fn add_keys(digest: &mut Digest, keys: &ToldKeys) {
+    add_named(digest, b"keys", &[keys.kraft_version as u64]);
+    keys.voters.iter().for_each(|(id, _)| digest.word(u64::from(*id)));
+    let directories = keys.voters.iter().map(|(_, directory)| directory).chain([&keys.vote]);
+    directories.for_each(|text| digest.bytes(text.as_deref().unwrap_or_default().as_bytes()));
 }
 
 fn add(digest: &mut Digest, numbers: &[u64], texts: &[&[u8]]) {

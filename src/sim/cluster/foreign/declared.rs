@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use serde::Deserialize;
+use serde::de::DeserializeOwned;
 use serde_json::Value;
 
 use crate::check::Evidence;
@@ -12,23 +13,37 @@ use crate::prng::Prng;
 use crate::scenario::core_settings::{CoreSetting, NUMBER_MAX, TIMES, is_switch};
 use crate::scenario::drawn::Plan;
 use crate::scenario::script::Action;
+use crate::sim::foreign::assertions::DeclaredAssertions;
 use crate::sim::foreign::features::Feature;
+use crate::sim::foreign::rare_pauses;
 use crate::sim::foreign::spelling::misspelt;
+use crate::sim::foreign::workload::{DeclaredWorkload, DrawnWorkload, WEIGHT_SPREAD};
 
 /// The features of a core, with their declarations.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Declared {
     pub features: Vec<Feature>,
-    /// The least and the largest value of each setting.
-    settings: BTreeMap<String, [CoreSetting; 2]>,
+    settings: BTreeMap<String, Draw>,
     /// The election timeout, if the core cannot take that of the scenario.
     pub(super) election_timeout_ms: Option<u64>,
     /// Each promise, with the switches that it needs.
     promises: Vec<(Promise, Vec<String>)>,
     limits: BTreeMap<String, Limit>,
     pub cures: DeclaredCures,
+    workload: Option<DeclaredWorkload>,
+    pub(super) assertions: DeclaredAssertions,
     /// A warning for each misspelt feature, promise or limit.
     pub(super) warnings: Vec<String>,
+}
+
+/// How a seed draws the value of a setting.
+#[derive(Clone, Copy, Debug)]
+pub(super) enum Draw {
+    /// From the least to the largest value.
+    Between([CoreSetting; 2]),
+    /// The weight of an operation: a multiple of this one, or 0 in every fourth run.
+    Weight(u64),
+    RarePauses,
 }
 
 #[derive(Clone, Debug)]
@@ -141,8 +156,14 @@ impl Declared {
         let mut settings = fields(Feature::Settings)?;
         let election_timeout_ms =
             settings.remove("election_timeout_ms").map(|ends| constant_timeout(&ends)).transpose()?;
-        let settings = settings.into_iter().map(|(name, ends)| Ok((name.clone(), range(&name, &ends)?)));
-        let settings: BTreeMap<_, _> = settings.collect::<Result<_, String>>()?;
+        let settings = settings.into_iter().map(|(name, ends)| Ok((name.clone(), Draw::Between(range(&name, &ends)?))));
+        let mut settings: BTreeMap<_, _> = settings.collect::<Result<_, String>>()?;
+        let workload: DeclaredWorkload = typed(Feature::Workload, fields(Feature::Workload)?)?;
+        let workload = features.contains(&Feature::Workload).then_some(workload);
+        let mut of_features = workload.as_ref().map_or(Ok(Vec::new()), DeclaredWorkload::settings)?;
+        of_features
+            .extend(features.contains(&Feature::RarePauses).then(|| (rare_pauses::SETTING.into(), Draw::RarePauses)));
+        of_features.into_iter().for_each(|(name, draw)| _ = settings.entry(name).or_insert(draw));
         let known = Vec::from_iter(Feature::ALL.iter().map(|feature| feature.name()));
         let listed = greeting[0]["features"].as_array().into_iter().flatten().filter_map(Value::as_str);
         let mut warnings = Vec::from_iter(listed.filter_map(|name| misspelt("feature", name, &known)));
@@ -169,9 +190,19 @@ impl Declared {
             warnings.extend(misspelt("limit", &name, &LIMITS));
             limits.insert(name.clone(), limit(&name, &value, &settings)?);
         }
-        let cures =
-            serde_json::from_value(fields(Feature::Cures)?.into()).map_err(|error| format!("`cures`: {error}"))?;
-        Ok(Declared { features, settings, election_timeout_ms, promises, limits, cures, warnings })
+        let cures = typed(Feature::Cures, fields(Feature::Cures)?)?;
+        let assertions = typed(Feature::Assertions, fields(Feature::Assertions)?)?;
+        Ok(Declared {
+            features,
+            settings,
+            election_timeout_ms,
+            promises,
+            limits,
+            cures,
+            workload,
+            assertions,
+            warnings,
+        })
     }
 
     /// The value of each declared setting in a run, unless the text of the core gives it one. A scenario that expects a certain
@@ -184,18 +215,21 @@ impl Declared {
             && Prng::new(plan.seed, Digest::of(b"promises")).chance(3, 4);
         let has_expectation = plan.until.is_some() || plan.expect.leader_changes.is_some() || is_tight;
         let is_needed = |name| has_expectation && self.promises.iter().any(|(_, switches)| switches.contains(name));
-        let value = |name, ends: [CoreSetting; 2]| {
+        let value = |name, draw: Draw| {
             let prng = &mut Prng::new(plan.seed, Digest::of(format!("setting {name}").as_bytes()));
-            match ends {
-                [CoreSetting::Number(least), CoreSetting::Number(most)] => {
+            match draw {
+                Draw::Between([CoreSetting::Number(least), CoreSetting::Number(most)]) => {
                     CoreSetting::Number(spread(prng, least, most))
                 }
-                _ if is_needed(name) => CoreSetting::Switch(true),
-                switches => switches[usize::from(prng.chance(1, 2))],
+                Draw::Between(_) if is_needed(name) => CoreSetting::Switch(true),
+                Draw::Between(switches) => switches[usize::from(prng.chance(1, 2))],
+                Draw::Weight(_) if prng.chance(1, 4) => CoreSetting::Number(0),
+                Draw::Weight(least) => CoreSetting::Number(least * spread(prng, 1, WEIGHT_SPREAD - 1)),
+                Draw::RarePauses => CoreSetting::Number(rare_pauses::draw(prng, plan)),
             }
         };
         let chosen =
-            self.settings.iter().map(|(name, ends)| (name, CoreSetting::of(core, name).unwrap_or(value(name, *ends))));
+            self.settings.iter().map(|(name, draw)| (name, CoreSetting::of(core, name).unwrap_or(value(name, *draw))));
         chosen.map(|(name, value)| (name.clone(), value)).collect()
     }
 
@@ -213,7 +247,17 @@ impl Declared {
 
     /// Whether the seed decides this setting.
     pub(crate) fn has_range(&self, name: &str) -> bool {
-        self.settings.get(name).is_some_and(|[least, most]| least != most)
+        self.settings.get(name).is_some_and(|draw| !matches!(draw, Draw::Between([least, most]) if least == most))
+    }
+
+    /// Whether the value 0 of this setting makes a run simpler: it turns off an operation of its workload, or its rare pauses.
+    pub(crate) fn can_be_turned_off(&self, name: &str) -> bool {
+        matches!(self.settings.get(name), Some(Draw::Weight(_) | Draw::RarePauses))
+    }
+
+    /// Its workload in this run, unless it has none or the run turns it off.
+    pub(crate) fn drawn_workload(&self, plan: &Plan, core: &str) -> Option<DrawnWorkload> {
+        self.workload.as_ref()?.with(&self.draw(plan, core))
     }
 
     /// The names of its settings, of the switches that its promises need, and of its special cures.
@@ -235,6 +279,11 @@ impl Declared {
         let is_on = |switch| value(switch).or_else(|| CoreSetting::of(core, switch)) == Some(CoreSetting::Switch(true));
         self.promises.iter().any(|(made, switches)| *made == promise && switches.iter().all(is_on))
     }
+}
+
+/// The field of a feature as a type.
+fn typed<T: DeserializeOwned>(feature: Feature, fields: serde_json::Map<String, Value>) -> Result<T, String> {
+    serde_json::from_value(fields.into()).map_err(|error| format!("`{}`: {error}", feature.name()))
 }
 
 fn constant_timeout(ends: &Value) -> Result<u64, String> {
@@ -262,8 +311,10 @@ fn range(name: &str, ends: &Value) -> Result<[CoreSetting; 2], String> {
     })
 }
 
-fn limit(name: &str, value: &Value, settings: &BTreeMap<String, [CoreSetting; 2]>) -> Result<Limit, String> {
-    let setting = value.as_str().filter(|setting| matches!(settings.get(*setting), Some([CoreSetting::Number(_), _])));
+fn limit(name: &str, value: &Value, settings: &BTreeMap<String, Draw>) -> Result<Limit, String> {
+    let setting = value
+        .as_str()
+        .filter(|setting| matches!(settings.get(*setting), Some(Draw::Between([CoreSetting::Number(_), _]))));
     let fixed = value.as_u64().filter(|number| *number > 0).map(Limit::Fixed);
     fixed.or(setting.map(str::to_owned).map(Limit::Setting)).ok_or_else(|| {
         format!("the limit `{name}` is {value}, expected a number from 1 on, or the name of a number in `settings`")

@@ -99,6 +99,14 @@ pub(crate) enum Feature {
     BlockedTasks,
     /// `hello_ok` has the field of this name.
     Limits,
+    /// A whole server has this field, too, and runs clients of its own.
+    Workload,
+    /// A whole server has this field, too, and the outputs `held`, `happened` and `broken`.
+    Assertions,
+    /// A whole server has the setting of this name, the output `paused`, and the message `end_pauses`.
+    RarePauses,
+    /// The message `resumed`.
+    Backlogs,
 }
 
 impl Feature {
@@ -140,6 +148,10 @@ impl Feature {
         Feature::UnsyncedFiles,
         Feature::BlockedTasks,
         Feature::Limits,
+        Feature::Workload,
+        Feature::Assertions,
+        Feature::RarePauses,
+        Feature::Backlogs,
     ];
 
     /// Its name in `features`.
@@ -182,6 +194,10 @@ impl Feature {
             Feature::UnsyncedFiles => "unsynced_files",
             Feature::BlockedTasks => "blocked_tasks",
             Feature::Limits => "limits",
+            Feature::Workload => "workload",
+            Feature::Assertions => "assertions",
+            Feature::RarePauses => "rare_pauses",
+            Feature::Backlogs => "backlogs",
         }
     }
 

@@ -17,13 +17,11 @@ use crate::sim::cluster::cluster::view_of;
 use crate::sim::cluster::faults::{Effect, Source};
 use crate::sim::cluster::{Cluster, Hooks};
 use crate::sim::context::context;
-use crate::sim::disk::tree::ROOT_PATH;
 use crate::sim::foreign::answer::{Answer, Output};
 use crate::sim::foreign::assignment::{Question, WORLD, add_wire_settings, settings_for};
 use crate::sim::foreign::blob::Blob;
 use crate::sim::foreign::core::CoreError;
 use crate::sim::foreign::features::Feature;
-use crate::sim::foreign::file_limits::NAMES_MAX;
 use crate::sim::foreign::gateway::{Done, Gateway};
 use crate::sim::foreign::judging::content;
 use crate::sim::foreign::messages::{Address, Fields, Format, Message, Records, Setting, Start, address_fields};
@@ -31,12 +29,13 @@ use crate::sim::foreign::node::ToldRecords;
 use crate::sim::foreign::notices::Notice;
 use crate::sim::foreign::snapshots::{add_snapshot_settings, checked_id};
 use crate::sim::foreign::traffic::not_open;
-use crate::sim::foreign::{Foreign, ForeignNodes, Rule, order};
+use crate::sim::foreign::{Foreign, Rule, order};
 use crate::sim::hosts::addresses::for_clients;
 use crate::sim::hosts::config::listener;
 use crate::sim::hosts::{Host, State};
 use crate::sim::monitor::run_digest::EventClass;
 use crate::sim::net::Acceptor;
+use crate::trace::Place;
 
 /// A rule that an output breaks, and how.
 pub(crate) type Breach = (Rule, String);
@@ -50,28 +49,6 @@ pub(super) enum Next {
     Disk,
     /// Nothing: the process is gone.
     Nothing,
-}
-
-impl ForeignNodes<'_> {
-    pub(super) fn file_named(&mut self, host: HostId, name: &str) -> Result<FileName, Breach> {
-        let is_wrong =
-            |name: &str| matches!(name, "" | "." | "..") || name.len() > NAME_BYTES_MAX || name.contains(['/', '\0']);
-        let is_path =
-            || self.has_feature(host, Feature::Directories) && (name == ROOT_PATH || !name.split('/').any(is_wrong));
-        match is_wrong(name) && !is_path() {
-            true => Err((
-                Rule::ReferencesExist,
-                format!("no file can be called {name:?}: a name has 1 to {NAME_BYTES_MAX} bytes without `/`"),
-            )),
-            false => match self.file(host, name) {
-                FileName::Numbered(NAMES_MAX..) => Err((
-                    Rule::ValidJson,
-                    format!("a node uses at most {NAMES_MAX} names of files in a run, and {name:?} is one more"),
-                )),
-                file => Ok(file),
-            },
-        }
-    }
 }
 
 impl Cluster<'_> {
@@ -95,6 +72,7 @@ impl Cluster<'_> {
         add_snapshot_settings(&self.snapshots, &mut settings);
         self.pace(host).convert(&mut settings, TIMES.into_iter().chain(["snapshot_interval_ms", "retention_ms"]));
         self.add_voter_settings(host, &mut settings);
+        self.omit_pauses_after_faults(host, &mut settings);
         if self.foreign_nodes.hello(host).is_some_and(|hello| hello.wire == Format::Kafka) {
             add_wire_settings(plan, &mut settings);
         }
@@ -187,7 +165,7 @@ impl Cluster<'_> {
 
     fn on_foreign_input(&mut self, hooks: &mut impl Hooks, host: HostId, input: Input, from: Option<HostId>) {
         self.monitor.activity(host).follow_exchange(&input);
-        let is_client = from.is_some_and(|from| from.index() >= self.hosts.len());
+        let is_client = from.is_some_and(|from| from.index() >= self.hosts.len() && !self.is_client_machine(from));
         let is_kafka = self.foreign_nodes.hello(host).is_some_and(|hello| hello.wire == Format::Kafka);
         let Some(node) = self.hosts[host].foreign_mut() else { return };
         match input {
@@ -258,9 +236,12 @@ impl Cluster<'_> {
         let pace = self.pace(host);
         let answer = match answer {
             Ok(answer) => answer,
-            Err(error) => return self.monitor.run_judge.accuse_core(self.now, Some(host), error),
+            Err(error) => return self.accuse_core_of(host, error),
         };
         self.monitor.digest.mark(self.now, u64::from(host.0), EventClass::AnswerOfCore, answer.checksum());
+        if self.is_client_machine(host) {
+            return self.on_client_answer(hooks, &question, answer);
+        }
         if kind == "kill" {
             if !answer.is_empty() {
                 self.breaks_rule(host, Rule::ValidJson, "the answer to `kill` must be {}");
@@ -347,8 +328,11 @@ impl Cluster<'_> {
             | Output::Watching {}
             | Output::Watched { .. }
             | Output::PutOk { .. }
+            | Output::InvokeOk { .. }
             | Output::GetOk { .. }
             | Output::CasOk { .. } => return self.server_output(hooks, host, output),
+            Output::Held { .. } | Output::Happened { .. } | Output::Broken(_) => self.assertion_output(host, output)?,
+            Output::Paused { ms, text } => self.on_paused(hooks, host, ms, &text)?,
             report => return self.take_report(hooks, host, report),
         }
         Ok(Next::Output)
@@ -370,7 +354,7 @@ impl Cluster<'_> {
             Output::Applied { end, digest } => self.on_applied(host, Offset(end), digest),
             Output::View(facts) => self.learn(hooks, host, facts)?,
             Output::Leadership { epoch, leader } => self.report_leadership(host, Epoch(epoch), leader.map(ReplicaId)),
-            Output::Log { level, text } => self.monitor.recorder.log(self.now, host.0, level, text),
+            Output::Log { level, text } => self.monitor.recorder.log(self.now, Place::Node(host.0), level, text),
             Output::Snapshot { event, end, epoch, size } => {
                 self.on_snapshot_event(hooks, host, event, checked_id(&self.snapshots, end, epoch)?, size);
             }
@@ -584,9 +568,6 @@ fn framed(bytes: &Bytes) -> Frame {
     whole.put_slice(bytes);
     Frame::of(whole.freeze())
 }
-
-/// The longest name of a file.
-const NAME_BYTES_MAX: usize = 255;
 
 /// How much of the text of `crashed` is kept.
 pub(crate) const CRASH_CHARS_MAX: usize = 4096;

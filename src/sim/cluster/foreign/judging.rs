@@ -136,7 +136,12 @@ impl Cluster<'_> {
 
     pub(super) fn breaks_rule(&mut self, host: HostId, rule: Rule, what: &str) {
         let error = self.foreign_nodes.breaks(host, rule, what);
-        self.monitor.run_judge.accuse_core(self.now, Some(host), error);
+        self.accuse_core_of(host, error);
+    }
+
+    /// Ends the run because of the core of a node or of a client's machine.
+    pub(super) fn accuse_core_of(&mut self, host: HostId, error: CoreError) {
+        self.monitor.run_judge.accuse_core(self.now, Some(host).filter(|it| it.index() < self.hosts.len()), error);
     }
 
     /// Handles the output `spins`. If the scenario waives that, the node starts again as after a crash.

@@ -26,15 +26,18 @@
 //! - A core with real storage has `directories`, and may get `disk_errors`.
 //! - Drivers have their `own_requests` to such a core. `steps` shows the judge each step, for its promises.
 //! - Whole `servers` do not show their logs. Their clients make `server_calls`, and they may get `file_damage`.
+//! - The author of a server can add a `workload` on `client_machines`, and `assertions`. Its tasks may have `rare_pauses`.
 //! - [`ForeignNodes`] knows which nodes of a world are foreign. Properties that need facts which their cores do not tell are
 //!   not judged.
 
 pub(crate) mod answer;
+mod assertions;
 pub mod assignment;
 mod background_syncs;
 pub mod blob;
 mod blocked_tasks;
 mod checksum;
+pub(crate) mod client_machines;
 pub mod core;
 pub(crate) mod declared;
 mod directories;
@@ -45,6 +48,7 @@ pub(crate) mod faults;
 pub(crate) mod features;
 mod file_damage;
 mod file_limits;
+mod file_names;
 mod fitting;
 pub(crate) mod gateway;
 pub mod host;
@@ -57,6 +61,7 @@ pub(crate) mod notices;
 mod order;
 pub(crate) mod own_requests;
 mod pace;
+mod rare_pauses;
 pub mod reader;
 mod reports;
 pub(crate) mod server_calls;
@@ -69,6 +74,7 @@ pub(crate) mod traffic;
 pub mod turns;
 mod upgrade;
 pub(crate) mod voters;
+pub(crate) mod workload;
 
 pub use assignment::{Cores, ForeignNodes};
 pub use core::{Core, CoreError, Pipe, Rule};

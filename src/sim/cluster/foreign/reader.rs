@@ -51,6 +51,9 @@ struct Given<'l> {
     from: Option<u64>,
     last_epoch: Option<u32>,
     entries: Vec<Entry>,
+    name: Option<&'l [u8]>,
+    count: Option<u32>,
+    text: Option<&'l [u8]>,
 }
 
 impl<'l> Text<'l> {
@@ -98,6 +101,9 @@ impl<'l> Text<'l> {
             b"read_ok" => Output::ReadOk { in_reply_to: given.in_reply_to?, records: given.records?, end: given.end? },
             b"applied" => Output::Applied { end: given.end?, digest: given.digest? },
             b"view" => Output::View(given.facts),
+            b"invoke_ok" => Output::InvokeOk { in_reply_to: given.in_reply_to?, text: text(given.text)? },
+            b"held" => Output::Held { name: text(given.name)?, count: given.count? },
+            b"happened" => Output::Happened { name: text(given.name)?, count: given.count? },
             _ => return None,
         })
     }
@@ -125,6 +131,9 @@ impl<'l> Text<'l> {
             b"from" => given.from = Some(self.number()?),
             b"last_epoch" => given.last_epoch = Some(self.node()?),
             b"entries" => given.entries = self.list(Text::entry)?,
+            b"name" => given.name = Some(self.name()?),
+            b"text" => given.text = Some(self.name()?),
+            b"count" => given.count = Some(self.node()?),
             b"role" => {
                 let name = self.name()?;
                 given.facts.role = Some(RoleKind::ALL.into_iter().find(|role| role.name().as_bytes() == name)?);
@@ -274,6 +283,7 @@ mod tests {
         let usual = [
             "{}",
             r#"{"next":7,"outputs":[]}"#,
+            r#"{"outputs":[{"type":"held","name":"a b","count":2},{"type":"happened","name":"c","count":1}]}"#,
             r#"{"outputs":[{"type":"write","file":"log","at":7,"bytes":"AAEC"},{"type":"sync","file":"log"}]}"#,
             r#"{"outputs":[{"at":7,"bytes":"AAEC","file":"log","type":"write"}],"next":0}"#,
             r#"{"outputs":[{"type":"read_ok","in_reply_to":1,"records":[[0,"AA=="],[2,""]],"end":3}]}"#,

@@ -156,10 +156,11 @@ impl Cluster<'_> {
         Ok(())
     }
 
-    /// Ends the calls whose deadline has passed.
+    /// Ends the calls and the requests to clients whose deadline has passed.
     pub(crate) fn give_up_late_calls(&mut self, hooks: &mut impl Hooks) {
         let now = self.now;
         self.give_up_calls(hooks, |call| call.deadline <= now);
+        self.give_up_late_requests(hooks);
     }
 
     pub(super) fn give_up_calls(&mut self, hooks: &mut impl Hooks, is_lost: impl Fn(&Call) -> bool) {

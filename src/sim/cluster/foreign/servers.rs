@@ -14,9 +14,11 @@ use crate::sim::HostId;
 use crate::sim::cluster::{Cluster, Hooks, NodeEvent};
 use crate::sim::foreign::Rule;
 use crate::sim::foreign::answer::Output;
+use crate::sim::foreign::client_machines::ClientMachine;
 use crate::sim::foreign::features::Feature;
 use crate::sim::foreign::host::{Breach, CRASH_CHARS_MAX, Next};
 use crate::sim::foreign::server_calls::{Call, Reply, parse_key};
+use crate::sim::foreign::traffic::not_open;
 use crate::sim::roster::Roster;
 use crate::trace::phrase;
 
@@ -31,6 +33,8 @@ pub(crate) struct Servers {
     pub(super) is_set_up: bool,
     /// By client: the size of its values.
     pub(super) value_bytes: Vec<usize>,
+    /// By client, if the core has a workload.
+    pub(super) machines: Vec<ClientMachine>,
 }
 
 /// One node, across its restarts.
@@ -55,6 +59,7 @@ impl Servers {
             calls_made: 0,
             is_set_up: false,
             value_bytes: plan.workload.iter().flat_map(|work| vec![work.value_bytes; work.clients as usize]).collect(),
+            machines: Vec::new(),
         }
     }
 
@@ -117,7 +122,7 @@ impl Cluster<'_> {
         let Some(servers) = &mut self.servers else {
             return Err((Rule::ValidJson, "an output of a whole server, but `features` lacks `key_values`".to_owned()));
         };
-        let node = &mut servers.nodes[host.index()];
+        let (has_workload, node) = (!servers.machines.is_empty(), &mut servers.nodes[host.index()]);
         match output {
             Output::PutOk { in_reply_to } | Output::ChangeOk { in_reply_to } => {
                 self.on_reply(hooks, host, in_reply_to, Reply::Done)?
@@ -129,6 +134,7 @@ impl Cluster<'_> {
             Output::Error { in_reply_to, code, text } => {
                 self.on_reply(hooks, host, in_reply_to, Reply::of_error(code, text))?
             }
+            Output::InvokeOk { in_reply_to, .. } => return Err(not_open(in_reply_to)),
             Output::Ready {} => {
                 (node.is_ready, node.was_ready, node.start_errors) = (true, true, Vec::new());
                 self.record_text(host, || phrase::READY.to_owned());
@@ -149,6 +155,8 @@ impl Cluster<'_> {
                 self.record_text(host, || "begins a watch".to_owned());
                 self.show_server(Some(host), ServerEvent::Watching);
             }
+            // The workload has keys of its own.
+            Output::Watched { key, .. } if has_workload && node.is_watching && parse_key(&key).is_none() => {}
             Output::Watched { key: name, value, revision } if node.is_watching => {
                 let (key, value) = (parse_key(&name), value.map(|value| servers.decode(&value.0)));
                 if let Some(key) = key {
@@ -190,7 +198,7 @@ impl Cluster<'_> {
         self.servers_mut().nodes[host.index()].is_damaged = true;
     }
 
-    /// Lets the new process of a damaged node end, and records the start of a node that is no member.
+    /// Lets the new process of a damaged node end, records the start of a node that is no member, and notes its assertions.
     pub(super) fn server_has_started(&mut self, host: HostId) {
         let Some(servers) = &self.servers else { return };
         if servers.node(host).is_damaged {
@@ -199,6 +207,7 @@ impl Cluster<'_> {
         if !self.roster.is_voter(host) {
             self.record_text(host, || phrase::IDLE.to_owned());
         }
+        self.expect_assertions(host);
     }
 
     /// Ends the watch and the calls of a process that is gone.

@@ -15,6 +15,8 @@
 //! | to the core | `closed` | `connection` | The connection is gone, or could not be made. |
 //! | from the core | `close` | `connection` | Close it; no `closed` comes back. |
 
+use std::collections::BTreeMap;
+
 use bytes::Bytes;
 
 use crate::node::Input;
@@ -32,7 +34,7 @@ use crate::sim::foreign::host::Breach;
 use crate::sim::foreign::messages::{Fact, Fields, Reads};
 use crate::sim::foreign::node::Peer;
 use crate::sim::foreign::notices::Notice;
-use crate::sim::hosts::State;
+use crate::sim::hosts::{Host, State};
 use crate::sim::monitor::exchanges::Route;
 use crate::sim::monitor::peer_requests::describe_opaque;
 use crate::sim::net::{Acceptor, Packet};
@@ -42,22 +44,15 @@ use crate::trace::states::Purpose;
 impl Cluster<'_> {
     /// Sends a message that only the core understands, on a connection that is opened when it is needed.
     pub(super) fn send_to(&mut self, host: HostId, to: HostId, bytes: Bytes) -> Result<(), Breach> {
-        if to.index() >= self.hosts.len() {
+        if to.index() >= self.hosts.len() && !self.is_client_machine(to) {
             return Err((
                 Rule::ReferencesExist,
                 format!("there is no node {}, the last is {}", to.0, self.hosts.len() - 1),
             ));
         }
-        self.monitor.continue_exchange(view_of!(self), host, to, &bytes);
-        if let Some(label) = self.hosts[host].foreign_mut().and_then(|node| node.label.take()) {
-            self.on_label((host, to), &label, &bytes)?;
-        } else if self.monitor.recorder.is_on() {
-            // Without a label, answers cannot be told from requests.
-            let route = Route { from: host, to: Some(to), purpose: Purpose::Message, name: String::new() };
-            self.monitor.exchanges.on_request(route, self.now, &describe_opaque(&bytes), None);
-        }
-        let node = self.hosts[host].foreign_mut().expect("invariant: only a process has outputs");
-        if let Some(peer) = node.peers.get_mut(&to) {
+        self.follow_message(host, to, &bytes)?;
+        let (peers, opened) = self.peers_of(host).expect("invariant: only a process has outputs");
+        if let Some(peer) = peers.get_mut(&to) {
             match peer.is_open {
                 true => {
                     let connection = peer.connection;
@@ -69,39 +64,67 @@ impl Cluster<'_> {
             }
             return Ok(());
         }
-        let connection = ConnectionId(ConnectionId::FIRST_OUTBOUND.0 + node.opened);
-        node.opened += 1;
-        node.peers.insert(to, Peer { connection, is_open: false, waiting: vec![bytes] });
+        let connection = ConnectionId(ConnectionId::FIRST_OUTBOUND.0 + *opened);
+        *opened += 1;
+        peers.insert(to, Peer { connection, is_open: false, waiting: vec![bytes] });
         self.network.connect(context!(self), host, connection, Acceptor::Host(to));
         Ok(())
+    }
+
+    /// Shows the monitor a message between two nodes, with its label.
+    fn follow_message(&mut self, host: HostId, to: HostId, bytes: &Bytes) -> Result<(), Breach> {
+        let label = self.hosts.get_mut(host.index()).and_then(|host| host.foreign_mut()?.label.take());
+        if host.max(to).index() >= self.hosts.len() {
+            return Ok(());
+        }
+        self.monitor.continue_exchange(view_of!(self), host, to, bytes);
+        if let Some(label) = label {
+            self.on_label((host, to), &label, bytes)?;
+        } else if self.monitor.recorder.is_on() {
+            // Without a label, answers cannot be told from requests.
+            let route = Route { from: host, to: Some(to), purpose: Purpose::Message, name: String::new() };
+            self.monitor.exchanges.on_request(route, self.now, &describe_opaque(bytes), None);
+        }
+        Ok(())
+    }
+
+    /// The connections that a node's process or a client's machine has opened, and their number so far.
+    fn peers_of(&mut self, host: HostId) -> Option<(&mut BTreeMap<HostId, Peer>, &mut u64)> {
+        if self.is_client_machine(host) {
+            let machine = self.machine_mut(host);
+            return Some((&mut machine.peers, &mut machine.opened));
+        }
+        self.hosts[host].foreign_mut().map(|node| (&mut node.peers, &mut node.opened))
     }
 
     /// Closes the connections that carry such messages, at the end of the faults. A core cannot see that one is stalled, or that
     /// its peer has lost power, and would lose a message long after the fault.
     pub(in crate::sim::cluster) fn reconnect_peers(&mut self, host: HostId) {
-        let peers = self.hosts[host].foreign_mut().map(|node| std::mem::take(&mut node.peers)).unwrap_or_default();
+        let peers = self.peers_of(host).map(|(peers, _)| std::mem::take(peers)).unwrap_or_default();
         peers.into_values().for_each(|peer| self.close_foreign(host, peer.connection));
     }
 
     /// A connection to another node is open: messages that waited for it leave.
     pub(super) fn peer_opened(&mut self, host: HostId, connection: ConnectionId) {
-        let Some(node) = self.hosts[host].foreign_mut() else { return };
-        let Some((&to, peer)) = node.peers.iter_mut().find(|(_, peer)| peer.connection == connection) else { return };
+        let Some((peers, _)) = self.peers_of(host) else { return };
+        let Some((&to, peer)) = peers.iter_mut().find(|(_, peer)| peer.connection == connection) else { return };
         peer.is_open = true;
         for bytes in std::mem::take(&mut peer.waiting) {
             // These messages come from many steps, and would together look like a busy loop.
-            self.monitor.activity(host).end_exchange();
+            if !self.is_client_machine(host) {
+                self.monitor.activity(host).end_exchange();
+            }
             self.post(host, connection, to, bytes);
         }
     }
 
     /// A connection to another node is refused or broken. A core with its own TCP resets its sockets to that node.
     pub(super) fn peer_closed(&mut self, host: HostId, connection: ConnectionId) {
-        let Some(node) = self.hosts[host].foreign_mut() else { return };
-        let Some((&peer, _)) = node.peers.iter().find(|(_, peer)| peer.connection == connection) else { return };
-        node.peers.remove(&peer);
+        let Some((peers, _)) = self.peers_of(host) else { return };
+        let Some((&peer, _)) = peers.iter().find(|(_, peer)| peer.connection == connection) else { return };
+        peers.remove(&peer);
         if self.foreign_nodes.has_feature(host, Feature::Resets) {
-            let is_killed = matches!(self.hosts[peer].state, State::Down);
+            let is_killed = self.hosts.get(peer.index()).is_some_and(|peer| matches!(peer.state, State::Down));
             self.notify(host, Notice::Reset { peer, is_killed });
         }
     }
@@ -202,7 +225,7 @@ impl Cluster<'_> {
     /// Closes a connection, and drops its inputs that wait for the node's disk. The node no longer knows the connection, and
     /// would take a client's frame for a message of a peer.
     pub(super) fn close_foreign(&mut self, host: HostId, closed: ConnectionId) {
-        if let Some(node) = self.hosts[host].foreign_mut() {
+        if let Some(node) = self.hosts.get_mut(host.index()).and_then(Host::foreign_mut) {
             node.gateway.on_closed(closed);
             node.inbox.retain(|(input, _)| match input {
                 Input::Opened { connection, .. } | Input::Frame { connection, .. } | Input::Closed { connection } => {

@@ -5,10 +5,12 @@
 //! | `set_up` | the step that a new cluster needs once |
 //! | `clients` | the operations during the faults |
 //! | `audit` | the reads of all keys on all members, after the faults |
+//! | `authored` | the operations and the check that the server's author has written |
 
 mod audit;
+mod authored;
 mod clients;
 mod set_up;
 
 pub(super) use clients::KeyClients;
-pub(in crate::sim::drivers) use {audit::has_had_time, clients::patience_with_servers};
+pub(in crate::sim::drivers) use {audit::has_had_time, authored::AuthoredClients, clients::patience_with_servers};

@@ -1,0 +1,87 @@
+//! The feature `assertions`: a whole server or its workload states what must always hold, and what must sometimes happen.
+//!
+//! A broken assertion goes to the judge. The others become marks of the run, which a sweep adds up.
+
+use serde::Deserialize;
+
+use crate::check::author_marks::AuthorMark;
+use crate::check::server_event::ServerEvent;
+use crate::plain;
+use crate::sim::HostId;
+use crate::sim::cluster::Cluster;
+use crate::sim::foreign::Rule;
+use crate::sim::foreign::answer::Output;
+use crate::sim::foreign::features::Feature;
+use crate::sim::foreign::host::{Breach, CRASH_CHARS_MAX};
+
+/// The field `assertions` of `hello_ok`: the names that a sweep reports if no run has reached them.
+#[derive(Clone, Debug, Default, Deserialize)]
+#[serde(default)]
+pub(crate) struct DeclaredAssertions {
+    always: Vec<String>,
+    sometimes: Vec<String>,
+}
+
+/// The output `broken`.
+#[derive(Clone, Debug, Deserialize)]
+pub(crate) struct Broken {
+    pub name: String,
+    #[serde(default)]
+    details: String,
+    /// The operations that show it, by their `msg_id`.
+    #[serde(default)]
+    operations: Vec<usize>,
+}
+
+impl Cluster<'_> {
+    /// Gives each declared assertion its mark, with a count of 0.
+    pub(super) fn expect_assertions(&mut self, host: HostId) {
+        let Some(core) = self.foreign_nodes.core(host).filter(|_| self.servers.is_some()) else { return };
+        let DeclaredAssertions { always, sometimes } = &core.declared.assertions;
+        for (mark, names) in [(AuthorMark::Held, always), (AuthorMark::Happened, sometimes)] {
+            names.iter().for_each(|name| self.monitor.coverage.count_authored(mark, name, 0));
+        }
+    }
+
+    /// Carries out `held`, `happened` or `broken` of a node or a client.
+    pub(super) fn assertion_output(&mut self, host: HostId, output: Output) -> Result<(), Breach> {
+        if self.servers.is_none() || !self.foreign_nodes.has_feature(host, Feature::Assertions) {
+            let what = "the output of an assertion, but `features` lacks `assertions` or `key_values`";
+            return Err((Rule::ValidJson, what.to_owned()));
+        }
+        match output {
+            Output::Held { name, count } => {
+                self.monitor.coverage.count_authored(AuthorMark::Held, &name, count.into());
+                self.show_server(None, ServerEvent::AssertionHeld { count: count.into() });
+            }
+            Output::Happened { name, count } => {
+                self.monitor.coverage.count_authored(AuthorMark::Happened, &name, count.into());
+                self.record_text(host, || format!("sometimes: {}", plain::line(&name)));
+            }
+            Output::Broken(broken) => self.on_broken(host, &broken)?,
+            _ => unreachable!("the caller passes only these outputs"),
+        }
+        if self.monitor.coverage.authored_marks() > MARKS_MAX {
+            let what = format!("a run has more than {MARKS_MAX} names of assertions, expected names without values");
+            return Err((Rule::ValidJson, what));
+        }
+        Ok(())
+    }
+
+    fn on_broken(&mut self, host: HostId, Broken { name, details, operations }: &Broken) -> Result<(), Breach> {
+        if let Some(unknown) = operations.iter().find(|&&index| index >= self.history().operations().len()) {
+            return Err((
+                Rule::ReferencesExist,
+                format!("`broken` names the operation {unknown}, which no client has"),
+            ));
+        }
+        let client = self.is_client_machine(host).then(|| self.clients.number(host));
+        let details = &String::from_iter(details.chars().take(CRASH_CHARS_MAX));
+        let node = Some(host).filter(|_| client.is_none());
+        self.show_server(node, ServerEvent::AssertionBroken { name, details, client, operations });
+        Ok(())
+    }
+}
+
+/// A name with a value in it would let the marks of a sweep grow without end.
+const MARKS_MAX: usize = 10_000;
