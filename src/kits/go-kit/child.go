@@ -30,6 +30,14 @@ func takeChildMark() bool {
 	return os.Getenv(childMark) != ""
 }
 
+func childFor(node int) *child {
+	c, err := startChild()
+	if err != nil {
+		exitWithoutChild(node, err)
+	}
+	return c
+}
+
 func startChild() (*child, error) {
 	program, err := os.Executable()
 	if err != nil {
@@ -70,6 +78,9 @@ func (c *child) forward(m *message, out *output) {
 }
 
 func (c *child) kill() {
+	if c.command.ProcessState != nil {
+		return
+	}
 	defer c.pipes[1].Close()
 	// A program writes the counters of its coverage only if it ends by itself.
 	if c.pipes[0].Close() == nil && os.Getenv("GOCOVERDIR") != "" {

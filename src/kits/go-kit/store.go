@@ -97,6 +97,7 @@ func MainStore[S Store](core Core, start func(*Node) (S, error)) {
 		if !slices.Contains(n.Voters, n.ID) {
 			return
 		}
+		n.beginPauses()
 		store, err := start(n)
 		if err != nil {
 			text := explained(err)
@@ -109,7 +110,10 @@ func MainStore[S Store](core Core, start func(*Node) (S, error)) {
 
 // storeHello answers the first message. Only the type of the store matters.
 func (c *Core) storeHello(store Store) map[string]any {
-	features := []Feature{keyValues}
+	features := []Feature{keyValues, "assertions", rarePauses, "backlogs"}
+	if workload != nil {
+		features = append(features, "workload")
+	}
 	for _, damage := range []Feature{DetectsChangedBytes, DetectsLostTails} {
 		if c.has(damage) {
 			features = append(features, damage)
@@ -140,5 +144,9 @@ func (c *Core) storeHello(store Store) map[string]any {
 	}
 	hello := c.commonHello(features, faults)
 	hello["operations"], hello["reads"], hello["view"], hello["observers"] = []string{}, "linearizable", []Fact{}, joins
+	hello["assertions"] = assertionsDeclaration()
+	if workload != nil {
+		hello["workload"] = workload.declaration()
+	}
 	return hello
 }

@@ -73,6 +73,10 @@ func (n *Node) showLeadership() {
 }
 
 func (n *Node) onSetUp(m *message) {
+	if n.client != nil {
+		n.call(m, "set-up", workload.setUp)
+		return
+	}
 	n.serveChange(m, "set_up_ok", func(ctx context.Context, s Store) error { return s.(Preparer).SetUp(ctx) })
 }
 

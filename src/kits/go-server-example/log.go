@@ -23,23 +23,26 @@ type Log struct {
 
 type record struct {
 	Entry
+	IsLast   bool // Of its append.
 	Checksum uint32
 }
 
-// OpenLog copies the intact entries to a new file. The old one may end in a torn write, or in one that is not durable.
+// OpenLog copies the intact appends to a new file. The old one may end in a torn write, or in one that is not durable.
 func OpenLog(folder string) (*Log, error) {
 	name := filepath.Join(folder, "log")
 	content, err := os.ReadFile(name)
 	if err != nil && !errors.Is(err, os.ErrNotExist) {
 		return nil, err
 	}
-	var intact []Entry
+	var intact, begun []Entry
 	for line := range bytes.Lines(content) {
 		var r record
 		if json.Unmarshal(line, &r) != nil || r.Checksum != r.checksum() {
 			break
 		}
-		intact = append(intact, r.Entry)
+		if begun = append(begun, r.Entry); r.IsLast {
+			intact, begun = append(intact, begun...), nil
+		}
 	}
 	l := &Log{}
 	if l.file, err = os.Create(name + ".new"); err != nil {
@@ -59,11 +62,11 @@ func OpenLog(folder string) (*Log, error) {
 	return l, directory.Sync()
 }
 
-// Append returns when the entries are durable.
+// Append returns when the entries are durable. A crash leaves all of them, or none.
 func (l *Log) Append(entries []Entry) error {
 	var lines bytes.Buffer
-	for _, entry := range entries {
-		if err := json.NewEncoder(&lines).Encode(record{entry, entry.checksum()}); err != nil {
+	for i, entry := range entries {
+		if err := json.NewEncoder(&lines).Encode(record{entry, i == len(entries)-1, entry.checksum()}); err != nil {
 			return err
 		}
 	}

@@ -35,14 +35,17 @@ const (
 	Put
 	CompareAndSet
 	Delete
+	GetAll // Reads several keys at one moment.
+	PutAll // Writes all of several keys, or none.
 	Copy
 )
 
 type Request struct {
 	Operation Operation
 	Entry
-	From  []byte // For CompareAndSet.
-	Start int    // For Copy.
+	From    []byte  // For CompareAndSet.
+	Entries []Entry // For GetAll and PutAll.
+	Start   int     // For Copy.
 }
 
 type Response struct {
@@ -69,11 +72,16 @@ func StartServer(config Config) (*Server, error) {
 }
 
 // Call has the primary execute the request.
-func (s *Server) Call(ctx context.Context, request Request) (response Response, err error) {
+func (s *Server) Call(ctx context.Context, request Request) (Response, error) {
 	if s.Address == s.Primary {
 		return s.execute(ctx, request), nil
 	}
-	conn, err := new(net.Dialer).DialContext(ctx, "tcp", s.Primary)
+	return CallAt(ctx, s.Primary, request)
+}
+
+// CallAt is the server's client.
+func CallAt(ctx context.Context, primary string, request Request) (response Response, err error) {
+	conn, err := new(net.Dialer).DialContext(ctx, "tcp", primary)
 	if err != nil {
 		return response, err
 	}
@@ -147,7 +155,13 @@ func (s *Server) execute(ctx context.Context, request Request) Response {
 	if request.Operation == Delete && found != nil {
 		s.append(Entry{Key: request.Key})
 	}
-	return Response{Found: found}
+	if request.Operation == PutAll {
+		s.append(request.Entries...)
+	}
+	for i, entry := range request.Entries {
+		request.Entries[i].Value = s.find(entry.Key)
+	}
+	return Response{Found: found, Entries: request.Entries}
 }
 
 func (s *Server) follow() {

@@ -20,7 +20,7 @@ import (
 )
 
 // A toolchain has values of `go env`.
-type toolchain struct{ GOROOT, GOVERSION, GOMODCACHE string }
+type toolchain struct{ GOROOT, GOVERSION, GOMODCACHE, GOMOD string }
 
 func main() {
 	tools, err := findToolchain()
@@ -38,7 +38,7 @@ func main() {
 }
 
 func findToolchain() (tools toolchain, err error) {
-	values, err := exec.Command("go", "env", "-json", "GOROOT", "GOVERSION", "GOMODCACHE").Output()
+	values, err := exec.Command("go", "env", "-json", "GOROOT", "GOVERSION", "GOMODCACHE", "GOMOD").Output()
 	if err == nil {
 		err = json.Unmarshal(values, &tools)
 	}
@@ -57,12 +57,16 @@ func (t toolchain) build(arguments []string) error {
 	if err != nil {
 		return fmt.Errorf("cannot copy %s out of the module cache: %w", t.GOVERSION, err)
 	}
+	replaced, err := t.sdkFiles(arguments)
+	if err != nil {
+		return fmt.Errorf("cannot replace the package %s: %w", assertPackage, err)
+	}
 	folder, err := os.MkdirTemp("", "kraftbed-overlay")
 	if err != nil {
 		return err
 	}
 	defer os.RemoveAll(folder)
-	overlay, err := writeOverlay(folder, files, filepath.Join(root, "src"))
+	overlay, err := writeOverlay(folder, files, filepath.Join(root, "src"), replaced)
 	if err != nil {
 		return err
 	}
@@ -95,16 +99,27 @@ func errorInOverlay(output string, files map[string]string) (line string, isFoun
 	return "", false
 }
 
-// rootForOverlay copies a toolchain that Go has downloaded, once: Go refuses overlays below its module cache.
+// rootForOverlay copies a toolchain that Go has downloaded.
 func (t toolchain) rootForOverlay() (string, error) {
-	if below, err := filepath.Rel(t.GOMODCACHE, t.GOROOT); err != nil || !filepath.IsLocal(below) {
-		return t.GOROOT, nil
+	if t.isInModuleCache(t.GOROOT) {
+		return copyToCache(t.GOROOT)
 	}
+	return t.GOROOT, nil
+}
+
+// isInModuleCache is true where Go refuses overlays.
+func (t toolchain) isInModuleCache(folder string) bool {
+	below, err := filepath.Rel(t.GOMODCACHE, folder)
+	return err == nil && filepath.IsLocal(below)
+}
+
+// copyToCache copies a module once, and returns the copy.
+func copyToCache(module string) (string, error) {
 	cache, err := os.UserCacheDir()
 	if err != nil {
 		return "", err
 	}
-	root := filepath.Join(cache, "kraftbed", filepath.Base(t.GOROOT))
+	root := filepath.Join(cache, "kraftbed", filepath.Base(module))
 	if _, err := os.Stat(root); err == nil {
 		return root, nil
 	}
@@ -116,7 +131,7 @@ func (t toolchain) rootForOverlay() (string, error) {
 		return "", err
 	}
 	defer os.RemoveAll(partial)
-	if err := os.CopyFS(partial, os.DirFS(t.GOROOT)); err != nil {
+	if err := os.CopyFS(partial, os.DirFS(module)); err != nil {
 		return "", err
 	}
 	// Another build may have finished its copy first.
@@ -126,15 +141,23 @@ func (t toolchain) rootForOverlay() (string, error) {
 	return root, nil
 }
 
-// writeOverlay returns the argument of -overlay.
-func writeOverlay(folder string, files map[string]string, library string) (string, error) {
-	copies := map[string]string{}
+// writeOverlay returns the argument of -overlay. The paths of files are below the library, and those of others absolute.
+func writeOverlay(folder string, files map[string]string, library string, others map[string]string) (string, error) {
+	copies, texts := map[string]string{}, map[string]string{}
 	for file, text := range files {
 		copied := filepath.Join(folder, strings.ReplaceAll(file, "/", "_"))
+		copies[filepath.Join(library, file)], texts[copied] = copied, text
+	}
+	for file, text := range others {
+		if copies[file] = ""; text != "" {
+			copied := filepath.Join(folder, filepath.Base(file))
+			copies[file], texts[copied] = copied, text
+		}
+	}
+	for copied, text := range texts {
 		if err := os.WriteFile(copied, []byte(text), 0o600); err != nil {
 			return "", err
 		}
-		copies[filepath.Join(library, file)] = copied
 	}
 	index, err := json.Marshal(map[string]any{"Replace": copies})
 	if err != nil {

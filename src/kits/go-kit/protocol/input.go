@@ -73,6 +73,10 @@ func (in *input) message(m *Message) {
 			m.Value = in.base64()
 		case "key":
 			m.Key = string(in.text())
+		case "operation":
+			m.Operation = string(in.text())
+		case "timeout_ms":
+			m.TimeoutMs = uint64(in.number())
 		case "from":
 			m.From = in.base64OrNull()
 		case "killed":

@@ -19,13 +19,14 @@ type Message struct {
 	Settings          Settings
 	Files             map[string][]byte
 	Bytes, Value      []byte
-	Key               string
+	Key, Operation    string
 	From              []byte
 	Limit, Member     int
 	Source            int    `json:"src"`
 	ID                uint64 `json:"msg_id"`
 	OneIn             uint32 `json:"one_in"`
 	MaxMs             uint32 `json:"max_ms"`
+	TimeoutMs         uint64 `json:"timeout_ms"`
 	DiskFull          uint32 `json:"disk_full"`
 	Killed            bool
 	Tree              []TreeEntry
