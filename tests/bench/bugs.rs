@@ -83,13 +83,11 @@ fn sweep(injector: &Injector<'_>, list: &List, name: &str, runs: u64) -> Result<
         command.current_dir(&injector.folder).output().expect("kraftbed starts")
     };
     let (bug, slices, mut made) = (&list.bugs[name], list.slices.unwrap_or(1).min(runs), 0);
-    let with_bug = || if bug.is_unfixed { injector.without_bug() } else { injector.with_bug(name) };
-    let without_bug = || if bug.is_unfixed { injector.with_bug(name) } else { injector.without_bug() };
     let mut sweeps = Vec::from_iter((1..=slices).rev().map(|slice| (slice, 1)));
     while let Some((slice, failures_max)) = sweeps.pop() {
         let flags = format!("--seed-base 1 --max-fail {failures_max} --check-determinism 0 --output json");
         let words = format!("sweep --seeds {runs} --partition slice:{slice}/{slices} {flags}");
-        let output = call(with_bug(), &words);
+        let output = call(injector.with_bug(name), &words);
         let told: Value = serde_json::from_slice(&output.stdout).unwrap_or_default();
         let errors = String::from_utf8_lossy(&output.stderr);
         let so_far =
@@ -103,7 +101,7 @@ fn sweep(injector: &Injector<'_>, list: &List, name: &str, runs: u64) -> Result<
             match &bug.finding {
                 Some(finding) if finding == what => return Ok(seen),
                 Some(_) => {}
-                None if is_expected && call(without_bug(), &replay).status.success() => return Ok(seen),
+                None if is_expected && call(injector.without_bug(), &replay).status.success() => return Ok(seen),
                 None => println!("          {name} does not explain {seen}"),
             }
         }

@@ -61,8 +61,6 @@ pub enum Source {
 #[serde(default, deny_unknown_fields)]
 pub struct Bug {
     pub edits: Vec<Edit>,
-    /// The unchanged source has the bug, and the edits remove it. Only for sweeps.
-    pub is_unfixed: bool,
     /// In place of edits: the released core that has the bug.
     pub core: Option<String>,
     /// A sweep must report this known finding.

@@ -48,6 +48,31 @@ fn the_check_notices_a_package_variable_and_a_process_for_each_node_cures_it() {
 }
 
 #[test]
+fn nightly_calls_of_antithesis_sdk_are_assertions() {
+    if !is_there("etcd", &["go"]) {
+        return;
+    }
+    let example = edited_example("antithesis", ("go-server", "server.go"), &[]);
+    let calls = r#"assert.Sometimes(found != nil, "a key is found", nil)
+        assert.AlwaysLessThan(len(s.log.Entries), 9, "the log is short", map[string]any{"key": request.Key})
+        if request.Start < 0 { assert.Reachable("a start is negative", nil) }
+        if request.Operation == PutAll {"#;
+    let server = fs::read_to_string(example.join("server.go")).expect("the server");
+    let server = server.replace("if request.Operation == PutAll {", calls);
+    let server = server.replace("import (", "import (\n\"github.com/antithesishq/antithesis-sdk-go/assert\"");
+    fs::write(example.join("server.go"), server).expect("a file");
+    for command in ["get github.com/antithesishq/antithesis-sdk-go@v0.5.0", "run kraftbed/kit/build -o core ."] {
+        let (has_worked, told) = go(&example, &command.split(' ').collect::<Vec<_>>());
+        assert!(has_worked, "{told}");
+    }
+    let (code, told) = call(&example, &["sweep", "server_alone", "--seeds", "4", "--core", "./core"]);
+    assert_eq!(code, 1, "{told}");
+    for words in ["\"the log is short\" is broken", "\"left\":9", "a key is found (", "a start is negative\n"] {
+        assert!(told.contains(words), "{words}: {told}");
+    }
+}
+
+#[test]
 fn nightly_etcd_replays_and_has_its_findings() {
     if !is_there("etcd-server", &["go"]) {
         return;
@@ -80,7 +105,7 @@ fn nightly_default_scenarios_find_the_lost_write_and_the_skipped_entry_of_etcd_3
     if !is_there("etcd-server:3.5.2", &["go"]) {
         return;
     }
-    let core = "etcd-server:3.5.2 +defragment_every_ms=1000000000 +compact_every_ms=1000000000";
+    let core = "etcd-server:3.5.2 +defragment_every_ms=1000000000 +compact_every_ms=1000000000 +workload_rate=0 +rare_pauses=0";
     // Issue 14370 needs a single member, and issue 13766 a periodic commit of the database.
     let without_commits = format!("{core} +batch_ms=1000000000");
     for (scenario, runs, core) in [("server_alone", "75", &*without_commits), ("server_restarts", "37", core)] {

@@ -18,6 +18,7 @@ import (
 	"strings"
 	"time"
 
+	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
 	"go.uber.org/zap"
 
 	"kraftbed/kit"
@@ -35,6 +36,11 @@ const (
 	syncInstalledDB      = "sync_installed_db"
 	syncWALFolder        = "sync_wal_folder"
 	syncEachPurge        = "sync_each_purge"
+	awaitOlderSnapshot   = "await_older_snapshot"
+	dropAtRemoval        = "drop_at_removal"
+	dropEarlyProgress    = "drop_early_progress"
+	resumeForPrevKV      = "resume_for_prev_kv"
+	skipEmptyHash        = "skip_empty_hash"
 )
 
 // cures has the finding of each switch, and what a node would do without it.
@@ -50,6 +56,11 @@ var cures = map[string]struct{ finding, would string }{
 	syncInstalledDB:      {"installed_database_not_synced", "take a snapshot while the name of its database is not durable"},
 	syncWALFolder:        {"reopened_segment_not_synced", "fill a segment whose name is not durable"},
 	syncEachPurge:        {"purge_leaves_gap", "read a purged segment, and fail at the gap behind it"},
+	awaitOlderSnapshot:   {"waiting_snapshot_deleted", "delete a snapshot that it has yet to install"},
+	dropAtRemoval:        {"request_at_removal_panics", "panic in a request that arrives while it applies its own removal"},
+	dropEarlyProgress:    {"progress_precedes_events", "pass a progress notification to a watch that is newer"},
+	resumeForPrevKV:      {"first_events_lack_prev_kv", "get events without the previous values that it has asked for"},
+	skipEmptyHash:        {"empty_store_hash_differs", "get two hashes for a revision without keys"},
 }
 
 func cureSetting(cure string) kit.Setting {
@@ -62,6 +73,9 @@ func cureSetting(cure string) kit.Setting {
 
 func report(node *kit.Node, cure string) {
 	text := fmt.Sprintf("node %d would %s", node.ID, cures[cure].would)
+	if cure == dropEarlyProgress || cure == resumeForPrevKV || cure == skipEmptyHash {
+		text = "a client would " + cures[cure].would
+	}
 	node.Cured(kit.Cure{Switch: cure, Finding: cures[cure].finding, Text: text})
 }
 
@@ -105,8 +119,8 @@ func cureFiles(node *kit.Node) error {
 }
 
 // cureAt runs in the goroutine that logs this message.
-func cureAt(message string, node *kit.Node) {
-	switch message {
+func (s *store) cureAt(message string, fields []zap.Field) {
+	switch node := s.node; message {
 	case "opened backend db":
 		syncInherited(node, syncReopenedDB, database, metaPages*pageBytes)
 	case "starting local member":
@@ -123,7 +137,41 @@ func cureAt(message string, node *kit.Node) {
 	case "triggering snapshot":
 		// Until now, the former database would do: a start installs the leader's again, and replays the WAL.
 		syncName(node, syncInstalledDB, database)
+	case "applied incoming Raft snapshot":
+		s.acceptedSnapshots = append(s.acceptedSnapshots, snapshotFile(uint64(field(fields, "snapshot-index").Integer)))
+	case "applied snapshot":
+		s.installedSnapshot = snapshotFile(uint64(field(fields, "incoming-leader-snapshot-index").Integer))
+	case "found orphaned .snap.db file; deleting":
+		// A late second copy of an installed snapshot has the same name.
+		name := field(fields, "path").String
+		isWaiting := func() bool { return slices.Contains(s.acceptedSnapshots, name) && name > s.installedSnapshot }
+		if node.IsOn(awaitOlderSnapshot) && isWaiting() {
+			report(node, awaitOlderSnapshot)
+			for isWaiting() && (s.etcd == nil || !s.isStopping()) {
+				time.Sleep(10 * time.Millisecond)
+			}
+		}
 	}
+}
+
+// cureCrash runs in the goroutine that logs this fatal message. It ends a request without an answer.
+func (s *store) cureCrash(message string) {
+	if message == "failed to find local ID in cluster members" && s.node.IsOn(dropAtRemoval) && isCalledBy("Interceptor") {
+		report(s.node, dropAtRemoval)
+		runtime.Goexit()
+	}
+}
+
+// isCalledBy says whether a function of etcd's server with this word in its name is on the stack.
+func isCalledBy(word string) bool {
+	stack := make([]uintptr, 32)
+	frames := runtime.CallersFrames(stack[:runtime.Callers(0, stack)])
+	for frame, hasMore := frames.Next(); hasMore; frame, hasMore = frames.Next() {
+		if strings.HasPrefix(frame.Function, "go.etcd.io/etcd/server/") && strings.Contains(frame.Function, word) {
+			return true
+		}
+	}
+	return false
 }
 
 func syncName(node *kit.Node, cure, name string) {
@@ -235,11 +283,14 @@ func number(record any, name string) uint64 {
 	return 0
 }
 
+// errStopped has the gRPC status with which clientv3 tries another member.
+var errStopped = fmt.Errorf("%w: %w", kit.ErrRefused, rpctypes.ErrGRPCStopped)
+
 // useDatabase makes a call that reads the database on its own goroutine.
 func useDatabase[Result any](s *store, call func() (Result, error)) (none Result, err error) {
-	if s.node.IsOn(refuseAfterRemoval) && s.isStopping() {
+	if s.node.IsOn(refuseAfterRemoval) && s.etcd != nil && s.isStopping() {
 		report(s.node, refuseAfterRemoval)
-		return none, kit.ErrRefused
+		return none, errStopped
 	}
 	s.databaseUsers++
 	defer func() { s.databaseUsers-- }()
@@ -249,6 +300,7 @@ func useDatabase[Result any](s *store, call func() (Result, error)) (none Result
 // keepDatabaseForItsUsers is attached to the server, which closes its database only after such functions have returned.
 func (s *store) keepDatabaseForItsUsers() {
 	<-s.etcd.Server.StoppingNotify()
+	s.endStreams()
 	if s.node.IsOn(refuseAfterRemoval) && s.databaseUsers > 0 {
 		report(s.node, refuseAfterRemoval)
 		for s.databaseUsers > 0 {

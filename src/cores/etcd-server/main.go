@@ -27,6 +27,7 @@ var folderHash string
 func main() {
 	// Only the first server of a process would register metrics, and so have another schedule than in a replay.
 	prometheus.DefaultRegisterer = prometheus.WrapRegistererWithPrefix("", nil)
+	kit.UseWorkload(workload)
 	kit.MainStore(kit.Core{
 		Name: "etcd-server", Version: version.Version, SourceHash: folderHash,
 		Packages: []string{"go.etcd.io"}, Settings: settings(), ReportingCures: slices.Sorted(maps.Keys(cures)),
@@ -38,8 +39,14 @@ type store struct {
 	etcd   *embed.Etcd
 	client *clientv3.Client
 	chores chores
+	// It ends when the server begins to stop.
+	running    context.Context
+	endStreams context.CancelFunc
 
-	databaseUsers int // Calls of useDatabase that have not returned.
+	databaseUsers     int      // Calls of useDatabase that have not returned.
+	verifiedFrom      uint64   // The index from which etcd's own checks are on.
+	acceptedSnapshots []string // The files of those that Raft has taken from a leader.
+	installedSnapshot string
 }
 
 const dataFolder = "/data"
@@ -54,10 +61,14 @@ func start(node *kit.Node) (*store, error) {
 	if node.Joins() {
 		c.ClusterState = embed.ClusterStateFlagExisting
 	}
-	setURLs(c, peerURL(node.ID), &url.URL{Scheme: "http", Host: kit.Addr(node.ID).Host() + ":2379"})
+	s := &store{node: node}
+	s.running, s.endStreams = context.WithCancel(context.Background())
+	setURLs(c, peerURL(node.ID), clientURL(node.ID))
+	set(c, s.interceptors(), "GRPCAdditionalServerOptions")
 	c.ElectionMs = uint(node.ElectionTimeout().Milliseconds())
-	c.TickMs, c.ZapLoggerBuilder = c.ElectionMs/5, logTo(node)
+	c.TickMs, c.ZapLoggerBuilder = c.ElectionMs/5, logTo(s)
 	applySettings(c, node)
+	node.Setenv(verifyVariable, verifyAssertions)
 	if err := cureFiles(node); err != nil {
 		return nil, err
 	}
@@ -65,18 +76,20 @@ func start(node *kit.Node) (*store, error) {
 	if err != nil {
 		return nil, err
 	}
+	s.etcd = etcd
 	select {
 	case <-etcd.Server.StopNotify():
 		return nil, errors.New("etcd has stopped before it was ready")
 	case <-etcd.Server.ReadyNotify():
 	}
-	s := &store{node: node, etcd: etcd, client: v3client.New(etcd.Server)}
+	s.client = v3client.New(etcd.Server)
 	etcd.Server.GoAttach(s.keepDatabaseForItsUsers)
 	s.startChores()
 	return s, nil
 }
 
-func peerURL(id int) *url.URL { return &url.URL{Scheme: "http", Host: kit.Addr(id).Host() + ":2380"} }
+func peerURL(id int) *url.URL   { return &url.URL{Scheme: "http", Host: kit.Addr(id).Host() + ":2380"} }
+func clientURL(id int) *url.URL { return &url.URL{Scheme: "http", Host: kit.Addr(id).Host() + ":2379"} }
 
 func (s *store) Leads() bool {
 	leader := s.etcd.Server.Cluster().Member(s.etcd.Server.Leader())

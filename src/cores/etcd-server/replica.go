@@ -6,6 +6,7 @@ import (
 	"context"
 	"iter"
 	"math/rand/v2"
+	"strings"
 
 	clientv3 "go.etcd.io/etcd/client/v3"
 
@@ -21,30 +22,36 @@ func (s *store) GetLocal(ctx context.Context, key string) ([]byte, error) {
 }
 
 // Watch begins at an older revision. Now and then it pauses and resumes, as a client does that has lost its connection.
-// It ends if its next revision is compacted, or its server has stopped.
+// It ends if a revision that it needs is compacted, or its server has stopped.
 func (s *store) Watch(ctx context.Context) (iter.Seq[kit.Write], error) {
 	present, err := s.revision(ctx)
 	if err != nil {
 		return nil, err
 	}
-	next := max(1, present+1-rand.Int64N(2+int64(s.node.Number("kept_revisions", 10))))
+	at := position{next: max(1, present+1-rand.Int64N(2+int64(s.node.Number("kept_revisions", 10)))), due: present + 1}
 	return func(yield func(kit.Write) bool) {
-		for s.watchForAWhile(ctx, &next, yield) && s.wait(ctx, rand.N(s.node.ElectionTimeout()/2)) && !s.isStopping() {
-			s.node.Logf("the watch resumes at revision %d", next)
+		for s.watchForAWhile(ctx, &at, yield) && s.wait(ctx, rand.N(s.node.ElectionTimeout()/2)) && !s.isStopping() {
+			s.node.Logf("the watch resumes at revision %d", at.next)
 		}
 	}, nil
 }
 
-func (s *store) watchForAWhile(ctx context.Context, next *int64, yield func(kit.Write) bool) (canResume bool) {
+// A position has the next revision of a watch, and the first one that it must not leave out.
+type position struct{ next, due int64 }
+
+func (s *store) watchForAWhile(ctx context.Context, at *position, yield func(kit.Write) bool) (canResume bool) {
 	ctx, cancel := context.WithTimeout(ctx, s.node.ElectionTimeout()+s.interval("rewatch_every_ms"))
 	defer cancel()
-	for response := range s.client.Watch(ctx, "", clientv3.WithPrefix(), clientv3.WithRev(*next)) {
+	for response := range s.client.Watch(ctx, "", clientv3.WithPrefix(), clientv3.WithRev(at.next)) {
 		if response.CompactRevision != 0 {
-			return false
+			at.next = response.CompactRevision
+			return at.next <= at.due
 		}
 		for _, event := range response.Events {
-			*next = event.Kv.ModRevision + 1
-			if !yield(kit.Write{Key: string(event.Kv.Key), Value: event.Kv.Value, Revision: uint64(event.Kv.ModRevision)}) {
+			kv := event.Kv
+			at.next, at.due = kv.ModRevision+1, kv.ModRevision+1
+			isOfWorkload := strings.HasPrefix(string(kv.Key), string(allKeys))
+			if !isOfWorkload && !yield(kit.Write{Key: string(kv.Key), Value: kv.Value, Revision: uint64(kv.ModRevision)}) {
 				return false
 			}
 		}

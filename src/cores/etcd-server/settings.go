@@ -19,11 +19,14 @@ func init() { *walSegmentBytes = 8 << 10 }
 func settings() map[string]kit.Setting {
 	all := map[string]kit.Setting{
 		"pre_vote":            kit.Switch(),
-		"snapshot_count":      kit.Range(5, 1000),
-		"catch_up_entries":    kit.Range(2, 100),
+		"learners":            kit.Switch(),
+		"watches":             kit.Range(1, 31),
+		"padding_bytes":       kit.Range(64, 4000),
+		"snapshot_count":      kit.Range(2, 127),
+		"catch_up_entries":    kit.Range(1, 15),
 		"kept_files":          kit.Range(2, 5),
 		"batch_ms":            kit.Range(20, 100),
-		"compaction_batch":    kit.Range(2, 1000),
+		"compaction_batch":    kit.Range(1, 255),
 		"kept_revisions":      kit.Range(1, 200),
 		"compact_every_ms":    kit.Range(500, 50_000),
 		"defragment_every_ms": kit.Range(500, 50_000),

@@ -3,12 +3,14 @@
 package defects
 
 import (
+	"context"
 	"io"
 	"os"
 	"reflect"
 	"slices"
 	"sync/atomic"
 	"testing"
+	"time"
 
 	"go.etcd.io/etcd/client/pkg/v3/fileutil"
 	"go.etcd.io/etcd/server/v3/storage"
@@ -136,4 +138,49 @@ func TestEmbeddedDefragmentPanics(t *testing.T) {
 	if _, err := m.client.Defragment(t.Context(), ""); err != nil {
 		t.Fatal(err)
 	}
+}
+
+// ReleaseSnapDBs in api/snap/snapshotter.go takes each older snapshot for an orphan, also one that waits to be applied.
+// Here it waits for a defragmentation.
+func TestWaitingSnapshotDeleted(t *testing.T) {
+	members := newCluster(t, 3)
+	start(members...)
+	at := slices.IndexFunc(members, func(m *member) bool { return m.Server.Leader() == m.Server.MemberID() })
+	leader, follower := members[at], members[(at+1)%3]
+	slow, resume := context.WithCancel(t.Context())
+	defer resume()
+	isApplying := follower.at("applying snapshot", func() {
+		hasBegun := make(chan struct{})
+		follower.at("defragmenting", func() {
+			close(hasBegun)
+			<-slow.Done()
+		})
+		go func() { check(follower.Server.Defragment()) }()
+		<-hasBegun
+	})
+	leader.put("first")
+	follower.expectValue("first")
+	leader.leaveBehind(follower)
+	await(isApplying)
+	first, copied := files(follower.path("snap/*.snap.db"))[0], t.TempDir()+"/first"
+	check(os.Link(first, copied))
+
+	// A leader keeps its log for 30 seconds after it has sent a snapshot, so the second one comes from another leader.
+	next := members[(at+2)%3]
+	next.Server.CutPeer(follower.Server.MemberID())
+	check(leader.Server.MoveLeader(t.Context(), uint64(leader.Server.MemberID()), uint64(next.Server.MemberID())))
+	isReceived := follower.expect("applied incoming Raft snapshot")
+	next.leaveBehind(follower)
+	await(isReceived)
+	// The deletion follows that line of the log.
+	time.Sleep(time.Second)
+
+	if _, err := os.Stat(first); err != nil {
+		// Without its file, the member would panic in applySnapshot, and end the test's process.
+		check(os.Link(copied, first))
+		t.Errorf("DEFECT: the member has deleted the snapshot that it is about to open: %v", err)
+	}
+	resume()
+	next.put("last")
+	follower.expectValue("last")
 }
