@@ -1,4 +1,4 @@
-// What must always hold, and what must sometimes happen. Nodes and the clients of a workload can state both.
+// Assertions that must always hold, and events that must sometimes happen. Nodes and clients can state both.
 
 package kit
 
