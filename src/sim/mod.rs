@@ -37,9 +37,10 @@
 //! | [`disk`], [`image`] | a disk with its cache, and what a power loss leaves of it |
 //! | `net`, [`connections`], `backlog` | links, connections, and packets that wait for their receiver |
 //! | [`queue`], `scheduled`, [`decide`] | the order of events, their kinds, and random choices |
+//! | [`foreign`] | the protocol of adapters, and the state of a node that another program plays |
 //! | `limits` | how fast links and disks are after the faults, and how soon a node must answer |
 //!
-//! `runner` runs a world to its end. [`foreign`] is the part of the cluster for nodes that another program plays.
+//! `runner` runs a world to its end.
 
 mod backlog;
 pub(crate) mod client_hosts;
@@ -52,6 +53,7 @@ pub mod disk;
 #[cfg(test)]
 mod disk_tests;
 pub(crate) mod drivers;
+pub mod foreign;
 pub(crate) mod hosts;
 pub mod image;
 pub(crate) mod limits;
@@ -65,7 +67,6 @@ pub(crate) mod runner;
 pub(crate) mod scheduled;
 pub mod world;
 
-pub use cluster::foreign;
 pub use runner::RunOptions;
 pub use world::finish::Finished;
 pub use world::{World, WorldSize};

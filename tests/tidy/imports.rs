@@ -78,25 +78,25 @@ pub const CRATES: &[(&str, &str)] = &[
     ("lz4_flex", "record"),
     ("ruzstd", "record"),
     // Message structs of the wire, and the type of their ids. Raft speaks no version.
-    ("kafka_protocol", "compat protocol node client examiner sim/cluster/foreign/gateway"),
+    ("kafka_protocol", "compat protocol node client examiner sim/foreign/gateway"),
     ("uuid", "node client examiner"),
     // Positions of keys in scenario files, which serde_json does not keep.
     ("jsonc_parser", "scenario"),
     // quorum-state is JSON on disk; the rest is what people and tools read.
     (
         "serde_json",
-        "compat log/quorum_state scenario trace report recorded campaign lab cli sim/cluster/foreign  foreign",
+        "compat log/quorum_state scenario trace report recorded campaign lab cli sim/foreign sim/cluster/foreign foreign",
     ),
     // Results are types, and a broken file is told by the place of the error; the messages of other cores are types too.
     (
         "serde",
-        "compat/known compat/sim/answers report trace/timeline outcome check/facts recorded campaign cli/servers/verifiable_producer sim/cluster/foreign",
+        "compat/known compat/sim/answers report trace/timeline outcome check/facts recorded campaign cli/servers/verifiable_producer sim/foreign sim/cluster/foreign",
     ),
     ("serde_path_to_error", "report/schema/read"),
     // The bytes in those messages.
-    ("base64", "sim/cluster/foreign"),
+    ("base64", "sim/foreign sim/cluster/foreign"),
     // Where a text in those messages ends.
-    ("memchr", "sim/cluster/foreign foreign"),
+    ("memchr", "sim/foreign sim/cluster/foreign foreign"),
     // A page's policy names its code by hash, and browsers compute SHA-2. A built core is named by its content.
     ("sha2", "report foreign/cache"),
     // The pattern of the environment variables that a config provider may read.

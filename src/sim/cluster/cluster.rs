@@ -5,14 +5,12 @@ use std::rc::Rc;
 use crate::log::SnapshotSettings;
 use crate::node::output::Output;
 use crate::scenario::drawn::Plan;
-use crate::sim::HostId;
-use crate::sim::NODES_MAX;
 use crate::sim::client_hosts::{CLIENTS_MAX, ClientHosts};
 use crate::sim::cluster::faults::Faults;
+use crate::sim::cluster::foreign::servers::Servers;
 use crate::sim::cluster::snapshots::snapshot_settings;
 use crate::sim::decide::Decider;
 use crate::sim::foreign::ForeignNodes;
-use crate::sim::foreign::servers::Servers;
 use crate::sim::hosts::Hosts;
 use crate::sim::membership::Membership;
 use crate::sim::monitor::Monitor;
@@ -21,6 +19,7 @@ use crate::sim::net::Network;
 use crate::sim::queue::Queue;
 use crate::sim::roster::Roster;
 use crate::sim::scheduled::Scheduled;
+use crate::sim::{HostId, NODES_MAX};
 use crate::time::Instant;
 
 /// The simulated machines and their network.

@@ -18,13 +18,13 @@
 //! | `voters` | the committed voters, and the notes of nodes about them |
 //! | `watching` | what the cluster and the drivers tell the monitor |
 //! | [`faults`] | the effects of faults |
-//! | [`foreign`] | nodes that another program plays |
+//! | [`foreign`] | the inputs and outputs of nodes that another program plays |
 
 mod boot;
 mod cluster;
 mod events;
 pub(crate) mod faults;
-pub mod foreign;
+pub(crate) mod foreign;
 mod frames;
 mod hooks;
 mod processes;

@@ -14,12 +14,13 @@ use crate::node::Input;
 use crate::scenario::script::moment::Operation;
 use crate::sim::HostId;
 use crate::sim::cluster::cluster::view_of;
+use crate::sim::cluster::foreign::host::Next;
 use crate::sim::cluster::{Cluster, Hooks};
 use crate::sim::disk::tree::{SyncCall, Tree};
 use crate::sim::foreign::Rule;
 use crate::sim::foreign::answer::Output;
 use crate::sim::foreign::features::Feature;
-use crate::sim::foreign::host::{Breach, Next};
+use crate::sim::foreign::host::Breach;
 use crate::trace::{EventKind, phrase};
 
 impl Cluster<'_> {

@@ -11,12 +11,12 @@ use crate::log::{DiskSeq, FileOp};
 use crate::scenario::Fault;
 use crate::sim::HostId;
 use crate::sim::cluster::faults::{Effect, Source};
+use crate::sim::cluster::foreign::notices::Notice;
 use crate::sim::cluster::{Cluster, Hooks};
 use crate::sim::foreign::Rule;
 use crate::sim::foreign::features::Feature;
 use crate::sim::foreign::host::Breach;
 use crate::sim::foreign::messages::Start;
-use crate::sim::foreign::notices::Notice;
 use crate::sim::hosts::State;
 use crate::sim::hosts::config::crash_model;
 

@@ -20,13 +20,13 @@ use crate::log::{FileName, FileOp, QuorumState};
 use crate::raft::Note;
 use crate::record::{BatchBuilder, ControlRecord, RecordBatch};
 use crate::sim::HostId;
+use crate::sim::cluster::foreign::entries::jump::Jump;
+use crate::sim::cluster::foreign::members::Members;
+use crate::sim::cluster::foreign::snapshots::checked_id;
 use crate::sim::cluster::{Cluster, Hooks};
 use crate::sim::foreign::Rule;
-use crate::sim::foreign::entries::jump::Jump;
 use crate::sim::foreign::features::Feature;
 use crate::sim::foreign::host::Breach;
-use crate::sim::foreign::members::Members;
-use crate::sim::foreign::snapshots::checked_id;
 use crate::sim::monitor::marks::Holder;
 use crate::time::Timestamp;
 use crate::trace::{EventKind, phrase};
@@ -73,7 +73,7 @@ pub(crate) struct Contents {
 
 impl Stored {
     /// Adds its content to the checksum of an answer.
-    pub(super) fn fold(&self, digest: &mut Digest) {
+    pub(crate) fn fold(&self, digest: &mut Digest) {
         digest.bytes(self.file.as_deref().unwrap_or_default().as_bytes());
         let snapshot = self.snapshot.as_ref();
         let numbers = [self.epoch.map(u64::from), self.vote.map(u64::from), self.from, self.start];
@@ -88,7 +88,7 @@ impl Stored {
 
 impl Contents {
     /// A core gets this value to append.
-    pub(super) fn offer(&mut self, value: &Bytes) {
+    pub(crate) fn offer(&mut self, value: &Bytes) {
         let mut checksum = Crc::new();
         checksum.update(value);
         self.values.insert(checksum.sum(), value.clone());
@@ -319,12 +319,12 @@ impl Cluster<'_> {
 }
 
 /// An epoch and a vote, in the form of Kafka's quorum-state.
-pub(super) fn election(epoch: Epoch, candidate: Option<ReplicaId>) -> QuorumState {
+pub(crate) fn election(epoch: Epoch, candidate: Option<ReplicaId>) -> QuorumState {
     QuorumState { epoch, leader: None, vote: candidate.map(ReplicaKey::of), version: 0, voters: Vec::new() }
 }
 
 /// Refuses an epoch that Kafka's protocol cannot carry.
-pub(super) fn checked_epoch(epoch: u32) -> Result<Epoch, Breach> {
+pub(crate) fn checked_epoch(epoch: u32) -> Result<Epoch, Breach> {
     let too_large = |_| (Rule::ValidJson, format!("epoch {epoch}, where the largest is {}", i32::MAX));
     i32::try_from(epoch).map(|_| Epoch(epoch)).map_err(too_large)
 }

@@ -90,7 +90,7 @@ impl Cluster<'_> {
 }
 
 /// The evidence that a core provides, from its description of itself.
-pub(super) fn evidence_of(hello: &Hello) -> Evidence {
+pub(crate) fn evidence_of(hello: &Hello) -> Evidence {
     let facts = [
         (Fact::Role, Evidence::ROLE),
         (Fact::Epoch, Evidence::EPOCH),
@@ -113,7 +113,7 @@ pub(super) fn evidence_of(hello: &Hello) -> Evidence {
 }
 
 /// The same, with the evidence that comes with its features and promises.
-pub(super) fn all_evidence_of(core: &Core) -> Evidence {
+pub(crate) fn all_evidence_of(core: &Core) -> Evidence {
     let topics = if core.has(Feature::Topics) { Evidence::TOPICS } else { Evidence::NONE };
     if core.has(Feature::KeyValues) {
         return Evidence::KEYS | topics | if core.has(Feature::Watches) { Evidence::WATCHES } else { Evidence::NONE };
@@ -141,7 +141,7 @@ pub(super) fn all_evidence_of(core: &Core) -> Evidence {
 }
 
 /// Whether the evidence has a fact of a view that some property uses.
-pub(super) fn has_facts(shown: Evidence) -> bool {
+pub(crate) fn has_facts(shown: Evidence) -> bool {
     shown & (Evidence::VIEW | Evidence::VOTE) != Evidence::NONE
 }
 

@@ -12,7 +12,7 @@ use crate::sim::foreign::features::Feature;
 
 impl Cores {
     /// The kinds of damage that all cores claim to notice.
-    pub(super) fn detected_damage(&self) -> Vec<FileDamage> {
+    pub(crate) fn detected_damage(&self) -> Vec<FileDamage> {
         let claimed = KINDS.into_iter().filter(|(feature, _)| self.without(*feature).is_none());
         claimed.filter(|_| self.evidence().is_of_server()).map(|(_, kind)| kind).collect()
     }

@@ -16,7 +16,7 @@ use crate::sim::foreign::host::Breach;
 
 /// An amount of files.
 #[derive(Clone, Copy, Debug, Default)]
-pub(super) struct Usage {
+pub(crate) struct Usage {
     files: usize,
     bytes: u64,
 }
@@ -98,4 +98,4 @@ const RUN_BYTES_MAX: u64 = 6 * FILE_BYTES_MAX;
 const FILES_MAX: usize = 50_000;
 
 /// The most names that a node gives to files in one run. The simulator keeps a number for each, also after the file is gone.
-pub(super) const NAMES_MAX: u32 = 100_000;
+pub(crate) const NAMES_MAX: u32 = 100_000;

@@ -9,12 +9,16 @@ use crate::ids::{Endpoint, Epoch, Offset, ReplicaId, uuid_to_text};
 use crate::log::file::Directory;
 use crate::log::{DiskSeq, FileName, FileOp, QueuedOp, QuorumState};
 use crate::node::Input;
-use crate::protocol::{ConnectionId, Frame};
+use crate::protocol::Frame;
 use crate::scenario::Fault;
 use crate::scenario::core_settings::TIMES;
 use crate::sim::HostId;
 use crate::sim::cluster::cluster::view_of;
 use crate::sim::cluster::faults::{Effect, Source};
+use crate::sim::cluster::foreign::judging::content;
+use crate::sim::cluster::foreign::notices::Notice;
+use crate::sim::cluster::foreign::snapshots::{add_snapshot_settings, checked_id};
+use crate::sim::cluster::foreign::traffic::not_open;
 use crate::sim::cluster::{Cluster, Hooks};
 use crate::sim::context::context;
 use crate::sim::foreign::answer::{Answer, Output};
@@ -23,12 +27,9 @@ use crate::sim::foreign::blob::Blob;
 use crate::sim::foreign::core::CoreError;
 use crate::sim::foreign::features::Feature;
 use crate::sim::foreign::gateway::{Done, Gateway};
-use crate::sim::foreign::judging::content;
+use crate::sim::foreign::host::{Breach, CRASH_CHARS_MAX, connection_of, number_of, outbound};
 use crate::sim::foreign::messages::{Address, Fields, Format, Message, Records, Setting, Start, address_fields};
 use crate::sim::foreign::node::ToldRecords;
-use crate::sim::foreign::notices::Notice;
-use crate::sim::foreign::snapshots::{add_snapshot_settings, checked_id};
-use crate::sim::foreign::traffic::not_open;
 use crate::sim::foreign::{Foreign, Rule, order};
 use crate::sim::hosts::addresses::for_clients;
 use crate::sim::hosts::config::listener;
@@ -36,9 +37,6 @@ use crate::sim::hosts::{Host, State};
 use crate::sim::monitor::run_digest::EventClass;
 use crate::sim::net::Acceptor;
 use crate::trace::Place;
-
-/// A rule that an output breaks, and how.
-pub(crate) type Breach = (Rule, String);
 
 /// The next thing to do after an output.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -546,31 +544,6 @@ impl Host {
     }
 }
 
-/// A node's number for a connection: from 0 on for those that it accepted, from -1 down for those that it opened.
-pub(super) fn number_of(connection: ConnectionId) -> i64 {
-    match connection.is_outbound() {
-        true => -1 - (connection.0 - ConnectionId::FIRST_OUTBOUND.0) as i64,
-        false => connection.0 as i64,
-    }
-}
-
-pub(super) fn connection_of(number: i64) -> ConnectionId {
-    match number {
-        0.. => ConnectionId(number as u64),
-        _ => ConnectionId(ConnectionId::FIRST_OUTBOUND.0 + (-1 - number) as u64),
-    }
-}
-
-pub(super) fn outbound(number: i64) -> Result<ConnectionId, Breach> {
-    match number {
-        0.. => Err((
-            Rule::ReferencesExist,
-            format!("connection {number} is opened by the node, and such numbers are below 0"),
-        )),
-        _ => Ok(connection_of(number)),
-    }
-}
-
 /// A frame with its length in front.
 fn framed(bytes: &Bytes) -> Frame {
     let mut whole = BytesMut::with_capacity(4 + bytes.len());
@@ -578,6 +551,3 @@ fn framed(bytes: &Bytes) -> Frame {
     whole.put_slice(bytes);
     Frame::of(whole.freeze())
 }
-
-/// How much of the text of `crashed` is kept.
-pub(crate) const CRASH_CHARS_MAX: usize = 4096;

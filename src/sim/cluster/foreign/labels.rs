@@ -17,8 +17,8 @@ use crate::raft::message::{ErrorCode, Request, Response, ResponseBody, VoteReque
 use crate::sim::HostId;
 use crate::sim::cluster::Cluster;
 use crate::sim::cluster::cluster::view_of;
+use crate::sim::cluster::foreign::entries::checked_epoch;
 use crate::sim::foreign::Rule;
-use crate::sim::foreign::entries::checked_epoch;
 use crate::sim::foreign::host::Breach;
 use crate::sim::monitor::exchanges::{Answer, Ballot, Route};
 use crate::time::Instant;
@@ -57,7 +57,7 @@ struct Sent {
 
 impl Label {
     /// Adds its content to the checksum of an answer.
-    pub(super) fn fold(&self, digest: &mut Digest) {
+    pub(crate) fn fold(&self, digest: &mut Digest) {
         digest.bytes(self.kind.as_bytes());
         let small = [self.epoch, self.last_epoch, self.ok.map(u32::from)].map(|number| number.map(u64::from));
         let numbers = small.into_iter().chain([self.from, self.end, self.high_watermark]);
@@ -257,7 +257,7 @@ fn vote_request(candidate: HostId, epoch: Epoch, (last_epoch, end): (Epoch, Offs
 }
 
 /// The kinds that the protocol defines.
-pub(super) const KINDS: [&str; 8] = [
+pub(crate) const KINDS: [&str; 8] = [
     "vote_request",
     "vote_response",
     "append_request",

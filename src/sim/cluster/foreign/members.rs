@@ -30,7 +30,7 @@ type Sets = (VoterSet, Option<[VoterSet; 2]>);
 
 impl Members {
     /// Adds its content to the checksum of an answer.
-    pub(super) fn fold(&self, digest: &mut Digest) {
+    pub(crate) fn fold(&self, digest: &mut Digest) {
         let all = self.voters.iter().chain(&[u32::MAX]).chain(&self.outgoing);
         all.for_each(|node| digest.word(u64::from(*node)));
     }

@@ -6,11 +6,11 @@ use bytes::Bytes;
 use crate::history::value;
 use crate::ids::Offset;
 use crate::sim::HostId;
+use crate::sim::cluster::foreign::server_calls::Request;
 use crate::sim::cluster::{Answer, Cluster, Hooks};
 use crate::sim::foreign::blob::Blob;
 use crate::sim::foreign::gateway::Done;
 use crate::sim::foreign::messages::Fields;
-use crate::sim::foreign::server_calls::Request;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum OwnRequest {

@@ -10,12 +10,12 @@ use crate::prng::Prng;
 use crate::scenario::drawn::Plan;
 use crate::sim::HostId;
 use crate::sim::cluster::faults::{Effect, Source};
+use crate::sim::cluster::foreign::notices::Notice;
 use crate::sim::cluster::{Cluster, Hooks};
 use crate::sim::foreign::Rule;
 use crate::sim::foreign::features::Feature;
 use crate::sim::foreign::host::Breach;
 use crate::sim::foreign::messages::Setting;
-use crate::sim::foreign::notices::Notice;
 use crate::time::Instant;
 
 impl Cluster<'_> {
@@ -60,14 +60,14 @@ impl Cluster<'_> {
 }
 
 /// The value of the setting. Half of the runs have no pauses, and neither has one without faults or with an expectation.
-pub(super) fn draw(prng: &mut Prng, plan: &Plan) -> u64 {
+pub(crate) fn draw(prng: &mut Prng, plan: &Plan) -> u64 {
     let is_calm = plan.faults.is_empty() && plan.steps.is_empty();
     let has_expectation = plan.until.is_some() || plan.expect.leader_changes.is_some();
     if is_calm || has_expectation || prng.chance(1, 2) { 0 } else { prng.range(1..1 << 30) }
 }
 
 /// The setting with the number that picks the places. With 0, no task is paused.
-pub(super) const SETTING: &str = "rare_pauses";
+pub(crate) const SETTING: &str = "rare_pauses";
 
 /// Longer than any run, and short enough to be added to a time.
 const LASTING_MAX: Duration = Duration::from_secs(1 << 24);

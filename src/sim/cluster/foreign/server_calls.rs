@@ -12,12 +12,12 @@ use crate::digest::Digest;
 use crate::history::key::{Held, KeyOperation, word};
 use crate::history::value;
 use crate::sim::HostId;
+use crate::sim::cluster::foreign::own_requests::{DEFINITE, OwnRequest};
+use crate::sim::cluster::foreign::servers::Servers;
+use crate::sim::cluster::foreign::traffic::not_open;
 use crate::sim::cluster::{Answer, Cluster, Hooks};
 use crate::sim::foreign::blob::Blob;
 use crate::sim::foreign::host::Breach;
-use crate::sim::foreign::own_requests::{DEFINITE, OwnRequest};
-use crate::sim::foreign::servers::Servers;
-use crate::sim::foreign::traffic::not_open;
 use crate::time::Instant;
 use crate::trace::{EventKind, Place};
 
@@ -110,7 +110,7 @@ impl Servers {
         name.bytes().cycle().take(size.max(name.len())).collect()
     }
 
-    pub(super) fn decode(&self, bytes: &[u8]) -> u64 {
+    pub(crate) fn decode(&self, bytes: &[u8]) -> u64 {
         let named = str::from_utf8(bytes).ok().and_then(|text| value::parse(text.split(' ').next()?));
         named.filter(|&value| self.encode(value) == bytes).unwrap_or_else(|| value::foreign(Digest::of(bytes)))
     }

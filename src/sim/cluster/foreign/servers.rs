@@ -13,14 +13,15 @@ use crate::plain;
 use crate::prng::Prng;
 use crate::scenario::drawn::Plan;
 use crate::sim::HostId;
+use crate::sim::cluster::foreign::client_machines::ClientMachine;
+use crate::sim::cluster::foreign::host::Next;
+use crate::sim::cluster::foreign::server_calls::{Call, Reply, parse_key};
+use crate::sim::cluster::foreign::traffic::not_open;
 use crate::sim::cluster::{Cluster, Hooks, NodeEvent};
 use crate::sim::foreign::Rule;
 use crate::sim::foreign::answer::Output;
-use crate::sim::foreign::client_machines::ClientMachine;
 use crate::sim::foreign::features::Feature;
-use crate::sim::foreign::host::{Breach, CRASH_CHARS_MAX, Next};
-use crate::sim::foreign::server_calls::{Call, Reply, parse_key};
-use crate::sim::foreign::traffic::not_open;
+use crate::sim::foreign::host::{Breach, CRASH_CHARS_MAX};
 use crate::sim::roster::Roster;
 use crate::time::Instant;
 use crate::trace::phrase;
@@ -38,7 +39,7 @@ pub(crate) struct Servers {
     pub(super) value_bytes: Vec<usize>,
     /// By client, if the core has a workload.
     pub(super) machines: Vec<ClientMachine>,
-    pub(super) topics: TopicChecker,
+    pub(crate) topics: TopicChecker,
 }
 
 /// One node, across its restarts.

@@ -10,9 +10,9 @@ use crate::check::reach::Nodes;
 use crate::ids::{Epoch, ReplicaId};
 use crate::sim::HostId;
 use crate::sim::cluster::Cluster;
+use crate::sim::cluster::foreign::traffic::NOT_LEADER;
 use crate::sim::foreign::gateway::Done;
 use crate::sim::foreign::messages::Fields;
-use crate::sim::foreign::traffic::NOT_LEADER;
 use crate::time::Instant;
 
 /// The steps of one process so far.

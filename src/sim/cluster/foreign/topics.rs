@@ -42,7 +42,7 @@ pub(crate) struct ToldTopicEvent {
 
 impl ToldTopicEvent {
     /// Adds all fields to a checksum.
-    pub(super) fn fold(&self, digest: &mut Digest) {
+    pub(crate) fn fold(&self, digest: &mut Digest) {
         let Self { producer, consumer, value, key, transaction, source, .. } = *self;
         let Self { offset, start, end, commit, fetch, uncommitted, may_repeat, .. } = *self;
         let numbers = [producer, consumer, value, key, transaction, source, offset, start, end, commit, fetch];

@@ -43,7 +43,7 @@ impl Cluster<'_> {
 }
 
 /// Why one core cannot take over the nodes of another. An opaque format is understood by cores of the same name.
-pub(super) fn refuse(earlier: &Hello, later: &Hello) -> Option<String> {
+pub(crate) fn refuse(earlier: &Hello, later: &Hello) -> Option<String> {
     let formats = [("files", earlier.files, later.files), ("messages", earlier.wire, later.wire)];
     let is_shared = |one: Format, other: Format| one == other && (one == Format::Kafka || earlier.name == later.name);
     let (what, ..) = formats.into_iter().find(|&(_, one, other)| !is_shared(one, other))?;

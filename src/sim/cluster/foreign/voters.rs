@@ -65,7 +65,7 @@ pub(crate) struct Keys {
 }
 
 impl Cores {
-    pub(super) fn fit_quorum(&self, plan: &mut Plan) {
+    pub(crate) fn fit_quorum(&self, plan: &mut Plan) {
         // Its nodes always start with the initial voters, and have no keys.
         if self.changes_members() {
             let joins = if self.without(Feature::Joins).is_some() { Some(false) } else { plan.quorum.joins };
@@ -81,7 +81,7 @@ impl Cores {
     }
 
     /// Why the cores cannot play the steps and conditions about voters, addresses and tasks.
-    pub(super) fn refuse_changes(&self, plan: &Plan) -> Option<String> {
+    pub(crate) fn refuse_changes(&self, plan: &Plan) -> Option<String> {
         let counts = plan.conditions().any(|condition| condition.voters.is_some());
         let changes = counts || plan.actions().any(Action::is_about_voters);
         let has_former_key = |action: &Action| matches!(action, Action::Reformat { format: InitialControllers, .. });
@@ -109,14 +109,14 @@ impl Cores {
     }
 
     /// The description of a core, with the fault `wipe` if it takes that in this quorum.
-    pub(super) fn with_wipes(&self, hello: &Hello, plan: &Plan) -> Hello {
+    pub(crate) fn with_wipes(&self, hello: &Hello, plan: &Plan) -> Hello {
         let mut hello = hello.clone();
         hello.faults.extend(self.replaces_disks(plan).then_some(FaultKind::Wipe));
         hello
     }
 
     /// In a dynamic quorum an empty disk has a new key, which has promised nothing. So every core survives it.
-    pub(super) fn replaces_disks(&self, plan: &Plan) -> bool {
+    pub(crate) fn replaces_disks(&self, plan: &Plan) -> bool {
         plan.quorum.is_dynamic && self.with_fixed_voters().is_none()
     }
 

@@ -5,8 +5,8 @@
 
 use crate::sim::HostId;
 use crate::sim::cluster::Cluster;
+use crate::sim::cluster::foreign::server_calls::{Caller, Reply, Request};
 use crate::sim::drivers::operator::{Goal, Operator};
-use crate::sim::foreign::server_calls::{Caller, Reply, Request};
 
 impl Operator {
     /// A random goal. At least two members stay.

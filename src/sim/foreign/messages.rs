@@ -141,7 +141,7 @@ impl Message<'_> {
 }
 
 /// The fields of the message `snapshot`, for which [`Fields`] has no variant. Each begins with a comma.
-pub(super) fn snapshot_fields(id: SnapshotId, values: Vec<Bytes>) -> Vec<u8> {
+pub(crate) fn snapshot_fields(id: SnapshotId, values: Vec<Bytes>) -> Vec<u8> {
     let mut line = Line(Vec::with_capacity(LINE_BYTES));
     line.number(r#","end":"#, id.end.0);
     line.number(r#","epoch":"#, id.epoch.0);
@@ -154,7 +154,7 @@ pub(super) fn snapshot_fields(id: SnapshotId, values: Vec<Bytes>) -> Vec<u8> {
 }
 
 /// The fields that the feature `addresses` adds to `start`.
-pub(super) fn address_fields(host: &Host, plan: &Plan) -> Vec<u8> {
+pub(crate) fn address_fields(host: &Host, plan: &Plan) -> Vec<u8> {
     let mut line = Line(Vec::with_capacity(LINE_BYTES));
     line.field(r#","hosts":"#, Vec::from_iter(host.addresses.configured.iter().map(|name| &**name)));
     line.field(r#","advertised_host":"#, &*host.advertised_host());

@@ -96,7 +96,7 @@ fn add_keys(digest: &mut Digest, keys: &ToldKeys) {
     directories.for_each(|text| digest.bytes(text.as_deref().unwrap_or_default().as_bytes()));
 }
 
-pub(super) fn add(digest: &mut Digest, numbers: &[u64], texts: &[&[u8]]) {
+pub(crate) fn add(digest: &mut Digest, numbers: &[u64], texts: &[&[u8]]) {
     numbers.iter().for_each(|number| digest.word(*number));
     texts.iter().for_each(|text| digest.bytes(text));
 }

@@ -6,7 +6,7 @@ use crate::sim::foreign::features::Feature;
 use crate::sim::foreign::host::Breach;
 
 /// Checks the outputs of one answer. A core with labels has one for every message.
-pub(super) fn check(outputs: &[Output], has: impl Fn(Feature) -> bool) -> Result<(), Breach> {
+pub(crate) fn check(outputs: &[Output], has: impl Fn(Feature) -> bool) -> Result<(), Breach> {
     let broken = |what: String| Err((Rule::ReferencesExist, what));
     let mut unsynced: Vec<&str> = Vec::new();
     let mut label: Option<&str> = None;

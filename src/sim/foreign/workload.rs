@@ -1,6 +1,6 @@
 //! The feature `workload`: the operations that the author of a server has written, and the settings that decide how often they run.
 //!
-//! The core runs them on [`client_machines`](super::client_machines). Weights and rate are settings of the core, so a scenario or a
+//! The core runs them on the cluster's `client_machines`. Weights and rate are settings of the core, so a scenario or a
 //! `+` word can fix them, and `shrink` and `keep` can turn an operation off.
 
 use std::collections::BTreeMap;

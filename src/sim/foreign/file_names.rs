@@ -2,14 +2,14 @@
 
 use crate::log::FileName;
 use crate::sim::HostId;
+use crate::sim::cluster::foreign::file_limits::NAMES_MAX;
 use crate::sim::disk::tree::ROOT_PATH;
 use crate::sim::foreign::features::Feature;
-use crate::sim::foreign::file_limits::NAMES_MAX;
 use crate::sim::foreign::host::Breach;
 use crate::sim::foreign::{ForeignNodes, Rule};
 
 impl ForeignNodes<'_> {
-    pub(super) fn file_named(&mut self, host: HostId, name: &str) -> Result<FileName, Breach> {
+    pub(crate) fn file_named(&mut self, host: HostId, name: &str) -> Result<FileName, Breach> {
         let is_wrong =
             |name: &str| matches!(name, "" | "." | "..") || name.len() > NAME_BYTES_MAX || name.contains(['/', '\0']);
         let is_path =

@@ -30,13 +30,13 @@ struct OpenSync {
 }
 
 impl BackgroundSyncs {
-    pub(super) fn begin(&mut self, id: u64, seq: DiskSeq, op: &FileOp, disk: &Disk) {
+    pub(crate) fn begin(&mut self, id: u64, seq: DiskSeq, op: &FileOp, disk: &Disk) {
         let file = if let FileOp::Sync { file } = op { Some(*file) } else { None };
         self.open.push_back(OpenSync { id, seq, file, covered_bytes: file.and_then(|file| length(disk, file)) });
     }
 
     /// Follows an operation that the disk is about to carry out.
-    pub(super) fn follow(&mut self, op: &FileOp, disk: &Disk) -> Result<(), Breach> {
+    pub(crate) fn follow(&mut self, op: &FileOp, disk: &Disk) -> Result<(), Breach> {
         for sync in &mut self.open {
             match *op {
                 FileOp::Rename { from, .. } if sync.file == Some(from) => {
@@ -59,7 +59,7 @@ impl BackgroundSyncs {
     }
 
     /// Ends a sync, and returns the core's number for it; `None` for a blocking one.
-    pub(super) fn finish(&mut self, seq: DiskSeq) -> Option<u64> {
+    pub(crate) fn finish(&mut self, seq: DiskSeq) -> Option<u64> {
         self.finished = seq.0;
         self.open.front().filter(|sync| sync.seq == seq)?;
         self.open.pop_front().map(|sync| sync.id)
@@ -70,7 +70,7 @@ impl BackgroundSyncs {
         self.open.front().filter(|sync| sync.seq.0 == self.finished + 1)?.covered_bytes
     }
 
-    pub(super) fn is_empty(&self) -> bool {
+    pub(crate) fn is_empty(&self) -> bool {
         self.open.is_empty()
     }
 }

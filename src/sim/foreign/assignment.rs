@@ -8,15 +8,16 @@ use crate::scenario::Fault;
 use crate::scenario::core_settings::{CoreSetting, TIMES, settings_of};
 use crate::scenario::drawn::Plan;
 use crate::sim::HostId;
+use crate::sim::cluster::foreign::entries::Contents;
+use crate::sim::cluster::foreign::evidence::{all_evidence_of, evidence_of, has_facts};
+use crate::sim::cluster::foreign::file_limits::Usage;
+use crate::sim::cluster::foreign::labels::Labels;
+use crate::sim::cluster::foreign::upgrade;
+use crate::sim::foreign::Rule;
 use crate::sim::foreign::answer::{Answer, Prevented};
 use crate::sim::foreign::core::{Core, CoreError};
-use crate::sim::foreign::entries::Contents;
-use crate::sim::foreign::evidence::{all_evidence_of, evidence_of, has_facts};
 use crate::sim::foreign::features::Feature;
-use crate::sim::foreign::file_limits::Usage;
-use crate::sim::foreign::labels::Labels;
 use crate::sim::foreign::messages::{Address, Fact, Fields, Format, Hello, Message, Setting};
-use crate::sim::foreign::{Rule, upgrade};
 use crate::trace::states::Wait;
 
 pub use crate::compat::sim::foreign_assignment::*;
@@ -24,9 +25,9 @@ pub use crate::compat::sim::foreign_assignment::*;
 /// The foreign cores of a run, and which node has which.
 #[derive(Debug)]
 pub struct Cores {
-    pub(super) cores: Vec<Core>,
+    pub(crate) cores: Vec<Core>,
     /// By node: the index of its core; `None` for our own.
-    pub(super) of: Vec<Option<usize>>,
+    pub(crate) of: Vec<Option<usize>>,
     /// The index of the core that these nodes have after an upgrade.
     upgrade: Option<usize>,
     /// Whether none of them comes with kraftbed.
@@ -43,7 +44,7 @@ pub struct ForeignNodes<'c> {
     /// By node: the names of its files, by number, and their numbers by name.
     files: Vec<(Vec<String>, BTreeMap<String, usize>)>,
     /// An upper bound for the files of all these nodes.
-    pub(super) usage_most: Usage,
+    pub(crate) usage_most: Usage,
     /// The nodes whose core knows them.
     alive: BTreeSet<HostId>,
     /// The nodes that have the core of the upgrade.
@@ -52,7 +53,7 @@ pub struct ForeignNodes<'c> {
     questions: VecDeque<Question>,
     /// The cores that play a node, and have neither served a client nor shown a fact so far.
     unjudged: BTreeSet<usize>,
-    pub(super) contents: Contents,
+    pub(crate) contents: Contents,
     pub(crate) labels: Labels,
     /// Their blocked tasks at the end of a recorded run.
     pub(crate) blocked: Vec<Wait>,
@@ -123,12 +124,12 @@ impl Cores {
     }
 
     /// A core that plays a node, and lacks this feature.
-    pub(super) fn without(&self, feature: Feature) -> Option<&Hello> {
+    pub(crate) fn without(&self, feature: Feature) -> Option<&Hello> {
         self.players().find(|(core, _)| !self.cores[*core].has(feature)).map(|(_, hello)| hello)
     }
 
     /// The cores that play nodes.
-    pub(super) fn hellos(&self) -> impl Iterator<Item = &Hello> {
+    pub(crate) fn hellos(&self) -> impl Iterator<Item = &Hello> {
         self.players().map(|(_, hello)| hello)
     }
 
@@ -196,7 +197,7 @@ impl<'c> ForeignNodes<'c> {
     }
 
     /// The first core of a foreign node, and that of the upgrade.
-    pub(super) fn cores_of(&self, host: HostId) -> impl Iterator<Item = &Core> {
+    pub(crate) fn cores_of(&self, host: HostId) -> impl Iterator<Item = &Core> {
         self.cores.iter().flat_map(move |cores| {
             let first = cores.of[host.index()];
             first.into_iter().chain(first.and(cores.upgrade)).map(|core| &cores.cores[core])
@@ -204,7 +205,7 @@ impl<'c> ForeignNodes<'c> {
     }
 
     /// The core that a node has at present. Clients have the first core of node 0.
-    pub(super) fn core(&self, host: HostId) -> Option<&Core> {
+    pub(crate) fn core(&self, host: HostId) -> Option<&Core> {
         Some(&self.cores.as_ref()?.cores[self.index_of_core(host)?])
     }
 
@@ -215,17 +216,17 @@ impl<'c> ForeignNodes<'c> {
     }
 
     /// Gives a node that is down the core of the upgrade, for good. Returns false if it has that core already.
-    pub(super) fn upgrade(&mut self, host: HostId) -> bool {
+    pub(crate) fn upgrade(&mut self, host: HostId) -> bool {
         assert!(!self.is_alive(host), "the earlier core has been told to forget the node");
         self.upgraded.insert(host)
     }
 
-    pub(super) fn is_upgraded(&self, host: HostId) -> bool {
+    pub(crate) fn is_upgraded(&self, host: HostId) -> bool {
         self.upgraded.contains(&host)
     }
 
     /// Whether the run has more than one other core.
-    pub(super) fn has_several_cores(&self) -> bool {
+    pub(crate) fn has_several_cores(&self) -> bool {
         self.cores.as_ref().is_some_and(|cores| cores.cores.len() > 1)
     }
 
@@ -262,7 +263,7 @@ impl<'c> ForeignNodes<'c> {
     }
 
     /// A node has told a view. Only facts that its core has declared are judged.
-    pub(super) fn tells_view(&mut self, host: HostId) {
+    pub(crate) fn tells_view(&mut self, host: HostId) {
         if !self.unjudged.is_empty() && self.hello(host).is_some_and(|hello| has_facts(evidence_of(hello))) {
             self.note_judged(host);
         }
@@ -290,7 +291,7 @@ impl<'c> ForeignNodes<'c> {
     }
 
     /// Adds fields to the message of the last question.
-    pub(super) fn extend_question(&mut self, fields: &[u8]) {
+    pub(crate) fn extend_question(&mut self, fields: &[u8]) {
         let line = &mut self.questions.back_mut().expect("invariant: the caller has asked").line;
         let end = line.split_off(line.len() - "}]".len());
         line.extend(fields.iter().chain(&end));
@@ -310,7 +311,7 @@ impl<'c> ForeignNodes<'c> {
     }
 
     /// Asks a node's core outside an event. The questions that a finished run has left stay unsent.
-    pub(super) async fn ask_at_once(&mut self, host: HostId, message: &Message<'_>) -> Result<Answer, CoreError> {
+    pub(crate) async fn ask_at_once(&mut self, host: HostId, message: &Message<'_>) -> Result<Answer, CoreError> {
         let core = self.index_of_core(host).expect("invariant: only foreign nodes ask");
         self.cores.as_mut().expect("invariant: only foreign nodes ask").ask(core, message.line()).await
     }
@@ -403,7 +404,7 @@ pub(crate) fn settings_for<'c>(
 
 /// Adds the settings for a core with Kafka's wire: the limit of a Fetch, and the time until which random faults can depose a
 /// leader. Until then an adapter may stall its core's threads, and break no expectation.
-pub(super) fn add_wire_settings(plan: &Plan, all: &mut BTreeMap<&str, Setting>) {
+pub(crate) fn add_wire_settings(plan: &Plan, all: &mut BTreeMap<&str, Setting>) {
     all.insert("fetch_bytes_max", Setting::Time(plan.settings.fetch_bytes_max as u64));
     let deposing = [Fault::Cut, Fault::CutOneWay, Fault::Isolate, Fault::Pause];
     let has_expectation = plan.until.is_some() || plan.expect.leader_changes.is_some();

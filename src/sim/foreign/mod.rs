@@ -1,0 +1,59 @@
+//! Nodes with another core than ours: another program plays them, in any language.
+//!
+//! The program speaks the protocol of `src/foreign/PROTOCOL.md`. The simulator neither starts it nor waits for it: it
+//! gets a [`Pipe`], a function from the bytes of a line to the bytes of the answer. The caller decides how the pipe
+//! answers: by a process with a timeout, or by a function of a test.
+//!
+//! ```text
+//! cluster ── Input ──▶ Foreign ── Message ──▶ Core ── line ──▶ Pipe
+//!     ▲                   │                                     │
+//!     └── file, frame ────┴── Output … up to the next sync ◀────┘
+//! ```
+//!
+//! - [`messages`] are the protocol as types; a [`Core`] asks, and finds out whether an answer keeps the rules.
+//! - The protocol grows by `features`. An `answer` has their outputs among the others.
+//! - The answer comes when the event that asked is over. Until then other runs may have their [`turns`], so that the
+//!   questions of several worlds can travel together.
+//! - A [`Foreign`] node keeps the facts that the core told, and the inputs and outputs that wait for the disk. Outputs
+//!   are carried out in order; those behind a sync wait until the disk is done, and so do all inputs.
+//! - Clients speak Kafka's protocol to every node. [`crate::sim::foreign::gateway::Gateway`] makes appends and reads of it.
+//! - If the scenario cleans the logs, a core with Kafka's files gets the content of its `snapshots` from the simulator.
+//! - If the `voters` may change, the operator's requests pass the gateway.
+//! - A core with its own files and messages can show its `entries`, give its messages `labels`, and change its `members`. It has
+//!   `declared` its settings and promises, and all that together is its `evidence`. `order` checks the places of such outputs.
+//! - A core with goroutines or tasks has `background_syncs` and `task_stalls`, and learns of both by `notices`.
+//!   At the end of a run, it lists its `blocked_tasks`.
+//! - A core with real storage has `directories`, and may get `disk_errors`.
+//! - Drivers have their `own_requests` to such a core. `steps` shows the judge each step, for its promises.
+//! - Whole `servers` do not show their logs. Their clients make `server_calls`, and they may get `file_damage`.
+//! - A server without a TCP of its own uses the simulator's connections as `streams`.
+//! - The author of a server can add a `workload` on `client_machines`, and `assertions`. Its tasks may have `rare_pauses`.
+//! - [`ForeignNodes`] knows which nodes of a world are foreign. Properties that need facts which their cores do not tell are
+//!   not judged.
+
+pub(crate) mod answer;
+pub mod assignment;
+mod background_syncs;
+pub mod blob;
+pub(crate) mod checksum;
+pub mod core;
+pub(crate) mod declared;
+pub(crate) mod faults;
+pub(crate) mod features;
+mod file_names;
+mod fitting;
+pub(crate) mod gateway;
+pub mod host;
+pub mod messages;
+pub mod node;
+pub(crate) mod order;
+pub mod reader;
+mod spelling;
+pub mod turns;
+pub(crate) mod workload;
+
+pub use assignment::{Cores, ForeignNodes};
+pub use core::{Core, CoreError, Pipe, Rule};
+pub use node::Foreign;
+
+pub use crate::compat::sim::foreign::*;
