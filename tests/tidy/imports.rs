@@ -72,7 +72,7 @@ pub const CRATES: &[(&str, &str)] = &[
     // Batches are checksummed; the simulator folds payloads into its digest by the same sum, which processors have built in.
     ("crc32c", "record sim"),
     // The codecs of compressed batches; histories may be gzipped too, and jars are deflated.
-    ("flate2", "record recorded/reading foreign/kafka_build/jar sim/cluster/foreign/entries"),
+    ("flate2", "record recorded/reading foreign/kafka_build/jar sim/foreign/entries"),
     ("miniz_oxide", "record trace"),
     ("snap", "record"),
     ("lz4_flex", "record"),
@@ -90,13 +90,13 @@ pub const CRATES: &[(&str, &str)] = &[
     // Results are types, and a broken file is told by the place of the error; the messages of other cores are types too.
     (
         "serde",
-        "compat/known compat/sim/answers report trace/timeline outcome check/facts recorded campaign cli/servers/verifiable_producer sim/foreign sim/cluster/foreign",
+        "compat/known compat/sim/answers report trace/timeline outcome check/facts recorded campaign cli/servers/verifiable_producer sim/foreign",
     ),
     ("serde_path_to_error", "report/schema/read"),
     // The bytes in those messages.
-    ("base64", "sim/foreign sim/cluster/foreign"),
+    ("base64", "sim/foreign"),
     // Where a text in those messages ends.
-    ("memchr", "sim/foreign sim/cluster/foreign foreign"),
+    ("memchr", "sim/foreign foreign"),
     // A page's policy names its code by hash, and browsers compute SHA-2. A built core is named by its content.
     ("sha2", "report foreign/cache"),
     // The pattern of the environment variables that a config provider may read.

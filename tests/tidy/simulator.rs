@@ -57,8 +57,29 @@ pub fn faults_take_effect_in_one_place(sources: &[Source]) -> Vec<Breach> {
     breaches
 }
 
+/// The protocol of adapters uses nothing in the folder of a part.
+pub fn protocol_knows_no_part(sources: &[Source]) -> Vec<Breach> {
+    let protocol = sources.iter().filter(|source| source.path.starts_with("src/sim/foreign/"));
+    let names_part = |line: &str| PARTS.iter().any(|(name, _)| line.contains(&format!("sim::{}", name.to_lowercase())));
+    lines_that_break("src/sim/foreign uses no part of the simulator", protocol, names_part)
+}
+
 fn is_above_all(source: &Source) -> bool {
     ["src/sim/mod.rs", "src/sim/runner.rs"].contains(&source.path.as_str())
+}
+
+/// The forbidden lines outside the tests of these files.
+fn lines_that_break<'a>(
+    law: &'static str,
+    sources: impl Iterator<Item = &'a Source>,
+    is_forbidden: impl Fn(&str) -> bool,
+) -> Vec<Breach> {
+    let mut breaches = Vec::new();
+    for source in sources {
+        let found = source.code_outside_tests().filter(|(_, line)| is_forbidden(line));
+        breaches.extend(found.map(|(number, line)| source.breach(number, law, format!("`{}`", line.trim()))));
+    }
+    breaches
 }
 
 fn implements(line: &str, name: &str) -> bool {
@@ -104,5 +125,12 @@ mod tests {
         let (law, path) = (faults_take_effect_in_one_place, "src/sim/cluster/a.rs");
         assert_eq!(count(law, path, "self.monitor.recorder.fault(self.now, Some(kind), what);\n"), 1);
         assert_eq!(count(law, path, "self.monitor.recorder.fault(self.now, None, what);\n"), 0);
+    }
+
+    #[test]
+    fn the_protocol_may_not_use_the_folder_of_the_cluster() {
+        let text = "use crate::sim::cluster::foreign::servers::Servers;\n";
+        assert_eq!(count(protocol_knows_no_part, "src/sim/foreign/a.rs", text), 1);
+        assert_eq!(count(protocol_knows_no_part, "src/sim/drivers/a.rs", text), 0);
     }
 }

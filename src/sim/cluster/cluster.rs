@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use crate::check::Evidence;
 use crate::log::SnapshotSettings;
 use crate::node::output::Output;
 use crate::scenario::drawn::Plan;
@@ -103,7 +104,10 @@ impl<'p> Cluster<'p> {
             cluster.network.hold_packets(odds, cluster.plan.settings.election_timeout, includes_clients);
         }
         cluster.monitor.ledger_mut().snapshots = Some(cluster.snapshots);
-        cluster.fit_to_cores();
+        cluster.monitor.ledger_mut().evidence = Some(cluster.foreign_nodes.evidence);
+        if cluster.plan.datagram && !cluster.foreign_nodes.evidence.has(Evidence::WIRE) {
+            cluster.network.hold_copies(cluster.plan.settings.election_timeout * ELECTIONS_HELD);
+        }
         cluster
     }
 
@@ -177,3 +181,6 @@ impl<'p> Cluster<'p> {
         &self.monitor
     }
 }
+
+/// The longest delay of a message's second copy, in election timeouts.
+const ELECTIONS_HELD: u32 = 8;

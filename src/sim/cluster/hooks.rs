@@ -15,9 +15,10 @@ use crate::scenario::script::moment::Operation;
 use crate::sim::HostId;
 use crate::sim::cluster::Cluster;
 use crate::sim::cluster::foreign::client_machines::WorkloadRequest;
-use crate::sim::cluster::foreign::own_requests::OwnRequest;
-use crate::sim::cluster::foreign::server_calls::{Caller, Reply};
+use crate::sim::cluster::foreign::server_calls::Caller;
 use crate::sim::foreign::gateway::Done;
+use crate::sim::foreign::own_requests::OwnRequest;
+use crate::sim::foreign::server_calls::Reply;
 use crate::sim::net::Arrival;
 
 /// All that the cluster tells its drivers, or asks them.

@@ -153,6 +153,12 @@ impl Cluster<'_> {
         let findings = self.hosts[host].marks.take_findings();
         self.monitor.show_findings(view_of!(self), host, findings);
     }
+
+    /// Records a sentence about a node or a client.
+    pub(super) fn record_text(&mut self, host: HostId, what: impl FnOnce() -> String) {
+        let place = self.hosts.place(host);
+        self.monitor.recorder.record(self.now, place, || EventKind::State { what: what() });
+    }
 }
 
 /// Added to the number of a client in the digest, to tell it from a node.

@@ -13,7 +13,6 @@ use crate::scenario::drawn::Plan;
 use crate::scenario::script::moment::Operation;
 use crate::sim::HostId;
 use crate::sim::cluster::faults::Effect;
-use crate::sim::cluster::foreign::own_requests::OwnRequest;
 use crate::sim::cluster::foreign::server_calls::Caller;
 use crate::sim::cluster::{Answer, Cluster, Hooks, NodeEvent};
 use crate::sim::drivers::aimed_reads::{self, AimedReads};
@@ -29,6 +28,7 @@ use crate::sim::drivers::spot_checks::SpotChecks;
 use crate::sim::drivers::workload::servers::AuthoredClients;
 use crate::sim::drivers::workload::{self, Workload};
 use crate::sim::foreign::gateway::Done;
+use crate::sim::foreign::own_requests::OwnRequest;
 use crate::sim::net::Arrival;
 use crate::sim::scheduled::Timer;
 

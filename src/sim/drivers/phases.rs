@@ -128,7 +128,7 @@ impl Drivers {
     fn follow_check(&mut self, cluster: &mut Cluster<'_>) {
         // A server may stop serving after a disk error, and an operator then restarts it.
         for host in cluster.roster().nodes() {
-            if has_had_time(cluster) && cluster.has_got_disk_error(host) {
+            if has_had_time(cluster) && cluster.hosts()[host].has_got_disk_error() {
                 let source = Source::LastPhase(format!("n{} is restarted, because it has got a disk error", host.0));
                 let restart = PlannedRestart::After(PHASE_POLL);
                 cluster.inject(self, source, Effect::Crash { host, kind: Fault::Kill, restart });

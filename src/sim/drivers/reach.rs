@@ -21,7 +21,8 @@ pub(super) fn show_reach(cluster: &mut Cluster<'_>, operator: Option<&Operator>)
     let is_member = |node: HostId| !cluster.membership().has_joins() || cluster.roster().is_voter(node);
     let runs = |node: HostId| is_member(node) && cluster.hosts()[node].view().is_some();
     let receivers = |from| select(&|to| runs(from) && runs(to) && (from == to || !cluster.network().is_cut(from, to)));
-    let is_undisturbed = cluster.roster().nodes().all(is_member) || cluster.all_promise(Promise::HarmlessRemoval);
+    let is_undisturbed = cluster.roster().nodes().all(is_member)
+        || cluster.cores().all_promise(cluster.plan(), Promise::HarmlessRemoval);
     let is_settled = is_undisturbed && operator.is_none_or(|operator| operator.voters_are_settled(cluster));
     let reach = Reach {
         receivers: cluster.roster().nodes().map(receivers).collect(),
@@ -51,7 +52,7 @@ fn bounds(cluster: &Cluster<'_>) -> Bounds {
         contact,
         // Other cores draw a timer of up to three timeouts, and may need nearly two of them to miss the leader.
         campaign: election * 8 + slack,
-        step_down: cluster.all_promise(Promise::LeaderStepsDown).then_some(election * 3),
-        has_pre_vote: cluster.all_promise(Promise::HarmlessIsolation),
+        step_down: cluster.cores().all_promise(cluster.plan(), Promise::LeaderStepsDown).then_some(election * 3),
+        has_pre_vote: cluster.cores().all_promise(cluster.plan(), Promise::HarmlessIsolation),
     }
 }

@@ -4,14 +4,14 @@ use serde::de::Error;
 use serde::{Deserialize, Deserializer};
 use serde_json::Value;
 
-use crate::sim::cluster::foreign::assertions::Broken;
-use crate::sim::cluster::foreign::disk_errors::WriteError;
-use crate::sim::cluster::foreign::entries::Stored;
-use crate::sim::cluster::foreign::labels::Label;
-use crate::sim::cluster::foreign::members::Members;
-use crate::sim::cluster::foreign::topics::ToldTopicEvent;
+use crate::sim::foreign::assertions::Broken;
 use crate::sim::foreign::blob::Blob;
+use crate::sim::foreign::disk_errors::WriteError;
+use crate::sim::foreign::entries::Stored;
+use crate::sim::foreign::labels::Label;
+use crate::sim::foreign::members::Members;
 use crate::sim::foreign::messages::Facts;
+use crate::sim::foreign::topics::ToldTopicEvent;
 
 /// The answer to one message.
 #[derive(Clone, Debug, Default, Deserialize)]

@@ -8,16 +8,15 @@ use crate::scenario::Fault;
 use crate::scenario::core_settings::{CoreSetting, TIMES, settings_of};
 use crate::scenario::drawn::Plan;
 use crate::sim::HostId;
-use crate::sim::cluster::foreign::entries::Contents;
-use crate::sim::cluster::foreign::evidence::{all_evidence_of, evidence_of, has_facts};
-use crate::sim::cluster::foreign::file_limits::Usage;
-use crate::sim::cluster::foreign::labels::Labels;
-use crate::sim::cluster::foreign::upgrade;
-use crate::sim::foreign::Rule;
 use crate::sim::foreign::answer::{Answer, Prevented};
 use crate::sim::foreign::core::{Core, CoreError};
+use crate::sim::foreign::entries::Contents;
+use crate::sim::foreign::evidence::{all_evidence_of, evidence_of, has_facts};
 use crate::sim::foreign::features::Feature;
+use crate::sim::foreign::file_limits::Usage;
+use crate::sim::foreign::labels::Labels;
 use crate::sim::foreign::messages::{Address, Fact, Fields, Format, Hello, Message, Setting};
+use crate::sim::foreign::{Rule, upgrade};
 use crate::trace::states::Wait;
 
 pub use crate::compat::sim::foreign_assignment::*;
@@ -44,7 +43,7 @@ pub struct ForeignNodes<'c> {
     /// By node: the names of its files, by number, and their numbers by name.
     files: Vec<(Vec<String>, BTreeMap<String, usize>)>,
     /// An upper bound for the files of all these nodes.
-    pub(crate) usage_most: Usage,
+    pub(super) usage_most: Usage,
     /// The nodes whose core knows them.
     alive: BTreeSet<HostId>,
     /// The nodes that have the core of the upgrade.
@@ -124,12 +123,12 @@ impl Cores {
     }
 
     /// A core that plays a node, and lacks this feature.
-    pub(crate) fn without(&self, feature: Feature) -> Option<&Hello> {
+    pub(super) fn without(&self, feature: Feature) -> Option<&Hello> {
         self.players().find(|(core, _)| !self.cores[*core].has(feature)).map(|(_, hello)| hello)
     }
 
     /// The cores that play nodes.
-    pub(crate) fn hellos(&self) -> impl Iterator<Item = &Hello> {
+    pub(super) fn hellos(&self) -> impl Iterator<Item = &Hello> {
         self.players().map(|(_, hello)| hello)
     }
 
@@ -197,7 +196,7 @@ impl<'c> ForeignNodes<'c> {
     }
 
     /// The first core of a foreign node, and that of the upgrade.
-    pub(crate) fn cores_of(&self, host: HostId) -> impl Iterator<Item = &Core> {
+    pub(super) fn cores_of(&self, host: HostId) -> impl Iterator<Item = &Core> {
         self.cores.iter().flat_map(move |cores| {
             let first = cores.of[host.index()];
             first.into_iter().chain(first.and(cores.upgrade)).map(|core| &cores.cores[core])
@@ -221,7 +220,7 @@ impl<'c> ForeignNodes<'c> {
         self.upgraded.insert(host)
     }
 
-    pub(crate) fn is_upgraded(&self, host: HostId) -> bool {
+    pub(super) fn is_upgraded(&self, host: HostId) -> bool {
         self.upgraded.contains(&host)
     }
 

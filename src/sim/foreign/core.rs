@@ -9,14 +9,13 @@ use serde::de::DeserializeOwned;
 use serde_json::Value;
 
 use crate::scenario::FaultKind;
-use crate::sim::cluster::foreign::labels;
 use crate::sim::foreign::answer::{Answer, Output, Prevented};
 use crate::sim::foreign::declared::Declared;
 use crate::sim::foreign::features::Feature;
 use crate::sim::foreign::messages::{Fields, Hello, Message, PROTOCOL};
-use crate::sim::foreign::reader;
 use crate::sim::foreign::spelling::misspelt;
 use crate::sim::foreign::turns::wait;
+use crate::sim::foreign::{labels, reader};
 
 pub use crate::compat::sim::foreign_core::*;
 pub use crate::scenario::core_settings::{is_switch, split_settings, with_setting};

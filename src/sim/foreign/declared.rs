@@ -13,9 +13,9 @@ use crate::prng::Prng;
 use crate::scenario::core_settings::{CoreSetting, NUMBER_MAX, TIMES, is_switch};
 use crate::scenario::drawn::Plan;
 use crate::scenario::script::Action;
-use crate::sim::cluster::foreign::assertions::DeclaredAssertions;
-use crate::sim::cluster::foreign::rare_pauses;
+use crate::sim::foreign::assertions::DeclaredAssertions;
 use crate::sim::foreign::features::Feature;
+use crate::sim::foreign::rare_pauses;
 use crate::sim::foreign::spelling::misspelt;
 use crate::sim::foreign::workload::{DeclaredWorkload, DrawnWorkload, WEIGHT_SPREAD};
 
@@ -25,7 +25,7 @@ pub(crate) struct Declared {
     pub features: Vec<Feature>,
     settings: BTreeMap<String, Draw>,
     /// The election timeout, if the core cannot take that of the scenario.
-    pub(crate) election_timeout_ms: Option<u64>,
+    pub(super) election_timeout_ms: Option<u64>,
     /// Each promise, with the switches that it needs.
     promises: Vec<(Promise, Vec<String>)>,
     limits: BTreeMap<String, Limit>,

@@ -13,7 +13,7 @@ use crate::sim::roster::Roster;
 
 impl Hello {
     /// Whether the core lists this kind of fault.
-    pub(crate) fn lists(&self, kind: Fault) -> bool {
+    pub(super) fn lists(&self, kind: Fault) -> bool {
         kind.released().is_some_and(|kind| self.faults.contains(&kind))
     }
 }
@@ -45,7 +45,7 @@ pub(super) fn takes_datagrams(hello: &Hello) -> bool {
 }
 
 /// Why a core cannot play a plan because of its faults. `plays` says whether the core plays a node.
-pub(crate) fn refuse(hello: &Hello, shown: Evidence, plan: &Plan, plays: &dyn Fn(u32) -> bool) -> Option<String> {
+pub(super) fn refuse(hello: &Hello, shown: Evidence, plan: &Plan, plays: &dyn Fn(u32) -> bool) -> Option<String> {
     let name = &hello.name;
     let mut asked = Vec::new();
     plan.steps.iter().flat_map(|step| &step.actions).for_each(|action| asked_for(action, &mut asked));

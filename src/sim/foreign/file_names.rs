@@ -2,11 +2,12 @@
 
 use crate::log::FileName;
 use crate::sim::HostId;
-use crate::sim::cluster::foreign::file_limits::NAMES_MAX;
 use crate::sim::disk::tree::ROOT_PATH;
 use crate::sim::foreign::features::Feature;
+use crate::sim::foreign::file_limits::NAMES_MAX;
 use crate::sim::foreign::host::Breach;
 use crate::sim::foreign::{ForeignNodes, Rule};
+use crate::sim::hosts::Host;
 
 impl ForeignNodes<'_> {
     pub(crate) fn file_named(&mut self, host: HostId, name: &str) -> Result<FileName, Breach> {
@@ -26,6 +27,21 @@ impl ForeignNodes<'_> {
                 )),
                 file => Ok(file),
             },
+        }
+    }
+
+    pub(crate) fn file_there(&mut self, host: &Host, name: &str) -> Result<FileName, Breach> {
+        let file = self.file_named(host.id, name)?;
+        let is_there = host.disk.names.contains_key(&file);
+        is_there.then_some(file).ok_or_else(|| (Rule::ReferencesExist, format!("the node has no file {name:?}")))
+    }
+
+    /// The file that a `stored` names. In a tree it has the number of its inode, which no rename changes.
+    pub(crate) fn stored_file(&mut self, host: &Host, path: Option<&str>) -> Result<FileName, Breach> {
+        let path = path.ok_or_else(|| (Rule::ValidJson, "`stored` lacks its `file`".to_owned()))?;
+        match &host.disk.files.tree {
+            Some(tree) => tree.find(path).map(FileName::Numbered).map_err(|what| (Rule::ReferencesExist, what)),
+            None => self.file_named(host.id, path),
         }
     }
 }

@@ -9,7 +9,7 @@ use crate::scenario::drawn::{Plan, Work};
 use crate::scenario::fault::STRENGTHS;
 use crate::scenario::script::{Action, Condition, Target};
 use crate::sim::HostId;
-use crate::sim::cluster::foreign::evidence::{evidence_of, has_facts};
+use crate::sim::foreign::evidence::{evidence_of, has_facts};
 use crate::sim::foreign::features::Feature;
 use crate::sim::foreign::messages::{Format, Hello};
 use crate::sim::foreign::{Cores, faults};

@@ -4,6 +4,8 @@
 //! gets a [`Pipe`], a function from the bytes of a line to the bytes of the answer. The caller decides how the pipe
 //! answers: by a process with a timeout, or by a function of a test.
 //!
+//! This module does not know the cluster. `sim/cluster/foreign` carries out the outputs on its disks and its network.
+//!
 //! ```text
 //! cluster ── Input ──▶ Foreign ── Message ──▶ Core ── line ──▶ Pipe
 //!     ▲                   │                                     │
@@ -21,35 +23,54 @@
 //! - If the `voters` may change, the operator's requests pass the gateway.
 //! - A core with its own files and messages can show its `entries`, give its messages `labels`, and change its `members`. It has
 //!   `declared` its settings and promises, and all that together is its `evidence`. `order` checks the places of such outputs.
-//! - A core with goroutines or tasks has `background_syncs` and `task_stalls`, and learns of both by `notices`.
-//!   At the end of a run, it lists its `blocked_tasks`.
-//! - A core with real storage has `directories`, and may get `disk_errors`.
-//! - Drivers have their `own_requests` to such a core. `steps` shows the judge each step, for its promises.
-//! - Whole `servers` do not show their logs. Their clients make `server_calls`, and they may get `file_damage`.
+//! - A core with goroutines or tasks has `background_syncs`, and learns of their ends and of faults by `notices`.
+//! - A core with real storage has `directories`, and may get `disk_errors`. All cores have `file_limits`.
+//! - Drivers have their `own_requests` to such a core. `steps` measures its running time, and `pace` scales its clock.
+//! - Whole servers do not show their logs. Their clients make `server_calls`, and they may get `file_damage`.
 //! - A server without a TCP of its own uses the simulator's connections as `streams`.
-//! - The author of a server can add a `workload` on `client_machines`, and `assertions`. Its tasks may have `rare_pauses`.
+//! - The author of a server can add a `workload`, `assertions` and `topics`. Its tasks may have `rare_pauses`.
 //! - [`ForeignNodes`] knows which nodes of a world are foreign. Properties that need facts which their cores do not tell are
 //!   not judged.
 
 pub(crate) mod answer;
+pub(crate) mod assertions;
 pub mod assignment;
 mod background_syncs;
 pub mod blob;
-pub(crate) mod checksum;
+mod checksum;
 pub mod core;
 pub(crate) mod declared;
+mod directories;
+pub(crate) mod disk_errors;
+pub(crate) mod entries;
+mod evidence;
 pub(crate) mod faults;
 pub(crate) mod features;
+pub(crate) mod file_damage;
+mod file_limits;
 mod file_names;
 mod fitting;
 pub(crate) mod gateway;
 pub mod host;
+pub(crate) mod labels;
+pub(crate) mod members;
 pub mod messages;
 pub mod node;
+pub(crate) mod notices;
 pub(crate) mod order;
+pub(crate) mod own_requests;
+pub(crate) mod pace;
+pub(crate) mod rare_pauses;
 pub mod reader;
+pub(crate) mod server_calls;
+pub(crate) mod snapshots;
 mod spelling;
+pub(crate) mod steps;
+pub(crate) mod streams;
+pub(crate) mod topics;
 pub mod turns;
+pub(crate) mod upgrade;
+pub(crate) mod voters;
 pub(crate) mod workload;
 
 pub use assignment::{Cores, ForeignNodes};

@@ -12,19 +12,19 @@ use crate::node::{Config, Input};
 use crate::protocol::ConnectionId;
 use crate::raft::{Note, RoleKind, View, VoterSet};
 use crate::sim::HostId;
-use crate::sim::cluster::foreign::disk_errors::WriteFaults;
-use crate::sim::cluster::foreign::entries::checked_epoch;
-use crate::sim::cluster::foreign::labels::Label;
-use crate::sim::cluster::foreign::notices::Notice;
-use crate::sim::cluster::foreign::own_requests::OwnRequest;
-use crate::sim::cluster::foreign::snapshots::Application;
-use crate::sim::cluster::foreign::steps::Steps;
-use crate::sim::cluster::foreign::streams::Streams;
-use crate::sim::cluster::foreign::voters::Keys;
 use crate::sim::foreign::answer::Output;
 use crate::sim::foreign::background_syncs::BackgroundSyncs;
+use crate::sim::foreign::disk_errors::WriteFaults;
+use crate::sim::foreign::entries::checked_epoch;
 use crate::sim::foreign::gateway::Gateway;
+use crate::sim::foreign::labels::Label;
 use crate::sim::foreign::messages::{Fact, Facts};
+use crate::sim::foreign::notices::Notice;
+use crate::sim::foreign::own_requests::OwnRequest;
+use crate::sim::foreign::snapshots::Application;
+use crate::sim::foreign::steps::Steps;
+use crate::sim::foreign::streams::Streams;
+use crate::sim::foreign::voters::Keys;
 use crate::time::Instant;
 
 /// A process of a foreign node.

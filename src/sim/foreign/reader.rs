@@ -6,10 +6,10 @@
 use memchr::memchr;
 
 use crate::raft::RoleKind;
-use crate::sim::cluster::foreign::entries::{Entry, Stored};
-use crate::sim::cluster::foreign::labels::Label;
 use crate::sim::foreign::answer::{Answer, Output};
 use crate::sim::foreign::blob::Blob;
+use crate::sim::foreign::entries::{Entry, Stored};
+use crate::sim::foreign::labels::Label;
 use crate::sim::foreign::messages::Facts;
 
 pub use crate::compat::sim::foreign_reader::*;

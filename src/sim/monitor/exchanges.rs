@@ -185,7 +185,7 @@ impl Monitor {
     }
 
     /// The answer of a voter to the last request on this route.
-    pub(crate) fn vote_answer(&self, cluster: &ClusterView<'_>, route: &Route, is_granted: bool) -> Answer {
+    pub(super) fn vote_answer(&self, cluster: &ClusterView<'_>, route: &Route, is_granted: bool) -> Answer {
         Answer::Reaction(match self.reason_to_refuse(cluster, route) {
             _ if is_granted => "grants it".to_owned(),
             Some(reason) => format!("refuses, because {reason}"),

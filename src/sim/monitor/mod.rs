@@ -11,6 +11,7 @@
 //! | `frames`, `deliveries` | the frames that leave a host or reach it |
 //! | [`peer_requests`], `snapshot_frames` | the requests and responses between replicas, read from the wire |
 //! | [`client_frames`] | the frames between clients and nodes |
+//! | `labels` | the messages of another core, read from their labels |
 //! | `change_frames` | the requests that change the voters, and their responses |
 //! | [`marks`] | the batches in the log files of a node |
 //! | `files`, `files_at_rest` | a node's disk before each operation, and while the node is idle |
@@ -39,6 +40,7 @@ mod files_at_rest;
 mod frames;
 pub(crate) mod history;
 mod inputs;
+mod labels;
 mod leaders;
 mod logs;
 pub mod marks;

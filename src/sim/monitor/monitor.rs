@@ -16,6 +16,7 @@ use crate::sim::monitor::coverage::Coverage;
 use crate::sim::monitor::deliveries::FrameTimes;
 use crate::sim::monitor::exchanges::Exchanges;
 use crate::sim::monitor::history::History;
+use crate::sim::monitor::labels::Claims;
 use crate::sim::monitor::leaders::Leaders;
 use crate::sim::monitor::logs::RecordedLog;
 use crate::sim::monitor::nodes::WatchedNode;
@@ -45,6 +46,7 @@ pub(crate) struct Monitor {
     /// [`Plan::varies_addresses`], which reads all steps.
     pub(super) varies_addresses: bool,
     pub(super) arrived_changes: Vec<ArrivedChange>,
+    pub(super) claims: Claims,
     pub(super) frame_times: FrameTimes,
     pub(super) replay: Replay,
     /// Draws the audits, and the looks at files.
@@ -70,6 +72,7 @@ impl Monitor {
             varies_addresses: plan.varies_addresses(),
             peer_requests: PeerRequests::new(Names::of(&node_config(plan, HostId(0)))),
             arrived_changes: Vec::new(),
+            claims: Claims::new(),
             frame_times: FrameTimes::default(),
             replay: Replay::default(),
             audits: decider.stream("audit"),

@@ -18,10 +18,10 @@ use crate::sim::cluster::faults::enacted::{dies_in_recovery, nodes, of_clock, of
 use crate::sim::cluster::faults::held::Link;
 use crate::sim::cluster::faults::impaired::in_words;
 use crate::sim::cluster::faults::rot::Rotted;
-use crate::sim::cluster::foreign::disk_errors::WriteError;
-use crate::sim::cluster::foreign::notices::Notice;
 use crate::sim::cluster::{Cluster, Hooks};
 use crate::sim::context::context;
+use crate::sim::foreign::disk_errors::WriteError;
+use crate::sim::foreign::notices::Notice;
 use crate::sim::hosts::{Hosts, PlannedRestart};
 use crate::time::Instant;
 use crate::trace::phrase::NodeFault;

@@ -1,8 +1,6 @@
-//! The feature `assertions`: a whole server or its workload states what must always hold, and what must sometimes happen.
+//! Passes the assertions of a whole server to the monitor.
 //!
-//! A broken assertion goes to the judge. The others become marks of the run, which a sweep adds up.
-
-use serde::Deserialize;
+//! [`crate::sim::foreign::assertions`] describes the protocol.
 
 use crate::check::author_marks::AuthorMark;
 use crate::check::server_event::ServerEvent;
@@ -11,27 +9,9 @@ use crate::sim::HostId;
 use crate::sim::cluster::Cluster;
 use crate::sim::foreign::Rule;
 use crate::sim::foreign::answer::Output;
+use crate::sim::foreign::assertions::{Broken, DeclaredAssertions};
 use crate::sim::foreign::features::Feature;
 use crate::sim::foreign::host::{Breach, CRASH_CHARS_MAX};
-
-/// The field `assertions` of `hello_ok`: the names that a sweep reports if no run has reached them.
-#[derive(Clone, Debug, Default, Deserialize)]
-#[serde(default)]
-pub(crate) struct DeclaredAssertions {
-    always: Vec<String>,
-    sometimes: Vec<String>,
-}
-
-/// The output `broken`.
-#[derive(Clone, Debug, Deserialize)]
-pub(crate) struct Broken {
-    pub name: String,
-    #[serde(default)]
-    details: String,
-    /// The operations that show it, by their `msg_id`.
-    #[serde(default)]
-    operations: Vec<usize>,
-}
 
 impl Cluster<'_> {
     /// Gives each declared assertion its mark, with a count of 0.
@@ -45,7 +25,7 @@ impl Cluster<'_> {
 
     /// Carries out `held`, `happened` or `broken` of a node or a client.
     pub(super) fn assertion_output(&mut self, host: HostId, output: Output) -> Result<(), Breach> {
-        if self.servers.is_none() || !self.foreign_nodes.has_feature(host, Feature::Assertions) {
+        if !self.foreign_nodes.is_server_with(host, Feature::Assertions) {
             let what = "the output of an assertion, but `features` lacks `assertions` or `key_values`";
             return Err((Rule::ValidJson, what.to_owned()));
         }

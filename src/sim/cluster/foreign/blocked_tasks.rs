@@ -19,7 +19,7 @@ impl Cluster<'_> {
             if !is_idle || !self.foreign_nodes.has_feature(host, Feature::BlockedTasks) {
                 continue;
             }
-            let now = self.core_time(host);
+            let now = self.foreign_nodes.core_time(&self.plan, &self.hosts[host], self.now);
             let to = Some(Address { world: WORLD, node: Some(host.0), now: Some(now) });
             let message = Message { kind: "list_blocked", to, fields: Fields::Nothing {} };
             // The message `end` reports the error.

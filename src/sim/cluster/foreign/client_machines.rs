@@ -19,9 +19,6 @@ use crate::plain;
 use crate::prng::Prng;
 use crate::scenario::core_settings::TIMES;
 use crate::sim::HostId;
-use crate::sim::cluster::foreign::notices::Notice;
-use crate::sim::cluster::foreign::server_calls::Reply;
-use crate::sim::cluster::foreign::streams::Streams;
 use crate::sim::cluster::foreign::traffic::not_open;
 use crate::sim::cluster::{Answer, Cluster, Hooks};
 use crate::sim::foreign::Rule;
@@ -32,6 +29,9 @@ use crate::sim::foreign::features::Feature;
 use crate::sim::foreign::host::{Breach, CRASH_CHARS_MAX};
 use crate::sim::foreign::messages::{Address, Fields, Message, Setting, Start};
 use crate::sim::foreign::node::Peer;
+use crate::sim::foreign::notices::Notice;
+use crate::sim::foreign::server_calls::Reply;
+use crate::sim::foreign::streams::Streams;
 use crate::sim::foreign::workload::DrawnWorkload;
 use crate::sim::net::{Arrival, Packet};
 use crate::sim::scheduled::ClusterEvent;
@@ -43,7 +43,7 @@ pub(crate) struct ClientMachine {
     /// Its connections to other hosts, and how many it has opened.
     pub(super) peers: BTreeMap<HostId, Peer>,
     pub(super) opened: u64,
-    pub(crate) streams: Streams,
+    pub(super) streams: Streams,
     /// When it wants a tick, and the earliest tick in the queue.
     next: Option<Instant>,
     timer: Option<Instant>,

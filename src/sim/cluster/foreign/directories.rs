@@ -1,78 +1,22 @@
-//! The feature `directories`: the file outputs of a core have paths, and act on a [`Tree`].
+//! The feature `directories`: the file outputs of a core have paths, and act on a [`Tree`](crate::sim::disk::tree::Tree).
 //!
 //! The faults and the queue of syncs are those of every disk. They see each output as the [`FileOp`] that comes nearest.
 
-use std::collections::BTreeMap;
-
-use base64::Engine;
-use base64::engine::general_purpose::STANDARD;
-use serde_json::json;
-
 use crate::log::file::Directory;
-use crate::log::{DiskSeq, FileName, FileOp};
+use crate::log::{DiskSeq, FileOp};
 use crate::node::Input;
 use crate::scenario::script::moment::Operation;
 use crate::sim::HostId;
 use crate::sim::cluster::cluster::view_of;
 use crate::sim::cluster::foreign::host::Next;
 use crate::sim::cluster::{Cluster, Hooks};
-use crate::sim::disk::tree::{SyncCall, Tree};
+use crate::sim::disk::tree::SyncCall;
 use crate::sim::foreign::Rule;
 use crate::sim::foreign::answer::Output;
-use crate::sim::foreign::features::Feature;
 use crate::sim::foreign::host::Breach;
 use crate::trace::{EventKind, phrase};
 
 impl Cluster<'_> {
-    pub(super) fn tree(&mut self, host: HostId) -> &mut Tree {
-        self.hosts[host].disk.files.tree.get_or_insert_with(|| Box::new(Tree::new(self.plan.power_loss)))
-    }
-
-    /// Adds the field `tree` to the message `start`.
-    pub(super) fn send_tree(&mut self, host: HostId) {
-        let (mut first_paths, mut entries) = (BTreeMap::new(), Vec::new());
-        let shows_unsynced = self.foreign_nodes.has_feature(host, Feature::UnsyncedFiles);
-        let tree = &*self.tree(host);
-        for (path, id, content) in tree.listing() {
-            let first = first_paths.entry(id).or_insert_with(|| path.clone());
-            let mut entry = match content {
-                None => json!({ "path": path, "directory": true }),
-                Some(_) if *first != path => json!({ "path": path, "link": first }),
-                Some(file) => {
-                    let parts =
-                        file.parts().into_iter().map(|(at, it)| json!({ "at": at, "bytes": STANDARD.encode(it) }));
-                    json!({ "path": path, "length": file.length, "parts": Vec::from_iter(parts) })
-                }
-            };
-            if shows_unsynced && !tree.is_name_synced(&path) {
-                entry["unsynced_name"] = true.into();
-            }
-            if let Some(at) = tree.first_unsynced_byte(id).filter(|_| shows_unsynced) {
-                entry["unsynced_from"] = at.into();
-            }
-            entries.push(entry);
-        }
-        self.foreign_nodes.extend_question(format!(r#","tree":{}"#, serde_json::Value::Array(entries)).as_bytes());
-    }
-
-    /// Adds to the `start` of a core without directories which of its files and names are not durable.
-    pub(super) fn send_unsynced(&mut self, host: HostId) {
-        let disk = &self.hosts[host].disk;
-        let dirty = disk.names.iter().filter(|(_, number)| disk.files[**number].is_dirty());
-        let files = json!(Vec::from_iter(dirty.map(|(&file, _)| self.foreign_nodes.name(host, file))));
-        let fields = format!(r#","unsynced":{files},"unsynced_names":{}"#, disk.names != disk.durable_names);
-        self.foreign_nodes.extend_question(fields.as_bytes());
-    }
-
-    /// The file that a `stored` names. In a tree it has the number of its inode, which no rename changes.
-    pub(super) fn stored_file(&mut self, host: HostId, path: Option<&str>) -> Result<FileName, Breach> {
-        let path = path.ok_or_else(|| (Rule::ValidJson, "`stored` lacks its `file`".to_owned()))?;
-        match &self.hosts[host].disk.files.tree {
-            Some(tree) => tree.find(path).map(FileName::Numbered).map_err(|what| (Rule::ReferencesExist, what)),
-            None => self.foreign_nodes.file_named(host, path),
-        }
-    }
-
     pub(super) fn tree_output(
         &mut self,
         hooks: &mut impl Hooks,
@@ -81,11 +25,14 @@ impl Cluster<'_> {
     ) -> Result<Next, Breach> {
         if let Output::MakeDirectory { file, durable: true } = output {
             self.foreign_nodes.file_named(host, file)?;
-            self.tree(host).add_durable_directory(file).map_err(|what| (Rule::ReferencesExist, what))?;
+            self.hosts[host]
+                .tree(&self.plan)
+                .add_durable_directory(file)
+                .map_err(|what| (Rule::ReferencesExist, what))?;
             return Ok(Next::Output);
         }
         let admitted = self.nearest_op(host, output).and_then(|(kind, op)| {
-            self.admit_tree_op(host, kind, &op)?;
+            self.foreign_nodes.admit_tree_op(&mut self.hosts, host, kind, &op)?;
             Ok((kind, op))
         });
         // Only the limits of `file_limits` have this rule here. Real storage may pass them without any mistake.
@@ -101,7 +48,7 @@ impl Cluster<'_> {
         {
             return Ok(Next::Nothing);
         }
-        let tree = self.tree(host);
+        let tree = self.hosts[host].tree(&self.plan);
         let done = match output {
             Output::Write { file, at, bytes } => tree.write(file, *at, &bytes.0),
             Output::Truncate { file, length } => tree.resize(file, *length),
@@ -139,7 +86,7 @@ impl Cluster<'_> {
             return;
         }
         self.monitor.recorder.caused_by(self.hosts[host].disk.cause());
-        self.tree(host).finish_sync();
+        self.hosts[host].tree(&self.plan).finish_sync();
         self.monitor.record_file_op(view_of!(self), host, op, "");
         self.follow_entries(host, op);
         self.monitor.record_log(view_of!(self), host);
@@ -148,7 +95,8 @@ impl Cluster<'_> {
     }
 
     fn nearest_op(&mut self, host: HostId, output: &Output) -> Result<(Operation, FileOp), Breach> {
-        let is_new = matches!(output, Output::Write { file, .. } if self.tree(host).find(file).is_err());
+        let is_new =
+            matches!(output, Output::Write { file, .. } if self.hosts[host].tree(&self.plan).find(file).is_err());
         let mut named = |path: &str| self.foreign_nodes.file_named(host, path);
         Ok(match output {
             Output::Write { file, at, bytes } => (

@@ -1,70 +1,19 @@
-//! The feature `disk_errors`: a full disk, a failed write and a failed sync reach the core as errors.
+//! Lets the writes and syncs of another core fail.
 //!
-//! A write is an output, and has no answer. So the simulator tells the node in advance that writes fail, and the node reports each
-//! one that did. The judge lets a process end once it has got an error, so a report without such a notice breaks a rule.
-
-use std::fmt;
-
-use serde::Deserialize;
+//! [`crate::sim::foreign::disk_errors`] describes the protocol.
 
 use crate::log::{DiskSeq, FileOp};
 use crate::scenario::Fault;
 use crate::sim::HostId;
 use crate::sim::cluster::faults::{Effect, Source};
-use crate::sim::cluster::foreign::notices::Notice;
 use crate::sim::cluster::{Cluster, Hooks};
-use crate::sim::foreign::Rule;
+use crate::sim::foreign::disk_errors::WriteError;
 use crate::sim::foreign::features::Feature;
 use crate::sim::foreign::host::Breach;
-use crate::sim::foreign::messages::Start;
-use crate::sim::hosts::State;
+use crate::sim::foreign::notices::Notice;
 use crate::sim::hosts::config::crash_model;
 
-/// The writes that a process has been told to fail.
-#[derive(Debug, Default)]
-pub(crate) struct WriteFaults {
-    is_full: bool,
-    fails_next: bool,
-    /// Whether a write or a sync has failed.
-    has_failed: bool,
-}
-
-/// The `error` of the output `write_failed`.
-#[derive(Clone, Copy, Debug, Deserialize)]
-#[serde(rename_all = "snake_case")]
-pub(crate) enum WriteError {
-    NoSpace,
-    Io,
-}
-
-impl fmt::Display for WriteError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(match self {
-            WriteError::NoSpace => "no space left",
-            WriteError::Io => "I/O error",
-        })
-    }
-}
-
-impl WriteFaults {
-    /// Follows a notice that the process gets.
-    pub(super) fn follow(&mut self, notice: &Notice) {
-        match notice {
-            Notice::DiskFull { .. } => self.is_full = true,
-            Notice::FailWrite => self.fails_next = true,
-            Notice::DiskOk => (self.is_full, self.fails_next) = (false, false),
-            Notice::SyncFailed { .. } => self.has_failed = true,
-            _ => {}
-        }
-    }
-}
-
 impl Cluster<'_> {
-    /// Whether the node's present process has got an error from its disk.
-    pub(crate) fn has_got_disk_error(&self, host: HostId) -> bool {
-        matches!(&self.hosts[host].state, State::Foreign(node) if node.write_faults.has_failed)
-    }
-
     /// Tells a running node that the fault `disk_full` begins.
     pub(in crate::sim::cluster) fn fill_disk(&mut self, host: HostId) {
         if let Some(one_in) = self.full_one_in(host) {
@@ -75,15 +24,8 @@ impl Cluster<'_> {
     /// Adds the field `disk_full` to the message `start`, while that fault lasts.
     pub(super) fn start_with_full_disk(&mut self, host: HostId) {
         if let Some((one_in, node)) = self.full_one_in(host).zip(self.hosts[host].foreign_mut()) {
-            node.write_faults.is_full = true;
+            node.write_faults.start_full();
             self.foreign_nodes.extend_question(format!(r#","disk_full":{one_in}"#).as_bytes());
-        }
-    }
-
-    /// Before a start, the cache drops what failed syncs have not written, unless a setting keeps it.
-    pub(super) fn evict_failed_pages(&mut self, host: HostId, start: &Start<'_>) {
-        if !start.settings.contains_key(KEEP_FAILED_PAGES) {
-            self.hosts[host].disk.files.tree.iter_mut().for_each(|tree| tree.evict_failed_sectors());
         }
     }
 
@@ -91,7 +33,7 @@ impl Cluster<'_> {
     pub(in crate::sim::cluster) fn end_write_faults(&mut self, host: HostId) {
         let Some(node) = self.hosts[host].foreign_mut() else { return };
         node.notices.retain(|notice| !matches!(notice, Notice::DiskFull { .. } | Notice::FailWrite));
-        if node.write_faults.is_full || node.write_faults.fails_next {
+        if node.write_faults.are_announced() {
             self.notify(host, Notice::DiskOk);
         }
     }
@@ -103,22 +45,15 @@ impl Cluster<'_> {
         file: &str,
         error: WriteError,
     ) -> Result<(), Breach> {
-        let told = &mut self.hosts[host].foreign_mut().expect("invariant: only a process has outputs").write_faults;
-        let (is_told, notice) = match error {
-            WriteError::NoSpace => (told.is_full, "disk_full"),
-            WriteError::Io => (std::mem::take(&mut told.fails_next), "fail_write"),
-        };
-        if !is_told {
-            return Err((Rule::ReferencesExist, format!("`write_failed` for {file:?}; expected `{notice}` before it")));
-        }
-        told.has_failed = true;
+        let node = self.hosts[host].foreign_mut().expect("invariant: only a process has outputs");
+        node.write_faults.on_failed(file, error)?;
         self.inject(hooks, Source::Machine, Effect::WriteError { host, file: file.to_owned(), error });
         Ok(())
     }
 
     /// Handles the output `crashed`. The text of an excused crash is in no violation, so the trace gets it.
     pub(super) fn on_crashed(&mut self, hooks: &mut impl Hooks, host: HostId, text: &str) {
-        if self.has_got_disk_error(host) {
+        if self.hosts[host].has_got_disk_error() {
             self.record_text(host, || format!("ends after a disk error: {text}"));
         }
         self.node_panicked(hooks, host, text);
@@ -160,9 +95,6 @@ impl Cluster<'_> {
         all.checked_div(hit).filter(|_| self.foreign_nodes.has_feature(host, Feature::DiskErrors))
     }
 }
-
-/// The setting with which the pages of a failed sync stay in the cache when the process ends.
-const KEEP_FAILED_PAGES: &str = "keep_failed_pages";
 
 /// One in so many hits of the random fault `failed_sync` lets the next write fail instead.
 const FAILURES_PER_FAILED_WRITE: u64 = 3;

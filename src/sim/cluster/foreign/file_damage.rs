@@ -6,17 +6,8 @@
 use crate::sim::HostId;
 use crate::sim::cluster::faults::{Effect, Source};
 use crate::sim::cluster::{Cluster, Hooks};
-use crate::sim::disk::tree::damage::FileDamage;
-use crate::sim::foreign::Cores;
 use crate::sim::foreign::features::Feature;
-
-impl Cores {
-    /// The kinds of damage that all cores claim to notice.
-    pub(crate) fn detected_damage(&self) -> Vec<FileDamage> {
-        let claimed = KINDS.into_iter().filter(|(feature, _)| self.without(*feature).is_none());
-        claimed.filter(|_| self.evidence().is_of_server()).map(|(_, kind)| kind).collect()
-    }
-}
+use crate::sim::foreign::file_damage::KINDS;
 
 impl Cluster<'_> {
     /// Whether a running server may get damage. If members change, the damaged ones could become a majority later.
@@ -38,6 +29,3 @@ impl Cluster<'_> {
         }
     }
 }
-
-const KINDS: [(Feature, FileDamage); 2] =
-    [(Feature::DetectsChangedBytes, FileDamage::ChangedByte), (Feature::DetectsLostTails, FileDamage::LostTail)];

@@ -16,8 +16,6 @@ use crate::sim::HostId;
 use crate::sim::cluster::cluster::view_of;
 use crate::sim::cluster::faults::{Effect, Source};
 use crate::sim::cluster::foreign::judging::content;
-use crate::sim::cluster::foreign::notices::Notice;
-use crate::sim::cluster::foreign::snapshots::{add_snapshot_settings, checked_id};
 use crate::sim::cluster::foreign::traffic::not_open;
 use crate::sim::cluster::{Cluster, Hooks};
 use crate::sim::context::context;
@@ -30,6 +28,8 @@ use crate::sim::foreign::gateway::{Done, Gateway};
 use crate::sim::foreign::host::{Breach, CRASH_CHARS_MAX, connection_of, number_of, outbound};
 use crate::sim::foreign::messages::{Address, Fields, Format, Message, Records, Setting, Start, address_fields};
 use crate::sim::foreign::node::ToldRecords;
+use crate::sim::foreign::notices::Notice;
+use crate::sim::foreign::snapshots::{add_snapshot_settings, checked_id};
 use crate::sim::foreign::{Foreign, Rule, order};
 use crate::sim::hosts::addresses::for_clients;
 use crate::sim::hosts::config::listener;
@@ -110,17 +110,17 @@ impl Cluster<'_> {
         }
         let count = state.disk.files.tree.as_ref().map_or(start.files.len(), |tree| tree.listing().len());
         let (what, incarnation) = (format!("{core_words}{count} files"), state.starts - 1);
-        self.evict_failed_pages(host, &start);
+        self.hosts[host].evict_failed_pages(&start);
         self.monitor.on_started(view_of!(self), host, u64::from(incarnation), || what);
         self.send_to_core(host, "start", Fields::Start(Box::new(start)));
         if plan.varies_addresses() {
             self.foreign_nodes.extend_question(&address_fields(&self.hosts[host], plan));
         }
         if self.foreign_nodes.has_feature(host, Feature::Directories) {
-            self.send_tree(host);
+            self.foreign_nodes.send_tree(host, self.hosts[host].tree(plan));
             self.start_with_full_disk(host);
         } else if self.foreign_nodes.has_feature(host, Feature::UnsyncedFiles) {
-            self.send_unsynced(host);
+            self.foreign_nodes.send_unsynced(&self.hosts[host]);
         }
         self.stall_tasks(host);
         self.server_has_started(host);
@@ -217,10 +217,11 @@ impl Cluster<'_> {
     /// Asks the node's core. The answer comes when the current event is over, before the next one.
     pub(super) fn send_to_core(&mut self, host: HostId, kind: &'static str, fields: Fields<'_>) {
         self.begin_core_step(host, kind, &fields);
-        let (now, incarnation) = (self.core_time(host), self.hosts[host].incarnation);
+        let now = self.foreign_nodes.core_time(&self.plan, &self.hosts[host], self.now);
+        let incarnation = self.hosts[host].incarnation;
         let to = Some(Address { world: WORLD, node: Some(host.0), now: Some(now) });
         self.foreign_nodes.ask((host, incarnation), now, &Message { kind, to, fields });
-        self.add_wall_offset(host);
+        self.foreign_nodes.add_wall_offset(&self.hosts[host]);
         if let Some(node) = self.hosts[host].foreign_mut() {
             node.is_asked = true;
         }
@@ -372,7 +373,7 @@ impl Cluster<'_> {
             Output::Cleaned { start } => self.on_cleaned(hooks, host, checked_id(&self.snapshots, start, 0)?.end),
             Output::Keys(keys) => self.on_keys(host, &keys)?,
             Output::Stored(stored) => {
-                let file = self.stored_file(host, stored.file.as_deref())?;
+                let file = self.foreign_nodes.stored_file(&self.hosts[host], stored.file.as_deref())?;
                 self.on_stored(hooks, host, Some(file), &stored)?;
             }
             Output::Recovered(found) => self.on_stored(hooks, host, None, &found)?,
@@ -454,17 +455,20 @@ impl Cluster<'_> {
             Output::Write { file, at, bytes } => {
                 FileOp::Write { file: self.foreign_nodes.file_named(host, &file)?, at, bytes: vec![bytes.0] }
             }
-            Output::Truncate { file, length } => FileOp::Truncate { file: self.file_there(host, &file)?, length },
-            Output::Rename { file, to } => {
-                FileOp::Rename { from: self.file_there(host, &file)?, to: self.foreign_nodes.file_named(host, &to)? }
+            Output::Truncate { file, length } => {
+                FileOp::Truncate { file: self.foreign_nodes.file_there(&self.hosts[host], &file)?, length }
             }
+            Output::Rename { file, to } => FileOp::Rename {
+                from: self.foreign_nodes.file_there(&self.hosts[host], &file)?,
+                to: self.foreign_nodes.file_named(host, &to)?,
+            },
             Output::Remove { file } => FileOp::Remove { file: self.foreign_nodes.file_named(host, &file)? },
             Output::Sync { file, .. } | Output::BeginSync { file: Some(file), .. } => {
-                FileOp::Sync { file: self.file_there(host, &file)? }
+                FileOp::Sync { file: self.foreign_nodes.file_there(&self.hosts[host], &file)? }
             }
             _ => FileOp::SyncDirectory(Directory::Partition),
         };
-        self.admit_file_op(host, &op)?;
+        self.foreign_nodes.admit_file_op(&mut self.hosts, host, &op)?;
         if self.dies_in_recovery(hooks, host) {
             return Ok(Next::Nothing);
         }
@@ -510,12 +514,6 @@ impl Cluster<'_> {
         node.background_syncs.begin(id, seq, op, disk);
         self.kick_disk(hooks, host);
         Next::Output
-    }
-
-    fn file_there(&mut self, host: HostId, name: &str) -> Result<FileName, Breach> {
-        let file = self.foreign_nodes.file_named(host, name)?;
-        let is_there = self.hosts[host].disk.names.contains_key(&file);
-        is_there.then_some(file).ok_or_else(|| (Rule::ReferencesExist, format!("the node has no file {name:?}")))
     }
 
     /// The process of a foreign node is gone: its core forgets it.

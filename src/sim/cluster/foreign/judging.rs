@@ -2,10 +2,12 @@
 
 use bytes::Bytes;
 
+use crate::check::NO_BUSY_LOOP;
 use crate::check::event::ObservedEvent;
+use crate::check::kinds::ViolationKind;
 use crate::check::kinds::driver::Kind;
-use crate::check::kinds::{ViolationKind, process};
-use crate::check::{CORE, Evidence, NO_BUSY_LOOP};
+use crate::check::kinds::process;
+use crate::check::{CORE, Evidence};
 use crate::ids::Offset;
 use crate::log::checkpoint::read_epochs;
 use crate::log::epochs::EpochIndex;
@@ -14,11 +16,11 @@ use crate::log::{FileName, FileRange, MetaProperties, Recovered};
 use crate::raft::RoleKind;
 use crate::sim::HostId;
 use crate::sim::cluster::cluster::view_of;
-use crate::sim::cluster::foreign::entries::election;
 use crate::sim::cluster::{Cluster, Hooks, NodeEvent};
 use crate::sim::disk::Disk;
 use crate::sim::foreign::Rule;
 use crate::sim::foreign::core::CoreError;
+use crate::sim::foreign::entries::election;
 use crate::sim::foreign::features::Feature;
 use crate::sim::foreign::host::{Breach, CRASH_CHARS_MAX};
 use crate::sim::foreign::messages::Facts;
@@ -154,7 +156,7 @@ impl Cluster<'_> {
 }
 
 /// The bytes of a file as a process finds them; none if there is no such file.
-pub(crate) fn content(disk: &Disk, file: FileName) -> Bytes {
+pub(super) fn content(disk: &Disk, file: FileName) -> Bytes {
     disk.read(FileRange { file, at: 0, length: u64::MAX })
 }
 

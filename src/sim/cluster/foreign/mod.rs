@@ -13,31 +13,27 @@
 //! | `servers`, `server_calls`, `client_machines` | whole servers and their clients |
 //! | `judging`, `steps`, `reports`, `assertions`, `topics`, `blocked_tasks` | passes the facts that a core tells to the monitor |
 
-pub(crate) mod assertions;
+mod assertions;
 mod blocked_tasks;
 pub(crate) mod client_machines;
 mod directories;
-pub(crate) mod disk_errors;
-pub(crate) mod entries;
-pub(crate) mod evidence;
+mod disk_errors;
+mod entries;
 mod file_damage;
-pub(crate) mod file_limits;
 mod host;
 mod judging;
-pub(crate) mod labels;
-pub(crate) mod members;
-pub(crate) mod notices;
-pub(crate) mod own_requests;
-mod pace;
-pub(crate) mod rare_pauses;
+mod members;
+mod notices;
+mod own_requests;
+mod rare_pauses;
 mod reports;
 pub(crate) mod server_calls;
 pub(crate) mod servers;
-pub(crate) mod snapshots;
-pub(crate) mod steps;
-pub(crate) mod streams;
+mod snapshots;
+mod steps;
+mod streams;
 mod task_stalls;
-pub(crate) mod topics;
+mod topics;
 mod traffic;
-pub(crate) mod upgrade;
-pub(crate) mod voters;
+mod upgrade;
+mod voters;

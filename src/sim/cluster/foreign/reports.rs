@@ -35,7 +35,7 @@ impl Cluster<'_> {
         let Some(range) = self.reporting(host).and_then(|node| node.gateway.fetched(number, records, end)) else {
             return;
         };
-        let stored = self.stored_batches(host, range.clone());
+        let stored = self.foreign_nodes.contents.stored_batches(&self.hosts[host], range.clone());
         let what = ObservedEvent::ToldRead { from: range.start, end: range.end, records, stored: &stored };
         self.monitor.run_judge.show_after_look(&self.hosts, self.now, host, what);
     }

@@ -1,34 +1,24 @@
-//! The requests to a whole server, and their answers.
+//! The calls of drivers to a whole server.
 //!
 //! No network lies between a caller and a node, so clients also reach a leader that is cut off. Every call ends once: with its
 //! answer, with the end of the node's process, or at its deadline.
-
-use std::fmt;
 
 use bytes::Bytes;
 use serde_json::{Value, json};
 
 use crate::digest::Digest;
-use crate::history::key::{Held, KeyOperation, word};
+use crate::history::key::{KeyOperation, word};
 use crate::history::value;
 use crate::sim::HostId;
-use crate::sim::cluster::foreign::own_requests::{DEFINITE, OwnRequest};
 use crate::sim::cluster::foreign::servers::Servers;
 use crate::sim::cluster::foreign::traffic::not_open;
 use crate::sim::cluster::{Answer, Cluster, Hooks};
 use crate::sim::foreign::blob::Blob;
 use crate::sim::foreign::host::Breach;
+use crate::sim::foreign::own_requests::OwnRequest;
+use crate::sim::foreign::server_calls::{Reply, Request};
 use crate::time::Instant;
 use crate::trace::{EventKind, Place};
-
-/// The message of a call.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Request {
-    pub kind: &'static str,
-    pub fields: Vec<(&'static str, Value)>,
-    /// Whether its answer has the value of a key.
-    pub finds_value: bool,
-}
 
 #[derive(Debug)]
 pub(super) struct Call {
@@ -45,52 +35,6 @@ pub(crate) enum Caller {
     SetUp,
     AuditWrite,
     AuditGet { key: u32 },
-}
-
-/// The end of a call.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum Reply {
-    Done,
-    Found(Held),
-    Refused(String),
-    /// The request may still take effect. There is no error if there was no answer.
-    Unknown(Option<String>),
-}
-
-impl Request {
-    /// A request that adds or removes a member.
-    pub(crate) fn of_member(kind: &'static str, member: HostId) -> Request {
-        Request { kind, fields: vec![("member", member.0.into())], finds_value: false }
-    }
-
-    /// The request for the step that a cluster needs once.
-    pub(crate) fn set_up() -> Request {
-        Request { kind: "set_up", fields: Vec::new(), finds_value: false }
-    }
-
-    /// A read of a key.
-    pub(crate) fn of_key(kind: &'static str, key: u32) -> Request {
-        Request { kind, fields: vec![("key", json!(format!("{KEY_PREFIX}{key}")))], finds_value: true }
-    }
-}
-
-impl fmt::Display for Request {
-    /// Its type, and its key or member.
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(self.kind)?;
-        self.fields.first().map_or(Ok(()), |(_, subject)| write!(f, " {subject}"))
-    }
-}
-
-impl Reply {
-    pub(super) fn of_error(code: u32, text: String) -> Reply {
-        let text = if text.is_empty() { format!("code {code}") } else { text };
-        if DEFINITE.contains(&code) { Reply::Refused(text) } else { Reply::Unknown(Some(text)) }
-    }
-
-    pub(crate) fn error(&self) -> Option<String> {
-        if let Reply::Refused(error) | Reply::Unknown(Some(error)) = self { Some(error.clone()) } else { None }
-    }
 }
 
 impl Servers {
@@ -110,7 +54,7 @@ impl Servers {
         name.bytes().cycle().take(size.max(name.len())).collect()
     }
 
-    pub(crate) fn decode(&self, bytes: &[u8]) -> u64 {
+    pub(super) fn decode(&self, bytes: &[u8]) -> u64 {
         let named = str::from_utf8(bytes).ok().and_then(|text| value::parse(text.split(' ').next()?));
         named.filter(|&value| self.encode(value) == bytes).unwrap_or_else(|| value::foreign(Digest::of(bytes)))
     }
@@ -190,9 +134,3 @@ impl Cluster<'_> {
         self.monitor.recorder.begin(self.now, to, || EventKind::Received { from, what: what() });
     }
 }
-
-pub(super) fn parse_key(key: &str) -> Option<u32> {
-    key.strip_prefix(KEY_PREFIX)?.parse().ok()
-}
-
-const KEY_PREFIX: &str = "k";

@@ -15,13 +15,14 @@ use crate::scenario::drawn::Plan;
 use crate::sim::HostId;
 use crate::sim::cluster::foreign::client_machines::ClientMachine;
 use crate::sim::cluster::foreign::host::Next;
-use crate::sim::cluster::foreign::server_calls::{Call, Reply, parse_key};
+use crate::sim::cluster::foreign::server_calls::Call;
 use crate::sim::cluster::foreign::traffic::not_open;
 use crate::sim::cluster::{Cluster, Hooks, NodeEvent};
 use crate::sim::foreign::Rule;
 use crate::sim::foreign::answer::Output;
 use crate::sim::foreign::features::Feature;
 use crate::sim::foreign::host::{Breach, CRASH_CHARS_MAX};
+use crate::sim::foreign::server_calls::{Reply, parse_key};
 use crate::sim::roster::Roster;
 use crate::time::Instant;
 use crate::trace::phrase;
@@ -39,7 +40,7 @@ pub(crate) struct Servers {
     pub(super) value_bytes: Vec<usize>,
     /// By client, if the core has a workload.
     pub(super) machines: Vec<ClientMachine>,
-    pub(crate) topics: TopicChecker,
+    pub(super) topics: TopicChecker,
 }
 
 /// One node, across its restarts.
@@ -112,13 +113,8 @@ impl Cluster<'_> {
     /// The members for the `start` of a node, unless they are the first ones.
     pub(super) fn later_members(&self, host: HostId) -> Option<&Roster> {
         let is_removed = self.servers.as_ref()?.nodes[host.index()].is_removed;
-        (is_removed || !(Roster::initial(&self.plan).is_voter(host) || self.has_fixed_observers()))
+        (is_removed || !(Roster::initial(&self.plan).is_voter(host) || self.foreign_nodes.has_fixed_observers()))
             .then_some(&self.roster)
-    }
-
-    /// Whether the observers are members, and not spare nodes.
-    pub(crate) fn has_fixed_observers(&self) -> bool {
-        self.foreign_nodes.has_feature(HostId(0), Feature::FixedObservers)
     }
 
     /// Carries out an output that only a whole server has, or an answer to one of its calls.
@@ -225,7 +221,7 @@ impl Cluster<'_> {
         if servers.node(host).is_damaged {
             self.monitor.run_judge.judge.note_disk_error(host.index());
         }
-        if !self.roster.is_voter(host) && !self.has_fixed_observers() {
+        if !self.roster.is_voter(host) && !self.foreign_nodes.has_fixed_observers() {
             self.record_text(host, || phrase::IDLE.to_owned());
         }
         self.expect_assertions(host);

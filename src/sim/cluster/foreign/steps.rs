@@ -1,38 +1,18 @@
 //! Shows the judge the steps of a node with another core: their running time, and the reads and appends that promises are about.
 
-use std::collections::BTreeMap;
 use std::mem::replace;
-use std::time::Duration;
 
 use crate::check::core_step::CoreStep;
 use crate::check::event::ObservedEvent;
 use crate::check::reach::Nodes;
-use crate::ids::{Epoch, ReplicaId};
+use crate::ids::ReplicaId;
 use crate::sim::HostId;
 use crate::sim::cluster::Cluster;
 use crate::sim::cluster::foreign::traffic::NOT_LEADER;
 use crate::sim::foreign::gateway::Done;
 use crate::sim::foreign::messages::Fields;
-use crate::time::Instant;
-
-/// The steps of one process so far.
-#[derive(Debug, Default)]
-pub(crate) struct Steps {
-    /// See [`crate::check::core_step`].
-    running: Duration,
-    /// When its last step ended, by its own clock; `None` during a step, and while one of its tasks may be held up.
-    idle_since: Option<Instant>,
-    /// Its unanswered operations, by `msg_id`.
-    open: BTreeMap<u64, Operation>,
-    /// See [`CoreStep::last_told`].
-    last_told: Option<(usize, Epoch)>,
-}
-
-#[derive(Clone, Copy, Debug)]
-enum Operation {
-    Append,
-    Read { arrived_at: Instant },
-}
+use crate::sim::foreign::pace::Pace;
+use crate::sim::foreign::steps::Operation;
 
 impl Cluster<'_> {
     /// The core is about to get a message of this kind.
@@ -55,16 +35,10 @@ impl Cluster<'_> {
         // A node may ignore a sender that is outside its cluster, and it shows only its voters.
         let is_known = |sender| node.keys.voters.find(ReplicaId(sender as u32)).is_some();
         let told = told.filter(|&(sender, _)| !self.membership.has_joins() || is_known(sender));
-        let (steps, until) = (&mut node.steps, node.next.map_or(clock, |next| next.min(clock)));
-        steps.running += steps.idle_since.take().filter(|_| !is_held_up).map_or(Duration::ZERO, |it| until.since(it));
-        match *fields {
-            Fields::Append { msg_id, .. } => _ = steps.open.insert(msg_id, Operation::Append),
-            Fields::Read { msg_id, .. } => _ = steps.open.insert(msg_id, Operation::Read { arrived_at: now }),
-            _ => {}
-        }
-        let (running, last_told) = (steps.running, replace(&mut steps.last_told, told));
-        let is_reading = steps.open.values().any(|it| matches!(it, Operation::Read { .. }));
-        let sound_nodes = if is_reading { self.sound_nodes(host) } else { 0 };
+        let idle_until = (!is_held_up).then(|| node.next.map_or(clock, |next| next.min(clock)));
+        let running = node.steps.begin(fields, now, idle_until);
+        let last_told = replace(&mut node.steps.last_told, told);
+        let sound_nodes = if node.steps.is_reading() { self.sound_nodes(host) } else { 0 };
         let election_timeout = self.plan.settings.election_timeout;
         let step = CoreStep { running, may_hand_over, last_told, sound_nodes, election_timeout };
         self.monitor.run_judge.show(&self.hosts, now, Some(host), ObservedEvent::CoreStep(&step));
@@ -93,7 +67,7 @@ impl Cluster<'_> {
     /// The core answers the operation of this number.
     pub(super) fn show_result(&mut self, host: HostId, msg_id: u64, done: &Done) {
         let Some(node) = self.hosts[host].foreign_mut() else { return };
-        let what = match (node.steps.open.remove(&msg_id), done) {
+        let what = match (node.steps.answer(msg_id), done) {
             (Some(Operation::Read { arrived_at }), Done::Read { .. }) => ObservedEvent::ReadAnswered { arrived_at },
             (Some(Operation::Read { arrived_at }), _) => ObservedEvent::ReadRefused { arrived_at },
             (Some(Operation::Append), Done::Failed { code: NOT_LEADER }) => {
@@ -102,5 +76,10 @@ impl Cluster<'_> {
             _ => return,
         };
         self.show(Some(host), what);
+    }
+
+    /// The speed of the clock that the core of this node or client sees.
+    pub(super) fn pace(&self, host: HostId) -> Pace {
+        self.foreign_nodes.pace(&self.plan, host)
     }
 }

@@ -1,9 +1,6 @@
-//! The feature `streams`: a whole server's TCP connections are the simulator's own, with ports.
+//! Carries the streams of a whole server over the cluster's network.
 //!
-//! Nodes and the machines of clients use them alike. A packet is any part of a stream, and one without bytes ends its direction.
-//! There is no flow control, so a write never waits.
-
-use std::collections::BTreeSet;
+//! [`crate::sim::foreign::streams`] describes the protocol.
 
 use bytes::Bytes;
 
@@ -12,29 +9,21 @@ use crate::plain;
 use crate::sim::HostId;
 use crate::sim::cluster::Cluster;
 use crate::sim::cluster::cluster::view_of;
-use crate::sim::cluster::foreign::notices::Notice;
 use crate::sim::context::context;
 use crate::sim::foreign::Rule;
 use crate::sim::foreign::answer::Output;
 use crate::sim::foreign::features::Feature;
 use crate::sim::foreign::host::{Breach, connection_of, number_of, outbound};
+use crate::sim::foreign::notices::Notice;
+use crate::sim::foreign::streams::Streams;
 use crate::sim::monitor::peer_requests::describe_opaque;
 use crate::sim::net::{Acceptor, HostState, Packet};
 use crate::trace::EventKind;
 
-/// The streams of one process.
-#[derive(Debug, Default)]
-pub(crate) struct Streams {
-    /// The ports at which it listens.
-    ports: BTreeSet<u16>,
-    /// The words for its next `frame`.
-    description: Option<String>,
-}
-
 impl Cluster<'_> {
     /// Whether the core of this node or client has the feature.
     pub(in crate::sim::cluster) fn has_streams(&self, host: HostId) -> bool {
-        self.servers.is_some() && self.foreign_nodes.has_feature(host, Feature::Streams)
+        self.foreign_nodes.is_server_with(host, Feature::Streams)
     }
 
     /// Carries out `listen`, `connect`, `describe`, `frame` or `close`.

@@ -5,8 +5,8 @@
 use crate::scenario::Fault;
 use crate::sim::HostId;
 use crate::sim::cluster::Cluster;
-use crate::sim::cluster::foreign::notices::Notice;
 use crate::sim::foreign::features::Feature;
+use crate::sim::foreign::notices::Notice;
 
 impl Cluster<'_> {
     /// Tells a node of the fault `task_stall`, if that is in force on it.

@@ -19,12 +19,12 @@ use std::collections::BTreeMap;
 
 use bytes::Bytes;
 
+use crate::check::Evidence;
 use crate::node::Input;
 use crate::node::output::Output;
 use crate::protocol::{ConnectionId, Frame};
 use crate::sim::HostId;
 use crate::sim::cluster::cluster::view_of;
-use crate::sim::cluster::foreign::notices::Notice;
 use crate::sim::cluster::{Cluster, Hooks, NodeEvent};
 use crate::sim::context::context;
 use crate::sim::foreign::Rule;
@@ -34,6 +34,7 @@ use crate::sim::foreign::gateway::{CoreRequest, Done};
 use crate::sim::foreign::host::Breach;
 use crate::sim::foreign::messages::{Fact, Fields, Reads};
 use crate::sim::foreign::node::Peer;
+use crate::sim::foreign::notices::Notice;
 use crate::sim::hosts::{Host, State};
 use crate::sim::monitor::exchanges::Route;
 use crate::sim::monitor::peer_requests::describe_opaque;
@@ -79,7 +80,13 @@ impl Cluster<'_> {
         }
         self.monitor.continue_exchange(view_of!(self), host, to, bytes);
         if let Some(label) = label {
-            self.on_label((host, to), &label, bytes)?;
+            if self.monitor.recorder.is_on() {
+                self.foreign_nodes.labels.remember_text(bytes, &label);
+            }
+            if self.foreign_nodes.evidence.has(Evidence::MESSAGES) {
+                self.foreign_nodes.labels.remember((host, to), bytes, &label, self.now);
+            }
+            self.monitor.on_label(view_of!(self), (host, to), &label)?;
         } else if self.monitor.recorder.is_on() {
             // Without a label, answers cannot be told from requests.
             let route = Route { from: host, to: Some(to), purpose: Purpose::Message, name: String::new() };

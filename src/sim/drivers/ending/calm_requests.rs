@@ -9,10 +9,10 @@ use crate::check::kinds::ViolationKind;
 use crate::check::kinds::liveness::Kind;
 use crate::sim::HostId;
 use crate::sim::cluster::Cluster;
-use crate::sim::cluster::foreign::own_requests::OwnRequest;
 use crate::sim::drivers::ending::Ending;
 use crate::sim::drivers::ending::settle::Settle;
 use crate::sim::foreign::declared::Promise;
+use crate::sim::foreign::own_requests::OwnRequest;
 use crate::sim::limits::{Clocks, by_any_clock, prompt};
 
 impl Settle {

@@ -74,7 +74,7 @@ impl Ending {
         }
         if slow.is_some()
             && cluster.cores().has_any()
-            && !cluster.all_promise(Promise::SlowDisks)
+            && !cluster.cores().all_promise(cluster.plan(), Promise::SlowDisks)
             && takes_writes(cluster)
         {
             // The followers of this leader commit for it, so Raft needs no other leader.
@@ -97,7 +97,9 @@ impl Ending {
             self.missed_condition = Some(found);
             return false;
         }
-        match promise.is_none_or(|promise| cluster.all_promise(promise)) || !cluster.cores().are_plain_raft() {
+        match promise.is_none_or(|promise| cluster.cores().all_promise(cluster.plan(), promise))
+            || !cluster.cores().are_plain_raft()
+        {
             true => cluster.judge().violate(found),
             false => cluster.judge().warn(found),
         }

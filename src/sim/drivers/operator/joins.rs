@@ -10,8 +10,8 @@ use std::fmt;
 use crate::check::event::ObservedEvent;
 use crate::sim::HostId;
 use crate::sim::cluster::Cluster;
-use crate::sim::cluster::foreign::own_requests::MemberChange;
 use crate::sim::drivers::operator::{Goal, Operator};
+use crate::sim::foreign::own_requests::MemberChange;
 
 /// The operator's knowledge of the members.
 #[derive(Debug, Default)]

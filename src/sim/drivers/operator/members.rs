@@ -7,10 +7,10 @@ use crate::check::event::ObservedEvent;
 use crate::check::kinds::voters::nodes;
 use crate::sim::HostId;
 use crate::sim::cluster::Cluster;
-use crate::sim::cluster::foreign::own_requests::{DEFINITE, MemberChange, OwnRequest};
 use crate::sim::drivers::operator::calls::pause_between_calls;
 use crate::sim::drivers::operator::{Goal, Operator};
 use crate::sim::foreign::features::Feature;
+use crate::sim::foreign::own_requests::{DEFINITE, MemberChange, OwnRequest};
 
 impl Operator {
     /// Ends the first goal, or sends a request.

@@ -5,8 +5,9 @@
 
 use crate::sim::HostId;
 use crate::sim::cluster::Cluster;
-use crate::sim::cluster::foreign::server_calls::{Caller, Reply, Request};
+use crate::sim::cluster::foreign::server_calls::Caller;
 use crate::sim::drivers::operator::{Goal, Operator};
+use crate::sim::foreign::server_calls::{Reply, Request};
 
 impl Operator {
     /// A random goal. At least two members stay.

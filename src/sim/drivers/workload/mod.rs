@@ -72,7 +72,7 @@ pub(super) fn of(cluster: &Cluster<'_>, server_draws: &Rc<RefCell<Prng>>) -> Box
         return Box::new(servers::KeyClients::new(clients.into_iter().map(|(_, work)| work), Rc::clone(server_draws)));
     }
     let mut clients = kafka::KafkaClients::new(cluster.plan(), clients);
-    if cluster.has_datagram_reads() {
+    if cluster.cores().has_datagram_reads(cluster.plan()) {
         clients.read_tails();
     }
     Box::new(clients)

@@ -12,7 +12,7 @@ use crate::history::key::Command;
 use crate::history::{ClientId, value};
 use crate::sim::HostId;
 use crate::sim::cluster::Cluster;
-use crate::sim::cluster::foreign::server_calls::{Caller, Reply, Request};
+use crate::sim::cluster::foreign::server_calls::Caller;
 use crate::sim::cluster::foreign::servers::ServerNode;
 use crate::sim::drivers::operator::Operator;
 use crate::sim::drivers::operator::goals::last_progress;
@@ -20,6 +20,7 @@ use crate::sim::drivers::workload::Check;
 use crate::sim::drivers::workload::servers::clients::{SERIAL, outcome};
 use crate::sim::drivers::workload::servers::set_up::SetUp;
 use crate::sim::foreign::features::Feature;
+use crate::sim::foreign::server_calls::{Reply, Request};
 use crate::time::Instant;
 
 #[derive(Debug, Default)]
@@ -225,7 +226,7 @@ impl Audit {
 /// A member with a start that gives up comes first, because the others may only wait for it. A damaged member has some time to
 /// start, so that its data is read, and then the others go on without it.
 pub(super) fn unready_member(cluster: &Cluster<'_>) -> Option<HostId> {
-    let observers = cluster.roster().observers().filter(|_| cluster.has_fixed_observers());
+    let observers = cluster.roster().observers().filter(|_| cluster.cores().has_fixed_observers());
     let members = Vec::from_iter(cluster.roster().voters().iter().copied().chain(observers));
     let servers = cluster.servers();
     let goes_on = has_had_time(cluster) && members.iter().any(|&node| servers.node(node).is_ready);

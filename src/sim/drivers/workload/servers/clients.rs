@@ -15,12 +15,13 @@ use crate::history::value;
 use crate::prng::Prng;
 use crate::scenario::drawn::Plan;
 use crate::sim::HostId;
-use crate::sim::cluster::foreign::server_calls::{Caller, Reply};
+use crate::sim::cluster::foreign::server_calls::Caller;
 use crate::sim::cluster::{Answer, Cluster, NodeEvent};
 use crate::sim::drivers::operator::Operator;
 use crate::sim::drivers::workload::servers::audit::Audit;
 use crate::sim::drivers::workload::{Check, Workload};
 use crate::sim::foreign::features::Feature;
+use crate::sim::foreign::server_calls::Reply;
 use crate::sim::scheduled::Timer;
 use crate::time::Instant;
 
@@ -175,7 +176,7 @@ pub(super) fn patience_in(plan: &Plan) -> Duration {
 
 /// The wait for progress. The fixed timeouts of a server pass faster if its clock does.
 pub(crate) fn patience_with_servers(cluster: &Cluster<'_>) -> Duration {
-    cluster.paced(PATIENCE) + cluster.plan().settings.election_timeout * ELECTIONS_WAITED
+    cluster.cores().paced(cluster.plan(), PATIENCE) + cluster.plan().settings.election_timeout * ELECTIONS_WAITED
 }
 
 pub(super) fn outcome(command: Command, reply: &Reply) -> Outcome {

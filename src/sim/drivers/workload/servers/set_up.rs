@@ -5,7 +5,8 @@
 
 use crate::prng::Prng;
 use crate::sim::cluster::Cluster;
-use crate::sim::cluster::foreign::server_calls::{Caller, Reply, Request};
+use crate::sim::cluster::foreign::server_calls::Caller;
+use crate::sim::foreign::server_calls::{Reply, Request};
 use crate::time::Instant;
 
 #[derive(Debug, Default)]

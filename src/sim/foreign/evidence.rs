@@ -1,4 +1,4 @@
-//! The evidence that another core provides to the judge, and the parts of a cluster that depend on it.
+//! The evidence that another core provides to the judge, and the promises that it makes.
 
 use std::time::Duration;
 
@@ -6,16 +6,16 @@ use crate::check::core_step::Promises;
 use crate::check::{Allowances, Evidence};
 use crate::scenario::drawn::Plan;
 use crate::sim::HostId;
-use crate::sim::cluster::Cluster;
 use crate::sim::foreign::ForeignNodes;
 use crate::sim::foreign::core::Core;
 use crate::sim::foreign::declared::Promise;
 use crate::sim::foreign::features::Feature;
 use crate::sim::foreign::messages::{Fact, Format, Hello, Operation, Reads};
+use crate::sim::roster::Roster;
 
 impl ForeignNodes<'_> {
     /// The rules that the features of a node's core relax.
-    pub(super) fn allowances(&self, host: HostId) -> Allowances {
+    pub(crate) fn allowances(&self, host: HostId) -> Allowances {
         Allowances {
             separate_vote_writes: self.has_feature(host, Feature::SeparateVoteWrites),
             resumed_leadership: self.has_feature(host, Feature::ResumedLeadership),
@@ -26,7 +26,7 @@ impl ForeignNodes<'_> {
     }
 
     /// The promises of a node's core that are judged during the faults, by the messages that reach the node.
-    pub(super) fn standing_promises(&self, plan: &Plan, host: HostId) -> Promises {
+    pub(crate) fn standing_promises(&self, plan: &Plan, host: HostId) -> Promises {
         let makes = |promise| self.evidence.has(Evidence::MESSAGES) && self.promises(plan, host, promise);
         let timeouts = plan.settings.election_timeout * 3 + self.rounding();
         // Kafka restarts its timer of 1.5 fetch timeouts when a majority has fetched since the last restart.
@@ -61,36 +61,34 @@ impl ForeignNodes<'_> {
     pub(crate) fn rounding(&self) -> Duration {
         if self.has_any() { ROUNDING } else { Duration::ZERO }
     }
-}
-
-impl Cluster<'_> {
-    /// Prepares the judge and the network of a new cluster for its cores.
-    pub(in crate::sim::cluster) fn fit_to_cores(&mut self) {
-        let evidence = self.foreign_nodes.evidence;
-        self.monitor.ledger_mut().evidence = Some(evidence);
-        if !self.plan.datagram || evidence.has(Evidence::WIRE) {
-            return;
-        }
-        self.network.hold_copies(self.plan.settings.election_timeout * ELECTIONS_HELD);
-    }
 
     /// Whether clients may read the end of the log although messages travel as datagrams.
-    pub(crate) fn has_datagram_reads(&self) -> bool {
-        let evidence = self.foreign_nodes.evidence;
-        self.plan.datagram
+    pub(crate) fn has_datagram_reads(&self, plan: &Plan) -> bool {
+        let evidence = self.evidence;
+        plan.datagram
             && !evidence.has(Evidence::WIRE)
             && evidence.has(Evidence::READS)
-            && self.all_promise(Promise::DatagramReads)
+            && self.all_promise(plan, Promise::DatagramReads)
     }
 
     /// Whether the cores of all nodes make this promise in this run.
-    pub(crate) fn all_promise(&self, promise: Promise) -> bool {
-        self.roster.nodes().all(|node| self.foreign_nodes.promises(&self.plan, node, promise))
+    pub(crate) fn all_promise(&self, plan: &Plan, promise: Promise) -> bool {
+        Roster::initial(plan).nodes().all(|node| self.promises(plan, node, promise))
+    }
+
+    /// Whether the observers are members, and not spare nodes.
+    pub(crate) fn has_fixed_observers(&self) -> bool {
+        self.has_feature(HostId(0), Feature::FixedObservers)
+    }
+
+    /// Whether the nodes are whole servers, and the core of this node or client has the feature.
+    pub(crate) fn is_server_with(&self, host: HostId, feature: Feature) -> bool {
+        self.evidence.is_of_server() && self.has_feature(host, feature)
     }
 }
 
 /// The evidence that a core provides, from its description of itself.
-pub(crate) fn evidence_of(hello: &Hello) -> Evidence {
+pub(super) fn evidence_of(hello: &Hello) -> Evidence {
     let facts = [
         (Fact::Role, Evidence::ROLE),
         (Fact::Epoch, Evidence::EPOCH),
@@ -113,7 +111,7 @@ pub(crate) fn evidence_of(hello: &Hello) -> Evidence {
 }
 
 /// The same, with the evidence that comes with its features and promises.
-pub(crate) fn all_evidence_of(core: &Core) -> Evidence {
+pub(super) fn all_evidence_of(core: &Core) -> Evidence {
     let topics = if core.has(Feature::Topics) { Evidence::TOPICS } else { Evidence::NONE };
     if core.has(Feature::KeyValues) {
         return Evidence::KEYS | topics | if core.has(Feature::Watches) { Evidence::WATCHES } else { Evidence::NONE };
@@ -144,9 +142,6 @@ pub(crate) fn all_evidence_of(core: &Core) -> Evidence {
 pub(crate) fn has_facts(shown: Evidence) -> bool {
     shown & (Evidence::VIEW | Evidence::VOTE) != Evidence::NONE
 }
-
-/// The longest delay of a message's second copy, in election timeouts.
-const ELECTIONS_HELD: u32 = 8;
 
 /// A millisecond for each step and each sync of an election.
 const ROUNDING: Duration = Duration::from_millis(20);

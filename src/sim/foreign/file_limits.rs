@@ -9,14 +9,14 @@
 use crate::log::{FileName, FileOp};
 use crate::scenario::script::moment::Operation;
 use crate::sim::HostId;
-use crate::sim::cluster::Cluster;
 use crate::sim::disk::Disk;
-use crate::sim::foreign::Rule;
 use crate::sim::foreign::host::Breach;
+use crate::sim::foreign::{ForeignNodes, Rule};
+use crate::sim::hosts::Hosts;
 
 /// An amount of files.
 #[derive(Clone, Copy, Debug, Default)]
-pub(crate) struct Usage {
+pub(super) struct Usage {
     files: usize,
     bytes: u64,
 }
@@ -42,9 +42,9 @@ impl Usage {
     }
 }
 
-impl Cluster<'_> {
+impl ForeignNodes<'_> {
     /// Refuses an operation after which one file, or all files of the run, would be above a limit.
-    pub(super) fn admit_file_op(&mut self, host: HostId, op: &FileOp) -> Result<(), Breach> {
+    pub(crate) fn admit_file_op(&mut self, hosts: &mut Hosts, host: HostId, op: &FileOp) -> Result<(), Breach> {
         let (file, length) = match op {
             FileOp::Write { file, at, bytes } => {
                 (file, at.saturating_add(bytes.iter().map(|part| part.len() as u64).sum()))
@@ -52,30 +52,43 @@ impl Cluster<'_> {
             FileOp::Truncate { file, length } => (file, *length),
             _ => return Ok(()),
         };
-        let disk = &self.hosts[host].disk;
+        let disk = &hosts[host].disk;
         let before = disk.names.get(file).map(|&number| disk.files[number].cache.len() as u64);
         let growth = Usage { files: usize::from(before.is_none()), bytes: length.saturating_sub(before.unwrap_or(0)) };
-        self.admit_growth(host, *file, length, growth)
+        self.admit_growth(hosts, host, *file, length, growth)
     }
 
     /// The same for a tree of directories, where only written bytes count.
-    pub(super) fn admit_tree_op(&mut self, host: HostId, kind: Operation, op: &FileOp) -> Result<(), Breach> {
+    pub(crate) fn admit_tree_op(
+        &mut self,
+        hosts: &mut Hosts,
+        host: HostId,
+        kind: Operation,
+        op: &FileOp,
+    ) -> Result<(), Breach> {
         let FileOp::Write { file, at, bytes } = op else { return Ok(()) };
         let bytes = bytes.iter().map(|part| part.len() as u64).sum();
         let growth = Usage { files: usize::from(kind == Operation::Create), bytes };
-        self.admit_growth(host, *file, at.saturating_add(bytes), growth)
+        self.admit_growth(hosts, host, *file, at.saturating_add(bytes), growth)
     }
 
-    fn admit_growth(&mut self, host: HostId, file: FileName, length: u64, growth: Usage) -> Result<(), Breach> {
+    fn admit_growth(
+        &mut self,
+        hosts: &mut Hosts,
+        host: HostId,
+        file: FileName,
+        length: u64,
+        growth: Usage,
+    ) -> Result<(), Breach> {
         if length > FILE_BYTES_MAX {
             return Err((Rule::ValidJson, format!("a file has at most {FILE_BYTES_MAX} bytes, and this one {length}")));
         }
-        let mut usage = self.foreign_nodes.usage_most.plus(growth);
+        let mut usage = self.usage_most.plus(growth);
         if usage.files > FILES_MAX || usage.bytes > RUN_BYTES_MAX {
-            let foreign = self.roster.nodes().filter(|&node| self.foreign_nodes.hello(node).is_some());
-            usage = foreign.map(|node| Usage::measure(&mut self.hosts[node].disk)).fold(growth, Usage::plus);
+            let foreign = (0..hosts.len() as u32).map(HostId).filter(|&node| self.hello(node).is_some());
+            usage = foreign.map(|node| Usage::measure(&mut hosts[node].disk)).fold(growth, Usage::plus);
         }
-        self.foreign_nodes.usage_most = usage;
+        self.usage_most = usage;
         let (limit, found) = match usage {
             Usage { files, .. } if files > FILES_MAX => (format!("a run has at most {FILES_MAX} files"), files as u64),
             Usage { bytes, .. } if bytes > RUN_BYTES_MAX => {
@@ -83,7 +96,7 @@ impl Cluster<'_> {
             }
             _ => return Ok(()),
         };
-        let name = self.foreign_nodes.name(host, file);
+        let name = self.name(host, file);
         Err((Rule::ValidJson, format!("{limit}, and with {name:?} there would be {found}")))
     }
 }
@@ -98,4 +111,4 @@ const RUN_BYTES_MAX: u64 = 6 * FILE_BYTES_MAX;
 const FILES_MAX: usize = 50_000;
 
 /// The most names that a node gives to files in one run. The simulator keeps a number for each, also after the file is gone.
-pub(crate) const NAMES_MAX: u32 = 100_000;
+pub(super) const NAMES_MAX: u32 = 100_000;

@@ -1,0 +1,24 @@
+//! The feature `assertions`: a whole server or its workload states what must always hold, and what must sometimes happen.
+//!
+//! A broken assertion goes to the judge. The others become marks of the run, which a sweep adds up.
+
+use serde::Deserialize;
+
+/// The field `assertions` of `hello_ok`: the names that a sweep reports if no run has reached them.
+#[derive(Clone, Debug, Default, Deserialize)]
+#[serde(default)]
+pub(crate) struct DeclaredAssertions {
+    pub always: Vec<String>,
+    pub sometimes: Vec<String>,
+}
+
+/// The output `broken`.
+#[derive(Clone, Debug, Deserialize)]
+pub(crate) struct Broken {
+    pub name: String,
+    #[serde(default)]
+    pub details: String,
+    /// The operations that show it, by their `msg_id`.
+    #[serde(default)]
+    pub operations: Vec<usize>,
+}

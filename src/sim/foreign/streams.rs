@@ -1,0 +1,15 @@
+//! The feature `streams`: a whole server's TCP connections are the simulator's own, with ports.
+//!
+//! Nodes and the machines of clients use them alike. A packet is any part of a stream, and one without bytes ends its direction.
+//! There is no flow control, so a write never waits.
+
+use std::collections::BTreeSet;
+
+/// The streams of one process.
+#[derive(Debug, Default)]
+pub(crate) struct Streams {
+    /// The ports at which it listens.
+    pub ports: BTreeSet<u16>,
+    /// The words for its next `frame`.
+    pub description: Option<String>,
+}
