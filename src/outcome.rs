@@ -8,6 +8,7 @@ use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
+use crate::check::counter::Counter;
 use crate::check::{Details, Violation, is_liveness};
 use crate::scenario::drawn::Expect;
 use crate::scenario::{Fault, FaultKind};
@@ -79,7 +80,7 @@ pub(crate) fn fault_counts(
 ) -> impl Iterator<Item = (&'static str, u64)> {
     Fault::ALL.iter().filter_map(|kind| match kind.released() {
         Some(released) => Some((kind.name(), *doses.get(&released)?)),
-        None => Some((kind.name(), *exercised.get(&format!("fault:{}", kind.name()))?)),
+        None => Some((kind.name(), Counter::Fault.count(exercised, kind.name())?)),
     })
 }
 

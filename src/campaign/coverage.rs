@@ -11,6 +11,7 @@ use std::collections::BTreeSet;
 use crate::campaign::library::Named;
 use crate::campaign::marks::{DEMANDED, DEMANDED_WITH_CLEANING, DEMANDED_WITH_OPERATOR, RARE};
 use crate::campaign::sweep::{Sweep, SweepSettings, plan_for};
+use crate::check::counter::Counter;
 use crate::check::{self, ExercisedBy};
 use crate::client::work::Reads;
 use crate::client::workload::Acks;
@@ -35,7 +36,7 @@ pub fn expected(scenarios: &[Named], seed_base: u64) -> BTreeSet<String> {
             faults.extend(plan.faults.keys().copied());
             let due = check::descriptions()
                 .filter(|property| !is_waived(&plan.waive, property.name) && exercises(plan, property.exercised_by));
-            properties.extend(due.map(|property| format!("property:{}", property.name)));
+            properties.extend(due.map(|property| Counter::Checks.mark(property.name)));
         }
         // With the default size, most runs end before a node writes a recovery point, and only bytes below one can rot.
         if !drawn.iter().any(|plan| plan.settings.recovery_point_bytes <= RECOVERY_POINT_BYTES_SMALL)
@@ -47,27 +48,31 @@ pub fn expected(scenarios: &[Named], seed_base: u64) -> BTreeSet<String> {
         // Foreign cores take no notes, and may lack some roles.
         let first = named.scenario.plan(seed_base, &named.name);
         let is_certain = |kind: &&Fault| first.cores.is_empty() || !OF_FILES.contains(*kind);
-        expected.extend(faults.iter().filter(is_certain).map(|kind| format!("fault:{}", kind.name())));
+        expected.extend(faults.iter().filter(is_certain).map(|kind| Counter::Fault.mark(kind.name())));
         if first.cores.is_empty() && (faults.contains(&Fault::Rot) || faults.contains(&Fault::Wipe)) {
-            expected.extend(["note:recovering", "note:recovered"].map(String::from));
+            expected.extend(["recovering", "recovered"].map(|note| Counter::Note.mark(note)));
         }
         // Other clusters cannot reach every property: a single voter has no successor, and with datagrams there is no calm.
         if is_rough && first.voters >= 3 && !first.datagram {
             expected.extend(properties);
         }
         if is_rough && first.voters >= 3 && first.cores.is_empty() {
-            expected.extend(NOTES.iter().map(|note| format!("note:{note}")));
-            expected.extend(RoleKind::ALL.iter().map(|role| format!("left:{}", role.name())));
+            expected.extend(NOTES.iter().map(|note| Counter::Note.mark(note)));
+            expected.extend(RoleKind::ALL.iter().map(|role| Counter::Left.mark(role.name())));
             let has_all =
                 Fault::ALL.iter().all(|kind| !kind.is_in_swarms() || kind.needs_datagrams() || faults.contains(kind));
             let is_examined = !is_waived(&first.waive, "answers_are_right") && !first.workload.is_empty();
             if has_all && is_examined && drawn.iter().any(fills_files_and_memory) {
                 let of_cleaning = if drawn.iter().any(cleans_often) { DEMANDED_WITH_CLEANING } else { &[] };
                 let has_operator = drawn.iter().any(|plan| plan.operator.is_some());
-                let groups =
-                    DEMANDED.iter().chain(of_cleaning).chain(DEMANDED_WITH_OPERATOR.iter().filter(|_| has_operator));
-                expected
-                    .extend(groups.flat_map(|(group, names)| names.iter().map(move |name| format!("{group}:{name}"))));
+                for (counter, names) in of_cleaning.iter().chain(DEMANDED_WITH_OPERATOR.iter().filter(|_| has_operator))
+                {
+                    expected.extend(names.iter().map(|name| counter.mark(name)));
+                }
+                // This released table has its counters as words.
+                for (word, names) in DEMANDED {
+                    expected.extend(names.iter().map(|name| format!("{word}:{name}")));
+                }
             }
         }
     }
@@ -190,7 +195,7 @@ mod tests {
             let scenario = Scenario::parse("rough.json", &text, &[]).expect("a scenario");
             let named = Named { name: "rough".to_owned(), path: "rough.json".to_owned(), scenario };
             let expected = expected(&[named], 1);
-            let found = judged.map(|property| expected.contains(&format!("property:{property}")));
+            let found = judged.map(|property| expected.contains(&Counter::Checks.mark(property)));
             assert_eq!(found, is_expected, "{workload}");
         }
     }

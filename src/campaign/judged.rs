@@ -1,16 +1,16 @@
 //! Counts for the page of a sweep: the runs in which each property was judged, and the reasons why it was not.
 //!
 //! They are marks in [`Sweep::exercised`], so `sweep.json` has them, and `merge` adds up those of the shards.
-//! [`crate::report::index::properties`] names the marks and reads them.
+//! [`crate::report::index::properties`] reads them.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::campaign::known::{FindingList, Found};
 use crate::campaign::sweep::{Sweep, SweepSettings, plan_for};
+use crate::check::counter::{Counter, KnownPair};
 use crate::check::{Violation, descriptions};
 use crate::foreign::runner;
 use crate::outcome::Outcome;
-use crate::report::index::properties::{CHECKS, CORE_LACKS, JUDGED, KNOWN};
 
 /// Counts one run. It was made once more for each known finding: `violations` are those of all attempts, `outcome` is the last.
 pub(super) fn count_run(
@@ -19,8 +19,7 @@ pub(super) fn count_run(
     violations: &[Violation],
     (list, found): (&FindingList, &[Found]),
 ) {
-    let checked = outcome.exercised.iter().filter(|(_, checks)| **checks > 0);
-    let checked = checked.filter_map(|(mark, _)| mark.strip_prefix(CHECKS));
+    let checked = Counter::Checks.counts(&outcome.exercised).filter(|(_, checks)| *checks > 0).map(|(name, _)| name);
     let violated = violations.iter().map(|violation| violation.property);
     // The properties of a scenario, such as `until`, count no checks. So their runs are not known either.
     let violated = violated.filter(|name| descriptions().any(|property| property.name == *name));
@@ -29,11 +28,10 @@ pub(super) fn count_run(
         let violated = violations.iter().find(|violation| violation.message == found.message).map(|it| it.property);
         // A cure has prevented the violation.
         let listed = || Some(&*list.findings.iter().find(|it| it.name == found.name)?.violations.first()?.property);
-        Some(format!("{KNOWN}{}:{}", violated.or_else(listed)?, found.name))
+        Some(KnownPair { property: violated.or_else(listed)?, finding: &found.name })
     });
-    for mark in judged.into_iter().map(|name| format!("{JUDGED}{name}")).chain(known) {
-        *marks.entry(mark).or_default() += 1;
-    }
+    judged.into_iter().for_each(|name| Counter::Judged.add(marks, name, 1));
+    known.for_each(|pair| Counter::Known.add(marks, pair, 1));
 }
 
 /// Counts, for each kind of evidence, the runs whose cores do not provide it.
@@ -44,7 +42,7 @@ pub(super) fn count_missing_evidence(sweep: &mut Sweep, options: &SweepSettings)
             continue;
         };
         for words in shown.missing() {
-            *sweep.exercised.entry(format!("{CORE_LACKS}{words}")).or_default() += runs;
+            Counter::CoreLacks.add(&mut sweep.exercised, words, runs);
         }
     }
 }

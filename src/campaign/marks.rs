@@ -3,6 +3,8 @@
 //! Both tables come from sweeps of `standard` and of all scenarios: a mark is demanded if a thousand runs of `standard` reach it
 //! fifty times or more. [`crate::sim::monitor::coverage`] counts the marks of a run.
 
+use crate::check::counter::Counter;
+
 /// Marks that every sweep with all faults must reach, by group.
 pub const DEMANDED: &[(&str, &[&str])] = &[
     // Changes of roles.
@@ -104,15 +106,15 @@ pub const DEMANDED: &[(&str, &[&str])] = &[
 ];
 
 /// Marks that such a sweep must also reach if its nodes take small snapshots and clean their logs.
-pub(crate) const DEMANDED_WITH_CLEANING: &[(&str, &[&str])] = &[
-    ("snapshot", &["abandoned", "downloading", "installed", "log_cleaned", "restored", "saved"]),
+pub(crate) const DEMANDED_WITH_CLEANING: &[(Counter, &[&str])] = &[
+    (Counter::Snapshot, &["abandoned", "downloading", "installed", "log_cleaned", "restored", "saved"]),
     // Tasks in which a process ends.
-    ("stopped_in", &["cleaning", "download", "install", "snapshot"]),
+    (Counter::StoppedIn, &["cleaning", "download", "install", "snapshot"]),
 ];
 
 /// Marks that such a sweep must also reach if an operator changes voters.
-pub(crate) const DEMANDED_WITH_OPERATOR: &[(&str, &[&str])] =
-    &[("voters", &["added", "leader_removed", "new_key", "removed"])];
+pub(crate) const DEMANDED_WITH_OPERATOR: &[(Counter, &[&str])] =
+    &[(Counter::Voters, &["added", "leader_removed", "new_key", "removed"])];
 
 /// Marks that sweeps reach seldom or never, each with the reason.
 pub const RARE: &[(&str, &str)] = &[

@@ -23,6 +23,7 @@ use crate::campaign::known::{Cured, FindingList, Tally};
 use crate::campaign::library::Named;
 use crate::campaign::schedule::Schedule;
 use crate::campaign::store::files::WriteError;
+use crate::check::counter::Counter;
 use crate::check::{Detailed, Details, Violation};
 use crate::foreign::{self, builds, limits, runner};
 use crate::outcome::{Exit, Outcome, Verdict};
@@ -521,7 +522,7 @@ impl Sweep {
         }
         for (&kind, count) in &outcome.doses {
             *self.doses.entry(kind).or_default() += count;
-            *self.exercised.entry(format!("fault:{}", kind.name())).or_default() += count;
+            Counter::Fault.add(&mut self.exercised, kind.name(), *count);
         }
         count_pairs(&mut self.pairs, &outcome.faults().map(|(name, _)| name).collect());
         if let Some((first, second)) = *digests {

@@ -55,10 +55,10 @@
 //! voters and the outputs of other cores.
 
 mod allowances;
-pub(crate) mod author_marks;
 mod built_in;
 mod clients;
 pub(crate) mod core_step;
+pub(crate) mod counter;
 pub(crate) mod deliveries;
 mod election;
 pub(crate) mod event;

@@ -3,10 +3,13 @@
 use std::collections::BTreeMap;
 
 use crate::check::built_in::boxed;
+use crate::check::counter::Counter;
 use crate::check::process::canary::{Canary, CanaryProperty};
 use crate::check::property::Property;
-use crate::check::{BuiltIn, Description, Evidence, Subject, UNTIL};
-use crate::check::{clients, election, liveness, process, replication, servers, snapshots, storage, timing, voters};
+use crate::check::{
+    BuiltIn, Description, Evidence, Subject, UNTIL, clients, election, liveness, process, replication, servers,
+    snapshots, storage, timing, voters,
+};
 
 /// Causes stand before their consequences: if one step violates two properties, the first one is reported.
 const PROPERTIES: &[Entry] = &[
@@ -173,7 +176,7 @@ pub(crate) fn judged_count(exercised: &BTreeMap<String, u64>, left_out: &[String
 
 fn judged(exercised: &BTreeMap<String, u64>, left_out: &[String]) -> usize {
     let on = descriptions().filter(|property| !left_out.iter().any(|name| name == property.name));
-    on.filter(|property| exercised.get(&format!("property:{}", property.name)) > Some(&0)).count()
+    on.filter(|property| Counter::Checks.is_reached(exercised, property.name)).count()
 }
 
 /// The missing evidence that a property needs, in words.

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use crate::check::author_marks::AuthorMark;
+use crate::check::counter::Counter;
 use crate::cli::shared::detail::Detail;
 use crate::plain;
 
@@ -10,14 +10,13 @@ use crate::plain;
 /// of the sweep.
 pub(super) fn lines(exercised: &BTreeMap<String, u64>, detail: Detail) -> Vec<String> {
     let mut lines = Vec::new();
-    for (mark, counted, never) in [
-        (AuthorMark::Succeeded, "operations that succeeded", "never succeeded"),
-        (AuthorMark::Held, "always", "never checked"),
-        (AuthorMark::Happened, "sometimes", "never happened"),
+    for (counter, counted, never) in [
+        (Counter::Succeeded, "operations that succeeded", "never succeeded"),
+        (Counter::Always, "always", "never checked"),
+        (Counter::Sometimes, "sometimes", "never happened"),
     ] {
-        let marks = exercised.iter().filter_map(|(name, count)| Some((name.strip_prefix(mark.prefix())?, *count)));
-        let (reached, missed): (Vec<_>, Vec<_>) = marks.partition(|(_, count)| *count > 0);
-        if !reached.is_empty() && (mark == AuthorMark::Happened || detail == Detail::Verbose) {
+        let (reached, missed): (Vec<_>, Vec<_>) = counter.counts(exercised).partition(|(_, count)| *count > 0);
+        if !reached.is_empty() && (counter == Counter::Sometimes || detail == Detail::Verbose) {
             let counts = Vec::from_iter(reached.iter().map(|(name, count)| format!("{} ({count})", plain::line(name))));
             lines.push(format!("{counted}: {}", counts.join("; ")));
         }

@@ -11,13 +11,13 @@ use crate::campaign::store::{build, evidence, files, results};
 use crate::campaign::sweep::plan_for;
 use crate::campaign::{FindingList, Library, Named, ordered, shared_state};
 use crate::check;
+use crate::check::counter::Counter;
 use crate::cli::shared::detail::{self, Detail};
 use crate::cli::shared::numbers;
 use crate::cli::shared::stdout::{Unwritten, complain, remark, say, say_folded, say_lines};
 use crate::cli::simulate::known_run::{self, Shown};
 use crate::cli::simulate::{core_name, debug, environment, known, origin, overrides, show, warnings};
-use crate::foreign;
-use crate::foreign::runner;
+use crate::foreign::{self, runner};
 use crate::outcome::{Exit, Outcome, Verdict};
 use crate::plain::{self, counted};
 use crate::plant::{Plant, Plants};
@@ -26,8 +26,7 @@ use crate::report::schema::disks::{Disks, OrderedRun};
 use crate::report::schema::run::{CuredRun, RunOutput};
 use crate::report::schema::warnings::WarningsKey;
 use crate::report::schema::{self, Joined};
-use crate::scenario::drawn::Expect;
-use crate::scenario::drawn::Plan;
+use crate::scenario::drawn::{Expect, Plan};
 use crate::sim::monitor::recorder::Trace;
 use crate::sim::runner::Played;
 use crate::sim::{Finished, RunOptions};
@@ -217,7 +216,7 @@ impl JudgedRun<'_> {
     fn say_verdict(&self, folder: Option<&Path>) -> Result<(), Unwritten> {
         let outcome = &self.finished.outcome;
         // A whole server shows no leader.
-        let is_of_server = outcome.exercised.get("property:nodes_start_again").is_some_and(|starts| *starts > 0);
+        let is_of_server = Counter::Checks.is_reached(&outcome.exercised, "nodes_start_again");
         let summary = format!(
             "{}, {}{:.1} virtual seconds, digest {}",
             counted(outcome.operations, "operation"),

@@ -8,8 +8,8 @@ use std::time::Duration;
 
 use crate::campaign::store::{build, files, results};
 use crate::campaign::{FindingList, Named, ordered};
-use crate::check::kinds;
-use crate::check::{self, Evidence};
+use crate::check::counter::Counter;
+use crate::check::{self, Evidence, kinds};
 use crate::cli::shared::stdout::complain;
 use crate::cli::simulate::core_limits;
 use crate::foreign::builds;
@@ -22,9 +22,7 @@ use crate::report::schema::{self, Hexadecimal};
 use crate::scenario::drawn::{Expect, Plan};
 use crate::sim::Finished;
 use crate::sim::foreign::core::shown;
-use crate::sim::monitor::coverage::{
-    RUN_WITH_CHANGE, RUN_WITH_CHANGE_AND_CLEANING, RUN_WITH_FETCH, SNAPSHOT, STOPPED_BEFORE, VOTERS, VoterMark,
-};
+use crate::sim::monitor::coverage::{RUN_WITH_CHANGE, RUN_WITH_CHANGE_AND_CLEANING, RUN_WITH_FETCH, VoterMark};
 use crate::trace::core_log;
 use crate::trace::typed::SnapshotEvent;
 use crate::usage::{cpu_time, peak_rss_bytes};
@@ -144,19 +142,17 @@ pub fn faults(outcome: &Outcome) -> String {
 
 /// The line that counts the kills and power losses between two file operations, by the next operation; `None` without any.
 pub(crate) fn stops(exercised: &BTreeMap<String, u64>) -> Option<String> {
-    let stops = exercised.iter().filter_map(|(mark, count)| {
-        let (_, operation) = mark.split_once(':').filter(|(group, _)| *group == STOPPED_BEFORE)?;
-        Some(format!("before {operation} {count}"))
-    });
+    let stops =
+        Counter::StoppedBefore.counts(exercised).map(|(operation, count)| format!("before {operation} {count}"));
     let stops: Vec<String> = stops.collect();
     (!stops.is_empty()).then(|| format!("stops between file operations: {}", stops.join(", ")))
 }
 
 /// The line that counts snapshots; `None` if no node has saved one.
 pub(crate) fn snapshots(exercised: &BTreeMap<String, u64>) -> Option<String> {
-    let count = |mark: &str| exercised.get(mark).copied().unwrap_or(0);
+    let count = |name| Counter::Snapshot.count(exercised, name).unwrap_or(0);
     let events = [SnapshotEvent::Saved, SnapshotEvent::Installed, SnapshotEvent::Cleaned];
-    let [saved, installed, cleaned] = events.map(|event| count(&format!("{SNAPSHOT}:{}", event.name())));
+    let [saved, installed, cleaned] = events.map(|event| count(event.name()));
     let runs = count(RUN_WITH_FETCH);
     (saved > 0).then(|| {
         format!("snapshots: saved {saved}, installed {installed}, logs cleaned {cleaned}; runs that saved and fetched one {runs}")
@@ -165,9 +161,9 @@ pub(crate) fn snapshots(exercised: &BTreeMap<String, u64>) -> Option<String> {
 
 /// The line that counts the committed changes of voters; `None` without any.
 pub(crate) fn voters(exercised: &BTreeMap<String, u64>) -> Option<String> {
-    let count = |mark: &str| exercised.get(mark).copied().unwrap_or(0);
+    let count = |name| Counter::Voters.count(exercised, name).unwrap_or(0);
     let marks = [VoterMark::Added, VoterMark::Removed, VoterMark::Upgraded];
-    let [added, removed, upgraded] = marks.map(|mark| count(&format!("{VOTERS}:{}", mark.name())));
+    let [added, removed, upgraded] = marks.map(|mark| count(mark.name()));
     let (runs, cleaned) = (count(RUN_WITH_CHANGE), count(RUN_WITH_CHANGE_AND_CLEANING));
     (added + removed + upgraded > 0).then(|| {
         format!("voters: added {added}, removed {removed}, upgrades {upgraded}; runs that changed voters {runs}, and also cleaned a log {cleaned}")

@@ -2,11 +2,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::check::counter::Counter;
 use crate::check::{self, Evidence};
 use crate::digest::Digest;
 use crate::outcome::Exit;
 use crate::plain::counted;
-use crate::report::index::properties::{CHECKS, CORE_LACKS};
 use crate::report::index::{FailureGroup, Index, Run, Swept, run_text};
 use crate::report::schema::sweep::{KnownFinding, KnownViolation};
 use crate::sort::Sort;
@@ -37,7 +37,7 @@ impl Index {
     /// The main guarantees of Raft that no run has checked, in a sentence. `None` unless the sweep ends with a pass. A sweep
     /// that has only caught injected bugs claims no guarantee.
     pub(crate) fn unchecked_words(&self, exit: Exit) -> Option<String> {
-        let is_checked = |name: &&str| self.exercised.get(&format!("{CHECKS}{name}")) > Some(&0);
+        let is_checked = |name: &&str| Counter::Checks.is_reached(&self.exercised, name);
         let unchecked = GUARANTEES.iter().filter(|(_, properties)| !properties.iter().any(is_checked));
         let unchecked = Vec::from_iter(unchecked.map(|(guarantee, properties)| {
             match check::missing(properties[0], self.evidence()).as_slice() {
@@ -52,7 +52,7 @@ impl Index {
 
     /// The evidence that the cores of all runs have provided.
     pub(crate) fn evidence(&self) -> Evidence {
-        Evidence::without(|words| self.exercised.contains_key(&format!("{CORE_LACKS}{words}")))
+        Evidence::without(|words| Counter::CoreLacks.count(&self.exercised, words).is_some())
     }
 
     /// Whether a run caught its scenario's planted bug as the scenario says.

@@ -2,6 +2,7 @@
 //!
 //! Violations are counted from the runs. Everything else is read from the marks in [`Index::exercised`].
 
+use crate::check::counter::{Counter, KnownPair};
 use crate::check::{self, ExercisedBy};
 use crate::outcome::Exit;
 use crate::report::index::{FailureGroup, Index};
@@ -42,7 +43,7 @@ pub(super) enum Violations<'a> {
 /// Every built-in property, and every other one that a run has violated, by name.
 pub(super) fn results<'a>(index: &'a Index, ways: &[FailureGroup<'a>]) -> Vec<PropertyResult<'a>> {
     let violated = ways.iter().filter_map(|way| way.trouble.property.as_deref());
-    let known = known(index).map(|(property, ..)| property);
+    let known = KnownPair::counts(&index.exercised).map(|(pair, _)| pair.property);
     let mut names: Vec<&str> = violated.chain(known).collect();
     names.extend(check::descriptions().map(|property| property.name).collect::<Vec<&str>>());
     names.sort();
@@ -51,8 +52,8 @@ pub(super) fn results<'a>(index: &'a Index, ways: &[FailureGroup<'a>]) -> Vec<Pr
     let result = |name: &'a str| PropertyResult {
         name,
         statement: statements.iter().find(|(listed, _)| *listed == name).map_or("", |(_, statement)| *statement),
-        runs: mark(index, JUDGED, name),
-        checks: mark(index, CHECKS, name).unwrap_or_default(),
+        runs: Counter::Judged.count(&index.exercised, name),
+        checks: Counter::Checks.count(&index.exercised, name).unwrap_or_default(),
         status: status(index, ways, name),
     };
     names.into_iter().map(result).collect()
@@ -62,16 +63,16 @@ fn status<'a>(index: &'a Index, ways: &[FailureGroup<'_>], name: &str) -> Status
     let groups = ways.iter().enumerate().filter(|(_, way)| way.trouble.property.as_deref() == Some(name));
     let groups =
         groups.map(|(number, way)| Violations::Group { number, runs: way.count, is_as_expected: way.is_as_expected });
-    let known = known(index).filter(|(property, ..)| *property == name);
+    let known = KnownPair::counts(&index.exercised).filter(|(pair, _)| pair.property == name);
     let violations: Vec<_> =
-        groups.chain(known.map(|(_, finding, runs)| Violations::Known { finding, runs })).collect();
+        groups.chain(known.map(|(KnownPair { finding, .. }, runs)| Violations::Known { finding, runs })).collect();
     // The reason of an undecided run begins with the property that gave up.
     let reasons = index.runs.iter().filter_map(|run| run.trouble.as_deref()).filter(|run| run.property.is_none());
     let undecided = reasons.filter(|run| run.message.split_once(": ").is_some_and(|(first, _)| first == name)).count();
     match () {
         () if !violations.is_empty() => Status::Violated(violations),
         () if undecided > 0 => Status::Undecided(undecided as u64),
-        () if mark(index, CHECKS, name) > Some(0) => Status::Held,
+        () if Counter::Checks.is_reached(&index.exercised, name) => Status::Held,
         () => Status::NotJudged(reason(index, name)),
     }
 }
@@ -81,7 +82,7 @@ fn reason(index: &Index, name: &str) -> String {
     let missing = check::missing(name, index.evidence());
     let is_left_out = index.maker.unjudged.iter().any(|unjudged| unjudged == name);
     let needs = check::descriptions().find(|property| property.name == name).and_then(|it| needs(it.exercised_by));
-    match (mark(index, CHECKS, name), needs) {
+    match (Counter::Checks.count(&index.exercised, name), needs) {
         (Some(_), Some(needs)) => format!("Nothing to check in these runs. Needs {needs}."),
         (Some(_), None) => "Nothing to check in these runs.".to_owned(),
         (None, _) if !missing.is_empty() => match check::only_for_ours(name) {
@@ -121,27 +122,3 @@ fn needs(exercised_by: ExercisedBy) -> Option<&'static str> {
         ExercisedBy::CanaryPlant => "the injected bug `canary`",
     })
 }
-
-/// Each property that a known finding has violated, with the finding and its runs.
-fn known(index: &Index) -> impl Iterator<Item = (&str, &str, u64)> {
-    index.exercised.iter().filter_map(|(mark, runs)| {
-        let (property, finding) = mark.strip_prefix(KNOWN)?.split_once(':')?;
-        Some((property, finding, *runs))
-    })
-}
-
-fn mark(index: &Index, group: &str, name: &str) -> Option<u64> {
-    index.exercised.get(&format!("{group}{name}")).copied()
-}
-
-/// `property:NAME` counts the checks of a property. The mark is absent if the property was switched off in every run.
-pub(crate) const CHECKS: &str = "property:";
-
-/// `judged:NAME` counts the runs in which a property was checked at least once.
-pub(crate) const JUDGED: &str = "judged:";
-
-/// `known:PROPERTY:FINDING` counts the runs in which a known finding has violated a property.
-pub(crate) const KNOWN: &str = "known:";
-
-/// `core_lacks:EVIDENCE` counts the runs whose cores do not provide this evidence.
-pub(crate) const CORE_LACKS: &str = "core_lacks:";

@@ -4,6 +4,7 @@
 
 use std::collections::BTreeMap;
 
+use crate::check::counter::Counter;
 use crate::plain::counted;
 use crate::report::index::Index;
 use crate::report::index::baseline::{Rate, has_risen};
@@ -48,5 +49,5 @@ impl Index {
 }
 
 fn marks_of(finding: &str) -> [String; 3] {
-    ["risen_among", "risen_to", "risen_from"].map(|count| format!("{count}:{finding}"))
+    [Counter::RisenAmong, Counter::RisenTo, Counter::RisenFrom].map(|counter| counter.mark(finding))
 }

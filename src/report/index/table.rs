@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::fmt::Write;
 
-use crate::check::author_marks::AuthorMark;
+use crate::check::counter::Counter;
 use crate::report::html::escaped_text;
 use crate::report::index::Index;
 use crate::report::index::numbers::{digits, grouped};
@@ -13,7 +13,7 @@ use crate::scenario::Fault;
 ///
 /// A cell is a number of runs; `○` where these scenarios give both kinds and no run had both; empty where they do not give them.
 pub fn pairs(index: &Index) -> String {
-    let is_meant = |name: &str| index.expected.contains(&format!("fault:{name}"));
+    let is_meant = |name: &str| index.expected.contains(&Counter::Fault.mark(name));
     let given = |one: &str, other: &str| {
         let pair = if one <= other { (one, other) } else { (other, one) };
         index.pairs.get(&(pair.0.to_owned(), pair.1.to_owned())).copied().unwrap_or_default()
@@ -57,22 +57,22 @@ pub fn marks(index: &Index) -> String {
     let never: BTreeSet<&str> = index.never_exercised().into_iter().collect();
     let known: BTreeSet<&str> = index.exercised.keys().chain(&index.expected).map(String::as_str).collect();
     let groups = [
-        ("note:", "notes of replicas"),
-        ("left:", "roles left"),
-        ("changed:", "changes of roles"),
-        ("hit:", "faults by the role of the node"),
-        ("answered:", "errors answered"),
-        ("truncated:", "truncations"),
-        ("snapshot:", "snapshots"),
-        ("stopped_in:", "crashes in the work on snapshots"),
-        ("recovery_cut:", "cuts in recovery"),
-        ("limit:", "limits reached"),
-        (AuthorMark::Happened.prefix(), "events that must sometimes happen"),
-        (AuthorMark::Held.prefix(), "checks of assertions"),
-        (AuthorMark::Succeeded.prefix(), "successful operations of the workload"),
+        (Counter::Note, "notes of replicas"),
+        (Counter::Left, "roles left"),
+        (Counter::Changed, "changes of roles"),
+        (Counter::Hit, "faults by the role of the node"),
+        (Counter::Answered, "errors answered"),
+        (Counter::Truncated, "truncations"),
+        (Counter::Snapshot, "snapshots"),
+        (Counter::StoppedIn, "crashes in the work on snapshots"),
+        (Counter::RecoveryCut, "cuts in recovery"),
+        (Counter::Limit, "limits reached"),
+        (Counter::Sometimes, "events that must sometimes happen"),
+        (Counter::Always, "checks of assertions"),
+        (Counter::Succeeded, "successful operations of the workload"),
     ];
-    let group = |(prefix, title): &(&str, &str)| {
-        let of_group = known.iter().filter_map(|what| Some((*what, what.strip_prefix(prefix)?)));
+    let group = |(counter, title): &(Counter, &str)| {
+        let of_group = known.iter().filter_map(|what| Some((*what, counter.name_in(what)?)));
         let rows: String = of_group.map(|(what, name)| mark(index, what, name, never.contains(what))).collect();
         if rows.is_empty() { rows } else { format!("<table><caption>{title}</caption>\n{rows}</table>\n") }
     };

@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 
 use litemap::LiteMap;
 
-use crate::check::author_marks::AuthorMark;
+use crate::check::counter::Counter;
 use crate::log::{Cut, FileName, FileOp};
 use crate::node::Node;
 use crate::protocol::{Api, errors};
@@ -17,23 +17,14 @@ use crate::scenario::script::moment::{Operation, Task};
 use crate::sim::disk::Disk;
 use crate::trace::phrase::SnapshotEvent;
 
-/// The group of the marks that count stops between two file operations.
-pub(crate) const STOPPED_BEFORE: &str = "stopped_before";
-
-/// The group of the marks that count events of snapshots.
-pub(crate) const SNAPSHOT: &str = "snapshot";
-
 /// A run reaches this mark once if its nodes have saved a snapshot, and fetched a whole one.
-pub(crate) const RUN_WITH_FETCH: &str = "snapshot:saved_and_fetched_in_run";
-
-/// The group of the marks that count changes of voters.
-pub(crate) const VOTERS: &str = "voters";
+pub(crate) const RUN_WITH_FETCH: &str = "saved_and_fetched_in_run";
 
 /// A run reaches this mark once if it has committed the addition or the removal of a voter.
-pub(crate) const RUN_WITH_CHANGE: &str = "voters:changed_in_run";
+pub(crate) const RUN_WITH_CHANGE: &str = "changed_in_run";
 
 /// The same, if a node has also cleaned its log.
-pub(crate) const RUN_WITH_CHANGE_AND_CLEANING: &str = "voters:changed_and_cleaned_in_run";
+pub(crate) const RUN_WITH_CHANGE_AND_CLEANING: &str = "changed_and_cleaned_in_run";
 
 /// An event about voters. The first four count when their record is committed.
 #[derive(Clone, Copy, Debug)]
@@ -51,7 +42,7 @@ pub(crate) enum VoterMark {
 }
 
 impl VoterMark {
-    /// The name in the group `voters`.
+    /// The name of its mark in [`Counter::Voters`].
     pub fn name(self) -> &'static str {
         ["added", "removed", "leader_removed", "upgraded", "reverted", "new_key", "joining", "list_removed"]
             [self as usize]
@@ -61,26 +52,26 @@ impl VoterMark {
 /// How often each mark was reached.
 #[derive(Debug, Default)]
 pub struct Coverage {
-    counts: LiteMap<(&'static str, &'static str), u64>,
+    counts: LiteMap<(Counter, &'static str), u64>,
     /// The answers of nodes, by API and error code.
     answers: LiteMap<(Api, i16), u64>,
     /// The changes of roles.
     changes: LiteMap<(RoleKind, RoleKind), u64>,
     /// The roles of the nodes that faults have hit.
     hits: LiteMap<(Fault, RoleKind), u64>,
-    /// By [`AuthorMark`] and by name.
-    authored: [BTreeMap<String, u64>; 3],
+    /// The marks whose names come from the author of a whole server.
+    authored: BTreeMap<Counter, BTreeMap<String, u64>>,
 }
 
 impl Coverage {
     /// Counts a note of a replica.
     pub fn noted(&mut self, name: &'static str) {
-        self.count("note", name);
+        self.count(Counter::Note, name);
     }
 
     /// Counts a node's change of its role.
     pub fn changed(&mut self, from: RoleKind, to: RoleKind) {
-        self.count("left", from.name());
+        self.count(Counter::Left, from.name());
         *self.changes.entry((from, to)).or_default() += 1;
     }
 
@@ -95,7 +86,7 @@ impl Coverage {
             *self.answers.entry((api, error)).or_default() += count;
         }
         for (limit, count) in node.metrics().limits() {
-            *self.counts.entry(("limit", limit)).or_default() += count;
+            *self.counts.entry((Counter::Limit, limit)).or_default() += count;
         }
     }
 
@@ -113,38 +104,39 @@ impl Coverage {
             },
             _ => return,
         };
-        self.count("truncated", shape);
+        self.count(Counter::Truncated, shape);
     }
 
     /// Counts a kill or a power loss that has waited for a file operation, by the kind of the first one that it prevents.
     pub(crate) fn stopped_before(&mut self, operation: &'static str) {
-        self.count(STOPPED_BEFORE, operation);
+        self.count(Counter::StoppedBefore, operation);
     }
 
     /// Counts the end of a process in the middle of a task, if it has one.
     pub(crate) fn stopped_in(&mut self, task: Option<Task>) {
-        task.into_iter().for_each(|task| self.count("stopped_in", Operation::Of(task).name()));
+        task.into_iter().for_each(|task| self.count(Counter::StoppedIn, Operation::Of(task).name()));
     }
 
     pub(crate) fn snapshot_event(&mut self, event: SnapshotEvent) {
-        self.count(SNAPSHOT, event.name());
+        self.count(Counter::Snapshot, event.name());
     }
 
     pub(crate) fn voters(&mut self, mark: VoterMark) {
-        self.count(VOTERS, mark.name());
+        self.count(Counter::Voters, mark.name());
     }
 
     /// A count of 0 makes the mark known, so that a sweep can say that no run has reached it.
-    pub(crate) fn count_authored(&mut self, mark: AuthorMark, name: &str, count: u64) {
-        match self.authored[mark as usize].get_mut(name) {
+    pub(crate) fn count_authored(&mut self, counter: Counter, name: &str, count: u64) {
+        let counts = self.authored.entry(counter).or_default();
+        match counts.get_mut(name) {
             Some(sum) => *sum += count,
-            None => _ = self.authored[mark as usize].insert(name.to_owned(), count),
+            None => _ = counts.insert(name.to_owned(), count),
         }
     }
 
     /// The number of names that the author's marks have.
     pub(crate) fn authored_marks(&self) -> usize {
-        self.authored.iter().map(BTreeMap::len).sum()
+        self.authored.values().map(BTreeMap::len).sum()
     }
 
     /// Counts the parts that a node has cut from its files in recovery.
@@ -157,38 +149,43 @@ impl Coverage {
                 // The other small files are written again.
                 _ => "small_file",
             };
-            self.count("recovery_cut", file);
+            self.count(Counter::RecoveryCut, file);
         }
     }
 
     /// The counts by name: `note:became`, `changed:follower_to_prospective`, `answered:Fetch_NotLeaderOrFollower`.
     pub fn by_name(&self) -> impl Iterator<Item = (String, u64)> {
-        let counts = self.counts.iter().map(|((group, name), &count)| (format!("{group}:{name}"), count));
-        let change = |(from, to): &(RoleKind, RoleKind)| format!("changed:{}_to_{}", from.name(), to.name());
+        let counts = self.counts.iter().map(|((counter, name), &count)| (counter.mark(name), count));
+        let change =
+            |(from, to): &(RoleKind, RoleKind)| Counter::Changed.mark(format_args!("{}_to_{}", from.name(), to.name()));
         let changes = self.changes.iter().map(move |(roles, &count)| (change(roles), count));
         let answers = self.answers.iter().filter(|((_, error), _)| *error != errors::NONE);
-        let answers =
-            answers.map(|((api, error), &count)| (format!("answered:{api:?}_{}", errors::name(*error)), count));
-        let hit = |(kind, role): &(Fault, RoleKind)| format!("hit:{}_{}", kind.name(), role.name());
+        let answers = answers.map(|((api, error), &count)| {
+            (Counter::Answered.mark(format_args!("{api:?}_{}", errors::name(*error))), count)
+        });
+        let hit = |(kind, role): &(Fault, RoleKind)| Counter::Hit.mark(format_args!("{}_{}", kind.name(), role.name()));
         let hits = self.hits.iter().map(move |(pair, &count)| (hit(pair), count));
-        let has = |event: SnapshotEvent| self.counts.contains_key(&(SNAPSHOT, event.name()));
+        let has = |event: SnapshotEvent| self.counts.contains_key(&(Counter::Snapshot, event.name()));
         // After a crash in an install, recovery finishes it without a note.
         let has_fetched = has(SnapshotEvent::Installing) || has(SnapshotEvent::Installed);
-        let has_changed =
-            [VoterMark::Added, VoterMark::Removed].iter().any(|it| self.counts.contains_key(&(VOTERS, it.name())));
+        let has_changed = [VoterMark::Added, VoterMark::Removed]
+            .iter()
+            .any(|it| self.counts.contains_key(&(Counter::Voters, it.name())));
         let of_run = [
-            (RUN_WITH_FETCH, has(SnapshotEvent::Saved) && has_fetched),
-            (RUN_WITH_CHANGE, has_changed),
-            (RUN_WITH_CHANGE_AND_CLEANING, has_changed && has(SnapshotEvent::Cleaned)),
+            (Counter::Snapshot, RUN_WITH_FETCH, has(SnapshotEvent::Saved) && has_fetched),
+            (Counter::Voters, RUN_WITH_CHANGE, has_changed),
+            (Counter::Voters, RUN_WITH_CHANGE_AND_CLEANING, has_changed && has(SnapshotEvent::Cleaned)),
         ];
-        let of_run = of_run.into_iter().filter(|(_, is_reached)| *is_reached).map(|(mark, _)| (mark.to_owned(), 1));
-        let authored = AuthorMark::ALL.into_iter().flat_map(|mark| {
-            self.authored[mark as usize].iter().map(move |(name, &count)| (format!("{}{name}", mark.prefix()), count))
-        });
+        let of_run =
+            of_run.into_iter().filter(|(.., is_reached)| *is_reached).map(|(counter, name, _)| (counter.mark(name), 1));
+        let authored = self
+            .authored
+            .iter()
+            .flat_map(|(counter, counts)| counts.iter().map(|(name, &count)| (counter.mark(name), count)));
         counts.chain(changes).chain(answers).chain(hits).chain(of_run).chain(authored)
     }
 
-    fn count(&mut self, group: &'static str, name: &'static str) {
-        *self.counts.entry((group, name)).or_default() += 1;
+    fn count(&mut self, counter: Counter, name: &'static str) {
+        *self.counts.entry((counter, name)).or_default() += 1;
     }
 }

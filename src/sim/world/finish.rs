@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
+use crate::check::counter::Counter;
 use crate::compat::plan::script::EnactedAction as ReleasedAction;
 use crate::history::Operation;
 use crate::outcome::{NOTHING_JUDGED, Outcome, Verdict};
@@ -64,7 +65,7 @@ impl World<'_> {
         let (mut verdict, mut exercised) = (monitor.run_judge.verdict(), self.exercised());
         if verdict == Verdict::Passed && cluster.cores().has_unjudged_core() {
             verdict = Verdict::Undecided(NOTHING_JUDGED.to_owned());
-            exercised.retain(|mark, _| !mark.starts_with("property:"));
+            exercised.retain(|mark, _| Counter::Checks.name_in(mark).is_none());
         }
         Outcome {
             scenario: cluster.plan().name.clone(),
@@ -93,7 +94,7 @@ impl World<'_> {
             .judge()
             .exercised()
             .into_iter()
-            .map(|(name, count)| (format!("property:{name}"), count))
+            .map(|(name, count)| (Counter::Checks.mark(name), count))
             .collect();
         exercised.extend(self.cluster.monitor().coverage.by_name());
         exercised.extend(self.cluster.faults().counts.unreleased());

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use crate::check::counter::Counter;
 use crate::scenario::{Fault, FaultKind};
 
 pub use crate::compat::sim::fault_counts::*;
@@ -60,6 +61,6 @@ impl FaultCounts {
     pub(crate) fn unreleased(&self) -> impl Iterator<Item = (String, u64)> {
         let counts = Fault::ALL.iter().zip(self.counts);
         let others = counts.filter(|(kind, count)| kind.released().is_none() && *count > 0);
-        others.map(|(kind, count)| (format!("fault:{}", kind.name()), count))
+        others.map(|(kind, count)| (Counter::Fault.mark(kind.name()), count))
     }
 }

@@ -2,7 +2,7 @@
 //!
 //! [`crate::sim::foreign::assertions`] describes the protocol.
 
-use crate::check::author_marks::AuthorMark;
+use crate::check::counter::Counter;
 use crate::check::server_event::ServerEvent;
 use crate::plain;
 use crate::sim::HostId;
@@ -18,8 +18,8 @@ impl Cluster<'_> {
     pub(super) fn expect_assertions(&mut self, host: HostId) {
         let Some(core) = self.foreign_nodes.core(host).filter(|_| self.servers.is_some()) else { return };
         let DeclaredAssertions { always, sometimes } = &core.declared.assertions;
-        for (mark, names) in [(AuthorMark::Held, always), (AuthorMark::Happened, sometimes)] {
-            names.iter().for_each(|name| self.monitor.coverage.count_authored(mark, name, 0));
+        for (counter, names) in [(Counter::Always, always), (Counter::Sometimes, sometimes)] {
+            names.iter().for_each(|name| self.monitor.coverage.count_authored(counter, name, 0));
         }
     }
 
@@ -31,11 +31,11 @@ impl Cluster<'_> {
         }
         match output {
             Output::Held { name, count } => {
-                self.monitor.coverage.count_authored(AuthorMark::Held, &name, count.into());
+                self.monitor.coverage.count_authored(Counter::Always, &name, count.into());
                 self.show_server(None, ServerEvent::AssertionHeld { count: count.into() });
             }
             Output::Happened { name, count } => {
-                self.monitor.coverage.count_authored(AuthorMark::Happened, &name, count.into());
+                self.monitor.coverage.count_authored(Counter::Sometimes, &name, count.into());
                 self.record_text(host, || format!("sometimes: {}", plain::line(&name)));
             }
             Output::Broken(broken) => self.on_broken(host, &broken)?,

@@ -8,7 +8,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-use crate::check::author_marks::AuthorMark;
+use crate::check::counter::Counter;
 use crate::check::kinds::ViolationKind;
 use crate::check::kinds::servers::Kind;
 use crate::check::server_event::ServerEvent;
@@ -109,7 +109,7 @@ impl Cluster<'_> {
             self.send_to_client(host, "start_client", Fields::Start(Box::new(start)));
         }
         for (name, _) in &workload.weights {
-            self.monitor.coverage.count_authored(AuthorMark::Succeeded, name, 0);
+            self.monitor.coverage.count_authored(Counter::Succeeded, name, 0);
         }
         count
     }
@@ -277,7 +277,7 @@ impl Cluster<'_> {
             Reply::Unknown(_) => Outcome::Open,
         };
         if let (WorkloadRequest::Operation { name }, Reply::Done) = (&request, &reply) {
-            self.monitor.coverage.count_authored(AuthorMark::Succeeded, name, 1);
+            self.monitor.coverage.count_authored(Counter::Succeeded, name, 1);
         }
         if reply == Reply::Done && !self.foreign_nodes.evidence.has(Evidence::KEYS) {
             self.count_as_served(&request);
