@@ -5,7 +5,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::campaign::known::{FindingList, Found};
+use crate::campaign::known::FindingList;
+use crate::campaign::known::met::{MetFinding, Recognised};
 use crate::campaign::sweep::{Sweep, SweepSettings, plan_for};
 use crate::check::counter::{Counter, KnownPair};
 use crate::check::{Violation, descriptions};
@@ -17,7 +18,7 @@ pub(super) fn count_run(
     marks: &mut BTreeMap<String, u64>,
     outcome: &Outcome,
     violations: &[Violation],
-    (list, found): (&FindingList, &[Found]),
+    (list, found): (&FindingList, &[MetFinding]),
 ) {
     let checked = Counter::Checks.counts(&outcome.exercised).filter(|(_, checks)| *checks > 0).map(|(name, _)| name);
     let violated = violations.iter().map(|violation| violation.property);
@@ -25,10 +26,11 @@ pub(super) fn count_run(
     let violated = violated.filter(|name| descriptions().any(|property| property.name == *name));
     let judged: BTreeSet<&str> = checked.chain(violated).collect();
     let known = found.iter().filter_map(|found| {
-        let violated = violations.iter().find(|violation| violation.message == found.message).map(|it| it.property);
-        // A cure has prevented the violation.
-        let listed = || Some(&*list.findings.iter().find(|it| it.name == found.name)?.violations.first()?.property);
-        Some(KnownPair { property: violated.or_else(listed)?, finding: &found.name })
+        let property = match found.recognised {
+            Recognised::BySymptom { property } => property,
+            Recognised::ByCause => &list.findings.iter().find(|it| it.name == found.name)?.violations.first()?.property,
+        };
+        Some(KnownPair { property, finding: &found.name })
     });
     judged.into_iter().for_each(|name| Counter::Judged.add(marks, name, 1));
     known.for_each(|pair| Counter::Known.add(marks, pair, 1));

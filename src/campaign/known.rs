@@ -11,6 +11,7 @@
 //! Where several cores play the nodes, each has its own list, and a finding belongs only to nodes of its core.
 
 pub(crate) mod cures;
+pub(crate) mod met;
 pub(crate) mod spelling;
 pub(crate) mod versions;
 
@@ -22,10 +23,10 @@ use std::path::{Path, PathBuf};
 use serde::Deserialize;
 use serde_json::Value;
 
+use crate::campaign::known::met::{LastRun, MetFinding, Recognised};
 use crate::campaign::known::versions::Versions;
 use crate::campaign::{Named, library};
-use crate::check::kinds;
-use crate::check::{self, Details, Fact};
+use crate::check::{self, Details, Fact, Violation, kinds};
 use crate::foreign::lists::{self, ShippedList, Version};
 use crate::outcome::{Outcome, Verdict};
 use crate::plain::counted;
@@ -274,9 +275,9 @@ impl FindingList {
         FindingList { about: list.about, core: list.core, ..self }
     }
 
-    /// The finding by which a run ended, and its violation in words. A violation that comes back in spite of the cure is
+    /// The finding by which a run ended, and its violation. A violation that comes back in spite of the cure is
     /// new. Expected violations and those of kraftbed's own nodes are no findings.
-    pub fn finding<'o>(&self, named: &Named, outcome: &'o Outcome) -> Option<(&ListedFinding, &'o str)> {
+    pub fn finding<'o>(&self, named: &Named, outcome: &'o Outcome) -> Option<(&ListedFinding, &'o Violation)> {
         let Verdict::Violated(violation) = &outcome.verdict else { return None };
         if self.findings.is_empty() || outcome.as_expected(named.scenario.expect()) == Some(true) {
             return None;
@@ -295,7 +296,7 @@ impl FindingList {
         let first = fitting.next()?;
         let is_shown = |finding: &&ListedFinding| finding.all_shown_by().any(|runs| runs.scenario == named.name);
         let found = std::iter::once(first).chain(fitting).find(is_shown).unwrap_or(first);
-        Some((found, violation.message.as_str()))
+        Some((found, violation))
     }
 
     /// Makes a run, and makes it again with a cure for as long as it ends in a known finding. `None` if `run` gives none.
@@ -305,7 +306,7 @@ impl FindingList {
         named: &'a Named,
         cures: &BTreeSet<&str>,
         mut run: impl AsyncFnMut(&Named) -> Result<Option<T>, E>,
-    ) -> Result<Option<Cured<'a, T>>, E> {
+    ) -> Result<Option<LastRun<'a, T>>, E> {
         let (mut named, mut found) = (Cow::Borrowed(named), Vec::new());
         let mut suspected: Option<(&ListedFinding, Option<String>)> = None;
         loop {
@@ -319,16 +320,17 @@ impl FindingList {
                     found.pop();
                 }
             }
-            let Some((finding, message)) = next else {
-                return Ok(Some(Cured { named, made, found }));
+            let Some((finding, violation)) = next else {
+                return Ok(Some(LastRun { named, made, found }));
             };
-            let (name, cure, message) = (finding.name.clone(), finding.cure.clone(), message.to_owned());
+            let (name, cure, message) = (finding.name.clone(), finding.cure.clone(), violation.message.clone());
+            let recognised = Recognised::BySymptom { property: violation.property };
             if finding.is_cure_unfit {
-                found.push(Found { name, cure: None, message });
-                return Ok(Some(Cured { named, made, found }));
+                found.push(MetFinding { name, cure: None, message, recognised });
+                return Ok(Some(LastRun { named, made, found }));
             }
             finding.cure(&mut named.to_mut().scenario, made.borrow());
-            found.push(Found { name, cure, message });
+            found.push(MetFinding { name, cure, message, recognised });
             suspected = Some((finding, made.borrow().signature()));
         }
     }
@@ -338,7 +340,7 @@ impl FindingList {
         &self,
         (named, outcome): (&'a Named, Outcome),
         mut again: impl FnMut(&Named) -> Outcome,
-    ) -> Cured<'a, Outcome> {
+    ) -> LastRun<'a, Outcome> {
         let mut first = Some(outcome);
         let run = async |named: &Named| Ok::<_, Infallible>(Some(first.take().unwrap_or_else(|| again(named))));
         let Ok(cured) = wait(self.by_symptoms(named, &BTreeSet::new(), run));
@@ -346,11 +348,11 @@ impl FindingList {
     }
 
     /// The findings of a run, for its results.
-    pub fn violations(&self, found: Vec<Found>) -> Vec<KnownViolation> {
+    pub fn violations(&self, found: Vec<impl Into<Found>>) -> Vec<KnownViolation> {
         let ticket =
             |name: &str| self.findings.iter().find(|known| known.name == name).and_then(|known| known.ticket.clone());
         let violation = |Found { name, message, .. }| KnownViolation { ticket: ticket(&name), message, name };
-        found.into_iter().map(violation).collect()
+        found.into_iter().map(Into::into).map(violation).collect()
     }
 
     /// The findings that have not occurred, although the scenarios of all their variants had enough runs. `runs_of` has the number of

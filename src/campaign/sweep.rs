@@ -19,7 +19,8 @@ use std::time::{Duration, Instant};
 use crate::campaign::admission::Admission;
 use crate::campaign::attempts::{Made, is_silent, run_with_cures};
 use crate::campaign::judged;
-use crate::campaign::known::{Cured, FindingList, Tally};
+use crate::campaign::known::met::LastRun;
+use crate::campaign::known::{FindingList, Tally};
 use crate::campaign::library::Named;
 use crate::campaign::schedule::Schedule;
 use crate::campaign::store::files::WriteError;
@@ -325,7 +326,7 @@ impl Sweeper<'_> {
                 sweep.partial = true;
                 return (self.report)(Update::Unfinished(named, seed));
             };
-            sweep.known.note(&cured.named, seed, &cured.found);
+            sweep.known.note(&cured.named, seed, &Vec::from_iter(cured.found.iter().cloned().map(Into::into)));
             note_failure(failures, &cured.named, &cured.made.outcome);
             self.count(sweep, scenario, cured, &violations, wall_ms);
             let (done, failed, virtual_time) = (sweep.runs, sweep.failed, sweep.virtual_time);
@@ -338,11 +339,11 @@ impl Sweeper<'_> {
         &self,
         sweep: &mut Sweep,
         scenario: usize,
-        cured: Cured<'_, Made>,
+        cured: LastRun<'_, Made>,
         violations: &[Violation],
         wall_ms: u64,
     ) {
-        let Cured { named, made, found } = cured;
+        let LastRun { named, made, found } = cured;
         let failed = sweep.failed;
         if made.digests.is_some() && sweep.nondeterminism.is_none() {
             (self.report)(Update::Nondeterministic(&named, made.outcome.seed));

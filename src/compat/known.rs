@@ -89,7 +89,7 @@ impl Known {
 
     /// The finding by which a run ended, and its violation in words.
     pub fn finding<'o>(&self, named: &Named, outcome: &'o Outcome) -> Option<(&Finding, &'o str)> {
-        self.list().finding(named, outcome).and_then(|(found, message)| Some((self.own(found)?, message)))
+        self.list().finding(named, outcome).and_then(|(found, violation)| Some((self.own(found)?, &*violation.message)))
     }
 
     /// Makes a run, and makes it again with a cure for as long as it ends in a known finding. `None` if `run` gives none.
@@ -110,7 +110,7 @@ impl Known {
         named: &'a Named,
         run: impl AsyncFnMut(&Named) -> Result<Option<T>, E>,
     ) -> Result<Option<Cured<'a, T>>, E> {
-        self.list().without_reports(named, run).await
+        Ok(self.list().without_reports(named, run).await?.map(Cured::from))
     }
 
     /// The findings of a run, for its results.

@@ -20,7 +20,8 @@ use std::convert::Infallible;
 use serde::Deserialize;
 
 use crate::campaign::Named;
-use crate::campaign::known::{Cured, FindingList, Found, ListedFinding};
+use crate::campaign::known::met::{LastRun, MetFinding, Recognised};
+use crate::campaign::known::{FindingList, ListedFinding};
 use crate::foreign::builds;
 use crate::foreign::name::is_command;
 use crate::outcome::{Exit, Outcome, Verdict};
@@ -47,7 +48,7 @@ impl FindingList {
         &self,
         named: &'a Named,
         mut run: impl AsyncFnMut(&Named, usize) -> Option<T>,
-    ) -> Option<Cured<'a, T>> {
+    ) -> Option<LastRun<'a, T>> {
         let mut reporting = self.reporting_cures(named);
         loop {
             let (mut attempts, mut prevented) = (0, Vec::new());
@@ -75,7 +76,7 @@ impl FindingList {
         &self,
         named: &'a Named,
         mut run: impl AsyncFnMut(&Named) -> Result<Option<T>, E>,
-    ) -> Result<Option<Cured<'a, T>>, E> {
+    ) -> Result<Option<LastRun<'a, T>>, E> {
         let Some(first) = self.by_symptoms(named, &BTreeSet::new(), &mut run).await? else { return Ok(None) };
         let reporting = self.reporting_cures(&first.named);
         if reporting.is_empty() || first.made.borrow().exit_expecting(named.scenario.expect()) != Exit::Violated {
@@ -87,7 +88,7 @@ impl FindingList {
             return Ok(Some(first));
         }
         let found = [first.found, last.found].concat();
-        Ok(Some(Cured { named: Cow::Owned(last.named.into_owned()), made: last.made, found }))
+        Ok(Some(LastRun { named: Cow::Owned(last.named.into_owned()), made: last.made, found }))
     }
 
     /// The list with the older cure of each finding whose present one a user's adapter lacks.
@@ -155,12 +156,17 @@ impl Named {
     }
 }
 
-impl<T> Cured<'_, T> {
+impl<T> LastRun<'_, T> {
     /// Counts a finding that a cure has prevented. The scenario gets only the cures that have acted, which give the same run.
     fn add_prevented(&mut self, Prevented { cure, finding, text }: Prevented) {
         if self.found.iter().all(|found| found.name != finding) {
             self.named.to_mut().scenario.change_cores(|core| with_setting(core, &cure));
-            self.found.push(Found { name: finding, cure: Some(cure), message: text });
+            self.found.push(MetFinding {
+                name: finding,
+                cure: Some(cure),
+                message: text,
+                recognised: Recognised::ByCause,
+            });
         }
     }
 }

@@ -9,21 +9,19 @@ use std::os::unix::ffi::OsStrExt;
 use std::path::{Path, PathBuf};
 
 use crate::campaign::Named;
-use crate::campaign::known::Cured;
 use crate::campaign::known::cures::Attempt;
+use crate::campaign::known::met::LastRun;
 use crate::check::{self, Evidence};
 use crate::cli::shared::detail::{self, Detail};
 use crate::cli::shared::stdout::{complain, remark, say, say_folded, say_lines};
 use crate::cli::shared::{examples, long_help};
 use crate::cli::simulate::{core_limits, core_name, core_new, core_update, findings, known, show, ticket};
-use crate::foreign;
-use crate::foreign::builds;
 use crate::foreign::check::{Played, RuleResult, SEED, check, rule_of};
 use crate::foreign::kafka_build::source;
 use crate::foreign::name::{self, Kafka, Origin};
+use crate::foreign::{self, builds};
 use crate::outcome::Exit;
-use crate::plain;
-use crate::plain::counted;
+use crate::plain::{self, counted};
 use crate::scenario::Scenario;
 use crate::sim::foreign::CoreError;
 use crate::sim::foreign::answer::Prevented;
@@ -125,7 +123,7 @@ fn run_check(core: &str, known: &known::Arguments, detail: Detail) -> Result<Exi
     let play_cured = |name: &'static str, scenario: Scenario, run: &dyn Fn(&Scenario) -> Played| {
         let named = Named { name: name.to_owned(), path: name.to_owned(), scenario };
         let cured = wait(known.by_causes(&named, async |named: &Named, _| Some(run(&named.scenario))));
-        let Cured { named, mut made, found } = cured.expect("invariant: every run is made");
+        let LastRun { named, mut made, found } = cured.expect("invariant: every run is made");
         known.pass_if_uncured(&named, &mut made.outcome);
         (made, found.iter().map(|found| format!("{}: {}", plain::line(&found.name), found.message)).collect())
     };

@@ -4,7 +4,8 @@ use std::borrow::Borrow;
 
 use crate::campaign::Named;
 use crate::campaign::known::cures::Attempt;
-use crate::campaign::known::{Cured, FindingList, Found, ListedFinding};
+use crate::campaign::known::met::{LastRun, MetFinding};
+use crate::campaign::known::{FindingList, ListedFinding};
 use crate::cli::simulate::known::Again;
 use crate::outcome::{Outcome, Verdict};
 use crate::plain;
@@ -44,7 +45,7 @@ pub(crate) fn play(
         Some(made)
     };
     let cured = wait(known.by_causes(named, attempt)).expect("invariant: every run is made");
-    let (Cured { named: last, made: Ended { mut outcome, .. }, found }, first) =
+    let (LastRun { named: last, made: Ended { mut outcome, .. }, found }, first) =
         (cured, first.expect("invariant: a run"));
     let is_uncured = known.pass_if_uncured(&last, &mut outcome);
     let mut text = suspected.map_or(String::new(), |suspected| acquittal(suspected, &found));
@@ -66,7 +67,7 @@ pub(crate) fn play(
 }
 
 /// A line if the first run has ended in a violation of this finding, and its workaround has not helped.
-fn acquittal(suspected: &ListedFinding, found: &[Found]) -> String {
+fn acquittal(suspected: &ListedFinding, found: &[MetFinding]) -> String {
     let (name, cure) = (plain::line(&suspected.name), suspected.cure.as_deref().unwrap_or_default());
     match found.iter().any(|found| found.name == suspected.name) {
         true => String::new(),
@@ -77,7 +78,7 @@ fn acquittal(suspected: &ListedFinding, found: &[Found]) -> String {
 }
 
 /// The lines about a finding. `reported` has the names of those that their workarounds have reported.
-fn in_words(known: &FindingList, found: &Found, reported: &[String]) -> String {
+fn in_words(known: &FindingList, found: &MetFinding, reported: &[String]) -> String {
     let Some(finding) = known.findings.iter().find(|finding| finding.name == found.name) else { return String::new() };
     let (name, about) = (plain::line(&finding.name), plain::line(finding.description()));
     let cure = match &finding.cure {
@@ -92,7 +93,7 @@ fn in_words(known: &FindingList, found: &Found, reported: &[String]) -> String {
 }
 
 /// The last line, if the first run has ended in a known violation.
-fn ending(verdict: &Verdict, found: &[Found]) -> String {
+fn ending(verdict: &Verdict, found: &[MetFinding]) -> String {
     let how = if found.iter().all(|it| it.cure.is_some()) { "with the workaround" } else { "without the property" };
     match verdict {
         Verdict::Passed => format!("PASSED when the run was repeated {how}\n"),

@@ -1,0 +1,48 @@
+//! The known findings that the runs of one seed have met, and how each was recognised.
+//!
+//! These types succeed the released [`Cured`] and [`Found`].
+
+use std::borrow::Cow;
+
+use crate::campaign::Named;
+use crate::campaign::known::{Cured, Found};
+
+/// The run that gives the result of a seed.
+#[derive(Debug)]
+pub(crate) struct LastRun<'a, T> {
+    /// The scenario as this run played it: with all cures that were tried.
+    pub named: Cow<'a, Named>,
+    pub made: T,
+    /// The findings of all runs of the seed, without those whose violation survived the cure.
+    pub found: Vec<MetFinding>,
+}
+
+/// A known finding in a run.
+#[derive(Clone, Debug)]
+pub(crate) struct MetFinding {
+    pub name: String,
+    pub cure: Option<String>,
+    /// The violation or the report, in words.
+    pub message: String,
+    pub recognised: Recognised,
+}
+
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum Recognised {
+    /// A run has ended in one of its listed violations.
+    BySymptom { property: &'static str },
+    /// Its cure has prevented the violation, and reported that.
+    ByCause,
+}
+
+impl<'a, T> From<LastRun<'a, T>> for Cured<'a, T> {
+    fn from(LastRun { named, made, found }: LastRun<'a, T>) -> Self {
+        Cured { named, made, found: found.into_iter().map(Found::from).collect() }
+    }
+}
+
+impl From<MetFinding> for Found {
+    fn from(MetFinding { name, cure, message, .. }: MetFinding) -> Found {
+        Found { name, cure, message }
+    }
+}
