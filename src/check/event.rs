@@ -9,6 +9,7 @@ use bytes::Bytes;
 use crate::check::core_step::CoreStep;
 use crate::check::deliveries::{Delivery, Entries};
 use crate::check::files::Files;
+use crate::check::own_request::OwnRequestEnd;
 use crate::check::reach::Reach;
 use crate::check::server_event::ServerEvent;
 use crate::check::step::{Inbound, Outbound, SnapshotAnswer, SnapshotFetch, Step};
@@ -182,6 +183,7 @@ pub(crate) enum ObservedEvent<'a> {
         allowed: u64,
     },
     OutageEnded(&'a OutageEnd),
+    OwnRequestEnded(OwnRequestEnd),
     /// Shown again and again while the faults last.
     Reach(&'a Reach),
     /// An event of a whole server, with the operations of its clients so far.

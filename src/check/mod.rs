@@ -78,6 +78,7 @@ mod liveness;
 mod mark_log;
 mod node_voters;
 mod observation;
+pub(crate) mod own_request;
 mod process;
 pub(crate) mod property;
 pub(crate) mod reach;

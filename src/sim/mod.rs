@@ -22,6 +22,7 @@
 //! |---|---|
 //! | a run | `world/world.rs`, then `drivers/phases.rs` |
 //! | a fault | `drivers/nemesis/choices.rs` or `drivers/script/effects.rs`, then `cluster/faults/effect.rs` |
+//! | a violation | `monitor/run_judge.rs` and the properties of [`crate::check`], or else `monitor/violations.rs` |
 //! | an operation of a Kafka client | `drivers/workload/kafka.rs`, `cluster/frames.rs`, `monitor/history.rs` |
 //! | an operation on a whole server | `drivers/workload/servers/clients.rs`, `cluster/foreign/server_calls.rs`, `monitor/history.rs` |
 //!

@@ -114,7 +114,7 @@ impl Played {
     /// The result of a run that could not begin because of its cores.
     pub fn not_begun(plan: &Plan, error: CoreError) -> Played {
         let mut world = World::of(plan, Trace::Digest, ForeignNodes::none());
-        world.cluster.judge().accuse_core(Instant::ZERO, None, error);
+        world.cluster.monitor_mut().on_core_error(Instant::ZERO, None, error);
         let (finished, earlier, states) = world.finish_packed();
         Played { finished, actions: Vec::new(), earlier, states, prevented: Vec::new(), warnings: Vec::new() }
     }

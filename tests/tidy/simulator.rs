@@ -64,6 +64,14 @@ pub fn protocol_knows_no_part(sources: &[Source]) -> Vec<Breach> {
     lines_that_break("src/sim/foreign uses no part of the simulator", protocol, names_part)
 }
 
+/// The cluster and the drivers report facts. Only properties and one file of the monitor make violations of them.
+pub fn violations_are_raised_in_one_place(sources: &[Source]) -> Vec<Breach> {
+    const JUDGES: [&str; 2] = ["src/sim/monitor/violations.rs", "src/sim/monitor/run_judge.rs"];
+    let others = sources.iter().filter(|source| source.module() == Some("sim") && !JUDGES.contains(&&*source.path));
+    let raises = |line: &str| ["ViolationKind", ".violate(", ".warn(", ".accuse("].iter().any(|it| line.contains(it));
+    lines_that_break("the simulator raises violations in src/sim/monitor/violations.rs", others, raises)
+}
+
 fn is_above_all(source: &Source) -> bool {
     ["src/sim/mod.rs", "src/sim/runner.rs"].contains(&source.path.as_str())
 }
@@ -132,5 +140,12 @@ mod tests {
         let text = "use crate::sim::cluster::foreign::servers::Servers;\n";
         assert_eq!(count(protocol_knows_no_part, "src/sim/foreign/a.rs", text), 1);
         assert_eq!(count(protocol_knows_no_part, "src/sim/drivers/a.rs", text), 0);
+    }
+
+    #[test]
+    fn a_violation_that_is_raised_elsewhere_is_found() {
+        let (law, text) = (violations_are_raised_in_one_place, "self.run_judge.violate(found);\n");
+        assert_eq!(count(law, "src/sim/monitor/a.rs", text), 1);
+        assert_eq!(count(law, "src/sim/monitor/violations.rs", text), 0);
     }
 }

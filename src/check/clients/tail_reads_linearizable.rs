@@ -13,8 +13,10 @@ use litemap::LiteMap;
 
 use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::clients::Kind;
+use crate::check::own_request::OwnRequestEnd;
 use crate::check::{BuiltIn, Description, Detailed, Evidence, ExercisedBy, Interests, Ledger};
 use crate::history::operation::{Completion, Invocation, Operation, Outcome};
+use crate::ids::Offset;
 
 #[derive(Debug, Default)]
 pub struct TailReadsLinearizable {
@@ -83,7 +85,7 @@ impl BuiltIn for TailReadsLinearizable {
     };
 
     fn interests(&self) -> Interests {
-        Interests::INVOKED | Interests::RETURNED
+        Interests::INVOKED | Interests::RETURNED | Interests::OWN_REQUEST
     }
 
     fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
@@ -94,6 +96,9 @@ impl BuiltIn for TailReadsLinearizable {
             }
             ObservedEvent::Returned { index, operation } => {
                 self.on_returned(seen.ledger, index, operation).or_else(|kind| self.violated(seen, kind))
+            }
+            ObservedEvent::OwnRequestEnded(OwnRequestEnd::AimedRead { known, end }) if end < known => {
+                self.violated(seen, Kind::AimedReadStale { end_offset: end, offset: Offset(known.0 - 1) })
             }
             _ => Ok(()),
         }
@@ -146,6 +151,13 @@ mod tests {
         invoke(&mut stage, 2);
         returns(&mut stage, 2, &told_tail(5)).unwrap();
         assert_eq!(stage.exercised(), 3);
+    }
+
+    #[test]
+    fn an_aimed_read_must_find_the_acknowledged_appends() {
+        let read = |end| ObservedEvent::OwnRequestEnded(OwnRequestEnd::AimedRead { known: Offset(5), end });
+        stage().see(0, read(Offset(5))).unwrap();
+        assert!(stage().see(0, read(Offset(4))).unwrap_err().message.contains("an append at offset 4"));
     }
 
     #[test]

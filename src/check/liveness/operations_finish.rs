@@ -8,8 +8,9 @@
 mod reads;
 
 use crate::check::allowances::Allowance;
-use crate::check::event::Seen;
+use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::liveness::Kind;
+use crate::check::own_request::OwnRequestEnd;
 use crate::check::{BuiltIn, Description, Detailed, End, Evidence, Interests, Ledger, of_node};
 
 use reads::OpenReads;
@@ -30,10 +31,13 @@ impl BuiltIn for OperationsFinish {
     };
 
     fn interests(&self) -> Interests {
-        Interests::CORE_STEP | Interests::READ | Interests::READ_REFUSED
+        Interests::CORE_STEP | Interests::READ | Interests::READ_REFUSED | Interests::OWN_REQUEST
     }
 
     fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+        if let ObservedEvent::OwnRequestEnded(end) = seen.observation.what {
+            return breach_of_calm(end).map_or(Ok(()), |kind| self.violated(seen, kind));
+        }
         let node = seen.observation.node;
         let Some(mirror) = seen.ledger.node(node) else { return Ok(()) };
         if !seen.ledger.is_shown(Evidence::READS | Evidence::MESSAGES | Evidence::LOG) {
@@ -56,6 +60,14 @@ impl BuiltIn for OperationsFinish {
 
     fn exercised(&self) -> u64 {
         self.judged
+    }
+}
+
+fn breach_of_calm(end: OwnRequestEnd) -> Option<Kind> {
+    match end {
+        OwnRequestEnd::RefusedInCalm { request, code } => Some(Kind::CalmRequestRefused { request, code }),
+        OwnRequestEnd::UnansweredInCalm { request, owed } => Some(Kind::CalmRequestUnanswered { request, owed }),
+        OwnRequestEnd::AimedRead { .. } => None,
     }
 }
 

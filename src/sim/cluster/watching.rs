@@ -16,6 +16,7 @@ use crate::sim::monitor::coverage::Coverage;
 use crate::sim::monitor::history::History;
 use crate::sim::monitor::run_digest::EventClass;
 use crate::sim::monitor::run_judge::RunJudge;
+use crate::sim::monitor::{Demand, Monitor};
 use crate::trace::packed::PackedEvents;
 use crate::trace::{EventKind, Place};
 
@@ -69,6 +70,16 @@ impl Cluster<'_> {
     /// Lets the recorder pack the earlier events of a long run.
     pub(crate) fn pack_events(&mut self) {
         self.monitor.recorder.earlier = Some(PackedEvents::default());
+    }
+
+    /// Lets the monitor judge a demand of the scenario. Returns whether the run fails.
+    pub(crate) fn judge_demand(&mut self, demand: Demand) -> bool {
+        self.monitor.judge_demand(view_of!(self), demand)
+    }
+
+    /// The monitor, for the calls that need no view of the cluster.
+    pub(crate) fn monitor_mut(&mut self) -> &mut Monitor {
+        &mut self.monitor
     }
 
     /// The judge, for violations that a driver finds itself.

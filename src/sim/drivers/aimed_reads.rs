@@ -6,8 +6,6 @@
 //! Clients seldom read there, because they wait for their appends. `tail_reads_linearizable` reports a stale answer.
 
 use crate::check::Evidence;
-use crate::check::kinds::ViolationKind;
-use crate::check::kinds::clients::Kind;
 use crate::ids::{Epoch, Offset};
 use crate::scenario::drawn::Plan;
 use crate::sim::HostId;
@@ -64,14 +62,5 @@ impl AimedReads {
         let known = self.end;
         cluster.note(|| format!("n{} gets a read, after an append at offset {} was acknowledged", host.0, known.0 - 1));
         OwnRequest::AimedRead { known }
-    }
-}
-
-/// A node answers such a read with this end.
-pub(super) fn judge_answer(cluster: &mut Cluster<'_>, host: HostId, known_offset: Offset, end_offset: Offset) {
-    if end_offset < known_offset {
-        let kind = Kind::AimedReadStale { end_offset, offset: Offset(known_offset.0 - 1) };
-        let found = kind.violation("tail_reads_linearizable", cluster.now(), Some(host.index()));
-        cluster.judge().violate(found);
     }
 }

@@ -4,6 +4,8 @@ use std::cell::RefCell;
 use std::rc::Rc;
 use std::time::Duration;
 
+use crate::check::event::ObservedEvent;
+use crate::check::own_request::OwnRequestEnd;
 use crate::digest::Digest;
 use crate::ids::Offset;
 use crate::log::FileOp;
@@ -15,7 +17,7 @@ use crate::sim::HostId;
 use crate::sim::cluster::faults::Effect;
 use crate::sim::cluster::foreign::server_calls::Caller;
 use crate::sim::cluster::{Answer, Cluster, Hooks, NodeEvent};
-use crate::sim::drivers::aimed_reads::{self, AimedReads};
+use crate::sim::drivers::aimed_reads::AimedReads;
 use crate::sim::drivers::ending::Ending;
 use crate::sim::drivers::ending::settle::Settle;
 use crate::sim::drivers::faults::source_of;
@@ -120,7 +122,7 @@ impl Drivers {
             (OwnRequest::AimedRead { known }, _) => {
                 self.ending.settle.first_answer_is_given(from);
                 if let Some(&Done::Read { end, .. }) = done {
-                    aimed_reads::judge_answer(cluster, from, known, end);
+                    cluster.show(Some(from), ObservedEvent::OwnRequestEnded(OwnRequestEnd::AimedRead { known, end }));
                 }
             }
             _ => {}

@@ -140,8 +140,8 @@ impl Drivers {
         };
         let authored = self.authored.as_mut().filter(|_| audit == Check::Done);
         let check = authored.map_or(audit, |clients| clients.check(cluster));
-        if let Some(missed) = self.ending.missed_condition.take_if(|_| check == Check::Done) {
-            cluster.judge().violate(missed);
+        if check == Check::Done {
+            cluster.monitor_mut().on_servers_audited();
         }
         if check != Check::Running {
             self.ending.end_run(cluster);

@@ -21,16 +21,13 @@ use std::rc::Rc;
 
 use bytes::Bytes;
 
-use crate::check::kinds::ViolationKind;
 use crate::check::kinds::process::Kind;
-use crate::check::{Evidence, NO_BUSY_LOOP, steps_max};
+use crate::check::{Evidence, steps_max};
 use crate::ids::Offset;
 use crate::node::Input;
 use crate::raft::View;
 use crate::sim::HostId;
-use crate::sim::monitor::run_judge::RunJudge;
 use crate::sim::monitor::{ClusterView, Monitor};
-use crate::time::Instant;
 
 /// The state of one node in the search for busy loops.
 #[derive(Clone, Debug, Default)]
@@ -117,12 +114,6 @@ impl Activity {
     }
 }
 
-impl RunJudge {
-    fn accuse_of_loop(&mut self, now: Instant, host: HostId, kind: &Kind) {
-        self.violate(kind.violation(NO_BUSY_LOOP, now, Some(host.index())));
-    }
-}
-
 impl Monitor {
     /// A node sends a message to a node, which may be itself.
     pub(crate) fn continue_exchange(&mut self, cluster: &ClusterView<'_>, from: HostId, to: HostId, message: &Bytes) {
@@ -149,11 +140,7 @@ impl Monitor {
         let nodes = cluster.hosts.len() as u64;
         let allowed = MESSAGES_MAX.saturating_add(records.saturating_add(nodes).saturating_mul(2 * nodes));
         if messages > allowed || exchange.repeats_too_often((from, to), message) {
-            self.run_judge.accuse_of_loop(
-                cluster.now,
-                from,
-                &Kind::MessagesWithoutProgress { messages, peer: to.index() },
-            );
+            self.on_busy_loop(cluster.now, from, &Kind::MessagesWithoutProgress { messages, peer: to.index() });
         }
     }
 
@@ -162,7 +149,7 @@ impl Monitor {
         self.nodes[host.index()].activity.spins += 1;
         let ticks = self.nodes[host.index()].activity.spins;
         if ticks > SPINS_MAX {
-            self.run_judge.accuse_of_loop(cluster.now, host, &Kind::TicksWithoutProgress { ticks });
+            self.on_busy_loop(cluster.now, host, &Kind::TicksWithoutProgress { ticks });
         }
     }
 
@@ -171,19 +158,14 @@ impl Monitor {
         let steps = cluster.hosts[host].work.done.steps_in_busiest_second;
         let work = || self.history.operations().len() + self.run_judge.ledger().committed().len();
         if steps > steps_max(0, 0) && steps > steps_max(work() as u64, cluster.hosts.len()) {
-            self.run_judge.accuse_of_loop(cluster.now, host, &Kind::TooManySteps { steps });
+            self.on_busy_loop(cluster.now, host, &Kind::TooManySteps { steps });
         }
     }
 
     /// Ends the run if a node has ticked so often without effect that it would go on for ever at the same instant. Returns whether
     /// it does.
     pub(crate) fn limit_idle_ticks(&mut self, cluster: &ClusterView<'_>, host: HostId, ticks: u64) -> bool {
-        ticks >= IDLE_TICKS_MAX
-            && self.run_judge.violate(Kind::IdleTicks { ticks }.violation(
-                NO_BUSY_LOOP,
-                cluster.now,
-                Some(host.index()),
-            ))
+        ticks >= IDLE_TICKS_MAX && self.on_busy_loop(cluster.now, host, &Kind::IdleTicks { ticks })
     }
 }
 

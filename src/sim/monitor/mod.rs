@@ -6,6 +6,7 @@
 //! |---|---|
 //! | `monitor`, `view` | the monitor's state, and the parts of a cluster that it may read |
 //! | [`run_judge`] | the judge of one run, and its verdict |
+//! | `violations` | the violations that no property finds, such as a missed demand of the scenario |
 //! | `nodes`, [`inputs`] | the starts, roles and ends of a node's process, and the input of each step |
 //! | `history` | the operations of the clients |
 //! | `frames`, `deliveries` | the frames that leave a host or reach it |
@@ -55,7 +56,9 @@ pub mod run_judge;
 mod snapshot_frames;
 mod upkeep;
 mod view;
+mod violations;
 mod voters;
 
 pub(crate) use monitor::Monitor;
 pub(crate) use view::ClusterView;
+pub(crate) use violations::Demand;

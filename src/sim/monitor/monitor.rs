@@ -2,7 +2,7 @@
 
 use crate::check::event::ObservedEvent;
 use crate::check::server_event::ServerEvent;
-use crate::check::{End, Evidence, Ledger};
+use crate::check::{Detailed, End, Evidence, Ledger};
 use crate::node::wire::names::Names;
 use crate::scenario::drawn::Plan;
 use crate::sim::HostId;
@@ -40,6 +40,8 @@ pub(crate) struct Monitor {
     pub leaders: Leaders,
     pub exchanges: Exchanges,
 
+    /// A demand that whole servers have missed. It waits for their audit.
+    pub(super) missed_demand: Option<Detailed>,
     pub(super) history: History,
     pub(super) upkeep: Upkeep,
     pub(super) peer_requests: PeerRequests,
@@ -67,6 +69,7 @@ impl Monitor {
             coverage: Coverage::default(),
             leaders: Leaders::default(),
             exchanges: Exchanges::default(),
+            missed_demand: None,
             history: History::default(),
             upkeep: Upkeep::default(),
             varies_addresses: plan.varies_addresses(),

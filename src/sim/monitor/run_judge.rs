@@ -52,7 +52,10 @@ impl RunJudge {
         let node = host.map_or(Observation::NO_NODE, HostId::index);
         let host = hosts.get(node);
         let incarnation = host.map_or(0, |host| host.starts.saturating_sub(1));
-        if let (Some(circumstances), Some(host)) = (&mut self.circumstances, host) {
+        // The end of the simulator's own request tells nothing new about the node.
+        if let (Some(circumstances), Some(host)) = (&mut self.circumstances, host)
+            && !matches!(what, ObservedEvent::OwnRequestEnded(_))
+        {
             circumstances.on_event(host, &what);
         }
         let observation = Observation { at, node, incarnation, disks: &HostDisks(hosts), what };
@@ -74,7 +77,7 @@ impl RunJudge {
     }
 
     /// Like [`Self::accuse`], unless the scenario waives the property or the kind. Returns whether the violation counts.
-    pub(crate) fn violate(&mut self, found: Detailed) -> bool {
+    pub(super) fn violate(&mut self, found: Detailed) -> bool {
         let is_waived = self.judge.warnings.is_waived(&found);
         if !is_waived {
             self.accuse(found);
@@ -83,7 +86,7 @@ impl RunJudge {
     }
 
     /// Like [`Self::violate`], for a violation that counts only in a strict run, and otherwise is a warning.
-    pub(crate) fn warn(&mut self, found: Detailed) -> bool {
+    pub(super) fn warn(&mut self, found: Detailed) -> bool {
         self.judge.warnings.add(found.clone());
         self.is_strict && self.violate(found)
     }

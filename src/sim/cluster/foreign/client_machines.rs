@@ -8,17 +8,16 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
+use crate::check::Evidence;
 use crate::check::counter::Counter;
-use crate::check::kinds::ViolationKind;
-use crate::check::kinds::servers::Kind;
 use crate::check::server_event::ServerEvent;
-use crate::check::{Evidence, NEVER_PANICS, before_numbers};
 use crate::digest::Digest;
 use crate::history::operation::{Completion, Invocation, Outcome};
 use crate::plain;
 use crate::prng::Prng;
 use crate::scenario::core_settings::TIMES;
 use crate::sim::HostId;
+use crate::sim::cluster::cluster::view_of;
 use crate::sim::cluster::foreign::traffic::not_open;
 use crate::sim::cluster::{Answer, Cluster, Hooks};
 use crate::sim::foreign::Rule;
@@ -26,7 +25,7 @@ use crate::sim::foreign::answer::{self, Output};
 use crate::sim::foreign::assignment::{Question, WORLD, settings_for};
 use crate::sim::foreign::blob::Blob;
 use crate::sim::foreign::features::Feature;
-use crate::sim::foreign::host::{Breach, CRASH_CHARS_MAX};
+use crate::sim::foreign::host::Breach;
 use crate::sim::foreign::messages::{Address, Fields, Message, Setting, Start};
 use crate::sim::foreign::node::Peer;
 use crate::sim::foreign::notices::Notice;
@@ -236,7 +235,9 @@ impl Cluster<'_> {
             Output::Held { .. } | Output::Happened { .. } | Output::Broken(_) => self.assertion_output(host, output)?,
             Output::TopicEvent(event) => self.on_topic_event(host, &event)?,
             Output::Log { level, text } => self.monitor.recorder.log(self.now, self.hosts.place(host), level, text),
-            Output::Crashed { text } | Output::Spins { text } => self.on_client_crashed(host, &text),
+            Output::Crashed { text } | Output::Spins { text } => {
+                self.monitor.on_client_crashed(view_of!(self), host, &text)
+            }
             Output::BeginSync { id, .. } => self.notify(host, Notice::Synced { id }),
             Output::Label(_)
             | Output::Write { .. }
@@ -294,13 +295,6 @@ impl Cluster<'_> {
         if *request == WorkloadRequest::Check {
             self.show_server(None, ServerEvent::Served);
         }
-    }
-
-    /// The client stays down if the scenario waives this.
-    fn on_client_crashed(&mut self, host: HostId, text: &str) {
-        let (client, panic) = (self.clients.number(host), String::from_iter(text.chars().take(CRASH_CHARS_MAX)));
-        let kind = Kind::ClientPanicked { client, assertion: before_numbers(&panic), panic };
-        self.monitor.run_judge.violate(kind.violation(NEVER_PANICS, self.now, None));
     }
 }
 

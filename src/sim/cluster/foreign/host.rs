@@ -527,7 +527,7 @@ impl Cluster<'_> {
     pub(crate) async fn end_foreign(&mut self) {
         self.record_blocked_tasks().await;
         if let Err(error) = self.foreign_nodes.end().await {
-            self.monitor.run_judge.accuse_core(self.now, None, error);
+            self.monitor.on_core_error(self.now, None, error);
         }
     }
 }

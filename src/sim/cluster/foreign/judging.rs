@@ -2,12 +2,9 @@
 
 use bytes::Bytes;
 
-use crate::check::NO_BUSY_LOOP;
+use crate::check::Evidence;
 use crate::check::event::ObservedEvent;
-use crate::check::kinds::ViolationKind;
-use crate::check::kinds::driver::Kind;
 use crate::check::kinds::process;
-use crate::check::{CORE, Evidence};
 use crate::ids::Offset;
 use crate::log::checkpoint::read_epochs;
 use crate::log::epochs::EpochIndex;
@@ -24,24 +21,7 @@ use crate::sim::foreign::entries::election;
 use crate::sim::foreign::features::Feature;
 use crate::sim::foreign::host::{Breach, CRASH_CHARS_MAX};
 use crate::sim::foreign::messages::Facts;
-use crate::sim::monitor::run_judge::RunJudge;
-use crate::time::Instant;
 use crate::trace::EventKind;
-
-impl RunJudge {
-    /// Ends the run because of a core.
-    pub(crate) fn accuse_core(&mut self, now: Instant, host: Option<HostId>, error: CoreError) {
-        match &error {
-            CoreError::Silent(why) => self.give_up(why.clone()),
-            CoreError::Broken(rule, _) => {
-                let (rule, trouble) = (rule.demand(), error.to_string());
-                let kind =
-                    if error.is_end() { Kind::CoreEnded { rule, trouble } } else { Kind::CoreBroken { rule, trouble } };
-                self.accuse(kind.violation(CORE, now, host.map(HostId::index)));
-            }
-        }
-    }
-}
 
 impl Cluster<'_> {
     pub(super) fn learn(&mut self, hooks: &mut impl Hooks, host: HostId, facts: Facts) -> Result<(), Breach> {
@@ -141,13 +121,13 @@ impl Cluster<'_> {
 
     /// Ends the run because of the core of a node or of a client's machine.
     pub(super) fn accuse_core_of(&mut self, host: HostId, error: CoreError) {
-        self.monitor.run_judge.accuse_core(self.now, Some(host).filter(|it| it.index() < self.hosts.len()), error);
+        self.monitor.on_core_error(self.now, Some(host).filter(|it| it.index() < self.hosts.len()), error);
     }
 
     /// Handles the output `spins`. If the scenario waives that, the node starts again as after a crash.
     pub(super) fn node_spins(&mut self, hooks: &mut impl Hooks, host: HostId, text: &str) {
         let spins = process::Kind::TaskSpins { place: text.chars().take(CRASH_CHARS_MAX).collect() };
-        self.monitor.run_judge.violate(spins.violation(NO_BUSY_LOOP, self.now, Some(host.index())));
+        self.monitor.on_busy_loop(self.now, host, &spins);
         if !self.monitor.run_judge.is_over() {
             self.kill(hooks, host);
             self.restart_unless_kept_down(hooks, host);

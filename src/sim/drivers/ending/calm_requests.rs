@@ -5,8 +5,8 @@
 //! gets a read at once, which it may refuse. `operations_finish` reports a missing answer.
 
 use crate::check::Evidence;
-use crate::check::kinds::ViolationKind;
-use crate::check::kinds::liveness::Kind;
+use crate::check::event::ObservedEvent;
+use crate::check::own_request::OwnRequestEnd;
 use crate::sim::HostId;
 use crate::sim::cluster::Cluster;
 use crate::sim::drivers::ending::Ending;
@@ -68,9 +68,7 @@ impl Ending {
         let was_owed = self.settle.calm_requests.contains(&(host, request));
         self.settle.calm_requests.retain(|open| *open != (host, request));
         if let Some(code) = error.filter(|_| was_owed) {
-            let found =
-                Kind::CalmRequestRefused { request, code }.violation(PROPERTY, cluster.now(), Some(host.index()));
-            cluster.judge().violate(found);
+            cluster.show(Some(host), ObservedEvent::OwnRequestEnded(OwnRequestEnd::RefusedInCalm { request, code }));
         }
     }
 
@@ -82,9 +80,7 @@ impl Ending {
             + by_any_clock(cluster.plan().settings.election_timeout, Clocks::Slow, cluster.plan());
         if cluster.now().since(self.settle.examined_at) > owed {
             self.settle.calm_requests.clear();
-            let found =
-                Kind::CalmRequestUnanswered { request, owed }.violation(PROPERTY, cluster.now(), Some(host.index()));
-            cluster.judge().violate(found);
+            cluster.show(Some(host), ObservedEvent::OwnRequestEnded(OwnRequestEnd::UnansweredInCalm { request, owed }));
         }
         true
     }
@@ -95,5 +91,3 @@ fn in_words(request: &OwnRequest) -> &'static str {
 }
 
 const FIRST_READ: &str = "the read that it got when it became leader";
-
-const PROPERTY: &str = "operations_finish";

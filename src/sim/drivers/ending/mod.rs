@@ -22,7 +22,6 @@ mod first_entry;
 pub(crate) mod outage;
 pub mod settle;
 
-use crate::check::Detailed;
 use crate::examiner::Examiner;
 use crate::scenario::drawn::Plan;
 use crate::sim::decide::Decider;
@@ -38,8 +37,6 @@ pub(crate) struct Ending {
     pub drills: drills::Drills,
     /// Since when the leader has needed an entry of its epoch.
     without_entry_since: Option<Instant>,
-    /// A condition of the scenario that did not come true with whole servers. It is reported unless their audit finds its cause.
-    pub missed_condition: Option<Detailed>,
 }
 
 impl Ending {
@@ -51,7 +48,6 @@ impl Ending {
             examiner: None,
             drills: drills::Drills::new(decider),
             without_entry_since: None,
-            missed_condition: None,
         }
     }
 }
