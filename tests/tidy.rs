@@ -64,6 +64,7 @@ fn the_simulator_has_parts() {
     obeyed(simulator::parts_stay_apart(&CRATE));
     obeyed(simulator::protocol_knows_no_part(&CRATE));
     obeyed(simulator::violations_are_raised_in_one_place(&CRATE));
+    obeyed(simulator::monitor_is_closed(&CRATE));
     obeyed(simulator::world_stays_small(&CRATE));
     obeyed(simulator::faults_take_effect_in_one_place(&CRATE));
 }

@@ -78,9 +78,9 @@ impl<'r> Runner<'r> {
     }
 
     async fn play(&mut self, mut world: World<'_>) -> Played {
-        world.cluster.judge().judge.add(std::mem::take(&mut self.properties));
+        world.cluster.monitor_mut().add_properties(std::mem::take(&mut self.properties));
         if self.packs_events {
-            world.cluster.pack_events();
+            world.cluster.monitor_mut().pack_events();
         }
         world.begin();
         let most = self.options.events_max.unwrap_or(EVENTS_MAX);
@@ -98,7 +98,7 @@ impl<'r> Runner<'r> {
         }
         world.cluster.end_foreign().await;
         let (is_spent, actions) = (world.events() >= most, world.cluster.faults().enacted.actions().to_vec());
-        let warnings = world.cluster.judge().warnings();
+        let warnings = world.cluster.monitor().warnings();
         let (mut finished, mut earlier, states) = world.finish_packed();
         if earlier.count() > 0 && matches!(finished.outcome.verdict, Verdict::Violated(_)) {
             finished.outcome.trace = std::mem::take(&mut earlier).followed_by(&finished.outcome.trace).collect();

@@ -50,7 +50,7 @@ pub fn faults_take_effect_in_one_place(sources: &[Source]) -> Vec<Breach> {
     let mut breaches = Vec::new();
     for source in sources.iter().filter(|source| source.module() == Some("sim") && !source.path.ends_with("/effect.rs"))
     {
-        let records = |line: &str| line.contains("recorder.fault(") && !line.contains(", None, ");
+        let records = |line: &str| line.contains(".record_fault(") && !line.contains(", None, ");
         let found = source.code_outside_tests().filter(|(_, line)| records(line));
         breaches.extend(found.map(|(number, _)| source.breach(number, LAW, "a fault is recorded here")));
     }
@@ -70,6 +70,14 @@ pub fn violations_are_raised_in_one_place(sources: &[Source]) -> Vec<Breach> {
     let others = sources.iter().filter(|source| source.module() == Some("sim") && !JUDGES.contains(&&*source.path));
     let raises = |line: &str| ["ViolationKind", ".violate(", ".warn(", ".accuse("].iter().any(|it| line.contains(it));
     lines_that_break("the simulator raises violations in src/sim/monitor/violations.rs", others, raises)
+}
+
+/// The other parts reach the monitor only through its methods.
+pub fn monitor_is_closed(sources: &[Source]) -> Vec<Breach> {
+    let state = sources.iter().filter(|source| source.path == "src/sim/monitor/monitor.rs");
+    let is_open_field =
+        |line: &str| line.starts_with("    pub") && !line.contains("pub(super)") && !line.contains(" fn ");
+    lines_that_break("only src/sim/monitor uses the fields of the monitor", state, is_open_field)
 }
 
 fn is_above_all(source: &Source) -> bool {
@@ -131,8 +139,8 @@ mod tests {
     #[test]
     fn a_fault_that_is_recorded_elsewhere_is_found() {
         let (law, path) = (faults_take_effect_in_one_place, "src/sim/cluster/a.rs");
-        assert_eq!(count(law, path, "self.monitor.recorder.fault(self.now, Some(kind), what);\n"), 1);
-        assert_eq!(count(law, path, "self.monitor.recorder.fault(self.now, None, what);\n"), 0);
+        assert_eq!(count(law, path, "self.monitor.record_fault(self.now, Some(kind), what);\n"), 1);
+        assert_eq!(count(law, path, "self.monitor.record_fault(self.now, None, what);\n"), 0);
     }
 
     #[test]
@@ -147,5 +155,12 @@ mod tests {
         let (law, text) = (violations_are_raised_in_one_place, "self.run_judge.violate(found);\n");
         assert_eq!(count(law, "src/sim/monitor/a.rs", text), 1);
         assert_eq!(count(law, "src/sim/monitor/violations.rs", text), 0);
+    }
+
+    #[test]
+    fn an_open_field_of_the_monitor_is_found() {
+        let path = "src/sim/monitor/monitor.rs";
+        assert_eq!(count(monitor_is_closed, path, "    pub(crate) recorder: Recorder,\n"), 1);
+        assert_eq!(count(monitor_is_closed, path, "    pub(super) recorder: Recorder,\n"), 0);
     }
 }

@@ -48,7 +48,7 @@ impl<'p> World<'p> {
 fn world<'p>(plan: &live::Plan, trace: Trace, foreign_nodes: ForeignNodes<'p>) -> World<'p> {
     let mut world = World::of(plan, trace, foreign_nodes);
     if is_incomplete(plan) {
-        world.cluster.judge().give_up(KEYS_MISSING.to_owned());
+        world.cluster.monitor_mut().give_up(KEYS_MISSING.to_owned());
     }
     world
 }

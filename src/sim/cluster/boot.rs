@@ -16,6 +16,7 @@ use crate::sim::cluster::cluster::view_of;
 use crate::sim::cluster::faults::{Effect, Source};
 use crate::sim::cluster::{Cluster, Hooks};
 use crate::sim::hosts::{Deferred, State};
+use crate::sim::monitor::coverage::Situation;
 use crate::sim::panics::panic_message;
 use crate::sim::scheduled::ClusterEvent;
 use crate::trace::phrase;
@@ -122,7 +123,7 @@ impl Cluster<'_> {
         let recovery = boot.recovery.expect("invariant: recovery has finished");
         let discarded = recovery.discarded().to_vec();
         let (recovered, found, layout) = recovery.finish_with_snapshots();
-        self.monitor.coverage.recovered(&recovered.cuts);
+        self.monitor.count(Situation::Recovered(&recovered.cuts));
         self.hosts[host].identity.starts_with(&recovered.meta);
         let config = self.hosts[host].config(&self.plan);
         self.monitor.show_start(view_of!(self), host, now, &config);

@@ -103,8 +103,7 @@ impl<'p> Cluster<'p> {
             let includes_clients = cluster.has_streams(HostId(0));
             cluster.network.hold_packets(odds, cluster.plan.settings.election_timeout, includes_clients);
         }
-        cluster.monitor.ledger_mut().snapshots = Some(cluster.snapshots);
-        cluster.monitor.ledger_mut().evidence = Some(cluster.foreign_nodes.evidence);
+        cluster.monitor.prepare(view_of!(cluster));
         if cluster.plan.datagram && !cluster.foreign_nodes.evidence.has(Evidence::WIRE) {
             cluster.network.hold_copies(cluster.plan.settings.election_timeout * ELECTIONS_HELD);
         }
@@ -113,7 +112,7 @@ impl<'p> Cluster<'p> {
 
     /// Gives up the machines, the cores and the trace, at the end of a run.
     pub fn into_parts(self) -> (Hosts, ForeignNodes<'p>, Recorder) {
-        (self.hosts, self.foreign_nodes, self.monitor.recorder)
+        (self.hosts, self.foreign_nodes, self.monitor.into_recorder())
     }
 
     /// The simulated time, without any clock's error.

@@ -17,7 +17,7 @@ impl Cluster<'_> {
     pub(crate) fn begin_event(&mut self) -> Option<Scheduled> {
         let (at, event) = self.queue.pop()?;
         self.now = at;
-        self.monitor.recorder.caused_by(None);
+        self.monitor.caused_by(None);
         Some(event)
     }
 

@@ -15,9 +15,9 @@ use crate::sim::disk::Disk;
 use crate::sim::hosts::config::crash_model;
 use crate::sim::hosts::{Deferred, PlannedRestart, State};
 use crate::sim::image::lose_power;
+use crate::sim::monitor::coverage::Situation;
 use crate::sim::net::HostState;
 use crate::sim::scheduled::ClusterEvent;
-use crate::trace::EventKind;
 use crate::trace::phrase::{AFTER_POWER_LOSS, NodeFault};
 
 impl Cluster<'_> {
@@ -51,7 +51,7 @@ impl Cluster<'_> {
         let crash_model = crash_model(&self.plan);
         let state = &mut self.hosts[host];
         state.state = State::Dark;
-        let before = state.disk.files.tree.as_ref().filter(|_| self.monitor.recorder.is_on()).cloned();
+        let before = state.disk.files.tree.as_ref().filter(|_| self.monitor.is_recording()).cloned();
         let loss = lose_power(&mut state.disk, crash_model, &mut state.stream);
         state.marks.shown.iter_mut().for_each(|shown| shown.lose_power());
         state.marks.reread(&state.disk, self.monitor.ledger().committed());
@@ -62,16 +62,18 @@ impl Cluster<'_> {
         let trees = self.hosts[host].disk.files.tree.as_ref().zip(before);
         if let Some(losses) = trees.map(|(tree, before)| tree.losses_since(&before)).filter(|it| !it.is_empty()) {
             let what = format!("{AFTER_POWER_LOSS}{}", losses.join("; "));
-            self.monitor.recorder.record(self.now, self.hosts.place(host), || EventKind::Disk { what });
+            self.monitor.record_losses(view_of!(self), host, what);
         }
     }
 
     /// Counts what a process has reached before it ends.
     pub(super) fn count_process(&mut self, host: HostId) {
         let task = self.hosts[host].task.take();
-        self.monitor.coverage.stopped_in(task.filter(|_| !self.hosts[host].disk.is_idle()));
+        if let Some(task) = task.filter(|_| !self.hosts[host].disk.is_idle()) {
+            self.monitor.count(Situation::StoppedIn(task));
+        }
         if let Some(node) = self.hosts[host].node() {
-            self.monitor.coverage.ended(node);
+            self.monitor.count(Situation::Ended(node));
         }
     }
 

@@ -17,7 +17,7 @@ use crate::sim::HostId;
 use crate::sim::cluster::Cluster;
 use crate::sim::cluster::cluster::view_of;
 use crate::sim::foreign::ForeignNodes;
-use crate::trace::EventKind;
+use crate::sim::monitor::coverage::Situation;
 use crate::trace::phrase::SnapshotEvent;
 
 impl Cluster<'_> {
@@ -35,15 +35,14 @@ impl Cluster<'_> {
             SnapshotNote::KeepsLog { .. } => E::KeepsLog,
             SnapshotNote::Damaged { .. } => E::Damaged,
         };
-        self.monitor.coverage.snapshot_event(event);
+        self.monitor.count(Situation::Snapshot(event));
         match event {
             // Our node notes this while its last chunk is still to be written.
             E::Installing if self.foreign_nodes.hello(host).is_some() => self.hosts[host].task = Some(Task::Install),
             E::Installed | E::Abandoned => self.hosts[host].task = None,
             _ => {}
         }
-        let place = self.hosts.place(host);
-        self.monitor.recorder.record(self.now, place, || EventKind::State { what: event.text(&details(&note)) });
+        self.record_text(host, || event.text(&details(&note)));
         self.monitor.show_snapshot_note(view_of!(self), host, &note);
     }
 

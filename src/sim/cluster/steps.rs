@@ -14,10 +14,8 @@ use crate::sim::cluster::{Cluster, Hooks, NodeEvent};
 use crate::sim::context::context;
 use crate::sim::hosts::State;
 use crate::sim::monitor::audit::COMMITS_BETWEEN_AUDITS;
-use crate::sim::monitor::run_digest::EventClass;
 use crate::sim::net::FlowControl;
 use crate::sim::panics::panic_message;
-use crate::trace::EventKind;
 
 impl Cluster<'_> {
     pub(super) fn tick(&mut self, hooks: &mut impl Hooks, host: HostId) {
@@ -37,9 +35,7 @@ impl Cluster<'_> {
         if self.monitor.limit_idle_ticks(view_of!(self), host, ticks) {
             return;
         }
-        self.monitor.digest.mark(self.now, u64::from(host.0), EventClass::Tick, 0);
-        let place = self.hosts.place(host);
-        self.monitor.recorder.begin(self.now, place, || EventKind::Tick);
+        self.monitor.on_tick(view_of!(self), host);
         self.node_step(hooks, host, Input::Tick);
     }
 
@@ -79,7 +75,7 @@ impl Cluster<'_> {
         self.outputs.clear();
         let what = ObservedEvent::Panicked { message };
         self.show(Some(host), what);
-        if !self.monitor.run_judge.is_over() {
+        if !self.monitor.is_over() {
             // The scenario waives the panic, and the run goes on. The kernel closes the connections of the process.
             // The node starts again as after any other crash. After the faults, nothing else would start it.
             self.kill(hooks, host);
@@ -129,7 +125,7 @@ impl Cluster<'_> {
                 self.monitor.show_inbound(view_of!(self), host, connection, Inbound::Resumed);
                 self.network.hold(context!(self), host, connection, FlowControl::Resume);
             }
-            Output::File(op) => self.hosts[host].disk.push(op, self.monitor.recorder.cause()),
+            Output::File(op) => self.hosts[host].disk.push(op, self.monitor.cause()),
             Output::Load { load, range } => self.begin_load(host, load, range),
             Output::Applied { batches, end, machine } => {
                 let what = ObservedEvent::Applied { batches: &batches, end, machine };
@@ -144,14 +140,11 @@ impl Cluster<'_> {
     }
 
     fn noted(&mut self, hooks: &mut impl Hooks, host: HostId, note: Note) {
-        self.monitor.coverage.noted(note.name());
-        let what = ObservedEvent::Noted(&note);
-        self.show(Some(host), what);
+        self.monitor.on_note(view_of!(self), host, &note);
         if let Note::HighWatermark { .. } = note {
             self.maybe_audit(hooks, host, COMMITS_BETWEEN_AUDITS);
         }
-        let place = self.hosts.place(host);
-        self.monitor.recorder.record(self.now, place, || EventKind::Note(note));
+        self.monitor.record_note(view_of!(self), host, note);
     }
 
     /// Lets the monitor and the drivers look at a node of any core, after its step.

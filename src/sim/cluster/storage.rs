@@ -14,7 +14,7 @@ use crate::sim::cluster::{Cluster, Hooks, NodeEvent};
 use crate::sim::hosts::Deferred;
 use crate::sim::limits::{SLOW_READ, delay_max};
 use crate::sim::monitor::audit::{TRUNCATIONS_BETWEEN_AUDITS, audited_once_in};
-use crate::sim::monitor::run_digest::EventClass;
+use crate::sim::monitor::coverage::Situation;
 use crate::sim::scheduled::ClusterEvent;
 use crate::trace::phrase;
 
@@ -83,7 +83,7 @@ impl Cluster<'_> {
         if self.sync_fails(host, &op) {
             return self.inject(hooks, Source::Machine, Effect::FailSync { host });
         }
-        self.monitor.recorder.caused_by(self.hosts[host].disk.cause());
+        self.monitor.caused_by(self.hosts[host].disk.cause());
         let was_damaged = self.hosts[host].marks.damage != Damage::None;
         let state = &mut self.hosts[host];
         state.has_cut_log |= cuts_log(&op) && !state.disk.is_cleaning(&op);
@@ -116,9 +116,9 @@ impl Cluster<'_> {
         self.monitor.show_file_operation(view_of!(self), host, op);
         self.follow_skipped_damage(host, op);
         let state = &mut self.hosts[host];
-        self.monitor.coverage.carries_out(op, &state.disk);
+        self.monitor.count(Situation::FileOperation(op, &state.disk));
         let remark =
-            if self.monitor.recorder.is_on() && state.disk.is_cleaning(op) { phrase::BELOW_SNAPSHOT } else { "" };
+            if self.monitor.is_recording() && state.disk.is_cleaning(op) { phrase::BELOW_SNAPSHOT } else { "" };
         match (op, state.foreign_mut().and_then(|node| node.background_syncs.next_covers())) {
             (&FileOp::Sync { file }, Some(bytes)) => state.disk.sync_first(bytes, file),
             _ => state.disk.carry_out(op),
@@ -184,7 +184,7 @@ impl Cluster<'_> {
         let early = state.loads.take_early(load);
         let (load, range) = state.loads.end(load);
         let bytes = early.unwrap_or_else(|| state.load(range));
-        self.monitor.digest.mark(self.now, u64::from(host.0), EventClass::Load, range.at);
+        self.monitor.on_loaded(self.now, host, range.at);
         self.node_step(hooks, host, Input::Loaded { load, bytes });
     }
 }

@@ -6,8 +6,8 @@ use crate::prng::Prng;
 use crate::raft::VoterNote;
 use crate::sim::HostId;
 use crate::sim::cluster::Cluster;
-use crate::sim::monitor::coverage::VoterMark;
-use crate::trace::{EventKind, phrase};
+use crate::sim::monitor::coverage::{Situation, VoterMark};
+use crate::trace::phrase;
 
 impl Cluster<'_> {
     /// Removes the static list of a node that is about to start, if that is safe and the seed says so.
@@ -18,7 +18,7 @@ impl Cluster<'_> {
         let name = format!("list {} {}", host.0, self.hosts[host].starts);
         if self.all_voters_have_upgraded() && Prng::new(self.plan.seed, Digest::of(name.as_bytes())).chance(1, 2) {
             self.hosts[host].identity.has_list = false;
-            self.monitor.coverage.voters(VoterMark::ListRemoved);
+            self.monitor.count(Situation::Voters(VoterMark::ListRemoved));
             self.note(|| format!("n{} gets bootstrap servers in place of its static list", host.0));
         }
     }
@@ -43,7 +43,7 @@ impl Cluster<'_> {
             VoterNote::Changed { offset, .. } => {
                 let earlier = std::mem::replace(&mut self.hosts[host].identity.voters_offset, offset);
                 if offset < earlier {
-                    self.monitor.coverage.voters(VoterMark::Reverted);
+                    self.monitor.count(Situation::Voters(VoterMark::Reverted));
                 }
             }
             VoterNote::NewKey { former, key } => {
@@ -51,14 +51,13 @@ impl Cluster<'_> {
                 identity.directory = key.directory.expect("invariant: a node knows its own directory id");
                 (identity.has_former_key, identity.replaces_key) = (true, true);
                 identity.given_up.push(former);
-                self.monitor.coverage.voters(VoterMark::NewKey);
+                self.monitor.count(Situation::Voters(VoterMark::NewKey));
             }
-            VoterNote::Joining { .. } => self.monitor.coverage.voters(VoterMark::Joining),
+            VoterNote::Joining { .. } => self.monitor.count(Situation::Voters(VoterMark::Joining)),
             _ => {}
         }
-        let place = self.hosts.place(host);
         if let Some(what) = what {
-            self.monitor.recorder.record(self.now, place, || EventKind::State { what });
+            self.record_text(host, || what);
         }
     }
 
@@ -79,9 +78,9 @@ impl Cluster<'_> {
             (!self.membership.is_dynamic() && !self.membership.changes_members(), VoterMark::Upgraded),
             (keys.len() > before.len(), VoterMark::Added),
             (keys.len() < before.len(), VoterMark::Removed),
-            (self.monitor.leaders.last().is_some_and(is_gone), VoterMark::LeaderRemoved),
+            (self.monitor.last_leader().is_some_and(is_gone), VoterMark::LeaderRemoved),
         ];
-        marks.into_iter().filter(|(is_so, _)| *is_so).for_each(|(_, mark)| self.monitor.coverage.voters(mark));
+        marks.into_iter().filter(|(is_so, _)| *is_so).for_each(|(_, mark)| self.monitor.count(Situation::Voters(mark)));
         self.roster.follow(&keys);
         self.membership.committed = keys;
     }

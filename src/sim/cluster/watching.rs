@@ -3,22 +3,16 @@
 use crate::check::event::ObservedEvent;
 use crate::check::server_event::ServerEvent;
 use crate::check::{End, Ledger};
+use crate::history::ClientId;
 use crate::history::operation::{Invocation, Outcome};
-use crate::history::{self, ClientId};
 use crate::ids::Offset;
 use crate::log::Discarded;
 use crate::raft::message::VoterChange;
 use crate::sim::HostId;
 use crate::sim::cluster::cluster::view_of;
 use crate::sim::cluster::{Cluster, Hooks};
-use crate::sim::hosts::Host;
-use crate::sim::monitor::coverage::Coverage;
 use crate::sim::monitor::history::History;
-use crate::sim::monitor::run_digest::EventClass;
-use crate::sim::monitor::run_judge::RunJudge;
 use crate::sim::monitor::{Demand, Monitor};
-use crate::trace::packed::PackedEvents;
-use crate::trace::{EventKind, Place};
 
 impl Cluster<'_> {
     /// Shows the judge what happened on a host, or on none.
@@ -47,29 +41,14 @@ impl Cluster<'_> {
         self.monitor.on_returned(view_of!(self), ClientId(client as u32), serial, outcome);
     }
 
-    /// Takes all operations out at the end of a run, and returns the released history.
-    pub(crate) fn take_history(&mut self) -> Vec<history::Operation> {
-        self.monitor.take_history()
-    }
-
     /// Adds a tick of a client to the digest.
     pub(crate) fn count_client_tick(&mut self, client: usize) {
-        self.monitor.digest.mark(self.now, CLIENT_PLACE + client as u64, EventClass::Tick, 0);
+        self.monitor.on_client_tick(self.now, client);
     }
 
     /// Records an act of the simulator that is no fault, as the cause of the next events.
     pub(crate) fn note(&mut self, what: impl FnOnce() -> String) {
-        self.monitor.recorder.fault(self.now, None, what);
-    }
-
-    /// The next events of the trace have no cause.
-    pub(crate) fn forget_cause(&mut self) {
-        self.monitor.recorder.caused_by(None);
-    }
-
-    /// Lets the recorder pack the earlier events of a long run.
-    pub(crate) fn pack_events(&mut self) {
-        self.monitor.recorder.earlier = Some(PackedEvents::default());
+        self.monitor.record_fault(self.now, None, what);
     }
 
     /// Lets the monitor judge a demand of the scenario. Returns whether the run fails.
@@ -82,40 +61,16 @@ impl Cluster<'_> {
         &mut self.monitor
     }
 
-    /// The judge, for violations that a driver finds itself.
-    pub(crate) fn judge(&mut self) -> &mut RunJudge {
-        &mut self.monitor.run_judge
-    }
-
-    /// The marks that the run has reached.
-    pub(crate) fn coverage(&mut self) -> &mut Coverage {
-        &mut self.monitor.coverage
-    }
-
-    /// Later elections are no changes of the leader, because a drill causes them.
-    pub(crate) fn stop_counting_elections(&mut self) {
-        self.monitor.leaders.close();
-    }
-
     /// Lets the judge check the end of a run. `end` has what the drivers know, and gets the nodes and the disks here.
     pub(crate) fn judge_end(&mut self, end: End<'_>) {
         self.finish_topics();
         self.monitor.judge_end(view_of!(self), end);
     }
 
-    /// Counts what the running nodes have reached, and records the last changes of the logs. After a violation, it also records
-    /// that and the requests that wait.
+    /// Tells the monitor that the run is over.
     pub(crate) fn record_end(&mut self) {
-        self.hosts.iter().filter_map(Host::node).for_each(|node| self.monitor.coverage.ended(node));
-        self.monitor.record_logs(view_of!(self));
-        let Some(violation) = self.monitor.run_judge.violation() else {
-            return self.monitor.recorder.states.courses.clear();
-        };
-        let place = violation.node.map_or(Place::World, |node| Place::Node(node as u32));
-        let (property, message) = (violation.property, violation.message.clone());
-        self.monitor.recorder.states.waits = self.monitor.waits(view_of!(self));
-        self.monitor.recorder.states.waits.append(&mut self.foreign_nodes.blocked);
-        self.monitor.recorder.record(self.now, place, || EventKind::Violated { property, message });
+        let blocked_tasks = std::mem::take(&mut self.foreign_nodes.blocked);
+        self.monitor.record_end(view_of!(self), blocked_tasks);
     }
 
     /// The records that the judge knows to be committed, and the voters of each node.
@@ -136,7 +91,7 @@ impl Cluster<'_> {
     /// Records the faults that links and disks have drawn in the last event.
     pub(super) fn record_faults(&mut self) {
         for (kind, what) in self.faults.counts.take_descriptions() {
-            self.monitor.recorder.record(self.now, Place::World, || EventKind::Fault { kind: kind.released(), what });
+            self.monitor.record_drawn_fault(self.now, kind, what);
         }
     }
 
@@ -167,10 +122,6 @@ impl Cluster<'_> {
 
     /// Records a sentence about a node or a client.
     pub(super) fn record_text(&mut self, host: HostId, what: impl FnOnce() -> String) {
-        let place = self.hosts.place(host);
-        self.monitor.recorder.record(self.now, place, || EventKind::State { what: what() });
+        self.monitor.record_text(view_of!(self), host, what);
     }
 }
-
-/// Added to the number of a client in the digest, to tell it from a node.
-const CLIENT_PLACE: u64 = 1 << 32;

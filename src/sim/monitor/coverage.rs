@@ -15,6 +15,7 @@ use crate::raft::RoleKind;
 use crate::scenario::Fault;
 use crate::scenario::script::moment::{Operation, Task};
 use crate::sim::disk::Disk;
+use crate::sim::monitor::Monitor;
 use crate::trace::phrase::SnapshotEvent;
 
 /// A run reaches this mark once if its nodes have saved a snapshot, and fetched a whole one.
@@ -47,6 +48,25 @@ impl VoterMark {
         ["added", "removed", "leader_removed", "upgraded", "reverted", "new_key", "joining", "list_removed"]
             [self as usize]
     }
+}
+
+/// A situation that the cluster or a driver has reached.
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum Situation<'a> {
+    /// A fault hits a node in this role.
+    Hit(Fault, RoleKind),
+    /// A kill or a power loss has waited for a file operation, and prevents this one.
+    StoppedBefore(Operation),
+    /// A process ends in the middle of a task.
+    StoppedIn(Task),
+    /// The process of this node ends.
+    Ended(&'a Node),
+    /// A recovery has cut these parts from the files.
+    Recovered(&'a [Cut]),
+    /// A disk is about to carry out an operation.
+    FileOperation(&'a FileOp, &'a Disk),
+    Snapshot(SnapshotEvent),
+    Voters(VoterMark),
 }
 
 /// How often each mark was reached.
@@ -107,38 +127,6 @@ impl Coverage {
         self.count(Counter::Truncated, shape);
     }
 
-    /// Counts a kill or a power loss that has waited for a file operation, by the kind of the first one that it prevents.
-    pub(crate) fn stopped_before(&mut self, operation: &'static str) {
-        self.count(Counter::StoppedBefore, operation);
-    }
-
-    /// Counts the end of a process in the middle of a task, if it has one.
-    pub(crate) fn stopped_in(&mut self, task: Option<Task>) {
-        task.into_iter().for_each(|task| self.count(Counter::StoppedIn, Operation::Of(task).name()));
-    }
-
-    pub(crate) fn snapshot_event(&mut self, event: SnapshotEvent) {
-        self.count(Counter::Snapshot, event.name());
-    }
-
-    pub(crate) fn voters(&mut self, mark: VoterMark) {
-        self.count(Counter::Voters, mark.name());
-    }
-
-    /// A count of 0 makes the mark known, so that a sweep can say that no run has reached it.
-    pub(crate) fn count_authored(&mut self, counter: Counter, name: &str, count: u64) {
-        let counts = self.authored.entry(counter).or_default();
-        match counts.get_mut(name) {
-            Some(sum) => *sum += count,
-            None => _ = counts.insert(name.to_owned(), count),
-        }
-    }
-
-    /// The number of names that the author's marks have.
-    pub(crate) fn authored_marks(&self) -> usize {
-        self.authored.values().map(BTreeMap::len).sum()
-    }
-
     /// Counts the parts that a node has cut from its files in recovery.
     pub fn recovered(&mut self, cuts: &[Cut]) {
         for cut in cuts {
@@ -187,5 +175,37 @@ impl Coverage {
 
     fn count(&mut self, counter: Counter, name: &'static str) {
         *self.counts.entry((counter, name)).or_default() += 1;
+    }
+}
+
+impl Monitor {
+    /// Counts the marks of a situation.
+    #[inline]
+    pub(crate) fn count(&mut self, situation: Situation<'_>) {
+        let coverage = &mut self.coverage;
+        match situation {
+            Situation::Hit(kind, role) => coverage.hit_by(kind, role),
+            Situation::StoppedBefore(operation) => coverage.count(Counter::StoppedBefore, operation.name()),
+            Situation::StoppedIn(task) => coverage.count(Counter::StoppedIn, Operation::Of(task).name()),
+            Situation::Ended(node) => coverage.ended(node),
+            Situation::Recovered(cuts) => coverage.recovered(cuts),
+            Situation::FileOperation(op, disk) => coverage.carries_out(op, disk),
+            Situation::Snapshot(event) => coverage.count(Counter::Snapshot, event.name()),
+            Situation::Voters(mark) => coverage.count(Counter::Voters, mark.name()),
+        }
+    }
+
+    /// A count of 0 makes the mark known, so that a sweep can say that no run has reached it.
+    pub(crate) fn count_authored(&mut self, counter: Counter, name: &str, count: u64) {
+        let counts = self.coverage.authored.entry(counter).or_default();
+        match counts.get_mut(name) {
+            Some(sum) => *sum += count,
+            None => _ = counts.insert(name.to_owned(), count),
+        }
+    }
+
+    /// The number of names that the author's marks have.
+    pub(crate) fn authored_marks(&self) -> usize {
+        self.coverage.authored.values().map(BTreeMap::len).sum()
     }
 }

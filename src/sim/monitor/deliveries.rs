@@ -111,12 +111,7 @@ impl Monitor {
     ) {
         if cluster.clients.is_operator(client) {
             let quorum = quorum_info::read_quorum(Versions::WITH_DIRECTORIES, frame.clone()).ok();
-            return self.run_judge.show_after_look(
-                cluster.hosts,
-                cluster.now,
-                node,
-                ObservedEvent::Described(quorum.as_ref()),
-            );
+            return self.show_after_look(cluster, node, ObservedEvent::Described(quorum.as_ref()));
         }
         let reads = &mut self.frame_times.reads;
         let Some(&(correlation, arrived_at)) = reads.get(&(node, connection)) else { return };

@@ -194,7 +194,7 @@ impl Monitor {
     }
 
     /// The requests of the last few election rounds that have not simply succeeded.
-    pub(crate) fn waits(&self, cluster: &ClusterView<'_>) -> Vec<Wait> {
+    pub(super) fn waits(&self, cluster: &ClusterView<'_>) -> Vec<Wait> {
         let settings = &cluster.plan.settings;
         let recent = (settings.election_timeout * 2 + settings.fetch_timeout) * 2 + settings.request_timeout;
         let wait = |(route, exchange): (&Route, &Exchange)| {

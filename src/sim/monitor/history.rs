@@ -4,6 +4,7 @@ use crate::check::event::ObservedEvent;
 use crate::history::operation::{Completion, Invocation, Operation, Outcome};
 use crate::history::recorder::RunHistory;
 use crate::history::{self, ClientId};
+use crate::sim::monitor::run_digest::EventClass;
 use crate::sim::monitor::{ClusterView, Monitor};
 use crate::time::Instant;
 
@@ -72,4 +73,12 @@ impl Monitor {
     pub(crate) fn take_history(&mut self) -> Vec<history::Operation> {
         self.history.recorded.take_released()
     }
+
+    /// The timer of a client fires.
+    pub(crate) fn on_client_tick(&mut self, now: Instant, client: usize) {
+        self.digest.mark(now, CLIENT_PLACE + client as u64, EventClass::Tick, 0);
+    }
 }
+
+/// Added to the number of a client in the digest, to tell it from a node.
+const CLIENT_PLACE: u64 = 1 << 32;

@@ -4,6 +4,8 @@
 
 use std::collections::BTreeMap;
 
+use bytes::Bytes;
+
 use crate::check::Evidence;
 use crate::check::deliveries::Content;
 use crate::check::event::ObservedEvent;
@@ -14,7 +16,9 @@ use crate::sim::foreign::entries::checked_epoch;
 use crate::sim::foreign::host::Breach;
 use crate::sim::foreign::labels::Label;
 use crate::sim::monitor::exchanges::{Answer, Ballot, Route};
+use crate::sim::monitor::peer_requests::describe_opaque;
 use crate::sim::monitor::{ClusterView, Monitor};
+use crate::time::Instant;
 use crate::trace::states::Purpose;
 
 /// The last epoch and the end of the log that each candidate has claimed in each epoch.
@@ -107,6 +111,14 @@ impl Monitor {
             _ => Answer::Reaction(format!("answers {}", label.text())),
         };
         self.exchanges.on_answer(&route, cluster.now, answer);
+    }
+
+    /// A message leaves without a label, so an answer cannot be told from a request.
+    pub(crate) fn on_unlabelled(&mut self, now: Instant, (from, to): (HostId, HostId), bytes: &Bytes) {
+        if self.recorder.is_on() {
+            let route = Route { from, to: Some(to), purpose: Purpose::Message, name: String::new() };
+            self.exchanges.on_request(route, now, &describe_opaque(bytes), None);
+        }
     }
 }
 

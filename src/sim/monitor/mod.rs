@@ -1,6 +1,7 @@
 //! The monitor: it reads the files and frames of a cluster for the judge, records the trace, and counts marks.
 //!
 //! The cluster tells the [`Monitor`] what happens, and lends it a [`ClusterView`]. The monitor changes nothing that a node sees.
+//! Only this folder can use its fields.
 //!
 //! | file | job |
 //! |---|---|
@@ -26,13 +27,16 @@
 //! | [`circumstances`] | what was true when another core violated a property |
 //! | `logs`, `exchanges` | for reports: the changes of each log, and the requests that are repeated |
 //! | `leaders` | the elections of a run |
-//! | [`recorder`], `run_digest` | the trace, and the digest of all events |
+//! | `cores` | the promises, disk errors and entries of a node with another core |
+//! | `results` | the end of a run, and its outcome |
+//! | `tracing`, [`recorder`], `run_digest` | the trace, and the digest of all events |
 
 pub mod audit;
 pub(crate) mod busy_loops;
 mod change_frames;
 pub(crate) mod circumstances;
 mod client_frames;
+mod cores;
 pub mod coverage;
 mod deliveries;
 pub(crate) mod exchanges;
@@ -51,14 +55,17 @@ mod nodes;
 pub mod peer_requests;
 pub mod recorder;
 mod replay;
+mod results;
 pub(crate) mod run_digest;
 pub mod run_judge;
 mod snapshot_frames;
+mod tracing;
 mod upkeep;
 mod view;
 mod violations;
 mod voters;
 
 pub(crate) use monitor::Monitor;
+pub(crate) use results::Results;
 pub(crate) use view::ClusterView;
 pub(crate) use violations::Demand;

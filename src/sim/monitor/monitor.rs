@@ -1,6 +1,7 @@
 //! The state of the monitor.
 
 use crate::check::event::ObservedEvent;
+use crate::check::property::Property;
 use crate::check::server_event::ServerEvent;
 use crate::check::{Detailed, End, Evidence, Ledger};
 use crate::node::wire::names::Names;
@@ -29,17 +30,14 @@ use crate::sim::monitor::upkeep::Upkeep;
 use crate::sim::roster::Roster;
 
 /// Watches a cluster, judges it, and records its run.
-///
-/// The public fields take entries from the cluster directly. The others are filled by the monitor's own methods.
 #[derive(Debug)]
 pub(crate) struct Monitor {
-    pub run_judge: RunJudge,
-    pub recorder: Recorder,
-    pub digest: RunDigest,
-    pub coverage: Coverage,
-    pub leaders: Leaders,
-    pub exchanges: Exchanges,
-
+    pub(super) run_judge: RunJudge,
+    pub(super) recorder: Recorder,
+    pub(super) digest: RunDigest,
+    pub(super) coverage: Coverage,
+    pub(super) leaders: Leaders,
+    pub(super) exchanges: Exchanges,
     /// A demand that whole servers have missed. It waits for their audit.
     pub(super) missed_demand: Option<Detailed>,
     pub(super) history: History,
@@ -84,10 +82,28 @@ impl Monitor {
         }
     }
 
+    /// Tells the judge the settings of snapshots and the evidence of the cores, before the first event.
+    pub fn prepare(&mut self, cluster: &ClusterView<'_>) {
+        let ledger = self.run_judge.judge.ledger_mut();
+        (ledger.snapshots, ledger.evidence) = (Some(*cluster.snapshots), Some(cluster.cores.evidence));
+    }
+
+    /// Judges these properties as well, after the built-in ones. Call it before the first event.
+    pub fn add_properties(&mut self, properties: Vec<Box<dyn Property>>) {
+        self.run_judge.judge.add(properties);
+    }
+
     /// Shows the judge what happened on a host, or on none.
     #[inline]
     pub fn show(&mut self, cluster: &ClusterView<'_>, host: Option<HostId>, what: ObservedEvent<'_>) {
         self.run_judge.show(cluster.hosts, cluster.now, host, what);
+    }
+
+    /// Shows the judge a look at a node, and then an output of its core. A node without a view is not shown.
+    pub fn show_after_look(&mut self, cluster: &ClusterView<'_>, host: HostId, what: ObservedEvent<'_>) {
+        let Some(view) = &cluster.hosts[host].view() else { return };
+        self.show(cluster, Some(host), ObservedEvent::Stepped { view });
+        self.show(cluster, Some(host), what);
     }
 
     /// Shows the judge an event of a whole server, with the history so far.
@@ -104,19 +120,9 @@ impl Monitor {
         self.run_judge.close(&End { views: &views, disks, ..end });
     }
 
-    /// The ledger, for the entries that no event carries.
-    pub fn ledger_mut(&mut self) -> &mut Ledger {
-        self.run_judge.judge.ledger_mut()
-    }
-
     /// The state of a node in the search for busy loops.
     pub fn activity(&mut self, host: HostId) -> &mut Activity {
         &mut self.nodes[host.index()].activity
-    }
-
-    /// The log of a node as the trace has it.
-    pub fn recorded_log(&mut self, host: HostId) -> &mut RecordedLog {
-        &mut self.logs[host.index()]
     }
 
     /// The records that the judge knows to be committed, and the voters of each node.
@@ -137,5 +143,10 @@ impl Monitor {
     /// The number of requests between replicas that were delivered and not answered.
     pub fn waiting_requests(&self) -> usize {
         self.peer_requests.waiting()
+    }
+
+    /// The number of entries that the properties keep beyond the ledger.
+    pub fn property_entries(&self) -> usize {
+        self.run_judge.judge().entries()
     }
 }

@@ -3,11 +3,13 @@
 use crate::check::event::ObservedEvent;
 use crate::ids::ReplicaKey;
 use crate::raft::RoleKind;
+use crate::raft::note::Note;
 use crate::sim::HostId;
 use crate::sim::monitor::busy_loops::Activity;
 use crate::sim::monitor::run_digest::EventClass;
 use crate::sim::monitor::{ClusterView, Monitor};
 use crate::sim::net::HostState;
+use crate::time::Instant;
 use crate::trace::EventKind;
 use crate::trace::phrase::{self, DownCause};
 
@@ -80,5 +82,22 @@ impl Monitor {
         self.recorder.record(cluster.now, place, || EventKind::State {
             what: phrase::state(view.role, view.epoch, is_end_told.then_some(view.log_end)),
         });
+    }
+
+    /// The timer of a node fires, and causes the next events.
+    pub(crate) fn on_tick(&mut self, cluster: &ClusterView<'_>, host: HostId) {
+        self.digest.mark(cluster.now, u64::from(host.0), EventClass::Tick, 0);
+        self.recorder.begin(cluster.now, cluster.hosts.place(host), || EventKind::Tick);
+    }
+
+    /// A node gets the bytes that it has read from this position of a file.
+    pub(crate) fn on_loaded(&mut self, now: Instant, host: HostId, position: u64) {
+        self.digest.mark(now, u64::from(host.0), EventClass::Load, position);
+    }
+
+    /// Counts a note of a replica, and shows it to the judge.
+    pub(crate) fn on_note(&mut self, cluster: &ClusterView<'_>, host: HostId, note: &Note) {
+        self.coverage.noted(note.name());
+        self.show(cluster, Some(host), ObservedEvent::Noted(note));
     }
 }

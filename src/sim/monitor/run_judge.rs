@@ -69,13 +69,6 @@ impl RunJudge {
         }
     }
 
-    /// Shows the judge a look at a node, and then an output of its core. A node without a view is not shown.
-    pub(crate) fn show_after_look(&mut self, hosts: &[Host], at: Instant, host: HostId, what: ObservedEvent<'_>) {
-        let Some(view) = &hosts[host.index()].view() else { return };
-        self.show(hosts, at, Some(host), ObservedEvent::Stepped { view });
-        self.show(hosts, at, Some(host), what);
-    }
-
     /// Like [`Self::accuse`], unless the scenario waives the property or the kind. Returns whether the violation counts.
     pub(super) fn violate(&mut self, found: Detailed) -> bool {
         let is_waived = self.judge.warnings.is_waived(&found);

@@ -1,6 +1,5 @@
 //! The end of a run: the judge sees the final state, and the world gives up its results.
 
-use std::collections::BTreeMap;
 use std::time::Duration;
 
 use crate::check::counter::Counter;
@@ -10,6 +9,7 @@ use crate::outcome::{NOTHING_JUDGED, Outcome, Verdict};
 use crate::scenario::drawn::Decisions;
 use crate::sim::foreign::ForeignNodes;
 use crate::sim::hosts::Host;
+use crate::sim::monitor::Results;
 use crate::sim::world::World;
 use crate::trace::packed::PackedEvents;
 use crate::trace::states::NodeStates;
@@ -40,8 +40,8 @@ impl World<'_> {
 
     /// The same, with the events that the recorder has packed, and the states. The trace of the outcome follows these events.
     pub(crate) fn finish_packed(mut self) -> (Finished, PackedEvents, NodeStates) {
-        let is_sound = self.cluster.monitor().run_judge.violation().is_none();
-        let history = self.cluster.take_history();
+        let is_sound = !self.cluster.monitor().has_violation();
+        let history = self.cluster.monitor_mut().take_history();
         if is_sound && self.drivers.settle().is_over() {
             self.drivers.judge_end(&mut self.cluster, &history);
         }
@@ -62,7 +62,8 @@ impl World<'_> {
     /// The outcome, without the trace.
     fn outcome(&self) -> Outcome {
         let (cluster, monitor) = (&self.cluster, self.cluster.monitor());
-        let (mut verdict, mut exercised) = (monitor.run_judge.verdict(), self.exercised());
+        let Results { mut verdict, details, digest, mut exercised } = monitor.results();
+        exercised.extend(cluster.faults().counts.unreleased());
         if verdict == Verdict::Passed && cluster.cores().has_unjudged_core() {
             verdict = Verdict::Undecided(NOTHING_JUDGED.to_owned());
             exercised.retain(|mark, _| Counter::Checks.name_in(mark).is_none());
@@ -71,9 +72,9 @@ impl World<'_> {
             scenario: cluster.plan().name.clone(),
             seed: cluster.plan().seed,
             verdict,
-            details: monitor.run_judge.details().cloned(),
-            digest: monitor.digest.value(),
-            events: monitor.digest.events,
+            details,
+            digest,
+            events: monitor.events(),
             messages: cluster.network().delivered,
             operations: cluster.history().ended(),
             virtual_time: Duration::from_nanos(cluster.now().0),
@@ -84,21 +85,6 @@ impl World<'_> {
             is_stopped: false,
             trace: Vec::new(),
         }
-    }
-
-    fn exercised(&self) -> BTreeMap<String, u64> {
-        let mut exercised: BTreeMap<String, u64> = self
-            .cluster
-            .monitor()
-            .run_judge
-            .judge()
-            .exercised()
-            .into_iter()
-            .map(|(name, count)| (Counter::Checks.mark(name), count))
-            .collect();
-        exercised.extend(self.cluster.monitor().coverage.by_name());
-        exercised.extend(self.cluster.faults().counts.unreleased());
-        exercised
     }
 }
 

@@ -41,7 +41,6 @@ impl World<'_> {
     /// The counts at this moment.
     pub fn holdings(&self) -> WorldSize {
         let disks = self.cluster.hosts().iter().map(|host| &host.disk);
-        let judge = self.cluster.monitor().run_judge.judge();
         WorldSize {
             happenings: self.cluster.scheduled_events(),
             connections: self.cluster.network().connections(),
@@ -50,8 +49,8 @@ impl World<'_> {
             nameless_files: disks.map(|disk| disk.files.count().saturating_sub(disk.names.len())).sum(),
             faults: self.drivers.delayed_faults() + self.cluster.faults().cuts.under_way(),
             marks: self.cluster.hosts().iter().map(|host| host.marks.unshared()).sum::<usize>()
-                + judge.ledger().unshared(),
-            entries: judge.entries(),
+                + self.cluster.ledger().unshared(),
+            entries: self.cluster.monitor().property_entries(),
         }
     }
 }

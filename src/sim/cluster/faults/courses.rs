@@ -71,9 +71,8 @@ impl Cluster<'_> {
     pub(in crate::sim::cluster) fn end_courses(&mut self) {
         while let Some(at) = self.faults.courses.0.iter().position(|&(_, node, it)| !self.is_in_force(node, it)) {
             let (place, node, condition) = self.faults.courses.0.remove(at);
-            let course = &mut self.monitor.recorder.states.courses[place];
-            course.ended_at = Some(self.now);
-            if let (Condition::CutFrom(_), event) = (condition, course.event) {
+            let event = self.monitor.end_course(self.now, place);
+            if let Condition::CutFrom(_) = condition {
                 self.begin_course(node, Condition::CutFrom(self.cut_from(node)), event);
             }
         }
@@ -85,10 +84,9 @@ impl Cluster<'_> {
         if is_open || !self.is_in_force(node, condition) {
             return;
         }
-        let courses = &mut self.monitor.recorder.states.courses;
-        self.faults.courses.0.push((courses.len(), node, condition));
         let cut_from = if let Condition::CutFrom(nodes) = condition { Some(nodes) } else { None };
-        courses.push(Course { event, node: node.0, cut_from, began_at: self.now, ended_at: None });
+        let course = Course { event, node: node.0, cut_from, began_at: self.now, ended_at: None };
+        self.faults.courses.0.push((self.monitor.begin_course(course), node, condition));
     }
 
     fn is_in_force(&self, node: HostId, condition: Condition) -> bool {

@@ -23,6 +23,7 @@ use crate::sim::context::context;
 use crate::sim::foreign::disk_errors::WriteError;
 use crate::sim::foreign::notices::Notice;
 use crate::sim::hosts::{Hosts, PlannedRestart};
+use crate::sim::monitor::coverage::Situation;
 use crate::time::Instant;
 use crate::trace::phrase::NodeFault;
 
@@ -133,7 +134,7 @@ impl Cluster<'_> {
     pub(crate) fn inject(&mut self, hooks: &mut impl Hooks, source: Source, effect: Effect) {
         if let Source::LastPhase(what) = &source {
             self.note(|| what.clone());
-            let event = self.monitor.recorder.last_event();
+            let event = self.monitor.last_event();
             self.carry_out_fault(hooks, &source, &effect);
             event.into_iter().for_each(|event| self.begin_courses(&effect, event));
             return;
@@ -143,11 +144,11 @@ impl Cluster<'_> {
         if let Some(kind) = kind.filter(|_| effect.is_counted()) {
             self.faults.counts.add(kind);
         }
-        let is_recorded = self.monitor.recorder.is_on();
+        let is_recorded = self.monitor.is_recording();
         if is_recorded && let Some(what) = effect.sentence(&source, &self.hosts) {
-            self.monitor.recorder.fault(self.now, kind, || what);
+            self.monitor.record_fault(self.now, kind, || what);
         }
-        let event = self.monitor.recorder.last_event();
+        let event = self.monitor.last_event();
         let down_for = self.carry_out_fault(hooks, &source, &effect);
         if is_recorded {
             event.into_iter().for_each(|event| self.begin_courses(&effect, event));
@@ -162,8 +163,10 @@ impl Cluster<'_> {
     fn prepare_fault(&mut self, hooks: &mut impl Hooks, effect: &Effect) {
         match *effect {
             Effect::Stop(ref stop) => {
-                self.monitor.coverage.stopped_before(stop.next.name());
-                self.monitor.coverage.stopped_in(self.hosts[stop.host].task.take());
+                self.monitor.count(Situation::StoppedBefore(stop.next));
+                if let Some(task) = self.hosts[stop.host].task.take() {
+                    self.monitor.count(Situation::StoppedIn(task));
+                }
                 // The judge has not yet seen what another core has reported in this step.
                 self.show_foreign(hooks, stop.host);
             }
@@ -220,7 +223,7 @@ impl Cluster<'_> {
                 self.restart_unless_kept_down(hooks, host);
             }
             Effect::SyncError { host, id, .. } => self.notify(host, Notice::SyncFailed { id }),
-            Effect::WriteError { host, .. } => self.monitor.run_judge.judge.note_disk_error(host.index()),
+            Effect::WriteError { host, .. } => self.monitor.on_disk_error(host),
             Effect::Cut { ref links, lasting, .. } => {
                 self.cut(links);
                 self.end_cut_after(links, lasting);

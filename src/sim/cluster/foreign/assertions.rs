@@ -19,7 +19,7 @@ impl Cluster<'_> {
         let Some(core) = self.foreign_nodes.core(host).filter(|_| self.servers.is_some()) else { return };
         let DeclaredAssertions { always, sometimes } = &core.declared.assertions;
         for (counter, names) in [(Counter::Always, always), (Counter::Sometimes, sometimes)] {
-            names.iter().for_each(|name| self.monitor.coverage.count_authored(counter, name, 0));
+            names.iter().for_each(|name| self.monitor.count_authored(counter, name, 0));
         }
     }
 
@@ -31,17 +31,17 @@ impl Cluster<'_> {
         }
         match output {
             Output::Held { name, count } => {
-                self.monitor.coverage.count_authored(Counter::Always, &name, count.into());
+                self.monitor.count_authored(Counter::Always, &name, count.into());
                 self.show_server(None, ServerEvent::AssertionHeld { count: count.into() });
             }
             Output::Happened { name, count } => {
-                self.monitor.coverage.count_authored(Counter::Sometimes, &name, count.into());
+                self.monitor.count_authored(Counter::Sometimes, &name, count.into());
                 self.record_text(host, || format!("sometimes: {}", plain::line(&name)));
             }
             Output::Broken(broken) => self.on_broken(host, &broken)?,
             _ => unreachable!("the caller passes only these outputs"),
         }
-        if self.monitor.coverage.authored_marks() > MARKS_MAX {
+        if self.monitor.authored_marks() > MARKS_MAX {
             let what = format!("a run has more than {MARKS_MAX} names of assertions, expected names without values");
             return Err((Rule::ValidJson, what));
         }

@@ -11,7 +11,7 @@ use crate::trace::states::{Purpose, Wait};
 impl Cluster<'_> {
     /// Asks the nodes at the end of every recorded run, because progress is judged only when the cores have forgotten it.
     pub(super) async fn record_blocked_tasks(&mut self) {
-        if !self.monitor.recorder.is_on() {
+        if !self.monitor.is_recording() {
             return;
         }
         for host in Vec::from_iter(self.roster.nodes()) {

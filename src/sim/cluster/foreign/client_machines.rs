@@ -97,7 +97,7 @@ impl Cluster<'_> {
             self.servers_mut().machines.push(ClientMachine::default());
             let mut settings = settings_for(&plan, core, &drawn);
             self.pace(host).convert(&mut settings, TIMES);
-            if self.monitor.recorder.is_on() && self.foreign_nodes.has_feature(host, Feature::Log) {
+            if self.monitor.is_recording() && self.foreign_nodes.has_feature(host, Feature::Log) {
                 settings.insert(Feature::Log.name(), Setting::Switch(true));
             }
             let stream = Digest::of(format!("machine of client {}", self.clients.number(host)).as_bytes());
@@ -108,7 +108,7 @@ impl Cluster<'_> {
             self.send_to_client(host, "start_client", Fields::Start(Box::new(start)));
         }
         for (name, _) in &workload.weights {
-            self.monitor.coverage.count_authored(Counter::Succeeded, name, 0);
+            self.monitor.count_authored(Counter::Succeeded, name, 0);
         }
         count
     }
@@ -147,7 +147,7 @@ impl Cluster<'_> {
         let timeout_ms = self.pace(host).to_core(timeout.as_nanos() as u64);
         let ask = Invocation::Authored { name: request.name().to_owned(), text: String::new() };
         self.operation_invoked(client, SERIAL, ask);
-        self.monitor.recorder.caused_by(self.monitor.recorder.last_event());
+        self.monitor.caused_by(self.monitor.last_event());
         // The client's own timeout comes first, and has an error to show.
         let deadline = self.now + timeout * 5 / 4;
         let earlier = self.machine_mut(host).open.replace(OpenRequest { index, request, deadline });
@@ -234,7 +234,7 @@ impl Cluster<'_> {
             }
             Output::Held { .. } | Output::Happened { .. } | Output::Broken(_) => self.assertion_output(host, output)?,
             Output::TopicEvent(event) => self.on_topic_event(host, &event)?,
-            Output::Log { level, text } => self.monitor.recorder.log(self.now, self.hosts.place(host), level, text),
+            Output::Log { level, text } => self.monitor.record_log_line(view_of!(self), host, level, text),
             Output::Crashed { text } | Output::Spins { text } => {
                 self.monitor.on_client_crashed(view_of!(self), host, &text)
             }
@@ -278,7 +278,7 @@ impl Cluster<'_> {
             Reply::Unknown(_) => Outcome::Open,
         };
         if let (WorkloadRequest::Operation { name }, Reply::Done) = (&request, &reply) {
-            self.monitor.coverage.count_authored(Counter::Succeeded, name, 1);
+            self.monitor.count_authored(Counter::Succeeded, name, 1);
         }
         if reply == Reply::Done && !self.foreign_nodes.evidence.has(Evidence::KEYS) {
             self.count_as_served(&request);

@@ -14,7 +14,7 @@ use crate::sim::disk::tree::SyncCall;
 use crate::sim::foreign::Rule;
 use crate::sim::foreign::answer::Output;
 use crate::sim::foreign::host::Breach;
-use crate::trace::{EventKind, phrase};
+use crate::trace::phrase;
 
 impl Cluster<'_> {
     pub(super) fn tree_output(
@@ -37,9 +37,7 @@ impl Cluster<'_> {
         });
         // Only the limits of `file_limits` have this rule here. Real storage may pass them without any mistake.
         if let Err((Rule::ValidJson, limit)) = &admitted {
-            self.monitor
-                .run_judge
-                .give_up(format!("the files of node {} pass a limit of the simulator: {limit}", host.0));
+            self.monitor.give_up(format!("the files of node {} pass a limit of the simulator: {limit}", host.0));
             return Ok(Next::Nothing);
         }
         let (kind, op) = admitted?;
@@ -70,7 +68,7 @@ impl Cluster<'_> {
             Output::Link { file, to } => format!("link {file} {to}"),
             _ => phrase::file_op(&op, |file| self.foreign_nodes.path(host, file)),
         };
-        self.monitor.recorder.begin(self.now, self.hosts.place(host), || EventKind::Disk { what: what() });
+        self.monitor.record_tree_op(view_of!(self), host, what);
         Ok(Next::Output)
     }
 
@@ -85,7 +83,7 @@ impl Cluster<'_> {
         if self.stops_before(hooks, host, op) || self.tree_sync_fails(hooks, host, op, seq) {
             return;
         }
-        self.monitor.recorder.caused_by(self.hosts[host].disk.cause());
+        self.monitor.caused_by(self.hosts[host].disk.cause());
         self.hosts[host].tree(&self.plan).finish_sync();
         self.monitor.record_file_op(view_of!(self), host, op, "");
         self.follow_entries(host, op);

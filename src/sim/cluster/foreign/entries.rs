@@ -8,6 +8,7 @@ use crate::ids::{Epoch, Offset, ReplicaId};
 use crate::log::{FileName, FileOp};
 use crate::raft::Note;
 use crate::sim::HostId;
+use crate::sim::cluster::cluster::view_of;
 use crate::sim::cluster::{Cluster, Hooks};
 use crate::sim::foreign::Rule;
 use crate::sim::foreign::entries::{Entry, Stored, StoredSnapshot, checked_epoch, election};
@@ -15,7 +16,7 @@ use crate::sim::foreign::features::Feature;
 use crate::sim::foreign::host::Breach;
 use crate::sim::foreign::snapshots::checked_id;
 use crate::sim::monitor::marks::Holder;
-use crate::trace::{EventKind, phrase};
+use crate::trace::phrase;
 
 impl Cluster<'_> {
     /// Handles the output `stored`, or without a file `recovered`.
@@ -50,13 +51,11 @@ impl Cluster<'_> {
         if let Some(epoch) = stored.epoch {
             self.store_vote(host, file, (checked_epoch(epoch)?, stored.vote.map(ReplicaId)));
         }
-        let (ledger, marks) = (self.monitor.ledger_mut(), &self.hosts[host].marks);
-        if !records.is_empty() || !ledger.voter_records().is_empty() {
-            ledger.enter_entries(host.index(), marks.view().log, records);
-        }
+        self.monitor.on_entries_stored(&self.hosts[host], records);
         if let Some(start) = stored.start.or(from.filter(|_| file.is_none())).filter(|start| *start > 0) {
             // A node that starts has only the snapshot that it names.
-            let of_disk = marks.shown.as_ref().filter(|_| file.is_some()).map(|shown| shown.covered(file));
+            let of_disk =
+                self.hosts[host].marks.shown.as_ref().filter(|_| file.is_some()).map(|shown| shown.covered(file));
             let what =
                 ObservedEvent::LogStart { start: Offset(start), covered: of_disk.unwrap_or(Offset(snapshot_end)) };
             self.show(Some(host), what);
@@ -90,7 +89,7 @@ impl Cluster<'_> {
         if let Some(tail) =
             state.marks.shown.as_ref().and_then(|shown| shown.stale_tail(id.end, self.monitor.ledger().committed()))
         {
-            self.monitor.recorded_log(host).on_conflict(tail);
+            self.monitor.on_stale_tail(host, tail);
         }
         let (holder, committed) = (Holder { file, disk: &state.disk }, self.monitor.ledger().committed());
         state.marks.shown.iter_mut().for_each(|shown| shown.snapshot(id.end, committed, holder));
@@ -119,26 +118,23 @@ impl Cluster<'_> {
             let mark = BatchMark { base: Offset(at), end: Offset(at + 1), epoch: checked_epoch(*epoch)?, crc: *crc };
             self.foreign_nodes.contents.learn(&mark)?;
             marks.push(mark);
-            let initial = &mut self.monitor.ledger_mut().initial_entries;
-            if is_initial && initial.len() as u64 == at && initial.last().is_none_or(|last| last.epoch == mark.epoch) {
-                initial.push(mark);
+            if is_initial {
+                self.monitor.on_initial_entry(mark);
             }
-            if initial.contains(&mark) {
+            if self.monitor.ledger().initial_entries.contains(&mark) {
                 continue;
             }
             if let Some(members) = members {
                 records.extend(members.written(&self.membership, &self.roster, mark)?);
             }
             if self.foreign_nodes.contents.enter_epoch(mark.epoch) {
-                let (place, note) = (self.hosts.place(host), Note::Leads { epoch: mark.epoch, start: mark.base });
-                self.monitor.recorder.record(self.now, place, || EventKind::Note(note));
+                self.monitor.record_note(view_of!(self), host, Note::Leads { epoch: mark.epoch, start: mark.base });
             }
         }
         let state = &mut self.hosts[host];
         let holder = Holder { file, disk: &state.disk };
         if let Some(cut) = state.marks.shown.as_mut().and_then(|shown| shown.write(Offset(from), &marks, holder)) {
-            self.monitor.ledger_mut().enter_replaced(host.index(), cut);
-            self.monitor.recorded_log(host).on_replaced(cut);
+            self.monitor.on_entries_replaced(host, cut);
             self.record_text(host, || phrase::entries::cut(cut));
         }
         if let Some(last) = marks.last().filter(|_| file.is_some()) {
@@ -156,7 +152,7 @@ impl Cluster<'_> {
         }
         let holder = Holder { file, disk: &state.disk };
         state.marks.shown.iter_mut().for_each(|shown| shown.vote(election(epoch, candidate), holder));
-        if file.is_some() && self.monitor.recorder.is_on() && durable != Some((epoch, candidate.is_some())) {
+        if file.is_some() && self.monitor.is_recording() && durable != Some((epoch, candidate.is_some())) {
             self.record_text(host, || phrase::entries::vote(epoch, candidate));
         }
     }

@@ -34,9 +34,7 @@ use crate::sim::foreign::{Foreign, Rule, order};
 use crate::sim::hosts::addresses::for_clients;
 use crate::sim::hosts::config::listener;
 use crate::sim::hosts::{Host, State};
-use crate::sim::monitor::run_digest::EventClass;
 use crate::sim::net::Acceptor;
-use crate::trace::Place;
 
 /// The next thing to do after an output.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -91,7 +89,7 @@ impl Cluster<'_> {
         node.has_facts = hello.is_none_or(|hello| hello.view.is_empty());
         node.told = hello.filter(|hello| hello.records == Records::New).map(|_| ToldRecords::default());
         node.quorum_at_start = QuorumState::parse(&content(&state.disk, FileName::QuorumState)).ok();
-        self.monitor.run_judge.judge.note_foreign(host.index(), self.foreign_nodes.allowances(host), promises);
+        self.monitor.on_core_started(host, self.foreign_nodes.allowances(host), promises);
         state.state = State::Foreign(Box::new(node));
         let contents = state.disk.names.iter().map(|(&file, &number)| {
             (self.foreign_nodes.name(host, file), Blob(Bytes::copy_from_slice(&state.disk.files[number].cache)))
@@ -105,7 +103,7 @@ impl Cluster<'_> {
             cluster_id: config.cluster_id.to_string(),
             directory_id: uuid_to_text(state.identity.directory.0),
         };
-        if self.monitor.recorder.is_on() && self.foreign_nodes.has_feature(host, Feature::Log) {
+        if self.monitor.is_recording() && self.foreign_nodes.has_feature(host, Feature::Log) {
             start.settings.insert(Feature::Log.name(), Setting::Switch(true));
         }
         let count = state.disk.files.tree.as_ref().map_or(start.files.len(), |tree| tree.listing().len());
@@ -242,7 +240,7 @@ impl Cluster<'_> {
             Ok(answer) => answer,
             Err(error) => return self.accuse_core_of(host, error),
         };
-        self.monitor.digest.mark(self.now, u64::from(host.0), EventClass::AnswerOfCore, answer.checksum());
+        self.monitor.on_core_answer(self.now, host, answer.checksum());
         if self.is_client_machine(host) {
             return self.on_client_answer(hooks, &question, answer);
         }
@@ -363,7 +361,7 @@ impl Cluster<'_> {
             Output::Applied { end, digest } => self.on_applied(host, Offset(end), digest),
             Output::View(facts) => self.learn(hooks, host, facts)?,
             Output::Leadership { epoch, leader } => self.report_leadership(host, Epoch(epoch), leader.map(ReplicaId)),
-            Output::Log { level, text } => self.monitor.recorder.log(self.now, Place::Node(host.0), level, text),
+            Output::Log { level, text } => self.monitor.record_log_line(view_of!(self), host, level, text),
             Output::Snapshot { event, end, epoch, size } => {
                 self.on_snapshot_event(hooks, host, event, checked_id(&self.snapshots, end, epoch)?, size);
             }
@@ -506,7 +504,7 @@ impl Cluster<'_> {
         };
         node.syncs += 1;
         let seq = DiskSeq(node.syncs);
-        disk.push(QueuedOp { op: op.clone(), completes: Some(seq) }, self.monitor.recorder.cause());
+        disk.push(QueuedOp { op: op.clone(), completes: Some(seq) }, self.monitor.cause());
         let Some(id) = background_id else {
             node.is_blocked = true;
             return Next::Disk;

@@ -21,7 +21,6 @@ use crate::sim::foreign::entries::election;
 use crate::sim::foreign::features::Feature;
 use crate::sim::foreign::host::{Breach, CRASH_CHARS_MAX};
 use crate::sim::foreign::messages::Facts;
-use crate::trace::EventKind;
 
 impl Cluster<'_> {
     pub(super) fn learn(&mut self, hooks: &mut impl Hooks, host: HostId, facts: Facts) -> Result<(), Breach> {
@@ -54,9 +53,8 @@ impl Cluster<'_> {
         if let Some(view) = self.hosts[host].view() {
             self.monitor.activity(host).follow_progress(&view);
         }
-        let place = self.hosts.place(host);
         for note in notes {
-            self.monitor.recorder.record(self.now, place, || EventKind::Note(note));
+            self.monitor.record_note(view_of!(self), host, note);
         }
         self.show_foreign(hooks, host);
         if has_won {
@@ -128,7 +126,7 @@ impl Cluster<'_> {
     pub(super) fn node_spins(&mut self, hooks: &mut impl Hooks, host: HostId, text: &str) {
         let spins = process::Kind::TaskSpins { place: text.chars().take(CRASH_CHARS_MAX).collect() };
         self.monitor.on_busy_loop(self.now, host, &spins);
-        if !self.monitor.run_judge.is_over() {
+        if !self.monitor.is_over() {
             self.kill(hooks, host);
             self.restart_unless_kept_down(hooks, host);
         }

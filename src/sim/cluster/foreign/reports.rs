@@ -9,6 +9,7 @@ use crate::check::event::ObservedEvent;
 use crate::ids::{Epoch, Offset, ReplicaId};
 use crate::sim::HostId;
 use crate::sim::cluster::Cluster;
+use crate::sim::cluster::cluster::view_of;
 use crate::sim::foreign::Foreign;
 
 impl Cluster<'_> {
@@ -22,12 +23,7 @@ impl Cluster<'_> {
         let begins_epoch = |&index: &usize| index == 0 || log[index - 1].epoch != log[index].epoch;
         let firsts = state.marks.indexes(offsets).filter(begins_epoch);
         let firsts: Vec<_> = firsts.filter_map(|index| state.marks.batch(&state.disk, index)).collect();
-        self.monitor.run_judge.show_after_look(
-            &self.hosts,
-            self.now,
-            host,
-            ObservedEvent::ToldApplied { end, firsts: &firsts },
-        );
+        self.monitor.show_after_look(view_of!(self), host, ObservedEvent::ToldApplied { end, firsts: &firsts });
     }
 
     /// The core answers the read of this number. A read for the end of the log alone is not reported.
@@ -37,7 +33,7 @@ impl Cluster<'_> {
         };
         let stored = self.foreign_nodes.contents.stored_batches(&self.hosts[host], range.clone());
         let what = ObservedEvent::ToldRead { from: range.start, end: range.end, records, stored: &stored };
-        self.monitor.run_judge.show_after_look(&self.hosts, self.now, host, what);
+        self.monitor.show_after_look(view_of!(self), host, what);
     }
 
     pub(super) fn report_leadership(&mut self, host: HostId, epoch: Epoch, leader: Option<ReplicaId>) {
@@ -45,12 +41,7 @@ impl Cluster<'_> {
             node.leads_in = Some(epoch);
         }
         if self.reporting(host).is_some() {
-            self.monitor.run_judge.show_after_look(
-                &self.hosts,
-                self.now,
-                host,
-                ObservedEvent::ToldLeadership { epoch, leader },
-            );
+            self.monitor.show_after_look(view_of!(self), host, ObservedEvent::ToldLeadership { epoch, leader });
         }
     }
 

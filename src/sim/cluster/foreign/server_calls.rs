@@ -18,7 +18,7 @@ use crate::sim::foreign::host::Breach;
 use crate::sim::foreign::own_requests::OwnRequest;
 use crate::sim::foreign::server_calls::{Reply, Request};
 use crate::time::Instant;
-use crate::trace::{EventKind, Place};
+use crate::trace::Place;
 
 #[derive(Debug)]
 pub(super) struct Call {
@@ -69,7 +69,7 @@ impl Cluster<'_> {
         servers.calls_made += 1;
         let call = servers.calls_made;
         servers.calls.insert(call, Call { to, caller, deadline });
-        self.record_message(self.place_of(caller), Place::Node(to.0), || request.to_string());
+        self.monitor.record_message(self.now, self.place_of(caller), Place::Node(to.0), || request.to_string());
         self.request_of_core(to, OwnRequest::OfServer { call, request });
     }
 
@@ -90,13 +90,13 @@ impl Cluster<'_> {
             self.monitor.activity(host).makes_progress();
         }
         let Some(call) = self.servers_mut().calls.remove(&call) else { return Ok(()) };
-        let step = self.monitor.recorder.cause();
-        self.record_message(Place::Node(host.0), self.place_of(call.caller), || match &reply {
+        let step = self.monitor.cause();
+        self.monitor.record_message(self.now, Place::Node(host.0), self.place_of(call.caller), || match &reply {
             Reply::Found(value) => format!("{request} finds {}", word(*value)),
             other => format!("{request}: {}", other.error().as_deref().unwrap_or("ok")),
         });
         self.end_server_call(hooks, &call, reply);
-        self.monitor.recorder.caused_by(step);
+        self.monitor.caused_by(step);
         Ok(())
     }
 
@@ -125,12 +125,5 @@ impl Cluster<'_> {
             Caller::Operator => self.clients.operator_number(),
             Caller::SetUp | Caller::AuditWrite | Caller::AuditGet { .. } => self.clients.len(),
         } as u32)
-    }
-
-    /// Records a message that takes no time. Its arrival causes the next events.
-    fn record_message(&mut self, from: Place, to: Place, what: impl Fn() -> String) {
-        let sent = self.monitor.recorder.record(self.now, from, || EventKind::Sent { to, what: what() });
-        self.monitor.recorder.caused_by(sent);
-        self.monitor.recorder.begin(self.now, to, || EventKind::Received { from, what: what() });
     }
 }

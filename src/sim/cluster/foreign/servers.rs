@@ -219,7 +219,7 @@ impl Cluster<'_> {
     pub(super) fn server_has_started(&mut self, host: HostId) {
         let Some(servers) = &self.servers else { return };
         if servers.node(host).is_damaged {
-            self.monitor.run_judge.judge.note_disk_error(host.index());
+            self.monitor.on_disk_error(host);
         }
         if !self.roster.is_voter(host) && !self.foreign_nodes.has_fixed_observers() {
             self.record_text(host, || phrase::IDLE.to_owned());

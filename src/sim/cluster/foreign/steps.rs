@@ -41,9 +41,9 @@ impl Cluster<'_> {
         let sound_nodes = if node.steps.is_reading() { self.sound_nodes(host) } else { 0 };
         let election_timeout = self.plan.settings.election_timeout;
         let step = CoreStep { running, may_hand_over, last_told, sound_nodes, election_timeout };
-        self.monitor.run_judge.show(&self.hosts, now, Some(host), ObservedEvent::CoreStep(&step));
+        self.show(Some(host), ObservedEvent::CoreStep(&step));
         if let Fields::Read { .. } = fields {
-            self.monitor.run_judge.show(&self.hosts, now, Some(host), ObservedEvent::ReadArrived);
+            self.show(Some(host), ObservedEvent::ReadArrived);
         }
     }
 

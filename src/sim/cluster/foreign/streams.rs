@@ -18,7 +18,6 @@ use crate::sim::foreign::notices::Notice;
 use crate::sim::foreign::streams::Streams;
 use crate::sim::monitor::peer_requests::describe_opaque;
 use crate::sim::net::{Acceptor, HostState, Packet};
-use crate::trace::EventKind;
 
 impl Cluster<'_> {
     /// Whether the core of this node or client has the feature.
@@ -93,8 +92,7 @@ impl Cluster<'_> {
             None if bytes.is_empty() => "the end of a stream".to_owned(),
             None => describe_opaque(&bytes),
         };
-        let (from, to) = (self.hosts.place(host), self.hosts.place(peer));
-        let sent = self.monitor.recorder.record(self.now, from, || EventKind::Sent { to, what: what() });
+        let sent = self.monitor.record_sent(view_of!(self), (host, peer), what);
         self.network.send(context!(self), host, connection, Packet::Frame { bytes, sent, decoded: None });
     }
 

@@ -36,11 +36,8 @@ use crate::sim::foreign::messages::{Fact, Fields, Reads};
 use crate::sim::foreign::node::Peer;
 use crate::sim::foreign::notices::Notice;
 use crate::sim::hosts::{Host, State};
-use crate::sim::monitor::exchanges::Route;
 use crate::sim::monitor::peer_requests::describe_opaque;
 use crate::sim::net::{Acceptor, Packet};
-use crate::trace::EventKind;
-use crate::trace::states::Purpose;
 
 impl Cluster<'_> {
     /// Sends a message that only the core understands, on a connection that is opened when it is needed.
@@ -80,17 +77,15 @@ impl Cluster<'_> {
         }
         self.monitor.continue_exchange(view_of!(self), host, to, bytes);
         if let Some(label) = label {
-            if self.monitor.recorder.is_on() {
+            if self.monitor.is_recording() {
                 self.foreign_nodes.labels.remember_text(bytes, &label);
             }
             if self.foreign_nodes.evidence.has(Evidence::MESSAGES) {
                 self.foreign_nodes.labels.remember((host, to), bytes, &label, self.now);
             }
             self.monitor.on_label(view_of!(self), (host, to), &label)?;
-        } else if self.monitor.recorder.is_on() {
-            // Without a label, answers cannot be told from requests.
-            let route = Route { from: host, to: Some(to), purpose: Purpose::Message, name: String::new() };
-            self.monitor.exchanges.on_request(route, self.now, &describe_opaque(bytes), None);
+        } else {
+            self.monitor.on_unlabelled(self.now, (host, to), bytes);
         }
         Ok(())
     }
@@ -137,9 +132,8 @@ impl Cluster<'_> {
     }
 
     fn post(&mut self, host: HostId, connection: ConnectionId, to: HostId, bytes: Bytes) {
-        let (from, to) = (self.hosts.place(host), self.hosts.place(to));
         let what = || self.foreign_nodes.labels.text(&bytes).unwrap_or_else(|| describe_opaque(&bytes));
-        let sent = self.monitor.recorder.record(self.now, from, || EventKind::Sent { to, what: what() });
+        let sent = self.monitor.record_sent(view_of!(self), (host, to), what);
         self.network.send(context!(self), host, connection, Packet::Frame { bytes, sent, decoded: None });
     }
 

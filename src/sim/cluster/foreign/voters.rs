@@ -11,6 +11,7 @@ use crate::node::Input;
 use crate::protocol::ConnectionId;
 use crate::sim::HostId;
 use crate::sim::cluster::Cluster;
+use crate::sim::cluster::cluster::view_of;
 use crate::sim::foreign::Rule;
 use crate::sim::foreign::answer::ToldKeys;
 use crate::sim::foreign::blob::Blob;
@@ -60,7 +61,7 @@ impl Cluster<'_> {
             true => ObservedEvent::ToldMembers(&node.members),
             false => ObservedEvent::ToldVoters { voters: node.view().voters, kraft_version: node.keys.kraft_version },
         };
-        self.monitor.run_judge.show_after_look(&self.hosts, self.now, host, what);
+        self.monitor.show_after_look(view_of!(self), host, what);
     }
 
     /// Gives the core a request of the operator. The core hears of a connection only before its first such request.

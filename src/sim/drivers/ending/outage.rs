@@ -160,7 +160,7 @@ impl Ending {
             is_behind: behind.is_some(),
         };
         cluster.show(Some(behind.unwrap_or(outage.absent)), ObservedEvent::OutageEnded(&end));
-        let goes_on = !cluster.judge().is_over();
+        let goes_on = !cluster.monitor().is_over();
         if goes_on {
             cluster.note(|| format!("the outage of n{} is over", outage.absent.0));
         }

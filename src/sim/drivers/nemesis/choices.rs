@@ -15,6 +15,7 @@ use crate::sim::drivers::operator::Operator;
 use crate::sim::drivers::planned_crashes::{PlannedCrash, PlannedCrashes};
 use crate::sim::drivers::script::effects::move_node;
 use crate::sim::hosts::{CrashMoment, PlannedRestart};
+use crate::sim::monitor::coverage::Situation;
 use crate::sim::net::HostState;
 
 /// The nemesis during the choice of one fault.
@@ -56,7 +57,7 @@ impl Chooser<'_, '_> {
     pub(super) fn victim(&mut self, kind: Fault) -> Option<HostId> {
         let victim = self.victim.or_else(|| self.draw_victim())?;
         if let Some(role) = self.cluster.hosts()[victim].role() {
-            self.cluster.coverage().hit_by(kind, role);
+            self.cluster.monitor_mut().count(Situation::Hit(kind, role));
         }
         Some(victim)
     }

@@ -148,7 +148,7 @@ impl Audit {
         for (&key, replies) in self.keys.iter_mut().take(KEYS_AT_ONCE) {
             replies.clear();
             for &member in &members {
-                cluster.forget_cause();
+                cluster.monitor_mut().caused_by(None);
                 cluster.call(Caller::AuditGet { key }, member, Request::of_key(kind, key));
             }
         }

@@ -1,0 +1,80 @@
+//! The end of a run, and the monitor's part of its outcome.
+
+use std::collections::BTreeMap;
+
+use crate::check::counter::Counter;
+use crate::check::{Detailed, Details};
+use crate::outcome::Verdict;
+use crate::sim::hosts::Host;
+use crate::sim::monitor::recorder::Recorder;
+use crate::sim::monitor::{ClusterView, Monitor};
+use crate::trace::states::Wait;
+use crate::trace::{EventKind, Place};
+
+/// The fields of an [`Outcome`](crate::outcome::Outcome) that come from the judge, the digest and the marks.
+#[derive(Debug)]
+pub(crate) struct Results {
+    pub verdict: Verdict,
+    pub details: Option<Details>,
+    pub digest: u64,
+    pub exercised: BTreeMap<String, u64>,
+}
+
+impl Monitor {
+    /// Ends the run as undecided.
+    pub(crate) fn give_up(&mut self, why: String) {
+        self.run_judge.give_up(why);
+    }
+
+    /// Counts what the running nodes have reached, and records the last changes of the logs. After a violation, it also records
+    /// that and the requests that wait.
+    pub(crate) fn record_end(&mut self, cluster: &ClusterView<'_>, blocked_tasks: Vec<Wait>) {
+        cluster.hosts.iter().filter_map(Host::node).for_each(|node| self.coverage.ended(node));
+        self.record_logs(cluster);
+        let Some(violation) = self.run_judge.violation() else {
+            return self.recorder.states.courses.clear();
+        };
+        let place = violation.node.map_or(Place::World, |node| Place::Node(node as u32));
+        let (property, message) = (violation.property, violation.message.clone());
+        self.recorder.states.waits = self.waits(cluster);
+        self.recorder.states.waits.extend(blocked_tasks);
+        self.recorder.record(cluster.now, place, || EventKind::Violated { property, message });
+    }
+
+    /// Gives up the trace.
+    pub(crate) fn into_recorder(self) -> Recorder {
+        self.recorder
+    }
+
+    /// Whether the run is decided, so that later events are not judged.
+    pub(crate) fn is_over(&self) -> bool {
+        self.run_judge.is_over()
+    }
+
+    /// Whether a violation has ended the run.
+    pub(crate) fn has_violation(&self) -> bool {
+        self.run_judge.violation().is_some()
+    }
+
+    /// The violations that did not count.
+    pub(crate) fn warnings(&self) -> Vec<Detailed> {
+        self.run_judge.warnings()
+    }
+
+    /// The number of events that the digest covers so far.
+    pub(crate) fn events(&self) -> u64 {
+        self.digest.events
+    }
+
+    /// The results so far.
+    pub(crate) fn results(&self) -> Results {
+        let checks =
+            self.run_judge.judge().exercised().into_iter().map(|(name, count)| (Counter::Checks.mark(name), count));
+        Results {
+            verdict: self.run_judge.verdict(),
+            details: self.run_judge.details().cloned(),
+            digest: self.digest.value(),
+            exercised: checks.chain(self.coverage.by_name()).collect(),
+        }
+    }
+}

@@ -1,0 +1,116 @@
+//! The events that only the trace gets, and their causes.
+//!
+//! A closure gives the text of an event, and is called only if the run is recorded.
+
+use crate::raft::note::Note;
+use crate::scenario::Fault;
+use crate::sim::HostId;
+use crate::sim::monitor::{ClusterView, Monitor};
+use crate::time::Instant;
+use crate::trace::packed::PackedEvents;
+use crate::trace::states::Course;
+use crate::trace::{Event, EventId, EventKind, Place};
+
+impl Monitor {
+    /// Lets the recorder pack the earlier events of a long run.
+    pub(crate) fn pack_events(&mut self) {
+        self.recorder.earlier = Some(PackedEvents::default());
+    }
+
+    /// The next events are caused by this one, or by none.
+    pub(crate) fn caused_by(&mut self, cause: Option<EventId>) {
+        self.recorder.caused_by(cause);
+    }
+
+    /// Records a sentence about a node or a client.
+    pub(crate) fn record_text(&mut self, cluster: &ClusterView<'_>, host: HostId, what: impl FnOnce() -> String) {
+        self.recorder.record(cluster.now, cluster.hosts.place(host), || EventKind::State { what: what() });
+    }
+
+    /// Records a note of a replica, or one that the simulator derives for another core.
+    pub(crate) fn record_note(&mut self, cluster: &ClusterView<'_>, host: HostId, note: Note) {
+        self.recorder.record(cluster.now, cluster.hosts.place(host), || EventKind::Note(note));
+    }
+
+    /// Records a line of a core's own log.
+    pub(crate) fn record_log_line(
+        &mut self,
+        cluster: &ClusterView<'_>,
+        host: HostId,
+        level: Option<String>,
+        text: String,
+    ) {
+        self.recorder.log(cluster.now, cluster.hosts.place(host), level, text);
+    }
+
+    /// Records a message that enters the network. The returned event causes its arrival.
+    pub(crate) fn record_sent(
+        &mut self,
+        cluster: &ClusterView<'_>,
+        (host, to): (HostId, HostId),
+        what: impl FnOnce() -> String,
+    ) -> Option<EventId> {
+        let to = cluster.hosts.place(to);
+        self.recorder.record(cluster.now, cluster.hosts.place(host), || EventKind::Sent { to, what: what() })
+    }
+
+    /// Records a message that takes no time. Its arrival causes the next events.
+    pub(crate) fn record_message(&mut self, now: Instant, from: Place, to: Place, what: impl Fn() -> String) {
+        let sent = self.recorder.record(now, from, || EventKind::Sent { to, what: what() });
+        self.recorder.caused_by(sent);
+        self.recorder.begin(now, to, || EventKind::Received { from, what: what() });
+    }
+
+    /// Records a change in a tree of directories, as the cause of the next events.
+    pub(crate) fn record_tree_op(&mut self, cluster: &ClusterView<'_>, host: HostId, what: impl FnOnce() -> String) {
+        self.recorder.begin(cluster.now, cluster.hosts.place(host), || EventKind::Disk { what: what() });
+    }
+
+    /// Records the data that a power loss has taken from a disk.
+    pub(crate) fn record_losses(&mut self, cluster: &ClusterView<'_>, host: HostId, what: String) {
+        self.recorder.record(cluster.now, cluster.hosts.place(host), || EventKind::Disk { what });
+    }
+
+    /// Records a fault, or with no kind another act of the simulator, as the cause of the next events.
+    pub(crate) fn record_fault(&mut self, now: Instant, kind: Option<Fault>, what: impl FnOnce() -> String) {
+        self.recorder.fault(now, kind, what);
+    }
+
+    /// Records a fault that a link or a disk has drawn by itself.
+    pub(crate) fn record_drawn_fault(&mut self, now: Instant, kind: Fault, what: String) {
+        self.recorder.record(now, Place::World, || EventKind::Fault { kind: kind.released(), what });
+    }
+
+    /// A lasting fault begins at a node. Returns the number of its course.
+    pub(crate) fn begin_course(&mut self, course: Course) -> usize {
+        self.recorder.states.courses.push(course);
+        self.recorder.states.courses.len() - 1
+    }
+
+    /// Ends the course of that number, and returns the event of its fault.
+    pub(crate) fn end_course(&mut self, now: Instant, number: usize) -> EventId {
+        let course = &mut self.recorder.states.courses[number];
+        course.ended_at = Some(now);
+        course.event
+    }
+
+    /// Whether the run has a trace.
+    pub(crate) fn is_recording(&self) -> bool {
+        self.recorder.is_on()
+    }
+
+    /// The cause of the next events; `None` if the run is not recorded.
+    pub(crate) fn cause(&self) -> Option<EventId> {
+        self.recorder.cause()
+    }
+
+    /// `None` if the run is not recorded.
+    pub(crate) fn last_event(&self) -> Option<EventId> {
+        self.recorder.last_event()
+    }
+
+    /// The events so far, without the packed ones.
+    pub(crate) fn trace(&self) -> &[Event] {
+        self.recorder.events()
+    }
+}
