@@ -277,6 +277,15 @@ mod tests {
     }
 
     #[test]
+    fn a_node_that_recovers_from_damage_removes_nothing_more() {
+        let mut stage = committed();
+        stage.node(1).truncate(1).damage = Damage::Rotten;
+        stage.down(1).unwrap();
+        stage.node(1).truncate(0).damage = Damage::Marked;
+        assert_eq!(stage.down(1).unwrap_err().message, "node 1 removed offset 0 of epoch 1, which is committed");
+    }
+
+    #[test]
     fn a_power_loss_takes_what_was_not_durable() {
         let mut stage = committed();
         stage.node(2).write(&[mark(1, 4, 1)]);

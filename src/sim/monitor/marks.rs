@@ -419,6 +419,8 @@ fn read_mark(bytes: &[u8]) -> Option<(BatchMark, usize)> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::log::SnapshotId;
+    use crate::log::snapshot::Snapshot;
     use crate::record::{BatchBuilder, ControlRecord};
     use crate::time::Timestamp;
 
@@ -452,6 +454,28 @@ mod tests {
 
         fn offsets(&self) -> Vec<u64> {
             self.marks.view().log.iter().map(|mark| mark.base.0).collect()
+        }
+    }
+
+    /// A kill shows the judge the marks as they are. Batches that went only at the next start would look like a truncation.
+    #[test]
+    fn the_batches_of_a_removed_snapshot_stay_only_if_a_segment_has_them() {
+        let id = SnapshotId { end: Offset(2), epoch: Epoch(1) };
+        let (file, sync) = (FileName::Snapshot(id), FileOp::SyncDirectory(Directory::Partition));
+        let snapshot = Snapshot { id, written: Timestamp(0), controls: Vec::new(), state: None };
+        let committed = Followed::of(&[(0, 2)]).marks.marks;
+        for (segments, left) in [(&[][..], &[][..]), (&[(0, 2)], &[0, 1])] {
+            let mut log = Followed::of(segments);
+            let mut offsets_after = |ops: &[FileOp]| {
+                for op in ops {
+                    log.carry_out(op);
+                    log.marks.follow_snapshots(&log.disk, &committed);
+                }
+                log.offsets()
+            };
+            let write = FileOp::Write { file, at: 0, bytes: vec![snapshot.encode(1024)] };
+            assert_eq!(offsets_after(&[write, FileOp::Sync { file }, sync.clone()]), [0, 1]);
+            assert_eq!(offsets_after(&[FileOp::Remove { file }, sync.clone()]), left);
         }
     }
 

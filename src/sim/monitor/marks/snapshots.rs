@@ -115,6 +115,8 @@ impl Marks {
             let before = self.snapshots.in_force;
             self.find_snapshot(disk, committed);
             match self.snapshots.in_force {
+                // A recovery that gives up a log removes its snapshots last. The batches of each go with it.
+                left if left < before && disk.last_segment().is_none() => self.reread(disk, committed),
                 Some(id) if Some(id) != before && !self.has_last_record(id) => self.read_around(id, disk, committed),
                 _ => self.count_covered(),
             }
