@@ -112,10 +112,9 @@ impl Drivers {
                     // Last examination: the leader must still know what happened before the drill.
                     None if self.ending.begin_last_examination(cluster) => {}
                     // End: `judge_end` follows.
-                    None => self.ending.end_run(cluster),
+                    None => self.ending.end_if_synced(cluster),
                 },
-                Calm::Skipped if self.ending.has_unsynced_voter(cluster) => {}
-                Calm::Skipped => self.ending.end_run(cluster),
+                Calm::Skipped => self.ending.end_if_synced(cluster),
             }
         }
         // A cluster that makes no progress ends early.

@@ -263,14 +263,17 @@ impl Ending {
         }
     }
 
-    /// Whether a voter of another core shows entries that are not durable. A slow sync in the background may outlast the faults.
-    pub(crate) fn has_unsynced_voter(&self, cluster: &Cluster<'_>) -> bool {
+    /// Ends the run, unless a voter of another core shows entries that are not durable. A sync in the background may outlast the
+    /// faults, or the answers of the last examination. If the voter never syncs, [`Settle::end_if_overdue`] ends the run.
+    pub(crate) fn end_if_synced(&mut self, cluster: &mut Cluster<'_>) {
         let is_unsynced = |host: &Host| {
             host.view().is_some_and(|view| {
                 view.voters.find(view.key.id).is_some() && host.marks.view().durable_end() < view.log_end
             })
         };
-        cluster.cores().evidence.has_entries() && cluster.hosts().iter().any(is_unsynced)
+        if !cluster.cores().evidence.has_entries() || !cluster.hosts().iter().any(is_unsynced) {
+            self.end_run(cluster);
+        }
     }
 
     /// Shows the judge the files for the last time, and ends the run.
