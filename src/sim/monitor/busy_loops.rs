@@ -5,6 +5,10 @@
 //! or it makes progress: a log grows, a high watermark rises, or a client is served. Its messages are counted since its last
 //! progress, so the limit depends neither on the latency nor on the load.
 //!
+//! A node may hold back its answers to many exchanges, for example until a sync ends, and send them in one step. So each further
+//! message of a step to one peer begins a *branch*, while the node has got more messages from that peer than it has answered. A
+//! branch counts on by itself from the numbers of its exchange, so a loop through such steps still reaches the limit.
+//!
 //! | kind | limit |
 //! |---|---|
 //! | `messages_without_progress` | An exchange may have 1,000 + 2 × nodes × (nodes + records) messages without progress. *Records* is the length of the longest log, or without `log_end` the number of client operations. At most 100 messages of 4 KiB or more may repeat the previous one on their link |
@@ -34,16 +38,25 @@ use crate::sim::monitor::{ClusterView, Monitor};
 pub(crate) struct Activity {
     /// The exchange of the node's current step. A step that begins one has none until it sends.
     exchange: Option<Rc<Exchange>>,
-    /// The messages on their way to the node, the oldest first.
-    incoming: VecDeque<(Bytes, Rc<Exchange>)>,
+    /// The messages on their way to the node, each with its sender, the oldest first.
+    incoming: VecDeque<(HostId, Bytes, Rc<Exchange>)>,
+    /// The number of each peer's messages that no message to that peer has followed yet.
+    unanswered: BTreeMap<HostId, u64>,
+    /// The receivers of the node's current step.
+    receivers: Vec<HostId>,
     /// The largest log end and high watermark of the node's process.
     reached: (Offset, Option<Offset>),
     /// The ticks in a row that had outputs, made no progress, and asked for the next tick at once.
     spins: u64,
 }
 
-#[derive(Debug, Default)]
+/// A clone is a branch.
+#[derive(Clone, Debug, Default)]
 struct Exchange {
+    /// The number of times that any branch has made progress.
+    progress: Rc<Cell<u64>>,
+    /// That number at the last message of this branch.
+    progress_seen: Cell<u64>,
     /// The messages of other cores since the last progress.
     messages: Cell<u64>,
     /// The longest log when these messages passed [`MESSAGES_MAX`].
@@ -55,6 +68,16 @@ struct Exchange {
 }
 
 impl Exchange {
+    /// Counts a message, and returns their number since the last progress.
+    fn count_message(&self) -> u64 {
+        if self.progress_seen.replace(self.progress.get()) != self.progress.get() {
+            self.messages.set(0);
+            self.repeats.set(0);
+        }
+        self.messages.update(|messages| messages + 1);
+        self.messages.get()
+    }
+
     /// Notes a message, and returns whether large ones were repeated too often. A loop of those would take minutes to reach
     /// [`MESSAGES_MAX`]. Small ones may repeat: a follower gives the same refusal for each record that does not match.
     fn repeats_too_often(&self, link: (HostId, HostId), message: &Bytes) -> bool {
@@ -81,13 +104,29 @@ impl Activity {
     pub(crate) fn follow_exchange(&mut self, input: &Input) {
         self.exchange = match input {
             Input::DiskDone { .. } | Input::Loaded { .. } => return,
-            // The network passes on the sender's buffer. Its address tells equal messages of different exchanges apart.
-            Input::Frame { frame, .. } | Input::PeerFrame { frame, .. } => {
-                let at = self.incoming.iter().rposition(|(sent, _)| sent.as_ptr() == frame.as_ptr());
-                at.and_then(|at| self.incoming.remove(at)).map(|(_, exchange)| exchange)
-            }
+            Input::Frame { frame, .. } | Input::PeerFrame { frame, .. } => self.receive(frame),
             _ => None,
         };
+        self.receivers.clear();
+    }
+
+    /// Returns the exchange of a message that has arrived, if a node has sent it.
+    fn receive(&mut self, message: &Bytes) -> Option<Rc<Exchange>> {
+        // The network passes on the sender's buffer. Its address tells equal messages of different exchanges apart.
+        let at = self.incoming.iter().rposition(|(_, sent, _)| sent.as_ptr() == message.as_ptr())?;
+        let (from, _, exchange) = self.incoming.remove(at)?;
+        *self.unanswered.entry(from).or_default() += 1;
+        Some(exchange)
+    }
+
+    /// Returns the exchange or the branch of the next message to this peer.
+    fn send(&mut self, to: HostId) -> Rc<Exchange> {
+        let (exchange, unanswered) = (self.exchange.get_or_insert_default(), self.unanswered.entry(to).or_default());
+        let is_first = !self.receivers.contains(&to);
+        let was_held_back = !is_first && *unanswered > 0;
+        self.receivers.extend(is_first.then_some(to));
+        *unanswered = unanswered.saturating_sub(1);
+        if was_held_back { Rc::new(Exchange::clone(exchange)) } else { Rc::clone(exchange) }
     }
 
     /// A new process of a node begins without an exchange, and with nothing reached.
@@ -99,8 +138,7 @@ impl Activity {
     pub(crate) fn makes_progress(&mut self) {
         self.spins = 0;
         if let Some(exchange) = &self.exchange {
-            exchange.messages.set(0);
-            exchange.repeats.set(0);
+            exchange.progress.update(|times| times + 1);
         }
     }
 
@@ -117,18 +155,17 @@ impl Activity {
 impl Monitor {
     /// A node sends a message to a node, which may be itself.
     pub(crate) fn continue_exchange(&mut self, cluster: &ClusterView<'_>, from: HostId, to: HostId, message: &Bytes) {
-        let exchange = Rc::clone(self.nodes[from.index()].activity.exchange.get_or_insert_default());
+        let exchange = self.nodes[from.index()].activity.send(to);
         let incoming = &mut self.nodes[to.index()].activity.incoming;
         if incoming.len() == INCOMING_MAX {
             incoming.pop_front();
         }
-        incoming.push_back((message.clone(), Rc::clone(&exchange)));
+        incoming.push_back((from, message.clone(), Rc::clone(&exchange)));
         // The progress of kraftbed's own nodes is not followed, so their messages do not count.
         if cluster.cores.hello(from).is_none() {
             return;
         }
-        let messages = exchange.messages.get() + 1;
-        exchange.messages.set(messages);
+        let messages = exchange.count_message();
         if messages == MESSAGES_MAX {
             let ends = cluster.hosts.iter().filter_map(|host| Some(host.view()?.log_end.0));
             exchange.records.set(ends.max().unwrap_or(0));
@@ -186,3 +223,47 @@ const INCOMING_MAX: usize = 1_024;
 
 /// The ticks without any effect that a node may take at one instant.
 const IDLE_TICKS_MAX: u64 = 1_000;
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::protocol::ConnectionId;
+
+    const PEER: HostId = HostId(1);
+
+    /// The node gets a message of each exchange, and then sends so many in one step. Returns the exchanges of those.
+    fn answers(node: &mut Activity, exchanges: Vec<Rc<Exchange>>, count: usize) -> Vec<Rc<Exchange>> {
+        for exchange in exchanges {
+            let frame = Bytes::from(vec![0]);
+            node.incoming.push_back((PEER, frame.clone(), exchange));
+            node.follow_exchange(&Input::Frame { connection: ConnectionId(1), frame });
+        }
+        (0..count).map(|_| node.send(PEER)).inspect(|exchange| _ = exchange.count_message()).collect()
+    }
+
+    fn heartbeats(count: usize) -> Vec<Rc<Exchange>> {
+        (0..count).map(|_| Rc::default()).collect()
+    }
+
+    /// A leader of raft-rs answers each response to a heartbeat with the same append, until the follower has acknowledged it.
+    #[test]
+    fn many_answers_in_one_step_are_no_loop_if_as_many_messages_have_arrived() {
+        let append = Bytes::from(vec![0; LARGE_BYTES]);
+        let is_loop = |arrived| {
+            let sent = answers(&mut Activity::default(), heartbeats(arrived), 1_010);
+            let are_too_many = sent.iter().any(|exchange| exchange.messages.get() > MESSAGES_MAX);
+            (are_too_many, sent.iter().any(|exchange| exchange.repeats_too_often((PEER, HostId(0)), &append)))
+        };
+        assert_eq!(is_loop(1_010), (false, false));
+        assert_eq!(is_loop(1), (true, true));
+    }
+
+    #[test]
+    fn a_loop_of_held_answers_reaches_the_limit_until_any_branch_makes_progress() {
+        let mut node = Activity::default();
+        let last = (0..=MESSAGES_MAX).fold(heartbeats(3), |arrived, _| answers(&mut node, arrived, 3));
+        assert!(last.iter().all(|exchange| exchange.messages.get() > MESSAGES_MAX));
+        node.makes_progress();
+        assert!(last.iter().all(|exchange| exchange.count_message() == 1));
+    }
+}
