@@ -213,6 +213,8 @@ only_plants {
     RetentionIgnored "retention_ignored": "cleaning removes all that a snapshot covers, whatever the retention",
     SnapshotIntervalIgnored "snapshot_interval_ignored": "a node takes snapshots only by size, and never by time",
     DamageKeepsIndex "damage_keeps_index": "a node finds damage in an old segment, and leaves the index by which recovery skips it",
+    OutdatedJoinSent "outdated_join_sent": "a request to join waits for its connection, and leaves although the node has joined meanwhile",
+    ShortMembershipMissed "short_membership_missed": "a node that learns of its addition and its removal at once joins again",
 }
 }
 

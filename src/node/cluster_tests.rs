@@ -17,6 +17,7 @@
 //! | `start 3`, `kill 3`, `wipe 3` | a kill keeps the page cache; a wipe formats the disk anew |
 //! | `isolate 3 4`, `heal` | closes and refuses the connections between these nodes and the others |
 //! | `stop 3`, `stall 3` | a clean stop; the node gets no responses to its requests, until the same command |
+//! | `hold 3`, `release 3` | the node's connections for its requests to be added open only at the second command |
 //! | `hang 3` | the node's disk completes nothing from here on |
 //! | `vote 3` | the quorum-state of a node that is down says that it has voted for itself in epoch 1, and knows no leader |
 //! | `append 1 batches=3 records=1` | a client appends through this node; a record has 100 bytes |
@@ -120,6 +121,8 @@ impl Stage {
             }
             "stop" => self.network.stop(id),
             "stall" => self.network.stall(id),
+            "hold" => self.network.hold(id),
+            "release" => self.network.release(id),
             "hang" => self.network.hanging = Some(id),
             "vote" => directory.vote_for_itself(),
             "isolate" => {

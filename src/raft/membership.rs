@@ -97,8 +97,12 @@ fn follow_replacement(role: &Role, ctx: &mut Context) {
     let named = ctx.voters().find(ctx.key.id).and_then(|voter| voter.key.directory);
     let is_current = matches!(role, Role::Follower(follower) if follower.is_caught_up);
     ctx.membership.is_replacing |= is_current && named.is_some_and(|named| ctx.membership.former.contains(&named));
-    ctx.membership.is_replacing &=
-        !ctx.voters.at(ctx.committed).contains(ctx.key) || ctx.plants().contains(Plant::RemovedNodeRejoins);
+    if ctx.membership.is_replacing && !ctx.plants().contains(Plant::RemovedNodeRejoins) {
+        // One fetch may commit both the addition and a later removal. A snapshot that covers both shows neither.
+        let was_added =
+            ctx.voters.has_named(ctx.key, ctx.committed) && !ctx.plants().contains(Plant::ShortMembershipMissed);
+        ctx.membership.is_replacing = !was_added && !ctx.voters.at(ctx.committed).contains(ctx.key);
+    }
 }
 
 /// The next change that makes this observer a voter, if it joins by itself: first a voter with its id goes. (Kafka:

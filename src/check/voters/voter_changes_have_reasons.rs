@@ -29,7 +29,7 @@ pub(crate) struct VoterChangesHaveReasons {
 struct Process {
     /// The changes that have reached it, each with the number of its requests that have made no record.
     asked: Vec<(Change, u64)>,
-    /// Whether it has known that it is a committed voter.
+    /// Whether it has known that it is or was a committed voter.
     has_joined: bool,
     /// The epoch and the log end of its first view. An earlier process may have written a record, and died before its next view.
     started_with: (Epoch, Offset),
@@ -69,8 +69,13 @@ impl BuiltIn for VoterChangesHaveReasons {
             ObservedEvent::AsksToJoin if process.has_joined && !is_voter(mirror.known_committed) => {
                 return self.violated(seen, Kind::RemovedNodeRejoins {});
             }
-            ObservedEvent::Stepped { .. } if mirror.voters.are_read() => {
-                process.has_joined |= is_voter(mirror.known_committed);
+            ObservedEvent::Stepped { view } if mirror.voters.are_read() => {
+                // The high watermark may pass an addition and a removal at once. A snapshot has only the last set.
+                let known = view.log_start..mirror.known_committed;
+                let mut sets = mirror.voters.records().iter().filter(|record| known.contains(&record.offset));
+                process.has_joined = process.has_joined
+                    || is_voter(known.end)
+                    || sets.any(|record| record.voters.keys().any(|key| Some(key) == mirror.key));
                 // A record comes into force first on the leader that has written it.
                 while let Some(record) = seen.ledger.voter_records().get(self.records) {
                     if !mirror.voters.records().contains(record) && mirror.voters.queued().contains(record) {

@@ -16,7 +16,8 @@ use crate::node::output::{Output, Purpose};
 use crate::protocol::codec::encode_request;
 use crate::protocol::maintenance::MaintenanceApi;
 use crate::protocol::{Api, ConnectionId};
-use crate::raft::{Note, SnapshotNote};
+use crate::raft::message::VoterChange;
+use crate::raft::{Note, SnapshotNote, VoterNote};
 use crate::record::BatchBuilder;
 use crate::time::{Instant, Now, Timestamp};
 
@@ -42,6 +43,8 @@ pub(super) struct Network {
     accepted: u64,
     /// One bit for each node that gets no responses.
     stalled: u32,
+    /// The nodes whose requests to be added wait, each with the connections that it does not know to be open.
+    held: BTreeMap<u32, Vec<ConnectionId>>,
     /// The node whose disk reports no completions.
     pub hanging: Option<u32>,
     pub inputs: VecDeque<(u32, Input)>,
@@ -65,6 +68,23 @@ impl Network {
 
     pub(super) fn stall(&mut self, id: u32) {
         self.stalled ^= 1 << id;
+    }
+
+    pub(super) fn hold(&mut self, id: u32) {
+        self.held.insert(id, Vec::new());
+    }
+
+    pub(super) fn release(&mut self, id: u32) {
+        let held = self.held.remove(&id).into_iter().flatten();
+        self.inputs.extend(held.map(|connection| (id, Input::Opened { connection, listener: 0 })));
+    }
+
+    /// Takes back the news that this connection is open, if the node is held.
+    fn delay(&mut self, id: u32, connection: ConnectionId) {
+        if let Some(held) = self.held.get_mut(&id).filter(|_| self.ends.contains_key(&(id, connection))) {
+            self.inputs.pop_back();
+            held.push(connection);
+        }
     }
 
     pub(super) fn disconnect(&mut self, id: u32) {
@@ -155,10 +175,20 @@ impl Stage {
                 lines.extend(self.voter_words(ReplicaId(id), note.clone()));
             }
         }
-        for output in out {
+        // A node sends its own change last.
+        let asks = out
+            .iter()
+            .any(|it| matches!(it, Output::VoterNote(VoterNote::Joining { change: VoterChange::Add { .. } })));
+        let for_addition = out.iter().rposition(|output| asks && matches!(output, Output::Connect { .. }));
+        for (index, output) in out.into_iter().enumerate() {
             let (host, network) = (self.hosts.get_mut(&id).expect("a node"), &mut self.network);
             match output {
-                Output::Connect { connection, endpoint, purpose } => self.connect(id, connection, &endpoint, purpose),
+                Output::Connect { connection, endpoint, purpose } => {
+                    self.connect(id, connection, &endpoint, purpose);
+                    if for_addition == Some(index) {
+                        self.network.delay(id, connection);
+                    }
+                }
                 Output::Frame { connection, frame } => {
                     if let Some(&(to, connection)) = network.ends.get(&(id, connection)) {
                         let is_lost = connection.is_outbound() && network.stalled >> to & 1 == 1;

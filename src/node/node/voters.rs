@@ -15,6 +15,7 @@ use crate::node::peer::peers::{Body, Lane};
 use crate::node::serve::describe;
 use crate::node::serve::exchange::{Caller, OutgoingResponse};
 use crate::node::wire::voter_changes;
+use crate::plant::Plant;
 use crate::protocol::{errors, schema};
 use crate::raft::message::{ChangeError, ChangeOutcome, VoterChange};
 use crate::raft::step::Input;
@@ -111,7 +112,9 @@ impl Node {
                 None => note_voters(VoterNote::JoinRefused { error: outcome.error, message: outcome.message }, out),
             }
         }
-        let wanted = self.replica.wanted_change().and_then(|change| Some((change, self.leader_to_ask()?)));
+        let wanted = self.replica.wanted_change();
+        self.withdraw_unwanted(wanted.as_ref(), out);
+        let wanted = wanted.and_then(|change| Some((change, self.leader_to_ask()?)));
         let Some((change, leader)) = wanted else { return self.sent_changes.own = None };
         let is_early = |(last, again): &(VoterChange, Instant)| *last == change && now.monotonic < *again;
         if self.sent_changes.open.is_none() && !self.sent_changes.own.as_ref().is_some_and(is_early) {
@@ -119,6 +122,18 @@ impl Node {
             self.sent_changes.own = Some((change.clone(), again));
             note_voters(VoterNote::Joining { change: change.clone() }, out);
             self.send_change(now, leader, change, None, out);
+        }
+    }
+
+    /// Drops the node's own change if it still waits for its connection, and the replica does not want it. Otherwise: (1) a
+    /// request to be added waits; (2) the operator adds the node, and removes it; (3) the request leaves, and undoes the
+    /// removal. The script `a_removed_node_stays_out` replays it.
+    fn withdraw_unwanted(&mut self, wanted: Option<&VoterChange>, out: &mut Vec<Output>) {
+        let is_own = matches!(self.sent_changes.open, Some((_, None)));
+        let is_unwanted = is_own && self.peers.unsent_change().is_some_and(|unsent| Some(unsent) != wanted);
+        if is_unwanted && !self.config.raft.quirks.contains(Plant::OutdatedJoinSent) {
+            self.sent_changes.open = None;
+            self.peers.leave(Lane::Changes, out);
         }
     }
 

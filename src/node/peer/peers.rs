@@ -159,6 +159,14 @@ impl Peers {
         }
     }
 
+    /// The change of voters that still waits for its connection.
+    pub(crate) fn unsent_change(&self) -> Option<&VoterChange> {
+        self.peers.iter().find_map(|peer| match &peer.call {
+            Some(Call { body: Body::Change(change), sent: None }) => Some(change),
+            _ => None,
+        })
+    }
+
     /// Closes the connection to the leader that has this purpose, if there is one.
     pub(crate) fn leave(&mut self, lane: Lane, out: &mut Vec<Output>) {
         let Some(peer) = self.peers.iter_mut().find(|peer| peer.lane == lane) else { return };
