@@ -1,4 +1,4 @@
-//! The public API of the releases. This test passes if it compiles.
+//! The public API of the releases. Apart from `results`, this test passes if it compiles.
 //!
 //! It names every public path, calls every function with arguments of the released types, matches every enum without
 //! `_`, takes every open struct apart without `..`, and implements every trait. So it stops compiling where a program of
@@ -6,7 +6,7 @@
 //!
 //! If it fails, do not edit it: undo the change, and wrap the released item. The first page of the crate says how.
 //! `generate.py` writes the modules for a new release, with only the checks that the earlier ones lack.
-//! The folder `kits` pins the two kits, and `cargo test --test cores released_kits` compiles it.
+//! The folder `kits` pins the three kits, and `cargo test --test cores released_kits` compiles it.
 #![allow(warnings, clippy::all, reason = "the generated code is only compiled")]
 
 use std::fmt::Debug;
@@ -22,4 +22,7 @@ mod at_72ca10b;
 #[rustfmt::skip]
 mod at_8fab931;
 #[rustfmt::skip]
+mod at_71d7556f;
+#[rustfmt::skip]
 mod at_50809fa;
+mod results;

@@ -5,5 +5,6 @@ use std::fmt::Debug;
 
 use kit::*;
 
+mod at_71d7556f;
 mod at_72ca10b;
 mod at_8fab931;

@@ -1,0 +1,3 @@
+//! The API of commit 71d7556f. Generated; never edit it.
+
+mod sim;
