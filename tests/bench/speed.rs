@@ -3,22 +3,15 @@
 //! Figures of one machine say little, so each is shown beside a bare event loop of the same minute: pop the earliest
 //! event, call a boxed node, draw, push a new one. That loop is the ceiling; the ratio is the result.
 //!
-//! Then come others at the same kind of work ([`peers`]), where cargo, a JDK and Maven can fetch them.
-//!
 //! ```sh
 //! cargo bench --bench speed | tee earlier.txt
 //! cargo bench --bench speed -- --compare earlier.txt    # fails if an event costs 2 % more instructions, or 25 % more time
-//! cargo bench --bench speed -- --kafka                  # only the tests of Apache Kafka, beside ours
 //! ```
 #![expect(clippy::disallowed_methods, reason = "a benchmark starts processes and reads files")]
 
 mod ceiling;
-mod codec;
-mod leader;
 mod measured;
-mod peers;
 mod price;
-mod profile;
 
 use std::env;
 use std::ffi::OsStr;
@@ -44,9 +37,7 @@ fn main() {
         [] => {
             show_all();
             show_prices();
-            show_kafka();
         }
-        [KAFKA] => show_kafka(),
         [COMPARE, file] => {
             let earlier = fs::read_to_string(file).unwrap_or_else(|error| refuse(&format!("{file}: {error}")));
             let verdict = show_prices().compare(&earlier);
@@ -58,7 +49,7 @@ fn main() {
             println!("{events} {messages}");
         }
         others => {
-            refuse(&format!("expected no arguments, {COMPARE} FILE or {KAFKA}, found {}", others.join(" ")));
+            refuse(&format!("expected no arguments or {COMPARE} FILE, found {}", others.join(" ")));
         }
     }
 }
@@ -68,13 +59,7 @@ fn refuse(why: &str) -> ! {
     process::exit(2);
 }
 
-fn show_kafka() {
-    if let Err(why) = peers::show_kafka() {
-        println!("without Kafka's tests: {why}");
-    }
-}
-
-/// The price of an event here and of a message of madsim. Returns the first.
+/// Prints the prices of an event and of a message. Returns the price of an event.
 fn show_prices() -> Price {
     let ceiling = rate(2_000_000, ceiling::events);
     let program = env::current_exe().expect("this program has a path");
@@ -84,10 +69,6 @@ fn show_prices() -> Price {
     let ours = Price::of("standard: an event, everything on", &process, counts[0], ceiling);
     ours.show();
     Price::of("standard: a message, with its other events", &process, counts[1], ceiling).show();
-    match peers::madsim() {
-        Ok((process, messages)) => Price::of("madsim: a message, nothing else", &process, messages, ceiling).show(),
-        Err(why) => println!("without madsim: {why}"),
-    }
     ours
 }
 
@@ -110,10 +91,6 @@ fn show_all() {
     show("bare event loop, 100 pending", ceiling);
     show("record batch of 100 B: parse and verify", rate(500_000, parse));
     show("record batch of 100 B: build", rate(500_000, build));
-    show("Fetch of a replica: encode, decode", rate(200_000, codec::requests));
-    show("its answer, one batch: encode, decode", rate(200_000, codec::answers));
-    show("Replica.step: propose, disk done", rate(200_000, leader::replica_steps));
-    show("Node.step: produce frame, disk done, answer", rate(100_000, leader::node_steps));
 
     let standard = scenario("standard");
     let started = cpu_seconds();
@@ -123,7 +100,6 @@ fn show_all() {
     show("standard: seeds", SEEDS as f64 / seconds);
     let plan = standard.draw(1, "standard");
     show("standard: start of a world", rate(2_000, |count| begin(&plan, count)));
-    profile::show(&standard, SEEDS);
 }
 
 /// How many times in a second of a processor `work` gets done; it is told how often, and done once before, to warm up.
@@ -230,7 +206,5 @@ fn parsed(file: &str, text: &str) -> Scenario {
 const SEEDS: u64 = 60;
 
 const COMPARE: &str = "--compare";
-/// Only Kafka's tests, beside ours.
-const KAFKA: &str = "--kafka";
 /// Only runs the seeds and prints the number of events. The benchmark starts itself with it.
 const RUN: &str = "--run";

@@ -14,10 +14,6 @@ use super::{Bug, Edit, List, ROOT, Source};
 pub struct Injector<'a> {
     list: &'a List,
     pub folder: PathBuf,
-    /// Every build has these edits, with or without a bug.
-    pub harmless: &'a [Edit],
-    /// The profile in which cargo builds our node.
-    pub profile: &'a str,
     /// Has all bugs that are behind `$ON`.
     shared: OnceCell<Build>,
 }
@@ -34,7 +30,7 @@ impl Injector<'_> {
     pub fn new(list: &List) -> Injector<'_> {
         let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join(env!("CARGO_CRATE_NAME")).join(&list.name);
         fs::create_dir_all(&folder).expect("target/tmp can be written");
-        Injector { list, folder, harmless: &[], profile: "dev", shared: OnceCell::new() }
+        Injector { list, folder, shared: OnceCell::new() }
     }
 
     pub fn with_bug(&self, name: &str) -> Build {
@@ -47,7 +43,7 @@ impl Injector<'_> {
     }
 
     pub fn without_bug(&self) -> Build {
-        let shipped = self.list.core.clone().filter(|_| self.shared.get().is_none() && self.harmless.is_empty());
+        let shipped = self.list.core.clone().filter(|_| self.shared.get().is_none());
         shipped.map_or_else(|| self.switch_to(""), Build::Core)
     }
 
@@ -64,7 +60,7 @@ impl Injector<'_> {
         fs::create_dir_all(&copy).expect("target/tmp can be written");
         let root = self.fetch(&copy);
         let bugs = names.iter().flat_map(|&name| self.list.bugs[name].edits.iter().map(move |it| (name, it)));
-        for (name, edit) in bugs.chain(self.harmless.iter().map(|it| ("harmless.toml", it))) {
+        for (name, edit) in bugs {
             let (file, is_kafka) = (root.join(&edit.file), *self.source() == Source::Kafka);
             if is_kafka && !file.exists() {
                 let class = edit.file.replace('/', ".");
@@ -117,9 +113,8 @@ impl Injector<'_> {
         let target_flag = format!("--target-dir={}", target.display());
         let adapter = match self.source() {
             Source::Node => {
-                call(copy, &["cargo", "build", "--profile", self.profile, &target_flag]);
-                let built = target.join(if self.profile == "dev" { "debug" } else { self.profile });
-                fs::copy(built.join("kraftbed"), copy.join("kraftbed")).expect("the program");
+                call(copy, &["cargo", "build", &target_flag]);
+                fs::copy(target.join("debug/kraftbed"), copy.join("kraftbed")).expect("the program");
                 return Build::Node(copy.join("kraftbed"));
             }
             Source::Kafka => return Build::Core(format!("{} patch:{}", self.core(), copy.display())),

@@ -4,7 +4,6 @@
 //! |---|---|
 //! | `regression` | from the history of Raft libraries, and from the rules of Raft; the checks were improved with them |
 //! | `real` | of released versions, by ticket; a default sweep must find each |
-//! | `rare` | for `cargo bench --bench keep`, which also makes the edits of `harmless.toml` |
 //! | `fixed` | from the histories of Kafka and etcd, by the rule at the top of each file; for a score |
 //! | `unseen` | for a score; once a check is changed for one of them, a new score needs a new set |
 //!
@@ -110,7 +109,7 @@ pub struct Test {
 /// The lists of all sets, by name.
 pub fn lists() -> Vec<List> {
     let mut lists = Vec::new();
-    for set in ["fixed", "rare", "real", "regression", "unseen"] {
+    for set in ["fixed", "real", "regression", "unseen"] {
         for entry in std::fs::read_dir(format!("{ROOT}/tests/bugs/{set}")).expect(set) {
             let file = entry.expect("a file").path();
             let list = toml::from_str(&inject::read(&file)).unwrap_or_else(|why| panic!("{}: {why}", file.display()));

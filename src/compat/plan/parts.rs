@@ -39,7 +39,7 @@ impl<'p> World<'p> {
         world(&plan.live(), trace, foreign_nodes)
     }
 
-    /// Like [`World::new`], with every key of the scenario. `tests/bench/costs/work.rs` has an example.
+    /// Like [`World::new`], with every key of the scenario.
     pub fn with_full_plan(plan: &'p FullPlan, trace: Trace) -> World<'p> {
         world(&plan.live(), trace, ForeignNodes::none())
     }
