@@ -12,6 +12,7 @@
 
 pub(crate) mod cures;
 pub(crate) mod met;
+mod old_symptoms;
 pub(crate) mod spelling;
 pub(crate) mod versions;
 
@@ -53,6 +54,8 @@ pub(crate) struct FindingList {
     pub cores: Vec<String>,
     /// A core whose shipped findings follow those of the file. They hold for all cores, as the file's own do.
     pub include: Option<String>,
+    /// A shipped core whose `known/old_symptoms.json` has further violations of these findings.
+    pub old_symptoms_of: Option<String>,
     /// The findings. The first that fits a violation counts.
     pub findings: Vec<ListedFinding>,
     /// The value of `--known` that chose this list.
@@ -234,8 +237,9 @@ impl FindingList {
         }
     }
 
-    /// The list with the findings that it includes.
+    /// The list with its old symptoms, and with the findings that it includes.
     pub fn resolved(mut self) -> Result<FindingList, String> {
+        self.add_old_symptoms()?;
         let Some(core) = self.include.take() else { return Ok(self) };
         let wrong = || format!("\"include\" is {core:?}, expected a core with a shipped list, such as \"kafka:4.3.1\"");
         let included = shipped(lists::of_core(&core).ok_or_else(wrong)?)?.findings;
@@ -559,6 +563,7 @@ mod tests {
             ("a_1", "a-1", r#"list: the finding "one": "cure" is "a-1", expected the name of a flag"#),
             (": 10", ": 0", r#""seeds" is 0, expected"#),
             ("until", "untill", r#"no property is called "untill"; did you mean "until"?"#),
+            (r#""A.","#, r#""A.", "old_symptoms_of": "toy","#, r#"list: "old_symptoms_of" is "toy", expected"#),
             ("]}]}", "]}, {}]}", "list: missing field `name` at line 2"),
         ] {
             let error = parse("list", &LIST.replace(of, by)).expect_err(by);
