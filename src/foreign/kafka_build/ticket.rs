@@ -107,7 +107,7 @@ This folder needs only Maven and a JDK from 17 on.
 
 ```sh
 mvn test            # fails with the released jars of Kafka 4.3.1
-mvn test -P4.4.0    # the same with those of 4.4.0
+mvn test -P4.4.0    # uses the jars of 4.4.0; the text above says whether that release has the defect
 mvn test -Pfixed    # passes with the changed files in `fixed`
 ```
 
