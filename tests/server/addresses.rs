@@ -157,9 +157,10 @@ fn a_copy_of_a_voter_does_not_make_the_log_grow() {
     await_addresses(&quorum, &[1, 2]);
 }
 
-/// `localhost` with the port of node 1, where node 2 leads at the second address, `::1`. `None` on a machine without IPv6.
+/// `localhost` with the port of node 1, where node 2 leads at the second address, `::1`. `None` without IPv6, except in CI.
 fn leader_at_second_address(name: &str) -> Option<(Quorum, String)> {
     if let Err(error) = TcpListener::bind("[::1]:0") {
+        assert!(std::env::var_os("CI").is_none(), "{name} needs ::1: {error}");
         // Not through `eprintln!`, which a test that passes keeps to itself.
         writeln!(std::io::stderr(), "SKIPPED: {name} needs ::1: {error}").expect("a terminal, or a file");
         return None;

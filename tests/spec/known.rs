@@ -2,6 +2,7 @@
 #![expect(clippy::disallowed_methods, reason = "histories are files")]
 
 use std::fs;
+use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 
 pub struct Known {
@@ -31,7 +32,11 @@ pub fn collection() -> Vec<Known> {
     let (folder, least) = match std::env::var_os("KRAFTBED_CORPUS") {
         Some(named) => (PathBuf::from(named), 1),
         None if beside.exists() => (beside, 180),
-        None => return Vec::new(),
+        None => {
+            // Not through `eprintln!`, which a test that passes keeps to itself.
+            writeln!(io::stderr(), "without KRAFTBED_CORPUS, only tests/histories is checked").expect("stderr");
+            return Vec::new();
+        }
     };
     let page = folder.join("README.md");
     let table = fs::read_to_string(&page).unwrap_or_else(|error| panic!("{}: {error}", page.display()));
