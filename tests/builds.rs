@@ -1,5 +1,7 @@
 //! Other builds of the program than that of the tests: three kinds of installation, the release build, and the
 //! build after an edit.
+//!
+//! The module `unpackaged` compiles the crate twice more, so it has a stage of `.ci/run` outside the gate.
 
 #[path = "support/folder.rs"]
 mod folder;
@@ -14,3 +16,7 @@ mod program;
 mod rebuilt;
 #[path = "support/sample.rs"]
 mod sample;
+#[path = "support/tested.rs"]
+mod tested;
+#[path = "builds/unpackaged.rs"]
+mod unpackaged;

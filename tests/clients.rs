@@ -1,6 +1,8 @@
 //! Unmodified Kafka clients against a quorum of three processes. Where a tool is missing, its tests are ignored, and the
 //! last lines of output say which tool it is and how to install it; with `KRAFTBED_REQUIRE_CLIENTS=1` they fail.
 //!
+//! The gate runs the tests whose names begin with `gate::`. The stage `all-clients` of `.ci/run` runs the others.
+//!
 //! With `KRAFTBED_CLIENTS_BOOTSTRAP=HOST:PORT`, the clients use that Kafka instead, and tests that need faults or a
 //! quorum of ours are ignored. Kafka creates the topics by itself. Their names begin with `KRAFTBED_CLIENTS_TOPIC`, or
 //! else with `kraftbed-clients`.
@@ -76,7 +78,7 @@ struct Case {
     tool: Option<Tool>,
     /// Whether it takes processes and disks of our own.
     is_of_ours: bool,
-    /// Why this machine does not allow it, if it does not; then it is ignored in any case.
+    /// Why this machine does not allow it, if it does not.
     refusal: fn() -> Option<String>,
     test: Box<dyn FnOnce() -> Result<(), Failed> + Send>,
 }
@@ -143,6 +145,10 @@ fn cases() -> Vec<Case> {
     for (name, test) in browser::tests() {
         cases.push(case(name.into(), Some(Tool::Browser), false, Box::new(test)));
     }
+    let is_in_gate = |tool: Tool| [Tool::Kcat, Tool::Browser, kafka.tool()].contains(&tool);
+    for case in cases.iter_mut().filter(|case| case.tool.is_none_or(is_in_gate)) {
+        case.name.insert_str(0, "gate::");
+    }
     let client = kcat::client();
     let test = Box::new(move || namespaces::survives_loss_and_partitions(&client));
     let apart = case("kcat_survives_loss_and_partitions_of_packets".into(), Some(client.tool), true, test);
@@ -175,16 +181,12 @@ fn trial(case: Case, missing: &BTreeMap<Tool, String>, skipped: &mut Skipped) ->
     if case.is_of_ours && is_set("KRAFTBED_CLIENTS_BOOTSTRAP") {
         return ignored("takes a quorum of its own".into());
     }
-    if let Some(reason) = (case.refusal)() {
-        return ignored(reason);
-    }
-    match case.tool.and_then(|tool| missing.get(&tool)) {
+    match (case.refusal)().or_else(|| missing.get(&case.tool?).cloned()) {
         None => Trial::test(case.name, case.test),
         Some(reason) if std::env::var("KRAFTBED_REQUIRE_CLIENTS").is_ok_and(|value| value == "1") => {
-            let reason = reason.clone();
             Trial::test(case.name, move || Err(reason.into()))
         }
-        Some(reason) => ignored(reason.clone()),
+        Some(reason) => ignored(reason),
     }
 }
 

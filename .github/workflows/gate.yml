@@ -21,16 +21,29 @@ jobs:
       # A fixed version, because each new clippy has new lints.
       - run: rustup toolchain install 1.95.0 --profile minimal --component rustfmt,clippy && rustup default 1.95.0
       - run: .ci/run
-      # Docker's firewall would drop the packets that cross the test's bridge.
-      - run: sudo iptables --policy FORWARD ACCEPT
-      # Without root, .ci/run has reported this test as ignored. If it is ignored again, grep fails.
-      - name: The test with network namespaces, as root
+
+  changed:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 5
+    outputs:
+      stages: ${{ steps.list.outputs.stages }}
+    steps:
+      - uses: actions/checkout@v4
+        with: { fetch-depth: 0 }
+      - id: list
         shell: bash
         env:
-          CARGO_TARGET_X86_64_UNKNOWN_LINUX_GNU_RUNNER: sudo --preserve-env
+          BASE: ${{ github.event.pull_request.base.sha || github.event.before }}
         run: |
-          cargo test --test clients kcat_survives_loss_and_partitions_of_packets | tee "$RUNNER_TEMP/result"
-          grep -q ' 1 passed' "$RUNNER_TEMP/result"
+          stages=$(.ci/stages --changed "$BASE" | jq -Rnc '[inputs]')
+          echo "stages=$stages" >>"$GITHUB_OUTPUT"
+
+  stages:
+    needs: changed
+    if: needs.changed.outputs.stages != '[]'
+    uses: ./.github/workflows/stages.yml
+    with:
+      stages: ${{ needs.changed.outputs.stages }}
 
   # The version is `rust-version` of Cargo.toml. The user's Rust also builds the adapter of raft-rs, and the tokio kit.
   oldest-rust:

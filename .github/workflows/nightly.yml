@@ -19,9 +19,12 @@ jobs:
     timeout-minutes: 20
     outputs:
       cores: ${{ steps.list.outputs.cores }}
+      stages: ${{ steps.stages.outputs.stages }}
     steps:
       - uses: actions/checkout@v4
       - run: cargo build --release --locked
+      - id: stages
+        run: echo "stages=$(.ci/stages | jq -Rnc '[inputs]')" >>"$GITHUB_OUTPUT"
       - id: list
         run: echo "cores=$(target/release/kraftbed list cores | grep -o '^[a-z-]\+' | uniq | jq -Rnc '[inputs]')" >>"$GITHUB_OUTPUT"
       - uses: actions/upload-artifact@v4
@@ -106,14 +109,12 @@ jobs:
           path: sim-results
           overwrite: true
 
-  # The gate builds only the default versions of openraft and of the whole servers.
-  slow-tests:
-    runs-on: ubuntu-24.04
-    timeout-minutes: 180
-    steps:
-      - uses: actions/checkout@v4
-      - run: sudo apt-get update && sudo apt-get install --yes strace
-      - run: KRAFTBED_JDK=$(.ci/jdk) cargo test --locked --test builds --test cores nightly_
+  # A change of the simulator or of the judge starts no stage, and can still break one.
+  stages:
+    needs: build
+    uses: ./.github/workflows/stages.yml
+    with:
+      stages: ${{ needs.build.outputs.stages }}
 
   # The Go kit edits Go's runtime, so each version that it promises needs its own test.
   go-versions:

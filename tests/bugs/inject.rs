@@ -8,7 +8,7 @@ use std::process::Command;
 use kraftbed::plain::word;
 use serde_json::Value;
 
-use super::{Bug, Edit, List, ROOT, Source};
+use super::{Bug, Edit, Language, List, ROOT, Source};
 
 /// Makes the builds of one list. Only the build that it returned last may run, because all read one switch.
 pub struct Injector<'a> {
@@ -61,17 +61,37 @@ impl Injector<'_> {
         let root = self.fetch(&copy);
         let bugs = names.iter().flat_map(|&name| self.list.bugs[name].edits.iter().map(move |it| (name, it)));
         for (name, edit) in bugs {
-            let (file, is_kafka) = (root.join(&edit.file), *self.source() == Source::Kafka);
-            if is_kafka && !file.exists() {
-                let class = edit.file.replace('/', ".");
-                let folder = file.with_file_name("").display().to_string();
-                call(&root, &[env!("CARGO_BIN_EXE_kraftbed"), "core", "source", self.core(), &class, &folder]);
-            }
-            let switch = if is_kafka { "bugs.Switch.isOn" } else { "crate::is_on" };
+            let file = root.join(&edit.file);
+            let switch = match self.list.language() {
+                Language::Go => {
+                    self.add_go_switch(&file);
+                    "isBugOn"
+                }
+                Language::Java => {
+                    self.fetch_class(&root, &edit.file);
+                    "bugs.Switch.isOn"
+                }
+                Language::Python | Language::Rust => "crate::is_on",
+            };
             let changed = apply(edit, &read(&file), &format!("{switch}({name:?})"));
             write(&file, changed.unwrap_or_else(|why| panic!("{}: {name}: {} has {why}", self.list.name, edit.file)));
         }
         copy
+    }
+
+    /// Each edited package gets its own copy of the switch, so that no edit needs an import.
+    fn add_go_switch(&self, edited: &Path) {
+        let source = read(edited);
+        let package = source.lines().find(|line| line.starts_with("package ")).expect("a Go file names its package");
+        let switch = GO_SWITCH.replace("FILE", &format!("{:?}", self.folder.join("switch")));
+        write(&edited.with_file_name("bug_switch.go"), format!("{package}\n{switch}"));
+    }
+
+    fn fetch_class(&self, root: &Path, file: &str) {
+        if !root.join(file).exists() {
+            let (class, folder) = (file.replace('/', "."), root.join(file).with_file_name("").display().to_string());
+            call(root, &[env!("CARGO_BIN_EXE_kraftbed"), "core", "source", self.core(), &class, &folder]);
+        }
     }
 
     /// Returns the folder in which the paths of the edits begin.
@@ -126,7 +146,8 @@ impl Injector<'_> {
         };
         let quoted = |file: &str| word(adapter.join(file).display().to_string());
         if adapter.join("Cargo.toml").exists() {
-            call(&adapter, &["cargo", "build", "--release", &target_flag]);
+            let shared = format!("--config=build.build-dir={RUST_BUILDS:?}");
+            call(&adapter, &["cargo", "build", "--release", &target_flag, &shared]);
             fs::copy(target.join("release/adapter"), adapter.join("core")).expect("the program");
         } else if adapter.join("go.mod").exists() {
             let imports = call(&adapter, &["go", "list", "-f", "{{range .Imports}}{{println .}}{{end}}"]);
@@ -206,8 +227,18 @@ fn append(file: &Path, text: &str) {
     write(file, read(file) + text);
 }
 
+/// The copies of adapters in Rust share their compiled libraries in this folder.
+pub const RUST_BUILDS: &str = concat!(env!("CARGO_TARGET_TMPDIR"), "/rust-builds");
+
 const CARGO_FILES: [(&str, &str); 3] =
     [("Cargo.toml.in", "Cargo.toml"), ("Cargo.lock.in", "Cargo.lock"), ("cargo-config.toml", ".cargo/config.toml")];
+
+/// It reads the file at the start of the process, because the kit simulates the files of a node.
+const GO_SWITCH: &str = r#"import "os"
+var chosenBug, _ = os.ReadFile(FILE)
+func isBugOn(name string) bool { return string(chosenBug) == name }
+func pick[T any](isOn bool, on, off T) T { if isOn { return on }; return off }
+"#;
 
 const RUST_SWITCH: &str = "fn is_on(name: &str) -> bool {
     static CHOSEN: std::sync::OnceLock<String> = std::sync::OnceLock::new();

@@ -13,6 +13,7 @@
 pub mod inject;
 
 use std::collections::BTreeMap;
+use std::path::Path;
 
 use serde::Deserialize;
 
@@ -36,6 +37,28 @@ pub struct List {
     pub slices: Option<u64>,
     #[serde(rename = "bug")]
     pub bugs: BTreeMap<String, Bug>,
+}
+
+impl List {
+    /// The language of the edits. A list of released bugs has none, and counts as Rust.
+    pub fn language(&self) -> Language {
+        let has = |folder: &str, file: &str| Path::new(&format!("{ROOT}/src/{folder}/{file}")).exists();
+        match &self.source {
+            Some(Source::Kafka) => Language::Java,
+            Some(Source::Module(_) | Source::Modules(_)) => Language::Go,
+            Some(Source::Folder(folder)) if has(folder, "go.mod") => Language::Go,
+            Some(Source::Folder(folder)) if !has(folder, "Cargo.toml.in") => Language::Python,
+            Some(Source::Folder(_) | Source::Crate(_) | Source::Node) | None => Language::Rust,
+        }
+    }
+}
+
+#[derive(Clone, Copy, PartialEq)]
+pub enum Language {
+    Go,
+    Java,
+    Python,
+    Rust,
 }
 
 /// The code that the edits change, in a copy.
@@ -81,8 +104,8 @@ pub struct Edit {
     #[serde(default)]
     pub after: Vec<String>,
     pub old: String,
-    /// `$OLD` stands for the old text. In Kafka, in a crate and in our node, `$ON` is true while this bug is tried. The bugs
-    /// that have it in every edit share one build, and in tests one process.
+    /// `$OLD` stands for the old text. In Go, in Kafka, in a crate and in our node, `$ON` is true while this bug is tried. The
+    /// bugs that have it in every edit share one build. Go also has `pick($ON, NEW, $OLD)` for values.
     pub new: String,
 }
 

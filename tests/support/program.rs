@@ -6,7 +6,7 @@ use std::process::{Command, Output};
 
 use serde_json::Value;
 
-use crate::folder;
+use crate::{folder, tested};
 
 /// Where the repository is.
 pub const ROOT: &str = env!("CARGO_MANIFEST_DIR");
@@ -61,7 +61,7 @@ impl Desk {
 
     /// A call that is still to be started.
     pub fn command(&self, words: &[&str]) -> Command {
-        let mut command = Command::new(env!("CARGO_BIN_EXE_kraftbed"));
+        let mut command = Command::new(tested::program());
         // Seeds and limits of the shell that runs the tests are not those of the tests.
         for (name, _) in std::env::vars_os() {
             if ["KRAFTBED_", "MADSIM_TEST_"].iter().any(|ours| name.to_string_lossy().starts_with(ours)) {

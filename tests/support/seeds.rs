@@ -11,10 +11,19 @@ use std::sync::{LazyLock, Mutex};
 /// The value of `run` for the first seed that it accepts. An error of `run` says what that seed showed instead.
 ///
 /// `name` is the key of the hint, and must be unique in the suite.
-pub fn find<T>(name: &str, budget: u64, mut run: impl FnMut(u64) -> Result<T, String>) -> Result<T, String> {
+pub fn find<T>(name: &str, budget: u64, run: impl FnMut(u64) -> Result<T, String>) -> Result<T, String> {
+    find_among(name, 1..=budget, run)
+}
+
+/// The same with other seeds, which are not asked for while the hint holds.
+pub fn find_among<T>(
+    name: &str,
+    seeds: impl Iterator<Item = u64>,
+    mut run: impl FnMut(u64) -> Result<T, String>,
+) -> Result<T, String> {
     let hint = HINTS.lock().expect("the hints").get(name).copied();
     let mut last = String::new();
-    for seed in hint.into_iter().chain((1..=budget).filter(|seed| Some(*seed) != hint)) {
+    for seed in hint.into_iter().chain(seeds.filter(|seed| Some(*seed) != hint)) {
         match run(seed) {
             Ok(found) => {
                 remember(name, seed);
@@ -23,7 +32,7 @@ pub fn find<T>(name: &str, budget: u64, mut run: impl FnMut(u64) -> Result<T, St
             Err(instead) => last = format!("seed {seed}: {instead}"),
         }
     }
-    Err(format!("{name}: not in {budget} seeds; {last}"))
+    Err(format!("{name}: no seed shows it; the last was {last}"))
 }
 
 /// Finishes all searches, and then fails with every miss.

@@ -62,6 +62,8 @@ mod strangers;
 mod swarm;
 mod sweep_page;
 mod terminal;
+#[path = "../support/tested.rs"]
+mod tested;
 mod texts;
 mod topics;
 mod upgrades;

@@ -216,7 +216,7 @@ fn all_hold(page: &str, folder: &str, commands: impl Fn() -> Vec<Command>) {
         let can_be_stale = !command.output.is_empty() || command.code() != 0;
         match command.words[0].as_str() {
             _ if can_be_stale && stage == if needs_jdk { "cores" } else { "pages" } => command.rewrite(&desk, page),
-            // tests/cores.rs runs these.
+            // tests/cores runs these.
             _ if needs_jdk => command.has_flags(&desk),
             // The sweep of a minute is the gate's; here the same sweep is cut to its first runs.
             "sweep" if command.words.iter().any(|word| word == "1000") => {

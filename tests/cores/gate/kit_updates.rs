@@ -5,7 +5,7 @@ use std::path::PathBuf;
 
 use sha2::{Digest, Sha256};
 
-use crate::libraries::{call, folder};
+use crate::support::program::{call, folder};
 
 #[test]
 fn a_new_project_is_up_to_date() {
@@ -57,7 +57,7 @@ fn a_kit_without_a_list_is_compared_with_the_release() {
     let (project, config) = (Project::new("released", "--kit=tokio"), "tokio-kit/.cargo/config.toml");
     let today = project.read(config);
     fs::remove_file(project.0.join(LIST)).expect("a list");
-    project.write(config, include_str!("../released/kits/tokio-example/cargo-config.toml"));
+    project.write(config, include_str!("../../released/kits/tokio-example/cargo-config.toml"));
     assert_eq!(project.update(), (0, "updated ./tokio-kit: wrote 1 file, and removed 0\n".to_owned()));
     assert_eq!(project.read(config), today);
 }

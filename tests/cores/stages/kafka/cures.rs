@@ -7,8 +7,11 @@ use std::fs;
 use kraftbed::campaign::Known;
 use kraftbed::outcome::Verdict;
 
-use crate::patches::{call, folder, patch};
-use crate::{KAFKA, is_there, play_cured, play_shipped, seeds, shipped, violating};
+use crate::support::findings::{keeps_digests, recognises_causes};
+use crate::support::patches::patch;
+use crate::support::program::{call_line, folder};
+use crate::support::runs::{build, play_cured, play_shipped, shipped, violating};
+use crate::{KAFKA, seeds};
 
 /// The cures that a sweep switches on from the start.
 const REPORTING: &str = "+rest_as_observer +sync_on_append +drop_late_acknowledgement +follow_known_leader \
@@ -16,9 +19,6 @@ const REPORTING: &str = "+rest_as_observer +sync_on_append +drop_late_acknowledg
 
 #[test]
 fn reporting_cures_change_no_run_in_which_they_prevent_nothing() {
-    if !is_there(KAFKA, &["javac", "mvn"]) {
-        return;
-    }
     for scenario in ["light", "two_records_at_one_offset", "kill_in_install"] {
         let [plain, cured] = ["", REPORTING].map(|cures| play_shipped(scenario, &format!("{KAFKA} {cures}"), 1));
         assert_eq!(plain.outcome.digest, cured.outcome.digest, "{scenario}");
@@ -28,9 +28,7 @@ fn reporting_cures_change_no_run_in_which_they_prevent_nothing() {
 /// A torn offset has the same symptom, and its cure does not help here.
 #[test]
 fn truncated_records_before_an_empty_segment_are_known() {
-    if !is_there(KAFKA, &["javac", "mvn"]) {
-        return;
-    }
+    build(KAFKA);
     let named = shipped("power_loss_in_new_segment", KAFKA);
     let known = Known::choose(None, [KAFKA]).expect("the shipped list");
     let cured = play_cured(&named, violating(&named, "durable_records_cut").seed, &known);
@@ -41,9 +39,6 @@ fn truncated_records_before_an_empty_segment_are_known() {
 /// One process for both: the patch renames a field of one cure, and the other findings have reporting cures.
 #[test]
 fn a_sweep_counts_what_cures_report_and_goes_on_without_a_cure_that_does_not_fit() {
-    if !is_there(KAFKA, &["javac", "mvn"]) {
-        return;
-    }
     let folder = folder("unfit");
     patch(&folder, "KRaftControlRecordStateMachine", ("nextOffset", "firstUnread"));
     let shown = [
@@ -58,7 +53,7 @@ fn a_sweep_counts_what_cures_report_and_goes_on_without_a_cure_that_does_not_fit
     let scenarios = shown.map(|(scenario, _)| scenario).join(" ");
     let sweep = format!("sweep {scenarios} --seeds 7 --jobs 1 --core {KAFKA} --core-patch my-patch");
     let search = seeds::find("seven findings in one sweep", 20, |seed| {
-        let (code, printed) = call(&folder, &format!("{sweep} --seed-base {seed}"));
+        let (code, printed) = call_line(&folder, &format!("{sweep} --seed-base {seed}"));
         assert_eq!(code, 0, "{printed}");
         let has_all = shown.iter().all(|(_, finding)| printed.contains(&format!("\nKNOWN {finding}: ")));
         if has_all { Ok(printed) } else { Err(printed) }
@@ -70,4 +65,10 @@ fn a_sweep_counts_what_cures_report_and_goes_on_without_a_cure_that_does_not_fit
     // A repeated run would count the findings too, with the judge's words in place of the cure's.
     let index = fs::read_to_string(folder.join("sim-results/sweep/sweep.json")).expect("the result");
     assert!(index.contains(" would poll without a pause") && index.contains(" would commit before it syncs"));
+}
+
+#[test]
+fn workarounds_act_only_at_their_causes() {
+    recognises_causes(KAFKA);
+    keeps_digests(KAFKA, 60);
 }

@@ -1,4 +1,4 @@
-//! The released examples of all kits, and a use of each public item, compile with today's kits.
+//! The released examples of the kits, and a use of each public item, compile with today's kits.
 //!
 //! They are in `tests/released/kits`. If a test fails, do not edit them: undo the change of the kit.
 
@@ -6,15 +6,13 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use super::{ROOT, is_there};
-use crate::jvm_kit::find_jdk;
-use crate::libraries::{call, folder};
+use crate::ROOT;
+use crate::support::program::{call, folder, succeed};
+use crate::support::projects::maven_test;
 
 #[test]
 fn the_go_kit_keeps_its_api() {
-    if is_there("hashicorp", &["go"]) {
-        succeeds(Command::new("go").args(["build", "./..."]).current_dir(beside_kit("go")));
-    }
+    succeed(Command::new("go").args(["build", "./..."]).current_dir(beside_kit("go")));
 }
 
 #[test]
@@ -25,19 +23,14 @@ fn the_tokio_kit_keeps_its_api() {
     let target = concat!(env!("CARGO_TARGET_TMPDIR"), "/released-kits");
     let mut cargo = Command::new("cargo");
     cargo.args(["check", "--config", "cargo-config.toml", "--target-dir", target]).current_dir(example);
-    succeeds(cargo.env_remove("RUSTFLAGS").env_remove("CARGO_ENCODED_RUSTFLAGS"));
+    succeed(cargo.env_remove("RUSTFLAGS").env_remove("CARGO_ENCODED_RUSTFLAGS"));
 }
 
 /// The project's own test builds its core with the kit's script, and sweeps it.
 #[test]
 fn the_jvm_kit_keeps_its_api_and_a_released_java_server_passes() {
-    if find_jdk().is_some() && is_there("toy", &["mvn"]) {
-        let mut maven = Command::new("mvn");
-        maven.args(["--batch-mode", "--quiet", "test"]).current_dir(beside_kit("java-server"));
-        maven.env("KRAFTBED", env!("CARGO_BIN_EXE_kraftbed")).env("KRAFTBED_SEED", "1").env("KRAFTBED_SEEDS", "1");
-        let told = succeeds(&mut maven);
-        assert!(told.contains("1 passed, 0 failed"), "{told}");
-    }
+    let (has_passed, told) = maven_test(&beside_kit("java-server"), 1);
+    assert!(has_passed && told.contains("1 passed, 0 failed"), "{told}");
 }
 
 /// A copy of the released example, beside the kit that `core new` writes.
@@ -47,15 +40,6 @@ fn beside_kit(kit: &str) -> PathBuf {
     assert_eq!(code, 0, "{told}");
     let released = Path::new(ROOT).join(format!("tests/released/kits/{kit}-example"));
     let copy = folder.join("project/released");
-    succeeds(Command::new("cp").arg("-R").args([&released, &copy]));
+    succeed(Command::new("cp").arg("-R").args([&released, &copy]));
     copy
-}
-
-/// Returns the standard output.
-#[track_caller]
-fn succeeds(command: &mut Command) -> String {
-    let output = command.output().expect("the program is installed");
-    let told = String::from_utf8_lossy(&output.stdout).into_owned();
-    assert!(output.status.success(), "{command:?}: {told}{}", String::from_utf8_lossy(&output.stderr));
-    told
 }

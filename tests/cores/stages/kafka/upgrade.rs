@@ -7,16 +7,16 @@ use kraftbed::sim::RunOptions;
 use kraftbed::sim::recorder::Trace;
 use kraftbed::trace::EventKind;
 
-use crate::{KAFKA, is_there};
+use crate::KAFKA;
+use crate::support::runs::build;
 
 #[test]
 fn kafka_is_upgraded_one_node_after_the_other() {
-    if !["kafka:3.9.0", KAFKA].iter().all(|core| is_there(core, &["java", "mvn"])) {
-        return;
-    }
+    build("kafka:3.9.0");
+    build(KAFKA);
     let cures = "+keep_vote +sync_on_start +rest_when_idle";
     let cores = format!(r#""core": "kafka:3.9.0 {cures}", "upgrade": {{ "to": "{KAFKA} {cures}","#);
-    let text = include_str!("../../scenarios/cores/rolling_upgrade.json").replace(r#""upgrade": {"#, &cores);
+    let text = include_str!("../../../../scenarios/cores/rolling_upgrade.json").replace(r#""upgrade": {"#, &cores);
     let plan = Scenario::parse("rolling_upgrade.json", &text, &[]).expect("a scenario").draw_full(1, "rolling_upgrade");
     let recorded = run_full(&plan, RunOptions { trace: Trace::Recorded, ..RunOptions::default() });
     assert_eq!(recorded.outcome.verdict, Verdict::Passed);

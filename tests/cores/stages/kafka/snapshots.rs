@@ -7,7 +7,8 @@ use kraftbed::sim::RunOptions;
 use kraftbed::sim::recorder::Trace;
 use kraftbed::trace::{EventKind, Place};
 
-use crate::{KAFKA, is_there, play_shipped};
+use crate::KAFKA;
+use crate::support::runs::{build, play_shipped};
 
 const CURES: &str = "+keep_vote +sync_on_start +rest_when_idle";
 
@@ -49,32 +50,28 @@ fn assert_catches_up(others: Option<&str>, late: Option<&str>) -> Outcome {
 
 #[test]
 fn a_follower_of_kafka_installs_a_snapshot_with_one_digest_in_two_processes() {
-    if is_there(KAFKA, &["javac", "mvn"]) {
-        let here = assert_catches_up(Some(KAFKA), Some(KAFKA));
-        let there = std::thread::spawn(|| catch_up(Some(KAFKA), Some(KAFKA), Trace::Digest).digest);
-        assert_eq!(there.join().expect("no run panics"), here.digest);
-    }
+    build(KAFKA);
+    let here = assert_catches_up(Some(KAFKA), Some(KAFKA));
+    let there = std::thread::spawn(|| catch_up(Some(KAFKA), Some(KAFKA), Trace::Digest).digest);
+    assert_eq!(there.join().expect("no run panics"), here.digest);
 }
 
 #[test]
 fn kafka_and_our_nodes_install_each_others_snapshots() {
-    if is_there(KAFKA, &["javac", "mvn"]) {
-        assert_catches_up(Some(KAFKA), None);
-        assert_catches_up(None, Some(KAFKA));
-    }
+    build(KAFKA);
+    assert_catches_up(Some(KAFKA), None);
+    assert_catches_up(None, Some(KAFKA));
 }
 
 #[test]
 fn kafka_installs_the_snapshot_of_an_earlier_version() {
-    if ["kafka:3.9.0", KAFKA].iter().all(|core| is_there(core, &["javac", "mvn"])) {
-        assert_catches_up(Some("kafka:3.9.0"), Some(KAFKA));
-    }
+    build("kafka:3.9.0");
+    build(KAFKA);
+    assert_catches_up(Some("kafka:3.9.0"), Some(KAFKA));
 }
 
 /// The page of findings has the run in which 3.9.0 writes it (KAFKA-14619).
 #[test]
 fn kafka_refuses_a_snapshot_inside_a_batch_since_4_0() {
-    if is_there("kafka:4.0.0", &["javac", "mvn"]) {
-        assert_eq!(play_shipped("snapshot_inside_batch", "kafka:4.0.0", 1).outcome.verdict, Verdict::Passed);
-    }
+    assert_eq!(play_shipped("snapshot_inside_batch", "kafka:4.0.0", 1).outcome.verdict, Verdict::Passed);
 }

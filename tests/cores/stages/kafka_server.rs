@@ -1,0 +1,149 @@
+//! Whole Apache Kafka: it passes, it replays, and injected bugs are caught.
+
+use std::fs;
+use std::ops::RangeInclusive;
+use std::path::Path;
+
+use crate::seeds;
+use crate::support::findings::{keeps_digests, meets, recognises_causes};
+use crate::support::patches::{make_checkout, patch};
+use crate::support::program::{call_line, folder, printed, read_json};
+use crate::support::tickets::maven;
+
+#[test]
+fn a_run_after_another_replays_in_a_fresh_jvm_with_requests_leaders_and_log_lines() {
+    let folder = folder("kafka-server");
+    let core = "kafka_partition_leader --core kafka-server";
+    printed(&folder, &format!("sweep {core} --seeds 2 --seed-base 1 --jobs 1 --check-determinism 0"), 0);
+    let sweep = read_json(&folder.join("sim-results/sweep/sweep.json"));
+    let trace = printed(&folder, &format!("run {core} --seed 2 --trace"), 0);
+    let digest = sweep["runs"][1]["digest"].as_str().expect("a digest");
+    for words in [
+        digest,
+        "Produce request",
+        "Fetch response",
+        "leads the partition numbers-0",
+        "is acknowledged at offset",
+        "Kafka Server started",
+    ] {
+        assert!(trace.contains(words), "the trace lacks {words}");
+    }
+}
+
+#[test]
+fn the_oldest_and_the_newest_release_pass_with_any_number_of_jobs() {
+    for core in ["kafka-server:3.9.0", "kafka-server:4.4.0"] {
+        let folder = folder(&core.replace(':', "-"));
+        let [one, two] = [1, 2].map(|jobs| {
+            let sweep = "sweep kafka_partition_leader --seeds 4 --check-determinism 0";
+            printed(&folder, &format!("{sweep} --core {core} --jobs {jobs}"), 0);
+            read_json(&folder.join("sim-results/sweep/sweep.json"))["digest"].take()
+        });
+        assert!(one.is_string() && one == two, "{core}: {one} and {two}");
+    }
+}
+
+#[test]
+fn a_leader_that_waits_for_no_replica_is_caught_and_the_failure_is_kept() {
+    let folder = folder("kafka-server-acks");
+    patch(&folder, "ProduceRequest", ("this.acks = data.acks();", "this.acks = 1;"));
+    let core = "--core kafka-server --core-patch my-patch";
+    let sweep = format!("sweep kafka_partition_leader {core}");
+    let (seed, _) = failure_of_sweep(&folder, &sweep, 1..=40, &["FAILED topics_keep_promises"]);
+    printed(&folder, &format!("keep sim-results/kafka_partition_leader/{seed} --time-limit 1m --jobs 1"), 0);
+    printed(&folder, &format!("sweep kept {core} {ONE_JVM} --max-fail 1"), 1);
+    printed(&folder, &format!("sweep kept --core kafka-server {ONE_JVM} --partition 1/10"), 0);
+}
+
+#[test]
+fn a_patch_in_scala_whose_transactions_never_time_out_is_caught_and_coverage_names_the_code_of_brokers() {
+    let folder = folder("kafka-server-scala");
+    patch(&folder, "TransactionStateManager", ("txnMetadata.txnTimeoutMs < now", "txnMetadata.txnTimeoutMs < 0"));
+    let sweep = "sweep kafka_partition_leader --core kafka-server --core-patch my-patch --coverage";
+    let (_, told) = failure_of_sweep(&folder, sweep, 1..=60, &["a transaction may hang"]);
+    assert!(told.contains("my-patch/TransactionStateManager.scala"), "{told}");
+    let summary = fs::read_to_string(folder.join("sim-results/sweep/coverage/summary.txt")).expect("a summary");
+    assert!(summary.contains("kafka/server/") && summary.contains("org/apache/kafka/controller/"), "{summary}");
+}
+
+#[test]
+fn a_checkout_and_an_upgrade_pass() {
+    let folder = folder("kafka-server-upgrade");
+    make_checkout(&folder.join("kafka"), "kafka-server");
+    let sweep = "sweep kafka_rolling_restart --seeds 4 --core kafka-server:./kafka --upgrade-to kafka-server:4.4.0";
+    printed(&folder, &format!("{sweep} {ONE_JVM}"), 0);
+}
+
+#[test]
+fn a_snapshot_that_forgets_a_field_is_caught() {
+    let folder = folder("kafka-server-snapshot");
+    patch(&folder, "PartitionRegistration", ("setPartitionEpoch(partitionEpoch)", "setPartitionEpoch(0)"));
+    let sweep = "sweep --core kafka-server --core-patch my-patch";
+    failure_of_sweep(&folder, sweep, 1..=200, &["servers have the same metadata at the same offset"]);
+}
+
+#[test]
+fn a_default_sweep_finds_the_late_end_of_a_transaction_in_3_9() {
+    let kinds = ["kind: aborted_read", "kind: torn_transaction"];
+    failure_of_sweep(&folder("kafka-server-17754"), "sweep --core kafka-server:3.9.1", 300_000..=300_299, &kinds);
+}
+
+#[test]
+fn the_last_replica_in_sync_loses_records_only_without_eligible_replicas() {
+    let folder = folder("kafka-server-last-replica");
+    let sweep = |scenario| printed(&folder, &format!("sweep {scenario} --core kafka-server --seeds 8 {ONE_JVM}"), 0);
+    assert!(sweep("kafka_last_replica").contains("WARNING unprotected_loss"));
+    assert!(!sweep("kafka_last_replica_eligible").contains("WARNING unprotected_loss"));
+}
+
+#[test]
+fn sweeps_meet_the_defects_of_brokers() {
+    let names = [
+        "follower_index_hides_abort",
+        "retry_after_restart_is_duplicated",
+        "deleted_topic_keeps_configs",
+        "leaderless_partition_misses_marker",
+        "removed_leader_goes_on",
+    ];
+    seeds::all(names.map(|name| meets("kafka-server", name)));
+}
+
+#[test]
+fn each_test_of_the_defects_fails_until_the_fixes_are_applied() {
+    let folder = folder("kafka-server-defects");
+    printed(&folder, "core ticket all-server all", 0);
+    let copy = folder.join("all");
+    let (tests, passed) = maven(&copy, "-P!fixed", "4.3.1-released");
+    assert_eq!(passed, 0);
+    assert_eq!(maven(&copy, "-Pfixed", "4.3.1-fixed"), (tests, tests));
+}
+
+#[test]
+fn workarounds_act_only_at_their_causes() {
+    recognises_causes("kafka-server:4.3.1");
+    keeps_digests("kafka-server:4.3.1", 16);
+}
+
+/// The seed and the output of a run of this sweep that fails with one of these texts. The name of the folder is the key of a hint.
+///
+/// The run of the hint is played alone, as a share of the sweep. The whole sweep runs only if the hint is out of date.
+fn failure_of_sweep(folder: &Path, sweep: &str, range: RangeInclusive<u64>, texts: &[&str]) -> (u64, String) {
+    let (first, runs) = (*range.start(), range.count());
+    let sweep = format!("{sweep} --seed-base {first} --seeds {runs} {ONE_JVM}");
+    let failing_seeds = std::iter::once_with(|| {
+        printed(folder, &format!("{sweep} --max-fail 2"), 1);
+        let result = read_json(&folder.join("sim-results/sweep/sweep.json"));
+        let failures = result["failures"].as_array().into_iter().flatten();
+        Vec::from_iter(failures.map(|failure| failure["seed"].as_u64().expect("a seed")))
+    });
+    let name = folder.file_name().expect("a name").to_string_lossy();
+    let search = seeds::find_among(&name, std::iter::once(first).chain(failing_seeds.flatten()), |seed| {
+        let (code, told) = call_line(folder, &format!("{sweep} --partition {}/{runs}", seed - first + 1));
+        let told = Vec::from_iter(told.split_whitespace()).join(" ");
+        if code == 1 && texts.iter().any(|text| told.contains(text)) { Ok((seed, told)) } else { Err(told) }
+    });
+    seeds::all([search]).remove(0)
+}
+
+/// The start of a JVM costs as much as five runs.
+const ONE_JVM: &str = "--jobs 1 --check-determinism 0";

@@ -1,0 +1,12 @@
+//! The tests of one core or kit. Each module is a stage of `.ci/run`, with `-` in place of `_`.
+
+mod etcd;
+mod etcd_server;
+mod go_kit;
+mod hashicorp;
+mod jvm_kit;
+mod kafka;
+mod kafka_server;
+mod openraft;
+mod raft_rs;
+mod tokio_kit;

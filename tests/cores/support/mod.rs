@@ -1,0 +1,12 @@
+//! The steps that the tests of several cores share.
+
+pub mod adapters;
+pub mod coverage;
+pub mod findings;
+pub mod injected;
+pub mod jvm_probe;
+pub mod patches;
+pub mod program;
+pub mod projects;
+pub mod runs;
+pub mod tickets;
