@@ -210,6 +210,19 @@ fn the_file_of_one_version_gives_its_findings_to_any_core() {
     assert_eq!(entries(Ok(serde_json::from_str(&text).expect("a list"))), shipped("kafka:4.3.1"));
 }
 
+/// A program of a released commit reads these texts itself.
+#[test]
+fn the_text_of_each_shipped_list_has_its_old_symptoms() {
+    for core in ["etcd", "etcd-server", "hashicorp", "hashicorp-stores", "kafka", "openraft", "raft-rs"] {
+        let lists = Known::lists(None, core).expect("the shipped lists");
+        for ((path, text), list) in kraftbed::foreign::built_in::known_of_all(core).into_iter().zip(lists) {
+            let symptoms: usize = list.findings.iter().map(|finding| finding.violations.len()).sum();
+            assert!(symptoms > 0 && !text.contains("old_symptoms_of"), "{path}");
+            assert_eq!(text.matches(r#""kind":"#).count(), symptoms, "{path}");
+        }
+    }
+}
+
 /// Gives the adapter a workaround `mended` that reports. It acts at a restart, so it does not help a node that fails in its first life.
 fn desk_with_reporting_cure(name: &str) -> Desk {
     let desk = desk(name, Some("mended"), &[]);

@@ -1,5 +1,6 @@
 //! The shipped lists of known findings as a text for each version, in the form that the released commits read.
 
+use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
 use serde_json::Value;
@@ -19,23 +20,37 @@ pub fn known_of_all(name: &str) -> Vec<(&'static str, &'static str)> {
 }
 
 fn path_and_text(list: &'static ShippedList) -> (&'static str, &'static str) {
-    static TEXTS: LazyLock<Vec<(&str, String)>> = LazyLock::new(|| {
-        let text = |list: &'static ShippedList| Some((list.path.as_str(), text_for(list.text, list.core.as_ref()?)));
-        lists::SHIPPED.iter().filter_map(text).collect()
+    static TEXTS: LazyLock<BTreeMap<&str, String>> = LazyLock::new(|| {
+        let json = |list: &ShippedList| list.core.as_ref().map_or_else(|| whole(list), |core| of_core(list, core));
+        lists::SHIPPED.iter().map(|list| (list.path.as_str(), format!("{:#}\n", json(list)))).collect()
     });
-    (&list.path, TEXTS.iter().find(|(path, _)| *path == list.path).map_or(list.text, |(_, text)| text))
+    (&list.path, &TEXTS[list.path.as_str()])
 }
 
-fn text_for(all: &str, core: &str) -> String {
-    let mut all: Value = serde_json::from_str(all).expect("invariant: the shipped lists are JSON");
+fn of_core(list: &ShippedList, core: &str) -> Value {
+    let mut all = whole(list);
     keep(&mut all["findings"], lists::version(core));
     if let Some(included) = all["include"].as_str().and_then(lists::of_core) {
-        let mut more: Value = serde_json::from_str(&text_for(included.text, core)).expect("invariant: that is JSON");
+        let mut more = of_core(included, core);
         if let (Some(own), Some(more)) = (all["findings"].as_array_mut(), more["findings"].as_array_mut()) {
             own.append(more);
         }
     }
-    format!("{:#}\n", serde_json::json!({ "about": all["about"], "core": core, "findings": all["findings"] }))
+    serde_json::json!({ "about": all["about"], "core": core, "findings": all["findings"] })
+}
+
+/// The file of a list, with the old symptoms in their findings.
+fn whole(list: &ShippedList) -> Value {
+    let parse = |text| serde_json::from_str::<Value>(text).expect("invariant: the shipped lists are JSON");
+    let mut all = parse(list.text);
+    let core = all.as_object_mut().and_then(|keys| keys.remove("old_symptoms_of"));
+    let symptoms = core.and_then(|core| lists::old_symptoms(core.as_str()?)).map(parse).unwrap_or_default();
+    for finding in all["findings"].as_array_mut().into_iter().flatten() {
+        if let Some(old) = finding["name"].as_str().and_then(|name| symptoms.get(name)) {
+            finding["violations"] = old.clone();
+        }
+    }
+    all
 }
 
 /// Leaves the findings or violations that hold for a version, without their key `versions`.
