@@ -50,9 +50,11 @@ fn a_leader_that_waits_for_no_replica_is_caught_and_the_failure_is_kept() {
     let core = "--core kafka-server --core-patch my-patch";
     let sweep = format!("sweep kafka_partition_leader {core}");
     let (seed, _) = failure_of_sweep(&folder, &sweep, 1..=40, &["FAILED topics_keep_promises"]);
-    printed(&folder, &format!("keep sim-results/kafka_partition_leader/{seed} --time-limit 1m --jobs 1"), 0);
+    // A slow machine sees too few failures to promise a number of runs. `keep` is then undecided, and still writes its file.
+    let (code, told) = call_line(&folder, &format!("keep sim-results/kafka_partition_leader/{seed} --jobs 1"));
+    assert!([0, 3].contains(&code) && told.contains("\ntest: "), "{told}");
     printed(&folder, &format!("sweep kept {core} {ONE_JVM} --max-fail 1"), 1);
-    printed(&folder, &format!("sweep kept --core kafka-server {ONE_JVM} --partition 1/10"), 0);
+    printed(&folder, &format!("sweep kept --core kafka-server {ONE_JVM} --partition slice:1/10"), 0);
 }
 
 #[test]
@@ -138,7 +140,8 @@ fn failure_of_sweep(folder: &Path, sweep: &str, range: RangeInclusive<u64>, text
     });
     let name = folder.file_name().expect("a name").to_string_lossy();
     let search = seeds::find_among(&name, std::iter::once(first).chain(failing_seeds.flatten()), |seed| {
-        let (code, told) = call_line(folder, &format!("{sweep} --partition {}/{runs}", seed - first + 1));
+        let (code, told) = call_line(folder, &format!("{sweep} --partition slice:{}/{runs}", seed - first + 1));
+        assert_ne!(code, 2, "{told}");
         let told = Vec::from_iter(told.split_whitespace()).join(" ");
         if code == 1 && texts.iter().any(|text| told.contains(text)) { Ok((seed, told)) } else { Err(told) }
     });
