@@ -87,7 +87,7 @@ fn a_snapshot_that_forgets_a_field_is_caught() {
 #[test]
 fn a_default_sweep_finds_the_late_end_of_a_transaction_in_3_9() {
     let kinds = ["kind: aborted_read", "kind: torn_transaction"];
-    failure_of_sweep(&folder("kafka-server-17754"), "sweep --core kafka-server:3.9.1", 300_000..=300_299, &kinds);
+    failure_of_sweep(&folder("kafka-server-17754"), "sweep --core kafka-server:3.9.1", 300_001..=300_300, &kinds);
 }
 
 #[test]
