@@ -133,7 +133,8 @@ fn failure_of_sweep(folder: &Path, sweep: &str, range: RangeInclusive<u64>, text
     let (first, runs) = (*range.start(), range.count());
     let sweep = format!("{sweep} --seed-base {first} --seeds {runs} {ONE_JVM}");
     let failing_seeds = std::iter::once_with(|| {
-        printed(folder, &format!("{sweep} --max-fail 2"), 1);
+        let (code, told) = call_line(folder, &format!("{sweep} --max-fail 2"));
+        assert!(VIOLATED.contains(&code), "{told}");
         let result = read_json(&folder.join("sim-results/sweep/sweep.json"));
         let failures = result["failures"].as_array().into_iter().flatten();
         Vec::from_iter(failures.map(|failure| failure["seed"].as_u64().expect("a seed")))
@@ -143,10 +144,17 @@ fn failure_of_sweep(folder: &Path, sweep: &str, range: RangeInclusive<u64>, text
         let (code, told) = call_line(folder, &format!("{sweep} --partition slice:{}/{runs}", seed - first + 1));
         assert_ne!(code, 2, "{told}");
         let told = Vec::from_iter(told.split_whitespace()).join(" ");
-        if code == 1 && texts.iter().any(|text| told.contains(text)) { Ok((seed, told)) } else { Err(told) }
+        if VIOLATED.contains(&code) && texts.iter().any(|text| told.contains(text)) {
+            Ok((seed, told))
+        } else {
+            Err(told)
+        }
     });
     seeds::all([search]).remove(0)
 }
+
+/// The exit codes for a violation of safety, and of liveness.
+const VIOLATED: [i32; 2] = [1, 5];
 
 /// The start of a JVM costs as much as five runs.
 const ONE_JVM: &str = "--jobs 1 --check-determinism 0";

@@ -11,16 +11,28 @@ use kraftbed::foreign::built_in;
 use serde_json::Value;
 
 use crate::seeds;
-use crate::support::program::{call, call_line, folder};
+use crate::support::program::{call, call_line, folder, read_json};
 use crate::support::runs::play_shipped;
 
 /// A run that meets a known finding, in the scenario that the core's list names for it.
 pub fn meets(core: &str, finding: &str) -> Result<(String, u64), String> {
     let lists = Known::lists(None, core.split([':', ' ']).next().expect("a name")).expect("the core's lists");
     let runs = lists.into_iter().flat_map(|list| list.findings).find(|it| it.name == finding).expect(finding).shown_by;
-    seeds::find(&format!("{core}: {finding}"), 10 * runs.seeds, |seed| match findings(core, &runs.scenario, seed)? {
-        found if found.iter().any(|name| name == finding) => Ok((runs.scenario.clone(), seed)),
-        others => Err(format!("{others:?}")),
+    // A process for each seed would take hours with whole Kafka, so sweeps propose the seeds.
+    let proposed = (2..=10 * runs.seeds).step_by(SWEEP_RUNS).flat_map(|base| {
+        let (folder, base, count) = (folder(&format!("{core} {finding}")), base.to_string(), SWEEP_RUNS.to_string());
+        let sweep = ["sweep", &runs.scenario, "--core", core, "--seed-base", &base, "--seeds", &count];
+        call(&folder, &[&sweep[..], &["--jobs", "1", "--check-determinism", "0"]].concat());
+        let result = read_json(&folder.join("sim-results/sweep/sweep.json"));
+        let has_it = |run: &&Value| run["known"].as_array().into_iter().flatten().any(|met| met["name"] == finding);
+        let meeting = result["runs"].as_array().expect("the runs").iter().filter(has_it);
+        Vec::from_iter(meeting.map(|run| run["seed"].as_u64().expect("a seed")))
+    });
+    seeds::find_among(&format!("{core}: {finding}"), std::iter::once(1).chain(proposed), |seed| {
+        match findings(core, &runs.scenario, seed)? {
+            found if found.iter().any(|name| name == finding) => Ok((runs.scenario.clone(), seed)),
+            others => Err(format!("{others:?}")),
+        }
     })
 }
 
@@ -89,3 +101,6 @@ fn reporting_cures(core: &str) -> Vec<String> {
     let answer: Value = serde_json::from_slice(&adapter.wait_with_output().expect("an answer").stdout).expect("JSON");
     serde_json::from_value(answer[0]["cures"]["reporting"].clone()).unwrap_or_else(|_| panic!("{core}: {answer}"))
 }
+
+/// The runs of each sweep that looks for a finding.
+const SWEEP_RUNS: usize = 30;
