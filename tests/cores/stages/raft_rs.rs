@@ -46,7 +46,7 @@ fn coverage_has_only_the_code_of_the_library() {
     let folder = folder("coverage-raft-rs");
     let coverage = measure(&folder, "raft-rs");
     let missed = column(&coverage["never_entered"], "name");
-    assert!(missed.contains(&"commit_to_and_set_conf_states") && !missed.contains(&"become_leader"), "{missed:?}");
+    assert!(missed.contains(&"enter_joint") && !missed.contains(&"become_leader"), "{missed:?}");
     assert_eq!(coverage["total"], profile(&folder, &coverage).matches("\nDA:").count());
     assert!(column(&coverage["files"], "file").iter().all(|file| file.starts_with("raft-0.")));
 }
