@@ -55,7 +55,7 @@ pub fn read_json(file: &Path) -> Value {
     serde_json::from_slice(&fs::read(file).unwrap_or_else(|why| panic!("{}: {why}", file.display()))).expect("JSON")
 }
 
-/// What a command prints that ends with this exit code.
+/// Runs kraftbed, checks its exit code, and returns its output.
 #[track_caller]
 pub fn printed(folder: &Path, line: &str, expected: i32) -> String {
     let (code, printed) = call_line(folder, line);
