@@ -155,6 +155,10 @@ impl Marks {
         if let Some(DamagePoint { segment, at }) = self.rotten.filter(|rotten| rotten.segment >= start) {
             self.truncate(|place| place.segment < segment || place.segment == segment && place.end <= at as u64);
         }
+        // A segment that was cut short looks repaired. If it has lost the log's first batch, no earlier batch shows the gap.
+        if self.has_rot && self.marks.get(0).is_some_and(|first| first.base > Offset::ZERO) {
+            self.shorten(0);
+        }
     }
 
     /// Reads every segment as a recovery has left it, with any gap or overlap between the batches.
@@ -476,6 +480,20 @@ mod tests {
             let write = FileOp::Write { file, at: 0, bytes: vec![snapshot.encode(1024)] };
             assert_eq!(offsets_after(&[write, FileOp::Sync { file }, sync.clone()]), [0, 1]);
             assert_eq!(offsets_after(&[FileOp::Remove { file }, sync.clone()]), left);
+        }
+    }
+
+    /// A second power loss reads the disk again. Batches that came back would look truncated after the recovery.
+    #[test]
+    fn batches_behind_a_segment_that_was_cut_short_stay_lost() {
+        for (segment, left) in [(Offset(0), &[][..]), (Offset(2), &[0, 1])] {
+            let (mut log, file) = (Followed::of(&[(0, 2), (2, 4), (4, 6)]), FileName::Segment(segment));
+            log.disk.carry_out(&FileOp::Truncate { file, length: 9 });
+            log.disk.carry_out(&FileOp::Sync { file });
+            log.marks.rot(&log.disk, Some(DamagePoint { segment, at: 9 }), MarkLog::EMPTY);
+            log.carry_out(&FileOp::SyncDirectory(Directory::Partition));
+            log.marks.reread(&log.disk, MarkLog::EMPTY);
+            assert_eq!(log.offsets(), left);
         }
     }
 
