@@ -15,6 +15,7 @@
 //! | `connect 1`, `late_report 1 3` | opens a connection to node 1; sends on it that node 3 supports only `kraft.version` 0 |
 //! | `reformat 3` | kills the node, and formats its disk with its first key and the first voters |
 //! | `start 3`, `kill 3`, `wipe 3` | a kill keeps the page cache; a wipe formats the disk anew |
+//! | `silence 1` | new connections to this node, and from it, never open |
 //! | `isolate 3 4`, `heal` | closes and refuses the connections between these nodes and the others |
 //! | `stop 3`, `stall 3` | a clean stop; the node gets no responses to its requests, until the same command |
 //! | `hold 3`, `release 3` | the node's connections for its requests to be added open only at the second command |
@@ -121,6 +122,7 @@ impl Stage {
             }
             "stop" => self.network.stop(id),
             "stall" => self.network.stall(id),
+            "silence" => self.network.silent = Some(id),
             "hold" => self.network.hold(id),
             "release" => self.network.release(id),
             "hang" => self.network.hanging = Some(id),

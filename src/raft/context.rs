@@ -85,8 +85,9 @@ pub(super) struct Context {
     pub bytes_since_recovery_point: usize,
     /// Whether the next fetch is a retry, because the last one failed, timed out, or was forgotten with its role.
     pub fetch_is_retry: bool,
-    /// The receiver of the last fetch, if that has timed out. It decides where the next one goes.
-    pub fetch_timed_out_at: Option<Peer>,
+    /// The receiver of the last fetch, if that has timed out, or was an observer's failed try beside its leader. It decides where the
+    /// next one goes.
+    pub fetch_failed_at: Option<Peer>,
     pub disk_seq: u64,
     /// The last completed disk operation.
     pub disk_done: DiskSeq,

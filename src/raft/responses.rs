@@ -178,6 +178,11 @@ impl Replica {
 
     /// The request failed: leaves the peer alone for a while.
     fn fail(&mut self, peer: Peer, asked: SentRequest) {
+        // A voter gives up a silent leader. An observer would go back to it after each refusal, and wait for another timeout.
+        let is_beside_leader = self.ctx.election.leader.is_some_and(|leader| peer != Peer::Replica(leader));
+        if asked.is_fetch() && is_beside_leader && !self.ctx.is_voter() {
+            self.ctx.fetch_failed_at = Some(peer);
+        }
         if asked.is_fetch() {
             self.ctx.fetch_is_retry = true;
         }

@@ -38,6 +38,8 @@ pub(super) struct Network {
     pub lucky_probes: Option<usize>,
     /// Whether an unused address leaves a connection unanswered.
     pub are_addresses_silent: bool,
+    /// A node whose new connections never open.
+    pub silent: Option<u32>,
     /// The other end of each open connection.
     ends: BTreeMap<End, End>,
     accepted: u64,
@@ -156,7 +158,7 @@ impl Stage {
 
     fn connect(&mut self, id: u32, connection: ConnectionId, endpoint: &Endpoint, purpose: Purpose) {
         let (to, network) = (self.resolve(endpoint, purpose), &mut self.network);
-        if to.is_none() && network.are_addresses_silent {
+        if to.is_none() && network.are_addresses_silent || network.silent.is_some_and(|it| it == id || to == Some(it)) {
             return;
         }
         let Some(to) = to.filter(|to| network.isolated.iter().all(|it| it.contains(to) == it.contains(&id))) else {
