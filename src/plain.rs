@@ -19,6 +19,19 @@ pub fn lines(text: impl Display) -> String {
     escaped(text, Breaks::Kept)
 }
 
+/// A text in one line, unless it has a stack trace of Java. Then its further lines are indented.
+pub(crate) fn with_stacks(text: &str) -> String {
+    match text.contains(STACK_FRAME) {
+        true => Vec::from_iter(text.replace("\n\t", "\n    ").lines().map(line)).join("\n    "),
+        false => line(text),
+    }
+}
+
+/// The first line of a text that has a stack trace of Java, and all of any other text.
+pub(crate) fn without_stacks(text: &str) -> &str {
+    text.lines().next().filter(|_| text.contains(STACK_FRAME)).unwrap_or(text)
+}
+
 /// Quotes a word for a POSIX shell: pasted, it gives the same bytes. The result is one printable line.
 pub fn word(word: impl AsRef<[u8]>) -> String {
     let bytes = word.as_ref();
@@ -81,6 +94,8 @@ pub(crate) fn folded_at(line: &str, indent: usize) -> String {
 pub(crate) const COLUMNS: usize = 120;
 
 pub(crate) const HANGING: usize = 4;
+
+const STACK_FRAME: &str = "\n\tat ";
 
 /// How line feeds and tabs are written.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -15,7 +15,7 @@ use serde_json::Value;
 
 use crate::check::{CORE, Evidence};
 use crate::foreign::limits::Limits;
-use crate::foreign::tape::{Tape, compare};
+use crate::foreign::tape::{Comparison, Tape, compare};
 use crate::foreign::{Process, built_in, runner};
 use crate::outcome::{NOTHING_JUDGED, Outcome, Verdict};
 use crate::plain;
@@ -61,10 +61,10 @@ impl fmt::Display for RuleResult {
             RuleResult::Known { what, scenario } => write!(f, "known   {scenario}, seed {SEED}: {}", plain::line(what)),
             RuleResult::Broken(what) if is_end(what) => write!(f, "CRASHED {}", plain::line(what)),
             RuleResult::Broken(what) => {
-                write!(f, "BROKEN  {}\nfix     {}", plain::line(what), rule_of(what).map_or("", advice))
+                write!(f, "BROKEN  {}\nfix     {}", plain::with_stacks(what), rule_of(what).map_or("", advice))
             }
             RuleResult::Failed { why, scenario, .. } => {
-                write!(f, "FAILED  {scenario}, seed {SEED}: {}", plain::line(why))
+                write!(f, "FAILED  {scenario}, seed {SEED}: {}", plain::with_stacks(why))
             }
             RuleResult::Silent(why) => write!(f, "SILENT  {}", plain::line(why)),
         }
@@ -201,7 +201,17 @@ fn greeted(command: &str) -> Result<Process, CoreError> {
 }
 
 fn replay(process: &mut Process, tape: &Tape, rule: Rule) -> Result<(), CoreError> {
-    tape.lines.iter().try_for_each(|(asked, answer)| compare(rule, asked, answer, &process.exchange(asked)?))
+    replay_by(tape, rule, |_, asked| process.exchange(asked))
+}
+
+/// `ask` gets the index and the text of each line.
+fn replay_by(
+    tape: &Tape,
+    rule: Rule,
+    mut ask: impl FnMut(usize, &[u8]) -> Result<Vec<u8>, CoreError>,
+) -> Result<(), CoreError> {
+    let (mut comparison, mut lines) = (Comparison::default(), tape.lines.iter().enumerate());
+    lines.try_for_each(|(index, (asked, _))| comparison.check(rule, &tape.lines[..=index], &ask(index, asked)?))
 }
 
 /// Fails if the process writes more than the answer to `hello`. Returns the features that this answer lists.
@@ -219,11 +229,10 @@ fn in_another_process(command: &str, tape: &Tape) -> Result<(), CoreError> {
 /// The runs of the tape again, as a recorded run plays them: each `start` asks for log lines.
 fn with_log(command: &str, tape: &Tape) -> Result<(), CoreError> {
     let mut process = greeted(command)?;
-    for (asked, answer) in &tape.lines {
+    replay_by(tape, Rule::SameAnswers, |_, asked| {
         let line = String::from_utf8_lossy(asked).replacen(r#""settings":{"#, r#""settings":{"log":true,"#, 1);
-        compare(Rule::SameAnswers, line.as_bytes(), answer, &process.exchange(line.as_bytes())?)?;
-    }
-    Ok(())
+        process.exchange(line.as_bytes())
+    })
 }
 
 fn in_a_pause(command: &str, tape: &Tape) -> Result<(), CoreError> {
@@ -240,13 +249,12 @@ fn in_a_pause(command: &str, tape: &Tape) -> Result<(), CoreError> {
 fn slowly(command: &str, tape: &Tape) -> Result<(), CoreError> {
     let mut process = greeted(command)?;
     std::thread::sleep(PAUSE * 10);
-    for (index, (asked, answer)) in tape.lines.iter().enumerate() {
+    replay_by(tape, Rule::NoClock, |index, asked| {
         if index < FEW || index % (tape.lines.len() / FEW + 1) == 0 {
             std::thread::sleep(PAUSE);
         }
-        compare(Rule::NoClock, asked, answer, &process.exchange(asked)?)?;
-    }
-    Ok(())
+        process.exchange(asked)
+    })
 }
 
 /// The same nodes again, in the same process: nothing of their first lives may be left.
@@ -259,14 +267,19 @@ fn twice(command: &str, tape: &Tape) -> Result<(), CoreError> {
 /// Each message twice in one line, for two worlds.
 fn in_two_worlds(command: &str, tape: &Tape) -> Result<(), CoreError> {
     let mut process = greeted(command)?;
-    for (asked, answer) in &tape.lines {
+    let mut comparison = Comparison::default();
+    for (index, (asked, answer)) in tape.lines.iter().enumerate() {
         let one = only(asked);
         let mut other = one.clone();
         other["world"] = Value::from(1);
         let both = Value::from(vec![one, other]).to_string();
         let found = process.exchange(both.as_bytes())?;
         let expected = Value::from(vec![only(answer), only(answer)]);
-        if serde_json::from_slice::<Value>(&found).ok().as_ref() != Some(&expected) {
+        let answers = serde_json::from_slice::<Vec<Value>>(&found).unwrap_or_default();
+        if Some(&answers) != expected.as_array() {
+            for with_steps in answers.iter().filter(|it| it.get(Feature::ThreadSteps.name()).is_some()) {
+                comparison.check(Rule::Strangers, &tape.lines[..=index], format!("[{with_steps}]").as_bytes())?;
+            }
             compare(Rule::Strangers, both.as_bytes(), expected.to_string().as_bytes(), &found)?;
         }
     }
@@ -344,11 +357,13 @@ fn advice(rule: Rule) -> &'static str {
         Rule::Strangers => {
             "Keep a map from (world, node) to a node, and no state beside it: no shared counter, cache or random generator. \
              Fill caches that take random numbers before the first node starts. With the Go kit, the cause is a package \
-             variable: +process_per_node behind the command gives each node its own."
+             variable: +process_per_node behind the command gives each node its own. With the JVM kit, the cause is an object \
+             of `main`, or a native library."
         }
         Rule::FilesAreOutputs => {
             "After `kill`, and after `end`, drop all state of the node. A node must write the state that it needs again to its files. \
-             With the Go kit, the cause is a package variable: +process_per_node behind the command gives each node its own."
+             With the Go kit, the cause is a package variable: +process_per_node behind the command gives each node its own. \
+             With the JVM kit, the cause is an object of `main`, or a native library."
         }
         Rule::TicksWork => "In a `tick`, do all work that is due at `now`, and ask for the next tick at a later time.",
         Rule::ReferencesExist => {

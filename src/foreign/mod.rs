@@ -12,7 +12,8 @@
 //! `cache` keeps them. `builds` remembers which build of each core has played. [`check`] tries an adapter, rule by rule.
 //! `coverage` measures which code of a core a sweep reaches.
 //!
-//! The adapters are in `src/cores`, and the kits with their examples in `src/kits`; `kit_copy` updates a user's copy.
+//! The adapters are in `src/cores`, and the kits with their examples in `src/kits`; `kit_copy` updates a user's copy, and
+//! `jvm_kit` writes the JVM kit's Maven artifact.
 //! The links from this folder to `src/cores` serve the commands on the pages of earlier releases.
 
 pub(crate) mod builds;
@@ -23,6 +24,7 @@ pub(crate) mod coverage;
 pub(crate) mod debug;
 mod group;
 pub mod hub;
+pub(crate) mod jvm_kit;
 pub(crate) mod kafka_build;
 pub(crate) mod kit_copy;
 mod library;
@@ -34,6 +36,7 @@ pub mod process;
 pub(crate) mod runner;
 pub(crate) mod shipped;
 pub mod tape;
+mod thread_steps;
 mod tool;
 
 pub use process::Process;

@@ -191,6 +191,7 @@ impl Team {
         let upgrade = plan.upgrade.as_ref().and_then(|upgrade| index(&upgrade.to));
         let mut cores = Cores::new(cores, of).with_upgrade(upgrade);
         cores.are_users_own = commands.iter().all(|command| CoreName::parse(command).is_none());
+        cores.are_compared = tape.borrow().is_on();
         Ok(Team { cores, hubs })
     }
 }

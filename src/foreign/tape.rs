@@ -2,6 +2,7 @@
 
 use serde_json::Value;
 
+use crate::foreign::thread_steps;
 use crate::sim::foreign::core::{difference, shown};
 use crate::sim::foreign::{CoreError, Rule};
 
@@ -11,6 +12,7 @@ pub struct Tape {
     /// The messages, each with its answer.
     pub lines: Vec<(Vec<u8>, Vec<u8>)>,
     mode: Mode,
+    comparison: Comparison,
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -25,7 +27,7 @@ enum Mode {
 impl Tape {
     /// A tape of these lines.
     pub fn of(lines: Vec<(Vec<u8>, Vec<u8>)>) -> Tape {
-        Tape { lines, mode: Mode::Off }
+        Tape { lines, ..Tape::default() }
     }
 
     /// An empty tape that keeps the lines to come.
@@ -43,8 +45,14 @@ impl Tape {
         matches!(self.mode, Mode::Play(_))
     }
 
+    /// Whether answers are recorded or compared.
+    pub(crate) fn is_on(&self) -> bool {
+        self.mode != Mode::Off
+    }
+
     /// The run begins again.
     pub fn rewind(&mut self) {
+        self.comparison = Comparison::default();
         match &mut self.mode {
             Mode::Play(next) => *next = 0,
             Mode::Off | Mode::Record => self.lines.clear(),
@@ -63,10 +71,28 @@ impl Tape {
         };
         *next += 1;
         match self.lines.get(*next - 1) {
-            Some((before, expected)) if before == asked => compare(Rule::SameAnswers, asked, expected, answer),
+            Some((before, _)) if before == asked => {
+                self.comparison.check(Rule::SameAnswers, &self.lines[..*next], answer)
+            }
             // The simulator asks something else than in the earlier run, and that is no fault of the core.
             _ => Ok(()),
         }
+    }
+}
+
+/// Compares the answers of a second run with recorded ones. Threads may differ long before an output does.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Comparison {
+    first_step: Option<String>,
+}
+
+impl Comparison {
+    /// As [`compare`], for another answer to the last of these lines.
+    pub fn check(&mut self, rule: Rule, recorded: &[(Vec<u8>, Vec<u8>)], answer: &[u8]) -> Result<(), CoreError> {
+        let Some((asked, expected)) = recorded.last().filter(|(_, expected)| expected != answer) else { return Ok(()) };
+        self.first_step = self.first_step.take().or_else(|| thread_steps::first_difference(recorded, answer));
+        compare(rule, asked, expected, answer)
+            .map_err(|error| self.first_step.clone().map_or(error, |it| rule.broken(it)))
     }
 }
 
@@ -93,6 +119,7 @@ fn without_logs(line: &[u8]) -> Option<(String, bool)> {
     let mut answers: Vec<Value> = serde_json::from_slice(line).ok()?;
     let mut has_logs = false;
     for answer in answers.iter_mut().filter_map(Value::as_object_mut) {
+        thread_steps::FIELDS.into_iter().for_each(|field| has_logs |= answer.remove(field).is_some());
         let Some(Value::Array(outputs)) = answer.get_mut("outputs") else { continue };
         has_logs |= outputs.iter().any(|output| output["type"] == "log");
         outputs.retain(|output| output["type"] != "log" && output["type"] != "describe");

@@ -16,6 +16,7 @@ use bytes::Bytes;
 use crate::node::wire::peer_request::DecodedFrame;
 use crate::protocol::ConnectionId;
 use crate::sim::HostId;
+use crate::sim::net::StreamState;
 use crate::sort::Sort;
 use crate::time::Instant;
 use crate::trace::EventId;
@@ -65,8 +66,8 @@ pub struct Connection {
     pub is_in_backlog: bool,
     /// The number of events in the queue that name it.
     pub awaited: u32,
-    /// Only a stream of a whole server has a port.
-    pub(crate) port: Option<u16>,
+    /// `None` unless it is a stream of a whole server.
+    pub(crate) stream: Option<Box<StreamState>>,
     /// The number of connections that were opened before it.
     serial: u64,
 }
@@ -104,7 +105,7 @@ impl Connections {
         let mut lane = || Direction { in_flight: self.spare_queues.pop().unwrap_or_default(), ..Direction::default() };
         let lanes = [lane(), lane()];
         let (is_accepted, is_in_backlog, serial) = (false, false, self.opened);
-        let connection = Some(Connection { ends, lanes, is_accepted, is_in_backlog, awaited: 0, port: None, serial });
+        let connection = Some(Connection { ends, lanes, is_accepted, is_in_backlog, awaited: 0, stream: None, serial });
         self.opened += 1;
         match self.free.pop() {
             Some(place) => {

@@ -29,6 +29,7 @@ use crate::sim::scheduled::ClusterEvent;
 use crate::time::Instant;
 
 pub(crate) use crate::sim::connections::Packet;
+pub(crate) use ports::{Segment, StreamState};
 
 /// A packet that is delivered to a host.
 #[derive(Debug)]

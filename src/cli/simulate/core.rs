@@ -1,6 +1,7 @@
 //! `kraftbed core check COMMAND`: tries an adapter for another core.
 //! `kraftbed core new FOLDER`: copies an adapter to begin with.
 //! `kraftbed core update FOLDER`: brings its kit up to date.
+//! `kraftbed core maven FOLDER`: writes the JVM kit's artifact.
 //! `kraftbed core source`: fetches a file of Kafka for a patch.
 
 use std::collections::BTreeSet;
@@ -19,7 +20,7 @@ use crate::cli::simulate::{core_limits, core_name, core_new, core_update, findin
 use crate::foreign::check::{Played, RuleResult, SEED, check, rule_of};
 use crate::foreign::kafka_build::source;
 use crate::foreign::name::{self, Kafka, Origin};
-use crate::foreign::{self, builds};
+use crate::foreign::{self, builds, jvm_kit};
 use crate::outcome::Exit;
 use crate::plain::{self, counted};
 use crate::scenario::Scenario;
@@ -60,10 +61,16 @@ start, or does not answer `hello`; 3 it does not answer later.")]
     /// Replaces the kit in a folder of `core new` by that of this kraftbed, and overwrites none of your work.
     #[command(after_help = "\
 The kit is go-kit, jvm-kit, tokio-kit or conversation.py. Files that you have added or changed there stay. If the new kit
-changes one of them too, nothing is updated, and the exit code is 2.")]
+changes one of them too, nothing is updated, and the exit code is 2. A Java project with the folder kit-repository gets a
+new version there, and in its build files.")]
     Update {
         /// The folder that you gave to `core new`.
         folder: PathBuf,
+    },
+    /// Adds the JVM kit's artifact to the Maven repository in a folder, and prints its coordinates.
+    Maven {
+        /// A folder of your project, or ~/.m2/repository. It is created if it is missing.
+        repository: PathBuf,
     },
     /// Writes the source of one of Kafka's classes into a folder, so that you can change it and test it with --core-patch.
     Source {
@@ -94,6 +101,10 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
         }
         Action::New(arguments) => core_new::run(arguments),
         Action::Update { folder } => core_update::run(folder),
+        Action::Maven { repository } => {
+            say(format_args!("kraftbed:kraftbed-kit:{}", jvm_kit::publish(repository)?))?;
+            Ok(Exit::Passed)
+        }
         Action::Source { core, class, folder } => run_source(core, class, &name::folder(folder)),
         Action::Findings(arguments) => findings::run(arguments),
         Action::Ticket(arguments) => ticket::run(arguments),

@@ -10,9 +10,9 @@ use clap::ValueEnum;
 use crate::campaign::store::files;
 use crate::cli::shared::stdout::say;
 use crate::cli::simulate::show;
-use crate::foreign::built_in;
 use crate::foreign::kit_copy::KitCopy;
 use crate::foreign::shipped::Adapter;
+use crate::foreign::{built_in, jvm_kit};
 use crate::outcome::Exit;
 use crate::plain;
 
@@ -69,9 +69,14 @@ pub(super) fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     if let Some(taken) = sources.iter().map(|(path, _)| folder.join(path)).find(|file| file.exists()) {
         return Err(format!("{} exists already; expected a folder without the adapter's files", taken.display()).into());
     }
-    let ignored = if let Some(Kit::JavaServer) = arguments.kit { "server/.gitignore" } else { "raft/.gitignore" };
-    if arguments.kit.is_some() && !folder.join(ignored).exists() {
-        sources.push((ignored.to_owned(), "/core\n/sim-results/\n/target/\n".to_owned()));
+    let (mut ignored, mut further) = (("raft/.gitignore", "/core"), "");
+    if let Some(Kit::JavaServer) = arguments.kit {
+        let version = jvm_kit::publish(&folder.join(jvm_kit::REPOSITORY))?;
+        sources.iter_mut().for_each(|(_, text)| *text = text.replace(jvm_kit::ANY_VERSION, &version));
+        (ignored, further) = (("server/.gitignore", "/.gradle/"), " and the kit's Maven artifact");
+    }
+    if arguments.kit.is_some() && !folder.join(ignored.0).exists() {
+        sources.push((ignored.0.to_owned(), format!("{}\n/sim-results/\n/target/\n", ignored.1)));
     }
     for (path, text) in &sources {
         let file = folder.join(path);
@@ -79,7 +84,7 @@ pub(super) fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
         fs::create_dir_all(parent).map_err(|error| format!("{}: {error}", parent.display()))?;
         files::put(&file, text.as_bytes())?;
     }
-    say(format_args!("wrote {} to {}", plain::counted(sources.len(), "file"), plain::line(folder.display())))?;
+    say(format_args!("wrote {}{further} to {}", plain::counted(sources.len(), "file"), plain::line(folder.display())))?;
     say(format_args!("To put your own core in, replace {replace}. Try it after each step:"))?;
     build.map_or(Ok(()), say)?;
     say(format_args!("{} core check {}", show::program(), plain::word(command)))?;
@@ -103,7 +108,10 @@ fn template(Arguments { folder, language, kit }: &Arguments) -> Template {
             command: word("raft/core"),
         },
         (Some(Kit::JavaServer), _) => Template {
-            sources: sources("java-server-example", Adapter::JvmKit),
+            sources: built_in::files("java-server-example", Adapter::JvmKit)
+                .into_iter()
+                .filter(|(path, _)| path.starts_with("server/"))
+                .collect(),
             replace: "the server in server/src/main/java, and adapt Adapter.java",
             build: Some(format!("mvn -q -f {} process-classes", word("server"))),
             command: word("server/target/kraftbed/core"),

@@ -6,6 +6,7 @@ use std::path::Path;
 
 use crate::campaign::store::files;
 use crate::cli::shared::stdout::say;
+use crate::foreign::jvm_kit;
 use crate::foreign::kit_copy::{KitCopy, Step};
 use crate::outcome::Exit;
 use crate::plain::{self, counted};
@@ -13,8 +14,9 @@ use crate::plain::{self, counted};
 /// Runs it.
 pub(super) fn run(project: &Path) -> Result<Exit, Box<dyn Error>> {
     let kits = KitCopy::all_in(project);
-    if kits.is_empty() {
-        let expected = "a folder of `core new` with go-kit, tokio-kit or conversation.py";
+    let versions = jvm_kit::versions_in(&project.join(jvm_kit::REPOSITORY));
+    if kits.is_empty() && versions.is_empty() {
+        let expected = "a folder of `core new` with go-kit, kit-repository, jvm-kit, tokio-kit or conversation.py";
         return Err(format!("found no kit in {}; expected {expected}", project.display()).into());
     }
     let steps = kits.iter().map(|kit| kit.steps(project)).collect::<Result<Vec<_>, _>>()?;
@@ -29,7 +31,26 @@ pub(super) fn run(project: &Path) -> Result<Exit, Box<dyn Error>> {
     for (kit, steps) in kits.iter().zip(steps) {
         update(project, kit, &steps)?.into_iter().try_for_each(say)?;
     }
+    if !versions.is_empty() {
+        update_artifact(project, &versions)?;
+    }
     Ok(Exit::Passed)
+}
+
+/// Adds this program's version of the JVM kit, and names it in the build files in place of these former versions.
+fn update_artifact(project: &Path, former: &[String]) -> Result<(), Box<dyn Error>> {
+    let repository = project.join(jvm_kit::REPOSITORY);
+    let version = jvm_kit::publish(&repository)?;
+    say(format_args!("{} has kraftbed:kraftbed-kit:{version}", plain::line(repository.display())))?;
+    for file in ["pom.xml", "build.gradle", "build.gradle.kts"].map(|name| project.join("server").join(name)) {
+        let Ok(before) = fs::read_to_string(&file) else { continue };
+        let after = former.iter().fold(before.clone(), |text, former| text.replace(former, &version));
+        if after != before {
+            files::put_at_once(&file, after.as_bytes())?;
+            say(format_args!("updated the kit's version in {}", plain::line(file.display())))?;
+        }
+    }
+    Ok(())
 }
 
 /// Returns the lines to print.

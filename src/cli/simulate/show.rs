@@ -174,7 +174,8 @@ pub(crate) fn voters(exercised: &BTreeMap<String, u64>) -> Option<String> {
 pub fn failure(outcome: &Outcome, word: &str, evidence: &str, replay: &str, folder: Option<&Path>) -> String {
     let Verdict::Violated(violation) = &outcome.verdict else { return String::new() };
     let property = violation.property;
-    let mut text = format!("{word} {property}: {} (at {})\n", plain::line(headline(&violation.message)), violation.at);
+    let mut text =
+        format!("{word} {property}: {} (at {})\n", plain::with_stacks(&headline(&violation.message)), violation.at);
     text.push_str(&kinds::rule_line(property, outcome.details.as_ref()));
     if !evidence.is_empty() {
         text.push_str(evidence);

@@ -47,7 +47,7 @@ impl SweepLog<'_> {
             Update::Failed(named, seed, failure) => {
                 if self.printed.insert(failure.signature.clone().unwrap_or_default()) {
                     let property = failure.property.as_deref().unwrap_or_default();
-                    self.print(named, seed, &format!("fails {property}: {}", failure.message));
+                    self.print(named, seed, &format!("fails {property}: {}", plain::without_stacks(&failure.message)));
                 }
             }
             Update::Warned(named, seed, found) => {

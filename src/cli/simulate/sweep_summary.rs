@@ -27,6 +27,7 @@ use crate::report::schema::disks::OrderedRun;
 use crate::report::schema::sweep::{FailureOutput, NondeterminismLine, SweepOutput, UndecidedRun};
 use crate::report::schema::{self, Hexadecimal, Joined};
 use crate::sim::RunOptions;
+use crate::sim::foreign::features::Feature;
 use crate::trace::states::NodeStates;
 
 /// A sweep that has ended and has been judged.
@@ -133,6 +134,13 @@ fn say_unsettled(result: &Sweep, options: &SweepSettings, log: &SweepLog<'_>) ->
         let named = options.scenarios.iter().find(|named| named.name == *scenario);
         let suspicion = named.and_then(|named| shared_state::suspicion(&plan_for(named, *seed, options.plants)));
         suspicion.map_or(Ok(()), say_folded)?;
+        let core = named.and_then(|named| named.scenario.core());
+        let (compared, all) = options.check_determinism;
+        if compared < all && core.is_some_and(|core| builds::declared(core).features.contains(&Feature::ThreadSteps)) {
+            say(
+                "with --check-determinism, the same sweep names the first step that differs, with its thread and stack",
+            )?;
+        }
     }
     if let Some((seed, path, why)) = &result.first_undecided {
         let others =

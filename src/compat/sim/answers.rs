@@ -82,7 +82,7 @@ impl Output {
             live::Output::Send { dest, bytes } => Output::Send { dest, bytes },
             live::Output::Connect { connection, address } => Output::Connect { connection, address },
             live::Output::Frame { connection, bytes } => Output::Frame { connection, bytes },
-            live::Output::Close { connection } => Output::Close { connection },
+            live::Output::Close { connection, .. } => Output::Close { connection },
             live::Output::Write { file, at, bytes } => Output::Write { file, at, bytes },
             live::Output::Truncate { file, length } => Output::Truncate { file, length },
             live::Output::Rename { file, to } => Output::Rename { file, to },

@@ -9,15 +9,26 @@
   <properties>
     <!-- The class whose `main` calls Core.serve. -->
     <kraftbed.main>example.Adapter</kraftbed.main>
-    <!-- The packages of the server, with commas. Threads switch inside them, and each node has their statics. -->
-    <kraftbed.packages>example</kraftbed.packages>
+    <!-- Optional: the packages in which threads switch at locks and atomic operations, with commas. Empty means all. -->
+    <kraftbed.packages></kraftbed.packages>
 
-    <kraftbed.kit>${project.basedir}/../../kits/jvm-kit</kraftbed.kit>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
   </properties>
 
+  <repositories>
+    <repository>
+      <id>kraftbed</id>
+      <url>${project.baseUri}../kit-repository</url>
+    </repository>
+  </repositories>
+
   <dependencies>
+    <dependency>
+      <groupId>kraftbed</groupId>
+      <artifactId>kraftbed-kit</artifactId>
+      <version>KIT_VERSION</version>
+    </dependency>
     <!-- The core has each dependency that is not only for tests. -->
     <dependency>
       <groupId>org.junit.jupiter</groupId>
@@ -31,24 +42,6 @@
     <plugins>
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
-        <artifactId>build-helper-maven-plugin</artifactId>
-        <version>3.6.0</version>
-        <executions>
-          <execution>
-            <id>kit-api</id>
-            <goals>
-              <goal>add-source</goal>
-            </goals>
-            <configuration>
-              <sources>
-                <source>${kraftbed.kit}/api</source>
-              </sources>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
         <version>3.5.0</version>
         <executions>
@@ -59,16 +52,15 @@
               <goal>exec</goal>
             </goals>
             <configuration>
-              <executable>sh</executable>
+              <executable>${java.home}/bin/java</executable>
               <classpathScope>runtime</classpathScope>
               <arguments>
-                <argument>${kraftbed.kit}/build.sh</argument>
+                <argument>-classpath</argument>
+                <classpath/>
+                <argument>kraftbed.kit.build.BuildCore</argument>
                 <argument>--main</argument>
                 <argument>${kraftbed.main}</argument>
-                <argument>--packages</argument>
-                <argument>${kraftbed.packages}</argument>
-                <argument>--class-path</argument>
-                <classpath/>
+                <argument>--packages=${kraftbed.packages}</argument>
                 <argument>--output</argument>
                 <argument>${project.build.directory}/kraftbed</argument>
               </arguments>

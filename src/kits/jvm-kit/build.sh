@@ -1,11 +1,14 @@
 #!/bin/sh
 # Makes a core of a server and its adapter, as the script FOLDER/core:
 #
-#   sh build.sh --main CLASS --packages PACKAGE,PACKAGE --class-path PATH --output FOLDER
+#   sh build.sh --main CLASS --class-path PATH --output FOLDER [--packages NAME,NAME] [--writable FOLDER:FOLDER]
 #
 # It first builds the kit from this machine's JDK 25, unless the cache has that build. `sh build.sh jdk` only prints the
-# folder of that JDK, and `sh build.sh kit` builds the kit and prints its folder.
+# folder of that JDK, and `sh build.sh kit` builds the kit and prints its folder. `sh build.sh artifact` builds the
+# Maven artifact, and prints its version and the folder of its files.
 set -eu
+# Options that are meant for other JVMs may conflict with those below.
+unset JAVA_TOOL_OPTIONS _JAVA_OPTIONS JDK_JAVA_OPTIONS JDK_JAVAC_OPTIONS
 sources=$(cd "$(dirname "$0")" && pwd -P)
 
 version_of() {
@@ -34,7 +37,7 @@ find_jdk() {
 java_tool() {
     folder=$1
     shift
-    "$jdk/bin/java" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xmx2g -cp "$folder/tools" kraftbed.build.Build "$folder" "$@"
+    "$jdk/bin/java" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xmx2g -cp "$folder/classes" kraftbed.build.Build "$folder" "$@"
 }
 
 compile() {
@@ -46,27 +49,63 @@ compile() {
         -d "$folder" "$@" $(find $parts -name '*.java'))
 }
 
-# Two builds may run at once, so each has a folder of its own until it is complete.
 build_kit() {
-    mkdir -p -m 700 "$(dirname "$kit")"
-    new=$(mktemp -d "$kit.building-XXXXXX")
-    trap 'rm -rf "$new"' EXIT
-    compile "$new/java.base" runtime --patch-module java.base=runtime -XDstringConcat=inline
-    compile "$new/tools" tools
-    compile "$new/classes" "api host" --patch-module "java.base=$new/java.base" --add-exports java.base/kraftbed.jvm=ALL-UNNAMED
+    compile "$new/runtime" runtime --patch-module java.base=runtime -XDstringConcat=inline
+    compile "$new/classes" "api host tools" --patch-module "java.base=$new/runtime" --add-exports java.base/kraftbed.jvm=ALL-UNNAMED
     java_tool "$new"
     cp "$sources/java.args" "$new"
-    mv -T "$new" "$kit" 2>/dev/null || [ -d "$kit" ]
+}
+
+pack() {
+    "$jdk/bin/jar" -J-XX:TieredStopAtLevel=1 --create --date 2000-01-01T00:00:00Z --file "$@"
+}
+
+build_artifact() {
+    name=$new/kraftbed-kit-$version
+    compile "$new/classes" "api artifact" --release 17
+    cd "$sources"
+    pack "$new/classes/kraftbed/kit/build/sources.zip" api artifact host runtime tools build.sh java.args
+    pack "$name.jar" -C "$new/classes" .
+    pack "$name-sources.jar" -C api kraftbed -C artifact kraftbed/kit/build
+    "$jdk/bin/javadoc" -J-XX:TieredStopAtLevel=1 -quiet -notimestamp --no-fonts -Xdoclint:none -encoding UTF-8 \
+        -d "$new/javadoc" -sourcepath api:artifact -subpackages kraftbed >&2
+    pack "$name-javadoc.jar" -C "$new/javadoc" .
+    sed "s/KIT_VERSION/$version/" artifact/pom.xml >"$name.pom"
+    rm -r "$new/classes" "$new/javadoc"
+    for file in "$name"*; do
+        sha1sum <"$file" | cut -c 1-40 >"$file.sha1"
+    done
+}
+
+# Sets `built` to the cache's folder of this name, which this function fills once. Two builds may run at once, so each
+# has a folder of its own until it is complete.
+cached() {
+    cache=${KRAFTBED_CACHE:-${XDG_CACHE_HOME:-$HOME/.cache}/kraftbed}
+    mkdir -p -m 700 "$cache"
+    built=$(cd "$cache" && pwd -P)/$1
+    [ ! -d "$built" ] || return 0
+    new=$(mktemp -d "$built.building-XXXXXX")
+    trap 'rm -rf "$new"' EXIT
+    "$2"
+    mv -T "$new" "$built" 2>/dev/null || [ -d "$built" ]
 }
 
 jdk=$(find_jdk)
-[ "${1:-}" != jdk ] || { echo "$jdk"; exit; }
-hash=$(cd "$sources" && { echo "$jdk"; cat "$jdk/release" build.sh java.args; find . -name '*.java' | LC_ALL=C sort | xargs cat; } | sha256sum)
-kit=${KRAFTBED_CACHE:-${XDG_CACHE_HOME:-$HOME/.cache}/kraftbed}/jvm-kit-$(echo "$hash" | cut -c 1-12)
-[ -d "$kit" ] || build_kit
-kit=$(cd "$kit" && pwd -P)
+version=1-$(cd "$sources" && { cat build.sh java.args; find . -name '*.java' | LC_ALL=C sort | xargs cat; } | sha256sum | cut -c 1-12)
+kit=jvm-kit-$({ echo "$jdk $version"; cat "$jdk/release"; } | sha256sum | cut -c 1-12)
 case ${1:-} in
-    kit) echo "$kit" ;;
-    '') echo "expected --main CLASS --packages PACKAGE,PACKAGE --class-path PATH --output FOLDER" >&2 && exit 2 ;;
-    *) java_tool "$kit" "$@" ;;
+    jdk) echo "$jdk" ;;
+    kit)
+        cached "$kit" build_kit
+        echo "$built"
+        ;;
+    artifact)
+        cached "kraftbed-kit-$version" build_artifact
+        printf '%s\n' "$version" "$built"
+        ;;
+    '') echo "expected --main CLASS --class-path PATH --output FOLDER" >&2 && exit 2 ;;
+    *)
+        cached "$kit" build_kit
+        java_tool "$built" "$@"
+        ;;
 esac

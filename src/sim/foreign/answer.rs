@@ -68,6 +68,9 @@ pub(crate) enum Output {
     /// Close a connection.
     Close {
         connection: i64,
+        /// Whether the peer of a stream gets a reset.
+        #[serde(default)]
+        reset: bool,
     },
     /// Write bytes at a place of a file.
     Write {
@@ -258,6 +261,11 @@ pub(crate) enum Output {
     Listen {
         port: u16,
         open: bool,
+    },
+    /// The node has room for the bytes of a stream up to this count.
+    Window {
+        connection: i64,
+        end: u64,
     },
     /// The words for the next `frame`. A run is the same with and without them.
     Describe {

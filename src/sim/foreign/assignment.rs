@@ -31,6 +31,8 @@ pub struct Cores {
     upgrade: Option<usize>,
     /// Whether none of them comes with kraftbed.
     pub(crate) are_users_own: bool,
+    /// Whether their answers are compared with those of another run.
+    pub(crate) are_compared: bool,
     error: Option<CoreError>,
 }
 
@@ -77,7 +79,7 @@ impl Cores {
     /// `of` names the core of each node by its index; `None` is our own.
     pub fn new(cores: Vec<Core>, of: Vec<Option<usize>>) -> Cores {
         assert!(of.iter().flatten().all(|&core| core < cores.len()), "a node has a core that is not there");
-        Cores { cores, of, upgrade: None, are_users_own: false, error: None }
+        Cores { cores, of, upgrade: None, are_users_own: false, are_compared: false, error: None }
     }
 
     /// The same cores, of which this one plays the foreign nodes after an upgrade.
@@ -232,6 +234,11 @@ impl<'c> ForeignNodes<'c> {
     /// Whether the core of a node has this feature. kraftbed's own node has none.
     pub(crate) fn has_feature(&self, host: HostId, feature: Feature) -> bool {
         self.core(host).is_some_and(|core| core.has(feature))
+    }
+
+    /// Whether the cores' answers are compared with those of another run.
+    pub(crate) fn is_compared(&self) -> bool {
+        self.cores.as_ref().is_some_and(|cores| cores.are_compared)
     }
 
     /// Whether every node can install snapshots, also after an upgrade. Otherwise no node may clean its log.

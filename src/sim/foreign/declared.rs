@@ -9,6 +9,7 @@ use serde_json::Value;
 use crate::check::Evidence;
 use crate::check::core_step::Limits;
 use crate::digest::Digest;
+use crate::plain;
 use crate::prng::Prng;
 use crate::scenario::core_settings::{CoreSetting, NUMBER_MAX, TIMES, is_switch};
 use crate::scenario::drawn::Plan;
@@ -169,6 +170,7 @@ impl Declared {
         let known = Vec::from_iter(Feature::ALL.iter().map(|feature| feature.name()));
         let listed = greeting[0]["features"].as_array().into_iter().flatten().filter_map(Value::as_str);
         let mut warnings = Vec::from_iter(listed.filter_map(|name| misspelt("feature", name, &known)));
+        warnings.extend(greeting[0]["warning"].as_str().map(plain::line));
         let unlisted =
             [Feature::Settings, Feature::Promises, Feature::Limits].into_iter().filter(|it| !features.contains(it));
         for name in unlisted.map(Feature::name).filter(|name| greeting[0][name].is_object()) {

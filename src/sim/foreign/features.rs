@@ -121,6 +121,10 @@ pub(crate) enum Feature {
     FreshReplays,
     /// A whole server has the output `topic_event`.
     Topics,
+    /// With `streams`: the output and the message `window`.
+    FlowControl,
+    /// Answers list the steps of threads, if the `settings` of `start` ask for them.
+    ThreadSteps,
 }
 
 impl Feature {
@@ -173,6 +177,8 @@ impl Feature {
         Feature::WallClock,
         Feature::FreshReplays,
         Feature::Topics,
+        Feature::FlowControl,
+        Feature::ThreadSteps,
     ];
 
     /// Its name in `features`.
@@ -226,6 +232,8 @@ impl Feature {
             Feature::WallClock => "wall_clock",
             Feature::FreshReplays => "fresh_replays",
             Feature::Topics => "topics",
+            Feature::FlowControl => "flow_control",
+            Feature::ThreadSteps => "thread_steps",
         }
     }
 

@@ -20,8 +20,9 @@ pub(crate) enum Notice {
     ResumeTasks,
     EndPauses,
     Resumed,
-    Accepted { connection: i64, peer: HostId, port: u16 },
-    Connected { connection: i64 },
+    Accepted { connection: i64, peer: HostId, port: u16, has_flow_control: bool },
+    Connected { connection: i64, has_flow_control: bool },
+    Window { connection: i64, end: u64 },
     Received { connection: i64, bytes: Bytes },
     Closed { connection: i64, is_reset: bool },
 }
@@ -29,6 +30,7 @@ pub(crate) enum Notice {
 impl Notice {
     /// The type of its message, and the further fields, each behind a comma.
     pub(crate) fn message(self) -> (&'static str, String) {
+        let flow_control = |is_on| if is_on { r#","flow_control":true"# } else { "" };
         match self {
             Notice::Synced { id } => ("synced", format!(r#","id":{id}"#)),
             Notice::SyncFailed { id } => ("sync_failed", format!(r#","id":{id}"#)),
@@ -42,10 +44,14 @@ impl Notice {
             Notice::ResumeTasks => ("resume_tasks", String::new()),
             Notice::EndPauses => ("end_pauses", String::new()),
             Notice::Resumed => ("resumed", String::new()),
-            Notice::Accepted { connection, peer, port } => {
-                ("opened", format!(r#","connection":{connection},"src":{},"port":{port}"#, peer.0))
+            Notice::Accepted { connection, peer, port, has_flow_control } => {
+                let more = flow_control(has_flow_control);
+                ("opened", format!(r#","connection":{connection},"src":{},"port":{port}{more}"#, peer.0))
             }
-            Notice::Connected { connection } => ("opened", format!(r#","connection":{connection}"#)),
+            Notice::Connected { connection, has_flow_control } => {
+                ("opened", format!(r#","connection":{connection}{}"#, flow_control(has_flow_control)))
+            }
+            Notice::Window { connection, end } => ("window", format!(r#","connection":{connection},"end":{end}"#)),
             Notice::Received { connection, bytes } => {
                 ("frame", format!(r#","connection":{connection},"bytes":"{}""#, Blob(bytes).base64()))
             }

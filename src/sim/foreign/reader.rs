@@ -86,7 +86,7 @@ impl<'l> Text<'l> {
             b"send" => Output::Send { dest: given.dest?.try_into().ok()?, bytes: given.bytes? },
             b"connect" => Output::Connect { connection: given.connection?, address: text(given.address)? },
             b"frame" => Output::Frame { connection: given.connection?, bytes: given.bytes? },
-            b"close" => Output::Close { connection: given.connection? },
+            b"close" => Output::Close { connection: given.connection?, reset: false },
             b"write" => Output::Write { file: text(given.file)?, at: given.at?, bytes: given.bytes? },
             b"truncate" => Output::Truncate { file: text(given.file)?, length: given.length? },
             b"rename" => Output::Rename { file: text(given.file)?, to: text(given.to)? },

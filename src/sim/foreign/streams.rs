@@ -1,7 +1,7 @@
 //! The feature `streams`: a whole server's TCP connections are the simulator's own, with ports.
 //!
 //! Nodes and the machines of clients use them alike. A packet is any part of a stream, and one without bytes ends its direction.
-//! There is no flow control, so a write never waits.
+//! With `flow_control`, a reader also sends its window. That packet meets the network's faults, and the writer keeps to it.
 
 use std::collections::BTreeSet;
 

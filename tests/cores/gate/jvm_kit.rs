@@ -5,10 +5,10 @@ use std::os::unix::fs::symlink;
 
 use serde_json::{Value, json};
 
-use crate::seeds;
-use crate::support::jvm_probe::{CORE, Probe, build_script, equals_a_plain_jvm, jdk};
-use crate::support::program::{call, folder};
+use crate::support::jvm_probe::{CORE, Probe, build_script, equals_a_plain_jvm, jdk, printed, stop};
+use crate::support::program::{call, call_line, folder, shell, succeed};
 use crate::support::projects::{maven_test, new_java_server};
+use crate::{ROOT, seeds};
 
 #[test]
 fn files_sockets_and_threads_behave_as_in_a_plain_jvm() {
@@ -19,7 +19,7 @@ fn files_sockets_and_threads_behave_as_in_a_plain_jvm() {
 #[test]
 fn a_seed_has_one_digest_in_a_fresh_jvm_and_after_other_runs() {
     let probe = Probe::new("jvm digests", 1, json!([]));
-    let core = format!("{CORE} +race +sequences +seeds=5");
+    let core = format!("{CORE} +race +ordinary +sequences +seeds=5");
     let digest = |arguments: &[&str]| {
         let (code, told) = call(&probe.folder, &[arguments, &["--core", &core]].concat());
         assert_eq!(code, 0, "{told}");
@@ -30,6 +30,105 @@ fn a_seed_has_one_digest_in_a_fresh_jvm_and_after_other_runs() {
     };
     let warm = digest(&["sweep", "probe.json", "--seed-base", "1", "--seeds", "4", "--jobs", "1", "--keep", "all"]);
     assert_eq!(warm, digest(&["run", "probe.json", "--seed", "4"]));
+}
+
+/// Node 0 is killed in the middle of the cases, and goes through them again.
+#[test]
+fn ordinary_java_answers_on_each_node_as_in_a_plain_jvm() {
+    let probe = Probe::new("jvm ordinary", 2, json!([{ "at": "300ms", "do": { "kill": 0, "lasting": "10ms" } }]));
+    let (plain, lines) = (probe.in_plain_jvm(&["probe.Ordinary"]), probe.lines("+ordinary", 1));
+    let expected = printed(&plain);
+    assert_eq!(expected.len(), 37, "{plain}");
+    for line in &lines {
+        assert!(expected.contains(&line.as_str()), "{line}\nand in a plain JVM:\n{plain}");
+    }
+    assert!(expected.iter().all(|line| lines.iter().filter(|it| it == line).count() >= 2), "{lines:?}");
+}
+
+#[test]
+fn a_write_waits_for_a_reader_on_another_node_which_can_reset_the_connection() {
+    let writer = "wrote 16384 at once, waited for the reader: true, then SocketException: Connection reset";
+    assert_eq!(Probe::new("jvm two nodes", 2, json!([])).lines("+two_nodes", 1), ["eth0 has read 1048576", writer]);
+}
+
+/// The folder is writable, so that the kernel does not hide a fault of the kit.
+#[test]
+fn neither_an_exit_nor_the_garbage_collector_acts_for_a_node() {
+    let probe = Probe::new("jvm-real-files", 1, json!([]));
+    let files = ["at exit", "by cleaner"].map(|name| probe.folder.join(name));
+    files.iter().for_each(|file| fs::write(file, "real").expect("a file"));
+    let lines = probe.lines(r#""-Dreal=$PWD" -Dkraftbed.writable=. +delete_later"#, 1);
+    assert_eq!(lines, ["weak reference kept: true, lost executor runs: true"]);
+    assert!(files.iter().all(|file| file.exists()));
+}
+
+#[test]
+fn native_code_writes_only_the_folders_and_files_that_options_name() {
+    let probe = Probe::new("jvm landlock", 1, json!([]));
+    assert_eq!(probe.lines("-Dreal=. +create_natively", 1), ["refused"], "this test needs a kernel with Landlock");
+    assert!(!probe.folder.join("native").exists());
+    assert_eq!(probe.lines("-Dreal=data -Dkraftbed.writable=data +create_natively", 1), ["created"]);
+    shell(&probe.folder, &format!("{CORE} -XX:StartFlightRecording=filename=\"$PWD/run.jfr\" </dev/null && test -s run.jfr"));
+}
+
+#[test]
+fn a_sweep_says_once_that_the_kernel_lacks_landlock() {
+    let probe = Probe::new("jvm without landlock", 1, json!([]));
+    let wrapper = format!("exec python3 '{ROOT}/tests/cores/jvm_probe/without_landlock.py' {CORE}");
+    fs::write(probe.folder.join("core"), wrapper).expect("a file");
+    shell(&probe.folder, "chmod +x core");
+    let (code, told) = call_line(&probe.folder, "sweep probe.json --seeds 4 --jobs 2 --core ./core");
+    assert_eq!((code, told.matches("this kernel offers no Landlock").count()), (0, 1), "{told}");
+}
+
+#[test]
+fn two_runs_that_differ_name_the_first_step_with_both_stacks() {
+    let probe = Probe::new("jvm difference", 1, json!([]));
+    let core = format!("{CORE} +shared_cache");
+    let (code, told) = call(&probe.folder, &["core", "check", &core]);
+    assert_eq!(code, 1, "{told}");
+    let (one, other) = told.split_once("\n    In the other run, the thread \"main\"").expect(&told);
+    assert!(
+        one.contains("\n    In one run, the thread \"main\"") && one.contains("\n        at probe.Probe.fillCache("),
+        "{told}"
+    );
+    assert!(other.contains("at probe.Probe."), "{told}");
+}
+
+#[test]
+fn a_limit_of_the_kit_leaves_the_run_undecided_with_its_cause() {
+    let probe = Probe::new("jvm limits", 2, json!([]));
+    for (flag, cause) in [
+        ("+native_library", "cannot load z; load it before Core.serve"),
+        ("+native_function", "cannot link a native function"),
+        ("+shared_executor", "which another node has started"),
+        ("+heap_dump", "HotSpotDiagnostic.dumpHeap"),
+        ("+full_heap", "OutOfMemoryError in the heap that all nodes share"),
+    ] {
+        let (code, told) = probe.run(flag, 1);
+        assert!(code == 3 && told.replace("\n    ", " ").contains(cause), "{flag}: {told}");
+    }
+}
+
+/// The variables would stop a JVM that has the kit's options.
+#[test]
+fn the_build_takes_wildcards_manifests_and_jars_of_spring_boot_in_any_environment() {
+    let probe = Probe::new("jvm class paths", 1, json!([]));
+    let jars = format!(
+        "PATH='{}':$PATH && mkdir -p lib boot/BOOT-INF/classes boot/BOOT-INF/lib
+        echo 'Implementation-Version: 7' >version && jar cfm lib/probe.jar version -C ../jvm-probe/classes .
+        echo 'Class-Path: missing.jar lib/probe.jar' >thin && jar cfm thin.jar thin
+        cp lib/probe.jar boot/BOOT-INF/lib && jar cf boot.jar -C boot .",
+        jdk().join("bin").display()
+    );
+    shell(&probe.folder, &jars);
+    for class_path in ["build/resources/main:lib/*", "thin.jar", "boot.jar"] {
+        let options = ["--main", "probe.Probe", "--class-path", class_path, "--output", "."];
+        succeed(build_script().args(options).env("JAVA_TOOL_OPTIONS", "-XX:+UseG1GC").current_dir(&probe.folder));
+        let core = "env JAVA_TOOL_OPTIONS=-XX:+UseG1GC _JAVA_OPTIONS=-Xmx8m JDK_JAVA_OPTIONS=-verbose ./core +version";
+        let (code, told) = call(&probe.folder, &["run", "probe.json", "--seed", "1", "--core", core, "--trace"]);
+        assert_eq!((code, printed(&told)), (0, vec!["7"]), "{class_path}: {told}");
+    }
 }
 
 #[test]
@@ -59,6 +158,7 @@ fn a_call_that_is_not_simulated_leaves_the_run_undecided_with_its_name() {
     let probe = Probe::new("jvm unsupported", 1, json!([]));
     for (flag, name) in [("+datagram", "UDP"), ("+symbolic_link", "symlink"), ("+child_process", "ProcessImpl")] {
         let (code, told) = probe.run(flag, 1);
+        let told = told.replace("\n    ", " ");
         let verdict = told.lines().find(|line| line.starts_with("UNDECIDED")).expect(&told);
         assert!(code == 3 && verdict.contains("does not simulate") && verdict.contains(name), "{told}");
     }
@@ -106,7 +206,20 @@ fn the_test_of_a_new_java_server_passes() {
     assert!(has_passed && told.contains("3 passed, 0 failed"), "{told}");
 }
 
-/// The steps that stop node 0 once, by this fault.
-fn stop(fault: &str) -> Value {
-    json!([{ "at": "1s", "do": { fault: 0, "lasting": "100ms" } }])
+#[test]
+fn a_new_java_server_has_the_kit_as_an_artifact_whose_version_an_update_replaces() {
+    let server = new_java_server("java-server to update");
+    let (code, coordinates) = call(&server, &["core", "maven", "elsewhere"]);
+    let version = coordinates.trim_end().strip_prefix("kraftbed:kraftbed-kit:").expect(&coordinates);
+    assert!(code == 0 && !server.join("../jvm-kit").exists());
+    let artifact = server.join("../kit-repository/kraftbed/kraftbed-kit");
+    let texts = || ["pom.xml", "build.gradle"].map(|name| fs::read_to_string(server.join(name)).expect("a build file"));
+    let fresh = texts();
+    fs::rename(artifact.join(version), artifact.join("1-earlier")).expect("the artifact");
+    shell(&server, &format!("sed -i s/{version}/1-earlier/ pom.xml build.gradle"));
+    assert!(texts().iter().all(|text| text.contains("1-earlier")));
+    assert_eq!((call(&server, &["core", "update", ".."]).0, texts()), (0, fresh));
+    for end in [".jar", ".pom", "-sources.jar", "-javadoc.jar"] {
+        assert!(artifact.join(format!("{version}/kraftbed-kit-{version}{end}")).exists(), "{end}");
+    }
 }

@@ -29,7 +29,10 @@ fn the_tokio_kit_keeps_its_api() {
 /// The project's own test builds its core with the kit's script, and sweeps it.
 #[test]
 fn the_jvm_kit_keeps_its_api_and_a_released_java_server_passes() {
-    let (has_passed, told) = maven_test(&beside_kit("java-server"), 1);
+    let example = beside_kit("java-server");
+    fs::create_dir(example.join("../jvm-kit")).expect("a folder");
+    assert_eq!(call(&example, &["core", "update", ".."]).0, 0, "a project with this folder gets a copy of the kit");
+    let (has_passed, told) = maven_test(&example, 1);
     assert!(has_passed && told.contains("1 passed, 0 failed"), "{told}");
 }
 

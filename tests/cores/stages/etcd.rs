@@ -91,7 +91,7 @@ fn etcd_has_the_stale_read_until_version_3_7() {
 #[test]
 fn workarounds_act_only_at_their_causes() {
     recognises_causes("etcd");
-    keeps_digests("etcd", 100);
+    keeps_digests("etcd", 300);
 }
 
 #[test]

@@ -18,7 +18,7 @@ fn etcd_replays_and_has_its_findings() {
 #[test]
 fn workarounds_act_only_at_their_causes() {
     recognises_causes("etcd-server");
-    keeps_digests("etcd-server", 40);
+    keeps_digests("etcd-server", 300);
 }
 
 #[test]

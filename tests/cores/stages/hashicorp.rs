@@ -46,7 +46,7 @@ fn hashicorp_has_its_findings_with_and_without_the_simulator() {
 #[test]
 fn workarounds_act_only_at_their_causes() {
     recognises_causes("hashicorp");
-    keeps_digests("hashicorp", 100);
+    keeps_digests("hashicorp", 300);
 }
 
 /// Slow links make elections fail, until the terms and votes need a new block of the full disk.
@@ -100,5 +100,5 @@ fn raft_wal_loses_entries_to_a_late_snapshot_and_its_adapter_keeps_the_rules() {
 #[cfg(all(target_os = "linux", target_arch = "x86_64"))]
 fn workarounds_on_real_stores_act_only_at_their_causes() {
     recognises_causes("hashicorp-stores");
-    keeps_digests("hashicorp-stores", 60);
+    keeps_digests("hashicorp-stores", 300);
 }

@@ -35,7 +35,7 @@ fn the_oldest_and_the_newest_release_pass_with_any_number_of_jobs() {
     for core in ["kafka-server:3.9.0", "kafka-server:4.4.0"] {
         let folder = folder(&core.replace(':', "-"));
         let [one, two] = [1, 2].map(|jobs| {
-            let sweep = "sweep kafka_partition_leader --seeds 4 --check-determinism 0";
+            let sweep = "sweep kafka_partition_leader --seeds 8 --check-determinism 0";
             printed(&folder, &format!("{sweep} --core {core} --jobs {jobs}"), 0);
             read_json(&folder.join("sim-results/sweep/sweep.json"))["digest"].take()
         });
@@ -87,7 +87,7 @@ fn a_snapshot_that_forgets_a_field_is_caught() {
 #[test]
 fn a_default_sweep_finds_the_late_end_of_a_transaction_in_3_9() {
     let kinds = ["kind: aborted_read", "kind: torn_transaction"];
-    failure_of_sweep(&folder("kafka-server-17754"), "sweep --core kafka-server:3.9.1", 300_001..=300_300, &kinds);
+    failure_of_sweep(&folder("kafka-server-17754"), "sweep --core kafka-server:3.9.1", 1..=300, &kinds);
 }
 
 #[test]
@@ -123,7 +123,7 @@ fn each_test_of_the_defects_fails_until_the_fixes_are_applied() {
 #[test]
 fn workarounds_act_only_at_their_causes() {
     recognises_causes("kafka-server:4.3.1");
-    keeps_digests("kafka-server:4.3.1", 16);
+    keeps_digests("kafka-server:4.3.1", 32);
 }
 
 /// The seed and the output of a run of this sweep that fails with one of these texts. The name of the folder is the key of a hint.

@@ -15,7 +15,7 @@ fn the_adapter_keeps_the_rules_of_the_protocol() {
 #[test]
 fn workarounds_act_only_at_their_causes() {
     recognises_causes("openraft");
-    keeps_digests("openraft", 100);
+    keeps_digests("openraft", 300);
 }
 
 #[test]

@@ -28,7 +28,7 @@ fn raft_rs_has_its_findings() {
 #[test]
 fn workarounds_act_only_at_their_causes() {
     recognises_causes("raft-rs");
-    keeps_digests("raft-rs", 100);
+    keeps_digests("raft-rs", 300);
 }
 
 #[test]

@@ -36,6 +36,13 @@ impl Probe {
         call(&self.folder, &["run", "probe.json", "--seed", &seed.to_string(), "--core", &core, "--trace"])
     }
 
+    /// The output of a class of the probe, without the kit.
+    pub fn in_plain_jvm(&self, arguments: &[&str]) -> String {
+        let mut java = Command::new(jdk().join("bin/java"));
+        java.args(["-XX:TieredStopAtLevel=1", "-cp"]).arg(BUILD.join("classes"));
+        succeed(java.args(arguments).env("LC_ALL", "C.UTF-8").current_dir(&self.folder))
+    }
+
     /// The lines that the probe prints in a run that passes.
     pub fn lines(&self, flags: &str, seed: u64) -> Vec<String> {
         let (code, told) = self.run(flags, seed);
@@ -47,9 +54,7 @@ impl Probe {
 /// The number of a sequence decides its calls. The seed of a run decides the kit's schedule.
 pub fn equals_a_plain_jvm(name: &str, sequences: u32, runs: u64) {
     let probe = Probe::new(name, 1, json!([]));
-    let mut java = Command::new(jdk().join("bin/java"));
-    java.args(["-XX:TieredStopAtLevel=1", "-cp"]).arg(BUILD.join("classes"));
-    let plain = succeed(java.args(["probe.Sequence", ".", &sequences.to_string()]).current_dir(&probe.folder));
+    let plain = probe.in_plain_jvm(&["probe.Sequence", ".", &sequences.to_string()]);
     let expected = printed(&plain);
     assert_eq!(expected.last(), Some(&"end"));
     for seed in 1..=runs {
@@ -61,6 +66,11 @@ pub fn equals_a_plain_jvm(name: &str, sequences: u32, runs: u64) {
         let verdict = told.split_once("\nFAILED").or(told.split_once("\nUNDECIDED")).unwrap_or_default().1;
         assert_eq!((code, found.len()), (0, expected.len()), "seed {seed}: {verdict}");
     }
+}
+
+/// The steps that stop node 0 once, by this fault.
+pub fn stop(fault: &str) -> Value {
+    json!([{ "at": "1s", "do": { fault: 0, "lasting": "100ms" } }])
 }
 
 /// The folder of a JDK 25.
@@ -75,7 +85,7 @@ pub fn build_script() -> Command {
 }
 
 /// The probe's lines in a trace, or in the output of a plain JVM.
-fn printed(output: &str) -> Vec<&str> {
+pub fn printed(output: &str) -> Vec<&str> {
     let texts = output.lines().map(|line| line.split_once(" log: ").map_or(line, |(_, text)| text));
     texts.filter_map(|text| text.strip_prefix("probe: ")).collect()
 }
@@ -85,9 +95,9 @@ static BUILD: LazyLock<PathBuf> = LazyLock::new(|| {
     let folder = folder("jvm-probe");
     let sources = format!("{ROOT}/src/kits/jvm-kit/api:{ROOT}/tests/cores/jvm_probe");
     let mut javac = Command::new(jdk().join("bin/javac"));
-    javac.args(["-J-XX:TieredStopAtLevel=1", "--release", "17", "-d", "classes", "-sourcepath", &sources]);
+    javac.args(["-J-XX:TieredStopAtLevel=1", "-d", "classes", "-sourcepath", &sources]);
     succeed(javac.arg(format!("{ROOT}/tests/cores/jvm_probe/probe/Probe.java")).current_dir(&folder));
-    let options = ["--main", "probe.Probe", "--packages", "probe", "--class-path", "classes", "--output", "."];
+    let options = ["--main", "probe.Probe", "--class-path", "classes", "--output", "."];
     succeed(build_script().args(options).current_dir(&folder));
     folder
 });

@@ -24,9 +24,8 @@ use crate::sim::foreign::Rule;
 use crate::sim::foreign::answer::{self, Output};
 use crate::sim::foreign::assignment::{Question, WORLD, settings_for};
 use crate::sim::foreign::blob::Blob;
-use crate::sim::foreign::features::Feature;
 use crate::sim::foreign::host::Breach;
-use crate::sim::foreign::messages::{Address, Fields, Message, Setting, Start};
+use crate::sim::foreign::messages::{Address, Fields, Message, Start};
 use crate::sim::foreign::node::Peer;
 use crate::sim::foreign::notices::Notice;
 use crate::sim::foreign::server_calls::Reply;
@@ -97,9 +96,7 @@ impl Cluster<'_> {
             self.servers_mut().machines.push(ClientMachine::default());
             let mut settings = settings_for(&plan, core, &drawn);
             self.pace(host).convert(&mut settings, TIMES);
-            if self.monitor.is_recording() && self.foreign_nodes.has_feature(host, Feature::Log) {
-                settings.insert(Feature::Log.name(), Setting::Switch(true));
-            }
+            settings.extend(self.wanted_explanations(host));
             let stream = Digest::of(format!("machine of client {}", self.clients.number(host)).as_bytes());
             let (seed, files) = (Prng::new(plan.seed, stream).word() >> 11, BTreeMap::new());
             let (cluster_id, directory_id) = Default::default();
@@ -224,6 +221,7 @@ impl Cluster<'_> {
             Output::Listen { .. }
             | Output::Connect { .. }
             | Output::Describe { .. }
+            | Output::Window { .. }
             | Output::Frame { .. }
             | Output::Close { .. } => self.stream_output(host, output)?,
             Output::InvokeOk { in_reply_to, text } => {

@@ -84,6 +84,7 @@ impl Cluster<'_> {
         };
         let members = self.roster.nodes().filter(|&node| !self.begins_outside(node));
         let (voters, observers): (Vec<u32>, Vec<u32>) = members.map(|node| node.0).partition(is_listed);
+        let explanations = self.wanted_explanations(host);
         let state = &mut self.hosts[host];
         let hello = self.foreign_nodes.hello(host);
         node.has_facts = hello.is_none_or(|hello| hello.view.is_empty());
@@ -103,9 +104,7 @@ impl Cluster<'_> {
             cluster_id: config.cluster_id.to_string(),
             directory_id: uuid_to_text(state.identity.directory.0),
         };
-        if self.monitor.is_recording() && self.foreign_nodes.has_feature(host, Feature::Log) {
-            start.settings.insert(Feature::Log.name(), Setting::Switch(true));
-        }
+        start.settings.extend(explanations);
         let count = state.disk.files.tree.as_ref().map_or(start.files.len(), |tree| tree.listing().len());
         let (what, incarnation) = (format!("{core_words}{count} files"), state.starts - 1);
         self.hosts[host].evict_failed_pages(&start);
@@ -300,11 +299,21 @@ impl Cluster<'_> {
         self.hosts[host].arm_timer(&mut self.queue, self.now);
     }
 
+    /// The settings that ask for outputs which explain a run, and do not change it.
+    pub(super) fn wanted_explanations(&self, host: HostId) -> Vec<(&'static str, Setting)> {
+        let all =
+            [(Feature::Log, self.monitor.is_recording()), (Feature::ThreadSteps, self.foreign_nodes.is_compared())];
+        let wanted = all.into_iter().filter(|&(it, is_wanted)| is_wanted && self.foreign_nodes.has_feature(host, it));
+        wanted.map(|(feature, _)| (feature.name(), Setting::Switch(true))).collect()
+    }
+
     /// Carries out an output that concerns the network, the disk or a whole server.
     fn carry_out_foreign(&mut self, hooks: &mut impl Hooks, host: HostId, output: Output) -> Result<Next, Breach> {
         match output {
             Output::Send { dest, bytes } => self.send_to(host, HostId(dest), bytes.0)?,
-            Output::Listen { .. } | Output::Describe { .. } => self.stream_output(host, output)?,
+            Output::Listen { .. } | Output::Describe { .. } | Output::Window { .. } => {
+                self.stream_output(host, output)?
+            }
             Output::Connect { .. } | Output::Frame { .. } | Output::Close { .. } if self.has_streams(host) => {
                 self.stream_output(host, output)?
             }
@@ -312,7 +321,7 @@ impl Cluster<'_> {
             Output::Frame { connection, bytes } => {
                 self.core_sends(hooks, host, connection_of(connection), framed(&bytes.0))
             }
-            Output::Close { connection } => {
+            Output::Close { connection, .. } => {
                 self.monitor.forget_requests(host, connection_of(connection));
                 self.close_foreign(host, connection_of(connection));
             }

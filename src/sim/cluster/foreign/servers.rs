@@ -195,7 +195,7 @@ impl Cluster<'_> {
     }
 
     fn on_start_failed(&mut self, hooks: &mut impl Hooks, host: HostId, error: String) {
-        self.record_text(host, || format!("gives up its start: {error}"));
+        self.record_text(host, || format!("gives up its start: {}", plain::without_stacks(&error)));
         let errors = &mut self.servers_mut().nodes[host.index()].start_errors;
         let pause = FIRST_PAUSE * (1 << errors.len().min(DOUBLINGS_MAX));
         errors.push(error);

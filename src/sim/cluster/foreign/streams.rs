@@ -17,7 +17,7 @@ use crate::sim::foreign::host::{Breach, connection_of, number_of, outbound};
 use crate::sim::foreign::notices::Notice;
 use crate::sim::foreign::streams::Streams;
 use crate::sim::monitor::peer_requests::describe_opaque;
-use crate::sim::net::{Acceptor, HostState, Packet};
+use crate::sim::net::{Acceptor, HostState, Packet, Segment};
 
 impl Cluster<'_> {
     /// Whether the core of this node or client has the feature.
@@ -25,7 +25,7 @@ impl Cluster<'_> {
         self.foreign_nodes.is_server_with(host, Feature::Streams)
     }
 
-    /// Carries out `listen`, `connect`, `describe`, `frame` or `close`.
+    /// Carries out `listen`, `connect`, `describe`, `frame`, `window` or `close`.
     pub(super) fn stream_output(&mut self, host: HostId, output: Output) -> Result<(), Breach> {
         let Some(streams) = self.has_streams(host).then(|| self.streams_mut(host)).flatten() else {
             let what = "an output about a stream, but `features` lacks `streams`, or the core is no whole server";
@@ -40,7 +40,11 @@ impl Cluster<'_> {
                 self.send_on_stream(host, connection, bytes.0, description);
             }
             Output::Connect { connection, address } => self.open_stream(host, connection, &address)?,
-            Output::Close { connection } => self.network.close(context!(self), host, connection_of(connection)),
+            Output::Window { connection, end } => self.send_window(host, connection, end)?,
+            Output::Close { connection, reset } => match reset {
+                true => self.network.abort(context!(self), host, connection_of(connection)),
+                false => self.network.close(context!(self), host, connection_of(connection)),
+            },
             _ => unreachable!("the caller passes only these outputs"),
         }
         Ok(())
@@ -58,10 +62,14 @@ impl Cluster<'_> {
         let Some(arrival) = self.network.arrive(context!(self), number, lane, presence) else { return };
         self.monitor.on_stream_arrival(view_of!(self), &arrival);
         let connection = number_of(arrival.connection);
+        let has_flow_control = self.have_flow_control([host, arrival.from]);
         let notice = match arrival.parcel {
-            Packet::Syn => Notice::Accepted { connection, peer: arrival.from, port },
-            Packet::Accepted => Notice::Connected { connection },
-            Packet::Frame { bytes, .. } => Notice::Received { connection, bytes },
+            Packet::Syn => Notice::Accepted { connection, peer: arrival.from, port, has_flow_control },
+            Packet::Accepted => Notice::Connected { connection, has_flow_control },
+            Packet::Frame { bytes, .. } => match self.network.take_segment(number, lane) {
+                Segment::Bytes => Notice::Received { connection, bytes },
+                Segment::Window { end } => Notice::Window { connection, end },
+            },
             Packet::Closed => Notice::Closed { connection, is_reset },
         };
         self.notify(host, notice);
@@ -93,7 +101,24 @@ impl Cluster<'_> {
             None => describe_opaque(&bytes),
         };
         let sent = self.monitor.record_sent(view_of!(self), (host, peer), what);
-        self.network.send(context!(self), host, connection, Packet::Frame { bytes, sent, decoded: None });
+        let frame = Packet::Frame { bytes, sent, decoded: None };
+        self.network.send_segment(context!(self), host, connection, (Segment::Bytes, frame));
+    }
+
+    fn send_window(&mut self, host: HostId, number: i64, end: u64) -> Result<(), Breach> {
+        let connection = connection_of(number);
+        let Some(peer) = self.network.peer(host, connection) else { return Ok(()) };
+        if !self.foreign_nodes.has_feature(host, Feature::FlowControl) {
+            return Err((Rule::ValidJson, "the output `window`, but `features` lacks `flow_control`".to_owned()));
+        }
+        let sent = self.monitor.record_sent(view_of!(self), (host, peer), || format!("a TCP window up to byte {end}"));
+        let frame = Packet::Frame { bytes: Bytes::new(), sent, decoded: None };
+        self.network.send_segment(context!(self), host, connection, (Segment::Window { end }, frame));
+        Ok(())
+    }
+
+    fn have_flow_control(&self, ends: [HostId; 2]) -> bool {
+        ends.into_iter().all(|host| self.foreign_nodes.has_feature(host, Feature::FlowControl))
     }
 
     /// `None` while the node is down.

@@ -1,7 +1,10 @@
 package probe;
 
+import com.sun.management.HotSpotDiagnosticMXBean;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.lang.invoke.MethodHandle;
+import java.lang.management.ManagementFactory;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.nio.MappedByteBuffer;
@@ -9,6 +12,7 @@ import java.nio.channels.FileChannel;
 import java.nio.channels.Selector;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
@@ -17,17 +21,20 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.CyclicBarrier;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
 import kraftbed.kit.Core;
 import kraftbed.kit.Node;
 import kraftbed.kit.Server;
 import kraftbed.kit.Workload;
 
-/** A core whose flags choose what a node does at its start. tests/cores/jvm_kit.rs reads the lines that it prints. */
+/** A core whose flags choose what a node does at its start. The tests read the lines that it prints. */
 public final class Probe implements Server {
     private static final Map<String, Case> CASES = new TreeMap<>(Map.ofEntries(
         Map.entry("sequences", node -> Sequence.runAll(Files.createTempDirectory(""), (int) node.number("seeds"))),
@@ -38,6 +45,15 @@ public final class Probe implements Server {
         Map.entry("datagram", node -> new DatagramSocket(0, InetAddress.getLoopbackAddress()).close()),
         Map.entry("symbolic_link", node -> Files.createSymbolicLink(Path.of("link"), Path.of("target"))),
         Map.entry("child_process", node -> new ProcessBuilder("true").start()),
+        Map.entry("ordinary", node -> Ordinary.run()),
+        Map.entry("two_nodes", node -> print(TwoNodes.talk(node))),
+        Map.entry("delete_later", node -> print(RealMachine.deleteLater())),
+        Map.entry("native_library", node -> System.loadLibrary("z")),
+        Map.entry("native_function", node -> RealMachine.linkCreate()),
+        Map.entry("heap_dump", node -> ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class)
+            .dumpHeap("heap.hprof", true)),
+        Map.entry("full_heap", node -> print("" + new long[1 << 28].length)),
+        Map.entry("version", node -> print(Probe.class.getPackage().getImplementationVersion())),
         Map.entry("mapping", Probe::writeToMapping),
         Map.<String, Case>entry("clocks", node -> compareClocks())));
 
@@ -66,6 +82,7 @@ public final class Probe implements Server {
 
     public static void main(String[] arguments) {
         Core core = new Core("jvm-probe", "1").number("seeds", 1, 1).option("force");
+        addCasesWithObjectsOfMain();
         CASES.keySet().forEach(core::option);
         // A run without an answered call is undecided.
         Workload.Part<Node> nothing = (machine, call) -> { };
@@ -78,6 +95,28 @@ public final class Probe implements Server {
             }
             return new Probe();
         });
+    }
+
+    /** All nodes share these objects. */
+    private static void addCasesWithObjectsOfMain() {
+        MethodHandle create = RealMachine.linkCreate();
+        CASES.put("create_natively", node -> print(RealMachine.createNatively(create)));
+        ExecutorService executor = Executors.newCachedThreadPool();
+        CASES.put("shared_executor", node -> {
+            Thread.sleep(100 * node.id());
+            executor.submit(() -> { }).get();
+        });
+        Map<String, AtomicInteger> cache = new HashMap<>();
+        CASES.put("shared_cache", node -> {
+            cache.computeIfAbsent("key", Probe::fillCache);
+            race();
+        });
+    }
+
+    private static AtomicInteger fillCache(String key) {
+        AtomicInteger value = new AtomicInteger();
+        IntStream.range(0, 5000).forEach(_ -> value.incrementAndGet());
+        return value;
     }
 
     private void deadlock() throws Exception {

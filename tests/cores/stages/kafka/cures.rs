@@ -70,5 +70,5 @@ fn a_sweep_counts_what_cures_report_and_goes_on_without_a_cure_that_does_not_fit
 #[test]
 fn workarounds_act_only_at_their_causes() {
     recognises_causes(KAFKA);
-    keeps_digests(KAFKA, 60);
+    keeps_digests(KAFKA, 300);
 }

@@ -12,7 +12,7 @@ public interface Node {
         return "node" + id;
     }
 
-    /** The machine of the calling thread. It is null in a class initializer that all nodes share. */
+    /** The machine of the calling thread. It is null in {@code main}, and while a log line is made. */
     static Node current() {
         return Simulator.get().current();
     }

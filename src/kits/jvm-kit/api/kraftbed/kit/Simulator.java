@@ -12,7 +12,7 @@ public abstract class Simulator {
 
     static Simulator get() {
         if (instance == null) {
-            throw new IllegalStateException("start the adapter by the script `core`, which the kit's build.sh writes");
+            throw new IllegalStateException("start the adapter by the script `core`, which the kit's build writes");
         }
         return instance;
     }

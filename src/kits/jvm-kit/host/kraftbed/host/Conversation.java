@@ -16,7 +16,7 @@ import kraftbed.kit.Core;
 final class Conversation {
     private static final Set<String> TYPES = Set.of("start", "start_client", "tick", "frame", "opened", "closed",
         "synced", "sync_failed", "disk_full", "fail_write", "disk_ok", "stall_tasks", "resume_tasks", "end_pauses",
-        "shutdown", "set_up", "put", "get", "get_local", "cas", "delete", "invoke", "check");
+        "shutdown", "set_up", "put", "get", "get_local", "cas", "delete", "invoke", "check", "window");
     /** The JDK allocates native memory for a larger read. */
     private static final int READ_BYTES = 8192;
 
@@ -80,7 +80,8 @@ final class Conversation {
         }
         Machine machine = world.machines.get(node);
         if (type.equals("list_blocked")) {
-            answer.name("blocked").value(machine == null ? List.of() : Deadlocks.blocked(machine.process));
+            answer.name("blocked")
+                .value(machine == null ? List.of() : Deadlocks.blocked(machine.process, machine.starter));
         } else if (machine == null || !TYPES.contains(type)) {
             answer.text("type", "error").number("code", 10).text("text", "node " + node + " does not expect " + type);
         } else {

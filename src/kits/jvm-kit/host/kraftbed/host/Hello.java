@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import kraftbed.jvm.ProgramClasses;
 import kraftbed.kit.Core;
 import kraftbed.kit.Store;
 import kraftbed.kit.Workload;
@@ -16,7 +17,7 @@ import kraftbed.kit.Workload;
 final class Hello {
     private static final List<String> FEATURES = List.of("log", "settings", "cures", "streams", "wall_clock",
         "directories", "background_syncs", "disk_errors", "task_stalls", "rare_pauses", "blocked_tasks", "assertions",
-        "fresh_replays");
+        "fresh_replays", "flow_control", "thread_steps");
     private static final List<String> FAULTS = List.of("cut", "cut_one_way", "isolate", "reset", "stall", "jitter",
         "pause", "kill", "slow_sync", "drift", "offset", "jump", "power", "torn", "lost_sectors", "lost_entries",
         "failed_sync", "kill_in_recovery", "disk_full");
@@ -59,6 +60,9 @@ final class Hello {
         fields.putAll(new TreeMap<>(Map.of("runtime", "Java " + Runtime.version().toString().split("[+-]")[0],
             "faults", faults, "features", features, "settings", settings, "assertions", new TreeMap<>(assertions),
             "cures", Map.of("reporting", core.workarounds()), "libraries", libraries())));
+        if (!Landlock.isAvailable()) {
+            fields.put("warning", "this kernel offers no Landlock, so native code in the core can write real files");
+        }
     }
 
     Map<String, Object> fields() {
@@ -73,7 +77,7 @@ final class Hello {
     /** The build has listed the hash of each library. */
     private static Map<String, String> libraries() {
         Map<String, String> hashes = new TreeMap<>();
-        for (String line : Launcher.linesOf("kraftbed/libraries.txt")) {
+        for (String line : ProgramClasses.list("libraries")) {
             hashes.put(line.substring(line.indexOf(' ') + 1), line.substring(0, line.indexOf(' ')));
         }
         return hashes;

@@ -4,17 +4,20 @@ import java.io.FileDescriptor;
 import java.io.FileInputStream;
 import java.io.FileOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.lang.reflect.InvocationTargetException;
-import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
+import kraftbed.build.LateClasses;
+import kraftbed.jvm.Definitions;
+import kraftbed.jvm.MainValues;
+import kraftbed.jvm.ProgramClasses;
+import kraftbed.jvm.Scratch;
 import kraftbed.jvm.Sim;
 import kraftbed.kit.Call;
 import kraftbed.kit.Core;
@@ -23,24 +26,33 @@ import kraftbed.kit.Simulator;
 
 /** The main class of every core. It prepares the JVM, calls the adapter's {@code main}, and serves its calls. */
 public final class Launcher extends Simulator {
+    private static final String TEMPORARY = "java.io.tmpdir";
+
+    private final String temporaryOfNodes = System.getProperty(TEMPORARY);
     private final Map<String, Collection<String>> assertions =
         Map.of("always", new TreeSet<>(), "sometimes", new TreeSet<>());
 
     private Launcher() { }
 
-    /** The argument is the adapter's class. */
+    /** The arguments are the core's {@code classes.jar}, and the adapter's class. */
     public static void main(String[] arguments) throws Throwable {
+        ProgramClasses.open(arguments[0]);
         Sim.boot();
+        Definitions.begin(new LateClasses(ProgramClasses.list("packages"), ProgramClasses.list("natives")));
         install(new Launcher());
         // These read real files at their first use.
         new SecureRandom().nextBytes(new byte[1]);
         startCoverage();
         loadExceptions();
-        PrintStream lines = new PrintStream(new PrintedLines(System.err), false, StandardCharsets.UTF_8);
-        System.setOut(lines);
-        System.setErr(lines);
+        System.setOut(System.err);
+        Path scratch = ScratchFolder.create();
+        Scratch.use(scratch);
+        System.setProperty(TEMPORARY, scratch.toString());
+        Landlock.limitWrites(WritablePaths.with(scratch));
+        Class<?> adapter = Class.forName(arguments[1], false, ClassLoader.getSystemClassLoader());
+        MainValues.begin(adapter);
         try {
-            Class.forName(arguments[0]).getMethod("main", String[].class).invoke(null, (Object) new String[0]);
+            adapter.getMethod("main", String[].class).invoke(null, (Object) new String[0]);
         } catch (InvocationTargetException e) {
             throw e.getCause();
         }
@@ -55,7 +67,7 @@ public final class Launcher extends Simulator {
 
     /** The bug of HotSpot at {@link Sim#caught} also picks a wrong handler for an exception of a class that is new. */
     private static void loadExceptions() {
-        for (String name : linesOf("kraftbed/exceptions.txt")) {
+        for (String name : ProgramClasses.list("exceptions")) {
             try {
                 Class.forName(name, false, ClassLoader.getSystemClassLoader()).getDeclaredFields();
             } catch (ClassNotFoundException | LinkageError e) {
@@ -65,17 +77,11 @@ public final class Launcher extends Simulator {
         }
     }
 
-    /** A list that the build has written. */
-    static List<String> linesOf(String resource) {
-        try (InputStream list = ClassLoader.getSystemResourceAsStream(resource)) {
-            return new String(list.readAllBytes(), StandardCharsets.UTF_8).lines().toList();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
     @Override
     protected void serve(Core.Description core) {
+        MainValues.end();
+        System.setProperty(TEMPORARY, temporaryOfNodes);
+        Landlock.forbidNetwork();
         try {
             new Conversation(core, new Hello(core, assertions))
                 .serve(new FileInputStream(FileDescriptor.in), new FileOutputStream(FileDescriptor.out));

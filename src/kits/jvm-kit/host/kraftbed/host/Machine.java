@@ -13,10 +13,12 @@ import java.util.Set;
 import java.util.function.Supplier;
 import kraftbed.jvm.Answer;
 import kraftbed.jvm.Disk;
+import kraftbed.jvm.NativeCode;
 import kraftbed.jvm.Network;
 import kraftbed.jvm.NodeProcess;
 import kraftbed.jvm.Sim;
 import kraftbed.jvm.Stacks;
+import kraftbed.jvm.ThreadSteps;
 import kraftbed.kit.Core;
 import kraftbed.kit.Describer;
 import kraftbed.kit.Node;
@@ -29,6 +31,8 @@ abstract class Machine implements Node, NodeProcess.Owner {
 
     final Core.Description core;
     final NodeProcess process;
+    /** The thread that starts a server; null on the machine of a client. */
+    Thread starter;
     private final Conversation.World world;
     private final Answer answer;
     private final int id;
@@ -36,6 +40,8 @@ abstract class Machine implements Node, NodeProcess.Owner {
     private final List<Integer> observers;
     private final Message settings;
     private final boolean isRecorded;
+    /** Null unless the run is compared with another. */
+    private final ThreadSteps steps;
     private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
     private final Map<Counted, Integer> counts = new LinkedHashMap<>();
     private final List<Map<String, String>> findings = new ArrayList<>();
@@ -55,6 +61,7 @@ abstract class Machine implements Node, NodeProcess.Owner {
         settings = (Message) start.fields().get("settings");
         isRecorded = settings.isOn("log");
         process = new NodeProcess(id, start.number("seed"), answer, this);
+        steps = settings.isOn("thread_steps") ? process.recordSteps() : null;
     }
 
     /** Null outside the nodes' threads, and in the neutral process. */
@@ -91,6 +98,9 @@ abstract class Machine implements Node, NodeProcess.Owner {
         if (next >= 0) {
             answer.number("next", next);
         }
+        if (steps != null) {
+            steps.report(answer);
+        }
         if (!findings.isEmpty()) {
             answer.name("cured").value(findings);
             findings.clear();
@@ -105,11 +115,13 @@ abstract class Machine implements Node, NodeProcess.Owner {
             case "frame" -> network.onReceived(connection, message.bytes("bytes"));
             case "opened" -> {
                 if (connection < 0) {
-                    network.onConnected(connection);
+                    network.onConnected(connection, message.isOn("flow_control"));
                 } else {
-                    network.onAccepted(connection, (int) message.number("src"), (int) message.number("port"));
+                    network.onAccepted(connection, (int) message.number("src"), (int) message.number("port"),
+                        message.isOn("flow_control"));
                 }
             }
+            case "window" -> network.onWindow(connection, message.number("end"));
             case "closed" -> network.onClosed(connection, message.isOn("reset"));
             case "synced" -> process.disk().onSynced(message.number("id"), false);
             case "sync_failed" -> process.disk().onSynced(message.number("id"), true);
@@ -145,7 +157,13 @@ abstract class Machine implements Node, NodeProcess.Owner {
         counts.merge(new Counted(output, assertion), 1, Integer::sum);
     }
 
-    final void print(byte[] bytes, int from, int length) {
+    @Override
+    public final boolean sharesMemoryWith(NodeProcess.Owner other) {
+        return this instanceof ClientMachine && other instanceof ClientMachine && ((Machine) other).world == world;
+    }
+
+    @Override
+    public final void print(byte[] bytes, int from, int length) {
         for (int i = from; isRecorded && i < from + length; i++) {
             if (bytes[i] == '\n') {
                 printLine(printed.toString(StandardCharsets.UTF_8));
@@ -168,8 +186,9 @@ abstract class Machine implements Node, NodeProcess.Owner {
         process.output("error").number("in_reply_to", request).number("code", code).text("text", stable(text)).end();
     }
 
-    /** The innermost cause first, which names the trouble. */
+    /** The innermost cause first, which names the trouble. A limit of the kit leaves the run undecided instead. */
     static String describe(Throwable thrown) {
+        NativeCode.checkFailure(thrown);
         Throwable cause = thrown;
         for (int depth = 0; cause.getCause() != null && depth < 16; depth++) {
             cause = cause.getCause();
@@ -184,7 +203,7 @@ abstract class Machine implements Node, NodeProcess.Owner {
 
     @Override
     public final void onExit(int code, StackTraceElement[] stack) {
-        String reason = reasonOfExit == null ? null : Sim.quietly(reasonOfExit);
+        String reason = reasonOfExit == null ? null : Sim.inspect(process, reasonOfExit);
         String exit = "the process exits with code " + code;
         endAfterExit(stable(reason == null ? exit + Stacks.inLines(stack) : reason + "\n" + exit));
     }
@@ -247,7 +266,7 @@ abstract class Machine implements Node, NodeProcess.Owner {
 
     @Override
     public final void log(String level, Supplier<String> text) {
-        if (isRecorded && Sim.quietly(() -> textOf(text)) instanceof String line) {
+        if (isRecorded && Sim.inspect(process, () -> textOf(text)) instanceof String line) {
             answer.begin("log").text("level", level).text("text", line).end();
         }
     }

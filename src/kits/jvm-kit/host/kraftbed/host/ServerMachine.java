@@ -3,6 +3,7 @@ package kraftbed.host;
 import java.util.Set;
 import java.util.TreeSet;
 import kraftbed.jvm.Answer;
+import kraftbed.jvm.NativeCode;
 import kraftbed.jvm.Sim;
 import kraftbed.kit.Core;
 import kraftbed.kit.Server;
@@ -25,7 +26,7 @@ final class ServerMachine extends Machine {
 
     @Override
     void start() {
-        process.spawn("main", () -> {
+        starter = process.spawn("main", () -> {
             try {
                 server = core.starter().start(this);
             } catch (Exception e) {
@@ -91,6 +92,7 @@ final class ServerMachine extends Machine {
         } catch (Store.Refused e) {
             answerError(request.number("msg_id"), REFUSED, String.valueOf(e.getMessage()));
         } catch (Exception e) {
+            NativeCode.checkFailure(e);
             answerError(request.number("msg_id"), UNKNOWN, e.toString());
         } catch (Error e) {
             crash(describe(e));
@@ -109,7 +111,7 @@ final class ServerMachine extends Machine {
     @Override
     void afterStep() {
         if (server != null) {
-            Sim.quietly(this::reportLeadership);
+            Sim.inspect(process, this::reportLeadership);
         }
     }
 

@@ -1,9 +1,10 @@
 package java.lang;
 
+import java.security.ProtectionDomain;
 import jdk.internal.vm.Continuation;
 import jdk.internal.vm.annotation.ChangesCurrentThread;
 
-/** The kit's access to the package-private methods of {@link Thread}. */
+/** The kit's access to the package-private methods of this package. */
 public final class Carrier {
     private Carrier() { }
 
@@ -18,5 +19,25 @@ public final class Carrier {
         } finally {
             carrier.setCurrentThread(carrier);
         }
+    }
+
+    /** A virtual thread that the JDK starts and parks like a platform thread. */
+    public static Thread newVirtualThread(String name, int characteristics, Runnable task) {
+        return new ThreadBuilders.BoundVirtualThread(name, characteristics, task);
+    }
+
+    /** Tells a thread's executor or scope of its end. */
+    public static void onEnd(Thread thread) {
+        if (thread.threadContainer() != null) {
+            thread.threadContainer().remove(thread);
+        }
+    }
+
+    public static Class<?> define(ClassLoader loader, String name, byte[] bytes, ProtectionDomain domain) {
+        return loader.defineClass(name, bytes, 0, bytes.length, domain);
+    }
+
+    public static Object compute(ClassValue<?> key, Class<?> type) {
+        return key.computeValue(type);
     }
 }

@@ -1,7 +1,6 @@
 package kraftbed.jvm;
 
 import java.net.InetAddress;
-import java.net.NetworkInterface;
 import java.net.UnknownHostException;
 
 /** The names and IPv4 addresses of the machines: node 0 is {@code node0} and 10.0.0.1. Nothing is looked up. */
@@ -33,11 +32,6 @@ public final class Addresses {
     @Hook("java/net/InetAddress.getLocalHost")
     public static InetAddress localHost() {
         return address(PREFIX + Sim.process.id, FIRST + Sim.process.id);
-    }
-
-    @Hook("java/net/NetworkInterface.getAll")
-    public static NetworkInterface[] interfaces() {
-        return null;
     }
 
     static InetAddress of(int node) {

@@ -17,7 +17,8 @@ public final class ChannelHooks {
     private ChannelHooks() { }
 
     public static boolean isSimulated(Object descriptor) {
-        return Descriptors.isSimulated(Descriptors.numberOf((FileDescriptor) descriptor));
+        return Descriptors.isSimulated(Descriptors.numberOf((FileDescriptor) descriptor))
+            || StandardStreams.isStandard(descriptor);
     }
 
     public static boolean isSimulatedNumber(int number) {
@@ -26,7 +27,8 @@ public final class ChannelHooks {
 
     @Hook(value = CALLS + "read0", when = "isSimulated")
     public static int read(FileDescriptor descriptor, long address, int length) throws IOException {
-        return (int) call(descriptor, file -> deliver(file.read(length), address));
+        return isPipe(descriptor) ? SocketHooks.read(descriptor, address, length)
+            : (int) call(descriptor, file -> deliver(file.read(length), address));
     }
 
     @Hook(value = CALLS + "pread0", when = "isSimulated")
@@ -36,6 +38,9 @@ public final class ChannelHooks {
 
     @Hook(value = CALLS + "readv0", when = "isSimulated")
     public static long scatter(FileDescriptor descriptor, long vectors, int count) throws IOException {
+        if (isPipe(descriptor)) {
+            return SocketHooks.scatter(descriptor, vectors, count);
+        }
         long total = 0;
         for (int i = 0; i < count; i++) {
             total += Math.max(0, read(descriptor, Memory.addressOf(vectors, i), Memory.lengthOf(vectors, i)));
@@ -45,7 +50,8 @@ public final class ChannelHooks {
 
     @Hook(CALLS + "write0")
     public static int write(FileDescriptor descriptor, long address, int length) throws IOException {
-        return (int) call(descriptor, file -> file.write(Memory.read(address, length)));
+        return isPipe(descriptor) ? SocketHooks.write(descriptor, address, length)
+            : (int) call(descriptor, file -> file.write(Memory.read(address, length)));
     }
 
     @Hook(CALLS + "pwrite0")
@@ -55,7 +61,8 @@ public final class ChannelHooks {
 
     @Hook(CALLS + "writev0")
     public static long gather(FileDescriptor descriptor, long vectors, int count) throws IOException {
-        return call(descriptor, file -> file.write(Memory.gather(vectors, count)));
+        return isPipe(descriptor) ? SocketHooks.gather(descriptor, vectors, count)
+            : call(descriptor, file -> file.write(Memory.gather(vectors, count)));
     }
 
     @Hook(CALLS + "force0")
@@ -106,7 +113,6 @@ public final class ChannelHooks {
 
     @Hook("sun/nio/ch/FileKey.init")
     public static void identify(FileDescriptor descriptor, long[] key) throws IOException {
-        key[0] = Sim.process.disk.device;
         key[1] = call(descriptor, file -> file.inode.number);
     }
 
@@ -138,10 +144,16 @@ public final class ChannelHooks {
             throw new IOException("Stream Closed");
         }
         try {
-            return call.on(Descriptors.get(descriptor, OpenFile.class));
+            return call.on(StandardStreams.isStandard(descriptor) ? OpenFile.open("/dev/null", OpenFile.READ_WRITE, 0)
+                : Descriptors.get(descriptor, OpenFile.class));
         } catch (Errno e) {
             throw new IOException(e.getMessage());
         }
+    }
+
+    private static boolean isPipe(FileDescriptor descriptor) {
+        return isSimulatedNumber(Descriptors.numberOf(descriptor))
+            && Descriptors.get(descriptor, Descriptor.class) instanceof TcpSocket;
     }
 
     private static int deliver(byte[] bytes, long address) {

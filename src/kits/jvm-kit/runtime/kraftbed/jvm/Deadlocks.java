@@ -16,8 +16,8 @@ public final class Deadlocks {
 
     private Deadlocks() { }
 
-    /** For the protocol's {@code list_blocked}: the threads that wait for a lock, then those for a result. */
-    public static List<String> blocked(NodeProcess process) {
+    /** For the protocol's {@code list_blocked}: the threads that wait for a lock, then the others of note. */
+    public static List<String> blocked(NodeProcess process, Thread starter) {
         List<String> texts = new ArrayList<>();
         int atLocks = 0;
         for (Fiber fiber : process.scheduler.fibers) {
@@ -26,7 +26,8 @@ public final class Deadlocks {
             if (owner != null) {
                 texts.add(atLocks++, text + " for a lock of " + owner.thread.getName() + ", which is in "
                     + Stacks.inWords(owner.stack()));
-            } else if (isIn(fiber, AWAITS_RESULT) || fiber.deadline == Fiber.NEVER && isIn(fiber, AWAITS_LATCH)) {
+            } else if (fiber.thread == starter || isIn(fiber, AWAITS_RESULT)
+                || fiber.deadline == Fiber.NEVER && isIn(fiber, AWAITS_LATCH)) {
                 texts.add(text);
             }
         }
@@ -54,7 +55,7 @@ public final class Deadlocks {
         first.process.crash(text.toString());
     }
 
-    private static Fiber awaitedOwner(Fiber fiber) {
+    static Fiber awaitedOwner(Fiber fiber) {
         Object monitor = fiber.monitors.wanted;
         if (monitor != null) {
             Fiber owner = fiber.process.monitors.ownerOf(monitor);

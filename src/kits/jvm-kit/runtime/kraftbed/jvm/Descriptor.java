@@ -42,6 +42,16 @@ abstract class Descriptor {
         return readiness() & (events | ERROR);
     }
 
+    /** Parks a virtual thread, as the JDK's poller does. Any change, an unpark or an interrupt ends that. */
+    final void park(int events, long nanos) {
+        if ((readiness() & (events | ERROR)) == 0) {
+            Fiber fiber = Sim.fiber;
+            waiters.add(fiber);
+            ThreadHooks.park(null, false, nanos);
+            waiters.remove(fiber);
+        }
+    }
+
     /** Whether a call can go on. In blocking mode, it waits for that. */
     final boolean isReadyFor(int events) {
         return (isBlocking ? await(events, Fiber.NEVER) : readiness() & (events | ERROR)) != 0;

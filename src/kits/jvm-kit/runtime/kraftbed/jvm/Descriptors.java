@@ -35,7 +35,7 @@ final class Descriptors {
         int index = number - own.first;
         Descriptor found = index >= 0 && index < own.open.size() ? own.open.get(index) : null;
         if (!kind.isInstance(found)) {
-            throw Unsupported.call("a file or socket that this node has not opened, as in a static of a library");
+            throw Unsupported.call("a file or socket that this node has not opened, as in an object of main");
         }
         return kind.cast(found);
     }

@@ -2,6 +2,7 @@ package kraftbed.jvm;
 
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import kraftbed.jvm.Inode.Entry;
 import sun.nio.fs.Errno;
@@ -16,10 +17,8 @@ public final class Disk {
     static final int NAME_LETTERS_MAX = 255;
     /** The simulator's limit. */
     private static final long FILE_BYTES_MAX = 128 << 20;
-    private static long disks;
+    private static final int UMASK = 022;
 
-    /** Differs between all disks of the JVM, whose table of file locks they share. */
-    final long device = ++disks;
     final Mappings mappings = new Mappings(this);
     private final NodeProcess process;
     private final Inode root = new Inode(ROOT, true);
@@ -42,6 +41,15 @@ public final class Disk {
     }
 
     public void mount(List<Found> tree) {
+        root.devices = newInode(true);
+        root.devices.links.add(new Entry(root, "dev"));
+        for (Inode.Device device : Inode.Device.values()) {
+            Inode inode = device == Inode.Device.FOLDER ? root.devices : newInode(false);
+            inode.device = device;
+            if (inode != root.devices) {
+                new Entry(root.devices, device.name().toLowerCase(Locale.ROOT)).link(inode);
+            }
+        }
         try {
             for (Found found : tree) {
                 Inode inode = found.link == null ? newInode(found.isDirectory) : find(found.link);
@@ -96,10 +104,11 @@ public final class Disk {
         return inode;
     }
 
-    Inode create(String path, boolean isDirectory) throws Errno {
+    Inode create(String path, boolean isDirectory, int permissions) throws Errno {
         Entry entry = freeEntry(path);
         checkSpace(entry.path());
         Inode inode = newInode(isDirectory);
+        inode.permissions = permissions & 07777 & ~UMASK;
         entry.link(inode);
         if (isDirectory) {
             change("make_directory", entry.path()).end();
@@ -112,7 +121,7 @@ public final class Disk {
     void link(String from, String to) throws Errno {
         Inode inode = find(from);
         Entry entry = freeEntry(to);
-        check(!inode.isDirectory(), Errno.EPERM);
+        check(!inode.isDirectory() && inode.device == null, Errno.EPERM);
         change("link", inode.path()).text("to", entry.path()).end();
         entry.link(inode);
     }
@@ -160,14 +169,21 @@ public final class Disk {
 
     byte[] read(Inode file, long at, long length) throws Errno {
         check(!file.isDirectory(), Errno.EISDIR);
+        if (file.device != null) {
+            int count = file.device == Inode.Device.NULL ? 0 : (int) Math.min(length, 1 << 20);
+            return file.device == Inode.Device.ZERO ? new byte[count] : RandomHooks.bytes(file, count);
+        }
+        // As with Linux's default, relatime.
+        file.accessedMs = file.accessedMs <= file.modifiedMs ? process.wallClock() : file.accessedMs;
         mappings.reportChanges();
         return file.read(at, length);
     }
 
     void write(Inode file, long at, byte[] bytes) throws Errno {
-        if (bytes.length == 0) {
+        if (bytes.length == 0 || file.device != null) {
             return;
         }
+        ThreadSteps.onWrite(bytes);
         if (failsNextWrite && !file.isRemoved()) {
             failsNextWrite = false;
             process.output("write_failed").text("file", file.path()).text("error", "io").end();
@@ -194,6 +210,9 @@ public final class Disk {
     }
 
     void resize(Inode file, long length) {
+        if (file.device != null) {
+            return;
+        }
         mappings.reportChanges();
         mappings.cut(file, length);
         if (length != file.size && !file.isRemoved()) {
@@ -205,6 +224,7 @@ public final class Disk {
 
     /** Waits for the disk. As in Linux, an interrupt does not end that. */
     void sync(Inode inode, boolean withMetadata) throws Errno {
+        check(inode.device == null, Errno.EINVAL);
         mappings.reportChanges();
         if (inode.isRemoved() || process == Sim.neutral) {
             return;
@@ -242,18 +262,22 @@ public final class Disk {
     private Entry freeEntry(String path) throws Errno {
         Entry entry = entry(path);
         check(entry.inode() == null, Errno.EEXIST);
+        check(entry.directory() != root.devices, Errno.EACCES);
         return entry;
     }
 
     private Entry namedEntry(String path) throws Errno {
         Entry entry = entry(path);
         check(!entry.name().equals(".") && !entry.name().equals(".."), Errno.EINVAL);
+        check(entry.directory() != root.devices && entry.inode() != root.devices, Errno.EACCES);
         return entry;
     }
 
     private Inode newInode(boolean isDirectory) {
         Inode inode = new Inode(++inodes, isDirectory);
-        inode.modifiedMs = process.wallClock();
+        inode.createdMs = process.wallClock();
+        inode.modifiedMs = inode.createdMs;
+        inode.accessedMs = inode.createdMs;
         return inode;
     }
 }

@@ -1,9 +1,5 @@
 package kraftbed.jvm;
 
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Objects;
 import jdk.internal.vm.Continuation;
 import jdk.internal.vm.ContinuationScope;
 
@@ -11,13 +7,11 @@ import jdk.internal.vm.ContinuationScope;
 final class Fiber {
     static final long NEVER = Long.MAX_VALUE;
     private static final ContinuationScope SCOPE = new ContinuationScope("kraftbed");
-    private static final long OF_THREAD = Memory.field(Thread.class, "kraftbed");
 
     final Thread thread;
     final NodeProcess process;
     final Effort effort = new Effort();
     final Monitors.Held monitors = new Monitors.Held();
-    final List<Fiber> joiners = new ArrayList<>();
     /** When it continues by itself; {@link #NEVER} unless it is blocked. */
     long deadline = NEVER;
     boolean isBlocked;
@@ -26,18 +20,24 @@ final class Fiber {
     boolean hasPermit;
     /** Whether a blocking call of a socket must return, because another thread closes the socket. */
     boolean isSignalled;
+    /** Its last scheduling point, for {@link ThreadSteps}. */
+    int lastPlace;
     private Continuation code;
-    private final ArrayDeque<Detour> detours = new ArrayDeque<>();
+    /** Whether it is suspended only to find out that it can be. */
+    private boolean isProbing;
+    private Detour detour;
 
-    /** What to restore after code of the neutral process. {@code sharedClass} names an initializer that runs once. */
-    record Detour(NodeProcess from, Draws neutralRandom, String sharedClass) { }
+    /** The state to restore after code of the neutral process. {@code shared} names code that runs once in the JVM. */
+    private record Detour(Detour outer, NodeProcess from, Statics seen, Draws neutralRandom, String shared) { }
 
-    /** Code of the neutral process would have to wait. */
-    static final class CannotWait extends Error {
+    /** Code of the neutral process would have to wait, or has an initializer that works only in a node. */
+    static final class NeedsNode extends Error {
         private static final long serialVersionUID = 1;
 
-        CannotWait() {
-            super("kraftbed cannot let a class initializer wait for time or for another thread");
+        NeedsNode() {
+            if (Sim.fiber.sharedCode() instanceof String name) {
+                throw Unsupported.call("a wait or a failed initializer in " + name + ", which all nodes share");
+            }
         }
     }
 
@@ -48,16 +48,14 @@ final class Fiber {
 
     /** Null if the thread is real, or has not been started. */
     static Fiber of(Object thread) {
-        return (Fiber) Memory.UNSAFE.getReference(thread, OF_THREAD);
+        return Mark.OF_THREAD.get(thread);
     }
 
     void start() {
-        Memory.UNSAFE.putReference(thread, OF_THREAD, this);
+        Mark.OF_THREAD.set(thread, this);
         code = new Continuation(SCOPE, this::runToEnd) {
             @Override
-            protected void onPinned(Pinned reason) {
-                throw Unsupported.call("a switch of threads below a native method or an initializer of the JDK");
-            }
+            protected void onPinned(Pinned reason) { }
         };
     }
 
@@ -65,25 +63,32 @@ final class Fiber {
         try {
             thread.run();
         } catch (Throwable e) {
+            NativeCode.checkFailure(e);
             thread.getUncaughtExceptionHandler().uncaughtException(thread, e);
         } finally {
+            Carrier.onEnd(thread);
+            Monitors.enter(thread);
             hasEnded = true;
-            joiners.forEach(Fiber::wake);
+            Monitors.notifyEach(thread);
+            Monitors.exit(thread);
+            ThreadSteps.onSwitch(this);
             process.scheduler.remove(this);
         }
     }
 
     void resume() {
-        Sim.fiber = this;
+        Sim.run(this);
         try {
-            Carrier.run(thread, code);
+            do {
+                Carrier.run(thread, code);
+            } while (isProbing);
         } catch (RuntimeException | Error e) {
             // The JVM ignores what a handler of uncaught exceptions throws.
             if (!hasEnded) {
                 throw e;
             }
         } finally {
-            Sim.fiber = null;
+            Sim.run(null);
         }
     }
 
@@ -107,11 +112,13 @@ final class Fiber {
 
     void block(long until) {
         if (Sim.process != process || process == Sim.neutral) {
-            throw new CannotWait();
+            throw new NeedsNode();
         }
         isBlocked = true;
         deadline = until;
-        suspend();
+        if (!trySuspend()) {
+            throw Unsupported.call("a wait below a native method, or in a class loader that the JVM has called");
+        }
     }
 
     void wake() {
@@ -122,16 +129,26 @@ final class Fiber {
         }
     }
 
-    /** Returns when the scheduler picks it again. */
-    void suspend() {
+    /** Returns when the scheduler picks it again; or false at once, below a native method or a class loader. */
+    boolean trySuspend() {
+        ThreadSteps.onSwitch(this);
         process.monitors.lend(this);
-        Continuation.yield(SCOPE);
+        boolean wasSuspended = Continuation.yield(SCOPE);
         process.monitors.takeBack(this);
+        return wasSuspended;
+    }
+
+    /** A pause that only the kit wants must ask this first. */
+    boolean canWait() {
+        isProbing = true;
+        boolean wasSuspended = Continuation.yield(SCOPE);
+        isProbing = false;
+        return wasSuspended;
     }
 
     void spend(int amount) {
         int millis = Sim.process == Sim.neutral ? 0 : effort.add(amount);
-        if (millis > 0) {
+        if (millis > 0 && canWait()) {
             stall(millis);
         }
     }
@@ -143,32 +160,33 @@ final class Fiber {
         }
     }
 
-    void becomeNeutral(Detour detour) {
-        detours.push(detour);
+    /** Enters the neutral process. */
+    void beginDetour(String shared, Statics seen) {
+        detour = new Detour(detour, Sim.process, Statics.see(seen), Sim.neutral.random, shared);
+        Sim.neutral.random = new Draws(shared == null ? 0 : shared.hashCode());
         Sim.enter(Sim.neutral);
+        Statics.see(seen);
     }
 
     void endDetour() {
-        Detour detour = detours.pop();
         Sim.neutral.random = detour.neutralRandom;
         Sim.enter(detour.from);
+        Statics.see(detour.seen);
+        detour = detour.outer;
     }
 
-    /** The class whose initializer it is running, if all processes share the result; or else null. */
-    String sharedInitializer() {
-        return detours.stream().allMatch(it -> it.sharedClass != null)
-            ? detours.stream().map(Detour::sharedClass).filter(Objects::nonNull).findFirst().orElse(null)
-            : null;
+    /** The name of the code that it is running once for all processes, or null. */
+    String sharedCode() {
+        return detour == null ? null : detour.shared;
     }
 
     StackTraceElement[] stack() {
         return this == Sim.fiber ? new Throwable().getStackTrace() : code.getStackTrace();
     }
 
-    /** Its process is gone. A static of the JDK may still refer to its thread. */
+    /** Its process is gone. An object of the adapter may still refer to its thread. */
     void discard() {
         code = null;
         isBlocked = false;
-        Memory.UNSAFE.putReference(thread, OF_THREAD, null);
     }
 }

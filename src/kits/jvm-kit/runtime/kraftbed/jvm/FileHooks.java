@@ -33,10 +33,9 @@ public final class FileHooks {
         return find(file) instanceof Inode inode ? inode.isDirectory() ? DIRECTORY : REGULAR : 0;
     }
 
-    /** Permissions are not enforced, as for the user root. */
     @Hook(value = CALLS + "checkAccess0", when = "isSimulated", from = 1)
     public static boolean mayAccess(Object system, File file, int access) {
-        return find(file) != null;
+        return find(file) instanceof Inode inode && inode.allows(access);
     }
 
     @Hook(value = CALLS + "getLastModifiedTime0", when = "isSimulated", from = 1)
@@ -71,7 +70,7 @@ public final class FileHooks {
     @Hook(CALLS + "createFileExclusively0")
     public static boolean createFile(Object system, String path) throws IOException {
         try {
-            Sim.process.disk.create(path, false);
+            Sim.process.disk.create(path, false, 0666);
             return true;
         } catch (Errno e) {
             if (e.number() != Errno.EEXIST) {
@@ -83,7 +82,7 @@ public final class FileHooks {
 
     @Hook(CALLS + "createDirectory0")
     public static boolean createDirectory(Object system, File file) {
-        return succeeds(disk -> disk.create(file.getPath(), true));
+        return succeeds(disk -> disk.create(file.getPath(), true, 0777));
     }
 
     @Hook(CALLS + "delete0")

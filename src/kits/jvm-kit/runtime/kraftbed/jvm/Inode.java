@@ -14,13 +14,21 @@ final class Inode {
     final TreeMap<String, Inode> children;
     /** The root has none, and neither has a removed file. */
     final List<Entry> links = new ArrayList<>(1);
-    /** The simulator keeps neither of these, so a restart resets them. */
+    /** The simulator keeps none of these four, so a restart resets them. */
     int permissions;
     long modifiedMs;
+    long accessedMs;
+    long createdMs;
+    /** Null unless the inode is {@code /dev} or a file in it. */
+    Device device;
+    /** The root has {@code /dev}. Its listing lacks that name, because servers keep their data in the root. */
+    Inode devices;
     long size;
     boolean wasMapped;
     /** Zeros follow, up to the size. */
     private byte[] data = new byte[0];
+
+    enum Device { FOLDER, NULL, ZERO, RANDOM, URANDOM }
 
     /** A name in a directory. It may be free. */
     record Entry(Inode directory, String name) {
@@ -28,6 +36,7 @@ final class Inode {
             return switch (name) {
                 case "." -> directory;
                 case ".." -> directory.links.isEmpty() ? directory : directory.links.getFirst().directory;
+                case "dev" -> directory.children.getOrDefault(name, directory.devices);
                 default -> directory.children.get(name);
             };
         }
@@ -39,11 +48,13 @@ final class Inode {
         void link(Inode inode) {
             unlink();
             directory.children.put(name, inode);
+            directory.modifiedMs = Sim.process.wallClock();
             inode.links.add(this);
         }
 
         void unlink() {
             if (directory.children.remove(name) instanceof Inode inode) {
+                directory.modifiedMs = Sim.process.wallClock();
                 inode.links.remove(this);
             }
         }
@@ -53,6 +64,12 @@ final class Inode {
         this.number = number;
         children = isDirectory ? new TreeMap<>() : null;
         permissions = isDirectory ? 0755 : 0644;
+        size = isDirectory ? BLOCK_BYTES : 0;
+    }
+
+    /** The user root may do anything, except to execute a file that no user may execute. */
+    boolean allows(int access) {
+        return (access & 1) == 0 || isDirectory() || (permissions & 0111) != 0;
     }
 
     boolean isDirectory() {

@@ -1,24 +1,78 @@
 package kraftbed.jvm;
 
-import java.util.Properties;
+import java.lang.ref.WeakReference;
+import java.security.NoSuchAlgorithmException;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Hashtable;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
+import javax.net.ssl.SSLContext;
+import jdk.internal.logger.SimpleConsoleLogger;
 
-/** The statics of the JDK that each process has for itself. The JVM calls the hooks while it boots. */
+/** The statics of shared classes of the JDK that each process has for itself. The JVM calls hooks while it boots. */
 public final class JdkStatics {
     /** Far above the ids of real threads. */
     private static final long FIRST_THREAD_ID = 1_000_000;
 
+    final ThreadGroup mainGroup = new ThreadGroup((ThreadGroup) Memory.construct(ThreadGroup.class, List.of()), "main");
+    /** The classes that the process has defined in shared class loaders. */
+    final Set<Class<?>> defined = new HashSet<>();
+    /** By the build's number of the field. */
+    private final Map<Integer, Object> fields = new HashMap<>();
+    private final Map<ClassValue<?>, Map<Class<?>, Object>> classValues = new IdentityHashMap<>();
     private long threads;
     private int unnamedThreads;
-    private final AtomicInteger pools = new AtomicInteger(1);
-    private final AtomicInteger timers = new AtomicInteger();
-    private Thread.UncaughtExceptionHandler handler;
-    private Properties properties;
+    private int pools;
     private ForkJoinPool commonPool;
+    private SSLContext tls;
 
     JdkStatics() { }
+
+    /** Reads a field such as the default time zone. A process begins with the value that {@code main} has left. */
+    public static Object get(Object real, int number) {
+        Map<Integer, Object> own = Sim.process.jdk.fields;
+        Object value = own.get(number);
+        if (value == null && !own.containsKey(number)) {
+            value = copyOf(real);
+            own.put(number, value);
+        }
+        return value;
+    }
+
+    public static boolean get(boolean real, int number) {
+        return (Boolean) get((Object) real, number);
+    }
+
+    public static void put(Object value, int number) {
+        Sim.process.jdk.fields.put(number, value);
+    }
+
+    public static void put(boolean value, int number) {
+        put((Object) value, number);
+    }
+
+    /** A switch on types would need some of these fields while it is linked. */
+    private static Object copyOf(Object value) {
+        if (value instanceof Hashtable<?, ?> table) {
+            return table.clone();
+        }
+        if (value instanceof Map<?, ?> map) {
+            return map instanceof ConcurrentMap ? new ConcurrentHashMap<>(map) : new HashMap<>(map);
+        }
+        return value instanceof AtomicInteger counter ? new AtomicInteger(counter.get()) : value;
+    }
+
+    Map<Class<?>, Object> valuesOf(ClassValue<?> key) {
+        return classValues.computeIfAbsent(key, _ -> new HashMap<>());
+    }
 
     long nextThreadId() {
         return FIRST_THREAD_ID + threads++;
@@ -34,48 +88,9 @@ public final class JdkStatics {
         return Sim.process.jdk.unnamedThreads++;
     }
 
-    @Hook("java/lang/Thread.getDefaultUncaughtExceptionHandler")
-    public static Thread.UncaughtExceptionHandler handler() {
-        return Sim.process.jdk.handler;
-    }
-
-    @Hook("java/lang/Thread.setDefaultUncaughtExceptionHandler")
-    public static void setHandler(Thread.UncaughtExceptionHandler handler) {
-        Sim.process.jdk.handler = handler;
-    }
-
-    @FieldHook("java/util/concurrent/Executors$DefaultThreadFactory.poolNumber")
-    public static AtomicInteger poolNumber(AtomicInteger shared) {
-        return Sim.isOn() ? Sim.process.jdk.pools : shared;
-    }
-
-    @FieldHook("java/util/Timer.nextSerialNumber")
-    public static AtomicInteger timerNumber(AtomicInteger shared) {
-        return Sim.isOn() ? Sim.process.jdk.timers : shared;
-    }
-
-    /** The second is the class of {@code RandomGenerator.getDefault}. */
-    @FieldHook({"java/util/SplittableRandom.defaultGen", "jdk/internal/random/L32X64MixRandom.defaultGen"})
-    public static AtomicLong splittableSeed(AtomicLong shared) {
-        return Sim.isOn() ? new AtomicLong(Sim.process.random.next()) : shared;
-    }
-
-    /** A process begins with the properties that the adapter's {@code main} has set. */
-    @FieldHook("java/lang/System.props")
-    public static Properties properties(Properties shared) {
-        if (!Sim.isOn()) {
-            return shared;
-        }
-        JdkStatics own = Sim.process.jdk;
-        if (own.properties == null) {
-            own.properties = (Properties) shared.clone();
-        }
-        return own.properties;
-    }
-
-    @Hook("java/lang/System.setProperties")
-    public static void setProperties(Properties properties) {
-        Sim.process.jdk.properties = properties;
+    @Hook("java/util/concurrent/ForkJoinPool.getAndAddPoolIds")
+    public static int poolNumber() {
+        return Sim.process.jdk.pools++;
     }
 
     @FieldHook({"java/util/concurrent/ForkJoinPool.common", "java/util/concurrent/CompletableFuture.ASYNC_POOL"})
@@ -85,8 +100,37 @@ public final class JdkStatics {
         }
         JdkStatics own = Sim.process.jdk;
         if (own.commonPool == null) {
-            own.commonPool = new ForkJoinPool(2);
+            own.commonPool = (ForkJoinPool) Memory.construct(ForkJoinPool.class, List.of(byte.class), (byte) 0);
+            if (System.getProperty("java.util.concurrent.ForkJoinPool.common.parallelism") == null) {
+                own.commonPool.setParallelism(2);
+            }
         }
         return own.commonPool;
+    }
+
+    /** The JDK would store its own default by a {@code VarHandle}, in the real field. */
+    @FieldHook("javax/net/ssl/SSLContext.defaultContext")
+    public static SSLContext tls(SSLContext real) throws NoSuchAlgorithmException {
+        if (Sim.isOn() && Sim.process.jdk.tls == null) {
+            setTls(real == null ? SSLContext.getInstance("Default") : real);
+        }
+        return Sim.isOn() ? Sim.process.jdk.tls : real;
+    }
+
+    @Hook("javax/net/ssl/SSLContext.setDefault")
+    public static void setTls(SSLContext context) {
+        Sim.process.jdk.tls = Objects.requireNonNull(context);
+    }
+
+    /** Only thread dumps of the real JVM read this list of thread pools. */
+    @Hook("jdk/internal/vm/ThreadContainers.registerContainer")
+    public static Object registerPool() {
+        return new WeakReference<>(null);
+    }
+
+    /** A shared class would keep the logger of its first process. This one writes to {@code System.err}. */
+    @Hook(value = "jdk/internal/logger/LazyLoggers.getLazyLogger", always = true)
+    public static System.Logger loggerOfJdk(String name) {
+        return SimpleConsoleLogger.makeSimpleLogger(name);
     }
 }

@@ -2,7 +2,9 @@ package kraftbed.jvm;
 
 import java.io.FileDescriptor;
 import java.io.IOException;
+import java.lang.foreign.MemorySegment;
 import java.nio.Buffer;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -19,6 +21,8 @@ import sun.nio.fs.Errno;
  */
 public final class Mappings {
     private static final long ADDRESS = Memory.field(Buffer.class, "address");
+    private static final String HANDLE = "java/lang/invoke/VarHandleByteArrayAs";
+    private static final String WRITE = "$ByteBufferHandle.indexRO";
     /** The JDK's number for {@code MapMode.READ_WRITE}. */
     private static final int SHARED_WRITES = 1;
 
@@ -120,11 +124,38 @@ public final class Mappings {
         }
     }
 
-    /** The build puts this call before a direct buffer makes a view of another type. */
+    /** The build also puts this call before a direct buffer makes a view of another type. */
+    @Hook(value = "jdk/internal/foreign/AbstractMemorySegmentImpl.ofBuffer", runs = Hook.Runs.BEFORE)
     public static void beforeView(Buffer buffer) {
-        Mappings all = Sim.isOn() ? Sim.process.disk.mappings : null;
-        if (all != null && all.at(Memory.UNSAFE.getLong(buffer, ADDRESS)) instanceof Mapping mapping) {
-            all.beforeChange(mapping.address, mapping.length);
+        if (Sim.isOn() && buffer != null) {
+            Sim.process.disk.mappings.expose(Memory.UNSAFE.getLong(buffer, ADDRESS));
+        }
+    }
+
+    @Hook(value = "jdk/internal/foreign/SegmentFactories.mapSegment", runs = Hook.Runs.AFTER)
+    public static MemorySegment onSegment(MemorySegment segment) {
+        Sim.process.disk.mappings.expose(segment.address());
+        return segment;
+    }
+
+    /** A library reads the address of a buffer this way, before it writes by {@code Unsafe}. */
+    @Hook(value = "sun/misc/Unsafe.getLong", runs = Hook.Runs.BEFORE)
+    public static void beforeAddress(Object unsafe, Object object, long offset) {
+        if (offset == ADDRESS && object instanceof Buffer buffer) {
+            beforeView(buffer);
+        }
+    }
+
+    @Hook(value = {HANDLE + "Shorts" + WRITE, HANDLE + "Chars" + WRITE, HANDLE + "Ints" + WRITE,
+        HANDLE + "Longs" + WRITE, HANDLE + "Floats" + WRITE, HANDLE + "Doubles" + WRITE}, runs = Hook.Runs.BEFORE)
+    public static void beforeHandle(ByteBuffer buffer, int index) {
+        beforeChange(buffer, index, Long.BYTES);
+    }
+
+    /** From now on, the mapping at this address can change unnoticed. */
+    private void expose(long address) {
+        if (at(address) instanceof Mapping mapping) {
+            beforeChange(mapping.address, mapping.length);
             mapping.hasView = true;
         }
     }

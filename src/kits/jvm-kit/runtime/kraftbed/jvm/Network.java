@@ -7,12 +7,16 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.function.IntPredicate;
+import java.util.stream.Stream;
 import kraftbed.jvm.TcpSocket.State;
 
 /**
- * The ports and connections of one process, by the protocol's feature {@code streams}.
+ * The ports and connections of one process, by the protocol's features {@code streams} and {@code flow_control}.
  *
  * <p>A connection within the process takes a millisecond, and meets no fault.
  */
@@ -21,7 +25,7 @@ public final class Network {
     private static final int FREE_PORTS = 28000;
 
     private final NodeProcess process;
-    private final Map<Integer, TcpSocket> ports = new HashMap<>();
+    private final List<TcpSocket> bound = new ArrayList<>();
     private final Map<Long, TcpSocket> connections = new HashMap<>();
     /** Writes to one socket that follow each other leave as one packet. */
     private final ByteArrayOutputStream unsent = new ByteArrayOutputStream();
@@ -41,20 +45,21 @@ public final class Network {
     }
 
     /** The message {@code opened} for a connection that this process has asked for. */
-    public void onConnected(long connection) {
+    public void onConnected(long connection, boolean hasFlowControl) {
         if (connections.get(connection) instanceof TcpSocket socket) {
-            socket.onConnected();
+            socket.onConnected(hasFlowControl);
         }
     }
 
     /** The same for a connection that another node has opened. */
-    public void onAccepted(long connection, int node, int port) {
+    public void onAccepted(long connection, int node, int port, boolean hasFlowControl) {
         TcpSocket socket =
             accept(port, new InetSocketAddress(Addresses.of(node), freePort()), Addresses.of(process.id));
         if (socket == null) {
             process.output("close").number("connection", connection).end();
             return;
         }
+        socket.onConnected(hasFlowControl);
         socket.connection = connection;
         socket.tap = process.owner().tap(false);
         connections.put(connection, socket);
@@ -69,6 +74,12 @@ public final class Network {
         }
     }
 
+    public void onWindow(long connection, long end) {
+        if (connections.get(connection) instanceof TcpSocket socket) {
+            socket.onWindow(end);
+        }
+    }
+
     public void onClosed(long connection, boolean isReset) {
         if (connections.remove(connection) instanceof TcpSocket socket) {
             socket.onClosed(isReset);
@@ -80,15 +91,16 @@ public final class Network {
             throw new BindException("Cannot assign requested address");
         }
         int port = wantedPort == 0 ? freePort() : wantedPort;
-        if (ports.putIfAbsent(port, socket) != null) {
+        if (boundTo(address, port).anyMatch(other -> !mayShareAddress(socket, other))) {
             throw new BindException("Address already in use");
         }
+        bound.add(socket);
         socket.local = new InetSocketAddress(address, port);
     }
 
     void listen(TcpSocket socket) {
         socket.state = State.LISTENING;
-        announce(socket, true);
+        announce(socket);
     }
 
     void connect(TcpSocket socket, InetAddress address, int port) throws IOException {
@@ -97,7 +109,7 @@ public final class Network {
             throw new SocketException("Network is unreachable");
         }
         if (process == Sim.neutral) {
-            throw Unsupported.call("a connection in a class initializer");
+            throw Unsupported.call("a connection outside the threads of a node");
         }
         InetAddress from = address.isLoopbackAddress() ? address : Addresses.of(process.id);
         socket.local = new InetSocketAddress(from, socket.local.getPort() == 0 ? freePort() : socket.local.getPort());
@@ -115,6 +127,7 @@ public final class Network {
     }
 
     void send(TcpSocket socket, byte[] bytes) {
+        ThreadSteps.onWrite(bytes);
         if (socket.localPeer instanceof TcpSocket peer) {
             process.scheduler.soon(() -> peer.onReceived(bytes));
             return;
@@ -124,6 +137,14 @@ public final class Network {
         }
         sender = socket;
         unsent.writeBytes(bytes);
+    }
+
+    void sendWindow(TcpSocket socket, long end) {
+        if (socket.localPeer instanceof TcpSocket peer) {
+            process.scheduler.soon(() -> peer.onWindow(end));
+        } else {
+            process.output("window").number("connection", socket.connection).number("end", end).end();
+        }
     }
 
     void flush() {
@@ -142,14 +163,16 @@ public final class Network {
 
     /** A socket is closed. */
     void release(TcpSocket socket, State before) {
-        ports.remove(socket.local.getPort(), socket);
+        boolean isReset = socket.abortsAtClose();
+        bound.remove(socket);
         if (before == State.LISTENING) {
-            announce(socket, false);
+            announce(socket);
+            socket.backlog.forEach(waiting -> waiting.options.set(SocketOptions.LINGER, 0));
             socket.backlog.forEach(TcpSocket::close);
         } else if (socket.localPeer instanceof TcpSocket peer) {
-            process.scheduler.soon(() -> peer.onClosed(false));
+            process.scheduler.soon(() -> peer.onClosed(isReset));
         } else if (connections.remove(socket.connection, socket)) {
-            process.output("close").number("connection", socket.connection).end();
+            process.output("close").number("connection", socket.connection).flag("reset", isReset).end();
         }
     }
 
@@ -162,33 +185,51 @@ public final class Network {
             socket.onClosed(true);
         } else {
             socket.localPeer.localPeer = socket;
-            socket.onConnected();
+            socket.localPeer.onConnected(true);
+            socket.onConnected(true);
         }
     }
 
     /** Null if nothing listens at the port. */
     private TcpSocket accept(int port, InetSocketAddress from, InetAddress to) {
-        TcpSocket listener = ports.get(port);
-        if (listener == null || listener.state != State.LISTENING) {
+        List<TcpSocket> listeners = listenersAt(to, port);
+        if (listeners.isEmpty()) {
             return null;
         }
+        TcpSocket listener = listeners.get(process.random.below(listeners.size()));
         TcpSocket socket = new TcpSocket(this);
+        socket.options.inherit(listener.options);
         socket.local = new InetSocketAddress(to, port);
         socket.remote = from;
-        socket.state = State.CONNECTED;
         listener.backlog.add(socket);
         listener.changed();
         return socket;
     }
 
-    private void announce(TcpSocket listener, boolean isOpen) {
+    private List<TcpSocket> listenersAt(InetAddress address, int port) {
+        return boundTo(address, port).filter(socket -> socket.state == State.LISTENING).toList();
+    }
+
+    private Stream<TcpSocket> boundTo(InetAddress address, int port) {
+        return bound.stream().filter(socket -> socket.local.getPort() == port && (address.isAnyLocalAddress()
+            || socket.local.getAddress().isAnyLocalAddress() || socket.local.getAddress().equals(address)));
+    }
+
+    private static boolean mayShareAddress(TcpSocket socket, TcpSocket first) {
+        IntPredicate haveBoth = option -> socket.options.get(option) != 0 && first.options.get(option) != 0;
+        return haveBoth.test(SocketOptions.REUSE_PORT)
+            || haveBoth.test(SocketOptions.REUSE_ADDRESS) && first.state != State.LISTENING;
+    }
+
+    private void announce(TcpSocket listener) {
         if (!listener.local.getAddress().isLoopbackAddress()) {
+            boolean isOpen = !listenersAt(Addresses.of(process.id), listener.local.getPort()).isEmpty();
             process.output("listen").number("port", listener.local.getPort()).flag("open", isOpen).end();
         }
     }
 
     private int freePort() {
         int port = FIRST_FREE_PORT + portsTaken++ % FREE_PORTS;
-        return ports.containsKey(port) ? freePort() : port;
+        return boundTo(Addresses.ANY, port).findAny().isPresent() ? freePort() : port;
     }
 }

@@ -1,5 +1,6 @@
 package kraftbed.jvm;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -11,15 +12,26 @@ public final class NodeProcess {
     final int id;
     final Scheduler scheduler;
     final Monitors monitors = new Monitors();
-    final Statics statics = new Statics();
+    final Statics statics;
     final JdkStatics jdk = new JdkStatics();
     final Descriptors descriptors;
     final Network network = new Network(this);
     final Disk disk = new Disk(this);
+    final StandardStreams streams = new StandardStreams();
+    /** The targets of its weak references; see {@link GarbageHooks}. */
+    final List<Object> referents = new ArrayList<>();
+    final List<Runnable> afterEnd = new ArrayList<>();
     Draws random;
+    /** Null unless the run is compared with another. */
+    ThreadSteps steps;
+    /** The last refusal of {@link NativeCode}, or null. */
+    Error refusedLibrary;
     private final Answer answer;
     private final Owner owner;
     private long now;
+    /** Both clocks at the first step. */
+    private long startedAt = -1;
+    private long startTime = EPOCH_MS;
     private long wallOffset;
     private boolean hasEnded;
 
@@ -30,12 +42,19 @@ public final class NodeProcess {
 
         /** Null if the connection's bytes need no description. */
         Network.Tap tap(boolean isOpener);
+
+        /** Takes bytes of standard output or standard error. */
+        void print(byte[] bytes, int from, int length);
+
+        /** Whether both are clients of one run, which may share locks and queues. */
+        boolean sharesMemoryWith(Owner other);
     }
 
     public NodeProcess(int id, long seed, Answer answer, Owner owner) {
         this.id = id;
         this.answer = answer;
         this.owner = owner;
+        statics = owner == null ? Statics.OUTSIDE : new Statics();
         Draws seeds = new Draws(seed);
         random = new Draws(seeds.next());
         scheduler = new Scheduler(this, new Draws(seeds.next()));
@@ -44,6 +63,7 @@ public final class NodeProcess {
 
     static NodeProcess neutral() {
         NodeProcess neutral = new NodeProcess(0, 0, new Answer(), null);
+        Sim.enter(neutral);
         neutral.disk.mount(List.of());
         return neutral;
     }
@@ -52,7 +72,17 @@ public final class NodeProcess {
     public void begin(long millis, long wallOffsetMillis) {
         now = millis;
         wallOffset = wallOffsetMillis;
+        if (startedAt < 0) {
+            startedAt = now;
+            startTime = wallClock();
+        }
         Sim.enter(this);
+    }
+
+    /** Call it before the first step. */
+    public ThreadSteps recordSteps() {
+        steps = new ThreadSteps(this);
+        return steps;
     }
 
     /** Runs the threads until all wait. Returns when the next step is due, or -1. */
@@ -69,7 +99,7 @@ public final class NodeProcess {
 
     /** Starts a thread, also from outside the process's threads. */
     public Thread spawn(String name, Runnable code) {
-        Thread thread = new Thread(null, code, name, 0, false);
+        Thread thread = new Thread(jdk.mainGroup, code, name, 0, false);
         Memory.UNSAFE.putLong(thread, Memory.field(Thread.class, "tid"), jdk.nextThreadId());
         scheduler.add(thread);
         return thread;
@@ -103,6 +133,8 @@ public final class NodeProcess {
         scheduler.fibers.forEach(Fiber::discard);
         scheduler.fibers.clear();
         disk.mappings.free();
+        referents.clear();
+        afterEnd.forEach(Runnable::run);
     }
 
     public boolean hasEnded() {
@@ -132,6 +164,14 @@ public final class NodeProcess {
 
     long wallClock() {
         return EPOCH_MS + now + wallOffset;
+    }
+
+    long startTime() {
+        return startTime;
+    }
+
+    long uptime() {
+        return now - startedAt;
     }
 
     Answer answer() {

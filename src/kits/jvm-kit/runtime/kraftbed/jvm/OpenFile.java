@@ -25,10 +25,10 @@ final class OpenFile extends Descriptor {
         this.flags = flags;
     }
 
-    static OpenFile open(String path, int flags) throws Errno {
+    static OpenFile open(String path, int flags, int permissions) throws Errno {
         Disk disk = Sim.process.disk;
         boolean isNew = (flags & CREATE) != 0 && ((flags & EXCLUSIVE) != 0 || disk.entry(path).inode() == null);
-        Inode inode = isNew ? disk.create(path, false) : disk.find(path);
+        Inode inode = isNew ? disk.create(path, false, permissions) : disk.find(path);
         Disk.check(!inode.isDirectory() || (flags & (WRITE_ONLY | READ_WRITE | CREATE)) == 0, Errno.EISDIR);
         if ((flags & TRUNCATE) != 0) {
             disk.resize(inode, 0);

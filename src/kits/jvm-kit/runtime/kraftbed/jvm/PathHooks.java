@@ -1,5 +1,8 @@
 package kraftbed.jvm;
 
+import java.io.FileDescriptor;
+import java.io.FileInputStream;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Iterator;
@@ -12,6 +15,7 @@ public final class PathHooks {
     private static final String CALLS = "sun/nio/fs/UnixNativeDispatcher.";
     private static final int REGULAR = 0100000;
     private static final int DIRECTORY = 040000;
+    private static final int DEVICE = 020000;
     private static final int CHANGES = OpenFile.WRITE_ONLY | OpenFile.READ_WRITE | OpenFile.CREATE | OpenFile.TRUNCATE;
 
     private static final class Listing extends Descriptor {
@@ -43,11 +47,11 @@ public final class PathHooks {
 
     @Hook(value = CALLS + "open0", when = "opensSimulated")
     public static int open(long path, int flags, int permissions) throws Errno {
-        return Descriptors.add(OpenFile.open(Memory.text(path), flags));
+        return Descriptors.add(OpenFile.open(Memory.text(path), flags, permissions));
     }
 
     /** Without these, the JDK uses fewer kinds of call. */
-    @Hook({CALLS + "openatSupported", CALLS + "xattrSupported", CALLS + "birthtimeSupported"})
+    @Hook({CALLS + "openatSupported", CALLS + "xattrSupported"})
     public static boolean isSupported() {
         return false;
     }
@@ -75,8 +79,7 @@ public final class PathHooks {
     @Hook(value = CALLS + "access0", when = "isSimulated")
     public static int access(long path, int mode) {
         try {
-            find(path);
-            return 0;
+            return find(path).allows(mode) ? 0 : Errno.EACCES;
         } catch (Errno e) {
             return e.number();
         }
@@ -97,7 +100,7 @@ public final class PathHooks {
 
     @Hook(CALLS + "mkdir0")
     public static void makeDirectory(long path, int permissions) throws Errno {
-        Sim.process.disk.create(Memory.text(path), true);
+        Sim.process.disk.create(Memory.text(path), true, permissions);
     }
 
     @Hook(CALLS + "rmdir0")
@@ -150,11 +153,29 @@ public final class PathHooks {
         fileOf(number).inode.permissions = mode & 07777;
     }
 
-    @Hook(CALLS + "fchown0")
-    public static void setOwner(int number, int user, int group) { }
+    @Hook({CALLS + "fchown0", CALLS + "chown0", CALLS + "lchown0"})
+    public static void setOwner() { }
+
+    @Hook({CALLS + "getpwnam0", CALLS + "getgrnam0"})
+    public static int ownerId(long name) {
+        return Memory.text(name).equals("root") ? 0 : -1;
+    }
+
+    /** The JDK's own function reads the real {@code errno}. */
+    @Hook(CALLS + "strerror")
+    public static byte[] errorText(int number) {
+        return bytes(Errno.textOf(number));
+    }
+
+    @Hook(CALLS + "utimensat0")
+    public static void setTimes(int folder, long path, long accessedNanos, long modifiedNanos) throws Errno {
+        find(path).accessedMs = accessedNanos / 1_000_000;
+        find(path).modifiedMs = modifiedNanos / 1_000_000;
+    }
 
     @Hook(CALLS + "futimens0")
     public static void setTimes(int number, long accessedNanos, long modifiedNanos) {
+        fileOf(number).inode.accessedMs = accessedNanos / 1_000_000;
         fileOf(number).inode.modifiedMs = modifiedNanos / 1_000_000;
     }
 
@@ -171,13 +192,16 @@ public final class PathHooks {
     /** The JDK copies an empty file this way. */
     @Hook("sun/nio/fs/LinuxFileSystem.bufferedCopy")
     public static void copyByBuffer(Object system, int to, int from, long buffer, int length, long cancellation)
-            throws Errno {
+            throws Errno, IOException {
         copy(system, to, from, cancellation);
     }
 
     @Hook("sun/nio/fs/LinuxFileSystem.directCopy")
-    public static int copy(Object system, int to, int from, long cancellation) throws Errno {
-        fileOf(to).write(fileOf(from).read(Integer.MAX_VALUE));
+    public static int copy(Object system, int to, int from, long cancellation) throws Errno, IOException {
+        // The source may be a real file of the class path.
+        FileDescriptor source = new FileDescriptor();
+        Descriptors.setNumber(source, from);
+        fileOf(to).write(new FileInputStream(source).readAllBytes());
         return 0;
     }
 
@@ -186,7 +210,7 @@ public final class PathHooks {
         Object entry = Memory.UNSAFE.allocateInstance(Class.forName("sun.nio.fs.UnixMountEntry"));
         String[][] fields = {{"name", "/dev/sda"}, {"dir", "/"}, {"fstype", "ext4"}, {"opts", "rw"}};
         for (String[] field : fields) {
-            Memory.UNSAFE.putReference(entry, Memory.field(entry.getClass(), field[0]), bytes(field[1]));
+            Memory.setObject(entry, field[0], bytes(field[1]));
         }
         return entry;
     }
@@ -200,12 +224,21 @@ public final class PathHooks {
     }
 
     private static void describe(Inode inode, Object attributes) {
-        Memory.setInt(attributes, "st_mode", inode.permissions | (inode.isDirectory() ? DIRECTORY : REGULAR));
+        int kind = inode.isDirectory() ? DIRECTORY : inode.device == null ? REGULAR : DEVICE;
+        Memory.setInt(attributes, "st_mode", inode.permissions | kind);
         Memory.setInt(attributes, "st_nlink", inode.links.size());
         Memory.setLong(attributes, "st_ino", inode.number);
         Memory.setLong(attributes, "st_size", inode.size);
-        Memory.setLong(attributes, "st_mtime_sec", inode.modifiedMs / 1000);
-        Memory.setLong(attributes, "st_mtime_nsec", inode.modifiedMs % 1000 * 1_000_000);
+        describeTime(attributes, "st_mtime", inode.modifiedMs);
+        describeTime(attributes, "st_ctime", inode.modifiedMs);
+        describeTime(attributes, "st_atime", inode.accessedMs);
+        describeTime(attributes, "st_birthtime", inode.createdMs);
+        Memory.UNSAFE.putBoolean(attributes, Memory.field(attributes.getClass(), "birthtime_available"), true);
+    }
+
+    private static void describeTime(Object attributes, String name, long millis) {
+        Memory.setLong(attributes, name + "_sec", millis / 1000);
+        Memory.setLong(attributes, name + "_nsec", millis % 1000 * 1_000_000);
     }
 
     private static Inode find(long path) throws Errno {

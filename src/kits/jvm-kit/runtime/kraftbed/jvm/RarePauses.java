@@ -57,7 +57,8 @@ public final class RarePauses {
     void visit(Fiber fiber, int hash) {
         Place place = places.computeIfAbsent(hash, _ -> new Place());
         boolean isRare = ++place.visits * RARE_ONE_IN <= points;
-        if (!isRare || place.pauses >= PAUSES_OF_PLACE_MAX || pauses >= PAUSES_MAX || draws.oneIn(2)) {
+        if (!isRare || place.pauses >= PAUSES_OF_PLACE_MAX || pauses >= PAUSES_MAX || draws.oneIn(2)
+            || !fiber.canWait()) {
             return;
         }
         place.pauses++;

@@ -118,8 +118,13 @@ public final class Scheduler {
     }
 
     void atPoint(Fiber fiber, int place) {
+        if (process.steps != null) {
+            process.steps.atPoint(fiber, place);
+        }
         if (Sim.pointsLeft >= 0) {
-            pauses.visit(fiber, place);
+            if (place * Sim.placeFactor > RarePauses.PICKED_ABOVE) {
+                pauses.visit(fiber, place);
+            }
             return;
         }
         int passed = pointsDrawn + 1;
@@ -127,7 +132,7 @@ public final class Scheduler {
         Sim.pointsLeft = pointsDrawn;
         pauses.count(passed);
         fiber.spend(passed * Effort.POINT);
-        if (stallOneIn > 0 && draws.below(stallOneIn * POINTS_PER_STALL_CHANCE) < passed) {
+        if (stallOneIn > 0 && draws.below(stallOneIn * POINTS_PER_STALL_CHANCE) < passed && fiber.canWait()) {
             for (long end = process.now() + 1 + draws.below(stallMsMax); stallOneIn > 0 && process.now() < end;) {
                 fiber.block(end);
             }
@@ -139,7 +144,9 @@ public final class Scheduler {
     void giveWay(Fiber fiber) {
         if (!ready.isEmpty()) {
             ready.add(fiber);
-            fiber.suspend();
+            if (!fiber.trySuspend()) {
+                ready.removeLast();
+            }
         }
     }
 

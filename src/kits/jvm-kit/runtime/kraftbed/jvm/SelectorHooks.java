@@ -3,10 +3,12 @@ package kraftbed.jvm;
 import java.io.FileDescriptor;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 
 /** The system calls of a selector: {@code epoll}, and the {@code eventfd} that wakes it. */
 public final class SelectorHooks {
     private static final int DELETE = 2;
+    private static final int ONE_SHOT = 1 << 30;
     /** The layout of a {@code struct epoll_event}, which only x86-64 packs. */
     private static final int NUMBER_AT = "amd64".equals(System.getProperty("os.arch")) ? 4 : 8;
     private static final int EVENT_BYTES = NUMBER_AT + 8;
@@ -59,6 +61,9 @@ public final class SelectorHooks {
             Descriptor descriptor = Descriptors.get(number, Descriptor.class);
             epoll.interests.add(new Interest(number, descriptor, events));
             descriptor.selectors.add(epoll);
+            if (epoll.interests.getLast().ready() != 0) {
+                epoll.changed();
+            }
         }
         return 0;
     }
@@ -78,9 +83,34 @@ public final class SelectorHooks {
                 long event = events + (long) EVENT_BYTES * count++;
                 Memory.UNSAFE.putInt(event, interest.ready());
                 Memory.UNSAFE.putInt(event + NUMBER_AT, interest.number);
+                if ((interest.events & ONE_SHOT) != 0) {
+                    epoll.interests.remove(i--).descriptor.selectors.remove(epoll);
+                }
             }
         }
         return count;
+    }
+
+    @Hook("sun/nio/ch/Poller.poll")
+    public static void park(int number, int events, long nanos, BooleanSupplier isOpen) {
+        if (isOpen.getAsBoolean()) {
+            Descriptors.get(number, Descriptor.class).park(events, nanos);
+        }
+    }
+
+    @Hook("sun/nio/ch/Poller.pollSelector")
+    public static void parkInSelector(int selector, long nanos) {
+        Descriptors.get(selector, Epoll.class).park(Descriptor.IN, nanos);
+    }
+
+    @Hook("sun/nio/ch/Poller.stopPoll")
+    public static void unpark(int number) {
+        Descriptors.get(number, Descriptor.class).changed();
+    }
+
+    @Hook("sun/nio/ch/Poller.stopPoll")
+    public static void unpark(int number, int events) {
+        unpark(number);
     }
 
     @Hook("sun/nio/ch/EventFD.eventfd0")

@@ -1,6 +1,8 @@
 package kraftbed.jvm;
 
 import java.util.function.Supplier;
+import jdk.internal.module.Modules;
+import jdk.internal.ref.CleanerFactory;
 import jdk.internal.vm.annotation.DontInline;
 import jdk.internal.vm.annotation.ForceInline;
 
@@ -12,6 +14,7 @@ import jdk.internal.vm.annotation.ForceInline;
 public final class Sim {
     /** Null between two steps. */
     static Fiber fiber;
+    static Thread thread;
     /** That of the fiber, or the neutral one. */
     static NodeProcess process;
     static NodeProcess neutral;
@@ -19,13 +22,17 @@ public final class Sim {
     /** The running process's share of its {@link Scheduler}, where a scheduling point reads it fastest. */
     static int pointsLeft;
     static int placeFactor;
+    static int placesAbove;
 
     private Sim() { }
 
     /** Makes the calling thread the one that runs all simulated threads. */
     public static void boot() {
+        Modules.addExports(Object.class.getModule(), Sim.class.getPackageName());
+        // The JDK's own cleaner and its continuations each start a real thread.
+        Thread.ofVirtual().unstarted(() -> { });
+        CleanerFactory.cleaner();
         neutral = NodeProcess.neutral();
-        enter(neutral);
         ProgramFiles.list();
         // Its first use loads a library.
         Pages.release(Pages.take(1), 1);
@@ -35,8 +42,7 @@ public final class Sim {
     /** Whether the caller is a simulated thread. */
     @ForceInline
     public static boolean isOn() {
-        Fiber running = fiber;
-        return running != null && running.thread == Thread.currentThread();
+        return thread != null && thread == Thread.currentThread();
     }
 
     /** The process of the calling thread. */
@@ -47,16 +53,16 @@ public final class Sim {
     /** Another thread may run here. {@code place} is a hash of the place in the code. */
     @ForceInline
     public static void point(int place) {
-        if (--pointsLeft < 0 || place * placeFactor > RarePauses.PICKED_ABOVE) {
+        if (thread == Thread.currentThread() && (--pointsLeft < 0 || place * placeFactor > placesAbove)) {
             reconsider(place);
         }
     }
 
     @DontInline
     private static void reconsider(int place) {
-        if (isOn() && process != neutral) {
+        if (process != neutral) {
             process.scheduler.atPoint(fiber, place);
-        } else if (process == neutral) {
+        } else {
             pointsLeft = Integer.MAX_VALUE;
         }
     }
@@ -75,15 +81,14 @@ public final class Sim {
     @DontInline
     public static void caught() { }
 
-    /** A class initializer begins. With {@code isRepeated}, each process runs a copy of it for its own statics. */
-    public static void beginInitializer(String name, boolean isRepeated) {
+    /** Code begins that runs once for all processes, such as an initializer of this class of the JDK. */
+    public static void beginShared(String name) {
         if (isOn()) {
-            fiber.becomeNeutral(new Fiber.Detour(process, neutral.random, isRepeated ? null : name));
-            neutral.random = new Draws(name.hashCode());
+            fiber.beginDetour(name, Statics.OUTSIDE);
         }
     }
 
-    public static void endInitializer() {
+    public static void endShared() {
         if (isOn()) {
             fiber.endDetour();
         }
@@ -95,17 +100,28 @@ public final class Sim {
      * @return null if the code would have to wait for a lock
      */
     public static <T> T quietly(Supplier<T> code) {
+        return inspect(neutral, code);
+    }
+
+    /** The same for code that reads the objects of a process, and so must see the statics of that process. */
+    public static <T> T inspect(NodeProcess inspected, Supplier<T> code) {
         Fiber before = fiber;
-        fiber = before == null ? neutral.scheduler.outsider() : before;
-        fiber.becomeNeutral(new Fiber.Detour(process, neutral.random, null));
+        run(before == null ? neutral.scheduler.outsider() : before);
+        fiber.beginDetour(null, inspected.statics);
         try {
             return code.get();
-        } catch (Fiber.CannotWait e) {
+        } catch (Fiber.NeedsNode e) {
             return null;
         } finally {
             fiber.endDetour();
-            fiber = before;
+            run(before);
         }
+    }
+
+    /** Sets the running thread, or with null none. */
+    static void run(Fiber next) {
+        fiber = next;
+        thread = next == null ? null : next.thread;
     }
 
     /** Switches the statics and the scheduling points to another process. */
@@ -116,5 +132,7 @@ public final class Sim {
         process = next;
         pointsLeft = next.scheduler.pointsLeft;
         placeFactor = next.scheduler.pauses.factor();
+        placesAbove = next.steps == null ? RarePauses.PICKED_ABOVE : Integer.MIN_VALUE;
+        Statics.see(next.statics);
     }
 }

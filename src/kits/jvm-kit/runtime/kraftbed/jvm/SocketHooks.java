@@ -12,10 +12,6 @@ import sun.nio.ch.IOStatus;
 public final class SocketHooks {
     private static final int SHUT_READ = 0;
     private static final int SHUT_WRITE = 1;
-    /** Options, each as its level and name in one number. They are remembered, and have no effect. */
-    private static final int SEND_BUFFER = 1 << 16 | 7;
-    private static final int RECEIVE_BUFFER = 1 << 16 | 8;
-    private static final int LINGER = 1 << 16 | 13;
 
     private SocketHooks() { }
 
@@ -24,7 +20,9 @@ public final class SocketHooks {
         if (!isStream) {
             throw Unsupported.call("UDP");
         }
-        return Descriptors.add(new TcpSocket(Sim.process.network));
+        TcpSocket socket = new TcpSocket(Sim.process.network);
+        socket.options.set(SocketOptions.REUSE_ADDRESS, reusesAddress ? 1 : 0);
+        return Descriptors.add(socket);
     }
 
     @Hook("sun/nio/ch/Net.bind0")
@@ -61,10 +59,15 @@ public final class SocketHooks {
     public static boolean finishConnect(FileDescriptor socket, long timeoutMs) throws IOException {
         TcpSocket connecting = of(socket);
         poll(socket, Descriptor.OUT, timeoutMs);
-        if (connecting.state == State.REFUSED) {
+        checkConnect(Descriptors.numberOf(socket));
+        return connecting.state == State.CONNECTED;
+    }
+
+    @Hook("sun/nio/ch/UnixAsynchronousSocketChannelImpl.checkConnect")
+    public static void checkConnect(int socket) throws IOException {
+        if (Descriptors.get(socket, TcpSocket.class).state == State.REFUSED) {
             throw new ConnectException("Connection refused");
         }
-        return connecting.state == State.CONNECTED;
     }
 
     @Hook("sun/nio/ch/Net.poll")
@@ -85,7 +88,7 @@ public final class SocketHooks {
 
     @Hook("sun/nio/ch/SocketDispatcher.write0")
     public static int write(FileDescriptor socket, long address, int length) throws IOException {
-        return of(socket).write(Memory.read(address, length));
+        return of(socket).write(Memory.read(address, of(socket).takenOf(length)));
     }
 
     @Hook("sun/nio/ch/SocketDispatcher.writev0")
@@ -128,19 +131,6 @@ public final class SocketHooks {
     @Hook("sun/nio/ch/Net.localInetAddress")
     public static InetAddress localAddress(FileDescriptor socket) {
         return of(socket).local.getAddress();
-    }
-
-    @Hook("sun/nio/ch/Net.getIntOption0")
-    public static int option(FileDescriptor socket, boolean mayConvert, int level, int name) {
-        int option = level << 16 | name;
-        int otherwise = option == LINGER ? -1 : option == SEND_BUFFER || option == RECEIVE_BUFFER ? 1 << 17 : 0;
-        return of(socket).options.getOrDefault(option, otherwise);
-    }
-
-    @Hook("sun/nio/ch/Net.setIntOption0")
-    public static void setOption(
-        FileDescriptor socket, boolean mayConvert, int level, int name, int value, boolean v6) {
-        of(socket).options.put(level << 16 | name, value);
     }
 
     private static TcpSocket of(FileDescriptor socket) {

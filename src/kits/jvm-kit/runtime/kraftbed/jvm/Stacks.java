@@ -18,8 +18,26 @@ public final class Stacks {
         return own(stack).limit(6).map(frame -> "\n\tat " + frame).collect(Collectors.joining());
     }
 
+    /** The frames of a simulated thread, without those of the kit that runs it. */
+    static Stream<StackTraceElement> ofThread(StackTraceElement[] stack) {
+        return Arrays.stream(stack).takeWhile(
+            frame -> !(frame.getClassName().equals("kraftbed.jvm.Fiber") && frame.getMethodName().equals("runToEnd")));
+    }
+
+    /** The method of the JDK that the program has called. */
+    static String entranceOfJdk(StackTraceElement[] stack) {
+        StackTraceElement last = ofThread(stack).takeWhile(frame -> frame.getModuleName() != null).toList().getLast();
+        return last.getClassName() + "." + last.getMethodName();
+    }
+
+    /** Whether the innermost frames of the program are in one class. */
+    static boolean shareClass(StackTraceElement[] left, StackTraceElement[] right) {
+        return own(left).findFirst().map(StackTraceElement::getClassName)
+            .equals(own(right).findFirst().map(StackTraceElement::getClassName));
+    }
+
     private static Stream<StackTraceElement> own(StackTraceElement[] stack) {
-        return Arrays.stream(stack).takeWhile(frame -> !frame.getClassName().equals("java.lang.Carrier"))
+        return ofThread(stack).filter(frame -> frame.getLineNumber() >= 0 || !frame.getMethodName().endsWith("$kit"))
             .filter(frame -> frame.getModuleName() == null && !frame.getClassName().startsWith("kraftbed.host."));
     }
 

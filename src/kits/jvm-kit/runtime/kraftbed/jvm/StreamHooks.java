@@ -84,7 +84,7 @@ public final class StreamHooks {
         Objects.checkFromIndexSize(from, length, bytes.length);
         FileDescriptor descriptor = descriptorOf(stream);
         if (descriptor == FileDescriptor.out || descriptor == FileDescriptor.err) {
-            System.err.write(bytes, from, length);
+            StandardStreams.print(bytes, from, length);
         } else if (length > 0) {
             ChannelHooks.call(descriptor, file -> file.write(Arrays.copyOfRange(bytes, from, from + length)));
         }
@@ -152,7 +152,7 @@ public final class StreamHooks {
 
     private static void open(Object stream, String path, int flags) throws IOException {
         try {
-            OpenFile file = OpenFile.open(path, flags);
+            OpenFile file = OpenFile.open(path, flags, 0666);
             Disk.check(!file.inode.isDirectory(), Errno.EISDIR);
             Descriptors.setNumber(descriptorOf(stream), Descriptors.add(file));
         } catch (Errno e) {

@@ -1,5 +1,6 @@
 package kraftbed.jvm;
 
+import java.util.Arrays;
 import java.util.concurrent.Executor;
 import jdk.internal.misc.InnocuousThread;
 
@@ -11,27 +12,22 @@ public final class ThreadHooks {
         return thread != null && Fiber.of(thread) != null;
     }
 
-    /** The JDK's cleaners are real threads. */
-    public static boolean isOfServer(Object thread) {
-        return !(thread instanceof InnocuousThread);
-    }
-
-    @Hook(value = "java/lang/Thread.start0", when = "isOfServer")
+    @Hook("java/lang/Thread.start0")
     public static void start(Thread thread) {
         if (isSimulated(thread)) {
             throw new IllegalThreadStateException();
         }
         if (Sim.process != Sim.neutral) {
             Sim.process.scheduler.add(thread);
-        } else if (Sim.fiber.sharedInitializer() instanceof String name) {
-            throw Unsupported.call("a thread that all nodes share; add the package of " + name + " to --packages");
+        } else if (Sim.fiber.sharedCode() instanceof String name) {
+            throw Unsupported.call("the thread \"" + thread.getName() + "\" of " + name + ", which all nodes share");
         }
     }
 
     /** A virtual thread is simulated like any other. */
     @Hook("java/lang/ThreadBuilders.newVirtualThread")
     public static Thread newVirtualThread(Executor scheduler, String name, int characteristics, Runnable task) {
-        return Thread.ofPlatform().daemon().name(name == null ? "" : name).unstarted(task);
+        return Carrier.newVirtualThread(name, characteristics, task);
     }
 
     @Hook(value = "java/lang/Thread.alive", when = "isSimulated")
@@ -53,17 +49,29 @@ public final class ThreadHooks {
 
     @Hook(value = "java/lang/Thread.asyncGetStackTrace", when = "isSimulated")
     public static StackTraceElement[] stack(Thread thread) {
-        return Fiber.of(thread).stack();
+        return Stacks.ofThread(Fiber.of(thread).stack())
+            .dropWhile(frame -> frame.getClassName().matches("(kraftbed\\.jvm|jdk\\.internal\\.vm)\\..*"))
+            .toArray(StackTraceElement[]::new);
     }
 
-    @Hook("java/lang/Thread.getThreads")
+    @Hook("java/lang/Thread.dumpThreads")
+    public static StackTraceElement[][] stacks(Thread[] threads) {
+        return Arrays.stream(threads).map(ThreadHooks::stack).toArray(StackTraceElement[][]::new);
+    }
+
+    /** The real thread that runs all fibers keeps its name. */
+    @Hook("java/lang/Thread.setNativeName")
+    public static void rename() { }
+
+    @Hook({"java/lang/Thread.getThreads", "sun/management/ThreadImpl.getThreads"})
     public static Thread[] threads() {
-        return Sim.process.scheduler.fibers.stream().map(fiber -> fiber.thread).toArray(Thread[]::new);
+        return Sim.process.scheduler.fibers.stream().map(fiber -> fiber.thread).filter(it -> !it.isVirtual())
+            .toArray(Thread[]::new);
     }
 
-    @Hook(value = "java/lang/Thread.interrupt0", when = "isSimulated", always = true)
+    @Hook(value = "java/lang/Thread.interrupt0", when = "isOfProgram")
     public static void interrupt(Thread thread) {
-        Fiber.of(thread).wake();
+        reach(thread).wake();
     }
 
     @Hook({"java/lang/Thread.yield0", "java/lang/Thread.onSpinWait"})
@@ -80,15 +88,14 @@ public final class ThreadHooks {
             throw new IllegalArgumentException("timeout value is negative");
         }
         Fiber other = Fiber.of(thread);
-        long end = millis == 0 ? Fiber.NEVER : Sim.process.scheduler.deadline(millis);
-        other.joiners.add(Sim.fiber);
+        long end = millis == 0 ? Fiber.NEVER : Sim.process.now() + Math.min(millis, Fiber.NEVER / 2);
+        Monitors.enter(thread);
         try {
             while (!other.hasEnded && Sim.process.now() < end) {
-                checkInterrupt();
-                Sim.fiber.await(end);
+                Monitors.await(thread, millis == 0 ? 0 : end - Sim.process.now());
             }
         } finally {
-            other.joiners.remove(Sim.fiber);
+            Monitors.exit(thread);
         }
     }
 
@@ -122,11 +129,29 @@ public final class ThreadHooks {
         fiber.hasPermit = false;
     }
 
-    @Hook(value = "jdk/internal/misc/Unsafe.unpark", when = "isSimulated", from = 1)
+    /** The JDK's own real threads may wait for a lock of the JDK. */
+    public static boolean isOfProgram(Object thread) {
+        return isSimulated(thread)
+            || thread instanceof Thread real && real.isAlive() && !(real instanceof InnocuousThread);
+    }
+
+    @Hook(value = "jdk/internal/misc/Unsafe.unpark", when = "isOfProgram", from = 1)
     public static void unpark(Object unsafe, Object thread) {
-        Fiber fiber = Fiber.of(thread);
+        Fiber fiber = reach((Thread) thread);
         fiber.hasPermit = true;
         fiber.wake();
+    }
+
+    /** A real thread would do the node's work on the real machine, and a thread of another node on that node. */
+    private static Fiber reach(Thread thread) {
+        Fiber fiber = Fiber.of(thread);
+        if (fiber != null && (fiber.process == Sim.process || Sim.process == Sim.neutral
+            || fiber.process.owner().sharesMemoryWith(Sim.process.owner()))) {
+            return fiber;
+        }
+        String starter = fiber == null ? "main" : "another node";
+        throw Unsupported.call("the thread \"" + thread.getName() + "\", which " + starter
+            + " has started; create the thread and its executor in the node that uses them");
     }
 
     static void checkInterrupt() throws InterruptedException {

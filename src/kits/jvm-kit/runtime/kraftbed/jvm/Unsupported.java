@@ -11,10 +11,10 @@ public final class Unsupported {
 
     private Unsupported() { }
 
-    /** The build puts this call before each native method of files and sockets that has no hook. */
+    /** The build puts this call before each native method that has no hook, and is not known to be harmless. */
     public static void ifSimulated(String name) {
         if (Sim.isOn()) {
-            throw call(name);
+            throw call(Stacks.entranceOfJdk(new Throwable().getStackTrace()) + ", which needs " + name);
         }
     }
 
@@ -24,7 +24,7 @@ public final class Unsupported {
     }
 
     static Error giveUp(String reason, StackTraceElement[] stack) {
-        Sim.fiber = null;
+        Sim.run(null);
         PrintStream error = new PrintStream(new FileOutputStream(FileDescriptor.err), true);
         for (StackTraceElement frame : stack) {
             error.println("\tat " + frame);

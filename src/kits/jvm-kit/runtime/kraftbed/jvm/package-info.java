@@ -6,8 +6,9 @@
  * named {@code ...Hooks} replace the JDK's native methods, so its own Java code for channels, selectors and files runs
  * as it is.
  *
- * <p>A class is initialized once in a JVM, in whichever run uses it first. So its initializer must not affect that
- * run: it belongs to a <em>neutral</em> process, whose clock stands still and whose outputs are dropped. The same holds
- * for code that only some replays execute, such as the formatting of log lines.
+ * <p>Each process initializes the program's classes itself; see {@link kraftbed.jvm.Statics}. Most classes of the JDK
+ * are initialized once in a JVM, in whichever run uses them first. Such code must not affect that run: it belongs to a
+ * <em>neutral</em> process, whose clock stands still and whose outputs are dropped. The same holds for code that only
+ * some replays execute, such as the formatting of log lines.
  */
 package kraftbed.jvm;

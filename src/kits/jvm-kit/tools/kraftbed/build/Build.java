@@ -1,9 +1,7 @@
 package kraftbed.build;
 
-import java.io.BufferedOutputStream;
 import java.io.File;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -12,19 +10,18 @@ import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HexFormat;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import java.util.zip.CRC32;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipOutputStream;
 
 /** The steps of build.sh that read or write classes. The first argument is the folder of the built kit. */
 public final class Build {
-    private static final List<String> OPTIONS = List.of("--main", "--packages", "--class-path", "--output");
-    private static final String NATIVES = "natives.txt";
+    private static final List<String> REQUIRED = List.of("--main", "--class-path", "--output");
+    private static final List<String> OPTIONAL = List.of("--packages", "--writable");
+    private static final String EXPECTED =
+        "expected --main CLASS --class-path PATH --output FOLDER [--packages NAME,NAME] [--writable FOLDER:FOLDER]";
 
     /** An error that is the user's to correct. */
     static final class Refusal extends RuntimeException {
@@ -42,7 +39,7 @@ public final class Build {
         Path kit = Path.of(arguments[0]);
         try {
             if (arguments.length == 1) {
-                Files.write(kit.resolve(NATIVES), JdkPatch.write(kit.resolve("java.base")));
+                JdkPatch.write(kit);
             } else {
                 makeCore(kit, options(arguments));
             }
@@ -52,65 +49,89 @@ public final class Build {
         }
     }
 
+    /** Maven cannot pass an empty word, so an option may also be written as {@code --packages=}. */
     private static Map<String, String> options(String[] arguments) {
         Map<String, String> options = new HashMap<>();
-        for (int i = 1; i < arguments.length; i += 2) {
-            if (!OPTIONS.contains(arguments[i]) || i + 1 == arguments.length) {
-                throw new Refusal("found " + arguments[i] + "; expected " + OPTIONS + ", each with a value");
+        OPTIONAL.forEach(option -> options.put(option, ""));
+        for (int i = 1; i < arguments.length; i++) {
+            String[] parts = arguments[i].split("=", 2);
+            if (!REQUIRED.contains(parts[0]) && !OPTIONAL.contains(parts[0])
+                || parts.length == 1 && i + 1 == arguments.length) {
+                throw new Refusal("found " + arguments[i] + "; " + EXPECTED);
             }
-            options.put(arguments[i], arguments[i + 1]);
+            options.put(parts[0], parts.length == 2 ? parts[1] : arguments[++i]);
         }
-        for (String option : OPTIONS) {
+        for (String option : REQUIRED) {
             if (!options.containsKey(option)) {
-                throw new Refusal(option + " is missing; expected " + OPTIONS + ", each with a value");
+                throw new Refusal(option + " is missing; " + EXPECTED);
             }
         }
         return options;
     }
 
     private static void makeCore(Path kit, Map<String, String> options) throws IOException, NoSuchAlgorithmException {
-        List<Path> classPath = new ArrayList<>();
-        for (String entry : options.get("--class-path").split(File.pathSeparator)) {
-            if (!Files.exists(Path.of(entry))) {
-                throw new Refusal("the class path has " + entry + ", which does not exist");
-            }
-            classPath.add(Path.of(entry).toRealPath());
-        }
+        Path output = Files.createDirectories(Path.of(options.get("--output")));
+        List<Path> classPath = ClassPath.entriesOf(options.get("--class-path"), output.resolve("unpacked-jars"));
         String main = options.get("--main");
-        Program program = new Program(classPath, List.of(options.get("--packages").strip().split("[,\\s]+")));
+        Program program = new Program(classPath, Jdk.read(Files.readAllLines(kit.resolve(JdkPatch.OWN_STATICS))));
         if (program.type(main.replace('.', '/')) == null) {
             throw new Refusal("--main names " + main + ", which is not on the class path");
         }
-        Path output = Files.createDirectories(Path.of(options.get("--output")));
-        Set<String> natives = Set.copyOf(Files.readAllLines(kit.resolve(NATIVES)));
-        Path jar = Files.createTempFile(output, "classes", ".tmp");
-        try (ZipOutputStream zip = new ZipOutputStream(new BufferedOutputStream(Files.newOutputStream(jar)))) {
-            for (String name : program.files.keySet()) {
-                add(zip, name + ".class", new ClassRewrite(program, natives, name).bytes());
-            }
-            add(zip, "kraftbed/exceptions.txt",
-                String.join("\n", program.exceptions()).getBytes(StandardCharsets.UTF_8));
-            add(zip, "kraftbed/libraries.txt", hashes(classPath).getBytes(StandardCharsets.UTF_8));
+        ClassRewrite.Options rewrite = new ClassRewrite.Options(program.packages(options.get("--packages")),
+            new LinkedHashSet<>(Files.readAllLines(kit.resolve(JdkPatch.NATIVES))), program.interceptors());
+        Path file = output.resolve("classes-" + ProcessHandle.current().pid() + ".tmp");
+        try (StoredJar jar = new StoredJar(file)) {
+            program.files.forEach((name, found) ->
+                jar.add(name + ".class", rewritten(program, rewrite, name), "" + classPath.indexOf(found.origin())));
+            jar.addLines("class-path", classPath.stream());
+            jar.addLines("libraries", hashes(classPath).stream());
+            jar.addLines("packages", rewrite.packages().stream());
+            jar.addLines("natives", rewrite.wrappedNatives().stream());
+            jar.addLines("exceptions", program.files.keySet().stream().filter(rewrite::isListed)
+                .filter(program::isException).map(name -> name.replace('/', '.')));
+            jar.addLines("writable", Stream.of(options.get("--writable").split(File.pathSeparator))
+                .filter(folder -> !folder.isEmpty()).map(folder -> Path.of(folder).toAbsolutePath()));
         }
         // A running sweep keeps the former file.
-        Files.move(jar, output.resolve("classes.jar"), StandardCopyOption.ATOMIC_MOVE);
-        Files.write(output.resolve("own-statics.txt"), program.withOwnStatics.keySet());
+        Files.move(file, output.resolve("classes.jar"), StandardCopyOption.ATOMIC_MOVE);
+        Files.write(output.resolve("own-statics.txt"),
+            program.files.keySet().stream().filter(program::hasOwnStatics).toList());
         Files.writeString(output.resolve("core"), script(kit, classPath, main));
         output.resolve("core").toFile().setExecutable(true);
     }
 
-    /** The original entries of the class path follow the rewritten classes, for their resources. */
-    private static String script(Path kit, List<Path> classPath, String main) {
+    private static byte[] rewritten(Program program, ClassRewrite.Options options, String name) {
+        Program.Found found = program.files.get(name);
+        try {
+            return new ClassRewrite(program, options, program.type(name)).bytes().orElse(found.bytes());
+        } catch (IllegalArgumentException e) {
+            throw new Refusal(name + " in " + found.origin() + " cannot be rewritten: " + e.getMessage());
+        }
+    }
+
+    /** The class path has the original entries, for their resources and manifests. */
+    private static String script(Path kit, List<Path> classPath, String main) throws IOException {
         String originals = classPath.stream().map(Path::toString).collect(Collectors.joining(":"));
         Path java = Path.of(System.getProperty("java.home"), "bin/java");
+        List<String> modules = Files.readAllLines(kit.resolve(JdkPatch.MODULES));
         return """
             #!/bin/sh
             # Written by the JVM kit's build.sh. Arguments are further options for the JVM.
             kit=%s
             here=$(cd "$(dirname "$0")" && pwd -P)
-            LC_ALL=C.UTF-8 exec %s @"$kit/java.args" --patch-module java.base="$kit/java.base" "$@" \\
-                -cp "$kit/classes:$here/classes.jar":%s kraftbed.host.Launcher %s
-            """.formatted(word(kit), word(java), word(originals), word(main));
+            # A run must not depend on options that are meant for other JVMs.
+            unset JAVA_TOOL_OPTIONS _JAVA_OPTIONS JDK_JAVA_OPTIONS
+            for module in %s; do
+                set -- "--patch-module=$module=$kit/$module.jar" "--add-exports=java.base/kraftbed.jvm=$module" "$@"
+            done
+            LC_ALL=C.UTF-8 %s @"$kit/java.args" "$@" \\
+                -cp "$kit/classes":%s kraftbed.host.Launcher "$here/classes.jar" %s
+            code=$?
+            # The JVM ends with 3 when its heap is full. 75 leaves the run undecided.
+            [ $code = 3 ] || exit $code
+            echo "OutOfMemoryError in the heap that all nodes share; put a larger -Xmx than 1g behind the core" >&2
+            exit 75
+            """.formatted(word(kit), String.join(" ", modules), word(java), word(originals), word(main));
     }
 
     private static String word(Object text) {
@@ -118,8 +139,8 @@ public final class Build {
     }
 
     /** A line for each entry, with its SHA-256 and its name. */
-    private static String hashes(List<Path> classPath) throws IOException, NoSuchAlgorithmException {
-        StringBuilder lines = new StringBuilder();
+    private static List<String> hashes(List<Path> classPath) throws IOException, NoSuchAlgorithmException {
+        List<String> lines = new ArrayList<>();
         for (Path entry : classPath) {
             MessageDigest hash = MessageDigest.getInstance("SHA-256");
             try (Stream<Path> files = Files.walk(entry)) {
@@ -127,21 +148,8 @@ public final class Build {
                     hash.update(Files.readAllBytes(file));
                 }
             }
-            lines.append(HexFormat.of().formatHex(hash.digest())).append(' ').append(entry.getFileName()).append('\n');
+            lines.add(HexFormat.of().formatHex(hash.digest()) + " " + entry.getFileName());
         }
-        return lines.toString();
-    }
-
-    /** Without compression, which would slow each start of the JVM. */
-    private static void add(ZipOutputStream zip, String name, byte[] bytes) throws IOException {
-        CRC32 checksum = new CRC32();
-        checksum.update(bytes);
-        ZipEntry entry = new ZipEntry(name);
-        entry.setMethod(ZipEntry.STORED);
-        entry.setTime(0);
-        entry.setSize(bytes.length);
-        entry.setCrc(checksum.getValue());
-        zip.putNextEntry(entry);
-        zip.write(bytes);
+        return lines;
     }
 }

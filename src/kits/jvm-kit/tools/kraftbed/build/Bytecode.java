@@ -1,13 +1,17 @@
 package kraftbed.build;
 
 import static java.lang.constant.ConstantDescs.CD_Object;
+import static java.lang.constant.ConstantDescs.CD_boolean;
 import static java.lang.constant.ConstantDescs.CD_void;
 
 import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassModel;
 import java.lang.classfile.CodeBuilder;
 import java.lang.classfile.CodeElement;
+import java.lang.classfile.FieldModel;
 import java.lang.classfile.MethodModel;
 import java.lang.classfile.Opcode;
+import java.lang.classfile.constantpool.ClassEntry;
 import java.lang.classfile.constantpool.MemberRefEntry;
 import java.lang.classfile.constantpool.MethodHandleEntry;
 import java.lang.classfile.instruction.InvokeDynamicInstruction;
@@ -19,19 +23,60 @@ import java.lang.constant.DirectMethodHandleDesc;
 import java.lang.constant.DynamicCallSiteDesc;
 import java.lang.constant.MethodHandleDesc;
 import java.lang.constant.MethodTypeDesc;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /** What the changes of the JDK and of a server's classes have in common. */
 final class Bytecode {
     /** Stack maps would need all classes of the server. The JVM runs without verification instead. */
     static final ClassFile FILES = ClassFile.of(ClassFile.StackMapsOption.DROP_STACK_MAPS);
-    static final ClassDesc SIM = ClassDesc.of("kraftbed.jvm.Sim");
-    static final ClassDesc MONITORS = ClassDesc.of("kraftbed.jvm.Monitors");
+    static final ClassDesc SIM = runtime("Sim");
+    static final ClassDesc MONITORS = runtime("Monitors");
     static final MethodTypeDesc TAKES_OBJECT = MethodTypeDesc.of(CD_void, CD_Object);
     /** The end of the names of the members that the build adds. */
     static final String ADDED = "$kit";
 
     private Bytecode() { }
+
+    static ClassDesc runtime(String name) {
+        return ClassDesc.of("kraftbed.jvm", name);
+    }
+
+    static String nameOf(ClassModel type) {
+        return type.thisClass().asInternalName();
+    }
+
+    /** With its class, and without its type. */
+    static String nameOf(MemberRefEntry member) {
+        return member.owner().asInternalName() + "." + member.name();
+    }
+
+    /** Empty for {@code Object}. */
+    static String parentOf(ClassModel type) {
+        return type.superclass().map(ClassEntry::asInternalName).orElse("");
+    }
+
+    static Optional<MethodModel> initializerOf(ClassModel type) {
+        return type.methods().reversed().stream().filter(Bytecode::isInitializer).findFirst();
+    }
+
+    static boolean isInitializer(MethodModel method) {
+        return method.methodName().equalsString("<clinit>");
+    }
+
+    static boolean isStatic(FieldModel field) {
+        return (field.flags().flagsMask() & ClassFile.ACC_STATIC) != 0;
+    }
+
+    /** Writes the question whether the running thread is simulated. */
+    static CodeBuilder isOn(CodeBuilder code) {
+        return code.invokestatic(SIM, "isOn", MethodTypeDesc.of(CD_boolean));
+    }
+
+    /** Writes a call of the wrapper of a native method. */
+    static void callWrapper(CodeBuilder code, InvokeInstruction call) {
+        code.invoke(call.opcode(), call.owner().asSymbol(), call.name() + ADDED, call.typeSymbol(), false);
+    }
 
     static boolean has(MethodModel method, int flag) {
         return (method.flags().flagsMask() & flag) != 0;

@@ -1,7 +1,5 @@
 package kraftbed.build;
 
-import static java.lang.constant.ConstantDescs.CD_String;
-import static java.lang.constant.ConstantDescs.CD_boolean;
 import static java.lang.constant.ConstantDescs.CD_int;
 import static java.lang.constant.ConstantDescs.CD_void;
 import static java.lang.constant.ConstantDescs.MTD_void;
@@ -22,110 +20,112 @@ import java.lang.classfile.instruction.InvokeDynamicInstruction;
 import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.constant.ClassDesc;
 import java.lang.constant.MethodTypeDesc;
+import java.lang.reflect.AccessFlag;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 
 /**
- * One class of a server, with simulated monitors and clocks. In the listed packages, it also gets a scheduling point
- * before each monitor, each volatile field, and each call of java.util.concurrent.
+ * One class of a server, with simulated monitors, clocks and statics. In the listed packages, it also gets a scheduling
+ * point before each monitor, volatile field and atomic operation, and before each call of java.util.concurrent.
  * Its logic changes only where an adapter intercepts a call.
  */
 final class ClassRewrite {
-    private final Program program;
-    private final Set<String> wrappedNatives;
+    private static final Pattern ATOMIC =
+        Pattern.compile("(weakC|c)ompareAnd.*|getAnd.*|putOrdered.*|.*(Volatile|Acquire|Release|Opaque)");
+
+    private final Classes classes;
+    private final Options options;
     private final ClassModel type;
     private final String name;
-    private final boolean isListed;
+    private final StaticUses uses;
     /** Null if all processes share the statics. */
     private final OwnStatics statics;
+    private boolean isListed;
     private int points;
 
-    ClassRewrite(Program program, Set<String> wrappedNatives, String name) {
-        this.program = program;
-        this.wrappedNatives = wrappedNatives;
-        this.name = name;
-        type = program.type(name);
-        isListed = program.isListed(name);
-        statics = program.withOwnStatics.get(name) instanceof Integer number ? new OwnStatics(type, number) : null;
+    /**
+     * The choices for all classes of a core. Methods are named by {@link Bytecode#key}.
+     *
+     * @param packages the beginnings of the internal names of the classes with scheduling points; none stands for all
+     * @param wrappedNatives the native methods of the JDK whose callers must call a wrapper
+     * @param interceptors the methods that are marked with {@code Intercepts}, by the method that they replace
+     */
+    record Options(List<String> packages, Set<String> wrappedNatives, Map<String, MethodModel> interceptors) {
+        boolean isListed(String name) {
+            return packages.isEmpty() || packages.stream().anyMatch(name::startsWith);
+        }
     }
 
-    byte[] bytes() {
-        if (statics == null && type.methods().stream().noneMatch(this::changes)) {
-            return program.files.get(name);
+    ClassRewrite(Classes classes, Options options, ClassModel type) {
+        this.classes = classes;
+        this.options = options;
+        this.type = type;
+        name = Bytecode.nameOf(type);
+        isListed = options.isListed(name);
+        uses = new StaticUses(classes, type);
+        statics = classes.hasOwnStatics(name) ? new OwnStatics(classes, type) : null;
+    }
+
+    /** Empty if the class stays as it is. */
+    Optional<byte[]> bytes() {
+        try {
+            return write();
+        } catch (IllegalArgumentException e) {
+            // A generated method may fit into the JVM's 64 KiB only without scheduling points.
+            isListed = false;
+            return write();
         }
-        return Bytecode.FILES.build(type.thisClass(), ConstantPoolBuilder.of(type), copy -> {
+    }
+
+    private Optional<byte[]> write() {
+        List<MethodModel> changed = type.methods().stream().filter(this::changes).toList();
+        if (statics == null && changed.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(Bytecode.FILES.build(type.thisClass(), ConstantPoolBuilder.of(type), copy -> {
             for (ClassElement element : type) {
-                if (element instanceof MethodModel method && changes(method)) {
+                if (element instanceof MethodModel method && changed.contains(method)) {
                     addMethod(copy, method);
                 } else {
                     copy.with(element);
                 }
             }
-            if (statics != null) {
-                statics.addAccessors(copy);
+            // The added code needs invokedynamic, and static methods in interfaces.
+            if (type.majorVersion() < ClassFile.JAVA_8_VERSION) {
+                copy.withVersion(ClassFile.JAVA_8_VERSION, 0);
             }
-        });
+            if (statics != null) {
+                statics.addMembers(copy);
+            }
+        }));
     }
 
     private boolean changes(MethodModel method) {
-        return method.code().orElse(null) instanceof CodeModel code && (method.methodName().equalsString("<clinit>")
+        return method.code().orElse(null) instanceof CodeModel code && (statics != null && statics.changes(method)
             || Bytecode.has(method, ClassFile.ACC_SYNCHRONIZED) || !code.exceptionHandlers().isEmpty()
-            || code.elementStream().anyMatch(element -> isPoint(element) || replacement(element) != null));
+            || code.elementStream().anyMatch(element -> isPoint(element) || replacement(method, element) != null));
     }
 
     private void addMethod(ClassBuilder copy, MethodModel method) {
-        if (!method.methodName().equalsString("<clinit>")) {
-            MethodCopy changed = new MethodCopy(method, this::instruction).withMarkedHandlers();
-            if (isListed && Bytecode.has(method, ClassFile.ACC_SYNCHRONIZED)) {
-                changed.before(this::addPoint);
-            }
-            changed.withSimulatedMonitor(type.thisClass().asSymbol()).addTo(copy);
-            return;
-        }
-        MethodCopy once = new MethodCopy(method, this::instructionOfInitializer)
-            .before(code -> code.loadConstant(name.replace('/', '.')).loadConstant(statics == null ? 0 : 1)
-                .invokestatic(Bytecode.SIM, "beginInitializer", MethodTypeDesc.of(CD_void, CD_String, CD_boolean)))
-            .after(code -> code.invokestatic(Bytecode.SIM, "endInitializer", MTD_void));
+        MethodCopy changed = new MethodCopy(method, (code, element) -> instruction(method, code, element));
         if (statics != null) {
-            once.before(statics::begin).after(statics::end);
-            new MethodCopy(method, this::instructionOfRepetition).named(OwnStatics.INITIALIZER).withMarkedHandlers()
-                .before(statics::begin).after(statics::end).addTo(copy);
+            statics.adapt(method, changed);
         }
-        once.addTo(copy);
+        if (isListed && Bytecode.has(method, ClassFile.ACC_SYNCHRONIZED)) {
+            changed.before(this::addPoint);
+        }
+        changed.withMarkedHandlers().withSimulatedMonitor(type.thisClass().asSymbol()).addTo(copy);
     }
 
-    /** The real fields get their values too, for reflection. */
-    private void instructionOfInitializer(CodeBuilder code, CodeElement element) {
-        if (element instanceof FieldInstruction field && field.opcode() == Opcode.PUTSTATIC && isOfThisClass(field)
-            && replacement(field) != null) {
-            code.with(field).getstatic(field.field());
-        }
-        if (replacement(element) instanceof Consumer<CodeBuilder> other) {
-            other.accept(code);
-        } else {
-            code.with(element);
-        }
-    }
-
-    /** A field that all processes share keeps its first value. */
-    private void instructionOfRepetition(CodeBuilder code, CodeElement element) {
-        if (element instanceof FieldInstruction field && field.opcode() == Opcode.PUTSTATIC && isOfThisClass(field)
-            && replacement(field) == null) {
-            OwnStatics.drop(code, field.typeSymbol());
-        } else {
-            instruction(code, element);
-        }
-    }
-
-    private boolean isOfThisClass(FieldInstruction field) {
-        return field.owner().asInternalName().equals(name);
-    }
-
-    private void instruction(CodeBuilder code, CodeElement element) {
+    private void instruction(MethodModel method, CodeBuilder code, CodeElement element) {
         if (isPoint(element)) {
             addPoint(code);
         }
-        if (replacement(element) instanceof Consumer<CodeBuilder> other) {
+        if (replacement(method, element) instanceof Consumer<CodeBuilder> other) {
             other.accept(code);
         } else {
             code.with(element);
@@ -139,41 +139,45 @@ final class ClassRewrite {
 
     private boolean isPoint(CodeElement element) {
         return isListed && switch (element) {
-            case InvokeInstruction call -> call.owner().asInternalName().startsWith("java/util/concurrent/")
-                && !call.owner().asInternalName().endsWith("/TimeUnit") && !call.name().equalsString("<init>");
+            case InvokeInstruction call -> switch (call.owner().asInternalName()) {
+                case "java/lang/invoke/VarHandle", "sun/misc/Unsafe" -> ATOMIC.matcher(call.name()).matches();
+                case "java/util/concurrent/TimeUnit" -> false;
+                case String owner -> owner.startsWith("java/util/concurrent/") && !call.name().equalsString("<init>");
+            };
             case FieldInstruction access ->
-                program.declarationOf(access) instanceof FieldModel field && Program.has(field, ClassFile.ACC_VOLATILE);
+                classes.declarationOf(access) instanceof FieldModel field && field.flags().has(AccessFlag.VOLATILE);
             default -> "enter".equals(Bytecode.monitorCall(element));
         };
     }
 
     /** Null if the instruction stays. */
-    private Consumer<CodeBuilder> replacement(CodeElement element) {
+    private Consumer<CodeBuilder> replacement(MethodModel method, CodeElement element) {
         if (Bytecode.monitorCall(element) != null) {
             return code -> Bytecode.simulateMonitor(code, element);
         }
         return switch (element) {
-            case FieldInstruction access when isStatic(access)
-                && program.declarationOf(access) instanceof FieldModel field && program.isOfEachProcess(field) ->
-                code -> OwnStatics.access(code, access);
-            case InvokeInstruction call when wrappedNatives.contains(Bytecode.key(call.method())) -> code -> code
-                .invokestatic(Bytecode.SIM, "readsClock", MTD_void)
-                .invoke(call.opcode(), call.owner().asSymbol(), call.name() + Bytecode.ADDED, call.typeSymbol(), false);
-            case InvokeInstruction call when call.opcode() != Opcode.INVOKESPECIAL
-                && program.interceptors.get(Bytecode.key(call.method())) instanceof MethodModel method
-                && method.parent().orElseThrow() instanceof ClassModel adapter && adapter != type -> code -> code
-                .invokestatic(adapter.thisClass().asSymbol(), call.name().stringValue(), method.methodTypeSymbol());
-            case InvokeInstruction call when call.name().equalsString("getPlatformMBeanServer")
-                && call.owner().asInternalName().startsWith("java/") -> code -> code
-                .invokestatic(ClassDesc.of("kraftbed.host.Jmx"), "getPlatformMBeanServer", call.typeSymbol());
+            case FieldInstruction stream when stream.owner().name().equalsString("java/lang/System") -> code -> code
+                .with(stream).invokestatic(Bytecode.runtime("StandardStreams"), stream.name().stringValue(),
+                    MethodTypeDesc.of(stream.typeSymbol(), stream.typeSymbol()));
+            case InvokeInstruction call when call.opcode() != Opcode.INVOKESPECIAL -> ofCall(call);
             case InvokeDynamicInstruction site
-                when Bytecode.refersTo(site, it -> wrappedNatives.contains(Bytecode.key(it))) ->
+                when Bytecode.refersTo(site, it -> options.wrappedNatives.contains(Bytecode.key(it))) ->
                 code -> code.invokedynamic(Bytecode.withWrapper(site));
-            default -> null;
+            default -> uses.replacement(method, element);
         };
     }
 
-    private static boolean isStatic(FieldInstruction access) {
-        return access.opcode() == Opcode.GETSTATIC || access.opcode() == Opcode.PUTSTATIC;
+    private Consumer<CodeBuilder> ofCall(InvokeInstruction call) {
+        String key = Bytecode.key(call.method());
+        if (options.wrappedNatives.contains(key)) {
+            return code -> Bytecode.callWrapper(code.invokestatic(Bytecode.SIM, "readsClock", MTD_void), call);
+        }
+        if (key.startsWith("java/lang/management/ManagementFactory.getPlatformMBeanServer(")) {
+            return code -> code
+                .invokestatic(ClassDesc.of("kraftbed.host.Jmx"), "getPlatformMBeanServer", call.typeSymbol());
+        }
+        return options.interceptors.get(key) instanceof MethodModel method
+            && method.parent().orElseThrow() instanceof ClassModel adapter && adapter != type ? code -> code
+            .invokestatic(adapter.thisClass().asSymbol(), call.name().stringValue(), method.methodTypeSymbol()) : null;
     }
 }

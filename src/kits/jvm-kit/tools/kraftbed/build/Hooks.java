@@ -1,7 +1,7 @@
 package kraftbed.build;
 
 import static java.lang.constant.ConstantDescs.CD_Object;
-import static java.lang.constant.ConstantDescs.CD_boolean;
+import static java.lang.constant.ConstantDescs.CD_void;
 
 import java.io.IOException;
 import java.lang.classfile.Annotation;
@@ -19,43 +19,81 @@ import java.lang.constant.MethodTypeDesc;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The methods of the kit's runtime that are annotated with {@code Hook} or {@code FieldHook}. */
 final class Hooks {
-    /** By {@link Bytecode#key} of the JDK's method, and by the class and name of its field. */
-    final Map<String, Hook> ofMethods = new HashMap<>();
+    /** By the class and name of the JDK's field. */
     final Map<String, Hook> ofFields = new HashMap<>();
+    private final Map<MethodModel, Hook> ofMethods = new IdentityHashMap<>();
+
+    /** As {@code kraftbed.jvm.Hook.Runs}. */
+    enum Runs { INSTEAD, BEFORE, AFTER }
 
     /** {@code condition} is null if there is none. */
-    record Hook(ClassDesc owner, MethodModel method, MethodModel condition, int from, boolean isAlways) {
+    record Hook(ClassDesc owner, MethodModel method, Runs runs, MethodModel condition, int from, boolean isAlways) {
         void call(CodeBuilder code) {
             code.invokestatic(owner, method.methodName().stringValue(), method.methodTypeSymbol());
         }
 
-        /** Writes {@code if (Sim.isOn() && condition(...)) return hook(...);}. */
-        void divert(CodeBuilder code, List<ClassDesc> parameters, ClassDesc result) {
-            Label real = code.newLabel();
+        void atEntry(CodeBuilder code, MethodModel target) {
+            if (runs != Runs.AFTER) {
+                callIfDue(code, target);
+            }
+        }
+
+        /** The target's result is on the stack. */
+        void atReturn(CodeBuilder code, MethodModel target) {
+            if (runs == Runs.AFTER) {
+                callIfDue(code, target);
+            }
+        }
+
+        private void callIfDue(CodeBuilder code, MethodModel target) {
+            ClassDesc result = target.methodTypeSymbol().returnType();
+            Label skip = code.newLabel();
             if (!isAlways) {
-                code.invokestatic(Bytecode.SIM, "isOn", MethodTypeDesc.of(CD_boolean)).ifeq(real);
+                Bytecode.isOn(code).ifeq(skip);
             }
             if (condition != null) {
-                load(code, parameters, from, from + condition.methodTypeSymbol().parameterCount());
-                code.invokestatic(owner, condition.methodName().stringValue(), condition.methodTypeSymbol()).ifeq(real);
+                load(code, target, from, from + condition.methodTypeSymbol().parameterCount());
+                code.invokestatic(owner, condition.methodName().stringValue(), condition.methodTypeSymbol()).ifeq(skip);
             }
-            load(code, parameters, 0, parameters.size());
+            load(code, target, 0, taken().size());
             call(code);
-            if (!result.equals(method.methodTypeSymbol().returnType())) {
+            if (runs != Runs.BEFORE && !result.equals(method.methodTypeSymbol().returnType())) {
                 code.checkcast(result);
             }
-            code.return_(TypeKind.from(result)).labelBinding(real);
+            if (runs == Runs.INSTEAD) {
+                code.return_(TypeKind.from(result));
+            }
+            code.labelBinding(skip);
+        }
+
+        /** The parameters that the hook shares with its target. */
+        private List<ClassDesc> taken() {
+            MethodTypeDesc type = method.methodTypeSymbol();
+            boolean takesResult = runs == Runs.AFTER && !type.returnType().equals(CD_void);
+            return type.parameterList().subList(takesResult ? 1 : 0, type.parameterCount());
+        }
+
+        private boolean fits(MethodModel target) {
+            List<ClassDesc> own = taken();
+            List<ClassDesc> given = parameters(target);
+            ClassDesc result = runs == Runs.BEFORE ? CD_void : target.methodTypeSymbol().returnType();
+            return TypeKind.from(result) == TypeKind.from(method.methodTypeSymbol().returnType())
+                && own.size() <= given.size() && IntStream.range(0, own.size()).allMatch(i ->
+                    own.get(i).equals(given.get(i)) || own.get(i).equals(CD_Object) && !given.get(i).isPrimitive());
         }
     }
 
-    Hooks(Path runtime, Path jdk) throws IOException {
+    Hooks(Path runtime, Jdk jdk) throws IOException {
         try (Stream<Path> files = Files.list(runtime.resolve("kraftbed/jvm"))) {
             for (Path file : files.toList()) {
                 ClassModel type = Bytecode.FILES.parse(file);
@@ -68,16 +106,22 @@ final class Hooks {
         }
     }
 
+    /** Null if this method of the JDK has no hook. */
+    Hook of(MethodModel method) {
+        return ofMethods.get(method);
+    }
+
     /** With the receiver. */
-    static List<ClassDesc> parameters(String owner, MethodModel method) {
+    static List<ClassDesc> parameters(MethodModel method) {
         List<ClassDesc> parameters = new ArrayList<>(method.methodTypeSymbol().parameterList());
         if (!Bytecode.has(method, ClassFile.ACC_STATIC)) {
-            parameters.addFirst(ClassDesc.ofInternalName(owner));
+            parameters.addFirst(method.parent().orElseThrow().thisClass().asSymbol());
         }
         return parameters;
     }
 
-    static void load(CodeBuilder code, List<ClassDesc> parameters, int from, int to) {
+    static void load(CodeBuilder code, MethodModel method, int from, int to) {
+        List<ClassDesc> parameters = parameters(method);
         for (int i = 0, slot = 0; i < to; slot += TypeKind.from(parameters.get(i++)).slotSize()) {
             if (i >= from) {
                 code.loadLocal(TypeKind.from(parameters.get(i)), slot);
@@ -85,7 +129,7 @@ final class Hooks {
         }
     }
 
-    private void add(ClassModel type, MethodModel method, Annotation annotation, Path jdk) throws IOException {
+    private void add(ClassModel type, MethodModel method, Annotation annotation, Jdk jdk) {
         Map<String, AnnotationValue> values = new HashMap<>();
         for (AnnotationElement element : annotation.elements()) {
             values.put(element.name().stringValue(), element.value());
@@ -93,34 +137,21 @@ final class Hooks {
         MethodModel condition = values.get("when") instanceof AnnotationValue.OfString name ? type.methods().stream()
             .filter(it -> it.methodName().equalsString(name.stringValue())).findFirst().orElseThrow() : null;
         int from = values.get("from") instanceof AnnotationValue.OfInt number ? number.intValue() : 0;
-        Hook hook = new Hook(type.thisClass().asSymbol(), method, condition, from, values.containsKey("always"));
+        Runs runs = values.get("runs") instanceof AnnotationValue.OfEnum name
+            ? Runs.valueOf(name.constantName().stringValue()) : Runs.INSTEAD;
+        Hook hook = new Hook(type.thisClass().asSymbol(), method, runs, condition, from, values.containsKey("always"));
         for (AnnotationValue value : ((AnnotationValue.OfArray) values.get("value")).values()) {
             String target = ((AnnotationValue.OfString) value).stringValue();
-            String owner = target.substring(0, target.indexOf('.'));
-            String name = target.substring(owner.length() + 1);
-            Path file = jdk.resolve(owner + ".class");
-            ClassModel original = Files.exists(file) ? Bytecode.FILES.parse(file) : null;
-            if (original != null && annotation.classSymbol().displayName().equals("FieldHook")
-                && original.fields().stream().anyMatch(field -> field.fieldName().equalsString(name))) {
+            if (annotation.classSymbol().displayName().equals("FieldHook")) {
+                jdk.checkField(target);
                 ofFields.put(target, hook);
                 continue;
             }
-            MethodModel replaced = Stream.ofNullable(original).flatMap(it -> it.methods().stream())
-                .filter(it -> it.methodName().equalsString(name) && fits(method, parameters(owner, it))).findFirst()
-                .orElseThrow(() -> new Build.Refusal("the JDK " + Runtime.version() + " in "
-                    + System.getProperty("java.home") + " lacks " + target
-                    + "; expected a build of OpenJDK 25 for Linux"));
-            ofMethods.put(Bytecode.key(owner, replaced), hook);
+            MethodModel shortest = jdk.methods(target).filter(hook::fits)
+                .min(Comparator.comparing(it -> parameters(it).size())).orElseThrow(() -> Jdk.lacks(target));
+            if (ofMethods.put(shortest, hook) != null) {
+                throw new IllegalStateException(target + " has two hooks");
+            }
         }
-    }
-
-    private static boolean fits(MethodModel hook, List<ClassDesc> parameters) {
-        List<ClassDesc> own = hook.methodTypeSymbol().parameterList();
-        boolean fits = own.size() == parameters.size();
-        for (int i = 0; fits && i < own.size(); i++) {
-            fits = own.get(i).equals(parameters.get(i))
-                || own.get(i).equals(CD_Object) && !parameters.get(i).isPrimitive();
-        }
-        return fits;
     }
 }

@@ -36,8 +36,9 @@ final class MethodCopy {
         flags = method.flags().flagsMask();
     }
 
-    MethodCopy named(String other) {
+    MethodCopy named(String other, int otherFlags) {
         name = other;
+        flags = otherFlags;
         return this;
     }
 

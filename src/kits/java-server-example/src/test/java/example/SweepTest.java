@@ -9,7 +9,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * Sweeps the failures in the folder {@code kept}, and then new seeds. Maven has built the core before.
+ * Sweeps the failures in the folder {@code kept}, and then new seeds. The build has made the core before.
  *
  * <p>KRAFTBED_SEED sets the first seed, and KRAFTBED_SEEDS the number of new runs.
  */
@@ -35,7 +35,7 @@ class SweepTest {
         int code = kraftbed.waitFor();
         if (code != 0) {
             fail("kraftbed sweep: exit code " + code + "\nIn this project's folder, the command after `replay:` "
-                + "repeats a run, and `KRAFTBED_SEED=" + seed + " mvn test` repeats the sweep.");
+                + "repeats a run, and this test with KRAFTBED_SEED=" + seed + " repeats the sweep.");
         }
     }
 

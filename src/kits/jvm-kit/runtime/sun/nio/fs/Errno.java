@@ -6,6 +6,7 @@ public final class Errno extends UnixException {
     public static final int EPERM = 1;
     public static final int EIO = 5;
     public static final int EBADF = 9;
+    public static final int EACCES = 13;
     public static final int EEXIST = 17;
     public static final int ENOTDIR = 20;
     public static final int EISDIR = 21;
@@ -17,6 +18,25 @@ public final class Errno extends UnixException {
 
     public Errno(int number) {
         super(number);
+    }
+
+    /** The text that Linux has for an error. */
+    public static String textOf(int number) {
+        return switch (number) {
+            case EPERM -> "Operation not permitted";
+            case ENOENT -> "No such file or directory";
+            case EIO -> "Input/output error";
+            case EBADF -> "Bad file descriptor";
+            case EACCES -> "Permission denied";
+            case EEXIST -> "File exists";
+            case ENOTDIR -> "Not a directory";
+            case EISDIR -> "Is a directory";
+            case EINVAL -> "Invalid argument";
+            case ENOSPC -> "No space left on device";
+            case ENAMETOOLONG -> "File name too long";
+            case ENOTEMPTY -> "Directory not empty";
+            default -> "Unknown error " + number;
+        };
     }
 
     public int number() {

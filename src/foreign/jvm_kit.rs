@@ -1,0 +1,65 @@
+//! The JVM kit of this program: its sources in the cache, and its Maven artifact.
+//!
+//! The kit's `build.sh` finds a JDK 25, and keeps its own results in the same cache.
+#![expect(clippy::disallowed_methods, reason = "a Maven repository is a folder")]
+
+use std::fs;
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+use crate::foreign::built_in::sources;
+use crate::foreign::{cache, tool};
+
+/// The kit's sources in the cache, with a JDK that fits them.
+pub(super) struct JvmKit {
+    script: PathBuf,
+    pub cache: PathBuf,
+}
+
+impl JvmKit {
+    pub fn find(root: &Path) -> Result<JvmKit, String> {
+        let files = sources(FOLDER);
+        let recipe = format!("{FOLDER}-sources-{}", cache::hash(files.iter().flat_map(|&(path, text)| [path, text])));
+        let write = |place: &Path| files.iter().try_for_each(|(path, text)| tool::write(&place.join(path), text));
+        let folder = cache::whole_folders(root, &recipe).next().map_or_else(|| cache::add(root, &recipe, write), Ok)?;
+        let kit = JvmKit { script: folder.join("build.sh"), cache: root.to_owned() };
+        let last_line = |error: String| error.lines().last().unwrap_or_default().to_owned();
+        tool::run(kit.build().arg("jdk"), "a shell", String::new).map_err(last_line)?;
+        Ok(kit)
+    }
+
+    /// The call of `build.sh`, without arguments.
+    pub fn build(&self) -> Command {
+        let mut shell = Command::new("sh");
+        shell.arg(&self.script).env("KRAFTBED_CACHE", &self.cache);
+        shell
+    }
+}
+
+/// Adds the artifact to the Maven repository in this folder, and returns its version, which is a hash of the kit's sources.
+pub(crate) fn publish(repository: &Path) -> Result<String, String> {
+    let kit = JvmKit::find(&cache::root(&|_| ())?)?;
+    let printed = tool::output(kit.build().arg("artifact"), "a shell", || "the JVM kit cannot be packed".to_owned())?;
+    let (version, built) = printed.trim_end().split_once('\n').expect("invariant: the script prints two lines");
+    for file in fs::read_dir(built).map_err(tool::at(Path::new(built)))?.flatten() {
+        let bytes = fs::read(file.path()).map_err(tool::at(&file.path()))?;
+        tool::write(&repository.join(ARTIFACT).join(version).join(file.file_name()), bytes)?;
+    }
+    Ok(version.to_owned())
+}
+
+/// The versions of the artifact in this repository.
+pub(crate) fn versions_in(repository: &Path) -> Vec<String> {
+    let folders = fs::read_dir(repository.join(ARTIFACT)).into_iter().flatten().flatten();
+    folders.filter_map(|folder| folder.file_name().into_string().ok()).filter(|name| name.starts_with("1-")).collect()
+}
+
+pub(super) const FOLDER: &str = "jvm-kit";
+
+/// The Maven repository in a project of `core new`.
+pub(crate) const REPOSITORY: &str = "kit-repository";
+
+/// Stands for the version in the example's build files.
+pub(crate) const ANY_VERSION: &str = "KIT_VERSION";
+
+const ARTIFACT: &str = "kraftbed/kraftbed-kit";

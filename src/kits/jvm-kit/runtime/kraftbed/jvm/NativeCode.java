@@ -1,0 +1,79 @@
+package kraftbed.jvm;
+
+import java.io.File;
+import java.lang.reflect.Field;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Native libraries. Their calls are real, so only the adapter's {@code main} may load them. */
+public final class NativeCode {
+    private static final String ADVICE = "; load it before Core.serve";
+    private static final Set<String> LOADED = ConcurrentHashMap.newKeySet();
+
+    private NativeCode() { }
+
+    /** The JVM initializes a class with native methods. These cannot initialize it, and read its real fields. */
+    public static void prepare(Class<?> type) throws ReflectiveOperationException {
+        if (!Sim.isOn()) {
+            Statics.initialize(type);
+            for (Field field : OwnClass.of(type).variables().values()) {
+                StaticPlace.of(field).copyTo(field);
+            }
+        }
+    }
+
+    public static boolean isOutsideJdk(Object caller) {
+        return caller != null && ((Class<?>) caller).getModule().getLayer() != ModuleLayer.boot();
+    }
+
+    /** Many libraries go on without their native code. */
+    @Hook(value = {"java/lang/Runtime.load0", "java/lang/Runtime.loadLibrary0"}, when = "isOutsideJdk", from = 1)
+    public static void load(Runtime runtime, Class<?> caller, String name) {
+        if (!LOADED.contains(name)) {
+            throw refusal("a simulated node cannot load " + name + ADVICE);
+        }
+    }
+
+    @Hook({"jdk/internal/foreign/abi/AbstractLinker.downcallHandle0", "java/lang/foreign/SymbolLookup.libraryLookup"})
+    public static Object link() {
+        throw refusal("a simulated node cannot link a native function" + ADVICE);
+    }
+
+    @Hook(value = "java/lang/ClassLoader.loadLibrary", runs = Hook.Runs.BEFORE, when = "isOutsideJdk", always = true)
+    public static void onLibrary(Class<?> caller, String name) {
+        LOADED.add(name);
+    }
+
+    /** A node would unpack the file again under another name, unless its loader remembers this call. */
+    @Hook(value = "java/lang/ClassLoader.loadLibrary", runs = Hook.Runs.BEFORE, when = "isOutsideJdk", always = true)
+    public static void onFile(Class<?> caller, File file) {
+        LOADED.add(file.getPath());
+        if (!file.toPath().startsWith(Scratch.folder)) {
+            return;
+        }
+        StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE).forEach(frame -> {
+            if (OwnClass.of(frame.getDeclaringClass()) instanceof OwnClass own && own.type != MainValues.adapter
+                && own.type.getProtectionDomain() == caller.getProtectionDomain()) {
+                own.holdsLibrary = true;
+            }
+        });
+    }
+
+    /** Leaves the run undecided if the server has given up for lack of native code. Libraries wrap the refusal. */
+    public static void checkFailure(Throwable thrown) {
+        Error refusal = Sim.process.refusedLibrary;
+        Throwable cause = thrown;
+        for (int depth = 0; cause != null && depth < 16; depth++, cause = cause.getCause()) {
+            if (cause instanceof UnsatisfiedLinkError || refusal != null && cause instanceof Error
+                && Stacks.shareClass(cause.getStackTrace(), refusal.getStackTrace())) {
+                String reason = refusal == null ? "a native library is missing for " + cause.getMessage() + ADVICE
+                    : refusal.getMessage();
+                throw Unsupported.giveUp(reason, (refusal == null ? cause : refusal).getStackTrace());
+            }
+        }
+    }
+
+    private static Error refusal(String text) {
+        return Sim.process.refusedLibrary = new UnsatisfiedLinkError(text);
+    }
+}

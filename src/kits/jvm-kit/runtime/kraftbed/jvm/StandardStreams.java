@@ -1,0 +1,80 @@
+package kraftbed.jvm;
+
+import java.io.FileDescriptor;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+
+/** {@code System.in}, {@code out} and {@code err} of one process. The real ones belong to the protocol. */
+public final class StandardStreams {
+    private InputStream in = InputStream.nullInputStream();
+    private PrintStream out;
+    private PrintStream err;
+
+    private static final class ToTrace extends OutputStream {
+        @Override
+        public void write(int letter) {
+            write(new byte[] {(byte) letter}, 0, 1);
+        }
+
+        @Override
+        public void write(byte[] bytes, int from, int length) {
+            print(bytes, from, length);
+        }
+    }
+
+    StandardStreams() { }
+
+    static void print(byte[] bytes, int from, int length) {
+        if (Sim.isOn() && Sim.process != Sim.neutral) {
+            Sim.process.owner().print(bytes, from, length);
+        }
+    }
+
+    @FieldHook("java/lang/System.in")
+    public static InputStream in(InputStream real) {
+        return Sim.isOn() ? Sim.process.streams.in : real;
+    }
+
+    @FieldHook("java/lang/System.out")
+    public static PrintStream out(PrintStream real) {
+        return Sim.isOn() ? Sim.process.streams.out = orNew(Sim.process.streams.out) : real;
+    }
+
+    @FieldHook("java/lang/System.err")
+    public static PrintStream err(PrintStream real) {
+        return Sim.isOn() ? Sim.process.streams.err = orNew(Sim.process.streams.err) : real;
+    }
+
+    @Hook("java/lang/System.setIn0")
+    public static void setIn(InputStream stream) {
+        Sim.process.streams.in = stream;
+    }
+
+    @Hook("java/lang/System.setOut0")
+    public static void setOut(PrintStream stream) {
+        Sim.process.streams.out = stream;
+    }
+
+    @Hook("java/lang/System.setErr0")
+    public static void setErr(PrintStream stream) {
+        Sim.process.streams.err = stream;
+    }
+
+    @Hook({"java/lang/System.console", "sun/nio/ch/InheritedChannel.getChannel"})
+    public static Object none() {
+        return null;
+    }
+
+    public static boolean isStandard(Object descriptor) {
+        return descriptor == FileDescriptor.in || descriptor == FileDescriptor.out || descriptor == FileDescriptor.err;
+    }
+
+    @Hook(value = {"java/io/FileDescriptor.attach", "java/io/FileDescriptor.closeAll"}, when = "isStandard")
+    public static void leaveOpen() { }
+
+    private static PrintStream orNew(PrintStream stream) {
+        return stream == null ? new PrintStream(new ToTrace(), false, StandardCharsets.UTF_8) : stream;
+    }
+}

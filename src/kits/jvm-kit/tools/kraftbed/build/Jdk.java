@@ -1,0 +1,101 @@
+package kraftbed.build;
+
+import java.io.IOException;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassModel;
+import java.lang.classfile.MethodModel;
+import java.lang.module.ModuleReader;
+import java.lang.module.ResolvedModule;
+import java.lang.reflect.AccessFlag;
+import java.net.URI;
+import java.nio.file.FileSystems;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** The classes of the running JDK, in all modules that a program on the class path can use. */
+final class Jdk implements Classes {
+    private static final Path MODULES = FileSystems.getFileSystem(URI.create("jrt:/")).getPath("/modules");
+    private static final Map<String, String> MODULE_OF_PACKAGE = new HashMap<>();
+
+    static {
+        for (Module module : ModuleLayer.boot().modules()) {
+            module.getPackages().forEach(name -> MODULE_OF_PACKAGE.put(name.replace('.', '/'), module.getName()));
+        }
+    }
+
+    final Map<String, List<ClassModel>> byModule = new TreeMap<>();
+    final Set<String> withOwnStatics = new TreeSet<>();
+    private final Map<String, ClassModel> types = new HashMap<>();
+
+    Jdk() throws IOException {
+        for (ResolvedModule module : ModuleLayer.boot().configuration().modules()) {
+            List<ClassModel> own = new ArrayList<>();
+            try (ModuleReader reader = module.reference().open()) {
+                for (String file : reader.list().filter(it -> it.endsWith(".class") && it.contains("/")).toList()) {
+                    own.add(Bytecode.FILES.parse(reader.open(file).orElseThrow().readAllBytes()));
+                    types.put(Bytecode.nameOf(own.getLast()), own.getLast());
+                }
+            }
+            byModule.put(module.name(), own);
+        }
+        types.forEach((name, type) -> {
+            // Native code reads the real fields. No enum of the JDK holds a state of its process.
+            if (JdkRules.hasOwnStatics(name) && OwnStatics.hasState(type) && !type.flags().has(AccessFlag.ENUM)
+                && type.methods().stream().noneMatch(method -> Bytecode.has(method, ClassFile.ACC_NATIVE))) {
+                withOwnStatics.add(name);
+            }
+        });
+    }
+
+    /** Null if no module has the package of this class. */
+    static String moduleOf(String name) {
+        return MODULE_OF_PACKAGE.get(name.substring(0, Math.max(0, name.lastIndexOf('/'))));
+    }
+
+    /** Reads only these classes. */
+    static Map<String, ClassModel> read(List<String> names) throws IOException {
+        Map<String, ClassModel> found = new HashMap<>();
+        for (String name : names) {
+            found.put(name, Bytecode.FILES.parse(MODULES.resolve(moduleOf(name), name + ".class")));
+        }
+        return found;
+    }
+
+    static Build.Refusal lacks(String member) {
+        return new Build.Refusal("the JDK " + Runtime.version() + " in " + System.getProperty("java.home") + " lacks "
+            + member + "; expected a build of OpenJDK 25 for Linux");
+    }
+
+    @Override
+    public ClassModel type(String name) {
+        return types.get(name);
+    }
+
+    @Override
+    public boolean hasOwnStatics(String name) {
+        return withOwnStatics.contains(name);
+    }
+
+    /** The methods for a name such as {@code java/lang/Thread.sleep}. */
+    Stream<MethodModel> methods(String member) {
+        return ownerOf(member).methods().stream().filter(it -> member.endsWith("." + it.methodName()));
+    }
+
+    void checkField(String member) {
+        if (ownerOf(member).fields().stream().noneMatch(it -> member.endsWith("." + it.fieldName()))) {
+            throw lacks(member);
+        }
+    }
+
+    private ClassModel ownerOf(String member) {
+        return Optional.ofNullable(type(member.substring(0, member.indexOf('.')))).orElseThrow(() -> lacks(member));
+    }
+}

@@ -1,0 +1,24 @@
+"""Runs a command as on a kernel without Landlock: a seccomp filter answers its first system call with ENOSYS."""
+
+import ctypes
+import errno
+import os
+import struct
+import sys
+
+LANDLOCK_CREATE_RULESET = 444
+LOAD_NUMBER, JUMP_IF_EQUAL, RETURN = 0x20, 0x15, 0x06
+ERRNO, ALLOW = 0x50000, 0x7FFF0000
+SET_NO_NEW_PRIVS, SET_SECCOMP, MODE_FILTER = 38, 22, 2
+
+steps = [
+    (LOAD_NUMBER, 0, 0, 0),
+    (JUMP_IF_EQUAL, 0, 1, LANDLOCK_CREATE_RULESET),
+    (RETURN, 0, 0, ERRNO | errno.ENOSYS),
+    (RETURN, 0, 0, ALLOW),
+]
+code = ctypes.create_string_buffer(b"".join(struct.pack("HBBI", *step) for step in steps))
+prctl = ctypes.CDLL(None).prctl
+assert prctl(SET_NO_NEW_PRIVS, 1, 0, 0, 0) == 0
+assert prctl(SET_SECCOMP, MODE_FILTER, struct.pack("HP", len(steps), ctypes.addressof(code))) == 0
+os.execv(sys.argv[1], sys.argv[1:])
