@@ -75,6 +75,7 @@ final class FileCases {
     /** All nodes have the same name, inode and time, by which the JDK remembers open archives. */
     public static Object archives() throws Exception {
         Path file = Path.of("snapshot.zip");
+        Files.deleteIfExists(file);
         String own = UUID.randomUUID().toString();
         try (var zip = FileSystems.newFileSystem(URI.create("jar:" + file.toUri()), Map.of("create", true))) {
             Files.writeString(zip.getPath(own), "text");

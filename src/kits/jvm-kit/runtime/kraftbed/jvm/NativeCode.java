@@ -39,18 +39,26 @@ public final class NativeCode {
         throw refusal("a simulated node cannot link a native function" + ADVICE);
     }
 
-    @Hook(value = "java/lang/ClassLoader.loadLibrary", runs = Hook.Runs.BEFORE, when = "isOutsideJdk", always = true)
-    public static void onLibrary(Class<?> caller, String name) {
+    @Hook(value = "java/lang/ClassLoader.loadLibrary", runs = Hook.Runs.AFTER, when = "isOutsideJdk", always = true)
+    public static Object onLibrary(Object library, Class<?> caller, String name) {
         LOADED.add(name);
+        if (MainValues.adapter != null && caller.getProtectionDomain() != MainValues.adapter.getProtectionDomain()) {
+            markLoaders(caller);
+        }
+        return library;
     }
 
-    /** A node would unpack the file again under another name, unless its loader remembers this call. */
-    @Hook(value = "java/lang/ClassLoader.loadLibrary", runs = Hook.Runs.BEFORE, when = "isOutsideJdk", always = true)
-    public static void onFile(Class<?> caller, File file) {
-        LOADED.add(file.getPath());
-        if (!file.toPath().startsWith(Scratch.folder)) {
-            return;
+    @Hook(value = "java/lang/ClassLoader.loadLibrary", runs = Hook.Runs.AFTER, when = "isOutsideJdk", always = true)
+    public static Object onFile(Object library, Class<?> caller, File file) {
+        onLibrary(library, caller, file.getPath());
+        if (Scratch.folder != null && file.toPath().startsWith(Scratch.folder)) {
+            markLoaders(caller);
         }
+        return library;
+    }
+
+    /** A library's loader searches the real machine, and unpacks files. In a node, it must find that work done. */
+    private static void markLoaders(Class<?> caller) {
         StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE).forEach(frame -> {
             if (OwnClass.of(frame.getDeclaringClass()) instanceof OwnClass own && own.type != MainValues.adapter
                 && own.type.getProtectionDomain() == caller.getProtectionDomain()) {

@@ -23,7 +23,7 @@ public final class OwnClass {
     final int number;
     /** The constants of an enum by their ordinals; see {@link EnumState}. */
     final Enum<?>[] constants;
-    /** Whether the class has unpacked a native library in {@code main}. A process then begins with those statics. */
+    /** Whether the class has loaded a native library in {@code main}. A process then begins with those statics. */
     boolean holdsLibrary;
     /** The first letter of the descriptor of each static field. */
     private final String kinds;

@@ -26,9 +26,7 @@ public final class Unsupported {
     static Error giveUp(String reason, StackTraceElement[] stack) {
         Sim.run(null);
         PrintStream error = new PrintStream(new FileOutputStream(FileDescriptor.err), true);
-        for (StackTraceElement frame : stack) {
-            error.println("\tat " + frame);
-        }
+        Stacks.ofThread(stack).forEach(frame -> error.println("\tat " + frame));
         error.println(reason + ", in " + Stacks.inWords(stack));
         Runtime.getRuntime().halt(UNDECIDED);
         return new Error(reason);
