@@ -6,7 +6,7 @@
 //!   request claims (a pre-vote: only that its epoch is durable);
 //! - a granted vote: the durable quorum-state holds exactly that vote, or a later epoch; and the candidate's log was at
 //!   least as long as what the voter had on disk when it voted (Raft's election restriction). The same vote may be granted
-//!   again later, when the voter has more;
+//!   again later, when the voter has more, or when the epoch's winner has cut the candidate's log;
 //! - an acknowledgement of a core whose leader sends the entries: the durable log reaches that offset, and equals the leader's there;
 //! - a message that names an epoch: that epoch, or a later one, is durable; if it names the leader: that leader is durable.
 //!
@@ -19,6 +19,8 @@
 //!
 //! Source: rules R2, R5 and R12 of [`crate::raft`]. Where Kafka is synchronous, this is what an
 //! asynchronous core breaks first.
+
+use std::collections::BTreeMap;
 
 use crate::check::allowances::Allowance;
 use crate::check::event::{Observation, ObservedEvent, Seen};
@@ -37,6 +39,8 @@ pub struct SaidOnlyDurable {
     fetched: Vec<Fetched>,
     /// By node: the last epoch in which it has used [`Allowance::RequestBeforeSync`], until it wins that epoch.
     asked_early: Vec<Option<Epoch>>,
+    /// The epoch of each candidate's last Vote request, and the log that the request has claimed.
+    candidacies: BTreeMap<ReplicaId, (Epoch, (Epoch, Offset))>,
 }
 
 /// The last vote of a node.
@@ -46,6 +50,8 @@ struct Vote {
     candidate: ReplicaId,
     /// The last epoch and the end of the voter's log at that time.
     log: (Epoch, Offset),
+    /// The same for the candidate, by its last request before the vote.
+    candidate_log: Option<(Epoch, Offset)>,
 }
 
 /// The claim of a Fetch: the sender's epoch, and the end and the last epoch of its log.
@@ -96,6 +102,7 @@ impl SaidOnlyDurable {
             }
             Request::Vote(vote) if vote.pre_vote => epoch_is_durable(disk, vote.epoch, None),
             Request::Vote(vote) => {
+                self.candidacies.insert(seen.own_id(), (vote.epoch, claim_of(vote)));
                 let has_voted = |it: &Mirror| {
                     it.election.vote.is_some() && it.state.is_some_and(|it| it.role == RoleKind::Candidate)
                 };
@@ -150,8 +157,10 @@ impl SaidOnlyDurable {
         // When the node voted, a cut of its log could still wait for the disk. It is done before the vote is granted.
         let own = known.log.min(last_of(disk));
         self.votes[node] = Some(Vote { log: own, ..known });
-        let theirs = (vote.last_epoch.unwrap_or_default(), vote.last_offset.unwrap_or_default());
-        if theirs < own {
+        // A loser that restarts asks for its votes again, as in Kafka, and may have followed the winner since.
+        let has_lost = seen.ledger.winner(vote.epoch).is_some_and(|winner| winner != candidate.id);
+        let theirs = claim_of(vote);
+        if theirs < own && !(has_lost && known.candidate_log >= Some(own)) {
             let (epoch, end_offsets, last_epochs) = (vote.epoch, [theirs.1, own.1], [theirs.0, own.0]);
             let kind = Kind::VotesForShorterLog { epoch, candidate_node: candidate.id, end_offsets, last_epochs };
             let has_won = seen.ledger.winner(epoch) == Some(candidate.id);
@@ -166,8 +175,14 @@ impl SaidOnlyDurable {
             self.votes.resize(node + 1, None);
         }
         let known = self.votes[node].filter(|vote| (vote.epoch, vote.candidate) == (epoch, candidate));
-        *self.votes[node].insert(known.unwrap_or(Vote { epoch, candidate, log: last_of(disk) }))
+        let asked_with = || self.candidacies.get(&candidate).filter(|asked| asked.0 == epoch).map(|asked| asked.1);
+        let first = || Vote { epoch, candidate, log: last_of(disk), candidate_log: asked_with() };
+        *self.votes[node].insert(known.unwrap_or_else(first))
     }
+}
+
+fn claim_of(vote: &VoteRequest) -> (Epoch, Offset) {
+    (vote.last_epoch.unwrap_or_default(), vote.last_offset.unwrap_or_default())
 }
 
 /// The last epoch and the end of the log.
@@ -462,6 +477,21 @@ mod tests {
         stage.step(1).unwrap();
         stage.node(1).write(&[mark(0, 3, 4)]).sync();
         stage.answer(1, &vote(2, 4, (0, 0)), &answer(4, None, GRANTED)).unwrap();
+    }
+
+    #[test]
+    fn a_right_vote_is_granted_again_to_a_loser_whose_log_the_winner_has_cut() {
+        for (first_end, has_lost, is_allowed) in [(3, true, true), (3, false, false), (2, true, false)] {
+            let mut stage = stage();
+            stage.node(2).persist(4, None, Some(2)).write(&[mark(0, first_end, 3)]).sync();
+            stage.ask(2, &vote(2, 4, (first_end, 3))).unwrap();
+            stage.node(1).persist(4, None, Some(2)).write(&[mark(0, 3, 3)]).sync().vote = Some(key(2));
+            stage.is(1, RoleKind::Unattached, 4).unwrap();
+            if has_lost {
+                stage.leads(0, 4).unwrap();
+            }
+            assert_eq!(stage.answer(1, &vote(2, 4, (1, 3)), &answer(4, None, GRANTED)).is_ok(), is_allowed);
+        }
     }
 
     #[test]
