@@ -38,7 +38,7 @@ fn ordinary_java_answers_on_each_node_as_in_a_plain_jvm() {
     let probe = Probe::new("jvm ordinary", 2, json!([{ "at": "300ms", "do": { "kill": 0, "lasting": "10ms" } }]));
     let (plain, lines) = (probe.in_plain_jvm(&["probe.Ordinary"]), probe.lines("+ordinary", 1));
     let expected = printed(&plain);
-    assert_eq!(expected.len(), 37, "{plain}");
+    assert_eq!(expected.len(), 40, "{plain}");
     for line in &lines {
         assert!(expected.contains(&line.as_str()), "{line}\nand in a plain JVM:\n{plain}");
     }
@@ -68,7 +68,10 @@ fn native_code_writes_only_the_folders_and_files_that_options_name() {
     assert_eq!(probe.lines("-Dreal=. +create_natively", 1), ["refused"], "this test needs a kernel with Landlock");
     assert!(!probe.folder.join("native").exists());
     assert_eq!(probe.lines("-Dreal=data -Dkraftbed.writable=data +create_natively", 1), ["created"]);
-    shell(&probe.folder, &format!("{CORE} -XX:StartFlightRecording=filename=\"$PWD/run.jfr\" </dev/null && test -s run.jfr"));
+    shell(
+        &probe.folder,
+        &format!("{CORE} -XX:StartFlightRecording=filename=\"$PWD/run.jfr\" </dev/null && test -s run.jfr"),
+    );
 }
 
 #[test]

@@ -26,8 +26,14 @@ import java.util.Locale;
 import java.util.TimeZone;
 import java.util.UUID;
 import java.util.concurrent.ForkJoinPool;
+import java.util.function.IntSupplier;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import java.util.prefs.Preferences;
+import javax.management.MBeanServer;
+import javax.management.MBeanServerDelegate;
+import javax.management.ObjectName;
+import javax.management.StandardMBean;
 import javax.net.ssl.SSLContext;
 
 /** The JDK's own statics, and its facts about the process. */
@@ -105,6 +111,26 @@ final class DefaultCases {
         int hash = Arrays.hashCode(signature.sign());
         Files.writeString(Path.of("after signature"), UUID.randomUUID().toString());
         return hash;
+    }
+
+    public static Object managementBeans() throws Exception {
+        MBeanServer server = ManagementFactory.getPlatformMBeanServer();
+        ObjectName name = new ObjectName("probe:type=Answer");
+        Object bean = new StandardMBean((IntSupplier) () -> 42, IntSupplier.class);
+        ObjectName early = new ObjectName("probe:type=Early");
+        return List.of(server.registerMBean(new MBeanServerDelegate(), early).getObjectName(),
+            Ordinary.outcome(() -> server.registerMBean(new MBeanServerDelegate(), early)),
+            server.getAttribute(server.registerMBean(bean, name).getObjectName(), "AsInt"),
+            server.queryNames(new ObjectName("probe:*"), null).size(),
+            server.getAttribute(new ObjectName("java.lang:type=Runtime"), "Pid").equals(ProcessHandle.current().pid()));
+    }
+
+    public static Object preferences() throws Exception {
+        System.setProperty("java.util.prefs.userRoot", FileCases.folder().toString());
+        Preferences root = Preferences.userRoot();
+        root.putInt("starts", root.getInt("starts", 0) + 1);
+        root.sync();
+        return root.get("starts", "none");
     }
 
     public static Object shutdownHooks() {

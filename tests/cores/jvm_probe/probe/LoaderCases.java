@@ -35,6 +35,11 @@ public final class LoaderCases {
         return (Math.abs(time - System.currentTimeMillis()) < 60_000) + " " + uses;
     }
 
+    /** Libraries that generate code read the JDK's class files. */
+    public static Object classFileOfJdk() throws Exception {
+        return ClassFile.of().parse(Thread.class.getResourceAsStream("Thread.class").readAllBytes()).thisClass().name();
+    }
+
     public static Object generatedClass() throws Exception {
         String before = Ordinary.outcome(() -> Class.forName("probe.Generated"));
         byte[] bytes = ClassFile.of().build(ClassDesc.of("probe.Generated"),

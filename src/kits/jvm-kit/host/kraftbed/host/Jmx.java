@@ -1,24 +1,92 @@
 package kraftbed.host;
 
+import java.lang.management.ManagementFactory;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
-import java.util.Set;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import javax.management.InstanceAlreadyExistsException;
+import javax.management.InstanceNotFoundException;
+import javax.management.JMException;
+import javax.management.MBeanRegistration;
 import javax.management.MBeanServer;
+import javax.management.ObjectInstance;
+import javax.management.ObjectName;
+import kraftbed.jvm.Monitors;
+import kraftbed.jvm.StandardStreams;
 
-/** The build replaces the platform's MBean server, which all nodes would share, by one that ignores all calls. */
-public final class Jmx {
-    private static final MBeanServer EMPTY = (MBeanServer) Proxy.newProxyInstance(Jmx.class.getClassLoader(),
-        new Class<?>[] {MBeanServer.class}, (_, method, _) -> nothing(method.getReturnType()));
+/**
+ * The platform's MBean server of one process, to which the build leads the program's calls.
+ *
+ * <p>A server registers thousands of metrics at each start, and rarely reads one. So the JDK's MBean server gets the
+ * registrations only at the first other call.
+ */
+public final class Jmx implements InvocationHandler {
+    private final Map<ObjectName, Object> waiting = new LinkedHashMap<>();
+    private MBeanServer real;
 
     private Jmx() { }
 
     public static MBeanServer getPlatformMBeanServer() {
-        return EMPTY;
+        if (!(Machine.current() instanceof Machine machine)) {
+            return ManagementFactory.getPlatformMBeanServer();
+        }
+        if (machine.beans == null) {
+            machine.beans = (MBeanServer) Proxy.newProxyInstance(
+                Jmx.class.getClassLoader(), new Class<?>[] {MBeanServer.class}, new Jmx());
+        }
+        return machine.beans;
     }
 
-    private static Object nothing(Class<?> type) {
-        if (type == boolean.class) {
-            return false;
+    @Override
+    public Object invoke(Object proxy, Method method, Object[] arguments) throws Throwable {
+        if (method.getDeclaringClass() == Object.class) {
+            return method.getName().equals("equals") ? proxy == arguments[0] : method.invoke(this);
         }
-        return type == Set.class ? Set.of() : type == int.class || type == Integer.class ? 0 : null;
+        ObjectName name = real == null && arguments != null && arguments[arguments.length - 1] instanceof ObjectName it
+            && !it.getDomain().startsWith("java.") && !it.getDomain().startsWith("com.sun.") ? it : null;
+        return switch (name == null || arguments[0] instanceof MBeanRegistration ? "" : method.getName()) {
+            case "isRegistered" -> waiting.containsKey(name);
+            case "registerMBean" -> {
+                if (waiting.putIfAbsent(name, arguments[0]) != null) {
+                    throw new InstanceAlreadyExistsException(name.toString());
+                }
+                yield new ObjectInstance(name, arguments[0].getClass().getName());
+            }
+            case "unregisterMBean" -> {
+                if (waiting.remove(name) == null) {
+                    throw new InstanceNotFoundException(name.toString());
+                }
+                yield null;
+            }
+            default -> {
+                registerWaiting();
+                try {
+                    yield method.invoke(real, arguments);
+                } catch (InvocationTargetException e) {
+                    throw e.getCause();
+                }
+            }
+        };
+    }
+
+    /** A registration calls the program's bean, so threads can switch here. */
+    private void registerWaiting() {
+        Monitors.enter(this);
+        try {
+            real = ManagementFactory.getPlatformMBeanServer();
+            for (ObjectName name : List.copyOf(waiting.keySet())) {
+                try {
+                    real.registerMBean(waiting.remove(name), name);
+                } catch (JMException e) {
+                    StandardStreams.err(System.err).println("the MBean " + name + " cannot be registered: " + e);
+                }
+            }
+        } finally {
+            Monitors.exit(this);
+        }
     }
 }

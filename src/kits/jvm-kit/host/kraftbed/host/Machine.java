@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
+import javax.management.MBeanServer;
 import kraftbed.jvm.Answer;
 import kraftbed.jvm.Disk;
 import kraftbed.jvm.NativeCode;
@@ -33,6 +34,8 @@ abstract class Machine implements Node, NodeProcess.Owner {
     final NodeProcess process;
     /** The thread that starts a server; null on the machine of a client. */
     Thread starter;
+    /** Null until {@link Jmx} needs it. */
+    MBeanServer beans;
     private final Conversation.World world;
     private final Answer answer;
     private final int id;

@@ -8,6 +8,7 @@ import sun.nio.fs.Errno;
 /** The native methods behind {@code java.io.File}. Most report any error as {@code false}. */
 public final class FileHooks {
     private static final String CALLS = "java/io/UnixFileSystem.";
+    private static final String PREFERENCES = "java/util/prefs/FileSystemPreferences.";
     /** The JDK's bits for a name that exists, and for its kind. */
     private static final int REGULAR = 0b011;
     private static final int DIRECTORY = 0b101;
@@ -112,6 +113,17 @@ public final class FileHooks {
             Inode inode = disk.find(file.getPath());
             inode.permissions = allows ? inode.permissions | bits : inode.permissions & ~bits;
         });
+    }
+
+    /** A node has one process, so the lock is free. The result has a descriptor and an error. */
+    @Hook(PREFERENCES + "lockFile0")
+    public static int[] lockPreferences() {
+        return new int[] {1, 0};
+    }
+
+    @Hook({PREFERENCES + "unlockFile0", PREFERENCES + "chmod"})
+    public static int succeed() {
+        return 0;
     }
 
     private static Inode find(File file) {

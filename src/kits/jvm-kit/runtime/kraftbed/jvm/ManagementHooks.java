@@ -43,9 +43,10 @@ public final class ManagementHooks {
         return Runtime.getRuntime().availableProcessors();
     }
 
-    /** The real ones are those of the container. */
-    @Hook(value = "jdk/internal/platform/SystemMetrics.instance", always = true)
-    public static Object limits() {
+    /** These would have the limits of the real container, and the commands of the real JVM. Both are optional. */
+    @Hook(value = {"jdk/internal/platform/SystemMetrics.instance",
+        "com/sun/management/internal/DiagnosticCommandImpl.getDiagnosticCommandMBean"}, always = true)
+    public static Object none() {
         return null;
     }
 

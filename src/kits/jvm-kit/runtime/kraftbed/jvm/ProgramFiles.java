@@ -13,6 +13,8 @@ final class ProgramFiles {
     static void list() {
         ROOTS.add(System.getProperty("java.home"));
         ROOTS.addAll(List.of(System.getProperty("java.class.path").split(File.pathSeparator)));
+        // The kit's classes come first on the class path, and the patches of the JDK lie beside them.
+        ROOTS.add(new File(ROOTS.get(1)).getParent());
     }
 
     static boolean contain(String path) {

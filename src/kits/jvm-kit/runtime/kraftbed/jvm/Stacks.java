@@ -10,7 +10,8 @@ public final class Stacks {
 
     /** The innermost frames in one line. */
     static String inWords(StackTraceElement[] stack) {
-        return own(stack).limit(3).map(Stacks::brief).collect(Collectors.joining(", called by "));
+        String words = own(stack).limit(3).map(Stacks::brief).collect(Collectors.joining(", called by "));
+        return words.isEmpty() ? "the JDK's own code" : words;
     }
 
     /** The innermost frames, each after a line break. */

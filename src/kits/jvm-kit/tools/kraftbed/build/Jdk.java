@@ -1,7 +1,6 @@
 package kraftbed.build;
 
 import java.io.IOException;
-import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.MethodModel;
 import java.lang.module.ModuleReader;
@@ -22,7 +21,6 @@ import java.util.stream.Stream;
 
 /** The classes of the running JDK, in all modules that a program on the class path can use. */
 final class Jdk implements Classes {
-    private static final Path MODULES = FileSystems.getFileSystem(URI.create("jrt:/")).getPath("/modules");
     private static final Map<String, String> MODULE_OF_PACKAGE = new HashMap<>();
 
     static {
@@ -47,9 +45,8 @@ final class Jdk implements Classes {
             byModule.put(module.name(), own);
         }
         types.forEach((name, type) -> {
-            // Native code reads the real fields. No enum of the JDK holds a state of its process.
-            if (JdkRules.hasOwnStatics(name) && OwnStatics.hasState(type) && !type.flags().has(AccessFlag.ENUM)
-                && type.methods().stream().noneMatch(method -> Bytecode.has(method, ClassFile.ACC_NATIVE))) {
+            // No enum of the JDK holds a state of its process.
+            if (JdkRules.hasOwnStatics(name) && OwnStatics.hasState(type) && !type.flags().has(AccessFlag.ENUM)) {
                 withOwnStatics.add(name);
             }
         });
@@ -62,9 +59,10 @@ final class Jdk implements Classes {
 
     /** Reads only these classes. */
     static Map<String, ClassModel> read(List<String> names) throws IOException {
+        Path modules = FileSystems.getFileSystem(URI.create("jrt:/")).getPath("/modules");
         Map<String, ClassModel> found = new HashMap<>();
         for (String name : names) {
-            found.put(name, Bytecode.FILES.parse(MODULES.resolve(moduleOf(name), name + ".class")));
+            found.put(name, Bytecode.FILES.parse(modules.resolve(moduleOf(name), name + ".class")));
         }
         return found;
     }

@@ -48,7 +48,9 @@ final class JdkRules {
         "jdk.zipfs");
     /** The same for the classes of other modules whose statics hold threads, sockets, files or random numbers. */
     private static final Pattern OWN_STATICS = Pattern.compile("java/io/DeleteOnExitHook"
-        + "|java/lang/ApplicationShutdownHooks|java/util/SplittableRandom|javax/management/MBeanServerFactory"
+        + "|java/lang/ApplicationShutdownHooks|java/util/SplittableRandom"
+        + "|java/lang/management/ManagementFactory|javax/management/MBeanServer(Factory|Delegate)"
+        + "|com/sun/jmx/mbeanserver/MXBeanLookup"
         + "|jdk/internal/(random/.*|vm/ThreadContainers\\$RootContainer\\$.*)"
         + "|sun/net/www/(http/.*|protocol/(https?/.*|jar/Jar(FileFactory|URLConnection)))"
         + "|sun/nio/ch/(FileLockTable|Poller|ThreadPool.*|.*Asynchronous.*)"
@@ -59,7 +61,7 @@ final class JdkRules {
         + "|sun/nio/cs/Stream.*|java/net/(Server)?Socket|java/lang/Throwable"
         + "|java/io/(Buffered|Piped|Print|Filter|ByteArrayOutputStream|DataOutputStream|Reader|Writer).*"
         + "|java/util/(Timer|Hashtable|Vector|Stack|Properties|concurrent/CopyOnWrite|zip/\\w+OutputStream).*"
-        + "|javax/(net|security)/.*|sun/security/ssl/.*");
+        + "|javax/(management|net|security)/.*|com/sun/jmx/.*|sun/security/ssl/.*");
     /** Real threads use these too, so they enter both the simulated monitor and the real one. */
     private static final Pattern BOTH_MONITORS = Pattern.compile("java/lang/ClassLoader"
         + "|java/util/(concurrent/ConcurrentHashMap|Collections\\$Synchronized.*)");
@@ -76,8 +78,8 @@ final class JdkRules {
         + "|getHandle|getAppend|allocationGranularity0|get(Lower|Upper)0|(should|can)[A-Z]\\w+|findSignal0"
         + "|\\w*(Supported|Available)0?|supportPendingSignals0|getMemory(Pools|Managers)0|get(All|Internal)?Flag\\w+");
     /** In a node, the counters of these classes are zero, and their switches have no effect. */
-    private static final Pattern COUNTERS =
-        Pattern.compile("sun/management/.*|com/sun/management/internal/(Garbage|Gc|OperatingSystem).*");
+    private static final Pattern COUNTERS = Pattern.compile("sun/management/.*|sun/rmi/transport/GC"
+        + "|com/sun/management/internal/(Garbage|Gc|OperatingSystem).*");
 
     private JdkRules() { }
 

@@ -47,7 +47,9 @@ public final class LateClasses implements UnaryOperator<byte[]> {
         }
         return rewritten.computeIfAbsent(ByteBuffer.wrap(original), _ -> {
             ClassModel type = Bytecode.FILES.parse(original);
-            return new ClassRewrite(new Single(type), options, type).bytes().orElse(original);
+            // JMX defines a class of the JDK, which is patched already, in a loader of its own.
+            return Jdk.moduleOf(Bytecode.nameOf(type)) != null ? original
+                : new ClassRewrite(new Single(type), options, type).bytes().orElse(original);
         });
     }
 }
