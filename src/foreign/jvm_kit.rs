@@ -9,6 +9,7 @@ use std::process::Command;
 
 use crate::foreign::built_in::sources;
 use crate::foreign::{cache, tool};
+use crate::sort::Sort;
 
 /// The kit's sources in the cache, with a JDK that fits them.
 pub(super) struct JvmKit {
@@ -17,6 +18,7 @@ pub(super) struct JvmKit {
 }
 
 impl JvmKit {
+    /// Writes the sources into the cache if necessary.
     pub fn find(root: &Path) -> Result<JvmKit, String> {
         let files = sources(FOLDER);
         let recipe = format!("{FOLDER}-sources-{}", cache::hash(files.iter().flat_map(|&(path, text)| [path, text])));
@@ -41,17 +43,24 @@ pub(crate) fn publish(repository: &Path) -> Result<String, String> {
     let kit = JvmKit::find(&cache::root(&|_| ())?)?;
     let printed = tool::output(kit.build().arg("artifact"), "a shell", || "the JVM kit cannot be packed".to_owned())?;
     let (version, built) = printed.trim_end().split_once('\n').expect("invariant: the script prints two lines");
-    for file in fs::read_dir(built).map_err(tool::at(Path::new(built)))?.flatten() {
-        let bytes = fs::read(file.path()).map_err(tool::at(&file.path()))?;
-        tool::write(&repository.join(ARTIFACT).join(version).join(file.file_name()), bytes)?;
+    for name in names_in(Path::new(built)) {
+        let file = Path::new(built).join(&name);
+        tool::write(&repository.join(ARTIFACT).join(version).join(name), fs::read(&file).map_err(tool::at(&file))?)?;
     }
     Ok(version.to_owned())
 }
 
 /// The versions of the artifact in this repository.
 pub(crate) fn versions_in(repository: &Path) -> Vec<String> {
-    let folders = fs::read_dir(repository.join(ARTIFACT)).into_iter().flatten().flatten();
-    folders.filter_map(|folder| folder.file_name().into_string().ok()).filter(|name| name.starts_with("1-")).collect()
+    names_in(&repository.join(ARTIFACT)).into_iter().filter(|name| name.starts_with("1-")).collect()
+}
+
+/// Empty if the folder is missing.
+fn names_in(folder: &Path) -> Vec<String> {
+    let entries = fs::read_dir(folder).into_iter().flatten().flatten();
+    let mut names = Vec::from_iter(entries.filter_map(|entry| entry.file_name().into_string().ok()));
+    names.sort_stable();
+    names
 }
 
 pub(super) const FOLDER: &str = "jvm-kit";

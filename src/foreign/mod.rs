@@ -36,7 +36,6 @@ pub mod process;
 pub(crate) mod runner;
 pub(crate) mod shipped;
 pub mod tape;
-mod thread_steps;
 mod tool;
 
 pub use process::Process;

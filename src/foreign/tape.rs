@@ -2,9 +2,8 @@
 
 use serde_json::Value;
 
-use crate::foreign::thread_steps;
 use crate::sim::foreign::core::{difference, shown};
-use crate::sim::foreign::{CoreError, Rule};
+use crate::sim::foreign::{CoreError, Rule, thread_steps};
 
 /// The lines of a run, in order. By default it keeps none.
 #[derive(Clone, Debug, Default)]

@@ -25,6 +25,7 @@ use std::collections::BTreeMap;
 use crate::check::allowances::Allowance;
 use crate::check::event::{Observation, ObservedEvent, Seen};
 use crate::check::kinds::storage::Kind;
+use crate::check::storage::claimed_log::{Undurable, log_is_durable};
 use crate::check::{BuiltIn, Description, Detailed, DiskView, Evidence, Interests, Mirror, State, of_node};
 use crate::ids::{Epoch, Offset, ReplicaId};
 use crate::raft::message::{FetchRequest, Request, Response, ResponseBody, VoteRequest};
@@ -272,31 +273,6 @@ fn candidate_log_is_durable(disk: &DiskView<'_>, seen: &Seen<'_>, vote: &VoteReq
 
 fn leads(disk: &DiskView<'_>, own: ReplicaId) -> bool {
     disk.quorum.is_some_and(|quorum| quorum.leader == Some(own))
-}
-
-/// Why a disk does not bear out what its node says of its log.
-enum Undurable {
-    /// The durable log ends there, which is too early.
-    End(Offset),
-    /// The last record is said to be of one epoch and is of another.
-    Epochs(Epoch, Epoch),
-}
-
-fn log_is_durable(
-    disk: &DiskView<'_>,
-    mirror: Option<&Mirror>,
-    end: Offset,
-    last_epoch: Option<Epoch>,
-) -> Result<(), Undurable> {
-    let durable_end = disk.durable_end();
-    if end > durable_end {
-        return Err(Undurable::End(durable_end));
-    }
-    let (Some(mark), Some(epoch)) = (disk.durable_before(end), last_epoch) else { return Ok(()) };
-    if mark.epoch != epoch && !mirror.is_some_and(|mirror| mirror.empty_epochs_at(end).any(|won| won == epoch)) {
-        return Err(Undurable::Epochs(epoch, mark.epoch));
-    }
-    Ok(())
 }
 
 impl BuiltIn for SaidOnlyDurable {

@@ -44,11 +44,7 @@ fn fold(output: &Output, digest: &mut Digest) {
             add(digest, &[13, *in_reply_to, u64::from(*code)], &[text.as_bytes()])
         }
         Output::Applied { end, digest: machine } => add(digest, &[14, *end, *machine], &[]),
-        Output::View(Facts { role, epoch, leader, vote, high_watermark, log_end, voters }) => {
-            add(digest, &[15, known(role.map(|role| role as u64)), known(*epoch), known(*log_end)], &[]);
-            add(digest, &[known(leader.map(known)), known(vote.map(known)), known(high_watermark.map(known))], &[]);
-            voters.iter().flatten().for_each(|voter| add(digest, &[u64::from(*voter)], &[]));
-        }
+        Output::View(facts) => add_view(digest, facts),
         Output::Stopped {} => add(digest, &[16], &[]),
         Output::Crashed { text } => add(digest, &[17], &[text.as_bytes()]),
         Output::Spins { text } => add(digest, &[], &[b"spins", text.as_bytes()]),
@@ -89,6 +85,12 @@ fn fold(output: &Output, digest: &mut Digest) {
             add(digest, &[18, *id], &[file.as_deref().unwrap_or_default().as_bytes()])
         }
     }
+}
+
+fn add_view(digest: &mut Digest, Facts { role, epoch, leader, vote, high_watermark, log_end, voters }: &Facts) {
+    add(digest, &[15, known(role.map(|role| role as u64)), known(*epoch), known(*log_end)], &[]);
+    add(digest, &[known(leader.map(known)), known(vote.map(known)), known(high_watermark.map(known))], &[]);
+    voters.iter().flatten().for_each(|voter| add(digest, &[u64::from(*voter)], &[]));
 }
 
 fn add_keys(digest: &mut Digest, keys: &ToldKeys) {

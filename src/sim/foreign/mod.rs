@@ -67,6 +67,7 @@ pub(crate) mod snapshots;
 mod spelling;
 pub(crate) mod steps;
 pub(crate) mod streams;
+pub(crate) mod thread_steps;
 pub(crate) mod topics;
 pub mod turns;
 pub(crate) mod upgrade;

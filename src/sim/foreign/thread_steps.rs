@@ -24,7 +24,7 @@ impl Steps {
 }
 
 /// Describes the first step in which an answer differs from the last of these recorded ones; `None` if all steps are equal.
-pub(super) fn first_difference(recorded: &[(Vec<u8>, Vec<u8>)], answer: &[u8]) -> Option<String> {
+pub(crate) fn first_difference(recorded: &[(Vec<u8>, Vec<u8>)], answer: &[u8]) -> Option<String> {
     let (asked, expected) = recorded.last()?;
     let both = [Steps::of(expected), Steps::of(answer)];
     let [first, second] = both.each_ref().map(|steps| steps.thread_steps.as_chunks::<2>().0);
@@ -44,4 +44,4 @@ pub(super) fn first_difference(recorded: &[(Vec<u8>, Vec<u8>)], answer: &[u8]) -
 }
 
 /// Like log lines, these fields never count as a difference by themselves.
-pub(super) const FIELDS: [&str; 2] = ["thread_steps", "step_texts"];
+pub(crate) const FIELDS: [&str; 2] = ["thread_steps", "step_texts"];
