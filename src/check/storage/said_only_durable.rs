@@ -42,6 +42,8 @@ pub struct SaidOnlyDurable {
     asked_early: Vec<Option<Epoch>>,
     /// The epoch of each candidate's last Vote request, and the log that the request has claimed.
     candidacies: BTreeMap<ReplicaId, (Epoch, (Epoch, Offset))>,
+    /// The last epoch in which each node has followed a leader.
+    followed: BTreeMap<ReplicaId, Epoch>,
 }
 
 /// The last vote of a node.
@@ -159,7 +161,7 @@ impl SaidOnlyDurable {
         let own = known.log.min(last_of(disk));
         self.votes[node] = Some(Vote { log: own, ..known });
         // A loser that restarts asks for its votes again, as in Kafka, and may have followed the winner since.
-        let has_lost = seen.ledger.winner(vote.epoch).is_some_and(|winner| winner != candidate.id);
+        let has_lost = self.followed.get(&candidate.id) >= Some(&vote.epoch);
         let theirs = claim_of(vote);
         if theirs < own && !(has_lost && known.candidate_log >= Some(own)) {
             let (epoch, end_offsets, last_epochs) = (vote.epoch, [theirs.1, own.1], [theirs.0, own.0]);
@@ -300,6 +302,7 @@ impl BuiltIn for SaidOnlyDurable {
                 epoch_is_durable(&disk, response.epoch, response.leader)
             }
             ObservedEvent::Stepped { view } => {
+                self.followed.extend((view.role == RoleKind::Follower).then_some((view.key.id, view.epoch)));
                 if let Some(candidate) = view.vote {
                     let vote = self.vote(&disk, node, (view.epoch, candidate.id));
                     if seen.ledger.is_installing(node) && seen.allows(Allowance::VoteByLogBeforeInstall) {
@@ -464,7 +467,7 @@ mod tests {
             stage.node(1).persist(4, None, Some(2)).write(&[mark(0, 3, 3)]).sync().vote = Some(key(2));
             stage.is(1, RoleKind::Unattached, 4).unwrap();
             if has_lost {
-                stage.leads(0, 4).unwrap();
+                stage.follows(2, 0, 4).unwrap();
             }
             assert_eq!(stage.answer(1, &vote(2, 4, (1, 3)), &answer(4, None, GRANTED)).is_ok(), is_allowed);
         }
