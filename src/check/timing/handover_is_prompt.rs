@@ -4,6 +4,7 @@
 //! cases: the best successor was not told in time, or it lost and several others campaign after their waits. It can lose with four
 //! voters or more, because followers refuse its pre-vote until they know of the resignation. With four voters, the second successor
 //! then wins when its wait is over, unless the leader that resigned has ended its epoch before. It does so after an election timeout.
+//! If the best successor's requests are slower than that wait, the two may also split the votes of the next epoch.
 //!
 //! A voter that knows of the resignation has no such reason. If it refuses all the same and another node wins, that is a violation.
 //! (`votes_are_fair` reports the refusal itself for kraftbed's own node.)
@@ -17,6 +18,7 @@
 
 mod transfers;
 
+use std::collections::BTreeSet;
 use std::time::Duration;
 
 use crate::check::allowances::Allowance;
@@ -58,6 +60,8 @@ struct Owed {
     late_campaigner: Option<usize>,
     /// The epoch of the first candidate, with [`Allowance::SkippedEpochs`].
     campaign_epoch: Option<Epoch>,
+    /// The candidates of the epoch after the leader's.
+    candidates: BTreeSet<usize>,
     /// Whether several elections may be needed.
     is_contested: bool,
     /// Whether there is another leader.
@@ -102,6 +106,7 @@ impl BuiltIn for HandoverIsPrompt {
                 refuser: None,
                 late_campaigner: None,
                 campaign_epoch: None,
+                candidates: BTreeSet::new(),
                 is_contested: false,
                 is_led: false,
                 upkeep: Duration::ZERO,
@@ -193,6 +198,7 @@ impl Owed {
         let Handover { epoch, prompt, alone_for, .. } = self.handover;
         let took = at.since(self.since);
         if matches!(state.role, RoleKind::Prospective | RoleKind::Candidate) {
+            self.candidates.extend(((state.role, state.epoch) == (RoleKind::Candidate, epoch.next())).then_some(node));
             let has_another = !self.named.is_empty() && !self.is_first(node);
             self.is_contested |= self.campaigner.is_none() && has_another && !self.has_heard;
             let first = *self.campaigner.get_or_insert(node);
@@ -215,6 +221,7 @@ impl Owed {
         self.is_led = true;
         // The best successor may still have waited for a disk when the second one campaigned.
         self.is_contested |= !self.upkeep.is_zero() && self.late_campaigner.is_some();
+        self.is_contested |= self.can_lose() && self.candidates.len() > 1 && state.epoch > epoch.next();
         let owed = self.led_within();
         let first_epoch = self.campaign_epoch.unwrap_or(epoch.next());
         let is_prompt = took <= owed && (self.is_contested || state.epoch == first_epoch);
@@ -377,6 +384,21 @@ mod tests {
         };
         led_after(2).unwrap();
         assert!(led_after(1).unwrap_err().message.contains("after 26ms, the limit is 25ms"));
+    }
+
+    #[test]
+    fn only_two_candidates_among_four_voters_may_need_a_further_epoch() {
+        let led_later = |successors: &[u32], second: RoleKind, epoch: u32| {
+            let mut stage = Stage::of(HandoverIsPrompt::default(), 4);
+            stage.see(Observation::NO_NODE, ObservedEvent::HandedOver(&handover(90, 5))).unwrap();
+            (0..3).for_each(|_| stage.ask(0, &end(2, successors)).unwrap());
+            stage.is(1, RoleKind::Candidate, 3).unwrap();
+            stage.is(2, second, epoch).unwrap();
+            stage.leads(2, 4)
+        };
+        led_later(&[1, 2, 3], RoleKind::Candidate, 3).unwrap();
+        assert!(led_later(&[1, 2, 3], RoleKind::Prospective, 2).is_err());
+        assert!(led_later(&[1, 2], RoleKind::Candidate, 3).is_err());
     }
 
     #[test]
