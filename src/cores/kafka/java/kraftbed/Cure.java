@@ -88,7 +88,8 @@ public enum Cure {
     DROP_OWN_LEADERSHIP(Kind.REPORTS),
     /**
      * A follower that its leader's address has refused takes another address from BeginQuorumEpoch. After two election
-     * timeouts of refusals, it connects again and asks a bootstrap server.
+     * timeouts of refusals, it connects again and asks a bootstrap server, also for a snapshot. Any node closes its
+     * connection to a peer whose address has changed.
      */
     LEAVE_WRONG_ADDRESS(Kind.REPORTS, "KafkaRaftClient." + FetchCures.ASK_BOOTSTRAP, "FollowerState.leaderEndpoints"),
     /** A node goes through the addresses of a bootstrap name when one has refused it for two election timeouts. */

@@ -10,8 +10,11 @@ import org.apache.kafka.raft.Endpoints;
 import org.apache.kafka.raft.KafkaRaftClient;
 import org.apache.kafka.raft.QuorumConfig;
 import org.apache.kafka.raft.QuorumState;
+import org.apache.kafka.raft.RaftRequest;
 
+import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BooleanSupplier;
 
 /** The cures for findings in which a node does not find or keep its leader. They follow the responses to fetches. */
@@ -93,6 +96,16 @@ final class FetchCures {
         }
     }
 
+    /** The network client would send the request to the node that has taken the former address of its destination. */
+    void onSend(RaftRequest.Outbound request) {
+        Node peer = request.destination();
+        if (cures.has(Cure.LEAVE_WRONG_ADDRESS) && peer.id() >= 0 && outgoing.isAtFormerAddress(peer)) {
+            outgoing.disconnect(peer.idString());
+            cures.report(Cure.LEAVE_WRONG_ADDRESS, "fetches_stay_at_former_address",
+                "send a request over its connection to the former address of a peer");
+        }
+    }
+
     void onResponse(Node source, ApiMessage response) {
         if (response instanceof FetchResponseData fetch && !fetch.responses().isEmpty()) {
             var partition = fetch.responses().get(0).partitions().get(0);
@@ -100,6 +113,8 @@ final class FetchCures {
             onFetched(source, Errors.forCode(partition.errorCode()), named.leaderEpoch());
             if (partition.errorCode() != 0 && named.leaderEpoch() == quorum.epoch() && named.leaderId() >= 0)
                 addLeaderToBootstrap();
+            if (partition.errorCode() == 0 && partition.snapshotId().endOffset() >= 0 && source.id() < 0)
+                fetchSnapshotAt(source);
         } else if (response instanceof FetchSnapshotResponseData fetch && !fetch.topics().isEmpty()) {
             var partition = fetch.topics().get(0).partitions().get(0);
             onFetched(source, Errors.forCode(partition.errorCode()), partition.currentLeader().leaderEpoch());
@@ -138,6 +153,16 @@ final class FetchCures {
             cures.report(Cure.LIST_BOOTSTRAP_SERVERS, "bootstrap_name_stays_at_one_node",
                 "go on asking one node of its bootstrap name");
         }
+    }
+
+    /** The leader has answered as a bootstrap server. FetchSnapshot would still go to its former address. */
+    private void fetchSnapshotAt(Node leader) {
+        if (!cures.has(Cure.LEAVE_WRONG_ADDRESS) || refusedIn != quorum.epoch() || !quorum.isFollower())
+            return;
+        var address = InetSocketAddress.createUnresolved(leader.host(), leader.port());
+        Versions.setField(quorum.followerStateOrThrow(), "leaderEndpoints",
+            Endpoints.fromInetSocketAddresses(Map.of(kraftbed.Node.LISTENER, address)));
+        leaveAddress();
     }
 
     /** The network client keeps a connection by the id of its peer, even if that peer has another address. */

@@ -152,7 +152,10 @@ final class Node {
         voteCures = new VoteCures(cures, core, storage, clock, config.retryBackoffMs());
         fetchCures = new FetchCures(cures, core, outgoing, addresses, clock, config, fetchWaitMs(start.settings, config));
         random.isCandidate = quorum::isCandidate;
-        requests.onSend = voteCures::onSend;
+        requests.onSend = request -> {
+            voteCures.onSend(request);
+            fetchCures.onSend(request);
+        };
         mailbox.onTaken = this::beforeHandling;
         view = new View(core, storage.elections, storage.voters, start, outputs)::tell;
         network = () -> outgoing.run(channel);

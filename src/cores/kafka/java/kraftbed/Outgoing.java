@@ -36,6 +36,8 @@ final class Outgoing implements Selectable {
     private final Clock clock;
     private final Map<String, Integer> connections = new HashMap<>();
     private final Map<Integer, String> peers = new HashMap<>();
+    /** The address of the last connection to each peer. */
+    private final Map<String, String> opened = new HashMap<>();
     private int lastConnection;
     private Events arrived = new Events();
     private Events told = new Events();
@@ -78,6 +80,12 @@ final class Outgoing implements Selectable {
             arrived.disconnected.put(peer, ChannelState.NOT_CONNECTED);
     }
 
+    /** Whether the connection for this peer goes to another address than the peer has now. */
+    boolean isAtFormerAddress(org.apache.kafka.common.Node peer) {
+        String present = addresses.toConnect(peer.id(), InetSocketAddress.createUnresolved(peer.host(), peer.port()));
+        return connections.containsKey(peer.idString()) && !opened.get(peer.idString()).equals(present);
+    }
+
     /** Closes the connection to this peer, and tells the network client that it is lost. */
     void disconnect(String peer) {
         if (connections.containsKey(peer))
@@ -89,7 +97,8 @@ final class Outgoing implements Selectable {
         lastConnection--;
         connections.put(peer, lastConnection);
         peers.put(lastConnection, peer);
-        outputs.tell("connect", "connection", lastConnection, "address", addresses.toConnect(Integer.parseInt(peer), address));
+        opened.put(peer, addresses.toConnect(Integer.parseInt(peer), address));
+        outputs.tell("connect", "connection", lastConnection, "address", opened.get(peer));
     }
 
     @Override public void close(String peer) {
