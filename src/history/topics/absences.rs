@@ -35,7 +35,7 @@ impl TopicChecker {
         let read = WholeRead { consumer, moved, at, offsets, records };
         if !self.judge_whole_read(partition, &read) && start > 0 && !self.partitions[partition].deletes {
             let text = format!("the log of {name} starts at offset {start}, although it has no retention");
-            self.report(AnomalyKind::LostRecord, &text, &[Some(at)], self.excuse(partition));
+            self.report(AnomalyKind::LostRecord, &text, &[Some(at)], self.excuse(partition, At(0), None));
         }
         self.partitions[partition].whole_reads.push(read);
         Ok(())
@@ -115,14 +115,16 @@ impl TopicChecker {
         let Record { partition, sending, read, .. } = self.records[record];
         let (Gap { consumer, from, to, .. }, name) = (gap, &self.partitions[partition].name);
         let events = [Some(sending), Some(placed), Some(gap.since), Some(gap.at)];
-        if read.is_none() {
+        // The consumer may have passed the offset in a part of the log that was lost later.
+        let of_gap = self.excuse(partition, gap.since, Some(offset));
+        if read.is_none() && of_gap.is_none() {
             let how = format!("consumer {consumer} went from offset {from} to {to} without it");
             return self.report_absence(record, &how, &events);
         }
-        let value = self.name(record);
+        let (value, excuse) = (self.name(record), of_gap.or_else(|| self.excuse_of_record(record)));
         let text = format!("consumer {consumer} went from offset {from} to {to} of {name}, but {value} is at {offset}");
         self.records[record].is_missed = true;
-        self.report(AnomalyKind::PollSkips, &text, &events, self.excuse(partition));
+        self.report(AnomalyKind::PollSkips, &text, &events, excuse);
     }
 
     /// Returns whether the read lacks a record.
@@ -163,11 +165,12 @@ impl TopicChecker {
         let seen = transaction.and_then(|transaction| Some((transaction, self.transactions[transaction].seen?)));
         let Some((transaction, (part, at))) = seen.filter(|_| read_committed.is_none()) else {
             let text = format!("{value} was {verb} {place}, but {how}");
-            return self.report(AnomalyKind::LostRecord, &text, &events, self.excuse(partition));
+            return self.report(AnomalyKind::LostRecord, &text, &events, self.excuse_of_record(record));
         };
         let text = format!("{}, and its {value} was {verb} {place}, but {how}", self.seen_words(transaction, part));
         // Unless the commit is known, the visible part may be the wrong one: its partition may have lost the abort marker.
-        let excuse = if ended.is_some() { self.excuse(partition) } else { self.excuse_of_transaction(transaction) };
+        let excuse =
+            if ended.is_some() { self.excuse_of_record(record) } else { self.excuse_of_transaction(transaction) };
         events.push(Some(at));
         self.report(AnomalyKind::TornTransaction, &text, &events, excuse);
     }
@@ -178,11 +181,14 @@ impl TopicChecker {
         record.stored().is_some() && record.sent.failed().is_none() && record.transaction.is_none_or(is_decided)
     }
 
-    /// Whether a later record with the same key may have been in the log at the time `at`.
+    /// Whether the record may expire, or a later record with the same key may have been in the log at the time `at`.
     fn may_be_compacted(&self, number: usize, offset: Option<u64>, at: At) -> bool {
         let record = &self.records[number];
         let partition = &self.partitions[record.partition];
         let Some(key) = record.key.filter(|_| partition.compacts) else { return false };
+        if record.may_expire {
+            return true;
+        }
         let all = &partition.by_key[&key];
         let all = &all[..all.partition_point(|&other| self.records[other].sending < at)];
         let (earlier, later) = all.split_at(all.partition_point(|&other| other < number));

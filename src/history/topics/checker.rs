@@ -9,6 +9,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::history::topics::absences::WholeRead;
 use crate::history::topics::commits::Commits;
 use crate::history::topics::gaps::Gaps;
+use crate::history::topics::losses::Loss;
 use crate::history::topics::polls::Cursor;
 use crate::history::topics::records::{Record, Transaction};
 use crate::history::topics::{Anomaly, AnomalyKind, Cleanup, Ending, TopicEvent};
@@ -44,7 +45,7 @@ pub(super) struct Partition {
     pub name: String,
     pub deletes: bool,
     pub compacts: bool,
-    pub unprotected: Option<String>,
+    pub losses: Vec<Loss>,
     /// Its records in the order of sending.
     pub records: Vec<usize>,
     /// The same for each key.
@@ -126,12 +127,17 @@ impl TopicChecker {
                 let register = self.commits.register(group, partition);
                 self.on_fetched(fetch, register, offset)?;
             }
-            TopicEvent::Unprotected { partition, condition } => {
-                let first = match partition.map(|name| self.partition(name)) {
-                    Some(partition) => &mut self.partitions[partition].unprotected,
-                    None => &mut self.unprotected,
-                };
-                first.get_or_insert_with(|| condition.to_owned());
+            TopicEvent::Unprotected { partition, offset, condition } => {
+                self.on_unprotected(partition, offset.unwrap_or(0), condition);
+            }
+            TopicEvent::Protected { partition } => self.on_protected(partition),
+            TopicEvent::Began { transaction, partition } => {
+                let transaction = self.transaction(transaction);
+                self.transactions[transaction].coordinator = Some((self.partition(partition), self.now()));
+            }
+            TopicEvent::Group { group, partition } => {
+                let partition = self.partition(partition);
+                self.commits.coordinators.insert(group.to_owned(), partition);
             }
         }
         Ok(())
@@ -178,17 +184,6 @@ impl TopicChecker {
 
     pub(super) fn name(&self, record: usize) -> String {
         self.value_name(self.records[record].value)
-    }
-
-    /// The condition that does not hold for this partition.
-    pub(super) fn excuse(&self, partition: usize) -> Option<String> {
-        self.partitions[partition].unprotected.as_ref().or(self.unprotected.as_ref()).cloned()
-    }
-
-    /// The same for any partition that the transaction writes to.
-    pub(super) fn excuse_of_transaction(&self, transaction: usize) -> Option<String> {
-        let mut partitions = self.transactions[transaction].partitions.iter();
-        partitions.find_map(|&partition| self.excuse(partition)).or_else(|| self.unprotected.clone())
     }
 
     pub(super) fn report(&mut self, kind: AnomalyKind, text: &str, events: &[Option<At>], excuse: Option<String>) {

@@ -12,6 +12,8 @@ use crate::history::topics::{AnomalyKind, Ending, TopicChecker};
 #[derive(Debug, Default)]
 pub(super) struct Commits {
     all: BTreeMap<u64, Commit>,
+    /// The partition that has the offsets of each group.
+    pub coordinators: BTreeMap<String, usize>,
     registers: Vec<Register>,
     register_numbers: BTreeMap<(String, String), usize>,
     /// The start of each fetch.
@@ -41,6 +43,7 @@ struct Write {
 struct Register {
     /// The group and the partition, for sentences.
     name: String,
+    group: String,
     by_offset: BTreeMap<u64, Vec<Write>>,
     /// From each of these times on, the certain write that began last.
     newest: Vec<(At, Write)>,
@@ -59,7 +62,8 @@ impl Commits {
     /// The number of a register.
     pub fn register(&mut self, group: &str, partition: &str) -> usize {
         *self.register_numbers.entry((group.to_owned(), partition.to_owned())).or_insert_with(|| {
-            self.registers.push(Register { name: format!("{partition} in group {group}"), ..Register::default() });
+            let name = format!("{partition} in group {group}");
+            self.registers.push(Register { name, group: group.to_owned(), ..Register::default() });
             self.registers.len() - 1
         })
     }
@@ -150,6 +154,16 @@ impl TopicChecker {
         self.transactions[transaction].commits.clone().into_iter().for_each(|id| self.note_certain(id));
     }
 
+    /// The broken condition of durability at the coordinator of a commit's group, or at that of its transaction.
+    pub(super) fn excuse_of_commit(&self, id: u64) -> Option<String> {
+        let commit = &self.commits.all[&id];
+        let of_write = |(register, write): &(usize, Write)| {
+            self.excuse(*self.commits.coordinators.get(&self.commits.registers[*register].group)?, write.began, None)
+        };
+        let of_group = commit.writes.iter().find_map(of_write).or_else(|| self.unprotected.clone());
+        of_group.or_else(|| self.excuse_of_coordinator(commit.transaction?))
+    }
+
     fn note_certain(&mut self, id: u64) {
         let (commit, now) = (&self.commits.all[&id], self.now());
         if self.certain(commit).is_none() {
@@ -220,7 +234,7 @@ impl TopicChecker {
             (None, None) => "no client has committed it".to_owned(),
         };
         // The log of the group may have lost the abort marker.
-        let excuse = aborted.and(self.unprotected.clone());
+        let excuse = aborted.and(write).and_then(|write| self.excuse_of_commit(write.commit));
         let text =
             format!("a fetch for {} got offset {offset}, but {truth}", self.commits.registers[answer.register].name);
         let events = [write.map(|write| write.began), write.and_then(|write| self.failure(write)), Some(answer.at)];
@@ -235,10 +249,11 @@ impl TopicChecker {
             vec![replaced.map(|write| write.began), Some(lost.began), self.certain(commit), Some(answer.at)];
         let seen = commit.transaction.and_then(|transaction| Some((transaction, self.transactions[transaction].seen?)));
         let Some((transaction, (part @ Part::Record(_), at))) = seen else {
-            return self.report(AnomalyKind::LostCommit, &text, &events, self.unprotected.clone());
+            return self.report(AnomalyKind::LostCommit, &text, &events, self.excuse_of_commit(lost.commit));
         };
         let is_known = self.transactions[transaction].ended.ok().is_some();
-        let excuse = if is_known { self.unprotected.clone() } else { self.excuse_of_transaction(transaction) };
+        let excuse =
+            if is_known { self.excuse_of_commit(lost.commit) } else { self.excuse_of_transaction(transaction) };
         events.push(Some(at));
         let text = format!("{}, and its {text}", self.seen_words(transaction, part));
         self.report(AnomalyKind::TornTransaction, &text, &events, excuse);

@@ -64,15 +64,30 @@ pub(crate) enum TopicEvent<'a> {
         partition: &'a str,
         offset: Option<u64>,
     },
-    /// A condition of durability has ceased to hold for a partition, or else for all partitions and groups.
+    /// A condition of durability has ceased to hold for a partition from `offset` on, or else for all partitions and groups.
     Unprotected {
         partition: Option<&'a str>,
+        offset: Option<u64>,
         condition: &'a str,
+    },
+    /// The partition keeps the records that are sent from now on.
+    Protected {
+        partition: &'a str,
+    },
+    /// A transaction begins, whose coordinator keeps its state in this partition.
+    Began {
+        transaction: u64,
+        partition: &'a str,
+    },
+    /// The coordinator of a group keeps its offsets in this partition.
+    Group {
+        group: &'a str,
+        partition: &'a str,
     },
 }
 
 /// A producer begins to send a record.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct Sending<'a> {
     pub producer: u64,
     pub partition: &'a str,
@@ -81,6 +96,10 @@ pub(crate) struct Sending<'a> {
     pub transaction: Option<u64>,
     /// The value of the input record from which this one was made.
     pub source: Option<u64>,
+    /// The producer is not idempotent, so the log may get any number of copies, in any order.
+    pub may_repeat: bool,
+    /// The record is a tombstone that compaction may remove.
+    pub may_expire: bool,
 }
 
 /// The outcome of a send, a transaction or a commit.

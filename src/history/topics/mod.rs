@@ -9,6 +9,7 @@
 //! | `polls` | each record that a consumer gets |
 //! | `absences` | the records that a consumer does not get, with the exemptions for retention and compaction |
 //! | `commits` | the offsets that a group fetches |
+//! | `losses` | which anomalies a lawful loss of data excuses |
 //!
 //! `recorded` translates the histories of Jepsen's Kafka workload into events.
 //!
@@ -20,6 +21,7 @@ mod checker;
 mod commits;
 mod event;
 mod gaps;
+mod losses;
 mod polls;
 pub(crate) mod recorded;
 mod records;

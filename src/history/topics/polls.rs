@@ -50,7 +50,8 @@ impl TopicChecker {
                 let text = format!(
                     "consumer {consumer} was at offset {from} of {name}, and got offset {offset} without a seek or a rebalance"
                 );
-                self.report(AnomalyKind::PollGoesBack, &text, &[Some(since), Some(now)], self.excuse(partition));
+                let excuse = self.excuse(partition, since, Some(from));
+                self.report(AnomalyKind::PollGoesBack, &text, &[Some(since), Some(now)], excuse);
             }
             _ => {}
         }

@@ -172,7 +172,7 @@ impl Translation<'_> {
         for step in &operation.steps {
             let &Step::Send { key, value, .. } = step else { continue };
             let (partition, value) = (&self.partitions[key as usize], unique(key, value));
-            let sending = Sending { producer, partition, value, key: None, transaction, source: None };
+            let sending = Sending { producer, partition, value, transaction, ..Sending::default() };
             self.checker.observe(TopicEvent::Sending(sending), index)?;
         }
         Ok(())

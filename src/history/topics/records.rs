@@ -1,7 +1,5 @@
 //! Records and transactions: their offsets, their order, and the time from which consumers must see them.
 
-use std::collections::BTreeSet;
-
 use crate::history::topics::checker::{At, Ended};
 use crate::history::topics::{AnomalyKind, Ending, Sending, TopicChecker};
 
@@ -20,6 +18,7 @@ pub(super) struct Record {
     /// The number of its other offsets, and the number of those that are allowed.
     pub copies: u32,
     pub resends: u32,
+    pub may_expire: bool,
     /// The first read by any consumer, and by one with `read_committed`.
     pub read: Option<At>,
     pub read_committed: Option<At>,
@@ -41,7 +40,8 @@ pub(super) struct Transaction {
     pub id: u64,
     pub ended: Ended,
     pub records: Vec<usize>,
-    pub partitions: BTreeSet<usize>,
+    /// The partition with its state, and the time at which it began.
+    pub coordinator: Option<(usize, At)>,
     pub commits: Vec<u64>,
     /// The first of its parts that a client has seen as committed.
     pub seen: Option<(Part, At)>,
@@ -64,7 +64,7 @@ impl Transaction {
 
 impl TopicChecker {
     pub(super) fn on_sending(&mut self, sending: Sending<'_>) -> Result<(), String> {
-        let Sending { producer, value, key, source, .. } = sending;
+        let Sending { producer, value, key, source, may_repeat, may_expire, .. } = sending;
         if self.by_value.contains_key(&value) {
             return Err(format!("a second `sending` of {}, expected unique values", self.value_name(value)));
         }
@@ -77,7 +77,6 @@ impl TopicChecker {
         }
         if let Some(transaction) = transaction {
             self.transactions[transaction].records.push(record);
-            self.transactions[transaction].partitions.insert(partition);
         }
         self.records.push(Record {
             value,
@@ -90,7 +89,8 @@ impl TopicChecker {
             sent: Ended::default(),
             place: None,
             copies: 0,
-            resends: 0,
+            resends: if may_repeat { u32::MAX } else { 0 },
+            may_expire,
             read: None,
             read_committed: None,
             visible: None,
@@ -116,7 +116,7 @@ impl TopicChecker {
     pub(super) fn on_resent(&mut self, value: u64) -> Result<(), String> {
         let number = self.record_of("resent", value)?;
         let record = &mut self.records[number];
-        record.resends += 1;
+        record.resends = record.resends.saturating_add(1);
         self.partitions[record.partition].acknowledged.remove(&(record.producer, number));
         Ok(())
     }
@@ -147,7 +147,7 @@ impl TopicChecker {
                 AnomalyKind::TwoRecordsAtOneOffset,
                 &text,
                 &[Some(other_at), Some(now)],
-                self.excuse(partition),
+                self.excuse(partition, self.records[record.min(other)].sending, Some(offset)),
             );
         }
         self.records[record].copies += u32::from(is_new_copy);
@@ -156,7 +156,7 @@ impl TopicChecker {
             let (name, value) = (&self.partitions[partition].name, self.name(record));
             let text = format!("{value} was sent once, and is at the offsets {first} and {offset} of {name}");
             let events = [sending, first_at, now].map(Some);
-            self.report(AnomalyKind::DuplicatedRecord, &text, &events, self.excuse(partition));
+            self.report(AnomalyKind::DuplicatedRecord, &text, &events, self.excuse_of_place(record));
         }
     }
 
@@ -182,7 +182,7 @@ impl TopicChecker {
         );
         let events = [first.0, second.0].map(|record| &self.records[record]);
         let events = events.map(|record| [Some(record.sending), record.place.map(|(_, at)| at)]);
-        self.report(AnomalyKind::ReorderedRecords, &text, events.as_flattened(), self.excuse(partition));
+        self.report(AnomalyKind::ReorderedRecords, &text, events.as_flattened(), self.excuse_of_place(first.0));
     }
 
     /// A loss of data cannot bring a refused record into the log, so this anomaly has no excuse.
@@ -204,7 +204,7 @@ impl TopicChecker {
                 "transaction {id} was aborted, but a read_committed consumer got its {value} at offset {offset} of {name}"
             );
             let events = [Some(sending), ended.at, read_committed];
-            self.report(AnomalyKind::AbortedRead, &text, &events, self.excuse(partition));
+            self.report(AnomalyKind::AbortedRead, &text, &events, self.excuse_of_record(record));
         }
     }
 
@@ -225,20 +225,20 @@ impl TopicChecker {
 
     fn judge_source(&mut self, record: usize) {
         let Some(source) = self.records[record].source else { return };
-        let input = self.by_value.get(&source).map(|&input| &self.records[input]);
+        let input = self.by_value.get(&source).copied();
         let outputs = self.outputs.entry(source).or_default();
         outputs.push(record);
         // Each allowed copy of the input is processed on its own.
-        if outputs.len() <= 1 + input.map_or(0, |input| input.resends as usize) {
+        if outputs.len() <= 1 + input.map_or(0, |input| self.records[input].resends as usize) {
             return;
         }
         let first = outputs[0];
         let both = [&self.records[first], &self.records[record]];
-        let of_output = |output: &&Record| match output.transaction {
+        let of_output = |output: usize| match self.records[output].transaction {
             Some(transaction) => self.excuse_of_transaction(transaction),
-            None => self.excuse(output.partition),
+            None => self.excuse_of_place(output),
         };
-        let excuse = both.iter().find_map(of_output).or_else(|| self.excuse(input?.partition));
+        let excuse = [first, record].into_iter().find_map(of_output).or_else(|| self.excuse_of_place(input?));
         let (input, one, other) = (self.value_name(source), self.name(first), self.name(record));
         let text = format!("{one} and {other} were both made from {input}, and both are committed");
         let events = both.map(|output| [Some(output.sending), output.visible]);

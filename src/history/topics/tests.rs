@@ -28,12 +28,13 @@ fn events_of(line: &str, mut show: impl FnMut(TopicEvent<'_>) -> Result<(), Stri
         () if words.contains(&"unknown") => Ending::Unknown,
         () => Ending::Ok,
     };
-    let sending =
-        || TopicEvent::Sending(Sending { producer: consumer, partition, value: first(), key, transaction, source });
+    let [may_repeat, may_expire] = ["repeats", "expires"].map(|word| words.contains(&word));
+    let record = Sending { producer: consumer, partition, value: 0, key, transaction, source, may_repeat, may_expire };
+    let sending = || TopicEvent::Sending(Sending { value: first(), ..record });
     let sent = || TopicEvent::Sent { value: first(), outcome, offset: option("at") };
     let committing =
         || TopicEvent::Committing { commit: first(), group, partition, offset: option("at").unwrap(), transaction };
-    let committed = || TopicEvent::Committed { commit: first(), outcome, may_repeat: words.contains(&"repeats") };
+    let committed = || TopicEvent::Committed { commit: first(), outcome, may_repeat };
     let fetched = || TopicEvent::Fetched { fetch: first(), group, partition, offset: option("at") };
     match words[0] {
         "delete" => show(TopicEvent::Partition { partition, cleanup: Cleanup::Delete }),
@@ -58,7 +59,12 @@ fn events_of(line: &str, mut show: impl FnMut(TopicEvent<'_>) -> Result<(), Stri
         "fetching" => show(TopicEvent::Fetching { fetch: first() }),
         "fetched" => show(fetched()),
         "fetch" => show(TopicEvent::Fetching { fetch: first() }).and_then(|()| show(fetched())),
-        "unprotected" => show(TopicEvent::Unprotected { partition: field("in"), condition: "power was lost" }),
+        "unprotected" => {
+            show(TopicEvent::Unprotected { partition: field("in"), offset: option("at"), condition: "no power" })
+        }
+        "protected" => show(TopicEvent::Protected { partition }),
+        "began" => show(TopicEvent::Began { transaction: first(), partition }),
+        "group" => show(TopicEvent::Group { group, partition }),
         other => panic!("{other} is no event"),
     }
 }
@@ -302,6 +308,50 @@ fn a_broken_condition_excuses_only_a_loss_at_its_place() {
             ("unprotected in=c; all 0 2 in=b", "torn_transaction"),
             ("end 1; unprotected in=b; all 0 2 in=b", "[torn_transaction]"),
             ("end 1; unprotected in=a; all 0 2 in=b", "torn_transaction"),
+        ],
+    );
+}
+
+#[test]
+fn a_loss_covers_only_its_offsets_and_its_time() {
+    cases(
+        &format!("{THREE}; unprotected in=a at=2; protected"),
+        &[
+            ("move; poll 0:1 1:2; all 0 2", "[lost_record]"),
+            ("move; poll 0:1 2:3; all 0 3", "lost_record"),
+            ("send 4 at=3; move; poll 0:1 1:2 2:3; all 0 3", "lost_record"),
+            ("send 4 at=2 by=1", "[two_records_at_one_offset]"),
+            ("send 4 at=1 by=1", "two_records_at_one_offset"),
+            ("poll 3:3", "[duplicated_record]"),
+            ("poll 3:2", "duplicated_record"),
+            ("send 4 at=3; poll 4:4", "duplicated_record"),
+        ],
+    );
+}
+
+#[test]
+fn a_loss_at_a_coordinator_covers_only_its_groups_and_transactions() {
+    cases(
+        "group in=offsets; commit 1 at=5; began 1 in=states; send 1 at=0 tx=1",
+        &[
+            ("unprotected in=offsets; fetch 1", "[lost_commit]"),
+            ("unprotected in=states; fetch 1", "lost_commit"),
+            ("unprotected in=offsets; protected in=offsets; commit 2 at=6; fetch 1 at=5", "lost_commit"),
+            ("end 1; unprotected in=states; move; all 0 2", "[lost_record]"),
+            ("end 1; unprotected in=offsets; move; all 0 2", "lost_record"),
+            ("end 1; unprotected in=states; poll 0:1 1:1", "duplicated_record"),
+        ],
+    );
+}
+
+#[test]
+fn only_marked_records_may_repeat_or_expire() {
+    cases(
+        "compact; send 1 at=0 key=1 expires; send 2 at=1 key=2 repeats; send 3 at=2 key=3; move",
+        &[
+            ("poll 1:2 2:3 3:2 4:2; all 0 5", ""),
+            ("poll 0:1 2:3; all 0 3", "lost_record"),
+            ("poll 3:3", "duplicated_record"),
         ],
     );
 }

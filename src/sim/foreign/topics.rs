@@ -31,17 +31,18 @@ pub(crate) struct ToldTopicEvent {
     records: Option<Vec<(u64, u64)>>,
     uncommitted: Option<bool>,
     may_repeat: Option<bool>,
+    may_expire: Option<bool>,
 }
 
 impl ToldTopicEvent {
     /// Adds all fields to a checksum.
     pub(super) fn fold(&self, digest: &mut Digest) {
         let Self { producer, consumer, value, key, transaction, source, .. } = *self;
-        let Self { offset, start, end, commit, fetch, uncommitted, may_repeat, .. } = *self;
+        let Self { offset, start, end, commit, fetch, uncommitted, may_repeat, may_expire, .. } = *self;
         let numbers = [producer, consumer, value, key, transaction, source, offset, start, end, commit, fetch];
         add(digest, &numbers.map(|number| number.unwrap_or(u64::MAX)), &[b"topic_event", self.event.as_bytes()]);
         let texts = [&self.partition, &self.group, &self.cleanup, &self.outcome, &self.condition];
-        let switches = [uncommitted, may_repeat].map(|switch| u64::from(switch == Some(true)));
+        let switches = [uncommitted, may_repeat, may_expire].map(|switch| u64::from(switch == Some(true)));
         add(digest, &switches, &texts.map(|text| text.as_deref().unwrap_or_default().as_bytes()));
         self.records.iter().flatten().for_each(|&(offset, value)| add(digest, &[offset, value], &[]));
     }
@@ -53,6 +54,7 @@ impl ToldTopicEvent {
         let (value, consumer) = (|| self.need("value", self.value), || self.need("consumer", self.consumer));
         let (commit, fetch) = (|| self.need("commit", self.commit), || self.need("fetch", self.fetch));
         let outcome = || self.choice("outcome", self.outcome.as_deref(), &OUTCOMES);
+        let [may_repeat, may_expire] = [self.may_repeat, self.may_expire].map(|switch| switch == Some(true));
         Ok(match self.event.as_str() {
             "partition" => {
                 let cleanup = self.choice("cleanup", self.cleanup.as_deref(), &CLEANUPS)?;
@@ -60,7 +62,16 @@ impl ToldTopicEvent {
             }
             "sending" => {
                 let (producer, partition, value) = (self.need("producer", self.producer)?, partition()?, value()?);
-                TopicEvent::Sending(Sending { producer, partition, value, key, transaction, source })
+                TopicEvent::Sending(Sending {
+                    producer,
+                    partition,
+                    value,
+                    key,
+                    transaction,
+                    source,
+                    may_repeat,
+                    may_expire,
+                })
             }
             "sent" => TopicEvent::Sent { value: value()?, outcome: outcome()?, offset },
             "resent" => TopicEvent::Resent { value: value()? },
@@ -86,17 +97,18 @@ impl ToldTopicEvent {
                     transaction,
                 }
             }
-            "committed" => TopicEvent::Committed {
-                commit: commit()?,
-                outcome: outcome()?,
-                may_repeat: self.may_repeat == Some(true),
-            },
+            "committed" => TopicEvent::Committed { commit: commit()?, outcome: outcome()?, may_repeat },
             "fetching" => TopicEvent::Fetching { fetch: fetch()? },
             "fetched" => TopicEvent::Fetched { fetch: fetch()?, group: group()?, partition: partition()?, offset },
             "unprotected" => {
                 let condition = self.need("condition", self.condition.as_deref())?;
-                TopicEvent::Unprotected { partition: self.partition.as_deref(), condition }
+                TopicEvent::Unprotected { partition: self.partition.as_deref(), offset, condition }
             }
+            "protected" => TopicEvent::Protected { partition: partition()? },
+            "began" => {
+                TopicEvent::Began { transaction: self.need("transaction", transaction)?, partition: partition()? }
+            }
+            "group" => TopicEvent::Group { group: group()?, partition: partition()? },
             other => return Err(format!("the `event` {other:?} is unknown")),
         })
     }

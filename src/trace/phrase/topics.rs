@@ -25,7 +25,7 @@ fn sentence(event: TopicEvent<'_>) -> String {
     match event {
         TopicEvent::Partition { partition, cleanup: Cleanup::Delete } => format!("{partition} deletes old records"),
         TopicEvent::Partition { partition, cleanup: Cleanup::Compact } => format!("{partition} is compacted"),
-        TopicEvent::Sending(Sending { producer, partition, value, key, transaction, source }) => {
+        TopicEvent::Sending(Sending { producer, partition, value, key, transaction, source, .. }) => {
             let details = [part("with key", key), part("for input", source), part("in transaction", transaction)];
             format!("producer {producer} sends value {value} to {partition}{}", details.concat())
         }
@@ -58,9 +58,15 @@ fn sentence(event: TopicEvent<'_>) -> String {
             let found = offset.map_or("no offset".to_owned(), |offset| format!("offset {offset}"));
             format!("finds {found} of {partition} in group {group}")
         }
-        TopicEvent::Unprotected { partition, condition } => {
-            format!("{} may lose data: {condition}", partition.unwrap_or("every partition"))
+        TopicEvent::Unprotected { partition, offset, condition } => {
+            let (partition, from) = (partition.unwrap_or("every partition"), part("from offset", offset));
+            format!("{partition} may lose data{from}: {condition}")
         }
+        TopicEvent::Protected { partition } => format!("{partition} must keep new records again"),
+        TopicEvent::Began { transaction, partition } => {
+            format!("begins transaction {transaction}, whose state is in {partition}")
+        }
+        TopicEvent::Group { group, partition } => format!("the offsets of group {group} are in {partition}"),
     }
 }
 
@@ -88,7 +94,7 @@ mod tests {
 
     #[test]
     fn an_event_is_parsed_as_it_was_written() {
-        let written = text(7, TopicEvent::Unprotected { partition: Some("t-0"), condition: "acks is 1" });
+        let written = text(7, TopicEvent::Unprotected { partition: Some("t-0"), offset: None, condition: "acks is 1" });
         assert_eq!(parse(&written), Some(State::TopicEvent { number: 7 }));
         assert_eq!(Text(&written).without_number(), "t-0 may lose data: acks is 1");
     }
