@@ -53,6 +53,8 @@ pub(crate) enum Counter {
     Succeeded,
     /// The truncations of logs, by their shape.
     Truncated,
+    /// The uses of an item on a checklist of a whole server, by [`ChecklistItem`].
+    Used,
     /// The events about voters.
     Voters,
 }
@@ -112,6 +114,7 @@ impl Counter {
             Counter::StoppedIn => "stopped_in",
             Counter::Succeeded => "succeeded",
             Counter::Truncated => "truncated",
+            Counter::Used => "used",
             Counter::Voters => "voters",
         }
     }
@@ -137,5 +140,28 @@ impl KnownPair<'_> {
 impl fmt::Display for KnownPair<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}:{}", self.property, self.finding)
+    }
+}
+
+/// The name of a mark of [`Counter::Used`]. The name of the list has no colon.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct ChecklistItem<'a> {
+    pub list: &'a str,
+    pub name: &'a str,
+}
+
+impl ChecklistItem<'_> {
+    /// All items among these marks, with their uses. The items of one list are adjacent.
+    pub fn counts(marks: &BTreeMap<String, u64>) -> impl Iterator<Item = (ChecklistItem<'_>, u64)> {
+        Counter::Used.counts(marks).filter_map(|(text, uses)| {
+            let (list, name) = text.split_once(": ")?;
+            Some((ChecklistItem { list, name }, uses))
+        })
+    }
+}
+
+impl fmt::Display for ChecklistItem<'_> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{}: {}", self.list, self.name)
     }
 }

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use crate::check::counter::Counter;
+use crate::check::counter::{ChecklistItem, Counter};
 use crate::cli::shared::detail::Detail;
 use crate::plain;
 
@@ -24,5 +24,38 @@ pub(super) fn lines(exercised: &BTreeMap<String, u64>, detail: Detail) -> Vec<St
             lines.push(format!("{never}: {}", Vec::from_iter(missed.iter().map(|it| plain::line(it.0))).join("; ")));
         }
     }
+    let items = Vec::from_iter(ChecklistItem::counts(exercised));
+    lines.extend(items.chunk_by(|one, next| one.0.list == next.0.list).map(|list| of_checklist(list, detail)));
     lines
+}
+
+fn of_checklist(items: &[(ChecklistItem<'_>, u64)], detail: Detail) -> String {
+    let missed = Vec::from_iter(items.iter().filter(|(_, uses)| *uses == 0).map(|(item, _)| item.name));
+    let left_out = match missed.len() {
+        0 => String::new(),
+        count if count > NAMES_MAX && detail != Detail::Verbose => {
+            "; the page and --verbose list the others".to_owned()
+        }
+        _ => format!("; left out: {}", missed.join(", ")),
+    };
+    plain::line(format!("{}: {} of {}{left_out}", items[0].0.list, items.len() - missed.len(), items.len()))
+}
+
+/// The most names of one checklist in a brief summary.
+const NAMES_MAX: usize = 20;
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_checklist_names_its_unused_items_unless_they_are_many() {
+        let mut marks = BTreeMap::new();
+        Counter::Used.add(&mut marks, ChecklistItem { list: "requests", name: "Fetch" }, 3);
+        Counter::Used.add(&mut marks, ChecklistItem { list: "requests", name: "Vote" }, 0);
+        (10..40).for_each(|it| Counter::Used.add(&mut marks, ChecklistItem { list: "ids", name: &it.to_string() }, 0));
+        let brief = ["ids: 0 of 30; the page and --verbose list the others", "requests: 1 of 2; left out: Vote"];
+        assert_eq!(lines(&marks, Detail::Brief), brief);
+        assert!(lines(&marks, Detail::Verbose)[0].ends_with("38, 39"));
+    }
 }

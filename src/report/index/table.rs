@@ -70,6 +70,7 @@ pub fn marks(index: &Index) -> String {
         (Counter::Sometimes, "events that must sometimes happen"),
         (Counter::Always, "checks of assertions"),
         (Counter::Succeeded, "successful operations of the workload"),
+        (Counter::Used, "items of checklists"),
     ];
     let group = |(counter, title): &(Counter, &str)| {
         let of_group = known.iter().filter_map(|what| Some((*what, counter.name_in(what)?)));

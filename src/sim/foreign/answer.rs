@@ -250,6 +250,11 @@ pub(crate) enum Output {
         name: String,
         count: u32,
     },
+    /// The run has used an item of a checklist.
+    Used {
+        list: String,
+        name: String,
+    },
     Broken(Box<Broken>),
     TopicEvent(Box<ToldTopicEvent>),
     /// A task of the node waits for this time, at the place that the text names.

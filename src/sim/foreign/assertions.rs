@@ -2,6 +2,8 @@
 //!
 //! A broken assertion goes to the judge. The others become marks of the run, which a sweep adds up.
 
+use std::collections::BTreeMap;
+
 use serde::Deserialize;
 
 /// The field `assertions` of `hello_ok`: the names that a sweep reports if no run has reached them.
@@ -10,6 +12,8 @@ use serde::Deserialize;
 pub(crate) struct DeclaredAssertions {
     pub always: Vec<String>,
     pub sometimes: Vec<String>,
+    /// Lists of the things that runs should use, such as the types of requests.
+    pub checklists: BTreeMap<String, Vec<String>>,
 }
 
 /// The output `broken`.

@@ -49,6 +49,7 @@ fn fold(output: &Output, digest: &mut Digest) {
         Output::Crashed { text } => add(digest, &[17], &[text.as_bytes()]),
         Output::Spins { text } => add(digest, &[], &[b"spins", text.as_bytes()]),
         Output::InvokeOk { in_reply_to, text } => add(digest, &[*in_reply_to], &[b"invoke_ok", text.as_bytes()]),
+        Output::Used { list, name } => add(digest, &[], &[list.as_bytes(), name.as_bytes()]),
         Output::Held { name, count } | Output::Happened { name, count } => add_count(digest, name, *count),
         Output::Broken(broken) => add(digest, &[], &[b"broken", broken.name.as_bytes()]),
         Output::TopicEvent(event) => event.fold(digest),

@@ -2,7 +2,7 @@
 //!
 //! [`crate::sim::foreign::assertions`] describes the protocol.
 
-use crate::check::counter::Counter;
+use crate::check::counter::{ChecklistItem, Counter};
 use crate::check::server_event::ServerEvent;
 use crate::plain;
 use crate::sim::HostId;
@@ -17,13 +17,18 @@ impl Cluster<'_> {
     /// Gives each declared assertion its mark, with a count of 0.
     pub(super) fn expect_assertions(&mut self, host: HostId) {
         let Some(core) = self.foreign_nodes.core(host).filter(|_| self.servers.is_some()) else { return };
-        let DeclaredAssertions { always, sometimes } = &core.declared.assertions;
+        let DeclaredAssertions { always, sometimes, checklists } = &core.declared.assertions;
         for (counter, names) in [(Counter::Always, always), (Counter::Sometimes, sometimes)] {
             names.iter().for_each(|name| self.monitor.count_authored(counter, name, 0));
         }
+        for (list, names) in checklists {
+            for name in names {
+                self.monitor.count_authored(Counter::Used, &ChecklistItem { list, name }.to_string(), 0);
+            }
+        }
     }
 
-    /// Carries out `held`, `happened` or `broken` of a node or a client.
+    /// Carries out `held`, `happened`, `used` or `broken` of a node or a client.
     pub(super) fn assertion_output(&mut self, host: HostId, output: Output) -> Result<(), Breach> {
         if !self.foreign_nodes.is_server_with(host, Feature::Assertions) {
             let what = "the output of an assertion, but `features` lacks `assertions` or `key_values`";
@@ -37,6 +42,9 @@ impl Cluster<'_> {
             Output::Happened { name, count } => {
                 self.monitor.count_authored(Counter::Sometimes, &name, count.into());
                 self.record_text(host, || format!("sometimes: {}", plain::line(&name)));
+            }
+            Output::Used { list, name } => {
+                self.monitor.count_authored(Counter::Used, &ChecklistItem { list: &list, name: &name }.to_string(), 1);
             }
             Output::Broken(broken) => self.on_broken(host, &broken)?,
             _ => unreachable!("the caller passes only these outputs"),

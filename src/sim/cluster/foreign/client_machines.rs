@@ -25,7 +25,7 @@ use crate::sim::foreign::answer::{self, Output};
 use crate::sim::foreign::assignment::{Question, WORLD, settings_for};
 use crate::sim::foreign::blob::Blob;
 use crate::sim::foreign::host::Breach;
-use crate::sim::foreign::messages::{Address, Fields, Message, Start};
+use crate::sim::foreign::messages::{Address, Fields, Message, Setting, Start};
 use crate::sim::foreign::node::Peer;
 use crate::sim::foreign::notices::Notice;
 use crate::sim::foreign::server_calls::Reply;
@@ -97,6 +97,7 @@ impl Cluster<'_> {
             let mut settings = settings_for(&plan, core, &drawn);
             self.pace(host).convert(&mut settings, TIMES);
             settings.extend(self.wanted_explanations(host));
+            settings.extend(self.facts_of_run(host));
             let stream = Digest::of(format!("machine of client {}", self.clients.number(host)).as_bytes());
             let (seed, files) = (Prng::new(plan.seed, stream).word() >> 11, BTreeMap::new());
             let (cluster_id, directory_id) = Default::default();
@@ -108,6 +109,14 @@ impl Cluster<'_> {
             self.monitor.count_authored(Counter::Succeeded, name, 0);
         }
         count
+    }
+
+    /// The settings that tell a server or a client which of its own checks the run excuses.
+    pub(super) fn facts_of_run<'s>(&self, host: HostId) -> impl Iterator<Item = (&'s str, Setting)> + use<'s> {
+        let is_damaged =
+            host.index() < self.hosts.len() && self.servers.as_ref().is_some_and(|it| it.node(host).is_damaged);
+        let facts = [("after_damage", is_damaged), ("several_cores", self.foreign_nodes.has_several_cores())];
+        facts.into_iter().filter(|(_, holds)| *holds).map(|(name, _)| (name, Setting::Switch(true)))
     }
 
     /// Whether a core runs a client on this host.
@@ -230,7 +239,9 @@ impl Cluster<'_> {
             Output::Error { in_reply_to, code, text } => {
                 self.on_request_ended(hooks, host, in_reply_to, Reply::of_error(code, text.clone()), &text)?;
             }
-            Output::Held { .. } | Output::Happened { .. } | Output::Broken(_) => self.assertion_output(host, output)?,
+            Output::Held { .. } | Output::Happened { .. } | Output::Used { .. } | Output::Broken(_) => {
+                self.assertion_output(host, output)?
+            }
             Output::TopicEvent(event) => self.on_topic_event(host, &event)?,
             Output::Log { level, text } => self.monitor.record_log_line(view_of!(self), host, level, text),
             Output::Crashed { text } | Output::Spins { text } => {

@@ -70,8 +70,9 @@ impl Cluster<'_> {
         self.pace(host).convert(&mut settings, TIMES.into_iter().chain(["snapshot_interval_ms", "retention_ms"]));
         self.add_voter_settings(host, &mut settings);
         self.omit_pauses_after_faults(host, &mut settings);
-        if has_lost_power && self.foreign_nodes.has_feature(host, Feature::Server) {
-            settings.insert("after_power_loss", Setting::Switch(true));
+        if self.foreign_nodes.has_feature(host, Feature::Server) {
+            settings.extend(has_lost_power.then_some(("after_power_loss", Setting::Switch(true))));
+            settings.extend(self.facts_of_run(host));
         }
         if self.foreign_nodes.hello(host).is_some_and(|hello| hello.wire == Format::Kafka) {
             add_wire_settings(plan, &mut settings);
@@ -346,7 +347,9 @@ impl Cluster<'_> {
             | Output::InvokeOk { .. }
             | Output::GetOk { .. }
             | Output::CasOk { .. } => return self.server_output(hooks, host, output),
-            Output::Held { .. } | Output::Happened { .. } | Output::Broken(_) => self.assertion_output(host, output)?,
+            Output::Held { .. } | Output::Happened { .. } | Output::Used { .. } | Output::Broken(_) => {
+                self.assertion_output(host, output)?
+            }
             Output::TopicEvent(event) => self.on_topic_event(host, &event)?,
             Output::Paused { ms, text } => self.on_paused(hooks, host, ms, &text)?,
             report => return self.take_report(hooks, host, report),

@@ -1,5 +1,7 @@
 package kraftbed.kit;
 
+import java.util.Collection;
+
 /** The link from this package to the rest of the kit, so that an adapter compiles on any JDK. Only the kit uses it. */
 public abstract class Simulator {
     private static Simulator instance;
@@ -26,4 +28,12 @@ public abstract class Simulator {
     protected abstract void count(String output, String assertion);
 
     protected abstract void fail(String assertion, String details, Object[] arguments);
+
+    protected abstract void declareChecklist(String list, Collection<String> items);
+
+    protected abstract void use(String list, String item);
+
+    protected abstract boolean hasDiskError();
+
+    protected abstract void aimPause();
 }

@@ -3,7 +3,6 @@ package kraftbed.host;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +27,7 @@ final class Hello {
 
     private final Map<String, Object> fields = new LinkedHashMap<>();
 
-    Hello(Core.Description core, Map<String, Collection<String>> assertions) {
+    Hello(Core.Description core, Map<String, Object> assertions) {
         boolean isStore = Store.class.isAssignableFrom(core.type());
         if (!isStore && core.workload() == null) {
             throw new IllegalArgumentException(core.type().getName() + " is no Store, so the core needs a workload");
@@ -58,7 +57,7 @@ final class Hello {
             core.version(), "wire", "opaque", "files", "opaque", "disk", "blocking", "operations", List.of(),
             "observers", features.contains("fixed_observers"), "worlds", WORLDS)));
         fields.putAll(new TreeMap<>(Map.of("runtime", "Java " + Runtime.version().toString().split("[+-]")[0],
-            "faults", faults, "features", features, "settings", settings, "assertions", new TreeMap<>(assertions),
+            "faults", faults, "features", features, "settings", settings, "assertions", assertions,
             "cures", Map.of("reporting", core.workarounds()), "libraries", libraries())));
         if (!Landlock.isAvailable()) {
             fields.put("warning", "this kernel offers no Landlock, so native code in the core can write real files");

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import kraftbed.build.LateClasses;
 import kraftbed.jvm.Definitions;
@@ -31,6 +32,7 @@ public final class Launcher extends Simulator {
     private final String temporaryOfNodes = System.getProperty(TEMPORARY);
     private final Map<String, Collection<String>> assertions =
         Map.of("always", new TreeSet<>(), "sometimes", new TreeSet<>());
+    private final Map<String, Collection<String>> checklists = new TreeMap<>();
 
     private Launcher() { }
 
@@ -82,8 +84,10 @@ public final class Launcher extends Simulator {
         MainValues.end();
         System.setProperty(TEMPORARY, temporaryOfNodes);
         Landlock.forbidNetwork();
+        Map<String, Object> declared = new TreeMap<>(assertions);
+        declared.put("checklists", checklists);
         try {
-            new Conversation(core, new Hello(core, assertions))
+            new Conversation(core, new Hello(core, declared))
                 .serve(new FileInputStream(FileDescriptor.in), new FileOutputStream(FileDescriptor.out));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -105,6 +109,30 @@ public final class Launcher extends Simulator {
     protected void count(String output, String assertion) {
         if (Machine.current() instanceof Machine machine) {
             machine.count(output, assertion);
+        }
+    }
+
+    @Override
+    protected void declareChecklist(String list, Collection<String> items) {
+        checklists.computeIfAbsent(list, _ -> new TreeSet<>()).addAll(items);
+    }
+
+    @Override
+    protected void use(String list, String item) {
+        if (Machine.current() instanceof Machine machine) {
+            machine.use(list, item);
+        }
+    }
+
+    @Override
+    protected boolean hasDiskError() {
+        return Machine.current() instanceof Machine machine && machine.process.disk().hasFailed();
+    }
+
+    @Override
+    protected void aimPause() {
+        if (Machine.current() instanceof Machine machine) {
+            machine.process.scheduler().pauses().aim();
         }
     }
 

@@ -49,6 +49,7 @@ abstract class Machine implements Node, NodeProcess.Owner {
     private final Map<Counted, Integer> counts = new LinkedHashMap<>();
     private final List<Map<String, String>> findings = new ArrayList<>();
     private final Set<String> reported = new HashSet<>();
+    private final Map<String, Set<String>> used = new HashMap<>();
     private Supplier<String> reasonOfExit;
     private boolean isInFramesOfKit;
 
@@ -158,6 +159,12 @@ abstract class Machine implements Node, NodeProcess.Owner {
 
     final void count(String output, String assertion) {
         counts.merge(new Counted(output, assertion), 1, Integer::sum);
+    }
+
+    final void use(String list, String item) {
+        if (used.computeIfAbsent(list, _ -> new HashSet<>()).add(item)) {
+            process.output("used").text("list", list).text("name", item).end();
+        }
     }
 
     @Override

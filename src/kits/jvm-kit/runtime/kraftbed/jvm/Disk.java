@@ -27,6 +27,7 @@ public final class Disk {
     private long syncsBegun;
     private int fullOneIn;
     private boolean failsNextWrite;
+    private boolean hasFailed;
 
     /** An entry of the field {@code tree} of {@code start}. {@code parts} has the bytes by their position. */
     public record Found(String path, boolean isDirectory, String link, long length, Map<Long, byte[]> parts) { }
@@ -69,7 +70,13 @@ public final class Disk {
     public void onSynced(long id, boolean hasFailed) {
         Sync sync = syncs.remove(id);
         sync.hasFailed = hasFailed;
+        this.hasFailed |= hasFailed;
         sync.waiter.wake();
+    }
+
+    /** Whether a fault has let a write or a sync of this process fail. */
+    public boolean hasFailed() {
+        return hasFailed;
     }
 
     /** One in so many writes that need space fails; with 0, none does. */
@@ -187,6 +194,7 @@ public final class Disk {
         if (failsNextWrite && !file.isRemoved()) {
             failsNextWrite = false;
             process.output("write_failed").text("file", file.path()).text("error", "io").end();
+            hasFailed = true;
             throw new Errno(Errno.EIO);
         }
         if (file.needsBlock(at + bytes.length) && !file.isRemoved()) {
@@ -255,6 +263,7 @@ public final class Disk {
     private void checkSpace(String path) throws Errno {
         if (fullOneIn > 0 && process.random.oneIn(fullOneIn)) {
             process.output("write_failed").text("file", path).text("error", "no_space").end();
+            hasFailed = true;
             throw new Errno(Errno.ENOSPC);
         }
     }

@@ -6,7 +6,8 @@ import java.util.Map;
 /**
  * Long pauses of single threads, at a few places that a server rarely visits: the protocol's {@code rare_pauses}.
  *
- * <p>A number of the run picks the places. The counts of the process say which of them are rare.
+ * <p>A number of the run picks the places. The counts of the process say which of them are rare. An adapter
+ * can also aim pauses at its critical moments.
  */
 public final class RarePauses {
     /** A place is picked if the product of its hash and the factor is above this: one place in 32. */
@@ -15,6 +16,9 @@ public final class RarePauses {
     private static final int RARE_ONE_IN = 4000;
     private static final int PAUSES_OF_PLACE_MAX = 2;
     private static final int PAUSES_MAX = 12;
+    private static final int AIMED_ONE_IN = 6;
+    /** An aimed pause begins within 2 to this power of scheduling points. */
+    private static final int AIM_BITS = 11;
 
     private final NodeProcess process;
     private final Draws draws;
@@ -23,6 +27,7 @@ public final class RarePauses {
     private int millisMax;
     private long points;
     private int pauses;
+    private boolean isAimed;
 
     private static final class Place {
         private long visits;
@@ -46,12 +51,24 @@ public final class RarePauses {
         process.scheduler.fibers.forEach(Fiber::wake);
     }
 
+    public void aim() {
+        if (factor != 0 && draws.oneIn(AIMED_ONE_IN)) {
+            isAimed = true;
+            Sim.pointsLeft = draws.below(2 << draws.below(AIM_BITS));
+        }
+    }
+
     int factor() {
         return factor;
     }
 
-    void count(int passed) {
+    /** The process has passed so many scheduling points, and may switch from this thread to another. */
+    void atSwitch(Fiber fiber, int passed) {
         points += passed;
+        if (isAimed && factor != 0 && fiber.canWait()) {
+            isAimed = false;
+            pause(fiber, 1 + draws.below(1 + draws.below(millisMax)));
+        }
     }
 
     void visit(Fiber fiber, int hash) {
@@ -63,7 +80,10 @@ public final class RarePauses {
         }
         place.pauses++;
         pauses++;
-        int millis = 1 + draws.below(millisMax);
+        pause(fiber, 1 + draws.below(millisMax));
+    }
+
+    private void pause(Fiber fiber, int millis) {
         process.output("paused").number("ms", millis).text("text", Stacks.inWords(fiber.stack())).end();
         for (long end = process.now() + millis; factor != 0 && process.now() < end;) {
             fiber.block(end);

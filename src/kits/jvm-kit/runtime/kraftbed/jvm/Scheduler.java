@@ -130,7 +130,7 @@ public final class Scheduler {
         int passed = pointsDrawn + 1;
         pointsDrawn = draws.below(2 * pointsPerSwitch);
         Sim.pointsLeft = pointsDrawn;
-        pauses.count(passed);
+        pauses.atSwitch(fiber, passed);
         fiber.spend(passed * Effort.POINT);
         if (stallOneIn > 0 && draws.below(stallOneIn * POINTS_PER_STALL_CHANCE) < passed && fiber.canWait()) {
             for (long end = process.now() + 1 + draws.below(stallMsMax); stallOneIn > 0 && process.now() < end;) {

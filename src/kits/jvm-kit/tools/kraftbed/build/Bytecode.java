@@ -4,6 +4,7 @@ import static java.lang.constant.ConstantDescs.CD_Object;
 import static java.lang.constant.ConstantDescs.CD_boolean;
 import static java.lang.constant.ConstantDescs.CD_void;
 
+import java.lang.classfile.Annotation;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.CodeBuilder;
@@ -25,6 +26,7 @@ import java.lang.constant.MethodHandleDesc;
 import java.lang.constant.MethodTypeDesc;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.lang.classfile.Attributes;
 
 /** What the changes of the JDK and of a server's classes have in common. */
 final class Bytecode {
@@ -80,6 +82,11 @@ final class Bytecode {
 
     static boolean has(MethodModel method, int flag) {
         return (method.flags().flagsMask() & flag) != 0;
+    }
+
+    static Optional<Annotation> annotation(MethodModel method, String descriptor) {
+        return method.findAttribute(Attributes.runtimeVisibleAnnotations()).stream()
+            .flatMap(all -> all.annotations().stream()).filter(it -> it.className().equalsString(descriptor)).findAny();
     }
 
     static String key(String owner, MethodModel method) {

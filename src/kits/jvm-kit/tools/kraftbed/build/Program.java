@@ -2,7 +2,6 @@ package kraftbed.build;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.lang.classfile.Attributes;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.MethodModel;
@@ -32,7 +31,6 @@ final class Program implements Classes {
 
     /** The first entry that has a class wins. {@code ofJdk} has the JDK's classes with own statics. */
     Program(List<Path> classPath, Map<String, ClassModel> ofJdk) {
-        types.putAll(ofJdk);
         for (Path entry : classPath) {
             try {
                 read(entry);
@@ -40,6 +38,12 @@ final class Program implements Classes {
                 throw new Build.Refusal("the class path has " + entry + ", which cannot be read: " + e.getMessage());
             }
         }
+        Arounds arounds = new Arounds(types);
+        for (String name : arounds.classes()) {
+            files.put(name, new Found(arounds.rewrite(types.get(name)), files.get(name).origin));
+            types.put(name, Bytecode.FILES.parse(files.get(name).bytes));
+        }
+        types.putAll(ofJdk);
     }
 
     @Override
@@ -67,19 +71,14 @@ final class Program implements Classes {
     /** For {@link ClassRewrite.Options#interceptors}. */
     Map<String, MethodModel> interceptors() {
         Map<String, MethodModel> found = new HashMap<>();
-        types.values().stream().flatMap(type -> type.methods().stream()).filter(Program::intercepts)
+        types.values().stream().flatMap(type -> type.methods().stream())
+            .filter(method -> Bytecode.annotation(method, "Lkraftbed/kit/Intercepts;").isPresent())
             .forEach(method -> found.put(interceptedBy(method), method));
         return found;
     }
 
     boolean isException(String name) {
         return Bytecode.parentOf(ancestry(name).getLast()).matches("java.*(Throwable|Exception|Error)");
-    }
-
-    private static boolean intercepts(MethodModel method) {
-        return method.findAttribute(Attributes.runtimeVisibleAnnotations()).stream()
-            .flatMap(all -> all.annotations().stream())
-            .anyMatch(annotation -> annotation.className().equalsString("Lkraftbed/kit/Intercepts;"));
     }
 
     private String interceptedBy(MethodModel method) {
