@@ -70,10 +70,10 @@ pub(crate) fn version(core: &str) -> Option<Version> {
     Version::parse(&name_and_version(core).1)
 }
 
-/// A note for the user if the core gets the list of an older version, or none for lack of a version.
+/// A note for the user if the core gets the list of an older version, or none although other versions have one.
 pub(crate) fn note(core: &str) -> Option<String> {
     let (name, version) = name_and_version(core);
-    if Version::parse(&version).is_none() && of_all_versions(&name).next().is_some() {
+    if of_core(core).is_none() && of_all_versions(&name).next().is_some() {
         return Some(format!(
             "the version of this {name} is \"{version}\", so no findings are known; --known names a list"
         ));

@@ -160,12 +160,8 @@ pub(crate) static SHIPPED: &[Shipped] = &[
         listed: &[("", "Whole Apache Kafka 4.3.1: controllers, brokers and Java clients. Also with :VERSION, from 3.9.0 on, :PATH or --core-patch.")],
         adapter: Adapter::Kafka(KafkaPart::Server),
         measured: Measured {
-            code: &[
-                "kafka/cluster/", "kafka/coordinator/", "kafka/log/", "kafka/server/", "org/apache/kafka/clients/consumer/",
-                "org/apache/kafka/clients/producer/", "org/apache/kafka/controller/", "org/apache/kafka/coordinator/",
-                "org/apache/kafka/image/", "org/apache/kafka/raft/", "org/apache/kafka/storage/internals/",
-            ],
-            without: &["/generated/", "/Mock"],
+            code: &["kafka/", "org/apache/kafka/"],
+            without: &["/generated/", "/Mock", "/common/message/", "/common/metadata/", "/shaded/"],
         },
         package: None,
         settings: None,

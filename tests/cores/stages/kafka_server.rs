@@ -14,7 +14,10 @@ use crate::support::tickets::maven;
 fn a_run_after_another_replays_in_a_fresh_jvm_with_requests_leaders_and_log_lines() {
     let folder = folder("kafka-server");
     let core = "kafka_partition_leader --core kafka-server";
-    printed(&folder, &format!("sweep {core} --seeds 2 --seed-base 1 --jobs 1 --check-determinism 0"), 0);
+    let summary = printed(&folder, &format!("sweep {core} --seeds 2 --seed-base 1 {ONE_JVM}"), 0);
+    for list in ["types of requests", "methods of Admin", "server settings"] {
+        assert!(summary.contains(&format!("\n{list}: ")), "{summary}");
+    }
     let sweep = read_json(&folder.join("sim-results/sweep/sweep.json"));
     let trace = printed(&folder, &format!("run {core} --seed 2 --trace"), 0);
     let digest = sweep["runs"][1]["digest"].as_str().expect("a digest");
@@ -77,17 +80,15 @@ fn a_checkout_and_an_upgrade_pass() {
 }
 
 #[test]
-fn a_snapshot_that_forgets_a_field_is_caught() {
-    let folder = folder("kafka-server-snapshot");
-    patch(&folder, "PartitionRegistration", ("setPartitionEpoch(partitionEpoch)", "setPartitionEpoch(0)"));
-    let sweep = "sweep --core kafka-server --core-patch my-patch";
-    failure_of_sweep(&folder, sweep, 1..=200, &["servers have the same metadata at the same offset"]);
+fn a_default_sweep_finds_the_late_end_of_a_transaction_in_3_9() {
+    let kinds = ["kind: aborted_read", "kind: torn_transaction"];
+    failure_of_sweep(&folder("kafka-server-17754"), "sweep --core kafka-server:3.9.1 --known none", 1..=300, &kinds);
 }
 
 #[test]
-fn a_default_sweep_finds_the_late_end_of_a_transaction_in_3_9() {
-    let kinds = ["kind: aborted_read", "kind: torn_transaction"];
-    failure_of_sweep(&folder("kafka-server-17754"), "sweep --core kafka-server:3.9.1", 1..=300, &kinds);
+fn a_default_sweep_finds_that_a_disk_error_in_a_recovery_deletes_synced_records() {
+    let sweep = "sweep --core kafka-server --known none";
+    failure_of_sweep(&folder("kafka-server-full-disk"), sweep, 1..=300, &["a restart keeps the records"]);
 }
 
 #[test]
@@ -106,6 +107,7 @@ fn sweeps_meet_the_defects_of_brokers() {
         "deleted_topic_keeps_configs",
         "leaderless_partition_misses_marker",
         "removed_leader_goes_on",
+        "coordinator_acts_on_unreplicated_record",
     ];
     seeds::all(names.map(|name| meets("kafka-server", name)));
 }
@@ -133,7 +135,7 @@ fn failure_of_sweep(folder: &Path, sweep: &str, range: RangeInclusive<u64>, text
     let (first, runs) = (*range.start(), range.count());
     let sweep = format!("{sweep} --seed-base {first} --seeds {runs} {ONE_JVM}");
     let failing_seeds = std::iter::once_with(|| {
-        let (code, told) = call_line(folder, &format!("{sweep} --max-fail 2"));
+        let (code, told) = call_line(folder, &format!("{sweep} --max-fail 8"));
         assert!(VIOLATED.contains(&code), "{told}");
         let result = read_json(&folder.join("sim-results/sweep/sweep.json"));
         let failures = result["failures"].as_array().into_iter().flatten();

@@ -6,6 +6,7 @@ mod go_kit;
 mod hashicorp;
 mod jvm_kit;
 mod kafka;
+mod kafka_mistakes;
 mod kafka_server;
 mod openraft;
 mod raft_rs;

@@ -3,8 +3,17 @@ package kraftbed.kafka;
 import com.github.luben.zstd.util.Native;
 import java.io.OutputStream;
 import java.io.PrintStream;
+import java.util.List;
+import kraftbed.kafka.checks.Calls;
+import kraftbed.kafka.checks.Durability;
+import kraftbed.kafka.checks.Exceptions;
+import kraftbed.kafka.checks.Metadata;
+import kraftbed.kafka.checks.SyncedRecords;
+import kraftbed.kafka.checks.Traffic;
 import kraftbed.kafka.clients.Client;
 import kraftbed.kafka.findings.Finding;
+import kraftbed.kafka.settings.Catalog;
+import kraftbed.kafka.settings.Configuration;
 import kraftbed.kit.Core;
 import net.jpountz.lz4.LZ4Factory;
 import net.jpountz.xxhash.XXHashFactory;
@@ -13,7 +22,14 @@ import org.xerial.snappy.Snappy;
 
 /** Whole Apache Kafka as a core: its servers on the nodes, and its Java clients on machines of their own. */
 public final class Adapter {
+    /** The kit gives each process the values that {@code main} has put into this class. */
+    private static Catalog catalog;
+
     private Adapter() { }
+
+    public static Catalog catalog() {
+        return catalog;
+    }
 
     public static void main(String[] arguments) throws ClassNotFoundException {
         // SLF4J would warn that it finds the adapter's logger twice: rewritten, and as it was compiled.
@@ -23,8 +39,12 @@ public final class Adapter {
         System.setErr(error);
         loadCodecs();
         // Their assertions must be declared before the first run.
-        Class.forName(Durability.class.getName());
-        Class.forName(Metadata.class.getName());
+        for (Class<?> check : List.of(Durability.class, Metadata.class, Exceptions.class, SyncedRecords.class)) {
+            Class.forName(check.getName());
+        }
+        Traffic.declare();
+        Calls.declare();
+        catalog = new Catalog();
         Core core = new Core("kafka-server", Release.VERSION).feature("fixed_observers").feature("topics");
         Configuration.declare(core);
         Finding.declare(core);

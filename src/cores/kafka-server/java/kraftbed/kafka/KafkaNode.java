@@ -2,13 +2,20 @@ package kraftbed.kafka;
 
 import java.io.IOException;
 import java.util.List;
-import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
 import kafka.server.ControllerServer;
 import kafka.server.KafkaConfig;
 import kafka.server.KafkaRaftServer;
 import kafka.server.SharedServer;
+import kraftbed.kafka.checks.Durability;
+import kraftbed.kafka.checks.Exceptions;
+import kraftbed.kafka.checks.Metadata;
+import kraftbed.kafka.checks.SyncedRecords;
+import kraftbed.kafka.checks.Traffic;
+import kraftbed.kafka.settings.Configuration;
+import kraftbed.kafka.settings.Draws;
+import kraftbed.kafka.settings.Part;
 import kraftbed.kit.Node;
 import kraftbed.kit.Server;
 import org.apache.kafka.common.utils.Time;
@@ -23,7 +30,7 @@ public final class KafkaNode implements Server {
     private final Controller controller;
     private final Metadata metadata;
 
-    private KafkaNode(Node node, KafkaRaftServer server) throws ReflectiveOperationException {
+    private KafkaNode(Node node, KafkaRaftServer server) {
         this.node = node;
         this.server = server;
         Option<?> part = (Option<?>) Internals.valueOf(server, "controller");
@@ -32,15 +39,21 @@ public final class KafkaNode implements Server {
         ((SharedServer) Internals.valueOf(server, "sharedServer")).loader().installPublishers(List.of(metadata));
     }
 
-    static KafkaNode start(Node node) throws IOException, ReflectiveOperationException {
-        Map<String, String> settings = Configuration.ofServer(node);
+    static KafkaNode start(Node node) throws IOException {
+        Exceptions.watchThreads();
+        Traffic.of(node).onStart(node.id());
         Durability.of(node).onStart(node, Storage.isEmpty());
+        Properties settings = new Properties();
+        KafkaConfig config = Draws.ofCluster(node).create(Part.SERVER, Configuration.ofServer(node), all -> {
+            settings.clear();
+            settings.putAll(all);
+            return KafkaConfig.fromProps(settings, false);
+        });
         if (Storage.isEmpty()) {
+            SyncedRecords.onEmptyDisk();
             Storage.format(node, settings);
         }
-        Properties properties = new Properties();
-        properties.putAll(settings);
-        KafkaRaftServer server = new KafkaRaftServer(KafkaConfig.fromProps(properties, false), Time.SYSTEM);
+        KafkaRaftServer server = new KafkaRaftServer(config, Time.SYSTEM);
         server.startup();
         return new KafkaNode(node, server);
     }

@@ -1,6 +1,7 @@
 package kraftbed.kafka;
 
 import java.util.function.Supplier;
+import kraftbed.kafka.checks.Exceptions;
 import kraftbed.kafka.findings.Finding;
 import kraftbed.kit.Node;
 import org.slf4j.helpers.FormattingTuple;
@@ -10,7 +11,6 @@ import org.slf4j.helpers.MessageFormatter;
 /** Passes Kafka's log to the trace. Kafka always sees the level INFO, because its code must not differ in a replay. */
 public final class LogLines extends MarkerIgnoringBase {
     private static final long serialVersionUID = 1;
-    private static final int FRAMES_SHOWN = 6;
 
     public LogLines(String name) {
         this.name = name;
@@ -156,23 +156,18 @@ public final class LogLines extends MarkerIgnoringBase {
         if (level.equals("ERROR")) {
             node.explainExit(() -> withCause(line.get()));
         }
+        if (arguments != null && arguments.length > 0 && arguments[arguments.length - 1] instanceof Throwable thrown) {
+            Exceptions.onLogged(name, format, thrown);
+        }
         Finding.onLogLine(node, String.valueOf(format), arguments);
     }
 
     /** The innermost cause comes first, because it names a failure best. */
     private static String withCause(FormattingTuple line) {
-        Throwable cause = line.getThrowable();
-        if (cause == null) {
+        if (line.getThrowable() == null) {
             return line.getMessage();
         }
-        while (cause.getCause() != null) {
-            cause = cause.getCause();
-        }
-        StringBuilder text = new StringBuilder(cause + "; " + line.getMessage());
-        StackTraceElement[] stack = cause.getStackTrace();
-        for (int i = 0; i < Math.min(FRAMES_SHOWN, stack.length); i++) {
-            text.append("\n\tat ").append(stack[i]);
-        }
-        return text.toString();
+        Throwable cause = Exceptions.innermost(line.getThrowable());
+        return cause + "; " + line.getMessage() + Exceptions.framesOf(cause);
     }
 }

@@ -9,15 +9,20 @@ import java.util.regex.Pattern;
 
 /** The version of Kafka on the class path. */
 public final class Release {
-    static final String VERSION = read();
+    public static final String VERSION = read();
+    private static final int NUMBER = number();
 
     private Release() { }
 
-    /** A checkout whose classes lack the file with the version counts as the newest release. */
     public static boolean isAtLeast(int major, int minor) {
+        return NUMBER >= 100 * major + minor;
+    }
+
+    /** A checkout whose classes lack the file with the version counts as the newest release. */
+    private static int number() {
         Matcher found = Pattern.compile("(\\d+)\\.(\\d+)").matcher(VERSION);
-        return !found.lookingAt()
-            || 100 * Integer.parseInt(found.group(1)) + Integer.parseInt(found.group(2)) >= 100 * major + minor;
+        return found.lookingAt() ? 100 * Integer.parseInt(found.group(1)) + Integer.parseInt(found.group(2))
+            : Integer.MAX_VALUE;
     }
 
     private static String read() {

@@ -71,7 +71,8 @@ final class Requests implements Describer {
 
     /** Both Raft and the brokers fetch, and Kafka's names of clients tell them apart. */
     private static String name(RequestHeader request, String kind) {
-        boolean isOfMetadata = request.apiKey() == ApiKeys.FETCH && request.clientId().startsWith("raft-client");
+        boolean isOfMetadata =
+            request.apiKey() == ApiKeys.FETCH && String.valueOf(request.clientId()).startsWith("raft-client");
         String name = request.apiKey().name + " " + kind + " " + request.correlationId();
         return isOfMetadata ? name + " for metadata" : name;
     }

@@ -7,9 +7,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
+import java.util.Properties;
 import java.util.stream.Stream;
 import kafka.tools.StorageTool;
+import kraftbed.kafka.settings.Configuration;
+import kraftbed.kafka.settings.FeatureLevels;
 import kraftbed.kit.Node;
 
 /** Formats an empty disk as an operator does: with Kafka's own tool, again if that was cut off, and then a sync. */
@@ -24,7 +26,7 @@ final class Storage {
         return !Files.exists(FORMATTED);
     }
 
-    static void format(Node node, Map<String, String> settings) throws IOException {
+    static void format(Node node, Properties settings) throws IOException {
         for (Path leftOver : Files.exists(FOLDER) ? innermostFirst() : List.<Path>of()) {
             Files.delete(leftOver);
         }
@@ -35,9 +37,7 @@ final class Storage {
             command.add("--initial-controllers");
             command.add(Configuration.controllers(node, (id, at) -> id + "@" + at + ":" + Configuration.directory(id)));
         }
-        if (node.isOn("without_eligible_replicas") && Release.isAtLeast(4, 1)) {
-            command.addAll(List.of("--feature", Durability.ELIGIBLE_REPLICAS + "=0"));
-        }
+        command.addAll(FeatureLevels.of(node).arguments());
         if (StorageTool.execute(command.toArray(String[]::new), System.out) != 0) {
             throw new IOException("kafka-storage format has failed");
         }

@@ -1,4 +1,4 @@
-package kraftbed.kafka;
+package kraftbed.kafka.checks;
 
 import java.util.Arrays;
 import java.util.HashSet;
@@ -6,46 +6,60 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import kraftbed.kafka.Event;
+import kraftbed.kafka.settings.Configuration;
+import kraftbed.kafka.settings.FeatureLevels;
 import kraftbed.kit.Node;
 import kraftbed.kit.Sometimes;
-import org.apache.kafka.common.internals.Topic;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.image.MetadataImage;
 import org.apache.kafka.image.TopicImage;
 import org.apache.kafka.metadata.BrokerRegistration;
 import org.apache.kafka.metadata.PartitionRegistration;
+import org.apache.kafka.metadata.Replicas;
 
 /**
  * Follows the conditions under which Kafka promises to keep records, and tells the simulator when one ends.
  *
- * <p>A replica is <i>damaged</i> from a loss of data until it has caught up with another leader. A condition ends only
- * if a damaged replica becomes the leader, and the controller knew no undamaged one that has all records.
+ * <p>A replica is <i>damaged</i> from a loss of data until it has caught up with another leader. A condition ends if
+ * a damaged replica becomes the leader, and the controller knew no undamaged one that has all records; or at an unclean
+ * election that the settings allow. The partition may then lose the records from its new leader's last stable offset
+ * on, until all its replicas are in sync again.
  */
 public final class Durability {
-    static final String ELIGIBLE_REPLICAS = "eligible.leader.replicas.version";
     private static final Sometimes LEADS_DAMAGED = new Sometimes("a replica that has lost data becomes the leader");
 
     private final Map<Integer, Damage> damages = new TreeMap<>();
     /** The servers that have started, and not shut down in order since. */
     private final Set<Integer> started = new HashSet<>();
-    private final Set<Integer> stoppedUncleanly = new HashSet<>();
-    private boolean isBroken;
+    private final Map<Integer, UncleanStop> uncleanStops = new TreeMap<>();
+    /** The partitions that may have lost data, and those of them that are not protected again yet. */
+    private final Set<TopicPartition> lossy = new HashSet<>();
+    private final Set<TopicPartition> unprotected = new HashSet<>();
     private MetadataImage newest = MetadataImage.EMPTY;
 
     /** Of a broker whose registration had this epoch before its loss. The sets have names of partitions. */
     private record Damage(String cause, long epoch, Set<String> outOfSync, Set<String> repaired) { }
 
+    /** The stop no longer counts for the partitions in which the broker has been in sync since. */
+    private record UncleanStop(long epoch, Set<String> recovered) { }
+
     public static Durability of(Node node) {
         return node.shared(Durability.class, Durability::new);
     }
 
-    /** Whether a loss of data may have taken the end of a transaction, which then hangs. */
-    public boolean isBroken() {
-        return isBroken;
+    public boolean mayHaveLost(TopicPartition partition) {
+        return lossy.contains(partition);
     }
 
-    void onStart(Node node, boolean hasEmptyDisk) {
+    public boolean mayHaveLost(String topic) {
+        return lossy.stream().anyMatch(partition -> partition.topic().equals(topic));
+    }
+
+    public void onStart(Node node, boolean hasEmptyDisk) {
+        StableOffsets.onStart(node.id());
         if (!started.add(node.id())) {
-            stoppedUncleanly.add(node.id());
+            uncleanStops.put(node.id(), new UncleanStop(epochOf(node.id(), newest), new HashSet<>()));
         }
         boolean mayLoseWrites = node.hasLostPower() && node.isOn("without_syncs");
         if ((hasEmptyDisk || mayLoseWrites) && newest.cluster().broker(node.id()) != null) {
@@ -54,7 +68,7 @@ public final class Durability {
         }
     }
 
-    void onShutdown(Node node) {
+    public void onShutdown(Node node) {
         started.remove(node.id());
     }
 
@@ -63,15 +77,24 @@ public final class Durability {
         if (image.offset() <= newest.offset()) {
             return;
         }
-        for (TopicImage topic : damages.isEmpty() ? Set.<TopicImage>of() : image.topics().topicsById().values()) {
+        for (TopicImage topic : image.topics().topicsById().values()) {
             new TreeMap<>(topic.partitions()).forEach((number, now) -> follow(node, image, topic, number, now));
         }
         newest = image;
     }
 
     private void follow(Node node, MetadataImage image, TopicImage topic, int number, PartitionRegistration now) {
-        String name = topic.name() + "-" + number;
+        TopicPartition partition = new TopicPartition(topic.name(), number);
+        String name = partition.toString();
         PartitionRegistration before = newest.topics().getPartition(topic.id(), number);
+        if (now.isr.length == now.replicas.length && now.hasLeader() && unprotected.remove(partition)) {
+            new Event("protected").with("partition", name).report();
+        }
+        if (before != null && now.hasLeader() && !Replicas.contains(before.isr, now.leader)
+            && !Replicas.contains(before.elr, now.leader) && Configuration.electsUncleanly(node)) {
+            reportLoss(partition, now.leader,
+                "unclean.leader.election.enable lets node " + now.leader + " lead " + name);
+        }
         damages.forEach((id, damage) -> {
             boolean isBack = epochOf(id, image) > damage.epoch;
             if (damage.repaired.contains(name)) {
@@ -84,14 +107,26 @@ public final class Durability {
                 LEADS_DAMAGED.happensIf(true);
                 String condition = brokenCondition(node, name, before);
                 if (condition != null) {
-                    isBroken = true;
-                    new Event("unprotected").with("partition", Topic.isInternal(topic.name()) ? null : name)
-                        .with("condition", condition + "; its new leader, node " + id + ", has lost " + damage.cause)
-                        .report();
+                    reportLoss(partition, id,
+                        condition + "; its new leader, node " + id + ", has lost " + damage.cause);
                 }
                 damage.repaired.add(name);
             }
         });
+        uncleanStops.forEach((id, stop) -> {
+            if (epochOf(id, image) > stop.epoch && Replicas.contains(now.isr, id)
+                && now.isr.length >= Configuration.minInSync(node)
+                && !image.cluster().broker(id).fenced()) {
+                stop.recovered.add(name);
+            }
+        });
+    }
+
+    private void reportLoss(TopicPartition partition, int leader, String condition) {
+        lossy.add(partition);
+        unprotected.add(partition);
+        new Event("unprotected").with("partition", partition).with("condition", condition)
+            .with("offset", StableOffsets.of(leader, partition.toString())).report();
     }
 
     /** Null if Kafka's promise still holds. */
@@ -100,10 +135,12 @@ public final class Durability {
             .anyMatch(id -> !damages.containsKey(id) || damages.get(id).repaired.contains(name));
         if (knowsWholeReplica) {
             return null;
-        } else if (newest.features().finalizedVersions().getOrDefault(ELIGIBLE_REPLICAS, (short) 0) == 0) {
+        } else if (newest.features().finalizedVersions()
+            .getOrDefault(FeatureLevels.ELIGIBLE_REPLICAS, (short) 0) == 0) {
             return "the last replica in sync of " + name + " has lost data";
         }
-        long unclean = Arrays.stream(before.replicas).filter(stoppedUncleanly::contains).count();
+        long unclean = Arrays.stream(before.replicas)
+            .filter(id -> uncleanStops.containsKey(id) && !uncleanStops.get(id).recovered.contains(name)).count();
         return unclean < Configuration.minInSync(node) ? null
             : "all eligible leader replicas of " + name + " have stopped uncleanly";
     }

@@ -1,13 +1,11 @@
-package kraftbed.kafka;
+package kraftbed.kafka.checks;
 
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
-import kraftbed.kafka.findings.Finding;
 import kraftbed.kit.Always;
 import kraftbed.kit.Node;
 import kraftbed.kit.Sometimes;
@@ -17,11 +15,13 @@ import org.apache.kafka.image.MetadataImage;
 import org.apache.kafka.image.TopicImage;
 import org.apache.kafka.image.loader.LoaderManifest;
 import org.apache.kafka.image.publisher.MetadataPublisher;
+import org.apache.kafka.metadata.BrokerRegistration;
 
 /** Gets each image of the metadata that one server loads, and compares it with those of the other servers. */
 @SuppressWarnings("try")
-final class Metadata implements MetadataPublisher {
+public final class Metadata implements MetadataPublisher {
     private static final Always AGREES = new Always("servers have the same metadata at the same offset");
+    private static final Always FORGETS = new Always("a deleted topic has no configs");
     private static final Sometimes SHRINKS = new Sometimes("a partition has a replica that is not in sync");
     private static final Sometimes HAS_NO_LEADER = new Sometimes("a partition has no leader");
 
@@ -32,17 +32,17 @@ final class Metadata implements MetadataPublisher {
     /** The images of all servers of a run. */
     private static final class Loaded {
         private final Map<Long, Seen> first = new HashMap<>();
-        private final Set<String> staleTopics = new TreeSet<>();
+        private MetadataImage newest = MetadataImage.EMPTY;
     }
 
     private record Seen(int node, MetadataImage image) { }
 
-    Metadata(Node node) {
+    public Metadata(Node node) {
         this.node = node;
         loaded = node.shared(Loaded.class, Loaded::new);
     }
 
-    Set<String> ledPartitions() {
+    public Set<String> ledPartitions() {
         return ledPartitions;
     }
 
@@ -54,32 +54,35 @@ final class Metadata implements MetadataPublisher {
     @Override
     public void onMetadataUpdate(MetadataDelta delta, MetadataImage image, LoaderManifest manifest) {
         Durability.of(node).onImage(node, image);
+        if (image.offset() > loaded.newest.offset()) {
+            findFencedBrokers(image);
+        }
         WallClocks.of(node).read();
         Seen other = loaded.first.putIfAbsent(image.offset(), new Seen(node.id(), image));
         if (other != null) {
             List<Function<MetadataImage, Object>> parts = List.of(MetadataImage::features, MetadataImage::cluster,
-                MetadataImage::topics, MetadataImage::producerIds, this::configsOf);
+                MetadataImage::topics, MetadataImage::producerIds, MetadataImage::configs, MetadataImage::acls,
+                MetadataImage::clientQuotas, MetadataImage::scram);
             parts.forEach(part -> compare(image.offset(), part.apply(image), other.node, part.apply(other.image)));
         }
         if (delta.topicsDelta() != null) {
+            image.configs().resourceData().forEach((resource, configs) -> FORGETS.check(
+                resource.type() != ConfigResource.Type.TOPIC || image.topics().getTopic(resource.name()) != null,
+                "%s has %s", resource.name(), configs));
             Set<String> led = new TreeSet<>();
             image.topics().topicsByName().values().forEach(topic -> follow(topic, led));
             ledPartitions = led;
         }
     }
 
-    private Map<String, Map<String, String>> configsOf(MetadataImage image) {
-        Map<String, Map<String, String>> configs = new TreeMap<>();
-        image.configs().resourceData().forEach((resource, config) -> {
-            boolean isStale =
-                resource.type() == ConfigResource.Type.TOPIC && image.topics().getTopic(resource.name()) == null;
-            if (!isStale || !Finding.DELETED_TOPIC_KEEPS_CONFIGS.isKnown()) {
-                configs.put(resource.type() + " " + resource.name(), new TreeMap<>(config.data()));
-            } else if (loaded.staleTopics.add(resource.name())) {
-                Finding.DELETED_TOPIC_KEEPS_CONFIGS.report("keep the configs of a deleted topic");
+    private void findFencedBrokers(MetadataImage image) {
+        Map<Integer, BrokerRegistration> before = loaded.newest.cluster().brokers();
+        loaded.newest = image;
+        image.cluster().brokers().forEach((id, broker) -> {
+            if (broker.fenced() && before.containsKey(id) && !before.get(id).fenced()) {
+                Traffic.of(node).onFenced(id);
             }
         });
-        return configs;
     }
 
     private static void compare(long offset, Object own, int node, Object other) {

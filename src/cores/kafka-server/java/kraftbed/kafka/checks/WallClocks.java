@@ -1,4 +1,4 @@
-package kraftbed.kafka;
+package kraftbed.kafka.checks;
 
 import kraftbed.kit.Node;
 

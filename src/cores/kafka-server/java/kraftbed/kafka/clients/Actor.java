@@ -33,10 +33,16 @@ abstract class Actor {
     /** Closes its clients after an error. */
     abstract void reset();
 
-    final void invoke() throws ExecutionException, InterruptedException, TimeoutException {
+    final void start() {
         if (result == null) {
+            result = CompletableFuture.completedFuture(null);
             new Thread(this::loop, getClass().getSimpleName()).start();
-        } else if (!result.isDone()) {
+        }
+    }
+
+    final void invoke() throws ExecutionException, InterruptedException, TimeoutException {
+        start();
+        if (!result.isDone()) {
             throw new TimeoutException("the operation before this one goes on");
         }
         result = new CompletableFuture<>();
@@ -64,6 +70,7 @@ abstract class Actor {
             }
             return goOn();
         } catch (KafkaException | IllegalStateException e) {
+            // Calls has judged the exception.
             machine.log("WARN", () -> getClass().getSimpleName() + " begins again after " + e);
             reset();
             own.completeExceptionally(e);

@@ -1,10 +1,14 @@
 package kraftbed.kafka.clients;
 
+import java.time.Duration;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import kraftbed.kafka.findings.OfClients;
+import kraftbed.kafka.checks.Calls;
+import kraftbed.kafka.checks.Exceptions;
+import kraftbed.kafka.checks.Traffic;
+import kraftbed.kafka.settings.Configuration;
 import kraftbed.kit.Always;
 import kraftbed.kit.Call;
 import kraftbed.kit.Node;
@@ -15,6 +19,8 @@ import org.apache.kafka.common.TopicPartition;
 /** The machine of a client, and the table of its operations. Each of Kafka's clients is made at its first use. */
 public final class Client {
     static final Always FINDS_BY_TIME = new Always("a search by time skips no record of that time");
+    static final Always FLUSH_WAITS = new Always("a flush waits for all earlier sends");
+    static final Always SHARES_ONCE = new Always("a share group gets no record again after its acknowledgement");
     /** More than a producer has in flight, if each is a batch. */
     private static final int RECORDS_AT_ONCE = 6;
 
@@ -23,6 +29,9 @@ public final class Client {
     private final Transactor transactor;
     private final Member member;
     private final Processor processor;
+    private final Explorer explorer;
+    private final Sharer sharer;
+    private FinalCheck finalCheck;
     private RecordWriter writer;
     private Reader reader;
     private Operator operator;
@@ -31,8 +40,11 @@ public final class Client {
         this.machine = machine;
         run = Run.of(machine);
         transactor = new Transactor(machine);
-        member = new Member(machine, "readers");
+        member = new Member(machine, Member.READERS);
         processor = new Processor(machine);
+        explorer = new Explorer(machine);
+        sharer = new Sharer(machine);
+        Exceptions.watchThreads();
     }
 
     public static Workload<Client> workload() {
@@ -53,6 +65,11 @@ public final class Client {
             .operation("reassign", 2, (client, call) -> client.operator().reassign(call))
             .operation("elect_leaders", 1, (client, call) -> client.operator().electLeaders())
             .operation("change_voters", 2, (client, call) -> client.operator().changeVoters(call))
+            .operation("move_to_folder", 1, (client, call) -> client.operator().moveToFolder(call))
+            .operation("raise_feature", 1, (client, call) -> client.operator().raiseFeature(call))
+            .operation("call_admin", 4, (client, call) -> client.operator().callAnyMethods(call))
+            .operation("call_clients", 3, (client, call) -> client.explorer.invoke())
+            .operation("share", 2, (client, call) -> client.share())
             .check(Client::check);
     }
 
@@ -79,17 +96,32 @@ public final class Client {
         call.append("the last is at offset " + await(machine, last).offset());
     }
 
+    private void share() throws ExecutionException, InterruptedException, TimeoutException {
+        if (Configuration.hasShareGroups(machine)) {
+            sharer.invoke();
+        }
+    }
+
     private void check(Call call) throws Exception {
         run.isEnding = true;
-        try {
-            if (!run.isChecked) {
-                new FinalCheck(machine, operator(), call.timeout()).run(writer());
+        Traffic.of(machine).endFaults();
+        if (!run.isChecked) {
+            if (Configuration.hasShareGroups(machine)) {
+                sharer.start();
             }
-            run.isChecked = true;
-        } catch (ExecutionException e) {
-            operator = OfClients.isStuck(operator.admin) ? null : operator;
-            throw e;
+            finalCheck = finalCheck == null ? new FinalCheck(machine, operator(), lastWriter()) : finalCheck;
+            finalCheck.run(call.timeout());
         }
+        run.isChecked = true;
+        Calls.checkOpenCalls(machine);
+        if (operator != null) {
+            operator.admin.close(Duration.ZERO);
+        }
+    }
+
+    /** The producer that has met the faults must still work. The final check needs one that keeps all promises. */
+    private RecordWriter lastWriter() {
+        return writer().isIdempotent ? writer : new RecordWriter(machine, null);
     }
 
     private RecordWriter writer() {

@@ -2,6 +2,7 @@ package kraftbed.kafka.clients;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -11,11 +12,13 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
-import kraftbed.kafka.Configuration;
-import kraftbed.kafka.Durability;
 import kraftbed.kafka.Event;
-import kraftbed.kafka.WallClocks;
-import kraftbed.kafka.findings.OfClients;
+import kraftbed.kafka.checks.Durability;
+import kraftbed.kafka.checks.Exceptions;
+import kraftbed.kafka.checks.Traffic;
+import kraftbed.kafka.checks.WallClocks;
+import kraftbed.kafka.settings.Configuration;
+import kraftbed.kafka.settings.Times;
 import kraftbed.kit.Node;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsOptions;
@@ -25,45 +28,86 @@ import org.apache.kafka.clients.admin.QuorumInfo;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.RecordMetadata;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
+import org.apache.kafka.common.errors.InterruptException;
+import org.apache.kafka.common.internals.Topic;
 
-/** After the faults, one client waits until the cluster has recovered, and then reads all replicas and offsets. */
+/**
+ * After the faults, one client waits until the cluster has recovered and its features work, and then reads all replicas
+ * and offsets. An attempt that runs out of time is repeated.
+ */
 final class FinalCheck {
+    /** Longer than the backoffs of Kafka's clients. */
+    private static final Duration QUIET = Duration.ofMillis(1200);
+
     private final Node machine;
     private final Run run;
     private final Operator operator;
     private final Admin admin;
-    private final long deadline;
+    private final RecordWriter writer;
+    /** The committed records of {@link Run#NUMBERS}. */
+    private final Set<Run.Place> numbers = new LinkedHashSet<>();
+    private FeatureChecks features;
+    private long deadline;
     private Long metadataEnd;
     private long readsBegan;
+    private boolean hasRead;
 
-    FinalCheck(Node machine, Operator operator, Duration timeout) {
+    FinalCheck(Node machine, Operator operator, RecordWriter writer) {
         this.machine = machine;
         this.operator = operator;
+        this.writer = writer;
         run = Run.of(machine);
         admin = operator.admin;
-        // It gives up with its own reason, before it is interrupted.
-        deadline = System.nanoTime() + timeout.toNanos() / 2;
     }
 
-    void run(RecordWriter writer) throws Exception {
+    void run(Duration timeout) throws Exception {
+        // It gives up with its own reason, before it is interrupted.
+        deadline = System.nanoTime() + timeout.toNanos() / 2;
         await(this::laggingServer);
         await(this::unhealthyPartition);
         await(operator::missingChange);
-        // Only the newer protocol spaces its assignments by the wall clock.
-        if (!WallClocks.of(machine).disagree() || !machine.isOn("consumer_protocol")) {
+        features = features == null ? new FeatureChecks(machine, operator, writer) : features;
+        await(features::brokenFeature);
+        boolean hasTime = !WallClocks.of(machine).disagree();
+        // Only the newer protocols space their assignments by the wall clock.
+        if (hasTime || !machine.isOn("consumer_protocol")) {
             await(this::unsettledGroup);
         }
-        readReplicas(writer);
+        if (!hasRead) {
+            await(this::unreadReplica);
+            hasRead = true;
+        }
         await(this::unstableOffset);
+        if (hasTime && Configuration.hasShareGroups(machine)) {
+            await(this::unsharedRecord);
+        }
+        // A member asks for its offsets again and again while a transaction hangs in them.
+        if (run.groups.stream().noneMatch(group -> mayHang(machine, partitionOf(group)))) {
+            await(() -> Traffic.of(machine).repeatedRequest(QUIET));
+        }
     }
 
     /** The function returns what is still wrong, or null. */
     private void await(Callable<String> problem) throws Exception {
-        for (String found = problem.call(); found != null; found = problem.call()) {
+        for (String found = attempt(problem); found != null; found = attempt(problem)) {
+            String reason = found;
+            machine.log("INFO", () -> "the final check waits: " + reason);
             giveUpIfLate(found);
             Thread.sleep(machine.electionTimeout().toMillis());
+        }
+    }
+
+    /** The result of the function, or the error that Kafka has given to it. */
+    static String attempt(Callable<String> problem) throws Exception {
+        try {
+            return problem.call();
+        } catch (InterruptException e) {
+            throw e;
+        } catch (ExecutionException | KafkaException e) {
+            return Exceptions.innermost(e).toString();
         }
     }
 
@@ -98,8 +142,7 @@ final class FinalCheck {
                 }
             }
         }
-        List<TopicPartition> moving = admin.listPartitionReassignments().reassignments().get().entrySet().stream()
-            .filter(move -> !OfClients.isStuck(move.getValue())).map(Map.Entry::getKey).toList();
+        Set<TopicPartition> moving = admin.listPartitionReassignments().reassignments().get().keySet();
         return moving.isEmpty() ? null : "the reassignment of " + moving + " does not end";
     }
 
@@ -115,10 +158,10 @@ final class FinalCheck {
     }
 
     /** One consumer for each broker reads that broker's replicas, and the other partitions from their leaders. */
-    private void readReplicas(RecordWriter writer) throws ExecutionException, InterruptedException, TimeoutException {
+    private String unreadReplica() throws ExecutionException, InterruptedException, TimeoutException {
         // Retention would overtake a consumer that waits at a transaction.
         List<TopicPartition> partitions =
-            run.partitions().stream().filter(it -> !mayHang() || !Client.hasRetention(machine, it)).toList();
+            run.partitions().stream().filter(it -> !mayHang(machine, it) || !Client.hasRetention(machine, it)).toList();
         List<RecordReader> readers =
             Configuration.brokers(machine).stream().map(id -> RecordReader.alone(machine, false, id)).toList();
         try {
@@ -137,6 +180,7 @@ final class FinalCheck {
             for (RecordReader reader : readers) {
                 read(reader, ends);
             }
+            return silentReplica(readers);
         } finally {
             readers.forEach(reader -> reader.close(Duration.ZERO));
         }
@@ -148,30 +192,54 @@ final class FinalCheck {
         starts.forEach(reader.consumer::seek);
         for (var end : ends.entrySet()) {
             TopicPartition partition = end.getKey();
-            while (reader.consumer.position(partition) < end.getValue() && !isHangExcused()) {
+            while (reader.consumer.position(partition) < end.getValue() && !isHangExcused(partition)) {
                 giveUpIfLate("a read_committed consumer stays at offset " + reader.consumer.position(partition) + " of "
                     + partition + ", which ends at " + end.getValue() + ": a transaction may hang");
-                reader.poll(machine.electionTimeout().dividedBy(4));
+                reader.poll(machine.electionTimeout().dividedBy(4)).records(Run.NUMBERS)
+                    .forEach(record -> numbers.add(Run.Place.of(record)));
             }
-            // After a loss of data, the model finds the records behind the transaction missing, and warns or fails.
-            if (reader.consumer.position(partition) >= end.getValue() || Durability.of(machine).isBroken()) {
+            if (reader.consumer.position(partition) >= end.getValue()) {
                 new Event("read_all").with("consumer", reader.id).with("partition", partition)
                     .with("start", starts.get(partition)).with("end", reader.consumer.position(partition)).report();
             }
         }
     }
 
-    private boolean mayHang() {
-        return Durability.of(machine).isBroken() || WallClocks.of(machine).disagree();
+    /**
+     * A consumer can only ask for a replica. A leader also serves the offsets that its follower has in the remote tier.
+     */
+    private String silentReplica(List<RecordReader> readers) throws ExecutionException, InterruptedException {
+        if (!Configuration.sharesMemory(machine) || Configuration.hasTieredStorage(machine)) {
+            return null;
+        }
+        for (TopicPartitionInfo info
+            : admin.describeTopics(List.of(Run.NUMBERS)).allTopicNames().get().get(Run.NUMBERS).partitions()) {
+            TopicPartition partition = new TopicPartition(Run.NUMBERS, info.partition());
+            for (int broker : ids(info.replicas())) {
+                String reader = readers.get(Configuration.brokers(machine).indexOf(broker)).name;
+                if (!Traffic.of(machine).has(new Traffic.Read(reader, broker, partition.toString()))
+                    && !mayHang(machine, partition)) {
+                    return "broker " + broker + " does not serve " + partition + " to a consumer in its rack";
+                }
+            }
+        }
+        return null;
     }
 
-    private boolean isHangExcused() {
-        return mayHang() && System.nanoTime() - readsBegan > 5 * machine.requestTimeout().toNanos();
+    /** Whether a transaction may stay open in this partition, because its marker or its state may be lost. */
+    static boolean mayHang(Node machine, TopicPartition partition) {
+        Durability losses = Durability.of(machine);
+        return losses.mayHaveLost(partition) || losses.mayHaveLost(Topic.TRANSACTION_STATE_TOPIC_NAME)
+            || WallClocks.of(machine).disagree();
+    }
+
+    private boolean isHangExcused(TopicPartition partition) {
+        return mayHang(machine, partition) && System.nanoTime() - readsBegan > 5 * machine.requestTimeout().toNanos();
     }
 
     /** Fetches the offsets of all groups. Only now, because a coordinator that is cut off may answer with old ones. */
     private String unstableOffset() throws ExecutionException, InterruptedException {
-        var options = new ListConsumerGroupOffsetsOptions().requireStable(!Durability.of(machine).isBroken());
+        var options = new ListConsumerGroupOffsetsOptions().requireStable(true);
         var wanted = new ListConsumerGroupOffsetsSpec().topicPartitions(run.partitionsOf(Run.NUMBERS));
         for (String group : List.copyOf(run.groups)) {
             long id = run.nextId();
@@ -180,17 +248,36 @@ final class FinalCheck {
                 admin.listConsumerGroupOffsets(Map.of(group, wanted), options).partitionsToOffsetAndMetadata().get();
             for (TopicPartition partition : wanted.topicPartitions()) {
                 // The admin client leaves out a partition with an error, and has null for one without an offset.
-                if (!found.containsKey(partition) && isHangExcused()) {
+                if (!found.containsKey(partition) && isHangExcused(partitionOf(group))) {
                     continue;
                 } else if (!found.containsKey(partition)) {
                     return "the offset of " + partition + " in " + group + " is not stable: a transaction may hang";
                 }
                 OffsetAndMetadata offset = found.get(partition);
+                if (offset == null && mayHaveExpired(new Run.Register(group, partition))) {
+                    continue;
+                }
                 new Event("fetched").with("fetch", id).with("group", group).with("partition", partition)
                     .with("offset", offset == null ? null : offset.offset()).report();
             }
         }
         return null;
+    }
+
+    /** The groups with members keep their offsets. */
+    private boolean mayHaveExpired(Run.Register offset) {
+        long ageMs = System.currentTimeMillis() - run.committedMs.getOrDefault(offset, Long.MAX_VALUE);
+        return machine.isOn("short_expiry") && !run.assignments.containsKey(offset.group())
+            && ageMs >= Times.OFFSETS_RETENTION.toMillis();
+    }
+
+    private String unsharedRecord() {
+        return numbers.stream().filter(it -> !run.shared.contains(it) && !Sharer.mayHaveLost(machine, it.partition()))
+            .findFirst().map(place -> "the share group does not get " + place).orElse(null);
+    }
+
+    private TopicPartition partitionOf(String group) {
+        return Configuration.partitionFor(machine, Topic.GROUP_METADATA_TOPIC_NAME, group);
     }
 
     private static List<Integer> ids(List<org.apache.kafka.common.Node> nodes) {

@@ -7,6 +7,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import kraftbed.kafka.checks.Traffic;
+import kraftbed.kafka.settings.Draws;
 import kraftbed.kit.Node;
 import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -20,6 +22,8 @@ import org.apache.kafka.common.TopicPartition;
  * again after each error. Some operations let it leave and join again.
  */
 class Member extends Actor {
+    static final String READERS = "readers";
+
     final String group;
     RecordReader reader;
 
@@ -40,6 +44,9 @@ class Member extends Actor {
         if (reader == null) {
             join();
         }
+        if (run.isEnding) {
+            Traffic.of(machine).watch(reader.name);
+        }
         ConsumerRecords<String, String> records = reader.poll(machine.electionTimeout());
         run.assignments.get(group).put(reader.id, reader.consumer.assignment());
         run.progress.computeIfAbsent(group, it -> new Progress(run)).add(records);
@@ -54,12 +61,17 @@ class Member extends Actor {
         return true;
     }
 
+    /** The workload does not see such commits, so only {@link Progress} judges them. */
+    static boolean commitsAutomatically(Node machine) {
+        return Draws.ofCluster(machine).oneIn(4, "enable.auto.commit");
+    }
+
     /** Commits these offsets, which follow the records. */
     void process(ConsumerRecords<String, String> records, Map<TopicPartition, OffsetAndMetadata> offsets) {
-        if (Run.oneIn(2)) {
+        if (Run.oneIn(2) || commitsAutomatically(machine)) {
             return;
         }
-        Commit commit = new Commit(run, group, offsets, null, reader.consumer.metrics());
+        Commit commit = new Commit(machine, group, offsets, null, reader.consumer.metrics());
         if (Run.oneIn(2)) {
             reader.consumer.commitAsync(offsets, (sent, error) -> commit.end(error == null));
             return;
@@ -104,10 +116,6 @@ class Member extends Actor {
         RecordReader leaving = reader;
         reader = null;
         run.assignments.get(group).remove(leaving.id);
-        try {
-            leaving.close(timeout);
-        } catch (KafkaException e) {
-            machine.log("WARN", () -> "consumer " + leaving.id + " has not left its group: " + e);
-        }
+        leaving.close(timeout);
     }
 }

@@ -5,16 +5,26 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeoutException;
-import kraftbed.kafka.Configuration;
 import kraftbed.kafka.Event;
+import kraftbed.kafka.checks.Calls;
+import kraftbed.kafka.settings.Configuration;
+import kraftbed.kafka.settings.Draws;
+import kraftbed.kafka.settings.FeatureLevels;
+import kraftbed.kafka.settings.Part;
+import kraftbed.kafka.settings.Security;
+import kraftbed.kafka.settings.Settings;
+import kraftbed.kafka.settings.Times;
 import kraftbed.kit.Call;
 import kraftbed.kit.Node;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.FeatureMetadata;
+import org.apache.kafka.clients.admin.FeatureUpdate;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -23,13 +33,16 @@ import org.apache.kafka.clients.admin.QuorumInfo;
 import org.apache.kafka.clients.admin.RaftVoterEndpoint;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.admin.TopicListing;
+import org.apache.kafka.clients.admin.UpdateFeaturesOptions;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.TopicPartitionReplica;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.TopicExistsException;
+import org.apache.kafka.server.common.KRaftVersion;
 
 /** The operations of the admin client. A request may arrive twice, so none undoes what the final check expects. */
 final class Operator {
@@ -38,14 +51,16 @@ final class Operator {
     private static final int GROUPS = 6;
     private static final int RECORDS_KEPT_MAX = 8;
     private static final List<String> OF_COORDINATORS = List.of("__consumer_offsets", "__transaction_state");
-    /** A run changes each at most once for a topic. */
-    private static final Map<String, List<String>> SETTINGS = Map.of(
-        "compression.type", List.of("gzip", "lz4", "uncompressed"), "segment.ms", List.of("500", "2000"),
-        "index.interval.bytes", List.of("1", "4096"), "message.timestamp.type", List.of("LogAppendTime"));
+    /** The final check sets or needs these settings of topics, and a preallocated segment must be small. */
+    private static final Set<String> KEPT =
+        Set.of("segment.ms", "min.cleanable.dirty.ratio", "preallocate", "segment.bytes");
+    private static final int CALLS_AT_ONCE = 4;
+    private static final double QUOTA_BYTES_PER_SECOND = 4096;
 
     final Admin admin;
     private final Node machine;
     private final Run run;
+    private final AnyCall anyCall;
 
     /** A change of the metadata that was requested. */
     sealed interface Change { }
@@ -66,18 +81,19 @@ final class Operator {
     Operator(Node machine) {
         this.machine = machine;
         run = Run.of(machine);
-        Map<String, Object> settings = Configuration.ofClient(machine);
-        settings.put("default.api.timeout.ms", 3 * (int) machine.requestTimeout().toMillis());
-        admin = Admin.create(settings);
+        String name = "admin" + run.nextId();
+        Settings settings = Configuration.ofClient(machine, name);
+        Times.set(machine, settings, "default.api.timeout.ms", machine.requestTimeout().multipliedBy(3));
+        admin = new Draws(machine, name)
+            .create(Part.ADMIN, settings, all -> Calls.watch(Admin.class, Admin.create(all), all));
+        anyCall = new AnyCall(machine, Admin.class, "close");
     }
 
     void setUp() throws ExecutionException, InterruptedException {
-        short replicas = (short) Configuration.replicas(machine);
-        boolean compacts = machine.isOn("compaction");
-        Map<String, String> cleaning = compacts ? Map.of("cleanup.policy", "compact")
-            : Map.of("retention.ms", "" + 6 * machine.electionTimeout().toMillis());
-        List<NewTopic> topics = List.of(new NewTopic(Run.NUMBERS, (int) machine.number("partitions"), replicas),
-            new NewTopic(Run.CLEANED, 1, replicas).configs(cleaning), new NewTopic(Run.RESULTS, 1, replicas));
+        for (Future<Void> change : setUpCluster()) {
+            change.get();
+        }
+        List<NewTopic> topics = Topics.first(machine);
         for (KafkaFuture<Void> created : admin.createTopics(topics).values().values()) {
             try {
                 created.get();
@@ -90,8 +106,64 @@ final class Operator {
         if (run.topics.isEmpty()) {
             topics.forEach(topic -> run.topics.put(topic.name(), topic.numPartitions()));
             new Event("partition").with("partition", Run.CLEANED + "-0")
-                .with("cleanup", compacts ? "compact" : "delete").report();
+                .with("cleanup", machine.isOn("compaction") ? "compact" : "delete").report();
         }
+    }
+
+    private List<Future<Void>> setUpCluster() {
+        List<Future<Void>> changes = new ArrayList<>();
+        var telemetry = new ConfigResource(ConfigResource.Type.CLIENT_METRICS, "all");
+        changes.add(set(telemetry, Map.of("metrics", "org.apache.kafka", "interval.ms", "2000")));
+        if (Configuration.hasShareGroups(machine)) {
+            changes.add(set(new ConfigResource(ConfigResource.Type.valueOf("GROUP"), Sharer.GROUP),
+                Map.of("share.auto.offset.reset", "earliest", "share.isolation.level", "read_committed")));
+        }
+        if (machine.isOn("quotas")) {
+            changes.add(admin.alterClientQuotas(
+                List.of(Arguments.quota(null, "producer_byte_rate", QUOTA_BYTES_PER_SECOND))).all());
+        }
+        if (Security.isOn(machine)) {
+            changes.addAll(FeatureChecks.setUpSecurity(admin));
+        }
+        return changes;
+    }
+
+    Future<Void> set(ConfigResource resource, Map<String, String> settings) {
+        List<AlterConfigOp> changes = new TreeMap<>(settings).entrySet().stream()
+            .map(it -> new AlterConfigOp(new ConfigEntry(it.getKey(), it.getValue()), AlterConfigOp.OpType.SET))
+            .toList();
+        return admin.incrementalAlterConfigs(Map.of(resource, changes)).all();
+    }
+
+    /** Does not wait for the results. Many methods need the spare topic, so it is often created, and deleted again. */
+    void callAnyMethods(Call call) {
+        if (Run.oneIn(4)) {
+            admin.createTopics(List.of(Topics.create(machine, Run.SPARE, 1, new Settings())));
+        }
+        for (int count = 1 + Run.below(CALLS_AT_ONCE); count > 0; count--) {
+            call.append(anyCall.on(admin, List.of()));
+        }
+    }
+
+    void moveToFolder(Call call) throws ExecutionException, InterruptedException, TimeoutException {
+        TopicPartition partition = Run.draw(run.partitions());
+        var replica = new TopicPartitionReplica(partition.topic(), partition.partition(),
+            Run.draw(Configuration.brokers(machine)));
+        String folder = Run.draw(Configuration.logFolders(machine));
+        call.append("moves " + partition + " of broker " + replica.brokerId() + " to " + folder);
+        Client.await(machine, admin.alterReplicaLogDirs(Map.of(replica, folder)).all());
+    }
+
+    /** The scenario decides on the kind of the quorum, and on eligible leader replicas. */
+    void raiseFeature(Call call) throws ExecutionException, InterruptedException, TimeoutException {
+        FeatureMetadata features = Client.await(machine, admin.describeFeatures().featureMetadata());
+        String name = Run.draw(features.supportedFeatures().keySet().stream().sorted()
+            .filter(it -> !it.equals(KRaftVersion.FEATURE_NAME) && !it.equals(FeatureLevels.ELIGIBLE_REPLICAS))
+            .toList());
+        short level = features.supportedFeatures().get(name).maxVersion();
+        call.append("raises " + name + " to " + level);
+        var update = Map.of(name, new FeatureUpdate(level, FeatureUpdate.UpgradeType.UPGRADE));
+        Client.await(machine, admin.updateFeatures(update, new UpdateFeaturesOptions()).all());
     }
 
     /** Creates a topic with two replicas, or deletes one if there are enough. */
@@ -105,7 +177,7 @@ final class Operator {
         Topic topic = new Topic(EXTRA + run.nextId());
         call.append("creates " + topic.name);
         run.changes.add(topic);
-        NewTopic request = new NewTopic(topic.name, 1, (short) Math.min(2, Configuration.replicas(machine)));
+        NewTopic request = Topics.create(machine, topic.name, 1, new Settings());
         Client.await(machine, admin.createTopics(List.of(request)).topicId(topic.name).thenApply(id -> {
             topic.id = id;
             return run.topics.put(topic.name, 1);
@@ -141,16 +213,23 @@ final class Operator {
         }
     }
 
+    /** Changes each setting of a topic at most once. Brokers refuse the settings that are not dynamic. */
     void changeSetting(Call call) throws ExecutionException, InterruptedException, TimeoutException {
+        boolean isOfBrokers = Run.oneIn(3);
         String topic = Run.draw(run.partitions()).topic();
-        String name = Run.draw(SETTINGS.keySet().stream().sorted().toList());
-        if (run.changes.stream().noneMatch(
-            it -> it instanceof Setting other && other.topic.equals(topic) && other.entry.name().equals(name))) {
-            ConfigEntry entry = new ConfigEntry(name, Run.draw(SETTINGS.get(name)));
-            call.append("sets " + name + "=" + entry.value() + " in " + topic);
-            var change = List.of(new AlterConfigOp(entry, AlterConfigOp.OpType.SET));
-            Future<Void> result = admin.incrementalAlterConfigs(Map.of(resource(topic), change)).all();
-            run.changes.add(new Setting(topic, entry, result));
+        TreeMap<String, String> drawn =
+            new Draws(machine, "change " + run.nextId()).draw(isOfBrokers ? Part.SERVER : Part.TOPIC);
+        drawn.keySet().removeAll(isOfBrokers ? Configuration.ofServer(machine).required().keySet() : KEPT);
+        drawn.keySet().removeIf(name -> name.startsWith("internal.") || run.changes.stream().anyMatch(
+            it -> it instanceof Setting other && other.topic.equals(topic) && other.entry.name().equals(name)));
+        if (!drawn.isEmpty()) {
+            String name = Run.draw(List.copyOf(drawn.keySet()));
+            call.append("sets " + name + "=" + drawn.get(name) + " in " + (isOfBrokers ? "all brokers" : topic));
+            var resource = isOfBrokers ? new ConfigResource(ConfigResource.Type.BROKER, "") : Topics.resource(topic);
+            Future<Void> result = set(resource, Map.of(name, drawn.get(name)));
+            if (!isOfBrokers) {
+                run.changes.add(new Setting(topic, new ConfigEntry(name, drawn.get(name)), result));
+            }
             Client.await(machine, result);
         }
     }
@@ -175,11 +254,14 @@ final class Operator {
 
     /** Only the last commit of a group can be checked, so there are several groups without members. */
     void commitOffset() throws ExecutionException, InterruptedException, TimeoutException {
-        String group = "group" + Run.below(GROUPS);
+        Client.await(machine, commitOffset("group" + Run.below(GROUPS)));
+    }
+
+    Future<Void> commitOffset(String group) {
         var offsets = Map.of(Run.draw(run.partitionsOf(Run.NUMBERS)), new OffsetAndMetadata(run.nextId()));
-        Commit commit = new Commit(run, group, offsets, null, admin.metrics());
-        Client.await(machine, admin.alterConsumerGroupOffsets(group, offsets).all()
-            .whenComplete((done, error) -> commit.end(error == null)));
+        Commit commit = new Commit(machine, group, offsets, null, admin.metrics());
+        return admin.alterConsumerGroupOffsets(group, offsets).all()
+            .whenComplete((done, error) -> commit.end(error == null));
     }
 
     /** Adds a controller that is no voter, or else removes one. It then goes on as an observer. */
@@ -206,7 +288,7 @@ final class Operator {
                 return "the created topic " + topic.name + " is missing";
             } else if (change instanceof Setting setting && run.topics.containsKey(setting.topic)
                 && isAcknowledged(setting.result)) {
-                ConfigResource resource = resource(setting.topic);
+                ConfigResource resource = Topics.resource(setting.topic);
                 String name = setting.entry.name();
                 String found = admin.describeConfigs(List.of(resource)).all().get().get(resource).get(name).value();
                 if (!found.equals(setting.entry.value())) {
@@ -224,9 +306,5 @@ final class Operator {
         } catch (ExecutionException e) {
             return false;
         }
-    }
-
-    private static ConfigResource resource(String topic) {
-        return new ConfigResource(ConfigResource.Type.TOPIC, topic);
     }
 }

@@ -9,10 +9,12 @@ import org.apache.kafka.common.TopicPartition;
 
 /** Read-process-write: one transaction writes a result for each record of a poll, and commits the poll's offsets. */
 final class Processor extends Member {
+    static final String GROUP = "processors";
+
     private RecordWriter writer;
 
     Processor(Node machine) {
-        super(machine, "processors");
+        super(machine, GROUP);
     }
 
     @Override
@@ -24,13 +26,10 @@ final class Processor extends Member {
         writer.begin();
         for (TopicPartition partition : offsets.keySet()) {
             for (ConsumerRecord<String, String> record : records.records(partition)) {
-                Long source = Long.valueOf(record.value());
-                writer.send(new TopicPartition(Run.RESULTS, 0), run.resent.contains(source) ? null : source);
+                writer.send(new TopicPartition(Run.RESULTS, 0), RecordReader.numberOf(record));
             }
         }
-        Commit commit = new Commit(run, group, offsets, writer.transaction(), writer.producer.metrics());
-        writer.producer.sendOffsetsToTransaction(offsets, reader.consumer.groupMetadata());
-        commit.end(true);
+        writer.sendOffsets(offsets, reader.consumer.groupMetadata());
         if (Run.oneIn(5)) {
             writer.abort();
             offsets.keySet().forEach(it -> reader.seek(it, records.records(it).get(0).offset()));

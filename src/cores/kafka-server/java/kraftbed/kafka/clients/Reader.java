@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import kraftbed.kafka.Configuration;
-import kraftbed.kafka.Durability;
+import kraftbed.kafka.checks.Durability;
+import kraftbed.kafka.settings.Configuration;
 import kraftbed.kit.Node;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
@@ -30,7 +30,7 @@ final class Reader {
         Set<TopicPartition> before = reader.consumer.assignment();
         if (!before.equals(Set.copyOf(partitions))) {
             reader.consumer.assign(partitions);
-            seen.removeIf(record -> !partitions.contains(partitionOf(record)));
+            seen.removeIf(record -> !partitions.contains(RecordReader.partitionOf(record)));
             partitions.stream().filter(it -> !before.contains(it)).forEach(it -> reader.seek(it, 0));
         }
         try {
@@ -45,7 +45,7 @@ final class Reader {
     void seek() {
         if (!seen.isEmpty()) {
             ConsumerRecord<String, String> record = Run.draw(seen);
-            reader.seek(partitionOf(record), Run.below((int) record.offset() + 1));
+            reader.seek(RecordReader.partitionOf(record), Run.below((int) record.offset() + 1));
         }
     }
 
@@ -56,11 +56,12 @@ final class Reader {
             return;
         }
         ConsumerRecord<String, String> record = Run.draw(kept);
-        TopicPartition partition = partitionOf(record);
+        TopicPartition partition = RecordReader.partitionOf(record);
         Duration timeout = machine.electionTimeout().dividedBy(2);
         var found = reader.consumer.offsetsForTimes(Map.of(partition, record.timestamp()), timeout).get(partition);
         if (found != null) {
-            Client.FINDS_BY_TIME.check(found.offset() <= record.offset() || Durability.of(machine).isBroken(),
+            Client.FINDS_BY_TIME.check(found.offset() <= record.offset()
+                || Durability.of(machine).mayHaveLost(partition),
                 "offset %d of %s has the time %d, for which Kafka finds offset %d", record.offset(), partition,
                 record.timestamp(), found.offset());
             reader.seek(partition, found.offset());
@@ -71,11 +72,7 @@ final class Reader {
     void pause() {
         reader.consumer.resume(reader.consumer.paused());
         if (!seen.isEmpty()) {
-            reader.consumer.pause(List.of(partitionOf(Run.draw(seen))));
+            reader.consumer.pause(List.of(RecordReader.partitionOf(Run.draw(seen))));
         }
-    }
-
-    private static TopicPartition partitionOf(ConsumerRecord<String, String> record) {
-        return new TopicPartition(record.topic(), record.partition());
     }
 }

@@ -4,62 +4,89 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import kraftbed.kafka.Configuration;
 import kraftbed.kafka.Event;
-import kraftbed.kafka.Release;
+import kraftbed.kafka.checks.Calls;
+import kraftbed.kafka.settings.Configuration;
+import kraftbed.kafka.settings.Draws;
+import kraftbed.kafka.settings.FeatureLevels;
+import kraftbed.kafka.settings.Part;
+import kraftbed.kafka.settings.Settings;
+import kraftbed.kafka.settings.Times;
 import kraftbed.kit.Node;
+import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.CooperativeStickyAssignor;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.RangeAssignor;
+import org.apache.kafka.clients.consumer.RoundRobinAssignor;
+import org.apache.kafka.clients.consumer.StickyAssignor;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.common.utils.Utils;
 
 /** A consumer that reports its polls and its moves. */
 final class RecordReader {
     static final Comparator<TopicPartition> BY_NAME = Comparator.comparing(TopicPartition::toString);
 
-    final KafkaConsumer<String, String> consumer;
+    final Consumer<String, String> consumer;
     final long id;
+    final String name;
     private final boolean readsUncommitted;
 
-    private RecordReader(Node machine, boolean readsUncommitted, Map<String, Object> own) {
+    private RecordReader(Node machine, boolean readsUncommitted, Settings own) {
         this.readsUncommitted = readsUncommitted;
         id = Run.of(machine).nextId();
-        Map<String, Object> settings = Configuration.ofClient(machine);
-        settings.put("client.id", "consumer" + id);
-        settings.put("isolation.level", readsUncommitted ? "read_uncommitted" : "read_committed");
-        settings.put("enable.auto.commit", false);
-        settings.put("fetch.max.wait.ms", (int) machine.number("fetch_max_wait_ms"));
-        settings.put("default.api.timeout.ms", 4 * (int) machine.requestTimeout().toMillis());
-        settings.put("max.partition.fetch.bytes", Run.draw(List.of(512, 1 << 20)));
-        settings.putAll(own);
-        consumer = new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer());
+        name = "consumer" + id;
+        Settings settings = settings(machine, id).require("enable.auto.commit", false)
+            .require("isolation.level", readsUncommitted ? "read_uncommitted" : "read_committed");
+        settings.required().putAll(own.required());
+        consumer = new Draws(machine, name).create(Part.CONSUMER, settings, all ->
+            Calls.watch(Consumer.class, new KafkaConsumer<>(all, new StringDeserializer(), new StringDeserializer()),
+                all));
+    }
+
+    /** The settings that all kinds of consumers have. */
+    static Settings settings(Node machine, long id) {
+        Settings settings = Configuration.ofClient(machine, "consumer" + id);
+        Times.set(machine, settings, "fetch.max.wait.ms", Duration.ofMillis(machine.number("fetch_max_wait_ms")));
+        Times.set(machine, settings, "default.api.timeout.ms", machine.requestTimeout().multipliedBy(4));
+        // The final check has a time limit for its reads.
+        if (Run.of(machine).isEnding) {
+            settings.require("fetch.min.bytes", 1);
+        }
+        return settings.prefer("max.partition.fetch.bytes", Run.draw(List.of(512, 1 << 20)));
     }
 
     /** It reads from this broker's replicas where it can, and throws if its position is outside a log. */
     static RecordReader alone(Node machine, boolean readsUncommitted, Integer broker) {
         String rack = broker == null ? "" : Configuration.rack(broker);
-        return new RecordReader(machine, readsUncommitted, Map.of("auto.offset.reset", "none", "client.rack", rack));
+        return new RecordReader(machine, readsUncommitted,
+            new Settings().require("auto.offset.reset", "none").require("client.rack", rack));
     }
 
     /** The run draws the protocol. In some runs, a group also has members with the other one. */
     static RecordReader inGroup(Node machine, String group) {
-        int election = (int) machine.electionTimeout().toMillis();
-        Map<String, Object> own = new TreeMap<>(Map.of("group.id", group, "auto.offset.reset", "earliest",
-            "max.poll.records", 1 + Run.below(8), "max.poll.interval.ms", 12 * election));
+        Duration election = machine.electionTimeout();
+        Settings own = new Settings().require("group.id", group).require("auto.offset.reset", "earliest")
+            .require("max.poll.records", 1 + Run.below(8)).require("auto.commit.interval.ms", election.toMillis());
+        own.require("enable.auto.commit", !group.equals(Processor.GROUP) && Member.commitsAutomatically(machine));
+        own.require("enable.metrics.push", Run.oneIn(16));
+        Times.set(machine, own, "max.poll.interval.ms", election.multipliedBy(12));
         if (machine.isOn("static_members")) {
-            own.put("group.instance.id", "member" + machine.id());
+            own.require("group.instance.id", "member" + machine.id());
         }
-        if (machine.isOn("consumer_protocol") && Release.isAtLeast(4, 0) && !Run.oneIn(4)) {
-            own.put("group.protocol", "consumer");
+        if (machine.isOn("consumer_protocol") && FeatureLevels.of(machine).atStart("group.version") > 0
+            && !Run.oneIn(4)) {
+            own.require("group.protocol", "consumer")
+                .require("group.remote.assignor", Run.draw(List.of("uniform", "range")));
         } else {
-            Class<?> assignor = machine.isOn("cooperative") ? CooperativeStickyAssignor.class : RangeAssignor.class;
-            own.putAll(Map.of("session.timeout.ms", 6 * election, "heartbeat.interval.ms", election,
-                "partition.assignment.strategy", assignor.getName()));
+            Class<?> assignor = machine.isOn("cooperative") ? CooperativeStickyAssignor.class : Draws.ofCluster(machine)
+                .among(List.of(RangeAssignor.class, RoundRobinAssignor.class, StickyAssignor.class), "assignor");
+            own.require("partition.assignment.strategy", assignor.getName());
+            Times.set(machine, own, "session.timeout.ms", election.multipliedBy(6));
+            Times.set(machine, own, "heartbeat.interval.ms", election);
         }
         return new RecordReader(machine, false, own);
     }
@@ -67,14 +94,16 @@ final class RecordReader {
     ConsumerRecords<String, String> poll(Duration timeout) {
         ConsumerRecords<String, String> records = consumer.poll(timeout);
         for (TopicPartition partition : records.partitions().stream().sorted(BY_NAME).toList()) {
-            polled(id, partition, records.records(partition)).with("uncommitted", readsUncommitted).report();
+            if (!partition.topic().equals(Run.SPARE)) {
+                polled(id, partition, records.records(partition)).with("uncommitted", readsUncommitted).report();
+            }
         }
         return records;
     }
 
     static Event polled(long id, TopicPartition partition, List<ConsumerRecord<String, String>> read) {
         return new Event("polled").with("consumer", id).with("partition", partition)
-            .with("records", read.stream().map(it -> List.of(it.offset(), Long.valueOf(it.value()))).toList());
+            .with("records", read.stream().map(it -> List.of(it.offset(), numberOf(it))).toList());
     }
 
     void seek(TopicPartition partition, long offset) {
@@ -91,7 +120,20 @@ final class RecordReader {
     /** Without time, a member does not wait for its group. The method that replaces this one is new in 4.1. */
     @SuppressWarnings("deprecation")
     void close(Duration timeout) {
-        consumer.close(timeout);
+        try {
+            consumer.close(timeout);
+        } catch (KafkaException e) {
+            Node.current().log("WARN", () -> name + " has not left its group: " + e);
+        }
+    }
+
+    static long numberOf(ConsumerRecord<String, String> record) {
+        return Long.parseLong(record.value() != null ? record.value()
+            : Utils.utf8(record.headers().lastHeader(RecordWriter.NUMBER).value()));
+    }
+
+    static TopicPartition partitionOf(ConsumerRecord<String, String> record) {
+        return new TopicPartition(record.topic(), record.partition());
     }
 
     static <T> T last(List<T> all) {

@@ -7,31 +7,48 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Future;
-import kraftbed.kafka.Configuration;
 import kraftbed.kafka.Event;
 import kraftbed.kafka.Event.Outcome;
+import kraftbed.kafka.checks.Calls;
 import kraftbed.kafka.findings.Finding;
+import kraftbed.kafka.settings.Configuration;
+import kraftbed.kafka.settings.Draws;
+import kraftbed.kafka.settings.Part;
+import kraftbed.kafka.settings.Settings;
+import kraftbed.kafka.settings.Times;
 import kraftbed.kit.Node;
+import org.apache.kafka.clients.consumer.ConsumerGroupMetadata;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TimeoutException;
+import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.apache.kafka.common.utils.Utils;
 
-/** An idempotent or transactional producer that reports its records and transactions. Each value is a new number. */
+/** A producer that reports its records and transactions. Each value is a new number. */
 final class RecordWriter {
+    /** A tombstone has no value, so this header has its number. */
+    static final String NUMBER = "n";
     private static final List<String> CODECS = List.of("none", "none", "gzip", "lz4", "snappy", "zstd");
     /** So few that compaction removes most records. */
     private static final int KEYS = 4;
     private static final int TRIES_OF_COMMIT = 3;
 
-    final KafkaProducer<String, String> producer;
+    final String name;
+    final boolean isIdempotent;
+    final Producer<String, String> producer;
     /** The partitions for which {@link Resends} waits for a new epoch. */
-    final Map<String, Finding> refused = new TreeMap<>();
+    final Set<String> refused = new HashSet<>();
     /** The partitions whose last send has timed out. */
     final Set<String> expired = new HashSet<>();
+    private final Node machine;
     private final Run run;
+    private final String transactionalId;
+    private final boolean waitsForReplicas;
     private final long id;
     /** The partition of each value that has no result yet. */
     private final Map<Long, String> open = new TreeMap<>();
@@ -41,35 +58,50 @@ final class RecordWriter {
 
     /** With a transactional id, it fences the former producer of that id. */
     RecordWriter(Node machine, String transactionalId) {
+        this.machine = machine;
+        this.transactionalId = transactionalId;
         run = Run.of(machine);
         id = run.nextId();
-        int timeout = (int) machine.requestTimeout().toMillis();
-        Map<String, Object> settings = Configuration.ofClient(machine);
-        settings.put("client.id", "producer" + id);
-        settings.put("acks", "all");
-        settings.put("enable.idempotence", true);
-        settings.put("compression.type", Run.draw(CODECS));
-        settings.put("linger.ms", Run.draw(List.of(0, 5)));
+        name = "producer" + id;
+        Draws draws = new Draws(machine, name);
+        isIdempotent = transactionalId != null || run.isEnding || !draws.weakensPromises("enable.idempotence");
+        String acks = isIdempotent ? "all" : draws.among(List.of("0", "1", "all"), "acks");
+        waitsForReplicas = acks.equals("all");
+        Settings settings = Configuration.ofClient(machine, name).require("acks", acks)
+            .require("enable.idempotence", isIdempotent).require("enable.metrics.push", draws.oneIn(16, "push"));
+        settings.prefer("compression.type", Run.draw(CODECS)).prefer("linger.ms", Run.draw(List.of(0, 5)));
         // The smaller size gives each record a batch of its own.
-        settings.put("batch.size", Run.draw(List.of(1, 1024)));
-        settings.put("delivery.timeout.ms", 4 * timeout);
-        settings.put("max.block.ms", transactionalId == null ? timeout / 4 : 4 * timeout);
+        settings.prefer("batch.size", Run.draw(List.of(1, 1024)));
+        Duration patience = machine.requestTimeout().multipliedBy(4);
+        Times.set(machine, settings, "delivery.timeout.ms", patience);
+        Times.set(machine, settings, "max.block.ms", patience.dividedBy(transactionalId == null ? 16 : 1));
         if (transactionalId != null) {
-            settings.put("transactional.id", transactionalId);
-            settings.put("transaction.timeout.ms", 4 * timeout);
+            settings.require("transactional.id", transactionalId);
+            Times.set(machine, settings, "transaction.timeout.ms", patience);
         }
-        run.writers.put("producer" + id, this);
-        producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer());
+        run.writers.put(name, this);
+        producer = draws.create(Part.PRODUCER, settings,
+            all -> Calls.watch(Producer.class, new KafkaProducer<>(all, new StringSerializer(), new StringSerializer()),
+                all));
     }
 
     /** The source may be null. */
     Future<RecordMetadata> send(TopicPartition to, Long source) {
+        return send(to, to.topic().equals(Run.CLEANED) ? (Integer) Run.below(KEYS) : null, source);
+    }
+
+    Future<RecordMetadata> send(TopicPartition to, Integer key, Long source) {
         long value = run.nextId();
-        Integer key = to.topic().equals(Run.CLEANED) ? Run.below(KEYS) : null;
+        boolean isTombstone = key != null && Run.oneIn(6);
         new Event("sending").with("producer", id).with("partition", to).with("value", value).with("key", key)
-            .with("transaction", transaction).with("source", source).report();
+            .with("transaction", transaction).with("source", source).with("may_repeat", !isIdempotent)
+            .with("may_expire", isTombstone && machine.isOn("short_expiry")).report();
         open.put(value, to.toString());
-        var record = new ProducerRecord<>(to.topic(), to.partition(), key == null ? null : "" + key, "" + value);
+        var record = new ProducerRecord<>(to.topic(), to.partition(), key == null ? null : "" + key, isTombstone ? null
+            : "" + value);
+        if (isTombstone) {
+            record.headers().add(NUMBER, Utils.utf8("" + value));
+        }
         return producer.send(record, (at, error) -> {
             if (error instanceof TimeoutException) {
                 expired.add(to.toString());
@@ -77,9 +109,10 @@ final class RecordWriter {
                 expired.remove(to.toString());
             }
             if (open.remove(value) != null) {
+                boolean isSafe = error == null && waitsForReplicas;
                 // A duplicate whose offset the broker has forgotten is acknowledged without one.
-                new Event("sent").with("value", value).with(error == null ? Outcome.OK : Outcome.UNKNOWN)
-                    .with("offset", error == null && at.hasOffset() ? at.offset() : null).report();
+                new Event("sent").with("value", value).with(isSafe ? Outcome.OK : Outcome.UNKNOWN)
+                    .with("offset", isSafe && at.hasOffset() ? at.offset() : null).report();
             }
         });
     }
@@ -92,6 +125,22 @@ final class RecordWriter {
     void begin() {
         producer.beginTransaction();
         transaction = run.nextId();
+        new Event("began").with("transaction", transaction)
+            .with("partition", Configuration.partitionFor(machine, Topic.TRANSACTION_STATE_TOPIC_NAME, transactionalId))
+            .report();
+    }
+
+    void sendOffsets(Map<TopicPartition, OffsetAndMetadata> offsets, ConsumerGroupMetadata group) {
+        Commit commit = new Commit(machine, group.groupId(), offsets, transaction, producer.metrics());
+        producer.sendOffsetsToTransaction(offsets, group);
+        commit.end(true);
+    }
+
+    void flush() {
+        List<Long> before = List.copyOf(open.keySet());
+        producer.flush();
+        Client.FLUSH_WAITS.check(before.stream().noneMatch(open::containsKey), "%s has the open records %s", name,
+            open);
     }
 
     void commit() {
@@ -119,14 +168,14 @@ final class RecordWriter {
 
     /** As if its process had died: the coordinator must abort an open transaction. */
     void close() {
-        if (transaction != null) {
-            end(Outcome.FAILED);
-        }
+        end(Outcome.FAILED);
         producer.close(Duration.ZERO);
     }
 
     private void end(Outcome outcome) {
-        new Event("ended").with("transaction", transaction).with(outcome).report();
+        if (transaction != null) {
+            new Event("ended").with("transaction", transaction).with(outcome).report();
+        }
         transaction = null;
     }
 
@@ -137,11 +186,10 @@ final class RecordWriter {
     /** Reports each open record of the refused partitions as sent again, and with it the finding. */
     void afterNewEpoch() {
         open.forEach((value, partition) -> {
-            Finding cause = refused.get(partition);
-            if (cause != null && (cause != Finding.LATE_BATCH_OUTLIVES_EPOCH || unanswered.contains(value))) {
-                run.resent.add(value);
+            if (refused.contains(partition) && unanswered.contains(value)
+                && Finding.LATE_BATCH_OUTLIVES_EPOCH.acts(
+                    "send records again in a new epoch, whose first copy may still arrive")) {
                 new Event("resent").with("value", value).report();
-                cause.report("send records again whose retry a broker has refused as out of order");
             }
         });
         refused.clear();

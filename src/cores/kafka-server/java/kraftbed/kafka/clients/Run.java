@@ -11,6 +11,7 @@ import java.util.TreeSet;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.IntStream;
 import kraftbed.kit.Node;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 
 /** The memory that all clients of a run share. */
@@ -21,6 +22,8 @@ final class Run {
     static final String CLEANED = "cleaned";
     /** Has one record for each record of {@link #NUMBERS} that was processed. */
     static final String RESULTS = "results";
+    /** The name of a topic and of a group that any call may change, delete and create again. */
+    static final String SPARE = "spare";
 
     /** The number of partitions of each topic that is known to exist, and that no client has asked to delete. */
     final Map<String, Integer> topics = new TreeMap<>();
@@ -31,13 +34,31 @@ final class Run {
     final Map<String, Progress> progress = new TreeMap<>();
     /** By the name in their log lines. */
     final Map<String, RecordWriter> writers = new HashMap<>();
-    /** The values that a known finding may have duplicated. */
-    final Set<Long> resent = new HashSet<>();
+    /** The time at which the last acknowledged commit of each offset began. */
+    final Map<Register, Long> committedMs = new HashMap<>();
+    /** The records that the share group has got, and the time of each confirmed acknowledgement, as an id. */
+    final Set<Place> shared = new HashSet<>();
+    final Map<Place, Long> finishedShares = new HashMap<>();
     final List<Operator.Change> changes = new ArrayList<>();
     /** Whether the faults are over, and whether the final check has passed. */
     boolean isEnding;
     boolean isChecked;
+    /** The HMAC of the last delegation token. */
+    byte[] token = {0};
     private long ids;
+
+    record Register(String group, TopicPartition partition) { }
+
+    record Place(TopicPartition partition, long offset) {
+        static Place of(ConsumerRecord<String, String> record) {
+            return new Place(RecordReader.partitionOf(record), record.offset());
+        }
+
+        @Override
+        public String toString() {
+            return "offset " + offset + " of " + partition;
+        }
+    }
 
     static Run of(Node machine) {
         return machine.shared(Run.class, Run::new);

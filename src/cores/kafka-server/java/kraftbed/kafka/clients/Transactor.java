@@ -1,6 +1,8 @@
 package kraftbed.kafka.clients;
 
 import kraftbed.kit.Node;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.errors.ProducerFencedException;
 
 /** A transactional producer. It nearly always has an open transaction, so a late request meets one. */
 final class Transactor extends Actor {
@@ -10,24 +12,45 @@ final class Transactor extends Actor {
         super(machine);
     }
 
+    static String idOf(Node machine) {
+        return "transactor" + machine.id();
+    }
+
+    /** A second round ends the transaction straight after its last send. */
     @Override
     void act() {
         if (writer != null && Run.oneIn(40)) {
             reset();
         }
-        if (writer == null) {
-            writer = new RecordWriter(machine, "transactor" + machine.id());
-            writer.producer.initTransactions();
-        } else if (Run.oneIn(3)) {
-            writer.abort();
-        } else if (!Run.oneIn(4)) {
+        do {
+            if (writer == null) {
+                writer = new RecordWriter(machine, idOf(machine));
+                writer.producer.initTransactions();
+            } else if (Run.oneIn(3)) {
+                writer.abort();
+            } else if (!Run.oneIn(4)) {
+                commitOrAbort();
+            }
+            if (writer.transaction() == null) {
+                writer.begin();
+            }
+            for (int count = Run.oneIn(12) ? 0 : 1 + Run.below(3); count > 0; count--) {
+                if (Run.oneIn(8)) {
+                    writer.flush();
+                }
+                writer.send(run.drawPartition(), null);
+            }
+        } while (Run.oneIn(3));
+    }
+
+    /** As the example in the Javadoc of the producer does. After a timeout, only another commit is allowed. */
+    private void commitOrAbort() {
+        try {
             writer.commit();
-        }
-        if (writer.transaction() == null) {
-            writer.begin();
-        }
-        for (int count = 1 + Run.below(3); count > 0; count--) {
-            writer.send(run.drawPartition(), null);
+        } catch (org.apache.kafka.common.errors.TimeoutException | ProducerFencedException e) {
+            throw e;
+        } catch (KafkaException e) {
+            writer.abort();
         }
     }
 

@@ -8,27 +8,47 @@ import kraftbed.kit.Node;
  * The entries of {@code known/all.json}, each with its workaround.
  *
  * <p>A workaround must change no run in which it does not report. Locks and volatile fields are scheduling points, so
- * it reads Kafka's state by reflection.
+ * it reads Kafka's state by reflection, or looks for its cause also when it is off.
  */
 public enum Finding {
     ADDED_REPLICA_HAS_WRONG_DIRECTORY("report_directory"),
     ADMIN_WAITS_FOR_SILENT_BROKER("replace_stuck_admin"),
     CHANGED_REASSIGNMENT_NEVER_ENDS("ignore_stuck_moves"),
+    COMMIT_OVERTAKES_SEND("await_last_batch"),
+    COORDINATOR_ACTS_ON_UNREPLICATED_RECORD("await_high_watermark"),
     DELETED_TOPIC_KEEPS_CONFIGS("ignore_stale_configs"),
+    DISK_ERROR_IN_RECOVERY_EMPTIES_SEGMENT("pass_on_disk_error"),
     DOWNGRADE_SKIPS_REBALANCE("rebalance_at_downgrade"),
+    DUPLICATE_CHECKPOINT_STOPS_CLEANER("merge_checkpoints"),
+    EXPELLED_MEMBER_GETS_FATAL_ERROR("let_member_rejoin"),
     EXPIRED_BATCH_DUPLICATES_LATER_ONES("keep_sequences"),
+    FETCHED_BATCHES_OVERFILL_INDEX("skip_index_entries"),
+    FIRST_BATCH_IS_OVERTAKEN("await_first_batch"),
+    FOLDER_MOVE_DROPS_LEADER_EPOCH("restore_leader_epoch"),
+    FOLDER_MOVE_LOSES_ITS_STATE("allow_lost_move_state"),
     FOLLOWER_INDEX_HIDES_ABORT("limit_stable_offset"),
     LATE_BATCH_OUTLIVES_EPOCH("allow_late_batches"),
-    LEADER_WITHOUT_ADDRESS_ANSWERS("restart_without_address"),
+    LATE_INITIALIZATION_RESETS_SHARE_STATE("keep_share_state"),
+    LATE_MARKER_ENDS_NEXT_TRANSACTION("fence_late_markers"),
+    LATE_REQUEST_JOINS_NEXT_TRANSACTION("fence_late_requests"),
     LEADERLESS_PARTITION_MISSES_MARKER("await_leader"),
+    LEADER_WITHOUT_ADDRESS_ANSWERS("restart_without_address"),
+    LISTING_FAILS_AFTER_DISCONNECT("allow_failed_listing"),
+    PRODUCE_IS_NOT_ATTEMPTED("allow_unattempted_produce"),
     RECOVERED_INDEX_NOT_SYNCED("sync_recovered_index"),
+    REMOVAL_FROM_EMPTY_GROUP_THROWS("allow_empty_removal"),
     REMOVED_LEADER_GOES_ON("resign_when_removed"),
     REMOVED_REPLICA_STAYS_ELIGIBLE("drop_removed_replicas"),
     REMOVED_VOTER_STOPS_LEADER("drop_acknowledgement"),
     RETRY_AFTER_RESTART_IS_DUPLICATED("allow_resends"),
+    SEND_OUTLASTS_DELIVERY_TIMEOUT("allow_blocked_sender"),
+    SEQUENCE_OVERFLOW_REORDERS_BATCHES("drain_before_overflow"),
+    SHARE_OFFSETS_LACK_THEIR_GROUP("allow_missing_share_group"),
     STATIC_LEADER_MISSES_PARTITION("assign_missed_partitions"),
     STATIC_MEMBER_ENDS_COOPERATIVE_REBALANCE("begin_second_round"),
-    TRUNCATION_HIDES_VOTER_CHANGES("reread_voters");
+    TRUNCATION_HIDES_VOTER_CHANGES("reread_voters"),
+    UNREADY_AUTHORIZER_HAS_NO_ERROR_CODE("allow_unready_authorizer"),
+    UPGRADE_BEFORE_FIRST_GENERATION_FAILS("delay_group_upgrade");
 
     private final String workaround;
 
@@ -46,12 +66,19 @@ public enum Finding {
     public static void onLogLine(Node node, String format, Object[] arguments) {
         Resends.onLogLine(node, format, arguments);
         OfGroups.onLogLine(format);
-        OfRaft.onLogLine(format, arguments);
     }
 
     /** Whether its workaround is on. */
     public boolean isKnown() {
         return Node.current().isOn(workaround);
+    }
+
+    /** Call it when the cause is present. Returns whether the workaround is on, and then reports the finding. */
+    public boolean acts(String text) {
+        if (isKnown()) {
+            report(text);
+        }
+        return isKnown();
     }
 
     /** The text says what Kafka would do here without the workaround. */

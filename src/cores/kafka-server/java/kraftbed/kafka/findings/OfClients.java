@@ -3,53 +3,81 @@ package kraftbed.kafka.findings;
 import static kraftbed.kafka.Internals.call;
 import static kraftbed.kafka.Internals.valueOf;
 import static kraftbed.kafka.findings.Finding.ADMIN_WAITS_FOR_SILENT_BROKER;
-import static kraftbed.kafka.findings.Finding.CHANGED_REASSIGNMENT_NEVER_ENDS;
+import static kraftbed.kafka.findings.Finding.COMMIT_OVERTAKES_SEND;
 import static kraftbed.kafka.findings.Finding.EXPIRED_BATCH_DUPLICATES_LATER_ONES;
 
-import java.util.Collections;
+import java.util.Deque;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import kraftbed.kit.Around;
 import kraftbed.kit.Intercepts;
-import org.apache.kafka.clients.ConnectionState;
-import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.PartitionReassignment;
+import kraftbed.kit.Invocation;
+import kraftbed.kit.Node;
 import org.apache.kafka.clients.producer.internals.ProducerBatch;
+import org.apache.kafka.clients.producer.internals.Sender;
 import org.apache.kafka.clients.producer.internals.TransactionManager;
 import org.apache.kafka.common.errors.RetriableException;
 
 /** The workarounds for findings that the producer and the admin client show. */
 public final class OfClients {
+    private static final ThreadLocal<Sender> SENDER = new ThreadLocal<>();
+    /** The time for which each producer of this machine has waited for coordinators, by its client id. */
+    private static final Map<Object, Long> BLOCKED_MS = new HashMap<>();
+
     private OfClients() { }
 
-    /** Whether an admin client, whose call has failed after the faults, still waits for a broker's versions. */
-    public static boolean isStuck(Admin admin) throws ReflectiveOperationException {
-        if (!ADMIN_WAITS_FOR_SILENT_BROKER.isKnown()) {
-            return false;
+    /** While this method returns true, the sender expires no batch. */
+    @Around("org.apache.kafka.clients.producer.internals.Sender.maybeSendAndPollTransactionalRequest")
+    public static Object pollCoordinator(Invocation call) throws Throwable {
+        long began = System.currentTimeMillis();
+        Object hasWaited = call.proceed();
+        if ((boolean) hasWaited) {
+            BLOCKED_MS.merge(valueOf(call.receiver(), "client", "clientId"), System.currentTimeMillis() - began,
+                Long::sum);
         }
-        Object states = valueOf(valueOf(admin, "client"), "connectionStates");
-        for (Object connection : ((Map<?, ?>) valueOf(states, "nodeState")).values()) {
-            if (valueOf(connection, "state") == ConnectionState.CHECKING_API_VERSIONS) {
-                ADMIN_WAITS_FOR_SILENT_BROKER.report("wait for five minutes for the versions of a broker");
-                return true;
-            }
-        }
-        return false;
+        return hasWaited;
     }
 
-    /** Whether a reassignment both adds and removes a replica. */
-    public static boolean isStuck(PartitionReassignment move) {
-        boolean isStuck = CHANGED_REASSIGNMENT_NEVER_ENDS.isKnown()
-            && !Collections.disjoint(move.addingReplicas(), move.removingReplicas());
-        if (isStuck) {
-            CHANGED_REASSIGNMENT_NEVER_ENDS.report("add and remove one replica");
+    public static long blockedMs(Object client) {
+        return BLOCKED_MS.getOrDefault(client, 0L);
+    }
+
+    /** Gives an admin client's request for versions the timeout of its other requests, in place of an hour. */
+    @Around("org.apache.kafka.clients.InFlightRequests.hasExpiredRequest")
+    public static Object hasExpiredRequest(Invocation call) throws Throwable {
+        Object first = ((Deque<?>) call.arguments()[1]).peek();
+        boolean isOverdue = first != null && (long) valueOf(first, "requestTimeoutMs") == TimeUnit.HOURS.toMillis(1)
+            && (long) call.arguments()[0] - (long) valueOf(first, "sendTimeMs") > Node.current().requestTimeout()
+            .toMillis();
+        return isOverdue && ADMIN_WAITS_FOR_SILENT_BROKER.acts("go on waiting for the versions of a broker")
+            || (boolean) call.proceed();
+    }
+
+    @Around("org.apache.kafka.clients.producer.internals.Sender.run")
+    public static Object runSender(Invocation call) throws Throwable {
+        SENDER.set((Sender) call.receiver());
+        return call.proceed();
+    }
+
+    /** Holds EndTxn back if the application has added a batch since the sender has looked for incomplete ones. */
+    @Around("org.apache.kafka.clients.producer.internals.TransactionManager.nextRequest")
+    public static Object nextRequest(Invocation call) throws Throwable {
+        Object request = call.proceed();
+        if (request != null && !(boolean) call.arguments()[0] && (boolean) call(request, "isEndTxn")
+            && !((Set<?>) valueOf(SENDER.get(), "accumulator", "incomplete", "incomplete")).isEmpty()
+            && COMMIT_OVERTAKES_SEND.acts("end a transaction before it has sent its last batch")) {
+            call(call.receiver(), "enqueueRequest", request);
+            return null;
         }
-        return isStuck;
+        return request;
     }
 
     /** With retries left, a retriable error fails a batch only after its delivery timeout. */
     @Intercepts
     public static void handleFailedBatch(TransactionManager producer, ProducerBatch batch, RuntimeException error,
-        boolean renumbers) throws Throwable {
+        boolean renumbers) {
         if (renumbers && error instanceof RetriableException && !producer.isTransactional()
             && EXPIRED_BATCH_DUPLICATES_LATER_ONES.isKnown() && hasOtherBatches(producer, batch)) {
             call(producer, "removeInFlightBatch", batch);
@@ -62,10 +90,8 @@ public final class OfClients {
     }
 
     /** It takes no lock, because a lock is a scheduling point, which would change runs without the finding. */
-    private static boolean hasOtherBatches(TransactionManager producer, ProducerBatch batch)
-        throws ReflectiveOperationException {
-        var partitions = (Map<?, ?>) valueOf(valueOf(producer, "txnPartitionMap"), "topicPartitions");
-        Object partition = partitions.get(valueOf(batch, "topicPartition"));
-        return partition != null && ((Set<?>) valueOf(partition, "inflightBatchesBySequence")).size() > 1;
+    private static boolean hasOtherBatches(TransactionManager producer, ProducerBatch batch) {
+        Object entry = OfSequences.entryOf(producer, valueOf(batch, "topicPartition"));
+        return entry != null && OfSequences.batchesOf(entry).size() > 1;
     }
 }

@@ -1,11 +1,14 @@
 package kraftbed.kafka.findings;
 
 import static kraftbed.kafka.Internals.call;
-import static kraftbed.kafka.Internals.field;
+import static kraftbed.kafka.Internals.set;
 import static kraftbed.kafka.Internals.valueOf;
 import static kraftbed.kafka.findings.Finding.DOWNGRADE_SKIPS_REBALANCE;
+import static kraftbed.kafka.findings.Finding.EXPELLED_MEMBER_GETS_FATAL_ERROR;
+import static kraftbed.kafka.findings.Finding.LATE_INITIALIZATION_RESETS_SHARE_STATE;
 import static kraftbed.kafka.findings.Finding.STATIC_LEADER_MISSES_PARTITION;
 import static kraftbed.kafka.findings.Finding.STATIC_MEMBER_ENDS_COOPERATIVE_REBALANCE;
+import static kraftbed.kafka.findings.Finding.UPGRADE_BEFORE_FIRST_GENERATION_FAILS;
 
 import java.nio.ByteBuffer;
 import java.util.HashMap;
@@ -14,44 +17,43 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import kraftbed.kafka.Release;
+import kraftbed.kit.Around;
 import kraftbed.kit.Intercepts;
+import kraftbed.kit.Invocation;
 import kraftbed.kit.Node;
 import org.apache.kafka.clients.consumer.internals.AbstractCoordinator;
 import org.apache.kafka.clients.consumer.internals.ConsumerProtocol;
+import org.apache.kafka.common.errors.CoordinatorLoadInProgressException;
+import org.apache.kafka.common.errors.GroupIdNotFoundException;
+import org.apache.kafka.common.errors.UnknownMemberIdException;
 import org.apache.kafka.common.message.JoinGroupResponseData.JoinGroupResponseMember;
 import org.apache.kafka.coordinator.group.GroupMetadataManager;
 import org.apache.kafka.coordinator.group.classic.ClassicGroup;
-import org.apache.kafka.coordinator.group.classic.ClassicGroupMember;
 import org.apache.kafka.coordinator.group.classic.ClassicGroupState;
 import org.apache.kafka.coordinator.group.modern.consumer.ConsumerGroup;
+import org.apache.kafka.coordinator.group.modern.consumer.ConsumerGroupMember;
 import org.apache.kafka.image.MetadataImage;
 import org.apache.kafka.timeline.TimelineLong;
 
-/** The workarounds for findings with static members of groups. */
+/** The workarounds for findings in groups. */
 public final class OfGroups {
-    private final Map<Integer, Broker> brokers = new HashMap<>();
+    /** Of the group that the thread's request has upgraded, until its epoch is bumped. */
+    private static final ThreadLocal<TimelineLong> MISLEADING_HASH = new ThreadLocal<>();
+
     /** The metadata from which a leader has computed its assignment, by group and generation. */
     private final Map<List<Object>, Object> snapshots = new HashMap<>();
     /** The id of each static member that must revoke a partition and rejoin, by group, generation and instance id. */
     private final Map<List<Object>, String> revoking = new HashMap<>();
-
-    private static final class Broker {
-        /** Of the group that the current request has upgraded, until its epoch is bumped. */
-        TimelineLong misleadingHash;
-        /** The last classic group that the coordinator's only thread has handled. */
-        ClassicGroup group;
-        GroupMetadataManager coordinator;
-    }
 
     private OfGroups() { }
 
     /** Gives a returning leader the metadata of the group's assignment, if a topic has grown since. It then rejoins. */
     @Intercepts
     public static Map<?, ?> onLeaderElected(AbstractCoordinator leader, String id, String assignor,
-        List<JoinGroupResponseMember> members, boolean skipsAssignment) throws Throwable {
+        List<JoinGroupResponseMember> members, boolean skipsAssignment) {
         var assignments = (Map<?, ?>) call(leader, "onLeaderElected", id, assignor, members, skipsAssignment);
-        List<Object> generation = List.of(valueOf(valueOf(leader, "rebalanceConfig"), "groupId"),
-            valueOf(field(AbstractCoordinator.class, "generation").get(leader), "generationId"));
+        List<Object> generation = List.of(valueOf(leader, "rebalanceConfig", "groupId"),
+            valueOf(leader, "generation", "generationId"));
         Object current = valueOf(leader, "assignmentSnapshot");
         Object assigned = ofRun().snapshots.get(generation);
         if (!skipsAssignment) {
@@ -61,8 +63,8 @@ public final class OfGroups {
         } else if (STATIC_LEADER_MISSES_PARTITION.isKnown() && assigned != null
             && partitions(assigned) < partitions(current)) {
             // Snapshots of one version count as equal, and each consumer counts its own versions.
-            field(assigned.getClass(), "version").setInt(assigned, -1);
-            field(leader.getClass(), "assignmentSnapshot").set(leader, assigned);
+            set(assigned, "version", -1);
+            set(leader, "assignmentSnapshot", assigned);
             STATIC_LEADER_MISSES_PARTITION.report("keep an assignment that lacks a new partition");
         }
         return assignments;
@@ -77,7 +79,7 @@ public final class OfGroups {
     /** Lets a returning member rejoin, if the one that it replaces should have done so. */
     @Intercepts
     public static void onJoinComplete(AbstractCoordinator member, int generation, String id, String assignor,
-        ByteBuffer assignment) throws Throwable {
+        ByteBuffer assignment) {
         call(member, "onJoinComplete", generation, id, assignor, assignment);
         Object config = valueOf(member, "rebalanceConfig");
         List<Object> group = List.of(valueOf(config, "groupId"), generation);
@@ -89,67 +91,96 @@ public final class OfGroups {
         }
     }
 
-    private static int partitions(Object snapshot) throws ReflectiveOperationException {
+    private static int partitions(Object snapshot) {
         var topics = (Map<?, ?>) valueOf(snapshot, "partitionsPerTopic");
         return topics.values().stream().mapToInt(topic -> ((List<?>) topic).size()).sum();
     }
 
-    /** A downgrade calls this before it logs its line. Its own method differs between releases. */
-    @Intercepts
-    public static void rescheduleClassicGroupMemberHeartbeat(GroupMetadataManager coordinator, ClassicGroup group,
-        ClassicGroupMember member) {
-        coordinator.rescheduleClassicGroupMemberHeartbeat(group, member);
-        broker().coordinator = coordinator;
-        broker().group = group;
+    /**
+     * Adds the rebalance that Kafka omits on purpose: when a static member returns with its subscription to a group
+     * whose target assignment is up to date. In all other downgrades, Kafka must start the rebalance itself.
+     */
+    @Around("org.apache.kafka.coordinator.group.GroupMetadataManager.convertToClassicGroup")
+    public static Object convertToClassicGroup(Invocation call) throws Throwable {
+        var group = (ConsumerGroup) call.arguments()[0];
+        boolean isOmitted = call.arguments()[2] instanceof ConsumerGroupMember joining
+            && group.assignmentEpoch() >= group.groupEpoch()
+            && joining.subscribedTopicNames().equals(group.staticMember(joining.instanceId()).subscribedTopicNames());
+        Object result = call.proceed();
+        if (isOmitted && ((GroupMetadataManager) call.receiver()).group(group.groupId()) instanceof ClassicGroup classic
+            && classic.isInState(ClassicGroupState.STABLE)
+            && DOWNGRADE_SKIPS_REBALANCE.acts("convert a group to the classic protocol without a rebalance")) {
+            call(call.receiver(), "prepareRebalance", classic, "the workaround of a downgrade");
+        }
+        return result;
     }
 
     /** Remembers an upgraded group whose hash of the metadata covers a partition that its assignment lacks. */
     @Intercepts
     public static ConsumerGroup convertToConsumerGroup(GroupMetadataManager coordinator, ClassicGroup classic,
-        List<?> records) throws Throwable {
+        List<?> records) {
+        if (classic.protocolName().isEmpty()
+            && UPGRADE_BEFORE_FIRST_GENERATION_FAILS.acts("upgrade a group without an assignor")) {
+            throw new CoordinatorLoadInProgressException("the workaround waits for the group's first generation");
+        }
         var group = (ConsumerGroup) call(coordinator, "convertToConsumerGroup", classic, records);
-        if (STATIC_LEADER_MISSES_PARTITION.isKnown() && Release.isAtLeast(4, 1)) {
+        if (Release.isAtLeast(4, 1)) {
             Object image = valueOf(coordinator, "metadataImage");
             var metadata = (MetadataImage) (image instanceof MetadataImage ? image : valueOf(image, "metadataImage"));
             int existing = group.subscribedTopicNames().keySet().stream().map(metadata.topics()::getTopic)
                 .mapToInt(topic -> topic == null ? 0 : topic.partitions().size()).sum();
             int assigned = group.targetAssignment().values().stream()
                 .flatMap(member -> member.partitions().values().stream()).mapToInt(Set::size).sum();
-            var hash = (TimelineLong) field(ConsumerGroup.class.getSuperclass(), "metadataHash").get(group);
-            broker().misleadingHash = assigned < existing && hash.get() != 0 ? hash : null;
+            var hash = (TimelineLong) valueOf(group, "metadataHash");
+            MISLEADING_HASH.set(assigned < existing && hash.get() != 0 ? hash : null);
         }
         return group;
+    }
+
+    /** Gives a former member the error after which it joins again. */
+    @Around("org.apache.kafka.coordinator.group.GroupMetadataManager.getOrMaybeCreateConsumerGroup")
+    public static Object getOrMaybeCreateConsumerGroup(Invocation call) throws Throwable {
+        try {
+            return call.proceed();
+        } catch (GroupIdNotFoundException e) {
+            boolean isJoining = (boolean) call.arguments()[1];
+            throw !isJoining && EXPELLED_MEMBER_GETS_FATAL_ERROR.acts("answer a former member with GROUP_ID_NOT_FOUND")
+                ? new UnknownMemberIdException(e.getMessage()) : e;
+        }
+    }
+
+    /** Lets the initialization of a share partition without a start offset change no state that exists. */
+    @Around(value = "org.apache.kafka.coordinator.share.ShareCoordinatorShard.initializeState", isOptional = true)
+    public static Object initializeState(Invocation call) throws Throwable {
+        Object result = call.proceed();
+        Object request = call.arguments()[0];
+        Object topic = ((List<?>) call(request, "topics")).get(0);
+        Object partition = ((List<?>) call(topic, "partitions")).get(0);
+        List<Object> wanted = List.of(call(request, "groupId"), call(topic, "topicId"), call(partition, "partition"));
+        boolean exists = ((Map<?, ?>) valueOf(call.receiver(), "shareStateMap")).keySet().stream()
+            .anyMatch(key ->
+                wanted.equals(List.of(call(key, "groupId"), call(key, "topicId"), call(key, "partition"))));
+        if (exists && (long) call(partition, "startOffset") < 0 && !((List<?>) valueOf(result, "records")).isEmpty()
+            && LATE_INITIALIZATION_RESETS_SHARE_STATE.acts("reset the state of a share partition")) {
+            set(result, "records", List.of());
+        }
+        return result;
     }
 
     static void onLogLine(String format) {
         if (!format.contains("[GroupId {}] ")) {
             return;
         }
-        Broker broker = broker();
         if (format.contains("Bumped group epoch")) {
-            broker.misleadingHash = null;
-        } else if (format.contains("re-joins the consumer group") && broker.misleadingHash != null) {
-            broker.misleadingHash.set(0);
-            broker.misleadingHash = null;
-            STATIC_LEADER_MISSES_PARTITION.report("upgrade a group with an assignment that lacks a partition");
-        } else if (format.contains("Converted the consumer group") && DOWNGRADE_SKIPS_REBALANCE.isKnown()
-            && broker.group.isInState(ClassicGroupState.STABLE)) {
-            DOWNGRADE_SKIPS_REBALANCE.report("convert a group to the classic protocol without a rebalance");
-            try {
-                call(broker.coordinator, "prepareRebalance", broker.group, "the workaround of a downgrade");
-            } catch (RuntimeException | Error e) {
-                throw e;
-            } catch (Throwable e) {
-                throw new IllegalStateException(e);
-            }
+            MISLEADING_HASH.remove();
+        } else if (format.contains("re-joins the consumer group") && MISLEADING_HASH.get() != null
+            && STATIC_LEADER_MISSES_PARTITION.acts("upgrade a group with an assignment that lacks a partition")) {
+            MISLEADING_HASH.get().set(0);
+            MISLEADING_HASH.remove();
         }
     }
 
     private static OfGroups ofRun() {
         return Node.current().shared(OfGroups.class, OfGroups::new);
-    }
-
-    private static Broker broker() {
-        return ofRun().brokers.computeIfAbsent(Node.current().id(), id -> new Broker());
     }
 }

@@ -1,36 +1,47 @@
 package kraftbed.kafka.findings;
 
-import static kraftbed.kafka.Internals.field;
+import static kraftbed.kafka.Internals.call;
+import static kraftbed.kafka.Internals.set;
 import static kraftbed.kafka.Internals.valueOf;
 import static kraftbed.kafka.findings.Finding.LEADER_WITHOUT_ADDRESS_ANSWERS;
 import static kraftbed.kafka.findings.Finding.REMOVED_LEADER_GOES_ON;
 import static kraftbed.kafka.findings.Finding.REMOVED_VOTER_STOPS_LEADER;
 import static kraftbed.kafka.findings.Finding.TRUNCATION_HIDES_VOTER_CHANGES;
 
-import java.lang.reflect.Field;
-import kraftbed.kafka.Configuration;
+import java.util.Optional;
+import java.util.OptionalInt;
+import kraftbed.kafka.settings.Configuration;
+import kraftbed.kit.Around;
 import kraftbed.kit.Intercepts;
+import kraftbed.kit.Invocation;
 import kraftbed.kit.Node;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.raft.Endpoints;
 import org.apache.kafka.raft.KafkaRaftClient;
 import org.apache.kafka.raft.LeaderState;
+import org.apache.kafka.raft.UnattachedState;
 import org.apache.kafka.raft.internals.KRaftControlRecordStateMachine;
 import org.apache.kafka.raft.internals.VoterSetHistory;
 
 /** The workarounds for findings of the Raft client. */
 public final class OfRaft {
-    private static final String KNOWS_ONLY_ID_OF_LEADER =
-        ".*Expected to be Follower, but the current state is Unattached.*leaderId=OptionalInt\\[.*";
     /** The first leader writes the first voters behind the record of its election and that of the version. */
     private static final long OFFSET_OF_FIRST_VOTERS = 2;
 
     private OfRaft() { }
 
-    static void onLogLine(String format, Object[] arguments) {
-        if (format.startsWith("Encountered fatal fault") && LEADER_WITHOUT_ADDRESS_ANSWERS.isKnown()
-            && String.valueOf(arguments[arguments.length - 1]).matches(KNOWS_ONLY_ID_OF_LEADER)) {
-            LEADER_WITHOUT_ADDRESS_ANSWERS.report("exit when a leader whose address it lacks answers");
-            Node.current().restart("a leader whose address it lacks has answered");
+    /** Lets an unattached node that knows only the id of its leader follow that leader when it answers. */
+    @Around("org.apache.kafka.raft.KafkaRaftClient.maybeHandleCommonResponse")
+    public static Object maybeHandleCommonResponse(Invocation call) throws Throwable {
+        var handled = (Optional<?>) call.proceed();
+        Object[] response = call.arguments();
+        if (handled.isEmpty() && response[0] == Errors.NONE && response[1] instanceof OptionalInt leader
+            && leader.isPresent() && valueOf(call.receiver(), "quorum", "state") instanceof UnattachedState state
+            && state.election().hasLeader() && !((Endpoints) response[3]).isEmpty()
+            && LEADER_WITHOUT_ADDRESS_ANSWERS.acts("exit when a leader whose address it lacks answers")) {
+            call(call.receiver(), "transitionToFollower", response[2], leader.getAsInt(), response[3], response[5]);
         }
+        return handled;
     }
 
     /** The leader throws only if the node is no voter. */
@@ -48,17 +59,13 @@ public final class OfRaft {
 
     /** Lets the Raft client read the records that replace the truncated ones, if voters can be among them. */
     @Intercepts
-    public static void truncateNewEntries(KRaftControlRecordStateMachine voters, long end)
-        throws ReflectiveOperationException {
+    public static void truncateNewEntries(KRaftControlRecordStateMachine voters, long end) {
         voters.truncateNewEntries(end);
         Node node = Node.current();
         boolean mayGetVoters = end <= OFFSET_OF_FIRST_VOTERS || Configuration.changesVoters(node);
-        if (TRUNCATION_HIDES_VOTER_CHANGES.isKnown() && Configuration.hasDynamicQuorum(node) && mayGetVoters) {
-            Field next = field(KRaftControlRecordStateMachine.class, "nextOffset");
-            if (next.getLong(voters) > end) {
-                next.setLong(voters, end);
-                TRUNCATION_HIDES_VOTER_CHANGES.report("overlook voter records below the former end of its log");
-            }
+        if (Configuration.hasDynamicQuorum(node) && mayGetVoters && (long) valueOf(voters, "nextOffset") > end
+            && TRUNCATION_HIDES_VOTER_CHANGES.acts("overlook voter records below the former end of its log")) {
+            set(voters, "nextOffset", end);
         }
     }
 
@@ -67,11 +74,11 @@ public final class OfRaft {
      * The handler's own method has no common signature in all releases.
      */
     @Intercepts
-    public static void poll(KafkaRaftClient<?> client) throws ReflectiveOperationException {
+    public static void poll(KafkaRaftClient<?> client) {
         client.poll();
         Node node = Node.current();
         if (REMOVED_LEADER_GOES_ON.isKnown() && Configuration.changesVoters(node)
-            && valueOf(valueOf(client, "quorum"), "state") instanceof LeaderState<?> leader
+            && valueOf(client, "quorum", "state") instanceof LeaderState<?> leader
             && isRemoved(node, client, leader) && !(boolean) valueOf(leader, "resignRequested")) {
             REMOVED_LEADER_GOES_ON.report("lead on after the commit of its removal");
             leader.requestResign();
@@ -79,9 +86,8 @@ public final class OfRaft {
     }
 
     /** Whether the leader's removal is committed. It takes no lock, because a lock is a scheduling point. */
-    private static boolean isRemoved(Node node, KafkaRaftClient<?> client, LeaderState<?> leader)
-        throws ReflectiveOperationException {
-        var history = (VoterSetHistory) valueOf(valueOf(client, "partitionState"), "voterSetHistory");
+    private static boolean isRemoved(Node node, KafkaRaftClient<?> client, LeaderState<?> leader) {
+        var history = (VoterSetHistory) valueOf(client, "partitionState", "voterSetHistory");
         return !history.lastValue().voterIds().contains(node.id()) && leader.highWatermark().isPresent()
             && leader.highWatermark().get().offset() > history.lastVoterSetOffset().orElse(Long.MAX_VALUE);
     }

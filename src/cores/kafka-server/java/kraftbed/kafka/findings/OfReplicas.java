@@ -3,9 +3,11 @@ package kraftbed.kafka.findings;
 import static kraftbed.kafka.Internals.call;
 import static kraftbed.kafka.Internals.valueOf;
 import static kraftbed.kafka.findings.Finding.ADDED_REPLICA_HAS_WRONG_DIRECTORY;
+import static kraftbed.kafka.findings.Finding.FOLDER_MOVE_DROPS_LEADER_EPOCH;
 
 import java.util.Map;
 import kafka.server.ReplicaManager;
+import kraftbed.kafka.Release;
 import kraftbed.kit.Intercepts;
 import kraftbed.kit.Node;
 import org.apache.kafka.common.TopicIdPartition;
@@ -17,13 +19,13 @@ import org.apache.kafka.metadata.PartitionRegistration;
 import org.apache.kafka.metadata.Replicas;
 import scala.jdk.javaapi.CollectionConverters;
 
-/** The workaround for a finding in the directories of replicas. */
+/** The workarounds for findings in the directories of replicas. */
 public final class OfReplicas {
     private OfReplicas() { }
 
     /** Tells the controller the directory of an added replica, if the metadata names one that the broker lacks. */
     @Intercepts
-    public static void applyDelta(ReplicaManager replicas, TopicsDelta delta, MetadataImage image) throws Throwable {
+    public static void applyDelta(ReplicaManager replicas, TopicsDelta delta, MetadataImage image) {
         replicas.applyDelta(delta, image);
         if (!ADDED_REPLICA_HAS_WRONG_DIRECTORY.isKnown()) {
             return;
@@ -45,13 +47,29 @@ public final class OfReplicas {
         }
     }
 
+    /** A moved log has only the epochs of its records. This adds the epoch in which the leader has appended nothing. */
+    @Intercepts
+    public static boolean maybeReplaceCurrentWithFutureReplica(kafka.cluster.Partition partition) {
+        boolean isMoved = partition.maybeReplaceCurrentWithFutureReplica();
+        var log = partition.leaderLogIfLocal();
+        var last = log.map(it -> it.latestEpoch());
+        int epoch = (int) valueOf(partition, "leaderEpoch");
+        var start = (scala.Option<?>) valueOf(partition, "leaderEpochStartOffsetOpt");
+        if (isMoved && start.isDefined() && last.exists(it -> it.isEmpty() || (int) it.get() < epoch)
+            && FOLDER_MOVE_DROPS_LEADER_EPOCH.acts("lead with a log that lacks its epoch")) {
+            call(log.get(), Release.isAtLeast(4, 0) ? "assignEpochStartOffset" : "maybeAssignEpochStartOffset", epoch,
+                start.get());
+        }
+        return isMoved;
+    }
+
     private static boolean isAdded(int broker, PartitionRegistration before, PartitionRegistration after) {
         return before != null && !Replicas.contains(before.replicas, broker)
             && Replicas.contains(after.replicas, broker);
     }
 
-    private static boolean isWrong(ReplicaManager replicas, Uuid directory) throws ReflectiveOperationException {
-        Object ids = valueOf(valueOf(replicas, "logManager"), "directoryIds");
+    private static boolean isWrong(ReplicaManager replicas, Uuid directory) {
+        Object ids = valueOf(replicas, "logManager", "directoryIds");
         // Before 4.4, the map is Scala's.
         Map<?, ?> byPath =
             ids instanceof Map<?, ?> map ? map : CollectionConverters.asJava((scala.collection.Map<?, ?>) ids);

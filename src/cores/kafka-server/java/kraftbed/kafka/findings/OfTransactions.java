@@ -1,7 +1,7 @@
 package kraftbed.kafka.findings;
 
-import static kraftbed.kafka.Internals.field;
 import static kraftbed.kafka.Internals.valueOf;
+import static kraftbed.kafka.findings.Finding.COORDINATOR_ACTS_ON_UNREPLICATED_RECORD;
 import static kraftbed.kafka.findings.Finding.FOLLOWER_INDEX_HIDES_ABORT;
 import static kraftbed.kafka.findings.Finding.LEADERLESS_PARTITION_MISSES_MARKER;
 import static kraftbed.kafka.findings.Finding.RECOVERED_INDEX_NOT_SYNCED;
@@ -12,9 +12,14 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import kafka.server.BrokerServer;
+import kafka.server.ReplicaManager;
+import kraftbed.kit.Around;
 import kraftbed.kit.Intercepts;
+import kraftbed.kit.Invocation;
 import kraftbed.kit.Node;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.image.ClusterImage;
 import org.apache.kafka.metadata.BrokerRegistration;
 import org.apache.kafka.storage.internals.log.CompletedTxn;
@@ -33,11 +38,10 @@ public final class OfTransactions {
 
     /** At the end of a transaction, the last stable offset cannot be above the offset behind its marker. */
     @Intercepts
-    public static long lastStableOffset(ProducerStateManager producers, CompletedTxn transaction)
-        throws ReflectiveOperationException {
+    public static long lastStableOffset(ProducerStateManager producers, CompletedTxn transaction) {
         long stable = producers.lastStableOffset(transaction);
-        long limit = field(CompletedTxn.class, "lastOffset").getLong(transaction) + 1;
-        boolean isIndexed = field(CompletedTxn.class, "isAborted").getBoolean(transaction);
+        long limit = (long) valueOf(transaction, "lastOffset") + 1;
+        boolean isIndexed = (boolean) valueOf(transaction, "isAborted");
         if (stable <= limit || !isIndexed || !FOLLOWER_INDEX_HIDES_ABORT.isKnown()) {
             return stable;
         }
@@ -65,6 +69,30 @@ public final class OfTransactions {
         return new BrokerRegistration.Builder().setId(id).build();
     }
 
+    /**
+     * Lets a coordinator wait until its log is replicated, before it sends the markers of a transaction that it loads.
+     */
+    @Around("kafka.coordinator.transaction.TransactionStateManager.loadTransactionMetadata")
+    public static Object loadTransactionMetadata(Invocation call) throws Throwable {
+        Object loaded = call.proceed();
+        var replicas = (ReplicaManager) valueOf(call.receiver(), "replicaManager");
+        var partition = (TopicPartition) call.arguments()[0];
+        boolean sendsMarkers = asMap(loaded).values().stream()
+            .anyMatch(it -> valueOf(it, "state").toString().toLowerCase().startsWith("prepare"));
+        while (sendsMarkers && !((AtomicBoolean) valueOf(call.receiver(), "shuttingDown")).get()
+            && replicas.getLogEndOffset(partition)
+            .exists(end -> replicas.getLog(partition).exists(log -> log.highWatermark() < (long) end))
+            && COORDINATOR_ACTS_ON_UNREPLICATED_RECORD.acts("send markers before its log is replicated")) {
+            Thread.sleep(Node.current().number("retry_backoff_ms"));
+        }
+        return loaded;
+    }
+
+    /** Older releases wrap some maps in a class of their own. */
+    private static Map<?, ?> asMap(Object map) {
+        return (Map<?, ?>) (map instanceof Map ? map : valueOf(map, "kafka$utils$Pool$$pool"));
+    }
+
     @Intercepts
     public static void startup(BrokerServer server) {
         brokers().put(Node.current().id(), new Broker(server, new HashSet<>()));
@@ -86,7 +114,7 @@ public final class OfTransactions {
 
     /** Syncs a rebuilt transaction index with entries, if the flush after this roll will skip it. */
     @Intercepts
-    public static void onBecomeInactiveSegment(LogSegment segment) throws IOException, ReflectiveOperationException {
+    public static void onBecomeInactiveSegment(LogSegment segment) throws IOException {
         segment.onBecomeInactiveSegment();
         TransactionIndex index = segment.txnIndex();
         if (RECOVERED_INDEX_NOT_SYNCED.isKnown() && ownBroker().unsynced.remove(index)
@@ -96,14 +124,11 @@ public final class OfTransactions {
         }
     }
 
-    private static boolean endsAtRecoveryPoint(LogSegment active) throws ReflectiveOperationException {
-        Object logs = valueOf(valueOf(ownBroker().server, "logManager"), "currentLogs");
-        // Older releases wrap the map in a class of their own.
-        var all = (Map<?, ?>) (logs instanceof Map ? logs : valueOf(logs, "kafka$utils$Pool$$pool"));
-        for (Object log : all.values()) {
+    private static boolean endsAtRecoveryPoint(LogSegment active) {
+        for (Object log : asMap(valueOf(ownBroker().server, "logManager", "currentLogs")).values()) {
             Object local = valueOf(log, "localLog");
-            if (((Map<?, ?>) valueOf(valueOf(local, "segments"), "segments")).containsValue(active)) {
-                long end = (long) valueOf(valueOf(local, "nextOffsetMetadata"), "messageOffset");
+            if (((Map<?, ?>) valueOf(local, "segments", "segments")).containsValue(active)) {
+                long end = (long) valueOf(local, "nextOffsetMetadata", "messageOffset");
                 return (long) valueOf(local, "recoveryPoint") >= end;
             }
         }

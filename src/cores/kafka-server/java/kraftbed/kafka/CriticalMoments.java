@@ -1,0 +1,32 @@
+package kraftbed.kafka;
+
+import static kraftbed.kafka.Internals.valueOf;
+
+import kraftbed.kit.Around;
+import kraftbed.kit.Faults;
+import kraftbed.kit.Invocation;
+
+/** Aims the kit's pauses of threads at changes of leaders, and at coordinators that load their state. */
+public final class CriticalMoments {
+    private CriticalMoments() { }
+
+    @Around({"kafka.cluster.Partition.makeLeader", "kafka.cluster.Partition.makeFollower"})
+    public static Object ofPartition(Invocation call) throws Throwable {
+        boolean hadLeader = (int) valueOf(call.receiver(), "leaderEpoch") >= 0;
+        if (hadLeader) {
+            Faults.aimPause();
+        }
+        return call.proceed();
+    }
+
+    @Around({"org.apache.kafka.controller.QuorumController.claim",
+        "org.apache.kafka.controller.QuorumController.renounce",
+        "org.apache.kafka.coordinator.common.runtime.CoordinatorLoaderImpl.doLoad",
+        "kafka.coordinator.group.CoordinatorLoaderImpl.doLoad",
+        "kafka.coordinator.group.GroupMetadataManager.loadGroupsAndOffsets",
+        "kafka.coordinator.transaction.TransactionStateManager.validateTransactionTopicPartitionCountIsStable"})
+    public static Object ofControllerOrCoordinator(Invocation call) throws Throwable {
+        Faults.aimPause();
+        return call.proceed();
+    }
+}

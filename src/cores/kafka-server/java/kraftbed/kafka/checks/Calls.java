@@ -1,0 +1,182 @@
+package kraftbed.kafka.checks;
+
+import static kraftbed.kafka.findings.Finding.SEND_OUTLASTS_DELIVERY_TIMEOUT;
+
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import kraftbed.kafka.Internals;
+import kraftbed.kafka.findings.KnownExceptions;
+import kraftbed.kafka.findings.OfClients;
+import kraftbed.kafka.settings.Part;
+import kraftbed.kit.Always;
+import kraftbed.kit.Checklist;
+import kraftbed.kit.Node;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.ShareConsumer;
+import org.apache.kafka.clients.producer.Callback;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.common.KafkaFuture;
+
+/**
+ * Stands between the workload and a client of Kafka, and checks the exception and the duration of each call. A call
+ * with a future or a callback lasts until its result is known.
+ *
+ * <p>The machines of clients have no pauses and no faulty clocks, so no fault excuses a late call.
+ */
+public final class Calls implements InvocationHandler {
+    private static final Always THROWS_AS_DOCUMENTED = new Always("a client throws only what its documentation allows");
+    private static final Always ENDS_IN_TIME = new Always("a client's call ends within its timeout");
+
+    private final Node machine = Node.current();
+    private final Class<?> type;
+    private final Object client;
+    private final Map<String, Object> settings;
+    private final Map<Long, Open> open;
+
+    private record Open(String method, Object client, long beganMs, long timeoutMs, long slackMs, long blockedMs) { }
+
+    /** The open calls of each machine, by their numbers. */
+    private static final class OfRun {
+        final Map<Integer, Map<Long, Open>> open = new HashMap<>();
+        long count;
+    }
+
+    private Calls(Class<?> type, Object client, Map<String, Object> settings) {
+        this.type = type;
+        this.client = client;
+        this.settings = settings;
+        open = openCalls(machine);
+    }
+
+    public static void declare() {
+        for (Class<?> type : List.of(Producer.class, Consumer.class, ShareConsumer.class, Admin.class)) {
+            checklist(type).declare(methodsOf(type).stream().map(Method::getName).toList());
+        }
+    }
+
+    /** In a fixed order. */
+    public static List<Method> methodsOf(Class<?> type) {
+        return Arrays.stream(type.getMethods()).filter(method -> !Modifier.isStatic(method.getModifiers()))
+            .collect(Collectors.toMap(Method::toString, it -> it, (one, same) -> one, TreeMap::new)).values().stream()
+            .toList();
+    }
+
+    /** The client has these settings. */
+    @SuppressWarnings("unchecked")
+    public static <T> T watch(Class<? super T> type, AutoCloseable client, Map<String, Object> settings) {
+        return (T) Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type},
+            new Calls(type, client, settings));
+    }
+
+    /** Fails the run if a call of this machine is overdue. */
+    public static void checkOpenCalls(Node machine) {
+        openCalls(machine).values().forEach(Calls::checkTime);
+    }
+
+    @Override
+    public Object invoke(Object proxy, Method method, Object[] given) {
+        Object[] arguments = given == null ? new Object[0] : given;
+        checklist(type).use(method.getName());
+        long timeout = timeoutMs(method.getName(), arguments);
+        Ending returned = begin(method, timeout);
+        Ending calledBack = null;
+        if (arguments.length == 2 && arguments[1] instanceof Callback callback) {
+            Ending ending = calledBack = begin(method, timeout + setting("delivery.timeout.ms"));
+            arguments[1] = (Callback) (at, error) -> {
+                ending.accept(null, error);
+                callback.onCompletion(at, error);
+            };
+        }
+        try {
+            Object result = Internals.invoke(method, client, arguments);
+            returned.accept(result, null);
+            futuresOf(result).forEach(future -> future.whenComplete(begin(method, timeout)));
+            return result;
+        } catch (RuntimeException e) {
+            Stream.of(returned, calledBack).filter(Objects::nonNull).forEach(ending -> ending.accept(null, e));
+            throw e;
+        }
+    }
+
+    /** The futures in the result of an admin client's call. */
+    public static List<KafkaFuture<?>> futuresOf(Object result) {
+        return result == null || !result.getClass().getName().endsWith("Result") ? List.of()
+            : Arrays.stream(result.getClass().getDeclaredMethods())
+                .filter(it -> it.getReturnType() == KafkaFuture.class && it.getParameterCount() == 0
+                    && Modifier.isPublic(it.getModifiers())).sorted(Comparator.comparing(Method::getName))
+                .<KafkaFuture<?>>map(it -> (KafkaFuture<?>) Internals.invoke(it, result, null))
+                .filter(Objects::nonNull).toList();
+    }
+
+    private interface Ending extends KafkaFuture.BiConsumer<Object, Throwable> { }
+
+    private Ending begin(Method method, long timeoutMs) {
+        long number = machine.shared(OfRun.class, OfRun::new).count++;
+        // A client notices the time only between two requests, and the simulated timers are late by up to an eighth.
+        long slackMs = 2 * setting("request.timeout.ms") + setting("retry.backoff.max.ms") + timeoutMs / 4;
+        Object id = settings.get("client.id");
+        Open call = new Open(type.getSimpleName() + "." + method.getName(), id, nowMs(), timeoutMs, slackMs,
+            OfClients.blockedMs(id));
+        open.put(number, call);
+        return (result, error) -> {
+            open.remove(number);
+            checkTime(call);
+            Throwable cause = error == null ? null : Exceptions.innermost(error);
+            boolean isAllowed = cause == null || AllowedErrors.has(call.method, cause) || KnownExceptions.has(cause);
+            THROWS_AS_DOCUMENTED.check(isAllowed, "%s of %s ends with %s", call.method, call.client,
+                isAllowed ? "" : Exceptions.withStack(cause));
+        };
+    }
+
+    private long timeoutMs(String method, Object[] arguments) {
+        if (arguments.length > 0 && arguments[arguments.length - 1] instanceof Duration timeout) {
+            return timeout.toMillis();
+        } else if (type == Producer.class) {
+            return setting(method.equals("flush") || method.equals("close") ? "delivery.timeout.ms" : "max.block.ms");
+        }
+        return setting("default.api.timeout.ms");
+    }
+
+    private long setting(String name) {
+        Part part = type == Producer.class ? Part.PRODUCER : type == Admin.class ? Part.ADMIN : Part.CONSUMER;
+        return Long.parseLong(settings.computeIfAbsent(name, part::defaultOf).toString());
+    }
+
+    private static void checkTime(Open call) {
+        long took = nowMs() - call.beganMs;
+        long overrun = took - call.timeoutMs - call.slackMs;
+        boolean isInTime = overrun <= 0 || call.method.matches("Producer.(send|flush)")
+            && overrun <= OfClients.blockedMs(call.client) - call.blockedMs
+            && SEND_OUTLASTS_DELIVERY_TIMEOUT.acts("fail the run with a send that outlasts its delivery timeout");
+        ENDS_IN_TIME.check(isInTime, "%s of %s has a timeout of %d ms, and has taken %d ms",
+            call.method, call.client, call.timeoutMs, took);
+    }
+
+    private static long nowMs() {
+        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+    }
+
+    private static Map<Long, Open> openCalls(Node machine) {
+        return machine.shared(OfRun.class, OfRun::new)
+            .open.computeIfAbsent(machine.id(), id -> new ConcurrentSkipListMap<>());
+    }
+
+    private static Checklist checklist(Class<?> type) {
+        return new Checklist("methods of " + type.getSimpleName());
+    }
+}

@@ -1,0 +1,111 @@
+package kraftbed.kafka.checks;
+
+import static kraftbed.kafka.findings.Finding.UNREADY_AUTHORIZER_HAS_NO_ERROR_CODE;
+
+import java.io.UncheckedIOException;
+import java.util.Arrays;
+import java.util.Set;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.stream.Collectors;
+import kraftbed.kafka.findings.KnownExceptions;
+import kraftbed.kit.Always;
+import kraftbed.kit.Faults;
+import kraftbed.kit.Intercepts;
+import kraftbed.kit.Node;
+import org.apache.kafka.common.errors.AuthorizerNotReadyException;
+import org.apache.kafka.common.internals.FatalExitError;
+import org.apache.kafka.server.util.ShutdownableThread;
+
+/**
+ * Fails a run in which a thread of Kafka dies, or in which Kafka logs an exception that marks a programming error.
+ * Only a disk error or a damaged file of the same process excuses either.
+ */
+public final class Exceptions {
+    private static final Always THREADS_LIVE = new Always("no thread of Kafka dies");
+    private static final Always LOGS_NO_BUG = new Always("Kafka logs no programming error");
+    private static final int FRAMES_SHOWN = 8;
+    /** These unchecked exceptions of the JDK wrap another one, or tell a thread that its work has been stopped. */
+    private static final Set<Class<?>> ORDINARY = Set.of(RuntimeException.class, CompletionException.class,
+        UncheckedIOException.class, CancellationException.class, RejectedExecutionException.class);
+
+    private boolean hasServerFailed;
+
+    private Exceptions() { }
+
+    /** Whether a server of the run has logged an excused exception, so that a client may get UNKNOWN_SERVER_ERROR. */
+    static boolean hasServerFailed() {
+        return Node.current().shared(Exceptions.class, Exceptions::new).hasServerFailed;
+    }
+
+    /** Call it in each process. */
+    public static void watchThreads() {
+        Thread.setDefaultUncaughtExceptionHandler((thread, thrown) -> onDeath(thrown));
+        THREADS_LIVE.check(true, "");
+        LOGS_NO_BUG.check(true, "");
+    }
+
+    /** Kafka's threads that repeat one task catch the exception that ends them. */
+    @Intercepts
+    public static void doWork(ShutdownableThread thread) {
+        try {
+            thread.doWork();
+        } catch (Throwable e) {
+            if (thread.isRunning() && !(e instanceof FatalExitError)) {
+                onDeath(e);
+            }
+            throw e;
+        }
+    }
+
+    public static void onLogged(String logger, String format, Throwable thrown) {
+        Throwable bug = programmingError(thrown);
+        if (logger.endsWith(".KafkaThread")) {
+            onDeath(thrown);
+        } else if (bug != null && !isExcused(bug)) {
+            LOGS_NO_BUG.check(false, "%s\nin the line: %s", withStack(bug), format);
+        } else if (bug != null || Faults.hasDiskError() || Faults.hasDamagedFile()
+            || innermost(thrown) instanceof AuthorizerNotReadyException
+            && UNREADY_AUTHORIZER_HAS_NO_ERROR_CODE.acts("fail the run with UNKNOWN_SERVER_ERROR")) {
+            Node node = Node.current();
+            boolean isServer = node.id() < node.voters().size() + node.observers().size();
+            node.shared(Exceptions.class, Exceptions::new).hasServerFailed |= isServer;
+        }
+    }
+
+    /** The innermost cause if it is an unchecked exception or an error of Java or Scala, or else null. */
+    static Throwable programmingError(Throwable thrown) {
+        Throwable cause = innermost(thrown);
+        boolean isUnchecked = cause instanceof RuntimeException || cause instanceof Error;
+        boolean isOfLanguage = cause.getClass().getName().matches("(java|scala)\\..*");
+        return isUnchecked && isOfLanguage && !ORDINARY.contains(cause.getClass()) ? cause : null;
+    }
+
+    public static Throwable innermost(Throwable thrown) {
+        return thrown.getCause() == null ? thrown : innermost(thrown.getCause());
+    }
+
+    /** The first frames of Kafka's code, each on a line. */
+    public static String framesOf(Throwable thrown) {
+        return Arrays.stream(thrown.getStackTrace()).filter(Exceptions::isOfKafka).limit(FRAMES_SHOWN)
+            .map(frame -> "\n\tat " + frame).collect(Collectors.joining());
+    }
+
+    public static boolean isOfKafka(StackTraceElement frame) {
+        return frame.getLineNumber() > 0 && frame.getClassName().matches("(org.apache.)?kafka\\..*");
+    }
+
+    static String withStack(Throwable thrown) {
+        return thrown + framesOf(thrown);
+    }
+
+    private static void onDeath(Throwable thrown) {
+        Throwable cause = innermost(thrown);
+        THREADS_LIVE.check(isExcused(cause), "%s ends with %s", Thread.currentThread().getName(), withStack(cause));
+    }
+
+    private static boolean isExcused(Throwable cause) {
+        return Faults.hasDiskError() || Faults.hasDamagedFile() || KnownExceptions.has(cause);
+    }
+}

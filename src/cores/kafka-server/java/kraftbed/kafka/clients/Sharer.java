@@ -1,0 +1,133 @@
+package kraftbed.kafka.clients;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import kraftbed.kafka.Event;
+import kraftbed.kafka.checks.Calls;
+import kraftbed.kafka.checks.Durability;
+import kraftbed.kafka.checks.Traffic;
+import kraftbed.kafka.settings.Draws;
+import kraftbed.kafka.settings.Part;
+import kraftbed.kafka.settings.Settings;
+import kraftbed.kit.Node;
+import org.apache.kafka.clients.consumer.AcknowledgeType;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.KafkaShareConsumer;
+import org.apache.kafka.clients.consumer.ShareConsumer;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.StringDeserializer;
+
+/**
+ * A member of a share group that reads {@link Run#NUMBERS}. The group gets each committed record and no aborted one,
+ * and does not get a record again after Kafka has confirmed its acknowledgement (KIP-932).
+ */
+final class Sharer extends Actor {
+    static final String GROUP = "sharers";
+    static final String STATE = "__share_group_state";
+    /**
+     * A consumer may have fetched a record again before it was acknowledged, and gets that copy within so many polls.
+     */
+    private static final int POLLS_AHEAD = 2;
+
+    /**
+     * For each partition: the times of this consumer's polls whose acknowledgements were confirmed, as ids of the run.
+     */
+    private final Map<TopicPartition, List<Long>> confirmedPolls = new HashMap<>();
+    private ShareConsumer<String, String> consumer;
+    private AnyCall anyCall;
+    private long id;
+    private boolean isExplicit;
+
+    Sharer(Node machine) {
+        super(machine);
+    }
+
+    @Override
+    void act() {
+        if (consumer != null && Run.oneIn(8)) {
+            consumer.unsubscribe();
+            reset();
+        } else if (consumer != null) {
+            anyCall.on(consumer, List.of());
+        }
+    }
+
+    @Override
+    boolean goOn() {
+        if (consumer == null) {
+            join();
+        }
+        if (run.isEnding) {
+            Traffic.of(machine).watch("consumer" + id);
+        }
+        long began = run.nextId();
+        List<ConsumerRecord<String, String>> finished = new ArrayList<>();
+        for (ConsumerRecord<String, String> record : consumer.poll(machine.electionTimeout())) {
+            boolean releases = isFirstDelivery(record) && isExplicit && Run.oneIn(8);
+            if (isExplicit) {
+                consumer.acknowledge(record,
+                    releases ? AcknowledgeType.RELEASE : Run.oneIn(8) ? AcknowledgeType.REJECT
+                    : AcknowledgeType.ACCEPT);
+            }
+            if (!releases) {
+                finished.add(record);
+            }
+        }
+        if (!finished.isEmpty() && !Run.oneIn(4)) {
+            commit(finished, began);
+        }
+        return true;
+    }
+
+    @Override
+    void reset() {
+        ShareConsumer<String, String> leaving = consumer;
+        consumer = null;
+        confirmedPolls.clear();
+        if (leaving != null) {
+            leaving.close(machine.electionTimeout().multipliedBy(Run.below(3)));
+        }
+    }
+
+    /** Reports and checks the delivery. */
+    private boolean isFirstDelivery(ConsumerRecord<String, String> record) {
+        TopicPartition partition = RecordReader.partitionOf(record);
+        new Event("moved").with("consumer", id).with("partition", partition).report();
+        RecordReader.polled(id, partition, List.of(record)).report();
+        long confirmed = run.finishedShares.getOrDefault(Run.Place.of(record), Long.MAX_VALUE);
+        long since = confirmedPolls.getOrDefault(partition, List.of()).stream().filter(it -> it > confirmed).count();
+        Client.SHARES_ONCE.check(since < POLLS_AHEAD || mayHaveLost(machine, partition),
+            "consumer %d gets offset %d of %s, whose acknowledgement was confirmed", id, record.offset(), partition);
+        return run.shared.add(Run.Place.of(record));
+    }
+
+    static boolean mayHaveLost(Node machine, TopicPartition partition) {
+        return Durability.of(machine).mayHaveLost(partition) || Durability.of(machine).mayHaveLost(STATE);
+    }
+
+    private void commit(List<ConsumerRecord<String, String>> finished, long began) {
+        consumer.commitSync().forEach((partition, error) -> {
+            var own = finished.stream().map(Run.Place::of)
+                .filter(it -> it.partition().equals(partition.topicPartition())).toList();
+            machine.log("INFO", () -> "consumer " + id + " has acknowledged " + own + ", with the error " + error);
+            if (error.isEmpty() && !own.isEmpty()) {
+                confirmedPolls.computeIfAbsent(partition.topicPartition(), it -> new ArrayList<>()).add(began);
+                own.forEach(place -> run.finishedShares.putIfAbsent(place, run.nextId()));
+            }
+        });
+    }
+
+    private void join() {
+        id = run.nextId();
+        isExplicit = Run.oneIn(2);
+        anyCall = new AnyCall(machine, ShareConsumer.class, "poll|close|(un)?subscribe|acknowledge");
+        Settings settings = RecordReader.settings(machine, id).require("group.id", GROUP)
+            .require("share.acknowledgement.mode", isExplicit ? "explicit" : "implicit");
+        consumer = new Draws(machine, "consumer" + id).create(Part.CONSUMER, settings, all -> Calls.watch(
+            ShareConsumer.class, new KafkaShareConsumer<>(all, new StringDeserializer(), new StringDeserializer()),
+            all));
+        consumer.subscribe(List.of(Run.NUMBERS));
+    }
+}

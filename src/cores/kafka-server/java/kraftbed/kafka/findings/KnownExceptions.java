@@ -1,0 +1,42 @@
+package kraftbed.kafka.findings;
+
+import static kraftbed.kafka.findings.Finding.FOLDER_MOVE_LOSES_ITS_STATE;
+import static kraftbed.kafka.findings.Finding.LISTING_FAILS_AFTER_DISCONNECT;
+import static kraftbed.kafka.findings.Finding.REMOVAL_FROM_EMPTY_GROUP_THROWS;
+import static kraftbed.kafka.findings.Finding.SHARE_OFFSETS_LACK_THEIR_GROUP;
+
+import java.util.Arrays;
+import java.util.List;
+import kraftbed.kafka.checks.Exceptions;
+
+/**
+ * The findings that consist of one exception, and have no fix. Each exemption covers one class of exception from one
+ * place in Kafka's code, and none of its consequences.
+ */
+public final class KnownExceptions {
+    private static final List<Known> ALL = List.of(
+        new Known(SHARE_OFFSETS_LACK_THEIR_GROUP, NullPointerException.class,
+            "GroupMetadataManager.initializeShareGroupState"),
+        new Known(FOLDER_MOVE_LOSES_ITS_STATE, NullPointerException.class,
+            "ReplicaAlterLogDirsThread.reassignmentState"),
+        new Known(FOLDER_MOVE_LOSES_ITS_STATE, NullPointerException.class,
+            "ReplicaAlterLogDirsThread.updateReassignmentState"),
+        new Known(LISTING_FAILS_AFTER_DISCONNECT, IllegalArgumentException.class,
+            "AllBrokersStrategy.validateLookupKeys"),
+        new Known(REMOVAL_FROM_EMPTY_GROUP_THROWS, IllegalArgumentException.class, "LeaveGroupRequest$Builder.<init>",
+            "RemoveMembersFromConsumerGroupHandler.buildBatchedRequest"));
+
+    /** The first method has thrown the exception, and the others are among its callers. */
+    private record Known(Finding finding, Class<?> type, String... methods) { }
+
+    private KnownExceptions() { }
+
+    /** Reports the finding of this innermost cause, if it has one whose workaround is on. */
+    public static boolean has(Throwable cause) {
+        List<String> stack = Arrays.stream(cause.getStackTrace()).filter(Exceptions::isOfKafka)
+            .map(frame -> frame.getClassName().replaceAll(".*\\.", "") + "." + frame.getMethodName()).toList();
+        return ALL.stream().anyMatch(known -> known.type == cause.getClass() && stack.indexOf(known.methods[0]) == 0
+            && stack.containsAll(List.of(known.methods))
+            && known.finding.acts("fail the run with its " + known.type.getSimpleName()));
+    }
+}

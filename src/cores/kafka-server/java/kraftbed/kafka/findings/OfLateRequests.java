@@ -1,0 +1,68 @@
+package kraftbed.kafka.findings;
+
+import static kraftbed.kafka.Internals.valueOf;
+import static kraftbed.kafka.findings.Finding.LATE_MARKER_ENDS_NEXT_TRANSACTION;
+import static kraftbed.kafka.findings.Finding.LATE_REQUEST_JOINS_NEXT_TRANSACTION;
+
+import java.util.HashMap;
+import java.util.Map;
+import kraftbed.kafka.Release;
+import kraftbed.kafka.settings.Configuration;
+import kraftbed.kafka.settings.FeatureLevels;
+import kraftbed.kit.Around;
+import kraftbed.kit.Invocation;
+import kraftbed.kit.Node;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.requests.RequestContext;
+import org.apache.kafka.common.requests.RequestHeader;
+import org.apache.kafka.common.requests.WriteTxnMarkersRequest;
+
+/**
+ * The workarounds for requests that arrive after their transaction has ended. Kafka's fix, KIP-890, fences them by a
+ * new epoch for each transaction. Here, a broker recognises them by their correlation ids, and does not handle them.
+ */
+public final class OfLateRequests {
+    /** The correlation id of the last EndTxn of each producer, and of the last marker for each {@link Marker}. */
+    private final Map<Object, Integer> lastEnds = new HashMap<>();
+
+    private record Marker(String sender, int coordinatorEpoch, long producer, TopicPartition partition) { }
+
+    private OfLateRequests() { }
+
+    @Around("kafka.server.KafkaApis.handle")
+    public static Object handle(Invocation call) throws Throwable {
+        RequestHeader header = ((RequestContext) valueOf(call.arguments()[0], "context")).header;
+        Node node = Node.current();
+        OfLateRequests run = node.shared(OfLateRequests.class, OfLateRequests::new);
+        // After an upgrade, the cluster has the levels of another release.
+        boolean keepsEpoch = FeatureLevels.of(node).atStart("transaction.version") < 2
+            || !Configuration.sharesMemory(node);
+        boolean isFenced = switch (header.apiKey()) {
+            case END_TXN, PRODUCE, ADD_PARTITIONS_TO_TXN, ADD_OFFSETS_TO_TXN, TXN_OFFSET_COMMIT ->
+                keepsEpoch && run.isLate(header.clientId(), header)
+                    && LATE_REQUEST_JOINS_NEXT_TRANSACTION.acts(
+                        "apply a late request to the producer's next transaction");
+            case WRITE_TXN_MARKERS -> (keepsEpoch || !Release.isAtLeast(4, 2))
+                && run.hasLateMarker(header,
+                    (WriteTxnMarkersRequest) valueOf(call.arguments()[0], "bodyAndSize", "request"))
+                && LATE_MARKER_ENDS_NEXT_TRANSACTION.acts("write a marker again, after the response to its retry");
+            default -> false;
+        };
+        return isFenced ? null : call.proceed();
+    }
+
+    private boolean hasLateMarker(RequestHeader header, WriteTxnMarkersRequest request) {
+        return request.markers().stream().anyMatch(marker -> marker.partitions().stream().anyMatch(partition ->
+            isLate(new Marker(header.clientId(), marker.coordinatorEpoch(), marker.producerId(), partition), header)));
+    }
+
+    private boolean isLate(Object sender, RequestHeader request) {
+        // Correlation ids overflow, and a client has few requests on their way.
+        boolean isLate = (short) (request.correlationId() - lastEnds.getOrDefault(sender, request.correlationId())) < 0;
+        if (!isLate && (request.apiKey() == ApiKeys.END_TXN || request.apiKey() == ApiKeys.WRITE_TXN_MARKERS)) {
+            lastEnds.put(sender, request.correlationId());
+        }
+        return isLate;
+    }
+}

@@ -1,0 +1,83 @@
+package kraftbed.kafka.findings;
+
+import static kraftbed.kafka.Internals.valueOf;
+import static kraftbed.kafka.findings.Finding.FIRST_BATCH_IS_OVERTAKEN;
+import static kraftbed.kafka.findings.Finding.SEQUENCE_OVERFLOW_REORDERS_BATCHES;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.SortedSet;
+import kraftbed.kit.Around;
+import kraftbed.kit.Invocation;
+import kraftbed.kit.Node;
+import org.apache.kafka.clients.producer.internals.ProducerBatch;
+import org.apache.kafka.clients.producer.internals.RecordAccumulator;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.NotEnoughReplicasException;
+import org.apache.kafka.storage.internals.log.ProducerStateEntry;
+
+/** The workarounds for findings in which the sequence numbers of an idempotent producer do not keep its order. */
+public final class OfSequences {
+    /** The state that each producer keeps for a partition. */
+    private final Map<Writer, Object> entries = new HashMap<>();
+
+    private record Writer(long producer, Object partition) { }
+
+    private OfSequences() { }
+
+    @Around("org.apache.kafka.clients.producer.internals.TransactionManager.addInFlightBatch")
+    public static Object addInFlightBatch(Invocation call) throws Throwable {
+        call.proceed();
+        var batch = (ProducerBatch) call.arguments()[0];
+        Object partition = valueOf(batch, "topicPartition");
+        ofRun().entries.put(new Writer(batch.producerId(), partition), entryOf(call.receiver(), partition));
+        return null;
+    }
+
+    /**
+     * Lets a leader that does not know a producer wait for that producer's first open batch. A fix would have to tell
+     * the leader which one that is, or send only that one.
+     */
+    @Around("org.apache.kafka.storage.internals.log.ProducerAppendInfo.checkSequence")
+    public static Object checkSequence(Invocation call) throws Throwable {
+        call.proceed();
+        var known = (ProducerStateEntry) valueOf(call.receiver(), "currentEntry");
+        Object entry = known.producerEpoch() >= 0 ? null
+            : ofRun().entries.get(new Writer(known.producerId(), valueOf(call.receiver(), "topicPartition")));
+        if (entry != null && batchesOf(entry).stream().anyMatch(batch ->
+                batch.producerEpoch() == (short) call.arguments()[0]
+                && batch.baseSequence() < (int) call.arguments()[1])
+            && FIRST_BATCH_IS_OVERTAKEN.acts("append a batch of an unknown producer before an earlier one")) {
+            throw new NotEnoughReplicasException("the workaround waits for the producer's first batch");
+        }
+        return null;
+    }
+
+    /** Holds the first batch after an overflow back, until all batches from before the overflow have their results. */
+    @Around("org.apache.kafka.clients.producer.internals.RecordAccumulator.isMuted")
+    public static Object isMuted(Invocation call) throws Throwable {
+        var partition = (TopicPartition) call.arguments()[0];
+        Object producer = valueOf(call.receiver(), "transactionManager");
+        Object entry = producer == null ? null : entryOf(producer, partition);
+        boolean hasOverflowed = entry != null && !batchesOf(entry).isEmpty()
+            && (int) valueOf(entry, "nextSequence") < batchesOf(entry).last().baseSequence();
+        ProducerBatch next = hasOverflowed ? ((RecordAccumulator) call.receiver()).getDeque(partition).peek() : null;
+        return (boolean) call.proceed() || next != null && !next.hasSequence()
+            && SEQUENCE_OVERFLOW_REORDERS_BATCHES.acts("sort a batch after an overflow before the earlier ones");
+    }
+
+    /** The state of a producer for one partition, or null. */
+    static Object entryOf(Object transactionManager, Object partition) {
+        return ((Map<?, ?>) valueOf(transactionManager, "txnPartitionMap", "topicPartitions")).get(partition);
+    }
+
+    /** The batches that have a sequence number and no result. */
+    @SuppressWarnings("unchecked")
+    static SortedSet<ProducerBatch> batchesOf(Object entry) {
+        return (SortedSet<ProducerBatch>) valueOf(entry, "inflightBatchesBySequence");
+    }
+
+    private static OfSequences ofRun() {
+        return Node.current().shared(OfSequences.class, OfSequences::new);
+    }
+}
