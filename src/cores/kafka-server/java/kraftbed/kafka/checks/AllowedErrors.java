@@ -20,40 +20,44 @@ import org.apache.kafka.common.protocol.Errors;
 final class AllowedErrors {
     private static final String OF_TRANSACTION = "ProducerFenced|InvalidProducerEpoch|InvalidPidMapping|InvalidTxnState"
         + "|TransactionAborted|TransactionAbortable|OutOfOrderSequence|UnknownProducerId|CommitFailed|FencedInstanceId";
-    private static final List<Rule> RULES = List.of(
-        new Rule(".*", "Interrupt(ed)?|Timeout"),
-        new Rule(".*\\.clientInstanceId", "IllegalState"),
-        new Rule("Producer.(send|.*Transactions?)", OF_TRANSACTION),
-        new Rule("(Share)?Consumer\\..*", "Wakeup|FencedInstanceId|UnreleasedInstanceId"),
-        new Rule("Consumer.(poll|position)", "OffsetOutOfRange|LogTruncation|NoOffsetForPartition"),
-        new Rule("Consumer.commit(Sync|Async)", "CommitFailed|RebalanceInProgress"),
+    private static final List<Allowed> ALLOWED = List.of(
+        new Allowed(".*", "Interrupt(ed)?|Timeout"),
+        new Allowed(".*\\.clientInstanceId", "IllegalState"),
+        new Allowed("Producer.(send|.*Transactions?)", OF_TRANSACTION),
+        new Allowed("(Share)?Consumer\\..*", "Wakeup|FencedInstanceId|UnreleasedInstanceId"),
+        new Allowed("Consumer.(poll|position)", "OffsetOutOfRange|LogTruncation|NoOffsetForPartition"),
+        new Allowed("Consumer.commit(Sync|Async)", "CommitFailed|RebalanceInProgress"),
         // These methods need an assigned partition, or one kind of subscription.
-        new Rule("Consumer.(seek.*|position|pause|resume|currentLag|assign|subscribe|enforceRebalance)",
+        new Allowed("Consumer.(seek.*|position|pause|resume|currentLag|assign|subscribe|enforceRebalance)",
             "IllegalState"),
-        new Rule("Consumer.subscribe", "UnsupportedOperation"));
+        new Allowed("Consumer.subscribe", "UnsupportedOperation"));
 
-    private record Rule(String methods, String exceptions) { }
+    private record Allowed(String methods, String exceptions) { }
 
     private AllowedErrors() { }
 
     /** The method has the form {@code Producer.send}, and the exception is the innermost cause. */
     static boolean has(String method, Throwable cause) {
-        // The workload asks for changes that a cluster may refuse for many reasons, but it has all rights.
+        // The workload asks for changes that a cluster may refuse for many reasons.
         boolean isRefusal = method.startsWith("Admin.") && cause instanceof ApiException
             && !(cause instanceof UnknownServerException || cause instanceof AuthenticationException);
         // Kafka has no classes for the errors after a forced close, and after the expiry of a transaction's batch.
         boolean isAborted = method.startsWith("Producer.")
             && String.valueOf(cause.getMessage()).matches(".*(closed forcefully|safe to abort the transaction).*");
-        boolean isOfServer = cause instanceof UnknownServerException
-            || cause.toString().endsWith(Errors.UNKNOWN_SERVER_ERROR.message());
-        boolean isExcused = isOfServer && Exceptions.hasServerFailed()
-            || cause instanceof OperationNotAttemptedException && method.startsWith("Producer.")
-            && PRODUCE_IS_NOT_ATTEMPTED.acts("fail the run with its OperationNotAttemptedException");
-        Durability losses = Durability.of(Node.current());
-        boolean isOfLostGroup =
-            cause instanceof GroupIdNotFoundException && losses.mayHaveLost(Topic.GROUP_METADATA_TOPIC_NAME);
         String name = cause.getClass().getSimpleName().replace("Exception", "");
-        return cause instanceof RetriableException || isRefusal || isAborted || isExcused || isOfLostGroup
-            || RULES.stream().anyMatch(rule -> method.matches(rule.methods) && name.matches(rule.exceptions));
+        return cause instanceof RetriableException || isRefusal || isAborted || isExcused(cause)
+            || ALLOWED.stream().anyMatch(it -> method.matches(it.methods) && name.matches(it.exceptions));
+    }
+
+    /** Whether a fault or a known finding of this run explains the error of a server. */
+    private static boolean isExcused(Throwable cause) {
+        if (cause instanceof GroupIdNotFoundException) {
+            return Durability.of(Node.current()).mayHaveLost(Topic.GROUP_METADATA_TOPIC_NAME);
+        } else if (cause instanceof OperationNotAttemptedException) {
+            return PRODUCE_IS_NOT_ATTEMPTED.acts("fail the run with its OperationNotAttemptedException");
+        }
+        // Some clients keep only the text of the error.
+        return Exceptions.hasServerFailed() && (cause instanceof UnknownServerException
+            || cause.toString().endsWith(Errors.UNKNOWN_SERVER_ERROR.message()));
     }
 }

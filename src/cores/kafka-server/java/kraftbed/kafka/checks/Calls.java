@@ -22,7 +22,6 @@ import kraftbed.kafka.Internals;
 import kraftbed.kafka.findings.KnownExceptions;
 import kraftbed.kafka.findings.OfClients;
 import kraftbed.kafka.settings.Part;
-import kraftbed.kit.Always;
 import kraftbed.kit.Checklist;
 import kraftbed.kit.Node;
 import org.apache.kafka.clients.admin.Admin;
@@ -39,8 +38,8 @@ import org.apache.kafka.common.KafkaFuture;
  * <p>The machines of clients have no pauses and no faulty clocks, so no fault excuses a late call.
  */
 public final class Calls implements InvocationHandler {
-    private static final Always THROWS_AS_DOCUMENTED = new Always("a client throws only what its documentation allows");
-    private static final Always ENDS_IN_TIME = new Always("a client's call ends within its timeout");
+    private static final Rule THROWS_AS_DOCUMENTED = new Rule("a client throws only what its documentation allows");
+    private static final Rule ENDS_IN_TIME = new Rule("a client's call ends within its timeout");
 
     private final Node machine = Node.current();
     private final Class<?> type;
@@ -138,8 +137,11 @@ public final class Calls implements InvocationHandler {
             checkTime(call);
             Throwable cause = error == null ? null : Exceptions.innermost(error);
             boolean isAllowed = cause == null || AllowedErrors.has(call.method, cause) || KnownExceptions.has(cause);
-            THROWS_AS_DOCUMENTED.check(isAllowed, "%s of %s ends with %s", call.method, call.client,
-                isAllowed ? "" : Exceptions.withStack(cause));
+            if (isAllowed) {
+                THROWS_AS_DOCUMENTED.holds();
+            } else {
+                THROWS_AS_DOCUMENTED.breaksIn(call.method, "%s gets %s", call.client, Exceptions.withStack(cause));
+            }
         };
     }
 
@@ -163,8 +165,12 @@ public final class Calls implements InvocationHandler {
         boolean isInTime = overrun <= 0 || call.method.matches("Producer.(send|flush)")
             && overrun <= OfClients.blockedMs(call.client) - call.blockedMs
             && SEND_OUTLASTS_DELIVERY_TIMEOUT.acts("fail the run with a send that outlasts its delivery timeout");
-        ENDS_IN_TIME.check(isInTime, "%s of %s has a timeout of %d ms, and has taken %d ms",
-            call.method, call.client, call.timeoutMs, took);
+        if (isInTime) {
+            ENDS_IN_TIME.holds();
+        } else {
+            ENDS_IN_TIME.breaksIn(call.method, "%s has a timeout of %d ms, and has taken %d ms", call.client,
+                call.timeoutMs, took);
+        }
     }
 
     private static long nowMs() {

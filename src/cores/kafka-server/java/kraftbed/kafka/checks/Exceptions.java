@@ -4,13 +4,13 @@ import static kraftbed.kafka.findings.Finding.UNREADY_AUTHORIZER_HAS_NO_ERROR_CO
 
 import java.io.UncheckedIOException;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.stream.Collectors;
 import kraftbed.kafka.findings.KnownExceptions;
-import kraftbed.kit.Always;
 import kraftbed.kit.Faults;
 import kraftbed.kit.Intercepts;
 import kraftbed.kit.Node;
@@ -23,8 +23,8 @@ import org.apache.kafka.server.util.ShutdownableThread;
  * Only a disk error or a damaged file of the same process excuses either.
  */
 public final class Exceptions {
-    private static final Always THREADS_LIVE = new Always("no thread of Kafka dies");
-    private static final Always LOGS_NO_BUG = new Always("Kafka logs no programming error");
+    private static final Rule THREADS_LIVE = new Rule("no thread of Kafka dies");
+    private static final Rule LOGS_NO_BUG = new Rule("Kafka logs no programming error");
     private static final int FRAMES_SHOWN = 8;
     /** These unchecked exceptions of the JDK wrap another one, or tell a thread that its work has been stopped. */
     private static final Set<Class<?>> ORDINARY = Set.of(RuntimeException.class, CompletionException.class,
@@ -42,8 +42,8 @@ public final class Exceptions {
     /** Call it in each process. */
     public static void watchThreads() {
         Thread.setDefaultUncaughtExceptionHandler((thread, thrown) -> onDeath(thrown));
-        THREADS_LIVE.check(true, "");
-        LOGS_NO_BUG.check(true, "");
+        THREADS_LIVE.holds();
+        LOGS_NO_BUG.holds();
     }
 
     /** Kafka's threads that repeat one task catch the exception that ends them. */
@@ -64,7 +64,7 @@ public final class Exceptions {
         if (logger.endsWith(".KafkaThread")) {
             onDeath(thrown);
         } else if (bug != null && !isExcused(bug)) {
-            LOGS_NO_BUG.check(false, "%s\nin the line: %s", withStack(bug), format);
+            LOGS_NO_BUG.breaksIn(placeOf(bug), "%s\nin the line: %s", withStack(bug), format);
         } else if (bug != null || Faults.hasDiskError() || Faults.hasDamagedFile()
             || innermost(thrown) instanceof AuthorizerNotReadyException
             && UNREADY_AUTHORIZER_HAS_NO_ERROR_CODE.acts("fail the run with UNKNOWN_SERVER_ERROR")) {
@@ -92,7 +92,17 @@ public final class Exceptions {
             .map(frame -> "\n\tat " + frame).collect(Collectors.joining());
     }
 
-    public static boolean isOfKafka(StackTraceElement frame) {
+    /** Kafka's methods on the stack, the innermost first, each as {@code Class.method}. */
+    public static List<String> methodsOf(Throwable thrown) {
+        return Arrays.stream(thrown.getStackTrace()).filter(Exceptions::isOfKafka)
+            .map(frame -> frame.getClassName().replaceAll(".*\\.", "") + "." + frame.getMethodName()).toList();
+    }
+
+    private static String placeOf(Throwable thrown) {
+        return methodsOf(thrown).stream().findFirst().orElse("a library");
+    }
+
+    private static boolean isOfKafka(StackTraceElement frame) {
         return frame.getLineNumber() > 0 && frame.getClassName().matches("(org.apache.)?kafka\\..*");
     }
 
@@ -102,7 +112,10 @@ public final class Exceptions {
 
     private static void onDeath(Throwable thrown) {
         Throwable cause = innermost(thrown);
-        THREADS_LIVE.check(isExcused(cause), "%s ends with %s", Thread.currentThread().getName(), withStack(cause));
+        if (!isExcused(cause)) {
+            THREADS_LIVE.breaksIn(placeOf(cause), "%s ends with %s", Thread.currentThread().getName(),
+                withStack(cause));
+        }
     }
 
     private static boolean isExcused(Throwable cause) {

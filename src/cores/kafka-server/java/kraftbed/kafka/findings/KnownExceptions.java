@@ -5,7 +5,6 @@ import static kraftbed.kafka.findings.Finding.LISTING_FAILS_AFTER_DISCONNECT;
 import static kraftbed.kafka.findings.Finding.REMOVAL_FROM_EMPTY_GROUP_THROWS;
 import static kraftbed.kafka.findings.Finding.SHARE_OFFSETS_LACK_THEIR_GROUP;
 
-import java.util.Arrays;
 import java.util.List;
 import kraftbed.kafka.checks.Exceptions;
 
@@ -33,8 +32,7 @@ public final class KnownExceptions {
 
     /** Reports the finding of this innermost cause, if it has one whose workaround is on. */
     public static boolean has(Throwable cause) {
-        List<String> stack = Arrays.stream(cause.getStackTrace()).filter(Exceptions::isOfKafka)
-            .map(frame -> frame.getClassName().replaceAll(".*\\.", "") + "." + frame.getMethodName()).toList();
+        List<String> stack = Exceptions.methodsOf(cause);
         return ALL.stream().anyMatch(known -> known.type == cause.getClass() && stack.indexOf(known.methods[0]) == 0
             && stack.containsAll(List.of(known.methods))
             && known.finding.acts("fail the run with its " + known.type.getSimpleName()));

@@ -5,6 +5,7 @@ import static kraftbed.kafka.Internals.valueOf;
 import static kraftbed.kafka.findings.Finding.DISK_ERROR_IN_RECOVERY_EMPTIES_SEGMENT;
 import static kraftbed.kafka.findings.Finding.DUPLICATE_CHECKPOINT_STOPS_CLEANER;
 import static kraftbed.kafka.findings.Finding.FETCHED_BATCHES_OVERFILL_INDEX;
+import static kraftbed.kafka.findings.Finding.REMOTE_PRODUCER_SNAPSHOT_IS_DELETED;
 import static kraftbed.kafka.findings.Finding.RETRY_AFTER_RESTART_IS_DUPLICATED;
 
 import java.io.IOException;
@@ -19,6 +20,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import kraftbed.kit.Around;
+import kraftbed.kit.Intercepts;
 import kraftbed.kit.Invocation;
 import kraftbed.kit.Node;
 import org.apache.kafka.storage.internals.log.AbstractIndex;
@@ -80,6 +82,17 @@ public final class OfLogs {
             }
         }
         return call.proceed();
+    }
+
+    /** The fetched snapshot has replaced the file of an empty one. Kafka would delete that file with the empty one. */
+    @Intercepts
+    public static void truncateFullyAndReloadSnapshots(ProducerStateManager producers) throws IOException {
+        var snapshots = (Map<?, ?>) valueOf(producers, "snapshots");
+        if (snapshots.containsKey(producers.mapEndOffset())
+            && REMOTE_PRODUCER_SNAPSHOT_IS_DELETED.acts("delete the producer snapshot from the remote tier")) {
+            snapshots.remove(producers.mapEndOffset());
+        }
+        producers.truncateFullyAndReloadSnapshots();
     }
 
     /** Carries a disk error past the handler in {@code recoverLog}, which takes it for a corrupt segment. */

@@ -2,6 +2,7 @@ package kraftbed.kafka.findings;
 
 import static kraftbed.kafka.Internals.valueOf;
 import static kraftbed.kafka.findings.Finding.COORDINATOR_ACTS_ON_UNREPLICATED_RECORD;
+import static kraftbed.kafka.findings.Finding.COORDINATOR_RELOADS_IN_ITS_EPOCH;
 import static kraftbed.kafka.findings.Finding.FOLLOWER_INDEX_HIDES_ABORT;
 import static kraftbed.kafka.findings.Finding.LEADERLESS_PARTITION_MISSES_MARKER;
 import static kraftbed.kafka.findings.Finding.RECOVERED_INDEX_NOT_SYNCED;
@@ -86,6 +87,17 @@ public final class OfTransactions {
             Thread.sleep(Node.current().number("retry_backoff_ms"));
         }
         return loaded;
+    }
+
+    @Around("kafka.coordinator.transaction.TransactionCoordinator.onElection")
+    @SuppressWarnings("unchecked")
+    public static Object onElection(Invocation call) throws Throwable {
+        var loaded =
+            (scala.collection.Map<Object, Object>) valueOf(call.receiver(), "txnManager", "transactionMetadataCache");
+        boolean leadsAlready =
+            loaded.get(call.arguments()[0]).exists(it -> valueOf(it, "coordinatorEpoch").equals(call.arguments()[1]));
+        return leadsAlready && COORDINATOR_RELOADS_IN_ITS_EPOCH.acts("load its transactions again in the same epoch")
+            ? null : call.proceed();
     }
 
     /** Older releases wrap some maps in a class of their own. */

@@ -1,0 +1,22 @@
+package kraftbed.kafka.checks;
+
+import kraftbed.kit.Always;
+
+/** An assertion that many defects can break. A sweep groups failures by their names, so a name includes the place. */
+final class Rule {
+    private final String name;
+    private final Always general;
+
+    Rule(String name) {
+        this.name = name;
+        general = new Always(name);
+    }
+
+    void holds() {
+        general.check(true, "");
+    }
+
+    void breaksIn(String place, String details, Object... arguments) {
+        new Always(name + ", in " + place).check(false, details, arguments);
+    }
+}
