@@ -8,6 +8,8 @@ import java.lang.ref.Cleaner;
 import java.lang.ref.ReferenceQueue;
 import java.lang.ref.WeakReference;
 import java.nio.channels.Selector;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -61,6 +63,14 @@ final class ThreadCases {
             continue;
         }
         return shared.flag;
+    }
+
+    public static Object spinThatReadsAFile() throws Exception {
+        Path file = Files.write(Files.createTempFile("spin", ""), new byte[1]);
+        for (long end = System.nanoTime() + 5_000_000; System.nanoTime() < end;) {
+            Files.readAllBytes(file);
+        }
+        return Files.deleteIfExists(file);
     }
 
     public static Object virtualThreads() throws Exception {

@@ -1,8 +1,8 @@
 package kraftbed.jvm;
 
 /**
- * What a thread has done since it last waited for some time, or used a file or socket. Above a limit, it is spinning,
- * and sleeps for longer and longer. So virtual time passes, and a busy loop costs little real time.
+ * What a thread has done since it last waited for some time, or moved new bytes of a file or socket. Above a limit, it
+ * is spinning, and sleeps for longer and longer. So virtual time passes, and a busy loop costs little real time.
  */
 final class Effort {
     static final int POINT = 1;

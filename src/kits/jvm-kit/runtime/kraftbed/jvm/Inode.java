@@ -18,6 +18,8 @@ final class Inode {
     int permissions;
     long modifiedMs;
     long accessedMs;
+    /** The position behind the furthest read. */
+    long readEnd;
     long createdMs;
     /** Null unless the inode is {@code /dev} or a file in it. */
     Device device;

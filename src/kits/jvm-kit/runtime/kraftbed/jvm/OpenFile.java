@@ -49,8 +49,13 @@ final class OpenFile extends Descriptor {
 
     byte[] readAt(long at, long length) throws Errno {
         Disk.check((flags & WRITE_ONLY) == 0, Errno.EBADF);
-        Sim.fiber.worked();
-        return disk.read(inode, at, length);
+        byte[] bytes = disk.read(inode, at, length);
+        // A thread that reads the same bytes again and again is spinning.
+        if (at + bytes.length > inode.readEnd) {
+            inode.readEnd = at + bytes.length;
+            Sim.fiber.worked();
+        }
+        return bytes;
     }
 
     int write(byte[] bytes) throws Errno {

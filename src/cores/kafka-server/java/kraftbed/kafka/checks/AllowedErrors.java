@@ -2,8 +2,11 @@ package kraftbed.kafka.checks;
 
 import static kraftbed.kafka.findings.Finding.PRODUCE_IS_NOT_ATTEMPTED;
 
+import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import kraftbed.kit.Node;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
@@ -37,7 +40,8 @@ final class AllowedErrors {
     private AllowedErrors() { }
 
     /** The method has the form {@code Producer.send}, and the exception is the innermost cause. */
-    static boolean has(String method, Throwable cause) {
+    static boolean has(String method, Throwable thrown) {
+        Throwable cause = thrown.getClass() == KafkaException.class ? quotedIn(thrown) : thrown;
         // The workload asks for changes that a cluster may refuse for many reasons.
         boolean isRefusal = method.startsWith("Admin.") && cause instanceof ApiException
             && !(cause instanceof UnknownServerException || cause instanceof AuthenticationException);
@@ -56,8 +60,12 @@ final class AllowedErrors {
         } else if (cause instanceof OperationNotAttemptedException) {
             return PRODUCE_IS_NOT_ATTEMPTED.acts("fail the run with its OperationNotAttemptedException");
         }
-        // Some clients keep only the text of the error.
-        return Exceptions.hasServerFailed() && (cause instanceof UnknownServerException
-            || cause.toString().endsWith(Errors.UNKNOWN_SERVER_ERROR.message()));
+        return cause instanceof UnknownServerException && Exceptions.hasServerFailed();
+    }
+
+    /** For some responses, a client keeps only the text of the server's error. */
+    private static Throwable quotedIn(Throwable thrown) {
+        return Arrays.stream(Errors.values()).filter(error -> thrown.toString().endsWith(error.message()))
+            .<Throwable>map(Errors::exception).filter(Objects::nonNull).findFirst().orElse(thrown);
     }
 }
