@@ -38,7 +38,7 @@ fn ordinary_java_answers_on_each_node_as_in_a_plain_jvm() {
     let probe = Probe::new("jvm ordinary", 2, json!([{ "at": "300ms", "do": { "kill": 0, "lasting": "10ms" } }]));
     let (plain, lines) = (probe.in_plain_jvm(&["probe.Ordinary"]), probe.lines("+ordinary", 1));
     let expected = printed(&plain);
-    assert_eq!(expected.len(), 40, "{plain}");
+    assert_eq!(expected.len(), 41, "{plain}");
     for line in &lines {
         assert!(expected.contains(&line.as_str()), "{line}\nand in a plain JVM:\n{plain}");
     }

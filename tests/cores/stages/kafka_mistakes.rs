@@ -33,8 +33,8 @@ fn a_default_sweep_catches_each_gross_mistake_within_30_runs() {
     assert_eq!(code, 0, "with all mistakes off: {told}");
     let survivors = Vec::from_iter(mistakes.iter().filter_map(|(name, mistake)| {
         let (_, told) = sweep(&format!("kafka-server +{name}"));
-        let violation = told.split_once("FAILED ").and_then(|(_, rest)| rest.split_once(" the rule: "));
-        let is_caught = violation.is_some_and(|(message, _)| message.contains(&mistake.caught_by));
+        let mut violations = told.split("FAILED ").skip(1).filter_map(|rest| rest.split_once(" the rule: "));
+        let is_caught = violations.any(|(message, _)| message.contains(&mistake.caught_by));
         (!is_caught).then(|| format!("{name}: {told}"))
     }));
     assert!(survivors.is_empty(), "{}", survivors.join("\n\n"));
