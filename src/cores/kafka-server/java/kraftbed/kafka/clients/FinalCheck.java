@@ -146,11 +146,13 @@ final class FinalCheck {
         return moving.isEmpty() ? null : "the reassignment of " + moving + " does not end";
     }
 
-    private String unsettledGroup() {
+    private String unsettledGroup() throws ExecutionException, InterruptedException {
         List<TopicPartition> expected = run.partitionsOf(Run.NUMBERS);
         for (var group : run.assignments.entrySet()) {
             var assigned = group.getValue().values().stream().flatMap(Set::stream).sorted(RecordReader.BY_NAME);
             if (!assigned.toList().equals(expected)) {
+                // A late request may have added a partition, which this call notes for the next attempt.
+                unhealthyPartition();
                 return "the group " + group.getKey() + " does not settle: its consumers have " + group.getValue();
             }
         }
