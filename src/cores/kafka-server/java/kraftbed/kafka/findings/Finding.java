@@ -55,6 +55,7 @@ public enum Finding {
     SEND_OUTLASTS_DELIVERY_TIMEOUT("allow_blocked_sender"),
     SEQUENCE_OVERFLOW_REORDERS_BATCHES("drain_before_overflow"),
     SHARE_OFFSETS_LACK_THEIR_GROUP("allow_missing_share_group"),
+    SHORTER_REMOTE_SEGMENT_HIDES_RECORDS("keep_longer_segment"),
     STATIC_LEADER_MISSES_PARTITION("assign_missed_partitions"),
     STATIC_MEMBER_ENDS_COOPERATIVE_REBALANCE("begin_second_round"),
     TRUNCATION_HIDES_VOTER_CHANGES("reread_voters"),

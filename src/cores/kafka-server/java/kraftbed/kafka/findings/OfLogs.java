@@ -7,6 +7,7 @@ import static kraftbed.kafka.findings.Finding.DUPLICATE_CHECKPOINT_STOPS_CLEANER
 import static kraftbed.kafka.findings.Finding.FETCHED_BATCHES_OVERFILL_INDEX;
 import static kraftbed.kafka.findings.Finding.REMOTE_PRODUCER_SNAPSHOT_IS_DELETED;
 import static kraftbed.kafka.findings.Finding.RETRY_AFTER_RESTART_IS_DUPLICATED;
+import static kraftbed.kafka.findings.Finding.SHORTER_REMOTE_SEGMENT_HIDES_RECORDS;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -93,6 +94,16 @@ public final class OfLogs {
             snapshots.remove(producers.mapEndOffset());
         }
         producers.truncateFullyAndReloadSnapshots();
+    }
+
+    /** A copy that ends below the highest copied offset adds no record, so that copy stays unreferenced. */
+    @Around("org.apache.kafka.server.log.remote.metadata.storage.RemoteLogLeaderEpochState"
+        + ".handleSegmentWithCopySegmentFinishedState")
+    public static Object finishCopy(Invocation call) throws Throwable {
+        boolean isCovered = valueOf(call.receiver(), "highestLogOffset") instanceof Long highest
+            && (long) call.arguments()[2] < highest;
+        return isCovered && SHORTER_REMOTE_SEGMENT_HIDES_RECORDS.acts("hide a remote segment behind a shorter one")
+            ? null : call.proceed();
     }
 
     /** Carries a disk error past the handler in {@code recoverLog}, which takes it for a corrupt segment. */
