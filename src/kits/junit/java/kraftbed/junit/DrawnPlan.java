@@ -26,6 +26,8 @@ final class DrawnPlan implements Plan {
     private final double freezeChance;
     private final double slowThreadChance;
     private final double lateWakeChance;
+    /** A background thread has few of a run's moments, so the slow threads pause at a rate of their own. */
+    private final double slowPauseChance;
     private final double packetChance;
     private final double syncChance;
     private int demotions;
@@ -41,10 +43,12 @@ final class DrawnPlan implements Plan {
     }
 
     DrawnPlan(long seed, Message calm) {
-        Draws draws = new Draws(Plan.mix(seed));
+        // One seed gives each test another plan, so that many tests with few seeds meet all kinds of delay.
+        long number = seed + Plan.mix(calm.number("points"));
+        Draws draws = new Draws(Plan.mix(number));
         double weight = Math.max(1, calm.number("weight"));
         salt = draws.next();
-        order = Order.values()[(int) Long.remainderUnsigned(seed, Order.values().length)];
+        order = Order.values()[(int) Long.remainderUnsigned(number, Order.values().length)];
         switchChance = switch (order) {
             case RANDOM_SWITCHES -> Math.min(1, SWITCHES_MAX / weight) / (2 << draws.below(3));
             case PCT -> Math.pow(weight, fraction(draws.next()) / 2) / weight;
@@ -57,6 +61,7 @@ final class DrawnPlan implements Plan {
         freezeChance = draws.oneIn(4) ? 2 / weight : 0;
         slowThreadChance = draws.oneIn(2) ? 1.0 / (2 << draws.below(4)) : 0;
         lateWakeChance = 1.0 / (1 << draws.below(4));
+        slowPauseChance = draws.oneIn(2) ? 1.0 / (8 << draws.below(5)) : 0;
         packetChance = draws.oneIn(2) ? 1.0 / (2 << draws.below(5)) : 0;
         syncChance = draws.oneIn(3) ? 1.0 / (2 << draws.below(3)) : 0;
     }
@@ -71,13 +76,14 @@ final class DrawnPlan implements Plan {
 
     private Delay lostTime(Moment moment, Draws draws) {
         double drawn = fraction(draws.next());
+        boolean isSlow = fraction(Plan.mix(salt + moment.thread())) < slowThreadChance;
+        double anyPauseChance = freezeChance + pauseChance + (isSlow ? slowPauseChance : 0);
         return switch (moment.site()) {
             case PACKET -> drawn < packetChance ? lasting(Delay.Kind.PACKET, longestMs / 4, draws) : null;
             case SYNC -> drawn < syncChance ? lasting(Delay.Kind.SYNC, longestMs / 4, draws) : null;
-            case WAKE -> drawn < lateWakeChance && fraction(Plan.mix(salt + moment.thread())) < slowThreadChance
-                ? lasting(Delay.Kind.PAUSE, longestMs, draws) : null;
+            case WAKE -> isSlow && drawn < lateWakeChance ? lasting(Delay.Kind.PAUSE, longestMs, draws) : null;
             case POINT -> drawn * moment.visit() < freezeChance ? lasting(Delay.Kind.FREEZE, longestMs, draws)
-                : drawn * moment.visit() < freezeChance + pauseChance ? lasting(Delay.Kind.PAUSE, longestMs, draws)
+                : drawn * moment.visit() < anyPauseChance ? lasting(Delay.Kind.PAUSE, longestMs, draws)
                 : 1 - drawn < computingChance ? new Delay(Delay.Kind.PAUSE, 1) : null;
         };
     }
