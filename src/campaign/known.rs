@@ -92,6 +92,9 @@ pub(crate) struct ListedFinding {
     /// Whether its cause is in many runs in which it does no harm.
     #[serde(default)]
     pub counts_window: bool,
+    /// Whether only the test of an application shows it. `shown_by` then names that test, which `core findings` cannot run.
+    #[serde(default)]
+    pub needs_application: bool,
     /// The finding of which this one is a further symptom.
     pub same_cause_as: Option<String>,
     /// The strictest model of a power loss under which it shows: `posix`, or `ordered` as without the field.
@@ -185,7 +188,7 @@ impl Tally {
     /// Counts the findings of a run. `named` is the scenario as its last run played it.
     pub fn note(&mut self, named: &Named, seed: u64, found: &[Found]) {
         // A cure that did not help is not among the findings, but the last run had it, as a switch of every core.
-        let switches: Vec<Vec<&str>> = named.scenario.cores().map(|core| split_settings(core).1).collect();
+        let switches: Vec<Vec<&str>> = named.scenario.cores_of_cluster().map(|core| split_settings(core).1).collect();
         let common = switches.first().into_iter().flatten().filter(|one| switches.iter().all(|of| of.contains(one)));
         let mut cures: Vec<String> = found.iter().filter_map(|found| found.cure.clone()).collect();
         let tried: Vec<String> = common.map(|&one| one.to_owned()).filter(|one| !cures.contains(one)).collect();
@@ -455,15 +458,15 @@ pub(crate) fn runs_in_words<'a>(runs: impl IntoIterator<Item = &'a ShownBy>) -> 
 }
 
 /// The core that the accused node had at a violation. If no node is accused, all cores that had played until then.
-fn accused_cores<'p>(plan: &'p Plan, accused: Option<usize>, details: Option<&Details>) -> Vec<&'p str> {
+fn accused_cores(plan: &Plan, accused: Option<usize>, details: Option<&Details>) -> Vec<String> {
     let holds = |word| details.is_some_and(|details| circumstances::holds(details, word));
-    let later = plan.upgrade.as_ref().map(|upgrade| &upgrade.to);
-    let cores: Vec<&String> = match accused {
+    let later = plan.upgrade.as_ref().map(|upgrade| upgrade.to.clone());
+    let first = (0..plan.node_count()).filter_map(|node| plan.core_of(node));
+    match accused {
         Some(_) if holds(circumstances::UPGRADED) => later.into_iter().collect(),
-        Some(node) => plan.cores.get(&(node as u32)).into_iter().collect(),
-        None => plan.cores.values().chain(later.filter(|_| holds(circumstances::UPGRADE_BEGUN))).collect(),
-    };
-    cores.into_iter().map(String::as_str).collect()
+        Some(node) => plan.core_of(node as u32).into_iter().collect(),
+        None => first.chain(later.filter(|_| holds(circumstances::UPGRADE_BEGUN))).collect(),
+    }
 }
 
 fn is(fact: &Fact, expected: &Value) -> bool {

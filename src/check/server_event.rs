@@ -37,6 +37,7 @@ pub(crate) enum ServerEvent<'a> {
         details: &'a str,
         client: Option<usize>,
         operations: &'a [usize],
+        story: &'a [usize],
     },
     /// The model of topics has judged the answer to a read.
     TopicRead,

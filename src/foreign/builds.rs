@@ -9,6 +9,7 @@ use serde_json::Value;
 use crate::foreign::name::{Kafka, is_command, with_patch};
 use crate::outcome::core_build::CoreBuild;
 use crate::plain;
+use crate::scenario::drawn::Plan;
 use crate::sim::foreign::core::split_settings;
 use crate::sim::foreign::declared::Declared;
 
@@ -50,6 +51,11 @@ pub(crate) fn of<Core: AsRef<str>>(cores: impl IntoIterator<Item = Core>) -> Vec
 /// The features and declarations of a core that has answered `hello`.
 pub(crate) fn declared(core: &str) -> Declared {
     greeting(split_settings(core).0).and_then(|greeting| Declared::parse(&greeting).ok()).unwrap_or_default()
+}
+
+/// The node whose core runs the clients: the first one of a role whose core has a workload, or else node 0.
+pub(crate) fn node_of_workload(plan: &Plan) -> u32 {
+    plan.roles_with_ids().find(|(role, _)| declared(&role.core).has_workload()).map_or(0, |(_, ids)| ids.start)
 }
 
 /// The shell commands among these cores, each once.

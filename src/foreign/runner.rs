@@ -56,7 +56,7 @@ pub(crate) fn run_packed(plan: &Plan, options: RunOptions) -> Played {
 /// Runs a plan while other runs of this thread have their turns. The tape records the messages and answers, or compares
 /// them with those of an earlier run. A run that is compared gets another process than the earlier one.
 pub(crate) async fn take_turns(plan: &Plan, mut runner: Runner<'_>, tape: &Rc<RefCell<Tape>>) -> Played {
-    if plan.cores.is_empty() {
+    if plan.all_cores().next().is_none() {
         return runner.with_own_nodes(plan).await;
     }
     // A program's properties serve for one run.
@@ -114,7 +114,7 @@ pub fn open(core: &str, tell: &dyn Fn(&str)) -> Result<(), CoreError> {
 /// The plan that its cores can play: without the faults that one of them cannot take, and without the properties for
 /// which one of them shows too little. The plan as it is, if a core cannot be started.
 pub(crate) fn fit(plan: Plan) -> Plan {
-    if plan.cores.is_empty() {
+    if plan.all_cores().next().is_none() {
         return plan;
     }
     match Team::take(&plan, Choice::Any, &Rc::default()) {
@@ -136,7 +136,7 @@ pub(crate) fn refusal_of_upgrade(plan: &Plan) -> Option<String> {
 
 /// Why the cores of a plan cannot play it; `None` if they can.
 pub(crate) fn refusal(plan: &Plan) -> Option<String> {
-    if plan.cores.is_empty() {
+    if plan.all_cores().next().is_none() {
         return None;
     }
     Team::take(plan, Choice::Any, &Rc::default()).ok()?.cores.refusal(plan)
@@ -187,9 +187,12 @@ impl Team {
             hubs.push(hub);
         }
         let index = |core: &str| commands.iter().position(|command| *command == split_settings(core).0);
-        let of = Roster::initial(plan).nodes().map(|node| index(plan.cores.get(&node.0)?)).collect();
+        let (roster, of_node) = (Roster::initial(plan), |node| index(&plan.core_of(node)?));
+        let of = roster.members().map(|node| of_node(node.0)).collect();
         let upgrade = plan.upgrade.as_ref().and_then(|upgrade| index(&upgrade.to));
         let mut cores = Cores::new(cores, of).with_upgrade(upgrade);
+        cores.of_roles = roster.nodes_of_roles().filter_map(|node| of_node(node.0)).collect();
+        cores.of_clients = of_node(builds::node_of_workload(plan));
         cores.are_users_own = commands.iter().all(|command| CoreName::parse(command).is_none());
         cores.are_compared = tape.borrow().is_on();
         Ok(Team { cores, hubs })

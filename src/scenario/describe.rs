@@ -114,8 +114,12 @@ impl Plan {
         lines.iter().filter(|(_, text)| !text.is_empty()).try_for_each(|(subject, text)| write_line(f, subject, text))
     }
 
-    /// A line for each of these that differs from its default: upgrade, dense faults, snapshots, quorum, power losses.
+    /// A line for each of these that differs from its default: roles, upgrade, dense faults, snapshots, quorum, power losses.
     fn describe_features(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        for (role, ids) in self.roles_with_ids() {
+            let nodes = Vec::from_iter(ids.map(|id| format!("n{id}"))).join(" ");
+            write_line(f, "role", &format!("{} on {nodes}: {}", role.name, role.core))?;
+        }
         if let Some(Upgrade { to, after }) = &self.upgrade {
             let (to, after) = (plain::line(to), show_duration(*after));
             writeln!(f, "{:<10}to {to}, with each node's first restart from {after} on", "upgrade")?;

@@ -10,6 +10,7 @@ use crate::scenario::Fault;
 use crate::scenario::dense_keys::DenseKeys;
 use crate::scenario::power_loss::PowerLoss;
 use crate::scenario::quorum_keys::{OperatorKeys, QuorumKeys};
+use crate::scenario::roles::Role;
 use crate::scenario::script::{Action, Condition, Step};
 use crate::scenario::snapshot_keys::SnapshotKeys;
 use crate::scenario::upgrade::Upgrade;
@@ -28,6 +29,8 @@ pub(crate) struct Plan {
     pub voters: u32,
     /// Number of observers; their ids follow.
     pub observers: u32,
+    /// The nodes beside the cluster; their ids follow those of the observers.
+    pub roles: Vec<Role>,
     pub quorum: QuorumKeys,
     /// The nodes that are played by another core than ours, each with the name or the command of its core.
     pub cores: BTreeMap<u32, String>,
@@ -86,7 +89,8 @@ impl Plan {
 
     /// The core of each node that has another than kraftbed's, and the core of the upgrade.
     pub fn all_cores(&self) -> impl Iterator<Item = &str> {
-        self.cores.values().chain(self.upgrade.as_ref().map(|upgrade| &upgrade.to)).map(String::as_str)
+        let of_roles = self.roles.iter().map(|role| &role.core);
+        self.cores.values().chain(of_roles).chain(self.upgrade.as_ref().map(|upgrade| &upgrade.to)).map(String::as_str)
     }
 
     /// The actions of all steps. Each alternative of a `one_of` counts.

@@ -24,6 +24,7 @@ pub const SCENARIO: &[&str] = &[
     "quorum",
     "core",
     "core_settings",
+    "roles",
     "upgrade",
     "settings",
     "workload",
@@ -46,6 +47,8 @@ pub const SCENARIO: &[&str] = &[
     "otherwise",
     "$schema",
 ];
+
+pub(crate) const ROLE: &[&str] = &["nodes", "core"];
 
 pub(crate) const KEPT: &[&str] = &["failure", "found_in", "failed", "tried", "runs"];
 

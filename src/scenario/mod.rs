@@ -32,6 +32,7 @@ pub(crate) mod power_loss;
 pub(crate) mod quorum_keys;
 pub mod reader;
 mod repeats;
+pub(crate) mod roles;
 pub mod scenario;
 pub(crate) mod script;
 pub mod settings;

@@ -23,11 +23,11 @@ fn unroll_counting<'a>(
             continue;
         }
         let object = reader.object(&entry, keys::REPEAT)?;
-        let times = reader.number(&reader.require(&object, "repeat")?, 1, STEPS_MAX as u64)?;
+        let times = reader.number(&reader.require(&object, "repeat")?, 0, STEPS_MAX as u64)?;
         let inner = reader.require(&object, "steps")?;
         let before = *added_bytes;
         let once = unroll_counting(reader, &inner, added_bytes)?;
-        if once.is_empty() {
+        if once.is_empty() || times == 0 {
             continue;
         }
         let count = steps.len() + once.len() * times as usize;

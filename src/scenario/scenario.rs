@@ -17,6 +17,7 @@ use crate::scenario::kept::Kept;
 use crate::scenario::power_loss::PowerLoss;
 use crate::scenario::quorum_keys::{OperatorKeys, QuorumKeys};
 use crate::scenario::reader::{DAY, Node, Object, Reader, optional};
+use crate::scenario::roles;
 use crate::scenario::settings::{SETTINGS, Unit};
 use crate::scenario::snapshot_keys::SnapshotKeys;
 use crate::scenario::steps::ScriptReader;
@@ -235,6 +236,15 @@ impl Scenario {
 
     /// All cores but ours that play nodes, from the start or after an upgrade.
     pub fn cores(&self) -> impl Iterator<Item = &str> {
+        self.cores_of_cluster().chain(self.cores_of_roles())
+    }
+
+    pub(crate) fn cores_of_roles(&self) -> impl Iterator<Item = &str> {
+        self.least.roles.iter().map(|role| role.core.as_str())
+    }
+
+    /// The cores of the voters and observers.
+    pub(crate) fn cores_of_cluster(&self) -> impl Iterator<Item = &str> {
         let of_text = self.least.cores.values().map(|text| self.replaced_cores.get(text).unwrap_or(text).as_str());
         let has_any = self.core.is_some() || !self.least.cores.is_empty();
         of_text.chain(self.core()).chain(self.upgrade().filter(|_| has_any))
@@ -324,7 +334,8 @@ fn read(reader: &Reader<'_>, root: &Value) -> Result<Plan, ScenarioError> {
     // A dynamic quorum may grow, so only its run can tell whether a disk may be lost.
     let takes_losses = beyond_budget || QuorumKeys::is_always_dynamic(reader, &object)?;
     let cluster = ClusterTraits { voters, voters_most, clients, datagram, beyond_budget: takes_losses };
-    let mut script = ScriptReader::new(reader, cluster, voters + observers);
+    let roles = optional(&object, "roles", Vec::new(), |node| roles::read(reader, node, voters + observers))?;
+    let mut script = ScriptReader::new(reader, cluster, voters + observers).with_roles(&roles);
     let section = |name| object.get(name).map(|node| reader.open_object(&node)).transpose();
     let mut plan = Plan {
         name: String::new(),
@@ -333,6 +344,7 @@ fn read(reader: &Reader<'_>, root: &Value) -> Result<Plan, ScenarioError> {
         seed: 0,
         voters,
         observers,
+        roles,
         cores: optional(&object, "core", BTreeMap::new(), |node| read_cores(reader, node, voters + observers))?,
         settings: optional(&object, "settings", Settings::default(), |node| read_settings(reader, node))?,
         snapshots: section("settings")?.map(|it| SnapshotKeys::read(reader, &it)).transpose()?.unwrap_or_default(),
@@ -430,12 +442,8 @@ fn read_about(reader: &Reader<'_>, object: &Object<'_>) -> Result<String, Scenar
 
 /// One core for all nodes, or some nodes by id, each with its own.
 fn read_cores(reader: &Reader<'_>, node: &Node<'_>, nodes: u32) -> Result<BTreeMap<u32, String>, ScenarioError> {
-    let read = |node: &Node<'_>| match node.as_text() {
-        Some(core) if !core.trim().is_empty() => Ok(core.to_owned()),
-        _ => Err(reader.wrong(node, "the name or the command of a core")),
-    };
     if !matches!(node.value.shape, Shape::Object(_)) {
-        let core = read(node)?;
+        let core = read_core(reader, node)?;
         return Ok((0..nodes).map(|node| (node, core.clone())).collect());
     }
     let mut cores = BTreeMap::new();
@@ -444,9 +452,16 @@ fn read_cores(reader: &Reader<'_>, node: &Node<'_>, nodes: u32) -> Result<BTreeM
             let found = format!("the node {name:?}");
             return Err(reader.refuse(&value, found, format!("ids of nodes, from \"0\" to \"{}\"", nodes - 1)));
         };
-        cores.insert(id, read(&value)?);
+        cores.insert(id, read_core(reader, &value)?);
     }
     Ok(cores)
+}
+
+pub(super) fn read_core(reader: &Reader<'_>, node: &Node<'_>) -> Result<String, ScenarioError> {
+    match node.as_text() {
+        Some(core) if !core.trim().is_empty() => Ok(core.to_owned()),
+        _ => Err(reader.wrong(node, "the name or the command of a core")),
+    }
 }
 
 fn read_settings(reader: &Reader<'_>, node: &Node<'_>) -> Result<Settings, ScenarioError> {

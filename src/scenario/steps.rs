@@ -6,10 +6,12 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
+use crate::scenario::core_settings::is_switch;
 use crate::scenario::draw::Draws;
 use crate::scenario::error::{ScenarioError, either, nearest};
 use crate::scenario::json::{Shape, Value};
 use crate::scenario::reader::{self, Node, Object, Reader};
+use crate::scenario::roles::{self, Role};
 use crate::scenario::script::impairment::{Entry, Receiver};
 use crate::scenario::script::{Action, Condition, Format, LeaderIs, Moment, Step, Target, Trigger, WatermarkScope};
 use crate::scenario::swarm::ClusterTraits;
@@ -31,6 +33,13 @@ impl<'a, 'r> ScriptReader<'a, 'r> {
     /// A script for that many nodes.
     pub fn new(reader: &'r Reader<'a>, cluster: ClusterTraits, nodes: u32) -> ScriptReader<'a, 'r> {
         ScriptReader { reader, cluster, nodes, names: BTreeSet::new() }
+    }
+
+    /// Lets steps name these roles, and their nodes.
+    pub(crate) fn with_roles(mut self, roles: &[Role]) -> ScriptReader<'a, 'r> {
+        self.nodes += roles::node_count(roles);
+        self.names.extend(roles.iter().map(|role| role.name.clone()));
+        self
     }
 
     /// All steps.
@@ -56,13 +65,7 @@ impl<'a, 'r> ScriptReader<'a, 'r> {
         let object = self.reader.open_object(node)?;
         let mut bound = Vec::new();
         for (name, value) in object.entries() {
-            let is_word = name.starts_with(|first: char| first.is_ascii_lowercase())
-                && name.bytes().all(|byte| byte.is_ascii_lowercase() || byte.is_ascii_digit() || byte == b'_');
-            if !is_word || keys::TARGETS.contains(&name) {
-                let found = format!("the name {name:?}");
-                let expected = format!("a lower-case word other than {}", either(keys::TARGETS));
-                return Err(self.reader.refuse(&value, found, expected));
-            }
+            check_name(self.reader, name, &value)?;
             bound.push((name.to_string(), self.target(&value, Place::Action)?));
             self.names.insert(name.to_string());
         }
@@ -424,6 +427,15 @@ impl<'a, 'r> ScriptReader<'a, 'r> {
         }
         self.by_their_odds(&entries)
     }
+}
+
+/// Refuses a name that cannot stand for nodes in a step.
+pub(super) fn check_name(reader: &Reader<'_>, name: &str, value: &Node<'_>) -> Result<(), ScenarioError> {
+    if name.starts_with(|first: char| first.is_ascii_lowercase()) && is_switch(name) && !keys::TARGETS.contains(&name) {
+        return Ok(());
+    }
+    let expected = format!("a lower-case word other than {}", either(keys::TARGETS));
+    Err(reader.refuse(value, format!("the name {name:?}"), expected))
 }
 
 /// Whether a value looks like the pairs of a fault of links. Lists of nodes may hold lists, but need not.

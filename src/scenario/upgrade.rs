@@ -9,6 +9,7 @@ use crate::scenario::error::ScenarioError;
 use crate::scenario::json::Value;
 use crate::scenario::keys;
 use crate::scenario::reader::{DAY, Node, Reader};
+use crate::scenario::scenario::read_core;
 use crate::scenario::text::show_duration;
 
 /// The upgrade of a run. It concerns the nodes that begin with another core than kraftbed's.
@@ -38,12 +39,8 @@ impl WrittenUpgrade {
         let scenario = reader.open_object(&Node { path: String::new(), value: root })?;
         let Some(node) = scenario.get("upgrade") else { return Ok(WrittenUpgrade::default()) };
         let object = reader.object(&node, keys::UPGRADE)?;
-        let core = |node: Node<'_>| match node.as_text() {
-            Some(core) if !core.trim().is_empty() => Ok(core.to_owned()),
-            _ => Err(reader.wrong(&node, "the name or the command of a core")),
-        };
         Ok(WrittenUpgrade {
-            to: object.get("to").map(core).transpose()?,
+            to: object.get("to").map(|node| read_core(reader, &node)).transpose()?,
             after: object.get("after").map(|node| reader.duration(&node, 0, DAY)).transpose()?,
         })
     }

@@ -13,6 +13,7 @@ use crate::scenario::json::{Shape, Value};
 use crate::scenario::keys;
 use crate::scenario::power_loss::PowerLoss;
 use crate::scenario::quorum_keys::OperatorKeys;
+use crate::scenario::roles;
 use crate::scenario::scenario::{OTHERWISE, Scenario};
 use crate::scenario::script::{Action, Condition, LeaderIs, Step, Target, WatermarkScope};
 use crate::scenario::settings::{SETTINGS, Unit};
@@ -90,6 +91,7 @@ impl Plan {
         if !self.cores.is_empty() {
             members.push(("core", cores(self)));
         }
+        members.extend((!self.roles.is_empty()).then(|| ("roles", roles::to_value(&self.roles))));
         members.extend(self.until.as_ref().map(|until| ("until", condition(until))));
         if !self.plants.is_empty() {
             members.push(("plant", Value::list(self.plants.each().map(|plant| Value::text(plant.name())))));

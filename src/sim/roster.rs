@@ -13,13 +13,19 @@ use crate::sim::HostId;
 #[derive(Clone, Debug)]
 pub(crate) struct Roster {
     node_count: u32,
+    /// The nodes of roles follow the members.
+    member_count: u32,
     voters: Vec<HostId>,
 }
 
 impl Roster {
     /// The roster with which a run begins.
     pub(crate) fn initial(plan: &Plan) -> Roster {
-        Roster { node_count: plan.voters + plan.observers, voters: (0..plan.voters).map(HostId).collect() }
+        Roster {
+            node_count: plan.node_count(),
+            member_count: plan.voters + plan.observers,
+            voters: (0..plan.voters).map(HostId).collect(),
+        }
     }
 
     /// Takes the voters from a set that was committed. A node counts as a voter while the set has any key with its id.
@@ -28,6 +34,15 @@ impl Roster {
     }
 
     /// Voters and observers, ascending.
+    pub(crate) fn members(&self) -> impl Iterator<Item = HostId> + use<> {
+        (0..self.member_count).map(HostId)
+    }
+
+    pub(crate) fn nodes_of_roles(&self) -> impl Iterator<Item = HostId> + use<> {
+        (self.member_count..self.node_count).map(HostId)
+    }
+
+    /// The members and the nodes of roles, ascending.
     pub(crate) fn nodes(&self) -> impl Iterator<Item = HostId> + use<> {
         (0..self.node_count).map(HostId)
     }
@@ -42,7 +57,7 @@ impl Roster {
 
     /// The nodes that copy the log and do not vote, ascending.
     pub(crate) fn observers(&self) -> impl Iterator<Item = HostId> {
-        self.nodes().filter(|&node| !self.is_voter(node))
+        self.members().filter(|&node| !self.is_voter(node))
     }
 
     /// False for observers and for clients.

@@ -157,6 +157,10 @@ pub(crate) enum State {
     TopicEvent {
         number: u64,
     },
+    /// A sentence of a whole server. A broken assertion names it by this number.
+    StoryEvent {
+        number: u64,
+    },
     Other,
 }
 

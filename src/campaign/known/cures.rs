@@ -130,13 +130,16 @@ impl FindingList {
         is_uncured
     }
 
-    /// The cures of this list that every core of the scenario declares as reporting, and that are not yet on.
+    /// The cures of this list that are not yet on, and that all cores of the cluster, or the core of a role, declare as reporting.
     fn reporting_cures(&self, named: &Named) -> BTreeSet<&str> {
         let cores: BTreeSet<&str> = named.scenario.cores().collect();
-        let declared: Vec<Vec<String>> = cores.iter().map(|core| builds::declared(core).cures.reporting).collect();
+        let declared = |core| builds::declared(core).cures.reporting;
+        let of_cluster =
+            Vec::from_iter(BTreeSet::from_iter(named.scenario.cores_of_cluster()).into_iter().map(declared));
+        let of_roles = Vec::from_iter(named.scenario.cores_of_roles().flat_map(declared));
+        let reports = |cure: &&String| of_roles.contains(cure) || of_cluster.iter().all(|all| all.contains(cure));
         let open = self.findings.iter().filter(|finding| cores.iter().any(|core| finding.is_open(core)));
-        let cures = open.filter_map(|finding| finding.cure.as_ref());
-        cures.filter(|cure| declared.iter().all(|reporting| reporting.contains(cure))).map(String::as_str).collect()
+        open.filter_map(|finding| finding.cure.as_ref()).filter(reports).map(String::as_str).collect()
     }
 
     /// The listed finding of a report; `None` if this list does not know it of these cores, so that the cure hides a new failure.

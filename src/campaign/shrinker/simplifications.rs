@@ -54,7 +54,7 @@ pub(crate) fn parts_in_words(plan: &Plan) -> String {
 
 fn parts(plan: &Plan) -> [(u64, &'static str); 5] {
     [
-        ((plan.voters + plan.observers).into(), "node"),
+        (plan.node_count().into(), "node"),
         (plan.workload.iter().map(|work| u64::from(work.clients)).sum(), "client"),
         (plan.faults.len() as u64, "random fault"),
         (plan.steps.iter().map(|step| step.actions.len() as u64).sum(), "action"),
@@ -210,6 +210,7 @@ pub(crate) fn fewer_nodes(plan: &Plan, _: &Failed) -> Vec<Plan> {
     for (voters, observers) in fewer_voters.chain(fewer_observers) {
         // The ids of nodes that go become others, so that the steps keep their number.
         let fold = |id: u32| match id.checked_sub(plan.voters) {
+            Some(of_role) if of_role >= plan.observers => voters + observers + of_role - plan.observers,
             Some(observer) if observers > 0 => voters + observer % observers,
             _ => id % voters,
         };
@@ -224,8 +225,8 @@ pub(crate) fn fewer_nodes(plan: &Plan, _: &Failed) -> Vec<Plan> {
 
 /// Removes from the steps what names nodes that are not there, or cuts a node off from itself.
 fn keep_to_nodes(plan: &mut Plan) {
-    let nodes = plan.voters + plan.observers;
-    plan.cores.retain(|id, _| *id < nodes);
+    let nodes = plan.node_count();
+    plan.cores.retain(|id, _| *id < plan.voters + plan.observers);
     for step in &mut plan.steps {
         step.actions.retain_mut(|action| is_possible(action, nodes));
     }

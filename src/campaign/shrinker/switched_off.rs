@@ -9,7 +9,7 @@ use crate::sim::foreign::workload::RATE;
 
 /// Without the workload. Then without all that the seed has turned off anyway, and without half of the rest, a quarter, and so on.
 pub(crate) fn fewer_authored_operations(plan: &Plan, _: &Failed) -> Vec<Plan> {
-    let Some(core) = plan.cores.values().next() else { return Vec::new() };
+    let Some(core) = &plan.core_of(builds::node_of_workload(plan)) else { return Vec::new() };
     let (declared, off) = (builds::declared(core), CoreSetting::Number(0));
     let has_workload = declared.drawn_workload(plan, core).is_some();
     let is_open = |(name, _): &(String, CoreSetting)| {

@@ -267,7 +267,9 @@ fn drawn_settings(plan: &Plan, is_shown: fn(CoreSetting) -> bool) -> String {
         let words = shown.map(|(name, value)| format!(" +{name}={value}"));
         Some(words.collect::<String>()).filter(|words| !words.is_empty()).map(|words| format!("{:<9}{words}\n", "with"))
     };
-    BTreeSet::from_iter(plan.all_cores().filter_map(drawn)).into_iter().collect()
+    let first = (0..plan.node_count()).filter_map(|node| plan.core_of(node));
+    let cores = BTreeSet::from_iter(first.chain(plan.upgrade.iter().map(|upgrade| upgrade.to.clone())));
+    BTreeSet::from_iter(cores.iter().filter_map(|core| drawn(core))).into_iter().collect()
 }
 
 fn summary(plan: &Plan, finished: &Finished, states: &NodeStates) -> String {

@@ -12,9 +12,14 @@ kinds! { on node;
         [rule: "No client of a server's workload panics or loops without end, whatever the server and the network do."]
 
     // assertions_hold
-    AssertionBroken "assertion_broken" { assertion: String, details: String, client: Option<usize>, operations: Vec<usize> }
-        ("the assertion \"{assertion}\" is broken at {}{}{details}",
-         client.map_or(format!("node {node}"), |client| format!("client {client}")),
+    AssertionBroken "assertion_broken"
+        { assertion: String, details: String, client: Option<usize>, operations: Vec<usize>, story: Option<Vec<usize>> }
+        ("the assertion \"{assertion}\" is broken{}{}{details}",
+         match (story, client) {
+             (Some(_), _) => String::new(),
+             (None, Some(client)) => format!(" at client {client}"),
+             (None, None) => format!(" at node {node}"),
+         },
          if details.is_empty() { "" } else { ": " })
         [rule: "Each assertion of the server and of its workload holds whenever it is checked."]
 

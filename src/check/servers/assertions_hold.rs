@@ -30,9 +30,10 @@ impl BuiltIn for AssertionsHold {
         let ObservedEvent::Server { event, .. } = seen.observation.what else { return Ok(()) };
         match *event {
             ServerEvent::AssertionHeld { count } => self.held += count,
-            ServerEvent::AssertionBroken { name, details, client, operations } => {
+            ServerEvent::AssertionBroken { name, details, client, operations, story } => {
                 let (assertion, details, operations) = (name.to_owned(), details.to_owned(), operations.to_vec());
-                return self.violated(seen, Kind::AssertionBroken { assertion, details, client, operations });
+                let story = Some(story.to_vec()).filter(|story| !story.is_empty());
+                return self.violated(seen, Kind::AssertionBroken { assertion, details, client, operations, story });
             }
             _ => {}
         }
@@ -54,7 +55,8 @@ mod tests {
         let mut stage = Stage::of(AssertionsHold::default(), 3);
         stage.serve(1, ServerEvent::AssertionHeld { count: 2 }, &[]).unwrap();
         let mut message = |details, client| {
-            let broken = ServerEvent::AssertionBroken { name: "no money is lost", details, client, operations: &[] };
+            let broken =
+                ServerEvent::AssertionBroken { name: "no money is lost", details, client, operations: &[], story: &[] };
             stage.serve(1, broken, &[]).unwrap_err()
         };
         assert_eq!(message("", None), r#"the assertion "no money is lost" is broken at node 1"#);

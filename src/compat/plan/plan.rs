@@ -13,6 +13,7 @@ use crate::scenario::dense_keys::DenseKeys;
 use crate::scenario::drawn::{self as live, Decisions, DefaultDraw, Expect, Settings, Work};
 use crate::scenario::power_loss::PowerLoss;
 use crate::scenario::quorum_keys::{OperatorKeys, QuorumKeys};
+use crate::scenario::roles::Role;
 use crate::scenario::script::{Action, Step as LiveStep};
 use crate::scenario::snapshot_keys::SnapshotKeys;
 use crate::scenario::upgrade::Upgrade;
@@ -69,6 +70,7 @@ pub struct Plan {
 /// The keys of a live plan for which a [`Plan`] has no field.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct OtherKeys {
+    pub roles: Vec<Role>,
     pub quorum: QuorumKeys,
     pub upgrade: Option<Upgrade>,
     pub snapshots: SnapshotKeys,
@@ -132,7 +134,7 @@ impl Plan {
     }
 
     pub(super) fn split(plan: live::Plan) -> (Plan, OtherKeys) {
-        let live::Plan { quorum, upgrade, snapshots, operator, dense, power_loss, strict, .. } = plan;
+        let live::Plan { roles, quorum, upgrade, snapshots, operator, dense, power_loss, strict, .. } = plan;
         let mut unreleased_faults = plan.faults.clone();
         unreleased_faults.retain(|kind, _| kind.released().is_none());
         let leader_of = (0..).zip(&plan.steps).filter_map(|(at, step)| Some((at, step.leader_of.clone()?))).collect();
@@ -162,7 +164,18 @@ impl Plan {
         };
         (
             released,
-            OtherKeys { quorum, upgrade, snapshots, operator, dense, power_loss, strict, unreleased_faults, leader_of },
+            OtherKeys {
+                roles,
+                quorum,
+                upgrade,
+                snapshots,
+                operator,
+                dense,
+                power_loss,
+                strict,
+                unreleased_faults,
+                leader_of,
+            },
         )
     }
 
@@ -197,6 +210,7 @@ impl Plan {
             steps: self.steps.into_iter().enumerate().map(step).collect(),
             until: self.until.map(Into::into),
             plants: self.quirks,
+            roles: keys.roles,
             quorum,
             upgrade,
             snapshots,

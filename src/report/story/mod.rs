@@ -18,6 +18,7 @@
 //!
 //! Beside the story stand the `picture` of the logs and, for a failure of progress, the `waits` of the nodes.
 
+mod authored;
 pub mod beliefs;
 pub mod chapters;
 pub mod clients;

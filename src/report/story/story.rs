@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use crate::check::{Details, kinds};
+use crate::report::story::authored;
 use crate::report::story::beliefs::{self, Belief};
 use crate::report::story::moment::{Moment, Weight};
 use crate::report::story::past::Past;
@@ -33,6 +34,10 @@ impl Story {
 
     /// The story of any violation. Without events of its subjects, it has the last events of the accused node.
     pub(crate) fn of_past(past: &Past<'_>, details: &Details) -> Story {
+        let moments = authored::moments(past, details);
+        if !moments.is_empty() {
+            return Story { moments, beliefs: beliefs::of(past, past.last()), remedy: None };
+        }
         let moments = of_subjects(past, details);
         Story::around(if moments.is_empty() { chapters::recent(past) } else { moments }, past, details)
     }

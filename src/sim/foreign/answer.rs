@@ -255,6 +255,11 @@ pub(crate) enum Output {
         list: String,
         name: String,
     },
+    /// A sentence for the trace, which `broken` can name by its number.
+    StoryEvent {
+        number: u32,
+        text: String,
+    },
     Broken(Box<Broken>),
     TopicEvent(Box<ToldTopicEvent>),
     /// A task of the node waits for this time, at the place that the text names.

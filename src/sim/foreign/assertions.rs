@@ -25,4 +25,7 @@ pub(crate) struct Broken {
     /// The operations that show it, by their `msg_id`.
     #[serde(default)]
     pub operations: Vec<usize>,
+    /// The numbers of the story events that explain it.
+    #[serde(default)]
+    pub story: Vec<usize>,
 }

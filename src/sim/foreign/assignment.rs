@@ -25,9 +25,13 @@ pub use crate::compat::sim::foreign_assignment::*;
 #[derive(Debug)]
 pub struct Cores {
     pub(crate) cores: Vec<Core>,
-    /// By node: the index of its core; `None` for our own.
+    /// By voter and observer: the index of its core; `None` for our own.
     pub(crate) of: Vec<Option<usize>>,
-    /// The index of the core that these nodes have after an upgrade.
+    /// The same for the nodes of roles. Their cores decide neither the evidence nor the features of the cluster.
+    pub(crate) of_roles: Vec<usize>,
+    /// The index of the core that runs the clients of a workload.
+    pub(crate) of_clients: Option<usize>,
+    /// The index of the core that the voters and observers have after an upgrade.
     upgrade: Option<usize>,
     /// Whether none of them comes with kraftbed.
     pub(crate) are_users_own: bool,
@@ -79,7 +83,8 @@ impl Cores {
     /// `of` names the core of each node by its index; `None` is our own.
     pub fn new(cores: Vec<Core>, of: Vec<Option<usize>>) -> Cores {
         assert!(of.iter().flatten().all(|&core| core < cores.len()), "a node has a core that is not there");
-        Cores { cores, of, upgrade: None, are_users_own: false, are_compared: false, error: None }
+        let (of_roles, of_clients) = (Vec::new(), of.first().copied().flatten());
+        Cores { cores, of, of_roles, of_clients, upgrade: None, are_users_own: false, are_compared: false, error: None }
     }
 
     /// The same cores, of which this one plays the foreign nodes after an upgrade.
@@ -175,9 +180,10 @@ impl<'c> ForeignNodes<'c> {
 
     /// The foreign nodes of a world with this many nodes. `cores` assigns more nodes if the observers were left out.
     pub fn new(cores: &'c mut Cores, nodes: usize) -> ForeignNodes<'c> {
-        assert!(cores.of.len() >= nodes, "every node has a core, ours or another");
+        let members = nodes - cores.of_roles.len();
+        assert!(cores.of.len() >= members, "every node has a core, ours or another");
         let evidence = cores.evidence();
-        let unjudged = cores.of[..nodes].iter().flatten().copied().collect();
+        let unjudged = cores.of[..members].iter().flatten().copied().collect();
         ForeignNodes {
             cores: Some(cores),
             evidence,
@@ -200,20 +206,33 @@ impl<'c> ForeignNodes<'c> {
     /// The first core of a foreign node, and that of the upgrade.
     pub(super) fn cores_of(&self, host: HostId) -> impl Iterator<Item = &Core> {
         self.cores.iter().flat_map(move |cores| {
-            let first = cores.of[host.index()];
+            let first = self.first_core(host);
             first.into_iter().chain(first.and(cores.upgrade)).map(|core| &cores.cores[core])
         })
     }
 
-    /// The core that a node has at present. Clients have the first core of node 0.
+    /// The core that a node has at present. Clients keep their first core.
     pub(crate) fn core(&self, host: HostId) -> Option<&Core> {
         Some(&self.cores.as_ref()?.cores[self.index_of_core(host)?])
     }
 
     fn index_of_core(&self, host: HostId) -> Option<usize> {
+        if self.is_upgraded(host) { self.cores.as_ref()?.upgrade } else { self.first_core(host) }
+    }
+
+    fn first_core(&self, host: HostId) -> Option<usize> {
         let cores = self.cores.as_ref()?;
-        let is_client = host.index() >= self.files.len();
-        if self.is_upgraded(host) { cores.upgrade } else { cores.of[if is_client { 0 } else { host.index() }] }
+        match host.index().checked_sub(self.files.len() - cores.of_roles.len()) {
+            None => cores.of[host.index()],
+            Some(behind_members) => cores.of_roles.get(behind_members).copied().or(cores.of_clients),
+        }
+    }
+
+    /// The text of the core that runs the clients, with its settings.
+    pub(crate) fn text_of_clients(&self, plan: &Plan) -> Option<String> {
+        let cores = self.cores.as_ref()?;
+        let of_role = cores.of_roles.iter().position(|core| Some(*core) == cores.of_clients);
+        plan.core_of(of_role.map_or(0, |index| self.files.len() - cores.of_roles.len() + index) as u32)
     }
 
     /// Gives a node that is down the core of the upgrade, for good. Returns false if it has that core already.
@@ -226,9 +245,9 @@ impl<'c> ForeignNodes<'c> {
         self.upgraded.contains(&host)
     }
 
-    /// Whether the run has more than one other core.
+    /// Whether the voters and observers have more than one other core.
     pub(crate) fn has_several_cores(&self) -> bool {
-        self.cores.as_ref().is_some_and(|cores| cores.cores.len() > 1)
+        self.cores.as_ref().is_some_and(|cores| cores.players().count() > 1)
     }
 
     /// Whether the core of a node has this feature. kraftbed's own node has none.
@@ -263,7 +282,7 @@ impl<'c> ForeignNodes<'c> {
 
     /// A node has served a client, or shown a fact.
     pub(crate) fn note_judged(&mut self, host: HostId) {
-        if let Some(core) = self.cores.as_ref().and_then(|cores| cores.of[host.index()]) {
+        if let Some(core) = self.first_core(host) {
             self.unjudged.remove(&core);
         }
     }

@@ -51,6 +51,7 @@ fn fold(output: &Output, digest: &mut Digest) {
         Output::InvokeOk { in_reply_to, text } => add(digest, &[*in_reply_to], &[b"invoke_ok", text.as_bytes()]),
         Output::Used { list, name } => add(digest, &[], &[list.as_bytes(), name.as_bytes()]),
         Output::Held { name, count } | Output::Happened { name, count } => add_count(digest, name, *count),
+        Output::StoryEvent { number, text } => add_count(digest, text, *number),
         Output::Broken(broken) => add(digest, &[], &[b"broken", broken.name.as_bytes()]),
         Output::TopicEvent(event) => event.fold(digest),
         Output::Paused { ms, .. } => add_named(digest, b"paused", &[*ms]),

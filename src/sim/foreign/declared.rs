@@ -260,6 +260,10 @@ impl Declared {
         matches!(self.settings.get(name), Some(Draw::Weight(_) | Draw::RarePauses))
     }
 
+    pub(crate) fn has_workload(&self) -> bool {
+        self.workload.is_some()
+    }
+
     /// Its workload in this run, unless it has none or the run turns it off.
     pub(crate) fn drawn_workload(&self, plan: &Plan, core: &str) -> Option<DrawnWorkload> {
         self.workload.as_ref()?.with(&self.draw(plan, core))

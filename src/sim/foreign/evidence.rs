@@ -40,7 +40,7 @@ impl ForeignNodes<'_> {
             applies_before_campaign: makes(Promise::AppliesBeforeCampaign),
             adopts_epochs: makes(Promise::AdoptsEpochs),
             proved_commits: makes(Promise::ProvedCommits),
-            limits: self.core(host).map(|it| it.declared.limits(plan, self.core_text(plan, host))).unwrap_or_default(),
+            limits: self.core(host).map(|it| it.declared.limits(plan, &self.core_text(plan, host))).unwrap_or_default(),
         }
     }
 
@@ -73,7 +73,7 @@ impl ForeignNodes<'_> {
 
     /// Whether the cores of all nodes make this promise in this run.
     pub(crate) fn all_promise(&self, plan: &Plan, promise: Promise) -> bool {
-        Roster::initial(plan).nodes().all(|node| self.promises(plan, node, promise))
+        Roster::initial(plan).members().all(|node| self.promises(plan, node, promise))
     }
 
     /// Whether the observers are members, and not spare nodes.

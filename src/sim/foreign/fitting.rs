@@ -35,6 +35,7 @@ impl Cores {
                 || (kind == Fault::Wipe && replaces_disks)
                 || (kind.is_about_addresses() && self.without(Feature::Addresses).is_none())
         });
+        plan.faults.retain(|&kind, _| self.roles_take(kind));
         if !hellos.iter().all(|hello| hello.observers) {
             plan.observers = 0;
             plan.cores.retain(|&node, _| roster.is_voter(HostId(node)));
@@ -57,7 +58,7 @@ impl Cores {
     /// Why these cores cannot play the plan, for example because its script has a fault that one of them cannot take,
     /// or needs a fact that one does not tell.
     pub(crate) fn refusal(&self, plan: &Plan) -> Option<String> {
-        if let Some(why) = self.refuse_changes(plan) {
+        if let Some(why) = self.refuse_changes(plan).or_else(|| self.refuse_roles(plan)) {
             return Some(why);
         }
         let roster = Roster::initial(plan);
@@ -78,7 +79,7 @@ impl Cores {
         }
         // Two versions of a core have one name, and may understand each other.
         let name = |core: &Option<usize>| core.map(|core| self.cores[core].hello().name.as_str());
-        let names: BTreeSet<Option<&str>> = self.of.iter().take(roster.node_count()).map(name).collect();
+        let names: BTreeSet<Option<&str>> = self.of.iter().take(roster.members().count()).map(name).collect();
         if names.len() > 1
             && let Some(hello) = self.hellos().find(|hello| hello.wire == Format::Opaque)
         {

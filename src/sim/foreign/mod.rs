@@ -62,6 +62,7 @@ pub(crate) mod own_requests;
 pub(crate) mod pace;
 pub(crate) mod rare_pauses;
 pub mod reader;
+mod roles;
 pub(crate) mod server_calls;
 pub(crate) mod snapshots;
 mod spelling;

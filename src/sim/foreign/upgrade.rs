@@ -14,9 +14,9 @@ use crate::sim::foreign::messages::{Format, Hello};
 
 impl ForeignNodes<'_> {
     /// The text of the core that a node has at present, with its settings.
-    pub(crate) fn core_text<'p>(&self, plan: &'p Plan, host: HostId) -> &'p str {
+    pub(crate) fn core_text(&self, plan: &Plan, host: HostId) -> String {
         let later = plan.upgrade.as_ref().filter(|_| self.is_upgraded(host));
-        later.map(|upgrade| &upgrade.to).or(plan.cores.get(&host.0)).map_or("", String::as_str)
+        later.map(|upgrade| upgrade.to.clone()).or_else(|| plan.core_of(host.0)).unwrap_or_default()
     }
 }
 

@@ -4,6 +4,7 @@
 //! `+` word can fix them, and `shrink` and `keep` can turn an operation off.
 
 use std::collections::BTreeMap;
+use std::time::Duration;
 
 use serde::Deserialize;
 
@@ -30,6 +31,8 @@ pub(crate) struct DrawnWorkload {
     pub weights: Vec<(String, u64)>,
     /// For all clients together. It is not 0.
     pub operations_per_second: u64,
+    /// The time that the core asks for its set-up and its check.
+    pub long_timeout: Duration,
     pub has_set_up: bool,
     pub has_check: bool,
 }
@@ -65,6 +68,7 @@ impl DeclaredWorkload {
         Some(DrawnWorkload {
             weights: self.operations.keys().map(weight).collect(),
             operations_per_second: Some(number(RATE)).filter(|rate| *rate > 0)?,
+            long_timeout: Duration::from_millis(number(LONG_TIMEOUT).min(u32::MAX.into())),
             has_set_up: self.has_set_up,
             has_check: self.has_check,
         })
@@ -80,6 +84,9 @@ pub(crate) const RATE: &str = "workload_rate";
 
 /// The range of that setting, unless the core declares another.
 const RATES: [u64; 2] = [16, 255];
+
+/// The optional setting with the time for the set-up and for the check.
+const LONG_TIMEOUT: &str = "workload_timeout_ms";
 
 /// A run gives an operation up to so many times its declared weight.
 pub(super) const WEIGHT_SPREAD: u64 = 16;

@@ -1,6 +1,7 @@
 //! The sentences of `Started`, `Down` and `State` events. Those about voters, entries and topics have their own files.
 
 use crate::ids::{Epoch, Offset};
+use crate::plain;
 use crate::raft::view::RoleKind;
 use crate::trace::phrase::{entries, offset, topics, voters};
 use crate::trace::typed::{DownCause, SnapshotEvent, State};
@@ -68,9 +69,18 @@ fn parse_snapshot(text: &str) -> Option<State> {
     })
 }
 
+/// `story event 7: commits offset 12 of orders-0`.
+pub(crate) fn story_event(number: u32, sentence: &str) -> String {
+    plain::line(format!("{STORY_EVENT}{number}: {sentence:.400}"))
+}
+
+fn parse_story_event(text: &str) -> Option<State> {
+    Some(State::StoryEvent { number: text.strip_prefix(STORY_EVENT)?.split_once(": ")?.0.parse().ok()? })
+}
+
 /// The content of any `State` event.
 pub(super) fn parse(text: &str) -> State {
-    let parsers = [parse_role, parse_snapshot, voters::parse, entries::parse, topics::parse];
+    let parsers = [parse_story_event, parse_role, parse_snapshot, voters::parse, entries::parse, topics::parse];
     match text {
         READY => State::Ready,
         IDLE => State::Idle,
@@ -93,6 +103,8 @@ const SNAPSHOT_EVENTS: [(SnapshotEvent, &str, &str); 9] = [
     (SnapshotEvent::KeepsLog, "log_kept", "keeps its log instead of snapshot"),
     (SnapshotEvent::Damaged, "damage_found", "finds damage in its log at"),
 ];
+
+const STORY_EVENT: &str = "story event ";
 
 #[cfg(test)]
 mod tests {

@@ -10,7 +10,7 @@ pub(crate) fn text(number: usize, event: TopicEvent<'_>) -> String {
 }
 
 impl<'e> Text<'e> {
-    /// The text of a topic event without its number.
+    /// The text of a topic event or a story event without its number.
     pub fn without_number(self) -> &'e str {
         self.0.split_once(": ").map_or(self.0, |(_, sentence)| sentence)
     }

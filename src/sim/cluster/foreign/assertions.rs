@@ -12,6 +12,7 @@ use crate::sim::foreign::answer::Output;
 use crate::sim::foreign::assertions::{Broken, DeclaredAssertions};
 use crate::sim::foreign::features::Feature;
 use crate::sim::foreign::host::{Breach, CRASH_CHARS_MAX};
+use crate::trace::phrase;
 
 impl Cluster<'_> {
     /// Gives each declared assertion its mark, with a count of 0.
@@ -28,7 +29,7 @@ impl Cluster<'_> {
         }
     }
 
-    /// Carries out `held`, `happened`, `used` or `broken` of a node or a client.
+    /// Carries out `held`, `happened`, `used`, `story_event` or `broken` of a node or a client.
     pub(super) fn assertion_output(&mut self, host: HostId, output: Output) -> Result<(), Breach> {
         if !self.foreign_nodes.is_server_with(host, Feature::Assertions) {
             let what = "the output of an assertion, but `features` lacks `assertions` or `key_values`";
@@ -46,6 +47,7 @@ impl Cluster<'_> {
             Output::Used { list, name } => {
                 self.monitor.count_authored(Counter::Used, &ChecklistItem { list: &list, name: &name }.to_string(), 1);
             }
+            Output::StoryEvent { number, text } => self.record_text(host, || phrase::story_event(number, &text)),
             Output::Broken(broken) => self.on_broken(host, &broken)?,
             _ => unreachable!("the caller passes only these outputs"),
         }
@@ -56,7 +58,7 @@ impl Cluster<'_> {
         Ok(())
     }
 
-    fn on_broken(&mut self, host: HostId, Broken { name, details, operations }: &Broken) -> Result<(), Breach> {
+    fn on_broken(&mut self, host: HostId, Broken { name, details, operations, story }: &Broken) -> Result<(), Breach> {
         if let Some(unknown) = operations.iter().find(|&&index| index >= self.history().operations().len()) {
             return Err((
                 Rule::ReferencesExist,
@@ -66,7 +68,7 @@ impl Cluster<'_> {
         let client = self.is_client_machine(host).then(|| self.clients.number(host));
         let details = &String::from_iter(details.chars().take(CRASH_CHARS_MAX));
         let node = Some(host).filter(|_| client.is_none());
-        self.show_server(node, ServerEvent::AssertionBroken { name, details, client, operations });
+        self.show_server(node, ServerEvent::AssertionBroken { name, details, client, operations, story });
         Ok(())
     }
 }

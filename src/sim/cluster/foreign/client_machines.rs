@@ -1,12 +1,14 @@
 //! The machines on which a core runs the clients of its `workload`.
 //!
 //! A client sends and gets messages as a node does, over the simulated network with its faults. Its process never ends, its clock is
-//! true, and its files exist only in the core. All clients of a run have the first core of node 0, also after an upgrade.
+//! true, and its files exist only in the core. All clients of a run have one core, also after an upgrade: that of the first
+//! role with a workload, or else that of node 0.
 //!
 //! **Invariant**: a machine has at most one open request. An answer after its deadline is dropped.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
+use std::time::Duration;
 
 use crate::check::Evidence;
 use crate::check::counter::Counter;
@@ -46,6 +48,8 @@ pub(crate) struct ClientMachine {
     next: Option<Instant>,
     timer: Option<Instant>,
     open: Option<OpenRequest>,
+    /// The time of a set-up or a check.
+    long_timeout: Duration,
     /// The requests whose deadline has passed, by their index in the history.
     late: BTreeSet<usize>,
 }
@@ -81,19 +85,20 @@ impl Cluster<'_> {
     /// The workload of the run's core, unless it has none or the run turns it off.
     pub(crate) fn authored_workload(&self) -> Option<DrawnWorkload> {
         let core = self.foreign_nodes.core(self.clients.host(0)).filter(|_| self.servers.is_some())?;
-        core.declared.drawn_workload(&self.plan, self.plan.cores.get(&0)?)
+        core.declared.drawn_workload(&self.plan, &self.foreign_nodes.text_of_clients(&self.plan)?)
     }
 
     /// Starts the machines of the scenario's first clients, and returns their number.
     pub(crate) fn start_client_machines(&mut self, workload: &DrawnWorkload) -> usize {
         let (plan, count) = (Rc::clone(&self.plan), self.clients.operator_number().min(MACHINES_MAX));
-        let core = &plan.cores[&0];
+        let core = &self.foreign_nodes.text_of_clients(&plan).expect("invariant: a workload has a core");
         let drawn = self.foreign_nodes.core(self.clients.host(0)).map(|it| it.declared.draw(&plan, core));
         let drawn = drawn.unwrap_or_default();
         let (voters, observers): (Vec<u32>, Vec<u32>) =
-            self.roster.nodes().map(|node| node.0).partition(|&node| self.roster.is_voter(HostId(node)));
+            self.roster.members().map(|node| node.0).partition(|&node| self.roster.is_voter(HostId(node)));
+        let long_timeout = workload.long_timeout.max(plan.settings.request_timeout * LONG_REQUEST_TIMEOUTS);
         for host in Vec::from_iter((0..count).map(|client| self.clients.host(client))) {
-            self.servers_mut().machines.push(ClientMachine::default());
+            self.servers_mut().machines.push(ClientMachine { long_timeout, ..ClientMachine::default() });
             let mut settings = settings_for(&plan, core, &drawn);
             self.pace(host).convert(&mut settings, TIMES);
             settings.extend(self.wanted_explanations(host));
@@ -104,6 +109,7 @@ impl Cluster<'_> {
             let start =
                 Start { seed, voters: &voters, observers: &observers, settings, files, cluster_id, directory_id };
             self.send_to_client(host, "start_client", Fields::Start(Box::new(start)));
+            self.foreign_nodes.send_roles(&plan);
         }
         for (name, _) in &workload.weights {
             self.monitor.count_authored(Counter::Succeeded, name, 0);
@@ -144,12 +150,12 @@ impl Cluster<'_> {
     /// Lets an idle client run a part of the workload. Its end reaches the drivers as an [`Answer::OfWorkload`].
     pub(crate) fn request_of_client(&mut self, client: usize, request: WorkloadRequest) {
         let (host, index) = (self.clients.host(client), self.history().operations().len());
-        let (kind, timeouts, operation) = match &request {
-            WorkloadRequest::SetUp => ("set_up", LONG_REQUEST_TIMEOUTS, String::new()),
-            WorkloadRequest::Operation { name } => ("invoke", 1, format!(r#","operation":"{name}""#)),
-            WorkloadRequest::Check => ("check", LONG_REQUEST_TIMEOUTS, String::new()),
+        let (short, long) = (self.plan.settings.request_timeout, self.machine_mut(host).long_timeout);
+        let (kind, timeout, operation) = match &request {
+            WorkloadRequest::SetUp => ("set_up", long, String::new()),
+            WorkloadRequest::Operation { name } => ("invoke", short, format!(r#","operation":"{name}""#)),
+            WorkloadRequest::Check => ("check", long, String::new()),
         };
-        let timeout = self.plan.settings.request_timeout * timeouts;
         let timeout_ms = self.pace(host).to_core(timeout.as_nanos() as u64);
         let ask = Invocation::Authored { name: request.name().to_owned(), text: String::new() };
         self.operation_invoked(client, SERIAL, ask);
@@ -239,9 +245,11 @@ impl Cluster<'_> {
             Output::Error { in_reply_to, code, text } => {
                 self.on_request_ended(hooks, host, in_reply_to, Reply::of_error(code, text.clone()), &text)?;
             }
-            Output::Held { .. } | Output::Happened { .. } | Output::Used { .. } | Output::Broken(_) => {
-                self.assertion_output(host, output)?
-            }
+            Output::Held { .. }
+            | Output::Happened { .. }
+            | Output::Used { .. }
+            | Output::StoryEvent { .. }
+            | Output::Broken(_) => self.assertion_output(host, output)?,
             Output::TopicEvent(event) => self.on_topic_event(host, &event)?,
             Output::Log { level, text } => self.monitor.record_log_line(view_of!(self), host, level, text),
             Output::Crashed { text } | Output::Spins { text } => {
@@ -299,7 +307,7 @@ impl Cluster<'_> {
 
     /// Without keys, only the workload can show that the cluster serves.
     fn count_as_served(&mut self, request: &WorkloadRequest) {
-        self.foreign_nodes.note_judged(HostId(0));
+        self.roster.members().for_each(|node| self.foreign_nodes.note_judged(node));
         self.monitor.count_acknowledgement(self.now);
         if *request == WorkloadRequest::Check {
             self.show_server(None, ServerEvent::Served);
@@ -313,7 +321,7 @@ const SERIAL: u64 = 1;
 /// Each machine costs the core connections and timers of its own.
 const MACHINES_MAX: usize = 8;
 
-/// The time of a set-up or a check, in request timeouts.
+/// The least time of a set-up or a check, in request timeouts.
 const LONG_REQUEST_TIMEOUTS: u32 = 20;
 
 /// How much of the description of an operation is kept.

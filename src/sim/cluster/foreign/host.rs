@@ -51,7 +51,7 @@ impl Cluster<'_> {
     /// Starts a process. The core gets its files, and recovers from them by itself.
     pub(in crate::sim::cluster) fn start_foreign(&mut self, host: HostId) {
         self.monitor.activity(host).forget();
-        let (core_words, core) = (self.choose_core(host), self.foreign_nodes.core_text(&self.plan, host).to_owned());
+        let (core_words, core) = (self.choose_core(host), self.foreign_nodes.core_text(&self.plan, host));
         let (plan, config, key) = (&Rc::clone(&self.plan), self.hosts[host].config(&self.plan), self.hosts[host].key());
         self.hosts[host].format_for_core(plan);
         let promises = self.foreign_nodes.standing_promises(plan, host);
@@ -83,7 +83,7 @@ impl Cluster<'_> {
             Some(members) => members.is_voter(HostId(*node)),
             None => config.raft.voters.find(ReplicaId(*node)).is_some(),
         };
-        let members = self.roster.nodes().filter(|&node| !self.begins_outside(node));
+        let members = self.roster.members().filter(|&node| !self.begins_outside(node));
         let (voters, observers): (Vec<u32>, Vec<u32>) = members.map(|node| node.0).partition(is_listed);
         let explanations = self.wanted_explanations(host);
         let state = &mut self.hosts[host];
@@ -111,6 +111,7 @@ impl Cluster<'_> {
         self.hosts[host].evict_failed_pages(&start);
         self.monitor.on_started(view_of!(self), host, u64::from(incarnation), || what);
         self.send_to_core(host, "start", Fields::Start(Box::new(start)));
+        self.foreign_nodes.send_roles(plan);
         if plan.varies_addresses() {
             self.foreign_nodes.extend_question(&address_fields(&self.hosts[host], plan));
         }
@@ -347,9 +348,11 @@ impl Cluster<'_> {
             | Output::InvokeOk { .. }
             | Output::GetOk { .. }
             | Output::CasOk { .. } => return self.server_output(hooks, host, output),
-            Output::Held { .. } | Output::Happened { .. } | Output::Used { .. } | Output::Broken(_) => {
-                self.assertion_output(host, output)?
-            }
+            Output::Held { .. }
+            | Output::Happened { .. }
+            | Output::Used { .. }
+            | Output::StoryEvent { .. }
+            | Output::Broken(_) => self.assertion_output(host, output)?,
             Output::TopicEvent(event) => self.on_topic_event(host, &event)?,
             Output::Paused { ms, text } => self.on_paused(hooks, host, ms, &text)?,
             report => return self.take_report(hooks, host, report),

@@ -208,7 +208,7 @@ impl Cluster<'_> {
     /// Whether the cluster has the feature `set_up`, and that request has not succeeded yet.
     pub(crate) fn needs_set_up(&self) -> bool {
         !self.servers().is_set_up
-            && self.roster.nodes().any(|node| self.foreign_nodes.has_feature(node, Feature::SetUp))
+            && self.roster.members().any(|node| self.foreign_nodes.has_feature(node, Feature::SetUp))
     }
 
     pub(in crate::sim::cluster) fn note_damaged_server(&mut self, host: HostId) {
@@ -221,7 +221,7 @@ impl Cluster<'_> {
         if servers.node(host).is_damaged {
             self.monitor.on_disk_error(host);
         }
-        if !self.roster.is_voter(host) && !self.foreign_nodes.has_fixed_observers() {
+        if self.roster.observers().any(|node| node == host) && !self.foreign_nodes.has_fixed_observers() {
             self.record_text(host, || phrase::IDLE.to_owned());
         }
         self.expect_assertions(host);

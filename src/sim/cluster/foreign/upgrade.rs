@@ -11,7 +11,7 @@ impl Cluster<'_> {
     /// Gives a node that is about to start the later core, if that is due. Returns the words with which the trace
     /// names the node's core; they are empty if the run has only one.
     pub(super) fn choose_core(&mut self, host: HostId) -> String {
-        let is_restart = self.hosts[host].starts > 0;
+        let is_restart = self.hosts[host].starts > 0 && self.roster.members().any(|member| member == host);
         let is_due = self.plan.upgrade.as_ref().is_some_and(|upgrade| self.now >= Instant::ZERO + upgrade.after);
         let is_new = is_restart && is_due && self.foreign_nodes.upgrade(host);
         if is_new {

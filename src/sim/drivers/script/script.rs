@@ -24,7 +24,7 @@ pub struct Script {
     pub(super) next: usize,
     steps: usize,
     pub(super) armed: Armed,
-    /// The nodes that steps have named.
+    /// The nodes of each role, and those that steps have named.
     pub(super) names: Vec<(String, Vec<HostId>)>,
     /// The largest high watermark that each node has reached.
     pub(super) high_watermarks: Vec<Offset>,
@@ -56,7 +56,7 @@ impl Script {
             next: 0,
             steps: plan.steps.len(),
             armed: Armed::default(),
-            names: Vec::new(),
+            names: plan.roles_with_ids().map(|(role, ids)| (role.name.clone(), ids.map(HostId).collect())).collect(),
             high_watermarks: vec![Offset::ZERO; nodes],
             log_ends: vec![Offset::ZERO; nodes],
             log_end: Offset::ZERO,

@@ -227,7 +227,9 @@ impl Audit {
 /// start, so that its data is read, and then the others go on without it.
 pub(super) fn unready_member(cluster: &Cluster<'_>) -> Option<HostId> {
     let observers = cluster.roster().observers().filter(|_| cluster.cores().has_fixed_observers());
-    let members = Vec::from_iter(cluster.roster().voters().iter().copied().chain(observers));
+    let members = Vec::from_iter(
+        cluster.roster().voters().iter().copied().chain(observers).chain(cluster.roster().nodes_of_roles()),
+    );
     let servers = cluster.servers();
     let goes_on = has_had_time(cluster) && members.iter().any(|&node| servers.node(node).is_ready);
     let is_awaited = |node: &ServerNode| !(node.is_ready || (node.is_damaged && goes_on));

@@ -61,7 +61,7 @@ impl AuthoredClients {
             return;
         }
         self.invoked_at[client] = cluster.now();
-        let has_served = cluster.roster().nodes().any(|node| cluster.servers().node(node).was_ready);
+        let has_served = cluster.roster().members().any(|node| cluster.servers().node(node).was_ready);
         let request = match self.is_set_up {
             _ if !has_served || cluster.needs_set_up() => None,
             false => (client == 0 && cluster.now() >= self.next_at).then_some(WorkloadRequest::SetUp),

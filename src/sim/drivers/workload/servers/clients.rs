@@ -112,7 +112,7 @@ impl KeyClients {
         }
         let key = draws.range(keys.saturating_sub(CONTENDED_KEYS)..keys) as u32;
         // Every node applies a delete, and shows it to its watch.
-        let has_deletes = cluster.roster().nodes().all(|node| cluster.cores().has_feature(node, Feature::Deletes));
+        let has_deletes = cluster.roster().members().all(|node| cluster.cores().has_feature(node, Feature::Deletes));
         if has_deletes && draws.chance(1, 8) && self.deleted.insert(key) {
             return Command::Delete.on(key);
         }
@@ -137,7 +137,7 @@ impl KeyClients {
         let same = node.filter(|_| self.draws.borrow_mut().chance(2, 3));
         let any_ready =
             |among: &mut dyn Iterator<Item = HostId>| cluster.servers().any_ready(among, &mut self.draws.borrow_mut());
-        let Some(to) = any_ready(&mut same.into_iter()).or_else(|| any_ready(&mut cluster.roster().nodes())) else {
+        let Some(to) = any_ready(&mut same.into_iter()).or_else(|| any_ready(&mut cluster.roster().members())) else {
             return self.schedule(cluster, client, now);
         };
         let ask = self.draw(cluster, client);
