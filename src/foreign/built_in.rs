@@ -45,7 +45,7 @@ pub fn with_version(core: &str) -> String {
 }
 
 /// Path and text of the files that a core is built from.
-pub(super) fn sources(folder: &str) -> Vec<(&'static str, &'static str)> {
+pub(crate) fn sources(folder: &str) -> Vec<(&'static str, &'static str)> {
     let own = SOURCES.iter().filter_map(|(path, text)| Some((path.strip_prefix(folder)?.strip_prefix('/')?, *text)));
     // Lists of findings change more often than the program.
     let own = own.filter(|(path, _)| !path.ends_with(".json"));

@@ -1,4 +1,4 @@
-//! The JVM kit of this program: its sources in the cache, and its Maven artifact.
+//! The JVM kit of this program: its sources in the cache, and its Maven artifacts.
 //!
 //! The kit's `build.sh` finds a JDK 25, and keeps its own results in the same cache.
 #![expect(clippy::disallowed_methods, reason = "a Maven repository is a folder")]
@@ -8,6 +8,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use crate::foreign::built_in::sources;
+use crate::foreign::junit_build::application;
 use crate::foreign::{cache, tool};
 use crate::sort::Sort;
 
@@ -37,23 +38,54 @@ impl JvmKit {
         shell.arg(&self.script).env("KRAFTBED_CACHE", &self.cache);
         shell
     }
-}
 
-/// Adds the artifact to the Maven repository in this folder, and returns its version, which is a hash of the kit's sources.
-pub(crate) fn publish(repository: &Path) -> Result<String, String> {
-    let kit = JvmKit::find(&cache::root(&|_| ())?)?;
-    let printed = tool::output(kit.build().arg("artifact"), "a shell", || "the JVM kit cannot be packed".to_owned())?;
-    let (version, built) = printed.trim_end().split_once('\n').expect("invariant: the script prints two lines");
-    for name in names_in(Path::new(built)) {
-        let file = Path::new(built).join(&name);
-        tool::write(&repository.join(ARTIFACT).join(version).join(name), fs::read(&file).map_err(tool::at(&file))?)?;
+    /// The version of the kit's own artifact, and the folder of its files.
+    fn build_artifact(&self) -> Result<(String, PathBuf), String> {
+        let printed =
+            tool::output(self.build().arg("artifact"), "a shell", || "the JVM kit cannot be packed".to_owned())?;
+        let (version, built) = printed.trim_end().split_once('\n').expect("invariant: the script prints two lines");
+        Ok((version.to_owned(), built.into()))
     }
-    Ok(version.to_owned())
 }
 
-/// The versions of the artifact in this repository.
-pub(crate) fn versions_in(repository: &Path) -> Vec<String> {
-    names_in(&repository.join(ARTIFACT)).into_iter().filter(|name| name.starts_with("1-")).collect()
+/// A Maven artifact of the group `kraftbed`. Its version is a hash of its sources.
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum Artifact {
+    /// For the adapter of a server.
+    Server,
+    /// For the tests of a Kafka application.
+    Application,
+}
+
+impl Artifact {
+    pub fn name(self) -> &'static str {
+        match self {
+            Artifact::Server => "kraftbed-kit",
+            Artifact::Application => "kraftbed-application",
+        }
+    }
+
+    /// Adds the artifact to the Maven repository in this folder, and returns its version.
+    pub fn publish(self, repository: &Path) -> Result<String, String> {
+        let kit = JvmKit::find(&cache::root(&|_| ())?)?;
+        let (version, built) = match self {
+            Artifact::Server => kit.build_artifact()?,
+            Artifact::Application => application::build_artifact(&kit)?,
+        };
+        for name in names_in(&built) {
+            let (from, to) = (built.join(&name), self.folder_in(repository).join(&version).join(name));
+            tool::write(&to, fs::read(&from).map_err(tool::at(&from))?)?;
+        }
+        Ok(version)
+    }
+
+    pub fn versions_in(self, repository: &Path) -> Vec<String> {
+        names_in(&self.folder_in(repository)).into_iter().filter(|name| name.starts_with("1-")).collect()
+    }
+
+    fn folder_in(self, repository: &Path) -> PathBuf {
+        repository.join("kraftbed").join(self.name())
+    }
 }
 
 /// Empty if the folder is missing.
@@ -71,5 +103,3 @@ pub(crate) const REPOSITORY: &str = "kit-repository";
 
 /// Stands for the version in the example's build files.
 pub(crate) const ANY_VERSION: &str = "KIT_VERSION";
-
-const ARTIFACT: &str = "kraftbed/kraftbed-kit";

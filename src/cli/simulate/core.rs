@@ -18,6 +18,7 @@ use crate::cli::shared::stdout::{complain, remark, say, say_folded, say_lines};
 use crate::cli::shared::{examples, long_help};
 use crate::cli::simulate::{core_limits, core_name, core_new, core_update, findings, known, show, ticket};
 use crate::foreign::check::{Played, RuleResult, SEED, check, rule_of};
+use crate::foreign::junit_build::application;
 use crate::foreign::kafka_build::source;
 use crate::foreign::name::{self, Kafka, Origin};
 use crate::foreign::{self, builds, jvm_kit};
@@ -71,7 +72,13 @@ new version there, and in its build files.")]
     Maven {
         /// A folder of your project, or ~/.m2/repository. It is created if it is missing.
         repository: PathBuf,
+        /// Add the artifact for the tests of a Kafka application, and not the one for a server.
+        #[arg(long)]
+        application: bool,
     },
+    /// Builds the core that runs the instances of a Kafka application. The application's JUnit tests call this command.
+    #[command(hide = true)]
+    Application { class_path: String, folder: PathBuf },
     /// Writes the source of one of Kafka's classes into a folder, so that you can change it and test it with --core-patch.
     Source {
         /// The version, such as kafka:4.3.1 or kafka-server:4.3.1.
@@ -101,8 +108,13 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
         }
         Action::New(arguments) => core_new::run(arguments),
         Action::Update { folder } => core_update::run(folder),
-        Action::Maven { repository } => {
-            say(format_args!("kraftbed:kraftbed-kit:{}", jvm_kit::publish(repository)?))?;
+        Action::Maven { repository, application } => {
+            let kit = if *application { jvm_kit::Artifact::Application } else { jvm_kit::Artifact::Server };
+            say(format_args!("kraftbed:{}:{}", kit.name(), kit.publish(repository)?))?;
+            Ok(Exit::Passed)
+        }
+        Action::Application { class_path, folder } => {
+            application::build_core(class_path, folder, &|line| remark(line)).map_err(CoreError::Silent)?;
             Ok(Exit::Passed)
         }
         Action::Source { core, class, folder } => run_source(core, class, &name::folder(folder)),

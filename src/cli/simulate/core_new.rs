@@ -10,6 +10,7 @@ use clap::ValueEnum;
 use crate::campaign::store::files;
 use crate::cli::shared::stdout::say;
 use crate::cli::simulate::show;
+use crate::foreign::jvm_kit::Artifact;
 use crate::foreign::kit_copy::KitCopy;
 use crate::foreign::shipped::Adapter;
 use crate::foreign::{built_in, jvm_kit};
@@ -48,6 +49,8 @@ enum Kit {
     GoServer,
     /// A whole server in Java or another language of the JVM, with its own threads, files and sockets.
     JavaServer,
+    /// A Kafka consumer and a Streams topology in Java, with JUnit tests that run both under faults.
+    KafkaApplication,
     /// Async Rust on tokio.
     Tokio,
 }
@@ -57,7 +60,8 @@ struct Template {
     sources: Vec<(String, String)>,
     replace: &'static str,
     build: Option<String>,
-    command: String,
+    /// The core, if `core check` can try it alone.
+    command: Option<String>,
 }
 
 /// Runs it.
@@ -69,11 +73,15 @@ pub(super) fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     if let Some(taken) = sources.iter().map(|(path, _)| folder.join(path)).find(|file| file.exists()) {
         return Err(format!("{} exists already; expected a folder without the adapter's files", taken.display()).into());
     }
-    let (mut ignored, mut further) = (("raft/.gitignore", "/core"), "");
-    if let Some(Kit::JavaServer) = arguments.kit {
-        let version = jvm_kit::publish(&folder.join(jvm_kit::REPOSITORY))?;
+    let (ignored, artifact) = match arguments.kit {
+        Some(Kit::JavaServer) => (("server/.gitignore", "/.gradle/"), Some(Artifact::Server)),
+        Some(Kit::KafkaApplication) => ((".gitignore", "/.gradle/"), Some(Artifact::Application)),
+        _ => (("raft/.gitignore", "/core"), None),
+    };
+    let further = if artifact.is_some() { " and the kit's Maven artifact" } else { "" };
+    if let Some(artifact) = artifact {
+        let version = artifact.publish(&folder.join(jvm_kit::REPOSITORY))?;
         sources.iter_mut().for_each(|(_, text)| *text = text.replace(jvm_kit::ANY_VERSION, &version));
-        (ignored, further) = (("server/.gitignore", "/.gradle/"), " and the kit's Maven artifact");
     }
     if arguments.kit.is_some() && !folder.join(ignored.0).exists() {
         sources.push((ignored.0.to_owned(), format!("{}\n/sim-results/\n/target/\n", ignored.1)));
@@ -85,9 +93,10 @@ pub(super) fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
         files::put(&file, text.as_bytes())?;
     }
     say(format_args!("wrote {}{further} to {}", plain::counted(sources.len(), "file"), plain::line(folder.display())))?;
-    say(format_args!("To put your own core in, replace {replace}. Try it after each step:"))?;
+    let subject = if command.is_some() { "core" } else { "application" };
+    say(format_args!("To put your own {subject} in, replace {replace}. Try it after each step:"))?;
     build.map_or(Ok(()), say)?;
-    say(format_args!("{} core check {}", show::program(), plain::word(command)))?;
+    command.map_or(Ok(()), |core| say(format_args!("{} core check {}", show::program(), plain::word(core))))?;
     Ok(Exit::Passed)
 }
 
@@ -99,13 +108,13 @@ fn template(Arguments { folder, language, kit }: &Arguments) -> Template {
             sources: sources("go-example", Adapter::GoKit),
             replace: "raft/raft.go, and adapt raft/adapter.go",
             build: Some(format!("go run -C {} kraftbed/kit/build -o core .", word("raft"))),
-            command: word("raft/core"),
+            command: Some(word("raft/core")),
         },
         (Some(Kit::GoServer), _) => Template {
             sources: sources("go-server-example", Adapter::GoKit),
             replace: "raft/server.go and raft/log.go, and adapt raft/adapter.go",
             build: Some(format!("go run -C {} kraftbed/kit/build -o core .", word("raft"))),
-            command: word("raft/core"),
+            command: Some(word("raft/core")),
         },
         (Some(Kit::JavaServer), _) => Template {
             sources: built_in::files("java-server-example", Adapter::JvmKit)
@@ -114,25 +123,34 @@ fn template(Arguments { folder, language, kit }: &Arguments) -> Template {
                 .collect(),
             replace: "the server in server/src/main/java, and adapt Adapter.java",
             build: Some(format!("mvn -q -f {} process-classes", word("server"))),
-            command: word("server/target/kraftbed/core"),
+            command: Some(word("server/target/kraftbed/core")),
+        },
+        (Some(Kit::KafkaApplication), _) => Template {
+            sources: built_in::sources("application-example")
+                .iter()
+                .map(|&(path, text)| (path.into(), text.into()))
+                .collect(),
+            replace: "the classes in src/main/java, and adapt ShopTest.java",
+            build: Some(format!("mvn -q -f {} test", word("pom.xml"))),
+            command: None,
         },
         (Some(Kit::Tokio), _) => Template {
             sources: sources("tokio-example", Adapter::TokioKit),
             replace: "raft/src/raft.rs, and adapt raft/src/main.rs",
             build: Some(format!("(cd {} && cargo build --release --target-dir target)", word("raft"))),
-            command: word("raft/target/release/adapter"),
+            command: Some(word("raft/target/release/adapter")),
         },
         (None, Language::Python) => Template {
             sources: sources("toy", Adapter::Python),
             replace: "HELLO and the class Node in toy.py",
             build: None,
-            command: format!("python3 {}", word("toy.py")),
+            command: Some(format!("python3 {}", word("toy.py"))),
         },
         (None, Language::Go) => Template {
             sources: sources("etcd", Adapter::Go),
             replace: "hello in hello.go, and newNode and step in node.go",
             build: Some(format!("go build -C {} -o core .", word(""))),
-            command: word("core"),
+            command: Some(word("core")),
         },
         (None, Language::Rust) => Template {
             sources: sources("raft-rs", Adapter::Rust),
@@ -142,7 +160,7 @@ fn template(Arguments { folder, language, kit }: &Arguments) -> Template {
                 word("Cargo.toml"),
                 word("target")
             )),
-            command: word("target/release/adapter"),
+            command: Some(word("target/release/adapter")),
         },
     }
 }

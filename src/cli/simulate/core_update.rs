@@ -6,7 +6,7 @@ use std::path::Path;
 
 use crate::campaign::store::files;
 use crate::cli::shared::stdout::say;
-use crate::foreign::jvm_kit;
+use crate::foreign::jvm_kit::{self, Artifact};
 use crate::foreign::kit_copy::{KitCopy, Step};
 use crate::outcome::Exit;
 use crate::plain::{self, counted};
@@ -14,8 +14,9 @@ use crate::plain::{self, counted};
 /// Runs it.
 pub(super) fn run(project: &Path) -> Result<Exit, Box<dyn Error>> {
     let kits = KitCopy::all_in(project);
-    let versions = jvm_kit::versions_in(&project.join(jvm_kit::REPOSITORY));
-    if kits.is_empty() && versions.is_empty() {
+    let mut artifacts = vec![Artifact::Server, Artifact::Application];
+    artifacts.retain(|artifact| !artifact.versions_in(&project.join(jvm_kit::REPOSITORY)).is_empty());
+    if kits.is_empty() && artifacts.is_empty() {
         let expected = "a folder of `core new` with go-kit, kit-repository, jvm-kit, tokio-kit or conversation.py";
         return Err(format!("found no kit in {}; expected {expected}", project.display()).into());
     }
@@ -31,18 +32,17 @@ pub(super) fn run(project: &Path) -> Result<Exit, Box<dyn Error>> {
     for (kit, steps) in kits.iter().zip(steps) {
         update(project, kit, &steps)?.into_iter().try_for_each(say)?;
     }
-    if !versions.is_empty() {
-        update_artifact(project, &versions)?;
-    }
+    artifacts.into_iter().try_for_each(|artifact| update_artifact(project, artifact))?;
     Ok(Exit::Passed)
 }
 
-/// Adds this program's version of the JVM kit, and names it in the build files in place of these former versions.
-fn update_artifact(project: &Path, former: &[String]) -> Result<(), Box<dyn Error>> {
+/// Adds this program's version of the artifact, and names it in the build files in place of the former versions.
+fn update_artifact(project: &Path, artifact: Artifact) -> Result<(), Box<dyn Error>> {
     let repository = project.join(jvm_kit::REPOSITORY);
-    let version = jvm_kit::publish(&repository)?;
-    say(format_args!("{} has kraftbed:kraftbed-kit:{version}", plain::line(repository.display())))?;
-    for file in ["pom.xml", "build.gradle", "build.gradle.kts"].map(|name| project.join("server").join(name)) {
+    let (former, version) = (artifact.versions_in(&repository), artifact.publish(&repository)?);
+    say(format_args!("{} has kraftbed:{}:{version}", plain::line(repository.display()), artifact.name()))?;
+    let names = ["pom.xml", "build.gradle", "build.gradle.kts"].into_iter();
+    for file in names.flat_map(|name| [project.join(name), project.join("server").join(name)]) {
         let Ok(before) = fs::read_to_string(&file) else { continue };
         let after = former.iter().fold(before.clone(), |text, former| text.replace(former, &version));
         if after != before {

@@ -52,6 +52,7 @@ pub(super) fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
         Some(core) => vec![FindingList { core: Some(core.to_owned()), ..FindingList::choose(None, [core])? }],
         None => FindingList::lists(known, family)?,
     };
+    lists.iter_mut().for_each(|list| list.findings.retain(|finding| !finding.needs_application));
     if lists.iter().all(|list| list.findings.is_empty()) {
         complain(format_args!("kraftbed: no findings of {} are known", plain::line(name)));
         return Ok(Exit::NothingSelected);

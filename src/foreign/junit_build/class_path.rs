@@ -43,6 +43,11 @@ impl ClassPath {
         self.entries.iter().find(|entry| layout::artifact(layout::file_name(entry)) == artifact)
     }
 
+    /// The entries with the project's own classes.
+    pub fn folders(&self) -> Vec<PathBuf> {
+        self.entries.iter().filter(|entry| entry.is_dir()).cloned().collect()
+    }
+
     fn complete_junit(&mut self, cache: &Path, tell: &dyn Fn(&str)) -> Result<(), String> {
         if self.jar("junit-platform-console-standalone").is_some() {
             return Ok(());
@@ -108,7 +113,7 @@ fn of_maven(cache: &Path, tell: &dyn Fn(&str)) -> Result<Vec<PathBuf>, String> {
     Ok(all.map(|entry| module.join(entry)).filter(|entry| entry.exists()).collect())
 }
 
-fn of_user(text: &str) -> Result<Vec<PathBuf>, String> {
+pub(super) fn of_user(text: &str) -> Result<Vec<PathBuf>, String> {
     let listed = match text.strip_prefix('@').map(name::folder) {
         Some(file) => fs::read_to_string(&file).map_err(tool::at(&file))?,
         None => text.to_owned(),

@@ -48,11 +48,14 @@ impl Program {
         let name = format!("junit-{}", cache::hash(names.chain(subject.patch.iter().map(String::as_bytes))));
         let folder = counters.as_ref().map_or(root.join(name), |(_, temporary)| temporary.path().join("core"));
         let counting = counters.iter().map(|(built, _)| built.counting.clone());
-        let own = Vec::from_iter(class_path.entries.iter().filter(|entry| entry.is_dir()).cloned());
+        let (own, packages) = match subject.source {
+            Source::Kafka(_) => (Vec::new(), server::PACKAGES),
+            Source::Maven | Source::ClassPath(_) => (class_path.folders(), ""),
+        };
         let entries = Vec::from_iter(
             [adapter].into_iter().chain(counting).chain(patch.clone()).chain(class_path.entries.clone()),
         );
-        rewrite(&kit, &subject.source, (&entries, own), &folder, tell)?;
+        Rewrite { main: MAIN, entries, own, packages }.write(&kit, &folder, tell)?;
         let mut command = server::command(&folder) + &options(subject, &class_path);
         if let Some((built, temporary)) = &counters {
             let file = format!("{}/$$", word(&temporary.path().join(COUNTERS)));
@@ -75,10 +78,20 @@ impl Program {
 
 /// The folder of the adapter's classes.
 fn compile_adapter(kit: &Kit, class_path: &ClassPath, root: &Path) -> Result<PathBuf, String> {
-    let is_left_out =
-        |path: &str| OPTIONAL.iter().any(|(file, jar)| path.ends_with(file) && class_path.jar(jar).is_none());
     let mut files = sources("junit");
-    files.retain(|(path, _)| path.ends_with(".java") && !is_left_out(path));
+    files.retain(|(path, _)| OPTIONAL.iter().all(|(file, jar)| !path.ends_with(file) || class_path.jar(jar).is_some()));
+    compile(kit, &files, class_path, root, "kraftbed needs JUnit 5.5 or later, and Mockito 2.25 or later")
+}
+
+/// Compiles the Java sources among these files against the user's jars, once, and returns the folder of the classes.
+pub(super) fn compile(
+    kit: &Kit,
+    files: &[(&str, &str)],
+    class_path: &ClassPath,
+    root: &Path,
+    failure: &str,
+) -> Result<PathBuf, String> {
+    let files = Vec::from_iter(files.iter().filter(|(path, _)| path.ends_with(".java")));
     let jars = Vec::from_iter(class_path.entries.iter().filter(|entry| entry.is_file()).cloned());
     let names = jars.iter().map(|jar| layout::file_name(jar));
     let recipe =
@@ -87,7 +100,7 @@ fn compile_adapter(kit: &Kit, class_path: &ClassPath, root: &Path) -> Result<Pat
         files.iter().try_for_each(|(path, text)| tool::write(&place.join(path), text))?;
         let mut javac = kit.javac(&jars);
         javac.current_dir(place).args(["-d", "classes"]).args(files.iter().map(|(path, _)| path));
-        tool::run(&mut javac, "JDK 25", || "kraftbed needs JUnit 5.5 or later, and Mockito 2.25 or later".to_owned())
+        tool::run(&mut javac, "JDK 25", || failure.to_owned())
     };
     let found = cache::whole_folders(root, &recipe).next();
     Ok(found.map_or_else(|| cache::add(root, &recipe, compile), Ok)?.join("classes"))
@@ -113,29 +126,32 @@ fn count(
     Ok((Instrumented::count(code, &Selection { shipped, asked: asked.to_vec() }, temporary.path(), tell)?, temporary))
 }
 
-/// Does nothing if the folder has the build of these entries. `own` are the folders of the project's own classes.
-fn rewrite(
-    kit: &Kit,
-    source: &Source,
-    (entries, own): (&[PathBuf], Vec<PathBuf>),
-    folder: &Path,
-    tell: &dyn Fn(&str),
-) -> Result<(), String> {
-    let locked = |()| File::open(folder).and_then(|lock| lock.lock().map(|()| lock));
-    let _lock = fs::create_dir_all(folder).and_then(locked).map_err(tool::at(folder))?;
-    let stamp = cache::stamp(entries).map_err(|error| format!("the class path cannot be read: {error}"))?;
-    if fs::read_to_string(folder.join(STAMP)).is_ok_and(|last| last == stamp) {
-        return Ok(());
+/// The classes that the kit rewrites into a core.
+pub(super) struct Rewrite {
+    pub main: &'static str,
+    pub entries: Vec<PathBuf>,
+    /// The folders of the project's own classes.
+    pub own: Vec<PathBuf>,
+    /// Those in which threads switch; empty for all.
+    pub packages: &'static str,
+}
+
+impl Rewrite {
+    /// Does nothing if the folder has the build of these entries.
+    pub fn write(self, kit: &Kit, folder: &Path, tell: &dyn Fn(&str)) -> Result<(), String> {
+        let locked = |()| File::open(folder).and_then(|lock| lock.lock().map(|()| lock));
+        let _lock = fs::create_dir_all(folder).and_then(locked).map_err(tool::at(folder))?;
+        let stamp = cache::stamp(&self.entries).map_err(|error| format!("the class path cannot be read: {error}"))?;
+        if fs::read_to_string(folder.join(STAMP)).is_ok_and(|last| last == stamp) {
+            return Ok(());
+        }
+        tell("rewriting the classes for the simulator");
+        let mut build = kit.rewrite(self.main, &self.entries, folder);
+        build.args(["--packages", self.packages, "--tests"]).arg(adapter::class_path(self.own));
+        tool::write(&folder.join(STAMP), "")?;
+        tool::run(&mut build, "a shell", || "the JVM kit cannot rewrite the classes".to_owned())?;
+        tool::write(&folder.join(STAMP), stamp)
     }
-    tell("rewriting the classes for the simulator");
-    let mut build = kit.rewrite(MAIN, entries, folder);
-    match source {
-        Source::Kafka(_) => build.args(["--tests=", "--packages", server::PACKAGES]),
-        Source::Maven | Source::ClassPath(_) => build.arg("--tests").arg(adapter::class_path(own)),
-    };
-    tool::write(&folder.join(STAMP), "")?;
-    tool::run(&mut build, "a shell", || "the JVM kit cannot rewrite the classes".to_owned())?;
-    tool::write(&folder.join(STAMP), stamp)
 }
 
 /// The options of the JVM, each behind a space. The user's come last, and so override the others.

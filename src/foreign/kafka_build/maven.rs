@@ -29,6 +29,12 @@ impl Request {
         Request { what: format!("Kafka {version}"), pom, version: version.to_owned(), needs: NEEDS }
     }
 
+    /// The libraries that the POM in this folder of `src/kits` names.
+    pub fn of_kit(folder: &str) -> Request {
+        let (what, pom) = (format!("the libraries of the {folder} kit"), pom_of(dependencies_in(pom(folder))));
+        Request { what, pom, version: String::new(), needs: NEEDS }
+    }
+
     /// The compiler of this version of Scala.
     pub fn scalac(version: &str) -> Request {
         let jars = ["scala-compiler", "scala-reflect", "scala-library"];

@@ -2,7 +2,8 @@ package kraftbed.kafka;
 
 import java.util.function.Supplier;
 import kraftbed.kafka.checks.Exceptions;
-import kraftbed.kafka.findings.Finding;
+import kraftbed.kafka.clients.Resends;
+import kraftbed.kafka.findings.OfGroups;
 import kraftbed.kit.Node;
 import org.slf4j.helpers.FormattingTuple;
 import org.slf4j.helpers.MarkerIgnoringBase;
@@ -159,7 +160,8 @@ public final class LogLines extends MarkerIgnoringBase {
         if (arguments != null && arguments.length > 0 && arguments[arguments.length - 1] instanceof Throwable thrown) {
             Exceptions.onLogged(name, format, thrown);
         }
-        Finding.onLogLine(node, String.valueOf(format), arguments);
+        Resends.onLogLine(node, String.valueOf(format), arguments);
+        OfGroups.onLogLine(String.valueOf(format));
     }
 
     /** The innermost cause comes first, because it names a failure best. */

@@ -13,7 +13,7 @@ import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.RequestHeader;
 
 /** Names the requests and responses on one end of a connection, with the errors of each response. */
-final class Requests implements Describer {
+public final class Requests implements Describer {
     private final boolean isClient;
     private final Frames outgoing = new Frames();
     private final Frames incoming = new Frames();
@@ -36,7 +36,7 @@ final class Requests implements Describer {
         }
     }
 
-    Requests(boolean isClient) {
+    public Requests(boolean isClient) {
         this.isClient = isClient;
     }
 

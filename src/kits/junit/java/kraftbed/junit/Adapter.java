@@ -11,16 +11,14 @@ import kraftbed.jvm.ThreadSteps;
 
 /** The JVM of {@code kraftbed junit}. It answers the requests of kraftbed's {@code src/junit/jvm.rs}. */
 public final class Adapter {
-    /** A run cannot load native code, and Mockito gives the JVM a real file. So these static methods run first. */
-    private static final List<String> LOADERS = List.of("com.github.luben.zstd.util.Native.load",
-        "org.xerial.snappy.Snappy.getNativeLibraryVersion", "net.jpountz.lz4.LZ4Factory.fastestInstance",
-        "net.jpountz.xxhash.XXHashFactory.fastestInstance", "org.rocksdb.RocksDB.loadLibrary",
-        "kraftbed.junit.Mocks.forget");
+    private static final String FORGET_MOCKS = "kraftbed.junit.Mocks.forget";
 
     private Adapter() { }
 
     public static void main(String[] arguments) throws IOException {
-        LOADERS.forEach(Adapter::callIfPresent);
+        NativeLibraries.load();
+        // At its first use, Mockito gives the JVM a real file.
+        NativeLibraries.callIfPresent(FORGET_MOCKS);
         List<Disk.Found> files = ProjectFiles.below(System.getProperty("kraftbed.project"));
         Answer answer = new Answer();
         Launcher.answerMessages(answer, request -> answer.value(answerTo(request, files)));
@@ -44,19 +42,7 @@ public final class Adapter {
 
     private static Map<String, Object> play(TestRun run, List<Disk.Found> files) {
         Map<String, Object> result = run.play(files);
-        callIfPresent("kraftbed.junit.Mocks.forget");
+        NativeLibraries.callIfPresent(FORGET_MOCKS);
         return result;
-    }
-
-    private static void callIfPresent(String method) {
-        String type = method.substring(0, method.lastIndexOf('.'));
-        try {
-            if (ClassLoader.getSystemResource(type.replace('.', '/') + ".class") != null) {
-                Class.forName(type).getMethod(method.substring(type.length() + 1)).invoke(null);
-            }
-        } catch (ReflectiveOperationException | LinkageError e) {
-            // Only the tests that need this library are affected, and each of them reports its own error.
-            e.printStackTrace();
-        }
     }
 }

@@ -25,6 +25,11 @@ public interface Node {
     /** Servers without a vote. A scenario has them only if the core has the feature {@code fixed_observers}. */
     List<Integer> observers();
 
+    /** The ids of the nodes beside the cluster, by the name that the scenario gives their role. */
+    default Map<String, List<Integer>> roles() {
+        return Map.of();
+    }
+
     /** The value that this run has drawn for a {@link Core#number}. */
     long number(String setting);
 

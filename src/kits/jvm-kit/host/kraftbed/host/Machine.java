@@ -4,12 +4,14 @@ import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import kraftbed.jvm.Answer;
 import kraftbed.jvm.Disk;
@@ -38,6 +40,7 @@ abstract class Machine implements Node, NodeProcess.Owner {
     private final int id;
     private final List<Integer> voters;
     private final List<Integer> observers;
+    private final Map<String, List<Integer>> roles = new TreeMap<>();
     private final Message settings;
     private final boolean isRecorded;
     /** Null unless the run is compared with another. */
@@ -59,6 +62,9 @@ abstract class Machine implements Node, NodeProcess.Owner {
         id = (int) start.number("node");
         voters = start.nodes("voters");
         observers = start.nodes("observers");
+        if (start.fields().get("roles") instanceof Message named) {
+            named.fields().keySet().forEach(role -> roles.put(role, named.nodes(role)));
+        }
         settings = (Message) start.fields().get("settings");
         isRecorded = settings.isOn("log");
         process = new NodeProcess(id, start.number("seed"), answer, this);
@@ -250,6 +256,11 @@ abstract class Machine implements Node, NodeProcess.Owner {
     @Override
     public final List<Integer> observers() {
         return observers;
+    }
+
+    @Override
+    public final Map<String, List<Integer>> roles() {
+        return Collections.unmodifiableMap(roles);
     }
 
     @Override

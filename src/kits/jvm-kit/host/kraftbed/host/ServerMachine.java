@@ -1,5 +1,6 @@
 package kraftbed.host;
 
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import kraftbed.jvm.Answer;
@@ -37,7 +38,8 @@ final class ServerMachine extends Machine {
             process.output("ready").end();
             long picks = number("rare_pauses");
             if (picks != 0 && !havePausesEnded) {
-                boolean isLong = picks % (voters().size() + observers().size()) == id();
+                int ofRoles = roles().values().stream().mapToInt(List::size).sum();
+                boolean isLong = picks % (voters().size() + observers().size() + ofRoles) == id();
                 int longest = (int) electionTimeout().toMillis() * (isLong ? LONG_PAUSE : 1);
                 process.scheduler().pauses().begin(picks, longest);
             }

@@ -31,6 +31,7 @@ public final class NodeProcess {
     /** The last refusal of {@link NativeCode}, or null. */
     Error refusedLibrary;
     private final Map<Class<?>, Object> attachments = new HashMap<>();
+    private final Supervision supervision = new Supervision(this);
     private final Answer answer;
     private final Owner owner;
     private long now;
@@ -150,6 +151,11 @@ public final class NodeProcess {
         afterEnd.forEach(Runnable::run);
     }
 
+    /** The action runs outside all simulated threads, when the process is discarded. */
+    public void afterEnd(Runnable action) {
+        afterEnd.add(action);
+    }
+
     /** The process's one object of this class. */
     public <T> T attachment(Class<T> type, Supplier<T> create) {
         return type.cast(attachments.computeIfAbsent(type, _ -> create.get()));
@@ -165,6 +171,10 @@ public final class NodeProcess {
 
     public Scheduler scheduler() {
         return scheduler;
+    }
+
+    public Supervision supervision() {
+        return supervision;
     }
 
     public Network network() {

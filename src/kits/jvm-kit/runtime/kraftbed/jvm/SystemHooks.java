@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Clocks, and the facts and the end of a process. The JVM calls some hooks while it boots. */
+/** Clocks, and the facts of a process. The JVM calls some hooks while it boots. */
 public final class SystemHooks {
     static final int PID = 1;
     private static final long NANOS_PER_MILLI = 1_000_000;
@@ -28,18 +28,6 @@ public final class SystemHooks {
     public static long nanosSince(long second) {
         return (Sim.process.wallClock() - second * 1000) * NANOS_PER_MILLI;
     }
-
-    @Hook({"java/lang/Runtime.exit", "java/lang/Runtime.halt"})
-    public static void exit(Runtime runtime, int code) {
-        if (Sim.process == Sim.neutral) {
-            throw Unsupported.call("an exit outside the threads of a node");
-        }
-        Sim.process.owner().onExit(code, Sim.fiber.stack());
-    }
-
-    /** Each process has its own shutdown hooks and files to delete on exit. The real JVM must not run them. */
-    @Hook("java/lang/Shutdown.add")
-    public static void addStageOfShutdown() { }
 
     @Hook({"java/lang/Runtime.freeMemory", "java/lang/Runtime.totalMemory"})
     public static long memory(Runtime runtime) {

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * The differences of a build for {@code kraftbed junit}. Classes have their internal names.
+ * The differences of a build for JUnit tests, also those of an application. Classes have their internal names.
  *
  * @param folders the project's own classes, whose threads also switch at plain fields and at calls of collections
  */
@@ -20,7 +20,7 @@ record TestRules(List<Path> folders) {
     /** Mockito changes the JVM's classes for good, so all runs share its statics, as they share those of the JDK. */
     private static final Pattern SHARED = Pattern.compile("(org/mockito|net/bytebuddy|org/objenesis)/.*");
     private static final Pattern WITHOUT_POINTS = Pattern.compile(SHARED
-        + "|(kraftbed/junit|org/(junit|opentest4j|assertj|slf4j|apache/log4j|apache/logging)|ch/qos/logback)/.*");
+        + "|(kraftbed|org/(junit|opentest4j|assertj|rocksdb|slf4j|apache/log4j|apache/logging)|ch/qos/logback)/.*");
     private static final Pattern COLLECTIONS = Pattern.compile("java/util/\\w*(Map|List|Set|Queue|Deque|Collection"
         + "|Iterator|Vector|Hashtable)|java/lang/StringBuffer");
 

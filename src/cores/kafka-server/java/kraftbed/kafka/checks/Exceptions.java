@@ -11,6 +11,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.stream.Collectors;
 import kraftbed.kafka.findings.KnownExceptions;
+import kraftbed.kafka.settings.Configuration;
 import kraftbed.kit.Faults;
 import kraftbed.kit.Intercepts;
 import kraftbed.kit.Node;
@@ -20,7 +21,8 @@ import org.apache.kafka.server.util.ShutdownableThread;
 
 /**
  * Fails a run in which a thread of Kafka dies, or in which Kafka logs an exception that marks a programming error.
- * Only a disk error or a damaged file of the same process excuses either.
+ * Only a disk error or a damaged file of the same process excuses either. A line in Kafka's log does not fail the test
+ * of an application.
  */
 public final class Exceptions {
     private static final Rule THREADS_LIVE = new Rule("no thread of Kafka dies");
@@ -63,7 +65,7 @@ public final class Exceptions {
         Throwable bug = programmingError(thrown);
         if (logger.endsWith(".KafkaThread")) {
             onDeath(thrown);
-        } else if (bug != null && !isExcused(bug)) {
+        } else if (bug != null && !Configuration.servesApplications(Node.current()) && !isExcused(bug)) {
             LOGS_NO_BUG.breaksIn(placeOf(bug), "%s\nin the line: %s", withStack(bug), format);
         } else if (bug != null || Faults.hasDiskError() || Faults.hasDamagedFile()
             || innermost(thrown) instanceof AuthorizerNotReadyException

@@ -1,6 +1,5 @@
 package kraftbed.kafka.findings;
 
-import kraftbed.kafka.clients.Resends;
 import kraftbed.kit.Core;
 import kraftbed.kit.Node;
 
@@ -41,6 +40,7 @@ public enum Finding {
     LEADERLESS_PARTITION_MISSES_MARKER("await_leader"),
     LEADER_WITHOUT_ADDRESS_ANSWERS("restart_without_address"),
     LISTING_FAILS_AFTER_DISCONNECT("allow_failed_listing"),
+    LOST_HEARTBEAT_LOSES_STREAMS_TASKS("repeat_streams_tasks"),
     PRODUCE_IS_NOT_ATTEMPTED("allow_unattempted_produce"),
     RECOVERED_INDEX_NOT_SYNCED("sync_recovered_index"),
     REMOTE_METADATA_TASK_POLLS_AFTER_CLOSE("allow_poll_after_close"),
@@ -72,12 +72,6 @@ public enum Finding {
         for (Finding finding : values()) {
             core.workaround(finding.workaround);
         }
-    }
-
-    /** It sees each line of Kafka's log, also in a run that is not recorded. */
-    public static void onLogLine(Node node, String format, Object[] arguments) {
-        Resends.onLogLine(node, format, arguments);
-        OfGroups.onLogLine(format);
     }
 
     /** Whether its workaround is on. */

@@ -13,7 +13,9 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.concurrent.TimeUnit;
+import kraftbed.kafka.Release;
 import kraftbed.kit.Around;
 import kraftbed.kit.Intercepts;
 import kraftbed.kit.Invocation;
@@ -23,7 +25,7 @@ import org.apache.kafka.clients.producer.internals.Sender;
 import org.apache.kafka.clients.producer.internals.TransactionManager;
 import org.apache.kafka.common.errors.RetriableException;
 
-/** The workarounds for findings that the producer and the admin client show. */
+/** The workarounds for findings in the producer and the admin client. They also run in applications. */
 public final class OfClients {
     private static final ThreadLocal<Sender> SENDER = new ThreadLocal<>();
     /** The time for which each producer of this machine has waited for coordinators, by its client id. */
@@ -115,7 +117,19 @@ public final class OfClients {
 
     /** It takes no lock, because a lock is a scheduling point, which would change runs without the finding. */
     private static boolean hasOtherBatches(TransactionManager producer, ProducerBatch batch) {
-        Object entry = OfSequences.entryOf(producer, valueOf(batch, "topicPartition"));
-        return entry != null && OfSequences.batchesOf(entry).size() > 1;
+        Object entry = entryOf(producer, valueOf(batch, "topicPartition"));
+        return entry != null && batchesOf(entry).size() > 1;
+    }
+
+    /** The state of a producer for one partition, or null. */
+    static Object entryOf(Object transactionManager, Object partition) {
+        String field = Release.isAtLeast(3, 3) ? "txnPartitionMap" : "topicPartitionBookkeeper";
+        return ((Map<?, ?>) valueOf(transactionManager, field, "topicPartitions")).get(partition);
+    }
+
+    /** The batches that have a sequence number and no result. */
+    @SuppressWarnings("unchecked")
+    static SortedSet<ProducerBatch> batchesOf(Object entry) {
+        return (SortedSet<ProducerBatch>) valueOf(entry, "inflightBatchesBySequence");
     }
 }

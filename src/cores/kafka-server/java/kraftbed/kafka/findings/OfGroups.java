@@ -10,27 +10,19 @@ import static kraftbed.kafka.findings.Finding.DOWNGRADE_SKIPS_REBALANCE;
 import static kraftbed.kafka.findings.Finding.EXPELLED_MEMBER_GETS_FATAL_ERROR;
 import static kraftbed.kafka.findings.Finding.LATE_INITIALIZATION_RESETS_SHARE_STATE;
 import static kraftbed.kafka.findings.Finding.STATIC_LEADER_MISSES_PARTITION;
-import static kraftbed.kafka.findings.Finding.STATIC_MEMBER_ENDS_COOPERATIVE_REBALANCE;
 import static kraftbed.kafka.findings.Finding.UPGRADE_BEFORE_FIRST_GENERATION_FAILS;
 
-import java.nio.ByteBuffer;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import kraftbed.kafka.Release;
 import kraftbed.kafka.checks.Exceptions;
 import kraftbed.kit.Around;
 import kraftbed.kit.Intercepts;
 import kraftbed.kit.Invocation;
-import kraftbed.kit.Node;
-import org.apache.kafka.clients.consumer.internals.AbstractCoordinator;
-import org.apache.kafka.clients.consumer.internals.ConsumerProtocol;
 import org.apache.kafka.common.errors.CoordinatorLoadInProgressException;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
 import org.apache.kafka.common.errors.UnknownMemberIdException;
-import org.apache.kafka.common.message.JoinGroupResponseData.JoinGroupResponseMember;
 import org.apache.kafka.coordinator.group.GroupMetadataManager;
 import org.apache.kafka.coordinator.group.classic.ClassicGroup;
 import org.apache.kafka.coordinator.group.classic.ClassicGroupState;
@@ -44,61 +36,7 @@ public final class OfGroups {
     /** Of the group that the thread's request has upgraded, until its epoch is bumped. */
     private static final ThreadLocal<TimelineLong> MISLEADING_HASH = new ThreadLocal<>();
 
-    /** The metadata from which a leader has computed its assignment, by group and generation. */
-    private final Map<List<Object>, Object> snapshots = new HashMap<>();
-    /** The id of each static member that must revoke a partition and rejoin, by group, generation and instance id. */
-    private final Map<List<Object>, String> revoking = new HashMap<>();
-
     private OfGroups() { }
-
-    /** Gives a returning leader the metadata of the group's assignment, if a topic has grown since. It then rejoins. */
-    @Intercepts
-    public static Map<?, ?> onLeaderElected(AbstractCoordinator leader, String id, String assignor,
-        List<JoinGroupResponseMember> members, boolean skipsAssignment) {
-        var assignments = (Map<?, ?>) call(leader, "onLeaderElected", id, assignor, members, skipsAssignment);
-        List<Object> generation = List.of(valueOf(leader, "rebalanceConfig", "groupId"),
-            valueOf(leader, "generation", "generationId"));
-        Object current = valueOf(leader, "assignmentSnapshot");
-        Object assigned = ofRun().snapshots.get(generation);
-        if (!skipsAssignment) {
-            ofRun().snapshots.put(generation, current);
-            members.stream().filter(it -> it.groupInstanceId() != null && mustRevoke(it, assignments))
-                .forEach(it -> ofRun().revoking.put(List.of(generation, it.groupInstanceId()), it.memberId()));
-        } else if (STATIC_LEADER_MISSES_PARTITION.isKnown() && assigned != null
-            && partitions(assigned) < partitions(current)) {
-            // Snapshots of one version count as equal, and each consumer counts its own versions.
-            set(assigned, "version", -1);
-            set(leader, "assignmentSnapshot", assigned);
-            STATIC_LEADER_MISSES_PARTITION.report("keep an assignment that lacks a new partition");
-        }
-        return assignments;
-    }
-
-    private static boolean mustRevoke(JoinGroupResponseMember member, Map<?, ?> assignments) {
-        var owned = ConsumerProtocol.deserializeSubscription(ByteBuffer.wrap(member.metadata())).ownedPartitions();
-        return assignments.get(member.memberId()) instanceof ByteBuffer assigned
-            && !ConsumerProtocol.deserializeAssignment(assigned.duplicate()).partitions().containsAll(owned);
-    }
-
-    /** Lets a returning member rejoin, if the one that it replaces should have done so. */
-    @Intercepts
-    public static void onJoinComplete(AbstractCoordinator member, int generation, String id, String assignor,
-        ByteBuffer assignment) {
-        call(member, "onJoinComplete", generation, id, assignor, assignment);
-        Object config = valueOf(member, "rebalanceConfig");
-        List<Object> group = List.of(valueOf(config, "groupId"), generation);
-        var instance = (Optional<?>) valueOf(config, "groupInstanceId");
-        String revoking = instance.map(name -> ofRun().revoking.get(List.of(group, name))).orElse(id);
-        if (STATIC_MEMBER_ENDS_COOPERATIVE_REBALANCE.isKnown() && !revoking.equals(id)) {
-            STATIC_MEMBER_ENDS_COOPERATIVE_REBALANCE.report("leave out the second round of a cooperative rebalance");
-            member.requestRejoin("the workaround of a cooperative rebalance");
-        }
-    }
-
-    private static int partitions(Object snapshot) {
-        var topics = (Map<?, ?>) valueOf(snapshot, "partitionsPerTopic");
-        return topics.values().stream().mapToInt(topic -> ((List<?>) topic).size()).sum();
-    }
 
     /**
      * Adds the rebalance that Kafka omits on purpose: when a static member returns with its subscription to a group
@@ -214,7 +152,7 @@ public final class OfGroups {
             ? null : call.proceed();
     }
 
-    static void onLogLine(String format) {
+    public static void onLogLine(String format) {
         if (!format.contains("[GroupId {}] ")) {
             return;
         }
@@ -225,9 +163,5 @@ public final class OfGroups {
             MISLEADING_HASH.get().set(0);
             MISLEADING_HASH.remove();
         }
-    }
-
-    private static OfGroups ofRun() {
-        return Node.current().shared(OfGroups.class, OfGroups::new);
     }
 }

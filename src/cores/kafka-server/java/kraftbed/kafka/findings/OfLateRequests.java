@@ -23,6 +23,8 @@ import org.apache.kafka.common.requests.WriteTxnMarkersRequest;
  * new epoch for each transaction. Here, a broker recognises them by their correlation ids, and does not handle them.
  */
 public final class OfLateRequests {
+    private static final int END_TXN_WITH_NEW_EPOCH = 5;
+
     /** The correlation id of the last EndTxn of each producer, and of the last marker for each {@link Marker}. */
     private final Map<Object, Integer> lastEnds = new HashMap<>();
 
@@ -32,15 +34,25 @@ public final class OfLateRequests {
 
     @Around("kafka.server.KafkaApis.handle")
     public static Object handle(Invocation call) throws Throwable {
-        RequestHeader header = ((RequestContext) valueOf(call.arguments()[0], "context")).header;
+        var context = (RequestContext) valueOf(call.arguments()[0], "context");
+        RequestHeader header = context.header;
         Node node = Node.current();
         OfLateRequests run = node.shared(OfLateRequests.class, OfLateRequests::new);
         // After an upgrade, the cluster has the levels of another release.
         boolean keepsEpoch = FeatureLevels.of(node).atStart("transaction.version") < 2
             || !Configuration.sharesMemory(node);
+        String client = context.clientAddress + header.clientId();
+        if (Configuration.servesApplications(node)) {
+            // An application's client may be older than the brokers, and has the same id after a restart.
+            keepsEpoch |= run.lastEnds.containsKey(client)
+                || header.apiKey() == ApiKeys.END_TXN && header.apiVersion() < END_TXN_WITH_NEW_EPOCH;
+            if (header.correlationId() == 0) {
+                run.lastEnds.remove(client);
+            }
+        }
         boolean isFenced = switch (header.apiKey()) {
             case END_TXN, PRODUCE, ADD_PARTITIONS_TO_TXN, ADD_OFFSETS_TO_TXN, TXN_OFFSET_COMMIT ->
-                keepsEpoch && run.isLate(header.clientId(), header)
+                keepsEpoch && run.isLate(client, header)
                     && LATE_REQUEST_JOINS_NEXT_TRANSACTION.acts(
                         "apply a late request to the producer's next transaction");
             case WRITE_TXN_MARKERS -> (keepsEpoch || !Release.isAtLeast(4, 2))

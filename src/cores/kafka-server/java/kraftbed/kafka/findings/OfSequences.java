@@ -6,7 +6,6 @@ import static kraftbed.kafka.findings.Finding.SEQUENCE_OVERFLOW_REORDERS_BATCHES
 
 import java.util.HashMap;
 import java.util.Map;
-import java.util.SortedSet;
 import kraftbed.kit.Around;
 import kraftbed.kit.Invocation;
 import kraftbed.kit.Node;
@@ -30,7 +29,7 @@ public final class OfSequences {
         call.proceed();
         var batch = (ProducerBatch) call.arguments()[0];
         Object partition = valueOf(batch, "topicPartition");
-        ofRun().entries.put(new Writer(batch.producerId(), partition), entryOf(call.receiver(), partition));
+        ofRun().entries.put(new Writer(batch.producerId(), partition), OfClients.entryOf(call.receiver(), partition));
         return null;
     }
 
@@ -44,7 +43,7 @@ public final class OfSequences {
         var known = (ProducerStateEntry) valueOf(call.receiver(), "currentEntry");
         Object entry = known.producerEpoch() >= 0 ? null
             : ofRun().entries.get(new Writer(known.producerId(), valueOf(call.receiver(), "topicPartition")));
-        if (entry != null && batchesOf(entry).stream().anyMatch(batch ->
+        if (entry != null && OfClients.batchesOf(entry).stream().anyMatch(batch ->
                 batch.producerEpoch() == (short) call.arguments()[0]
                 && batch.baseSequence() < (int) call.arguments()[1])
             && FIRST_BATCH_IS_OVERTAKEN.acts("append a batch of an unknown producer before an earlier one")) {
@@ -58,23 +57,12 @@ public final class OfSequences {
     public static Object isMuted(Invocation call) throws Throwable {
         var partition = (TopicPartition) call.arguments()[0];
         Object producer = valueOf(call.receiver(), "transactionManager");
-        Object entry = producer == null ? null : entryOf(producer, partition);
-        boolean hasOverflowed = entry != null && !batchesOf(entry).isEmpty()
-            && (int) valueOf(entry, "nextSequence") < batchesOf(entry).last().baseSequence();
+        Object entry = producer == null ? null : OfClients.entryOf(producer, partition);
+        boolean hasOverflowed = entry != null && !OfClients.batchesOf(entry).isEmpty()
+            && (int) valueOf(entry, "nextSequence") < OfClients.batchesOf(entry).last().baseSequence();
         ProducerBatch next = hasOverflowed ? ((RecordAccumulator) call.receiver()).getDeque(partition).peek() : null;
         return (boolean) call.proceed() || next != null && !next.hasSequence()
             && SEQUENCE_OVERFLOW_REORDERS_BATCHES.acts("sort a batch after an overflow before the earlier ones");
-    }
-
-    /** The state of a producer for one partition, or null. */
-    static Object entryOf(Object transactionManager, Object partition) {
-        return ((Map<?, ?>) valueOf(transactionManager, "txnPartitionMap", "topicPartitions")).get(partition);
-    }
-
-    /** The batches that have a sequence number and no result. */
-    @SuppressWarnings("unchecked")
-    static SortedSet<ProducerBatch> batchesOf(Object entry) {
-        return (SortedSet<ProducerBatch>) valueOf(entry, "inflightBatchesBySequence");
     }
 
     private static OfSequences ofRun() {

@@ -57,6 +57,11 @@ public final class Configuration {
         return !node.isOn("several_cores");
     }
 
+    /** Whether the run tests a user's application, and not Kafka. */
+    public static boolean servesApplications(Node node) {
+        return !node.roles().isEmpty();
+    }
+
     public static boolean hasTieredStorage(Node node) {
         return node.isOn("tiered_storage") && sharesMemory(node);
     }
@@ -127,6 +132,9 @@ public final class Configuration {
         }
         Times.addToServer(all, node);
         addSizes(all, node);
+        if (servesApplications(node)) {
+            addForApplications(all, node);
+        }
         return all;
     }
 
@@ -157,6 +165,17 @@ public final class Configuration {
         String ofClients = "rlmm.config.remote.log.metadata.common.client.";
         all.require(ofClients + "enable.metrics.push", false);
         Times.set(node, all, ofClients + "request.timeout.ms", node.requestTimeout());
+    }
+
+    /** Topics are created as in production. Housekeeping would only cost time, and delete the records to be judged. */
+    private static void addForApplications(Settings all, Node node) {
+        all.require("auto.create.topics.enable", true).require("default.replication.factor", replicas(node));
+        for (String rare : List.of("log.roll.ms", "log.retention.check.interval.ms", "log.cleaner.backoff.ms",
+            "metadata.max.idle.interval.ms", "metadata.log.max.record.bytes.between.snapshots")) {
+            all.require(rare, Integer.MAX_VALUE);
+        }
+        all.require("log.index.interval.bytes", 4096).require("group.streams.initial.rebalance.delay.ms", 0);
+        Times.addSession(all, node, "group.streams.");
     }
 
     private static void addSizes(Settings all, Node node) {

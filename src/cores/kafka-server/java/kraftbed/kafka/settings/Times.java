@@ -1,7 +1,6 @@
 package kraftbed.kafka.settings;
 
 import java.time.Duration;
-import java.util.List;
 import kraftbed.kit.Node;
 
 /** Kafka's timeouts. They follow the scenario's, unless the option {@code default_timeouts} keeps Kafka's own. */
@@ -44,6 +43,13 @@ public final class Times {
         }
     }
 
+    /** For the kind of group whose settings have this prefix. */
+    static void addSession(Settings all, Node node, String group) {
+        long election = node.electionTimeout().toMillis();
+        all.require(group + "min.session.timeout.ms", election).require(group + "session.timeout.ms", 6 * election);
+        all.require(group + "min.heartbeat.interval.ms", election).require(group + "heartbeat.interval.ms", election);
+    }
+
     private static void addReplication(Settings all, Node node) {
         long election = node.electionTimeout().toMillis();
         long request = node.requestTimeout().toMillis();
@@ -72,11 +78,8 @@ public final class Times {
         all.require("share.coordinator.write.timeout.ms", node.requestTimeout().toMillis());
         all.prefer("group.initial.rebalance.delay.ms", 0);
         all.require("group.min.session.timeout.ms", election);
-        for (String group : List.of("group.consumer.", "group.share.")) {
-            all.require(group + "min.session.timeout.ms", election).require(group + "session.timeout.ms", 6 * election);
-            all.require(group + "min.heartbeat.interval.ms", election)
-                .require(group + "heartbeat.interval.ms", election);
-        }
+        addSession(all, node, "group.consumer.");
+        addSession(all, node, "group.share.");
         all.require("group.share.min.record.lock.duration.ms", 1000);
         all.require("group.share.record.lock.duration.ms", 3000);
         all.require("group.share.initialize.retry.interval.ms", 2 * node.requestTimeout().toMillis());

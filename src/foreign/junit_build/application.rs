@@ -1,0 +1,65 @@
+//! Builds the two parts of `src/kits/application`: the Maven artifact on which tests depend, and the core that runs the
+//! instances of a user's Kafka application.
+#![expect(clippy::disallowed_methods, reason = "artifacts are built from files, by other programs")]
+
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+use crate::foreign::built_in::sources;
+use crate::foreign::junit_build::class_path::{self, ClassPath};
+use crate::foreign::junit_build::program::{Rewrite, compile};
+use crate::foreign::jvm_kit::JvmKit;
+use crate::foreign::kafka_build::adapter;
+use crate::foreign::kafka_build::maven::Request;
+use crate::foreign::kafka_build::server::Kit;
+use crate::foreign::{cache, tool};
+
+/// Writes the script `core` into this folder. The class path is that of the application's tests.
+pub(crate) fn build_core(class_path: &str, folder: &Path, tell: &dyn Fn(&str)) -> Result<(), String> {
+    let class_path = ClassPath { entries: class_path::of_user(class_path)?, roots: Vec::new() };
+    class_path
+        .jar("kafka-clients")
+        .ok_or("the class path has no jar of kafka-clients; expected version 3.0 or later")?;
+    let root = cache::root(tell)?;
+    let kit = Kit::find(&root)?;
+    let mut files = [sources("junit"), sources("kafka-server")].concat();
+    files.retain(|(path, _)| SHARED.iter().any(|name| path.ends_with(name)));
+    files.extend(sources(FOLDER));
+    let adapter = compile(&kit, &files, &class_path, &root, "kraftbed needs kafka-clients 3.0 or later")?;
+    let entries = [vec![adapter], class_path.entries.clone()].concat();
+    Rewrite { main: MAIN, entries, own: class_path.folders(), packages: "" }.write(&kit, folder, tell)
+}
+
+/// Builds the artifact if necessary. Returns its version, and the folder of the files.
+pub(in crate::foreign) fn build_artifact(kit: &JvmKit) -> Result<(String, PathBuf), String> {
+    let mut files = sources(FOLDER);
+    files.retain(|(path, _)| !path.starts_with("simulated/"));
+    let version = format!("1-{}", cache::hash(files.iter().map(|(_, text)| text)));
+    let build = |place: &Path| {
+        files.iter().try_for_each(|(path, text)| tool::write(&place.join(path), text))?;
+        let libraries = adapter::class_path(Request::of_kit(FOLDER).jars(&kit.cache, &|_| ())?);
+        let mut shell = Command::new("sh");
+        shell.current_dir(place).arg("pack.sh").arg(&kit.jdk).arg(libraries).arg(&version);
+        tool::run(&mut shell, "a shell", || "the kit for applications cannot be packed".to_owned())
+    };
+    let recipe = format!("kraftbed-application-{version}");
+    let found = cache::whole_folders(&kit.cache, &recipe).next();
+    let folder = found.map_or_else(|| cache::add(&kit.cache, &recipe, build), Ok)?;
+    Ok((version, folder.join("artifact")))
+}
+
+const FOLDER: &str = "application";
+
+const MAIN: &str = "kraftbed.application.Adapter";
+
+/// The files of other adapters that this one needs too: native libraries, and the workarounds in Kafka's clients.
+const SHARED: [&str; 8] = [
+    "/NativeLibraries.java",
+    "/RocksStores.java",
+    "/Internals.java",
+    "/Finding.java",
+    "/OfClients.java",
+    "/OfConsumers.java",
+    "/Release.java",
+    "/Requests.java",
+];

@@ -1,0 +1,100 @@
+package kraftbed.application;
+
+import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.extension.ExtensionContext;
+
+/** The calls of kraftbed for one test. JUnit's parameters {@code kraftbed.*} choose between a sweep and a replay. */
+final class Runs {
+    private static final boolean IS_MAVEN = Files.exists(Path.of("pom.xml"));
+    private static final Path BUILD = Path.of(IS_MAVEN ? "target" : "build", "kraftbed-application");
+
+    private final Testbed bed;
+    private final ExtensionContext context;
+    private final KraftbedTest test;
+    /** The full name of the class, a dot, and the method. */
+    private final String name;
+    private final Path kept;
+
+    Runs(Testbed bed, ExtensionContext context) {
+        this.bed = bed;
+        this.context = context;
+        test = context.getRequiredTestMethod().getAnnotation(KraftbedTest.class);
+        name = context.getRequiredTestClass().getName() + "." + context.getRequiredTestMethod().getName();
+        kept = Path.of("src/test/kraftbed", name);
+    }
+
+    void make() throws Exception {
+        Optional<String> seed = parameter("seed");
+        Testbed.require(seed.isPresent() || !isOn("debug"), "kraftbed.debug without a seed", "also kraftbed.seed");
+        Path classPath = Files.createDirectories(BUILD).resolve(name + ".class-path");
+        Files.writeString(classPath, System.getProperty("java.class.path"));
+        Program.call(List.of("core", "application", "@" + classPath, BUILD.toString())).orThrow();
+        Path scenario = Files.writeString(BUILD.resolve(name + ".json"), Scenario.of(bed, core()));
+        if (seed.isPresent()) {
+            judge(parameter("scenario").map(Path::of).orElse(scenario), "run", "--seed", seed.get());
+            return;
+        }
+        File[] files = kept.toFile().listFiles((folder, file) -> file.endsWith(".json"));
+        for (File file : Stream.of(files == null ? new File[0] : files).sorted().toList()) {
+            judge(file.toPath(), "sweep");
+        }
+        judge(scenario, "sweep", "--seeds", parameter("seeds").orElse(Integer.toString(test.seeds())));
+    }
+
+    private String core() {
+        String agent = " -agentlib:jdwp=transport=dt_socket,server=y,suspend=y,quiet=y,address=127.0.0.1:5005";
+        return BUILD.resolve("core") + " -Dkraftbed.test=" + name.replaceAll("[^\\w.]", "\\\\$0")
+            + parameter("jvm").map(options -> " " + options).orElse("") + (isOn("debug") ? agent : "");
+    }
+
+    private void judge(Path scenario, String command, String... arguments) throws Exception {
+        Path report = BUILD.resolve(name + ".xml");
+        List<String> words = new ArrayList<>(List.of(command, scenario.toString(), "--junit", report.toString()));
+        words.addAll(List.of(arguments));
+        words.addAll(List.of("--core", "kafka-server:" + test.kafka()));
+        if (command.equals("sweep")) {
+            words.addAll(List.of("--max-fail", "1", "--index", "sim-results/" + name + "/sweep"));
+        } else if (isOn("debug")) {
+            System.out.println("kraftbed: the application waits for a debugger on port 5005");
+            words.addAll(List.of("--core-timeout", "24h"));
+        }
+        parameter("options").ifPresent(options -> words.addAll(List.of(options.strip().split("\\s+"))));
+        Program.Result result = Program.call(words);
+        Files.writeString(BUILD.resolve(name + ".txt"), result.output());
+        if (result.hasFailedRun()) {
+            throw new AssertionError(explain(Report.read(report), scenario));
+        }
+        System.out.print(result.orThrow().output());
+    }
+
+    /** Also shrinks or keeps the failure, if the user asks for that. */
+    private String explain(Report failure, Path scenario) throws Exception {
+        String folder = "sim-results/" + failure.scenario() + "/" + failure.seed();
+        String test = context.getRequiredTestClass().getSimpleName() + "#" + context.getRequiredTestMethod().getName();
+        String replay = IS_MAVEN ? "mvn test -Dtest='" + test + "'" : "gradle test --tests '" + name + "'";
+        String text = failure.text() + "\n" + Scenario.legend(bed) + "\nlog: " + folder + "/core.log\nreplay: " + replay
+            + " -Dkraftbed.seed=" + failure.seed()
+            + (scenario.startsWith(BUILD) ? "" : " -Dkraftbed.scenario='" + scenario + "'") + "\n";
+        List<String> limit = List.of("--time-limit", parameter("time").orElse("5m"));
+        for (List<String> command : List.of(List.of("shrink", folder), List.of("keep", folder, "--to", "" + kept))) {
+            if (isOn(command.get(0))) {
+                System.out.println(Program.call(Stream.concat(command.stream(), limit.stream()).toList()).output());
+            }
+        }
+        return text;
+    }
+
+    private boolean isOn(String key) {
+        return parameter(key).filter(value -> !value.equalsIgnoreCase("false")).isPresent();
+    }
+
+    private Optional<String> parameter(String key) {
+        return context.getConfigurationParameter("kraftbed." + key);
+    }
+}

@@ -1,0 +1,94 @@
+package kraftbed.application;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.StringJoiner;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Writes the scenario of a test: its nodes, and the faults of production. */
+final class Scenario {
+    /**
+     * Brokers lose neither power nor disks, so Kafka keeps all acknowledged records. Sessions last about 4 seconds, and
+     * a client gives up after 10.
+     */
+    private static final String TEXT = """
+        {
+          "about": "The instances of a Kafka application meet the faults of production.",
+          "version": 1,
+          "voters": %d,
+          "roles": { %s },
+          "settings": { "election_timeout": "700ms", "election_backoff_max": "700ms", "fetch_timeout": "2s",
+            "fetch_max_wait": "500ms", "request_timeout": "3s", "latency": ["1ms", "6ms"], "sync": ["200us", "8ms"] },
+          "workload": [{ "clients": 1, "kind": "producer", "rate": "1/s" }],
+          "core_settings": { "workload_rate": %d, "partitions": 2, "settings_seed": 0, "without_syncs": true,
+            "authentication": false, "counters_near_limits": false, "dynamic_quorum": false, "short_timers": false,
+            "two_log_folders": false },
+          "steps": [
+            { "let": { "instances": %s }, "do": [%s] },
+            { "when": { "acknowledged": 2 }, "after": "1s", "do": "heal" },
+            { "repeat": [2, 3], "steps": [
+              { "after": ["500ms", "2s"], "let": { "instance": { "any": "instances" }, "broker": { "any": "voters" } },
+                "do": { "odds": "1/2", "one_of": [
+                  { "kill": "broker" }, { "shutdown": "broker" }, { "isolate": "broker" },
+                  { "cut_one_way": [["broker", "instance"]] },
+                  { "reset": [["voters", "instances"]], "odds": "1/10" }
+                ] } },
+              { "after": ["0s", "1s"], "do": { "one_of": [
+                { "kill": "instance", "lasting": ["100ms", "6s"] }, { "wipe": "instance" }, { "shutdown": "instance" },
+                { "pause": "instance" }, { "isolate": "instance" }, { "cut_one_way": [["voters", "instance"]] }
+              ] } },
+              { "repeat": [0, 1], "steps": [{ "after": ["4s", "10s"], "do": { "restart": "voters" } }] },
+              { "after": ["500ms", "3s"], "do": ["heal", { "restart": "all" }] }
+            ] },
+            { "repeat": [0, 1], "steps": [
+        %s
+            ] }
+          ],
+          "duration": "1s"
+        }
+        """;
+
+    private Scenario() { }
+
+    /** {@code core} is the command that runs the instances. */
+    static String of(Testbed bed, String core) {
+        StringJoiner roles = new StringJoiner(", ");
+        StringJoiner addedLater = new StringJoiner(", ");
+        StringJoiner restartsInTurn = new StringJoiner(",\n");
+        int node = bed.brokers;
+        for (Application application : bed.applications) {
+            roles.add(quoted(application.role) + ": { \"nodes\": " + application.instances + ", \"core\": "
+                + quoted(core) + " }");
+            for (int instance = 0; instance < application.instances; instance++, node++) {
+                if (instance > 0) {
+                    addedLater.add("{ \"shutdown\": " + node + ", \"odds\": \"1/4\" }");
+                }
+                restartsInTurn.add("      { \"after\": [\"1s\", \"3s\"], \"do\": { \"shutdown\": " + node + " } }");
+                restartsInTurn.add("      { \"after\": [\"0s\", \"2s\"], \"do\": { \"restart\": " + node + " } }");
+            }
+        }
+        List<String> names = bed.applications.stream().map(application -> quoted(application.role)).toList();
+        return String.format(Locale.ROOT, TEXT, bed.brokers, roles, bed.recordsPerSecond, names, addedLater,
+            restartsInTurn);
+    }
+
+    /** The nodes as a story names them. */
+    static String legend(Testbed bed) {
+        StringJoiner all = new StringJoiner("; ").add("Kafka runs on " + nodes(0, bed.brokers));
+        int first = bed.brokers;
+        for (Application application : bed.applications) {
+            all.add(application.name + " on " + nodes(first, application.instances));
+            first += application.instances;
+        }
+        return all.add("the test on c0").toString();
+    }
+
+    private static String nodes(int first, int count) {
+        return IntStream.range(first, first + count).mapToObj(id -> "n" + id).collect(Collectors.joining(" "));
+    }
+
+    private static String quoted(String text) {
+        return '"' + text.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
+    }
+}

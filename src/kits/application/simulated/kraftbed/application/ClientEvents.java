@@ -1,0 +1,156 @@
+package kraftbed.application;
+
+import static kraftbed.kafka.Internals.valueOf;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import kraftbed.kit.Around;
+import kraftbed.kit.Invocation;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
+import org.apache.kafka.clients.consumer.internals.SubscriptionState;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.header.internals.RecordHeaders;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.TimestampType;
+import org.apache.kafka.common.requests.AbstractResponse;
+import org.apache.kafka.common.requests.EndTxnRequest;
+import org.apache.kafka.common.requests.FetchRequest;
+import org.apache.kafka.common.requests.OffsetCommitRequest;
+import org.apache.kafka.common.requests.TxnOffsetCommitRequest;
+
+/** Turns the work of the application's Kafka clients into {@link Event}s. It fits the releases from 3.0 on. */
+public final class ClientEvents {
+    private static final String CLIENTS = "org.apache.kafka.clients.";
+    /** The numbers of the events that each open batch or request of this process stands for. */
+    private static final Map<Object, List<Integer>> OPEN = new IdentityHashMap<>();
+
+    private ClientEvents() { }
+
+    @Around(CLIENTS + "consumer.internals.ConsumerInterceptors.onConsume")
+    public static Object onPoll(Invocation call) throws Throwable {
+        if (Instance.current() != null && call.arguments()[0] instanceof ConsumerRecords<?, ?> all && !all.isEmpty()) {
+            for (TopicPartition partition : all.partitions()) {
+                long first = all.records(partition).getFirst().offset();
+                long last = all.records(partition).getLast().offset();
+                Run.current().tell(new Event.Read(partition, first, last),
+                    "reads " + (first == last ? "offset " : "offsets " + first + " to ") + last + " of " + partition);
+            }
+            Run.current().aimedFaults.reach(AimedFaults.Moment.READ);
+        }
+        return call.proceed();
+    }
+
+    @Around({CLIENTS + "consumer.internals.SubscriptionState.assignFromSubscribed"})
+    public static Object onAssignment(Invocation call) throws Throwable {
+        var subscriptions = (SubscriptionState) call.receiver();
+        Set<TopicPartition> before = subscriptions.assignedPartitions();
+        call.proceed();
+        Set<TopicPartition> now = subscriptions.assignedPartitions();
+        if (!now.equals(before) && !now.isEmpty()) {
+            String names = now.stream().map(TopicPartition::toString).sorted().collect(Collectors.joining(", "));
+            Run.current().tell(new Event.Assignment(now), "has " + names + " after a rebalance");
+        }
+        return null;
+    }
+
+    @Around(CLIENTS + "producer.internals.ProducerBatch.tryAppend")
+    public static Object onSend(Invocation call) throws Throwable {
+        Object future = call.proceed();
+        var partition = (TopicPartition) valueOf(call.receiver(), "topicPartition");
+        if (future != null && Instance.current() instanceof Instance instance
+            && instance.bed.topics.containsKey(partition.topic())) {
+            Object[] parts = call.arguments();
+            var record = new ConsumerRecord<>(partition.topic(), partition.partition(), -1, (long) parts[0],
+                TimestampType.CREATE_TIME, -1, -1, (byte[]) parts[1], (byte[]) parts[2],
+                new RecordHeaders((Header[]) parts[3]), Optional.empty());
+            String words = Output.pair(readable(record.key()), readable(record.value()));
+            open(call.receiver(), new Event.Send(record), "calls send with " + words + " for " + partition);
+        }
+        return future;
+    }
+
+    @Around(CLIENTS + "producer.internals.ProducerBatch.completeFutureAndFireCallbacks")
+    @SuppressWarnings("unchecked")
+    public static Object onSent(Invocation call) throws Throwable {
+        if (OPEN.remove(call.receiver()) instanceof List<Integer> sends) {
+            var errors = (Function<Integer, RuntimeException>) call.arguments()[2];
+            Run.current().tell(new Event.Response(sends), "its send to " + valueOf(call.receiver(), "topicPartition")
+                + (errors == null ? " is acknowledged" : " fails with " + Instance.inWords(errors.apply(0))));
+            Run.current().aimedFaults.reach(AimedFaults.Moment.ACKNOWLEDGEMENT);
+        }
+        return call.proceed();
+    }
+
+    @Around(CLIENTS + "InFlightRequests.add")
+    public static Object onRequest(Invocation call) throws Throwable {
+        Object sent = call.arguments()[0];
+        Map<TopicPartition, Long> offsets = new TreeMap<>(Comparator.comparing(TopicPartition::toString));
+        switch (Instance.current() == null ? null : valueOf(sent, "request")) {
+            case FetchRequest fetch -> fetch.data().topics().forEach(topic -> topic.partitions()
+                .forEach(it -> Run.current().fetched.add(new TopicPartition(topic.topic(), it.partition()))));
+            case OffsetCommitRequest commit -> {
+                offsets.putAll(commit.offsets());
+                onCommit(sent, new Event.Commit(commit.data().groupId(), offsets), "");
+            }
+            case TxnOffsetCommitRequest commit -> {
+                commit.offsets().forEach((partition, it) -> offsets.put(partition, (long) valueOf(it, "offset")));
+                onCommit(sent, new Event.Commit(commit.data().groupId(), offsets), " in its transaction");
+            }
+            case EndTxnRequest end -> {
+                open(sent, new Event.TransactionEnd(),
+                    (end.data().committed() ? "commits" : "aborts") + " its transaction");
+                Run.current().aimedFaults.reach(AimedFaults.Moment.COMMIT);
+            }
+            case null, default -> { }
+        }
+        return call.proceed();
+    }
+
+    @Around({CLIENTS + "NetworkClient$InFlightRequest.completed", CLIENTS + "NetworkClient$InFlightRequest.timedOut",
+        CLIENTS + "NetworkClient$InFlightRequest.disconnected"})
+    public static Object onResponse(Invocation call) throws Throwable {
+        if (OPEN.remove(call.receiver()) instanceof List<Integer> commits) {
+            Optional<String> failure = !(call.arguments()[0] instanceof AbstractResponse response)
+                ? Optional.of("gets no response") : response.errorCounts().keySet().stream()
+                    .filter(error -> error != Errors.NONE).sorted().findFirst()
+                    .map(error -> "is refused with " + error);
+            failure.ifPresent(words -> Run.current().tell(new Event.Response(commits), "its commit " + words));
+        }
+        return call.proceed();
+    }
+
+    @Around(value = "org.apache.kafka.streams.KafkaStreams.handleStreamsUncaughtException", isOptional = true)
+    public static Object onFailedStreamThread(Invocation call) throws Throwable {
+        String exception = Instance.inWords((Throwable) call.arguments()[0]);
+        Run.current().tell(new Event.Trouble(), "a thread of Kafka Streams dies of " + exception);
+        return call.proceed();
+    }
+
+    private static void onCommit(Object request, Event.Commit commit, String how) {
+        String words = commit.offsets().entrySet().stream().map(it -> it.getValue() + " of " + it.getKey())
+            .collect(Collectors.joining(", "));
+        open(request, commit, "commits offset " + words + how);
+        Run.current().aimedFaults.reach(AimedFaults.Moment.COMMIT);
+    }
+
+    private static void open(Object request, Event.Fact fact, String sentence) {
+        OPEN.computeIfAbsent(request, _ -> new ArrayList<>()).add(Run.current().tell(fact, sentence).number());
+    }
+
+    /** The bytes as a text, unless they are binary. */
+    private static Object readable(byte[] bytes) {
+        String text = bytes == null ? "\0" : new String(bytes, StandardCharsets.UTF_8);
+        return text.chars().anyMatch(letter -> letter < '\t' || letter == '\uFFFD') ? bytes : text;
+    }
+}

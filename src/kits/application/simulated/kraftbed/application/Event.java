@@ -1,0 +1,40 @@
+package kraftbed.application;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.TopicPartition;
+
+/**
+ * A step of an application, which a {@link Story} may tell.
+ *
+ * @param process null for the driver
+ */
+record Event(int number, Instance process, long millis, Fact fact) {
+    sealed interface Fact { }
+
+    /** Kafka has stored a record of the test's input. */
+    record Input(TopicPartition partition, long offset) implements Fact { }
+
+    /** A poll has returned the records with these offsets. */
+    record Read(TopicPartition partition, long first, long last) implements Fact { }
+
+    record Commit(String group, Map<TopicPartition, Long> offsets) implements Fact { }
+
+    record Send(ConsumerRecord<byte[], byte[]> record) implements Fact { }
+
+    record Write(String database, List<Database.Row> rows) implements Fact { }
+
+    /** The response to the sends or the commit with these numbers. */
+    record Response(List<Integer> requests) implements Fact { }
+
+    record TransactionEnd() implements Fact { }
+
+    record Assignment(Set<TopicPartition> partitions) implements Fact { }
+
+    record Start() implements Fact { }
+
+    /** An exception, a closed consumer, or the end of the process. */
+    record Trouble() implements Fact { }
+}

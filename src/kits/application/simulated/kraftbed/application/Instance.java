@@ -1,0 +1,141 @@
+package kraftbed.application;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import kraftbed.jvm.NativeCode;
+import kraftbed.jvm.NodeProcess;
+import kraftbed.jvm.Sim;
+import kraftbed.kit.Node;
+import kraftbed.kit.Server;
+
+/** One process of an application, from its start to its exit. The simulator then starts the next one. */
+public final class Instance implements Server {
+    /** After this time, an orchestrator kills a process whose shutdown hooks have not ended. */
+    private static final Duration GRACE = Duration.ofSeconds(30);
+    private static final int START_MS = 200;
+    private static final int SIGTERM_CODE = 143;
+    /** Each process has its own statics. */
+    private static Instance current;
+
+    final Testbed bed = Adapter.describe();
+    final Application application;
+    /** The ids of the groups of its consumers. */
+    final Set<String> groups = new HashSet<>();
+    private final Node node;
+    private final NodeProcess process = Sim.process();
+    private boolean isExiting;
+
+    Instance(Node node) throws ReflectiveOperationException, IOException {
+        this.node = node;
+        application = bed.applications.stream()
+            .filter(it -> node.roles().getOrDefault(it.role, List.of()).contains(node.id())).findAny()
+            .orElseThrow(() -> new IllegalStateException("the scenario has a role that the test no longer has"));
+        current = this;
+        Run.current().instances.put(node.id(), this);
+        application.properties.forEach(System::setProperty);
+        for (var file : application.files.entrySet()) {
+            write(file.getKey(), file.getValue().getBytes(StandardCharsets.UTF_8));
+        }
+        for (String path : application.projectFiles) {
+            write(path, Adapter.PROJECT_FILES.get(path));
+        }
+        process.supervision().begin(environment(), this::exit, code -> end("halts with code " + code));
+        Thread.setDefaultUncaughtExceptionHandler(Instance::onUncaught);
+        new Thread(this::runMain, "main").start();
+    }
+
+    /** Null in the driver, and while the simulator only inspects a process. */
+    static Instance current() {
+        return Node.current() == null ? null : current;
+    }
+
+    @Override
+    public void shutdown() {
+        exit(SIGTERM_CODE);
+    }
+
+    /** Ends the process at once. */
+    void end(String sentence) {
+        Run.current().tell(new Event.Trouble(), sentence);
+        process.end(() -> process.output("stopped"));
+    }
+
+    static void after(Duration time, Runnable action) {
+        Thread.ofPlatform().daemon().name("kraftbed").start(() -> {
+            sleep(time.toMillis());
+            action.run();
+        });
+    }
+
+    /** Like a read from a socket, it goes on after an interrupt. */
+    static void sleep(long millis) {
+        Sim.process().supervision().stall(millis);
+    }
+
+    /** The exception with its innermost cause. */
+    static String inWords(Throwable thrown) {
+        NativeCode.checkFailure(thrown);
+        Throwable cause = Stream.iterate(thrown, Objects::nonNull, Throwable::getCause).limit(16).toList().getLast();
+        // The names of lambdas have addresses, which differ between JVMs.
+        String message = cause.getMessage() == null ? "" : ": " + cause.getMessage().replaceAll("/0x\\w+", "");
+        return cause.getClass().getSimpleName() + message.replaceAll("\\s+", " ");
+    }
+
+    private Map<String, String> environment() {
+        Map<String, String> all = new TreeMap<>(Map.of("HOME", "/", "HOSTNAME", Node.host(node.id())));
+        int number = node.roles().get(application.role).indexOf(node.id());
+        application.environment.forEach((name, value) -> all.put(name, value.apply(number)));
+        return all;
+    }
+
+    private void runMain() {
+        do {
+            sleep(START_MS);
+        } while (Run.current().phase == Run.Phase.CREATING_TOPICS);
+        Run.current().tell(new Event.Start(), "starts " + application.name);
+        int code = 0;
+        try {
+            application.main.run();
+        } catch (Throwable e) {
+            code = 1;
+            Thread.currentThread().getUncaughtExceptionHandler().uncaughtException(Thread.currentThread(), e);
+        }
+        int finalCode = code;
+        after(Duration.ZERO, () -> {
+            process.supervision().awaitLastThread();
+            exit(finalCode);
+        });
+    }
+
+    /** As in a real JVM, a second call never returns. */
+    private void exit(int code) {
+        while (isExiting) {
+            sleep(GRACE.toMillis());
+        }
+        isExiting = true;
+        after(GRACE, () -> end("is killed, because its shutdown hooks take over " + GRACE.toSeconds() + " seconds"));
+        process.supervision().runShutdownHooks();
+        end(code == SIGTERM_CODE ? "has run its shutdown hooks, and exits" : "exits with code " + code);
+    }
+
+    private static void onUncaught(Thread thread, Throwable thrown) {
+        Run.current().tell(new Event.Trouble(), "its thread \"" + thread.getName() + "\" dies of " + inWords(thrown));
+        thrown.printStackTrace();
+    }
+
+    private static void write(String path, byte[] bytes) throws IOException {
+        Path file = Path.of(path).toAbsolutePath();
+        Files.createDirectories(file.getParent());
+        Files.write(file, bytes);
+    }
+}

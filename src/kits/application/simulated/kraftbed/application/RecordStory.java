@@ -1,0 +1,75 @@
+package kraftbed.application;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.apache.kafka.common.TopicPartition;
+
+/** Follows one input record: its reads, its results, the commits of its offset, and what happened to its readers. */
+final class RecordStory {
+    private static final int REPEATS_MAX = 3;
+    private static final int SURROUNDING_MAX = 6;
+    /** The end of a process so soon after a commit may explain a loss. */
+    private static final int SOON_MS = 3000;
+
+    private final List<Event> all = List.copyOf(Run.current().events);
+    private final TreeSet<Event> picked = new TreeSet<>(Comparator.comparing(Event::number));
+    private final TopicPartition partition;
+    private final long offset;
+    private final List<Event> reads;
+
+    RecordStory(TopicPartition partition, long offset, Predicate<Event.Fact> isResult) {
+        this.partition = partition;
+        this.offset = offset;
+        reads = all.stream().filter(it -> it.fact() instanceof Event.Read read && read.partition().equals(partition)
+            && read.first() <= offset && offset <= read.last()).limit(REPEATS_MAX).toList();
+        picked.addAll(reads);
+        for (Event read : reads) {
+            pickNext(read, it -> it.process() == read.process() && isCommitted(it));
+        }
+        for (Event result : all.stream().filter(it -> isResult.test(it.fact())).limit(REPEATS_MAX).toList()) {
+            picked.add(result);
+            pickNext(result, it -> it.process() == result.process() && it.fact() instanceof Event.TransactionEnd);
+        }
+        for (Event request : List.copyOf(picked)) {
+            pickNext(request, it -> it.fact() instanceof Event.Response(var to) && to.contains(request.number()));
+        }
+    }
+
+    /** Also tells where the next reader of the partition begins, if no process has read the record or lived on. */
+    List<Event> ofLoss() {
+        Instance reader = reads.isEmpty() ? null : reads.getLast().process();
+        if (reader == null) {
+            pickNext(all.getFirst(), it -> it.fact().equals(new Event.Input(partition, offset)));
+        }
+        if (!picked.isEmpty() && (reader == null
+            || all.stream()
+            .noneMatch(it -> it.process() == reader && it.millis() > picked.last().millis() + SOON_MS))) {
+            pickNext(picked.last(), it -> it.process() != reader && it.fact() instanceof Event.Read read
+                && read.partition().equals(partition) && read.first() > offset);
+        }
+        return told();
+    }
+
+    List<Event> told() {
+        List<Event> between =
+            picked.isEmpty() ? List.of() : all.subList(picked.first().number(), picked.last().number());
+        Stream<Event> surrounding = between.stream().filter(event -> switch (event.fact()) {
+            case Event.Assignment assignment -> assignment.partitions().contains(partition);
+            case Event.Start _, Event.Trouble _ ->
+                reads.isEmpty() || picked.stream().anyMatch(it -> it.process() == event.process());
+            default -> false;
+        });
+        return Stream.concat(picked.stream(), surrounding.limit(SURROUNDING_MAX)).toList();
+    }
+
+    private boolean isCommitted(Event event) {
+        return event.fact() instanceof Event.Commit commit && commit.offsets().getOrDefault(partition, 0L) > offset;
+    }
+
+    private void pickNext(Event from, Predicate<Event> isWanted) {
+        all.stream().skip(from.number()).filter(isWanted).findFirst().ifPresent(picked::add);
+    }
+}
