@@ -1,5 +1,5 @@
 //! Keeps `cargo test` short: a test with many costly cases or seeds takes a few of them. With `KRAFTBED_ALL_CASES=1`,
-//! which the gate sets, it takes all.
+//! which the stage `all-cases` sets, it takes all.
 #![allow(clippy::disallowed_methods, reason = "the environment chooses the length of the tests")]
 
 /// Whether the tests take all their cases.

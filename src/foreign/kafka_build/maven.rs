@@ -132,6 +132,7 @@ fn without_absent_tests(pom: &str, error: &str) -> Option<String> {
         [group, artifact, "jar", classifier @ ("test" | "test-fixtures"), version, ..] => {
             Some(jar([group, artifact, version, classifier]))
         }
+        [group, artifact @ "kafka-test-common-util", "jar", version, ..] => Some(jar([group, artifact, version, ""])),
         _ => None,
     };
     let absent = Vec::from_iter(error.split([' ', ',']).filter_map(absent));

@@ -5,7 +5,7 @@ use crate::report::story::past::Past;
 use crate::report::story::{Moment, Weight, faults};
 use crate::sort::Sort;
 use crate::trace::typed::{Kind, State};
-use crate::trace::words;
+use crate::trace::{Place, words};
 
 /// Empty unless the violation names story events.
 pub(super) fn moments(past: &Past<'_>, details: &Details) -> Vec<Moment> {
@@ -18,15 +18,23 @@ pub(super) fn moments(past: &Past<'_>, details: &Details) -> Vec<Moment> {
     };
     let events = Vec::from_iter((0..past.trace.len()).filter_map(event));
     let (Some(first), Some(last)) = (events.first(), events.last()) else { return events };
-    let fault = |row: usize| {
-        let Kind::Fault(fault) = &past.trace[row].kind else { return None };
-        (!fault.places.is_empty()).then(|| Moment::new(Weight::Helpful, row, words::what(&past.trace[row])))
-    };
-    // The first faults have caused the trouble, and the later ones have only prolonged it.
-    let among = Vec::from_iter((first.row..last.row).filter_map(fault).take(FAULTS_MAX));
-    let mut all = [faults::in_force(past, &events[..1]), events, among].concat();
+    let is_in_story = |place: &Place| events.iter().any(|event| past.trace[event.row].place == *place);
+    let (mut near, mut far) = (Vec::new(), Vec::new());
+    for (row, event) in past.trace.iter().enumerate().take(last.row).skip(first.row) {
+        if let Kind::Fault(fault) = &event.kind
+            && fault.kind.is_some()
+        {
+            let list = if fault.places.iter().any(is_in_story) { &mut near } else { &mut far };
+            list.push(Moment::new(Weight::Helpful, row, words::what(event)));
+        }
+    }
+    near.truncate(NEAR_FAULTS_MAX);
+    far.truncate(FAR_FAULTS_MAX);
+    let mut all = [faults::in_force(past, &events[..1]), events, near, far].concat();
     all.sort_stable_by_key(|moment| moment.row);
     all
 }
 
-const FAULTS_MAX: usize = 6;
+/// The faults at the nodes of the events, and those elsewhere. The first faults are the likely causes.
+const NEAR_FAULTS_MAX: usize = 8;
+const FAR_FAULTS_MAX: usize = 2;

@@ -267,6 +267,10 @@ pub(crate) enum Output {
         ms: u64,
         text: String,
     },
+    /// The node is at a critical moment, and asks for a fault: a pause of its process, or else a kill.
+    AimFault {
+        pause_ms: Option<u32>,
+    },
     /// The node begins or ceases to accept connections at a port.
     Listen {
         port: u16,

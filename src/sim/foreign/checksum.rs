@@ -54,6 +54,7 @@ fn fold(output: &Output, digest: &mut Digest) {
         Output::StoryEvent { number, text } => add_count(digest, text, *number),
         Output::Broken(broken) => add(digest, &[], &[b"broken", broken.name.as_bytes()]),
         Output::TopicEvent(event) => event.fold(digest),
+        Output::AimFault { pause_ms } => add_count(digest, "aim_fault", pause_ms.unwrap_or(0)),
         Output::Paused { ms, .. } => add_named(digest, b"paused", &[*ms]),
         Output::Leads { leads, partition } => add_count(digest, partition.as_deref().unwrap_or("leads"), *leads),
         Output::Listen { port, open } => add_named(digest, b"listen", &[u64::from(*port), u64::from(*open)]),

@@ -58,6 +58,9 @@ fn a_failure_replays_at_any_log_level_and_shrinks_to_its_line_and_its_fix_passes
         (test["troubles"][0]["seed"].to_string(), test["troubles"][0]["folder"].as_str().expect("a path"));
     let (replay, digest) =
         (format!("junit #losesAnUpdate --seed {seed}"), test["runs"][&seed]["digest"].as_str().expect("a digest"));
+    let runs = test["runs"].as_object().expect("the runs").values();
+    let (passed, failed): (Vec<_>, Vec<_>) = runs.partition(|run| run["outcome"] == "passed");
+    assert!(failed.iter().all(|run| passed.iter().all(|other| run["digest"] != other["digest"])), "{test}");
     for options in ["-Dorg.slf4j.simpleLogger.defaultLogLevel=debug", "--log-level debug"] {
         assert!(printed(&folder, &format!("{replay} {options}"), 1).contains(digest), "{options}");
     }
@@ -103,6 +106,14 @@ fn tests_of_kafka_pass_and_replay_and_notice_a_patch() {
     let options = "--kafka 4.3.1 --core-patch my-patch --seeds 2 --jobs 1 --check-determinism 1";
     let told = printed(&folder, &format!("junit {tests} {options}"), 0);
     assert!(told.contains("6 tests in 18 runs: 6 passed"), "{told}");
+}
+
+#[test]
+fn tests_of_the_oldest_and_the_newest_release_pass() {
+    for version in ["4.0.0", "4.4.0"] {
+        let line = format!("junit AddPartitionsTest#testWrongReplicaCount --kafka {version} --seeds 1 --jobs 1");
+        printed(&folder("junit-releases"), &line, 0);
+    }
 }
 
 fn project(name: &str) -> PathBuf {

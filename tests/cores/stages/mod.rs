@@ -1,5 +1,6 @@
 //! The tests of one core or kit. Each module is a stage of `.ci/run`, with `-` in place of `_`.
 
+mod application;
 mod etcd;
 mod etcd_server;
 mod go_kit;

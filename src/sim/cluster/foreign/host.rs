@@ -342,6 +342,7 @@ impl Cluster<'_> {
             Output::Ready {}
             | Output::Leads { .. }
             | Output::StartFailed { .. }
+            | Output::AimFault { .. }
             | Output::Watching {}
             | Output::Watched { .. }
             | Output::PutOk { .. }

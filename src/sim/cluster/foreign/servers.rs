@@ -11,8 +11,10 @@ use crate::history::value;
 use crate::ids::{ReplicaId, ReplicaKey};
 use crate::plain;
 use crate::prng::Prng;
+use crate::scenario::Fault;
 use crate::scenario::drawn::Plan;
 use crate::sim::HostId;
+use crate::sim::cluster::faults::{Effect, Source};
 use crate::sim::cluster::foreign::client_machines::ClientMachine;
 use crate::sim::cluster::foreign::host::Next;
 use crate::sim::cluster::foreign::server_calls::Call;
@@ -23,6 +25,7 @@ use crate::sim::foreign::answer::Output;
 use crate::sim::foreign::features::Feature;
 use crate::sim::foreign::host::{Breach, CRASH_CHARS_MAX};
 use crate::sim::foreign::server_calls::{Reply, parse_key};
+use crate::sim::hosts::PlannedRestart;
 use crate::sim::roster::Roster;
 use crate::time::Instant;
 use crate::trace::phrase;
@@ -153,6 +156,7 @@ impl Cluster<'_> {
                 self.on_start_failed(hooks, host, text.chars().take(CRASH_CHARS_MAX).collect());
                 return Ok(Next::Nothing);
             }
+            Output::AimFault { pause_ms } => return Ok(self.on_aimed_fault(hooks, host, pause_ms)),
             Output::Watching {} => {
                 node.is_watching = true;
                 hooks.on_node_event(self, host, NodeEvent::Watching);
@@ -192,6 +196,15 @@ impl Cluster<'_> {
             (Some(name), Some(since)) => _ = process.partitions.insert(name, since),
             (Some(name), None) => _ = process.partitions.remove(&name),
         }
+    }
+
+    fn on_aimed_fault(&mut self, hooks: &mut impl Hooks, host: HostId, pause_ms: Option<u32>) -> Next {
+        let (effect, next) = match pause_ms.map(|ms| Duration::from_millis(ms.into())) {
+            None => (Effect::Crash { host, kind: Fault::Kill, restart: PlannedRestart::Drawn }, Next::Nothing),
+            lasting => (Effect::Pause { host, lasting }, Next::Output),
+        };
+        self.inject(hooks, Source::Nemesis, effect);
+        next
     }
 
     fn on_start_failed(&mut self, hooks: &mut impl Hooks, host: HostId, error: String) {

@@ -12,7 +12,7 @@ import org.springframework.kafka.core.KafkaTemplate;
 
 /** A listener of Spring Boot, with and without a usual mistake. */
 class SpringTest {
-    @KraftbedTest
+    @KraftbedTest(brokers = 1)
     void awaitsItsSend(Testbed bed) {
         describe(bed, "true");
     }

@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Calls the program {@code kraftbed}, and passes its progress on to standard error. */
@@ -16,6 +17,11 @@ final class Program {
     record Result(int code, String output, String errors) {
         boolean hasFailedRun() {
             return VIOLATED.contains(code);
+        }
+
+        /** The names after the word {@code KNOWN}. */
+        List<String> knownFindings() {
+            return Pattern.compile("(?m)^KNOWN (\\w+)").matcher(output).results().map(it -> it.group(1)).toList();
         }
 
         /** An undecided run is an error in JUnit's words, and no failure. */

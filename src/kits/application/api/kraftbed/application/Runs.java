@@ -70,7 +70,10 @@ final class Runs {
         if (result.hasFailedRun()) {
             throw new AssertionError(explain(Report.read(report), scenario));
         }
-        System.out.print(result.orThrow().output());
+        String known = String.join(", ", result.orThrow().knownFindings());
+        System.out.println("kraftbed: " + (scenario.startsWith(BUILD) ? name : scenario) + " passes "
+            + (command.equals("run") ? "this seed" : Report.runsIn(report) + " runs")
+            + (known.isEmpty() ? "" : "; workarounds have repaired these defects of Kafka: " + known));
     }
 
     /** Also shrinks or keeps the failure, if the user asks for that. */

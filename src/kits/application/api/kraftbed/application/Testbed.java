@@ -24,7 +24,7 @@ public final class Testbed {
     final List<Code> assertions = new ArrayList<>();
     final int brokers;
     Duration patience = Duration.ofMinutes(1);
-    int recordsPerSecond = 10;
+    int recordsPerSecond = 5;
     private final Function<String, Database> databases;
 
     /** An application's start, or assertions. */
@@ -110,7 +110,7 @@ public final class Testbed {
         return this;
     }
 
-    /** The rate of each input; 10 unless given. */
+    /** The rate of each input; 5 unless given. */
     public Testbed recordsPerSecond(int rate) {
         require(rate >= 1 && rate <= 1000, rate + " records per second", "1 to 1000");
         recordsPerSecond = rate;

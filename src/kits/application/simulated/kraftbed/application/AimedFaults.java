@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
+import kraftbed.jvm.NodeProcess;
 import kraftbed.jvm.Sim;
 import kraftbed.kit.Node;
 
@@ -15,6 +16,7 @@ final class AimedFaults {
     /** The most such faults in a run. */
     static final String SETTING = "aimed_faults";
     private static final int GAP_MS_MAX = 8000;
+    private static final int PAUSE_ONE_IN = 4;
     /** Longer than a session. */
     private static final int PAUSE_MS = 6000;
 
@@ -55,10 +57,13 @@ final class AimedFaults {
     }
 
     private static void strike() {
-        if (draw(4) > 0) {
-            Instance.current().end("is killed");
+        NodeProcess process = Sim.process();
+        if (draw(PAUSE_ONE_IN) == 0) {
+            process.output("aim_fault").number("pause_ms", PAUSE_MS).end();
+            // The pause begins after this step, so the thread must not go on in it.
+            Instance.sleep(1);
+        } else {
+            process.end(() -> process.output("aim_fault"));
         }
-        Run.current().tell(new Event.Trouble(), "is paused for " + PAUSE_MS / 1000 + " seconds");
-        Sim.process().scheduler().freeze(PAUSE_MS);
     }
 }

@@ -51,13 +51,13 @@ public final class ClientEvents {
         return call.proceed();
     }
 
-    @Around({CLIENTS + "consumer.internals.SubscriptionState.assignFromSubscribed"})
+    @Around(CLIENTS + "consumer.internals.SubscriptionState.assignFromSubscribed")
     public static Object onAssignment(Invocation call) throws Throwable {
         var subscriptions = (SubscriptionState) call.receiver();
         Set<TopicPartition> before = subscriptions.assignedPartitions();
         call.proceed();
         Set<TopicPartition> now = subscriptions.assignedPartitions();
-        if (!now.equals(before) && !now.isEmpty()) {
+        if (!now.equals(before) && !now.isEmpty() && Instance.current() != null) {
             String names = now.stream().map(TopicPartition::toString).sorted().collect(Collectors.joining(", "));
             Run.current().tell(new Event.Assignment(now), "has " + names + " after a rebalance");
         }

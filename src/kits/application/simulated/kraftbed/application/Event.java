@@ -35,6 +35,6 @@ record Event(int number, Instance process, long millis, Fact fact) {
 
     record Start() implements Fact { }
 
-    /** An exception, a closed consumer, or the end of the process. */
+    /** An exception, or the exit of the process. */
     record Trouble() implements Fact { }
 }

@@ -58,7 +58,7 @@ final class FlowCheck<K, V, R> {
             }
             List<R> own = found.getValue();
             if (own.size() > 1 && flow.delivery == Flow.Delivery.EXACTLY_ONCE) {
-                return Optional.of(new Failure(promise + " only once", flow.input.inWords(input) + " has the results "
+                return Optional.of(new Failure(promise + " only once", flow.input.inWords(input) + " has two results: "
                     + flow.output.inWords(own.get(0)) + " and " + flow.output.inWords(own.get(1)),
                     storyOf(input).told()));
             }

@@ -64,12 +64,6 @@ public final class Instance implements Server {
         exit(SIGTERM_CODE);
     }
 
-    /** Ends the process at once. */
-    void end(String sentence) {
-        Run.current().tell(new Event.Trouble(), sentence);
-        process.end(() -> process.output("stopped"));
-    }
-
     static void after(Duration time, Runnable action) {
         Thread.ofPlatform().daemon().name("kraftbed").start(() -> {
             sleep(time.toMillis());
@@ -82,13 +76,13 @@ public final class Instance implements Server {
         Sim.process().supervision().stall(millis);
     }
 
-    /** The exception with its innermost cause. */
+    /** The innermost cause, with the first sentence of its message. */
     static String inWords(Throwable thrown) {
         NativeCode.checkFailure(thrown);
         Throwable cause = Stream.iterate(thrown, Objects::nonNull, Throwable::getCause).limit(16).toList().getLast();
         // The names of lambdas have addresses, which differ between JVMs.
         String message = cause.getMessage() == null ? "" : ": " + cause.getMessage().replaceAll("/0x\\w+", "");
-        return cause.getClass().getSimpleName() + message.replaceAll("\\s+", " ");
+        return cause.getClass().getSimpleName() + message.replaceAll("\\s+", " ").replaceFirst("(?<=.{60})\\. .*", "");
     }
 
     private Map<String, String> environment() {
@@ -126,6 +120,11 @@ public final class Instance implements Server {
         after(GRACE, () -> end("is killed, because its shutdown hooks take over " + GRACE.toSeconds() + " seconds"));
         process.supervision().runShutdownHooks();
         end(code == SIGTERM_CODE ? "has run its shutdown hooks, and exits" : "exits with code " + code);
+    }
+
+    private void end(String sentence) {
+        Run.current().tell(new Event.Trouble(), sentence);
+        process.end(() -> process.output("stopped"));
     }
 
     private static void onUncaught(Thread thread, Throwable thrown) {

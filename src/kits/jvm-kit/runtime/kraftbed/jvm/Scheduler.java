@@ -30,7 +30,6 @@ public final class Scheduler {
     private long actions;
     private int stallOneIn;
     private int stallMsMax;
-    private long frozenUntil;
     private Fiber outsider;
 
     private record Delayed(long until, long number, Runnable action) implements Comparable<Delayed> {
@@ -57,12 +56,6 @@ public final class Scheduler {
         stallMsMax = millisMax;
         // A thread that waits for another reason checks its condition again.
         fibers.forEach(Fiber::wake);
-    }
-
-    /** Stops all threads for this time, as a long garbage collection does. The caller is one of them. */
-    public void freeze(long millis) {
-        frozenUntil = process.now() + millis;
-        Sim.fiber.stall(millis);
     }
 
     public RarePauses pauses() {
@@ -116,7 +109,7 @@ public final class Scheduler {
                 fibers.get(i).wake();
             }
         }
-        while (!ready.isEmpty() && !process.hasEnded() && now >= frozenUntil) {
+        while (!ready.isEmpty() && !process.hasEnded()) {
             Watchdog.turns++;
             ready.take().resume();
         }
@@ -128,7 +121,7 @@ public final class Scheduler {
         for (int i = 0; i < fibers.size(); i++) {
             next = Math.min(next, fibers.get(i).deadline);
         }
-        return Math.max(next, frozenUntil);
+        return next;
     }
 
     /** The end of a timeout. It may be late by an eighth, so that the timers of many threads need one step. */

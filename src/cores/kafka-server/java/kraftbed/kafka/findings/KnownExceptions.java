@@ -8,6 +8,7 @@ import static kraftbed.kafka.findings.Finding.REMOTE_TASK_PRECEDES_ITS_METADATA;
 import static kraftbed.kafka.findings.Finding.REMOVAL_FROM_EMPTY_GROUP_THROWS;
 import static kraftbed.kafka.findings.Finding.RESPONSE_MEETS_REMOVED_METRICS;
 import static kraftbed.kafka.findings.Finding.SHARE_OFFSETS_LACK_THEIR_GROUP;
+import static kraftbed.kafka.findings.Finding.UNSTARTED_ACCEPTOR_FAILS_TO_CLOSE;
 
 import java.util.List;
 import kraftbed.kafka.checks.Exceptions;
@@ -18,6 +19,7 @@ import kraftbed.kafka.checks.Exceptions;
  */
 public final class KnownExceptions {
     private static final List<Known> ALL = List.of(
+        new Known(UNSTARTED_ACCEPTOR_FAILS_TO_CLOSE, NullPointerException.class, "Acceptor.$anonfun$closeAll$2"),
         new Known(REMOTE_TASK_PRECEDES_ITS_METADATA, IllegalStateException.class,
             "TopicBasedRemoteLogMetadataManager.ensureInitializedAndNotClosed"),
         new Known(FOLDER_MOVE_FAILS_REMOTE_COPY, NullPointerException.class, "LogSegmentData.<init>"),

@@ -122,14 +122,14 @@ public final class OfClients {
     }
 
     /** The state of a producer for one partition, or null. */
-    static Object entryOf(Object transactionManager, Object partition) {
+    public static Object entryOf(Object transactionManager, Object partition) {
         String field = Release.isAtLeast(3, 3) ? "txnPartitionMap" : "topicPartitionBookkeeper";
         return ((Map<?, ?>) valueOf(transactionManager, field, "topicPartitions")).get(partition);
     }
 
     /** The batches that have a sequence number and no result. */
     @SuppressWarnings("unchecked")
-    static SortedSet<ProducerBatch> batchesOf(Object entry) {
+    public static SortedSet<ProducerBatch> batchesOf(Object entry) {
         return (SortedSet<ProducerBatch>) valueOf(entry, "inflightBatchesBySequence");
     }
 }

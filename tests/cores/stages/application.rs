@@ -1,0 +1,106 @@
+//! `mvn test` of Kafka applications: correct ones pass and replay, and each usual mistake fails with its story.
+
+use std::fs;
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+use crate::support::program::{folder, printed, shell};
+use crate::{ROOT, tested};
+
+#[test]
+fn correct_applications_pass_and_replay() {
+    let project = project("application-correct", "shop");
+    let options = "-Dkraftbed.options=--jobs 1 --check-determinism 0.3";
+    let told = maven(&project, "ShopTest,CorrectTest", &["-Dkraftbed.seeds=6", options]).unwrap();
+    assert_eq!(told.matches("passes 6 runs").count(), 5, "{told}");
+}
+
+#[test]
+fn each_mistake_fails_with_its_story() {
+    let project = project("application-mistakes", "shop");
+    for (test, words) in [
+        ("commitsBeforeItProcesses", ["has no result", "commits offset"]),
+        ("commitsAutomaticallyWhileWorkersProcess", ["has no result", "commits offset"]),
+        ("processesOneKeyInParallel", ["in the order of its key", "calls send with"]),
+        ("commitsOffsetsOutsideItsTransaction", ["reaches out only once", "commits its transaction"]),
+        ("insertsRowsWithNewIds", ["reaches payments only once", "after a rebalance"]),
+        ("livesOnWithoutItsConsumerThread", ["catches up after the faults", "its thread \"main\" dies of"]),
+        ("countsInStreamsWithoutTransactions", ["but was: <{customer", "after a rebalance"]),
+    ] {
+        fails_with(&project, &format!("MistakesTest#{test}"), &[ONE_JVM], &words);
+    }
+}
+
+#[test]
+fn the_mistake_of_the_guide_replays_and_shrinks_and_is_kept() {
+    let (project, test) = (project("application-guide", "shop"), "ShopTest#eachOrderGetsAnInvoice");
+    shell(&project, r"sed -i 's/\.get();/;/' src/main/java/shop/Invoices.java");
+    let told = fails_with(&project, test, &[ONE_JVM], &["has no result", "calls send with", "killed"]);
+    let seed = told.split_whitespace().find(|word| word.starts_with("-Dkraftbed.seed=")).expect("a replay");
+    let headline = told.lines().find(|line| line.starts_with("the assertion")).expect("a message");
+    let options = [seed, "-Dkraftbed.shrink", "-Dkraftbed.keep", "-Dkraftbed.time=2m"];
+    fails_with(&project, test, &options, &[headline, "smaller.json", "src/test/kraftbed/"]);
+    fails_with(&project, test, &[ONE_JVM], &["-Dkraftbed.scenario='src/test/kraftbed/"]);
+}
+
+#[test]
+fn a_defect_of_an_old_streams_is_named_as_kafkas() {
+    let options = [ONE_JVM, "-Dkafka.version=3.4.0", "-Dkraftbed.seeds=30"];
+    fails_with(&project("application-14172", "shop"), "ShopTest#eachOrderIsCountedOnce", &options, &["KAFKA-14172"]);
+}
+
+#[test]
+fn a_listener_of_spring_boot_must_await_its_send() {
+    let project = project("application-spring", "spring");
+    let pom = fs::read_to_string(project.join("pom.xml")).expect("a POM");
+    let (from, to) =
+        (pom.find("<groupId>org.apache.kafka").expect("Kafka"), pom.find("<groupId>kraftbed").expect("kit"));
+    let spring = "<groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-kafka</artifactId>\
+        <version>4.1.0</version></dependency><dependency>";
+    fs::write(project.join("pom.xml"), [&pom[..from], spring, &pom[to..]].concat()).expect("a file");
+    shell(&project, "rm -r src/*/java/shop");
+    fails_with(&project, "SpringTest#forgetsItsSend", &[ONE_JVM], &["has no result"]);
+    maven(&project, "SpringTest#awaitsItsSend", &[ONE_JVM, "-Dkraftbed.seeds=3"]).unwrap();
+}
+
+#[test]
+fn a_cluster_with_two_cores_is_judged_and_a_role_needs_whole_servers() {
+    let folder = folder("application-cores");
+    let write = |keys: &str| {
+        let workload = r#""workload": [{"clients": 1, "kind": "producer", "rate": "1/s"}]"#;
+        let text = format!(r#"{{"about": "Cores.", "version": 1, "voters": 1, "duration": "5s", {workload}, {keys}}}"#);
+        fs::write(folder.join("cores.json"), text).expect("a file");
+    };
+    write(r#""observers": 1, "core": {"0": "kafka-server:4.3.1", "1": "kafka-server:4.4.0"}"#);
+    assert!(printed(&folder, "run cores.json", 0).contains("\nPASSED"));
+    write(r#""roles": {"shop": {"core": "toy"}}"#);
+    assert!(printed(&folder, "run cores.json", 4).contains("needs a cluster of whole servers"));
+}
+
+/// The project of `core new`, with the tests of this package from `tests/cores/applications`.
+fn project(name: &str, package: &str) -> PathBuf {
+    let folder = folder(name);
+    printed(&folder, "core new . --kit kafka-application", 0);
+    shell(&folder, &format!("cp -r '{ROOT}/tests/cores/applications/{package}' src/test/java"));
+    folder
+}
+
+/// The output of Maven, which is an error if a test fails.
+fn maven(project: &Path, tests: &str, options: &[&str]) -> Result<String, String> {
+    let mut maven = Command::new("mvn");
+    maven.args(["--batch-mode", "--quiet", "test", &format!("-Dtest={tests}")]).args(options);
+    let output = maven.env("KRAFTBED", tested::program()).current_dir(project).output().expect("Maven starts");
+    let told = String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned();
+    println!("{told}");
+    if output.status.success() { Ok(told) } else { Err(told) }
+}
+
+#[track_caller]
+fn fails_with(project: &Path, test: &str, options: &[&str], texts: &[&str]) -> String {
+    let told = maven(project, test, options).expect_err(test);
+    texts.iter().for_each(|text| assert!(told.contains(text), "the failure of {test} lacks {text}"));
+    told
+}
+
+/// The start of a JVM costs as much as five runs.
+const ONE_JVM: &str = "-Dkraftbed.options=--jobs 1 --check-determinism 0";
