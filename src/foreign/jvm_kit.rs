@@ -58,6 +58,7 @@ pub(crate) enum Artifact {
 }
 
 impl Artifact {
+    /// Its `artifactId`.
     pub fn name(self) -> &'static str {
         match self {
             Artifact::Server => "kraftbed-kit",
@@ -79,6 +80,7 @@ impl Artifact {
         Ok(version)
     }
 
+    /// Empty if the repository lacks the artifact.
     pub fn versions_in(self, repository: &Path) -> Vec<String> {
         names_in(&self.folder_in(repository)).into_iter().filter(|name| name.starts_with("1-")).collect()
     }

@@ -40,9 +40,7 @@ fn fold(output: &Output, digest: &mut Digest) {
             add(digest, &[12, *in_reply_to, *end, records.len() as u64], &[]);
             records.iter().for_each(|(offset, value)| add(digest, &[*offset], &[&value.0]));
         }
-        Output::Error { in_reply_to, code, text } => {
-            add(digest, &[13, *in_reply_to, u64::from(*code)], &[text.as_bytes()])
-        }
+        Output::Error { in_reply_to: id, code, text } => add(digest, &[13, *id, u64::from(*code)], &[text.as_bytes()]),
         Output::Applied { end, digest: machine } => add(digest, &[14, *end, *machine], &[]),
         Output::View(facts) => add_view(digest, facts),
         Output::Stopped {} => add(digest, &[16], &[]),

@@ -24,7 +24,7 @@ fn each_mistake_fails_with_its_story() {
         ("processesOneKeyInParallel", ["in the order of its key", "calls send with"]),
         ("commitsOffsetsOutsideItsTransaction", ["reaches out only once", "commits its transaction"]),
         ("insertsRowsWithNewIds", ["reaches payments only once", "after a rebalance"]),
-        ("livesOnWithoutItsConsumerThread", ["catches up after the faults", "its thread \"main\" dies of"]),
+        ("livesOnWithoutItsConsumerThread", ["is broken", "its thread \"main\" dies of"]),
         ("countsInStreamsWithoutTransactions", ["but was: <{customer", "after a rebalance"]),
     ] {
         fails_with(&project, &format!("MistakesTest#{test}"), &[ONE_JVM], &words);

@@ -37,8 +37,23 @@ public final class ClientEvents {
 
     private ClientEvents() { }
 
+    /** A consumer of the protocol {@code streams} is no {@code KafkaConsumer}. */
+    @Around({CLIENTS + "consumer.KafkaConsumer.poll", CLIENTS + "consumer.internals.AsyncKafkaConsumer.poll"})
+    public static Object poll(Invocation call) throws Throwable {
+        if (!(Instance.current() instanceof Instance instance)) {
+            return call.proceed();
+        }
+        instance.openPolls++;
+        try {
+            return call.proceed();
+        } finally {
+            instance.openPolls--;
+            instance.polledAt = System.currentTimeMillis();
+        }
+    }
+
     @Around(CLIENTS + "consumer.internals.ConsumerInterceptors.onConsume")
-    public static Object onPoll(Invocation call) throws Throwable {
+    public static Object onRecords(Invocation call) throws Throwable {
         if (Instance.current() != null && call.arguments()[0] instanceof ConsumerRecords<?, ?> all && !all.isEmpty()) {
             for (TopicPartition partition : all.partitions()) {
                 long first = all.records(partition).getFirst().offset();
@@ -58,6 +73,7 @@ public final class ClientEvents {
         call.proceed();
         Set<TopicPartition> now = subscriptions.assignedPartitions();
         if (!now.equals(before) && !now.isEmpty() && Instance.current() != null) {
+            Instance.current().hasJoined = true;
             String names = now.stream().map(TopicPartition::toString).sorted().collect(Collectors.joining(", "));
             Run.current().tell(new Event.Assignment(now), "has " + names + " after a rebalance");
         }

@@ -31,6 +31,11 @@ public final class Instance implements Server {
     final Application application;
     /** The ids of the groups of its consumers. */
     final Set<String> groups = new HashSet<>();
+    /** Whether a consumer of this process has had partitions from a group. */
+    boolean hasJoined;
+    /** The polls that are under way, and the end of the last one. */
+    int openPolls;
+    long polledAt;
     private final Node node;
     private final NodeProcess process = Sim.process();
     private boolean isExiting;
@@ -62,6 +67,10 @@ public final class Instance implements Server {
     @Override
     public void shutdown() {
         exit(SIGTERM_CODE);
+    }
+
+    boolean isOnNodeOf(Instance other) {
+        return node.id() == other.node.id();
     }
 
     static void after(Duration time, Runnable action) {

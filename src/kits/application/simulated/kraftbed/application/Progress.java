@@ -24,6 +24,7 @@ final class Progress implements AutoCloseable {
 
     private final Testbed bed;
     private final Run run = Run.current();
+    private final long began = System.currentTimeMillis();
     private final Admin admin;
     private final KafkaConsumer<byte[], byte[]> reader;
     private final List<TopicPartition> partitions;
@@ -52,7 +53,7 @@ final class Progress implements AutoCloseable {
         for (String group : new TreeSet<>(run.instances.values().stream().flatMap(it -> it.groups.stream()).toList())) {
             lag = lag == null ? uncommittedRecord(group) : lag;
         }
-        return lag;
+        return lag == null ? idleInstance() : lag;
     }
 
     @Override
@@ -107,6 +108,19 @@ final class Progress implements AutoCloseable {
             if (next <= lastOffsets.get(partition)
                 && committed.keySet().stream().anyMatch(it -> it.topic().equals(partition.topic()))) {
                 return behind(partition, "the group " + group + " stays at offset " + next + " of " + partition);
+            }
+        }
+        return null;
+    }
+
+    /** Its group hides such an instance, until the other instances have stopped in the same way. */
+    private Failure idleInstance() {
+        for (var node : run.instances.entrySet()) {
+            Instance process = node.getValue();
+            if (process.hasJoined && process.openPolls == 0 && process.polledAt < began) {
+                return new Failure("each instance goes on consuming", process.application.name + " on n" + node.getKey()
+                    + " no longer polls, and does not exit, so nothing restarts that instance",
+                    Story.ofProcess(process));
             }
         }
         return null;

@@ -12,7 +12,7 @@ final class RecordStory {
     private static final int REPEATS_MAX = 3;
     private static final int SURROUNDING_MAX = 6;
     /** The end of a process so soon after a commit may explain a loss. */
-    private static final int SOON_MS = 3000;
+    private static final int SOON_MS = 8000;
 
     private final List<Event> all = List.copyOf(Run.current().events);
     private final TreeSet<Event> picked = new TreeSet<>(Comparator.comparing(Event::number));
@@ -38,18 +38,20 @@ final class RecordStory {
         }
     }
 
-    /** Also tells where the next reader of the partition begins, if no process has read the record or lived on. */
+    /** If no process has read the record and lived on, this also tells where the partition's next reader begins. */
     List<Event> ofLoss() {
         Instance reader = reads.isEmpty() ? null : reads.getLast().process();
         if (reader == null) {
             pickNext(all.getFirst(), it -> it.fact().equals(new Event.Input(partition, offset)));
         }
-        if (!picked.isEmpty() && (reader == null
-            || all.stream()
-            .noneMatch(it -> it.process() == reader && it.millis() > picked.last().millis() + SOON_MS))) {
-            pickNext(picked.last(), it -> it.process() != reader && it.fact() instanceof Event.Read read
-                && read.partition().equals(partition) && read.first() > offset);
+        if (picked.isEmpty() || reader != null && livesOn(reader)) {
+            return told();
         }
+        Event last = picked.last();
+        pickNext(last, it -> it.process() != reader && it.fact() instanceof Event.Read read
+            && read.partition().equals(partition) && read.first() > offset);
+        // The simulator adds a kill only if the story goes on behind it.
+        pickNext(last, it -> it.fact() instanceof Event.Start && reader != null && it.process().isOnNodeOf(reader));
         return told();
     }
 
@@ -63,6 +65,10 @@ final class RecordStory {
             default -> false;
         });
         return Stream.concat(picked.stream(), surrounding.limit(SURROUNDING_MAX)).toList();
+    }
+
+    private boolean livesOn(Instance process) {
+        return all.stream().anyMatch(it -> it.process() == process && it.millis() > picked.last().millis() + SOON_MS);
     }
 
     private boolean isCommitted(Event event) {

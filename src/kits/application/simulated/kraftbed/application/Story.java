@@ -36,7 +36,11 @@ final class Story {
         return story;
     }
 
-    static Stream<Event> latest(Predicate<Event> isWanted) {
+    static List<Event> ofProcess(Instance process) {
+        return latest(event -> event.process() == process).limit(EVENTS_MAX / 2).toList();
+    }
+
+    private static Stream<Event> latest(Predicate<Event> isWanted) {
         return Run.current().events.reversed().stream().filter(isWanted);
     }
 }
