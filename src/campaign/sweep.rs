@@ -87,8 +87,7 @@ impl SweepSettings {
     fn worlds_each(&self) -> u64 {
         let scenarios = self.scenarios.iter().filter(|it| it.scenario.kept.is_none() && self.keep_all_below.is_none());
         let cores = BTreeSet::from_iter(scenarios.flat_map(|named| named.scenario.cores()));
-        let worlds = |core| builds::declared(core).worlds.map_or(WORLDS_EACH, |most| most.min(WORLDS_EACH));
-        cores.into_iter().map(worlds).min().unwrap_or(1)
+        builds::worlds_at_once(cores, WORLDS_EACH)
     }
 
     /// Whether the baseline has a failure like that of this run.

@@ -53,6 +53,11 @@ pub(crate) fn declared(core: &str) -> Declared {
     greeting(split_settings(core).0).and_then(|greeting| Declared::parse(&greeting).ok()).unwrap_or_default()
 }
 
+/// The runs that may take turns on one thread with all of these cores, up to `most`. Without other cores it is 1.
+pub(crate) fn worlds_at_once<'a>(cores: impl IntoIterator<Item = &'a str>, most: u64) -> u64 {
+    cores.into_iter().map(|core| declared(core).worlds.map_or(most, |own| own.min(most))).min().unwrap_or(1)
+}
+
 /// The node whose core runs the clients: the first one of a role whose core has a workload, or else node 0.
 pub(crate) fn node_of_workload(plan: &Plan) -> u32 {
     plan.roles_with_ids().find(|(role, _)| declared(&role.core).has_workload()).map_or(0, |(_, ids)| ids.start)

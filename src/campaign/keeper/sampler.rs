@@ -11,7 +11,7 @@ use crate::campaign::keeper::rate::Rate;
 use crate::campaign::shrinker::trials::read;
 use crate::campaign::workers::Workers;
 use crate::campaign::{Named, SweepSettings};
-use crate::foreign::runner;
+use crate::foreign::{builds, runner};
 use crate::scenario::drawn::Plan;
 use crate::scenario::json::Value;
 use crate::sim::foreign::turns::in_turn;
@@ -67,7 +67,7 @@ impl Sampler<'_> {
                 is_done.store(is_enough(rate), Ordering::Relaxed);
             }
         };
-        let worlds = if self.core.is_some() { WORLDS_EACH } else { 1 };
+        let worlds = builds::worlds_at_once(self.core.as_deref(), WORLDS_EACH);
         self.workers.run(sweep.jobs, &|| in_turn((0..worlds).map(|_| work())));
         shared.into_inner().expect("invariant: no run panics while it counts").0
     }
@@ -80,4 +80,4 @@ const FIRST_SEED: u64 = 1 << 40;
 const START_EVENTS: u64 = 300;
 
 /// Runs with another core that take turns on a thread. Those that are under way when the rate is enough are in vain.
-const WORLDS_EACH: usize = 4;
+const WORLDS_EACH: u64 = 4;

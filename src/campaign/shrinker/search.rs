@@ -3,7 +3,9 @@
 use std::sync::atomic::AtomicBool;
 
 use crate::campaign::shrinker::options::{Progress, ShrinkOptions};
-use crate::campaign::shrinker::simplifications::{PASSES, Pass, as_steps, count_parts, usual_features};
+use crate::campaign::shrinker::simplifications::{
+    PASSES, PASSES_WITH_ROLES, Pass, as_steps, count_parts, usual_features,
+};
 use crate::campaign::shrinker::trials::{Failed, Trials, read};
 use crate::foreign::runner;
 use crate::outcome::Verdict;
@@ -53,12 +55,13 @@ pub(crate) fn shrink(
     let mut trials = Trials::new(options, interrupted, &first);
     let (mut best, mut failed) =
         with_faults_as_steps(&mut trials, plan, actions, &first).unwrap_or_else(|| (plan.clone(), first.clone()));
+    let passes = if plan.roles.is_empty() { PASSES } else { PASSES_WITH_ROLES };
     loop {
         while let Some(found) = trials.first_failing(&usual_features(&best), TRIES_WITH_USUAL_FEATURES) {
             (best, failed) = found;
         }
         let before = best.clone();
-        for Pass { propose, tries } in PASSES {
+        for Pass { propose, tries } in passes {
             while let Some(found) = trials.first_failing(&propose(&best, &failed), *tries) {
                 (best, failed) = found;
                 report(trials.progress(count_parts(&best)));

@@ -39,6 +39,13 @@ pub(crate) const PASSES: &[Pass] = &[
     Pass { propose: rounder_times, tries: 8 },
 ];
 
+/// The kinds for a scenario with roles. Its runs take seconds, and its settings and workload belong to the application.
+pub(crate) const PASSES_WITH_ROLES: &[Pass] = &[
+    Pass { propose: fewer_nodes, tries: 4 },
+    Pass { propose: fewer_steps, tries: 3 },
+    Pass { propose: shorter, tries: 2 },
+];
+
 /// The size of a scenario: its nodes, clients, faults, actions and decisions together.
 pub(crate) fn count_parts(plan: &Plan) -> u64 {
     parts(plan).iter().map(|(count, _)| count).sum()
@@ -75,6 +82,11 @@ pub(crate) fn as_steps(plan: &Plan, actions: &[TimedAction], failed: &Failed) ->
     let mut faults = plan.faults.clone();
     faults.retain(|kind, _| is_ambient(*kind));
     let mut stepped = Plan { steps, faults, ..plan.clone() };
+    if !plan.roles.is_empty() {
+        // The instances aim faults at themselves, which need their time and their random choices without any step.
+        stepped.duration = stepped.steps.iter().filter_map(|step| step.trigger.at).fold(plan.duration, Duration::max);
+        (stepped.otherwise, stepped.decisions) = (DefaultDraw::Seed, Decisions::new());
+    }
     // A step for the leader names no node if there was no leader.
     keep_to_nodes(&mut stepped);
     stepped

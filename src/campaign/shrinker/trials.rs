@@ -10,6 +10,7 @@ use crate::campaign::shrinker::options::{Progress, ShrinkOptions};
 use crate::campaign::workers::Workers;
 use crate::check;
 use crate::check::is_liveness;
+use crate::foreign::builds;
 use crate::foreign::runner::take_turns;
 use crate::outcome::{Outcome, Verdict};
 use crate::scenario::drawn::Plan;
@@ -134,7 +135,7 @@ impl<'a> Trials<'a> {
             }
         };
         let is_foreign = plans.iter().any(|plan| !plan.cores.is_empty());
-        let worlds = if is_foreign { WORLDS_EACH } else { 1 };
+        let worlds = builds::worlds_at_once(plans.iter().flat_map(Plan::all_cores), WORLDS_EACH) as usize;
         // Some cores take seconds to start, so a short search has only the process that it began with.
         let is_short = is_foreign && self.runs < BATCH as u64;
         let jobs = if is_short { 1 } else { self.options.jobs.min(plans.len().div_ceil(worlds)) };
@@ -161,7 +162,7 @@ fn is_readable(plan: &Plan) -> bool {
 const BATCH: usize = 32;
 
 /// Runs with another core than ours that take turns on a thread. Fewer than in a sweep, because those after the first failure are in vain.
-const WORLDS_EACH: usize = 8;
+const WORLDS_EACH: u64 = 8;
 
 /// The smallest limit of events.
 const EVENTS_LEAST: u64 = 20_000;
