@@ -39,7 +39,9 @@ fn the_mistake_of_the_guide_replays_and_shrinks_and_is_kept() {
     let seed = told.split_whitespace().find(|word| word.starts_with("-Dkraftbed.seed=")).expect("a replay");
     let headline = told.lines().find(|line| line.starts_with("the assertion")).expect("a message");
     let options = [seed, "-Dkraftbed.shrink", "-Dkraftbed.keep", "-Dkraftbed.time=2m"];
-    fails_with(&project, test, &options, &[headline, "smaller.json", "src/test/kraftbed/"]);
+    let told = fails_with(&project, test, &options, &[headline, "left after", "src/test/kraftbed/"]);
+    let smaller = told.split_whitespace().find(|word| word.ends_with("smaller.json'")).expect("a replay");
+    fails_with(&project, test, &[&smaller.replace('\'', "")], &["has no result", smaller]);
     fails_with(&project, test, &[ONE_JVM], &["-Dkraftbed.scenario='src/test/kraftbed/"]);
 }
 

@@ -24,6 +24,11 @@ final class Program {
             return Pattern.compile("(?m)^KNOWN (\\w+)").matcher(output).results().map(it -> it.group(1)).toList();
         }
 
+        /** The output of {@code shrink} or {@code keep}, without the scenario that both print first. */
+        String afterScenario() {
+            return output.replaceFirst("(?ms)\\A\\{.*?^}\n", "");
+        }
+
         /** An undecided run is an error in JUnit's words, and no failure. */
         Result orThrow() {
             if (code != 0) {

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
@@ -31,13 +32,15 @@ final class Runs {
 
     void make() throws Exception {
         Optional<String> seed = parameter("seed");
-        Testbed.require(seed.isPresent() || !isOn("debug"), "kraftbed.debug without a seed", "also kraftbed.seed");
+        boolean isReplay = seed.isPresent() || parameter("scenario").isPresent();
+        Testbed.require(isReplay || !isOn("debug"), "kraftbed.debug without a seed", "also kraftbed.seed");
         Path classPath = Files.createDirectories(BUILD).resolve(name + ".class-path");
         Files.writeString(classPath, System.getProperty("java.class.path"));
         Program.call(List.of("core", "application", "@" + classPath, BUILD.toString())).orThrow();
         Path scenario = Files.writeString(BUILD.resolve(name + ".json"), Scenario.of(bed, core()));
-        if (seed.isPresent()) {
-            judge(parameter("scenario").map(Path::of).orElse(scenario), "run", "--seed", seed.get());
+        if (isReplay) {
+            judge(parameter("scenario").map(Path::of).orElse(scenario), "run",
+                seed.map(number -> "--seed=" + number).stream().toArray(String[]::new));
             return;
         }
         File[] files = kept.toFile().listFiles((folder, file) -> file.endsWith(".json"));
@@ -79,18 +82,25 @@ final class Runs {
     /** Also shrinks or keeps the failure, if the user asks for that. */
     private String explain(Report failure, Path scenario) throws Exception {
         String folder = "sim-results/" + failure.scenario() + "/" + failure.seed();
-        String test = context.getRequiredTestClass().getSimpleName() + "#" + context.getRequiredTestMethod().getName();
-        String replay = IS_MAVEN ? "mvn test -Dtest='" + test + "'" : "gradle test --tests '" + name + "'";
-        String text = failure.text() + "\n" + Scenario.legend(bed) + "\nlog: " + folder + "/core.log\nreplay: " + replay
-            + " -Dkraftbed.seed=" + failure.seed()
-            + (scenario.startsWith(BUILD) ? "" : " -Dkraftbed.scenario='" + scenario + "'") + "\n";
-        List<String> limit = List.of("--time-limit", parameter("time").orElse("5m"));
-        for (List<String> command : List.of(List.of("shrink", folder), List.of("keep", folder, "--to", "" + kept))) {
-            if (isOn(command.get(0))) {
-                System.out.println(Program.call(Stream.concat(command.stream(), limit.stream()).toList()).output());
-            }
+        String time = parameter("time").orElse("5m");
+        if (isOn("shrink")) {
+            String told = Program.call(List.of("shrink", folder, "--time-limit", time)).afterScenario();
+            System.out.println(told.replaceFirst("(?m)^replay: .*",
+                Matcher.quoteReplacement(replay(Path.of(folder, "smaller.json")))));
         }
-        return text;
+        if (isOn("keep")) {
+            String told = Program.call(List.of("keep", folder, "--to=" + kept, "--time-limit", time)).afterScenario();
+            System.out.println(told.replaceFirst("(?m)^test: .*", "the test now runs this file first"));
+        }
+        boolean hasOwnSeed = parameter("scenario").isPresent() && parameter("seed").isEmpty();
+        return failure.text() + (scenario.startsWith(BUILD) ? "\n" + Scenario.legend(bed) : "") + "\nlog: " + folder
+            + "/core.log\n" + replay(scenario) + (hasOwnSeed ? "" : " -Dkraftbed.seed=" + failure.seed()) + "\n";
+    }
+
+    private String replay(Path scenario) {
+        String test = context.getRequiredTestClass().getSimpleName() + "#" + context.getRequiredTestMethod().getName();
+        return "replay: " + (IS_MAVEN ? "mvn test -Dtest='" + test + "'" : "gradle test --tests '" + name + "'")
+            + (scenario.startsWith(BUILD) ? "" : " -Dkraftbed.scenario='" + scenario + "'");
     }
 
     private boolean isOn(String key) {

@@ -23,7 +23,7 @@ final class Scenario {
           "workload": [{ "clients": 1, "kind": "producer", "rate": "1/s" }],
           "core_settings": { "workload_rate": %d, "partitions": 2, "settings_seed": 0, "without_syncs": true,
             "authentication": false, "counters_near_limits": false, "dynamic_quorum": false, "short_timers": false,
-            "two_log_folders": false },
+            "two_log_folders": false, "rare_pauses": 0 },
           "steps": [
             { "let": { "instances": %s }, "do": [%s] },
             { "when": { "acknowledged": 2 }, "after": "1s", "do": "heal" },

@@ -1,6 +1,7 @@
 package kraftbed.application;
 
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,6 +16,8 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.InterruptException;
+import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
@@ -32,7 +35,7 @@ final class Driver {
     Driver(Node machine) throws ReflectiveOperationException {
         Map<String, Object> settings = settings();
         settings.putAll(Map.of("enable.idempotence", true, "acks", "all", "max.in.flight.requests.per.connection", 1,
-            "delivery.timeout.ms", Integer.MAX_VALUE, "linger.ms", 0));
+            "delivery.timeout.ms", Integer.MAX_VALUE, "linger.ms", 0, "metadata.recovery.strategy", "none"));
         producer = new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer());
     }
 
@@ -48,15 +51,15 @@ final class Driver {
         long end = System.currentTimeMillis() + START_TIME.toMillis();
         for (Topic<?, ?> topic : bed.inputs()) {
             producer.partitionsFor(topic.name);
-            while (!run.fetched.containsAll(partitionsOf(topic))) {
-                long starts = run.events.stream().filter(event -> event.fact() instanceof Event.Start).count();
-                if (System.currentTimeMillis() > end || starts > (long) STARTS_MAX * run.instances.size()) {
-                    new Failure("the application reads " + topic.name, "before any fault, no instance fetches "
-                        + partitionsOf(topic).stream().filter(it -> !run.fetched.contains(it)).toList(),
-                        Story.ofInstances()).report();
-                    return;
-                }
+            while (!run.fetched.containsAll(partitionsOf(topic)) && System.currentTimeMillis() < end
+                && !keepsExiting()) {
                 Thread.sleep(100);
+            }
+            // An instance that is added later may have partitions of its own.
+            if (Collections.disjoint(run.fetched, partitionsOf(topic))) {
+                new Failure("the application reads " + topic.name,
+                    "no instance fetches that topic, even without faults",
+                    Story.ofInstances()).report();
             }
         }
         run.phase = Run.Phase.FAULTS;
@@ -71,7 +74,7 @@ final class Driver {
         try {
             bed.inputs().forEach(this::write);
         } catch (RuntimeException e) {
-            onBadInput(e);
+            onFailedSend(e);
         }
         written++;
     }
@@ -89,6 +92,11 @@ final class Driver {
 
     static List<TopicPartition> partitionsOf(Topic<?, ?> topic) {
         return IntStream.range(0, topic.partitions).mapToObj(number -> new TopicPartition(topic.name, number)).toList();
+    }
+
+    private boolean keepsExiting() {
+        return run.events.stream().filter(event -> event.fact() instanceof Event.Start).count()
+            > (long) STARTS_MAX * run.instances.size();
     }
 
     private void createTopics() throws ExecutionException, InterruptedException {
@@ -116,7 +124,7 @@ final class Driver {
             new ProducerRecord<>(topic.name, record.partition(), record.timestamp(), key, value, record.headers());
         producer.send(raw, (place, error) -> {
             if (error != null) {
-                onBadInput(error);
+                onFailedSend(error);
                 return;
             }
             TopicPartition partition = new TopicPartition(topic.name, place.partition());
@@ -126,8 +134,10 @@ final class Driver {
         });
     }
 
-    /** The producer retries all errors that faults cause. */
-    private static void onBadInput(Exception error) {
-        new Failure("the test can write its input", Instance.inWords(error), List.of()).report();
+    /** During an outage, a send may wait in vain for metadata. That record is then no part of the input. */
+    private static void onFailedSend(Exception error) {
+        if (!(error instanceof InterruptException || error instanceof RetriableException)) {
+            new Failure("the test can write its input", Instance.inWords(error), List.of()).report();
+        }
     }
 }

@@ -23,6 +23,8 @@ public final class Instance implements Server {
     /** After this time, an orchestrator kills a process whose shutdown hooks have not ended. */
     private static final Duration GRACE = Duration.ofSeconds(30);
     private static final int START_MS = 200;
+    /** The pause of a single thread is shorter than each timeout of a client. */
+    private static final int THREAD_PAUSE_MS_MAX = 700;
     private static final int SIGTERM_CODE = 143;
     /** Each process has its own statics. */
     private static Instance current;
@@ -56,6 +58,9 @@ public final class Instance implements Server {
         }
         process.supervision().begin(environment(), this::exit, code -> end("halts with code " + code));
         Thread.setDefaultUncaughtExceptionHandler(Instance::onUncaught);
+        if (Run.current().phase.compareTo(Run.Phase.FAULTS) <= 0 && AimedFaults.draw(2) == 0) {
+            process.scheduler().pauses().begin(1 + AimedFaults.draw(Integer.MAX_VALUE), THREAD_PAUSE_MS_MAX);
+        }
         new Thread(this::runMain, "main").start();
     }
 
