@@ -63,6 +63,45 @@ fn a_consumer_moves_only_where_the_history_says_so() {
     }
 }
 
+/// A case has the type, the process and the steps of each event.
+#[test]
+fn only_a_poll_by_another_transaction_proves_a_commit() {
+    let desk = Desk::new("kafka_histories/transactions");
+    let (two_sends, poll) = ("invoke 0 [:send 1 1] [:send 1 2]", "invoke 9 [:poll]");
+    let (unknown, with_offsets) = ("info 0 [:send 1 1] [:send 1 2]", "info 0 [:send 1 [0 1]] [:send 1 [1 2]]");
+    let (other_send, at_offset_1) = ("invoke 1 [:send 1 3]", "ok 1 [:send 1 [1 3]]");
+    let crossed = ["invoke 1 [:send 1 3] [:send 1 4]", "ok 1 [:send 1 [1 3]] [:send 1 [2 4]]"];
+    for (events, code, words) in [
+        (&["invoke 0 [:send 1 1] [:poll]", "ok 0 [:send 1 [0 1]] [:poll {1 [[0 1]]}]"][..], 1, "had sent itself"),
+        (&[two_sends, unknown, poll, "ok 9 [:poll {1 [[0 1] [1 2]]}]"], 0, "no anomaly"),
+        (&[two_sends, unknown, poll, "ok 9 [:poll {1 [[0 2] [1 1]]}]"], 1, "REORDERED"),
+        (&[two_sends, poll, "ok 9 [:poll {1 [[0 2] [1 1]]}]"], 1, "REORDERED"),
+        (&[two_sends, with_offsets, other_send, at_offset_1, poll, "ok 9 [:poll {1 [[1 3]]}]"], 0, "no anomaly"),
+        (&[two_sends, with_offsets, other_send, at_offset_1, poll, "ok 9 [:poll {1 [[0 1]]}]"], 1, "TWO RECORDS"),
+        (&[poll, "ok 9 [:poll {1 [[1 3]]}]", other_send, at_offset_1], 1, "by then"),
+        (&[other_send, "fail 1 [:send 1 [1 3]]", poll, "fail 9 [:poll {1 [[1 3]]}]"], 1, "ABORTED READ"),
+        (&[two_sends, crossed[0], crossed[1], "ok 0 [:send 1 [0 1]] [:send 1 [3 2]]"], 3, "no poll has reached"),
+    ] {
+        let line = |event: &&str| {
+            let [kind, process, steps] = Vec::from_iter(event.splitn(3, ' '))[..] else { panic!("{event}") };
+            format!("{{:type :{kind}, :process {process}, :f :txn, :value [{steps}]}}\n")
+        };
+        desk.write("history.edn", String::from_iter(events.iter().map(line)));
+        let answer = desk.call(&["check", "history.edn"]);
+        assert!(answer.code == code && answer.stdout.contains(words), "{events:?}: {}", answer.printed);
+    }
+}
+
+#[test]
+fn a_new_assignment_excuses_no_order_of_sends() {
+    let desk = Desk::new("kafka_histories/assignment");
+    let mut lines = Vec::from_iter(fixture("reordered_records.edn").lines().map(str::to_owned));
+    let assign = |kind| format!("{{:time 2500000, :type :{kind}, :process 0, :f :assign, :value [2]}}");
+    lines.splice(2..2, ["invoke", "ok"].map(assign));
+    desk.write("history.edn", lines.join("\n"));
+    assert_eq!(desk.json(&["check", "history.edn"], 1)["histories"][0]["kind"], "reordered_records");
+}
+
 #[test]
 fn a_poll_without_its_result_leaves_only_missing_records_undecided() {
     let desk = Desk::new("kafka_histories/blank");

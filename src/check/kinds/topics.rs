@@ -12,6 +12,7 @@ pub(super) const EXPLANATIONS: &[Explanation] = &[
     row(AnomalyKind::DuplicatedRecord, "A record that is sent once is at one offset at most, despite retries."),
     row(AnomalyKind::FailedSendRead, "No consumer gets a record whose send has failed for certain."),
     row(AnomalyKind::AbortedRead, "A read_committed consumer gets no record of an aborted transaction."),
+    row(AnomalyKind::UncommittedRead, "A read_committed consumer gets no record of a transaction that is still open."),
     row(AnomalyKind::TornTransaction, "The records and offsets of a transaction are all committed, or none of them."),
     row(AnomalyKind::LostRecord, "An acknowledged or read record stays until retention or compaction removes it."),
     row(AnomalyKind::ReorderedRecords, "A partition has a producer's acknowledged records in the order of sending."),

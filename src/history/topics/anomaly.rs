@@ -20,6 +20,7 @@ pub(crate) enum AnomalyKind {
     DuplicatedRecord,
     FailedSendRead,
     AbortedRead,
+    UncommittedRead,
     TornTransaction,
     LostRecord,
     ReorderedRecords,
@@ -43,11 +44,12 @@ impl AnomalyKind {
 
     const fn words(self) -> (&'static str, &'static str) {
         match self {
-            AnomalyKind::UnsentRecord => ("unsent_record", "record that was never sent"),
+            AnomalyKind::UnsentRecord => ("unsent_record", "record that was not sent"),
             AnomalyKind::TwoRecordsAtOneOffset => ("two_records_at_one_offset", "two records at one offset"),
             AnomalyKind::DuplicatedRecord => ("duplicated_record", "duplicated record"),
             AnomalyKind::FailedSendRead => ("failed_send_read", "read of a failed send"),
             AnomalyKind::AbortedRead => ("aborted_read", "read of an aborted record"),
+            AnomalyKind::UncommittedRead => ("uncommitted_read", "read of an uncommitted record"),
             AnomalyKind::TornTransaction => ("torn_transaction", "torn transaction"),
             AnomalyKind::LostRecord => ("lost_record", "lost record"),
             AnomalyKind::ReorderedRecords => ("reordered_records", "reordered records"),

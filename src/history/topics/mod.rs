@@ -11,7 +11,7 @@
 //! | `commits` | the offsets that a group fetches |
 //! | `losses` | which anomalies a lawful loss of data excuses |
 //!
-//! `recorded` translates the histories of Jepsen's Kafka workload into events.
+//! `recorded` translates the histories of Jepsen's Kafka workload into events, and `read_from` finds their cycles of reads.
 //!
 //! Source: Kafka's design documentation, "Message Delivery Semantics" and "Log Compaction"; KIP-98; KIP-447.
 
@@ -23,6 +23,7 @@ mod event;
 mod gaps;
 mod losses;
 mod polls;
+mod read_from;
 pub(crate) mod recorded;
 mod records;
 #[cfg(test)]

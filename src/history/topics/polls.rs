@@ -31,7 +31,7 @@ impl TopicChecker {
             None => {
                 let (value, name) = (self.value_name(value), &self.partitions[partition].name);
                 let sent = sent.map(|record| &self.records[record]);
-                let truth = sent.map_or("no producer has sent it there".to_owned(), |sent| {
+                let truth = sent.map_or("no producer had sent it there by then".to_owned(), |sent| {
                     format!("it was sent to {}", self.partitions[sent.partition].name)
                 });
                 let text = format!("consumer {consumer} got {value} at offset {offset} of {name}, but {truth}");

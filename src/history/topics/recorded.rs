@@ -11,6 +11,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::history::name::Name;
 use crate::history::objects::Names;
+use crate::history::topics::read_from::ReadFrom;
 use crate::history::topics::{Anomaly, AnomalyKind, Ending, Isolation, Sending, TopicChecker, TopicEvent};
 
 /// The operations of clients that are each a producer and a consumer.
@@ -77,16 +78,21 @@ impl KafkaHistory {
     /// Returns `None` if `is_over` ends it early.
     pub fn judge(&self, is_over: &dyn Fn() -> bool) -> Option<Findings> {
         let value_names = (0..self.values.len()).map(|name| self.values.text(name as Name).to_owned()).collect();
+        let has_transactions = self.operations.iter().any(|it| it.f == "txn" || it.steps.len() > 1);
         let mut translation = Translation {
             history: self,
             checker: TopicChecker::with_value_names(value_names),
             partitions: (0..self.keys.len()).map(|key| format!("key {}", self.keys.text(key as Name))).collect(),
-            has_transactions: self.operations.iter().any(|it| it.f == "txn" || it.steps.len() > 1),
+            has_transactions,
+            reads: if has_transactions { ReadFrom::of(self) } else { ReadFrom::default() },
             consumers: BTreeMap::new(),
         };
         let mut first = BTreeMap::<AnomalyKind, Anomaly>::new();
         let mut keep = |found: Vec<Anomaly>| found.into_iter().for_each(|it| _ = first.entry(it.kind).or_insert(it));
-        for (event, &index) in self.events.iter().enumerate() {
+        keep(Vec::from_iter(translation.reads.uncommitted_read(self)));
+        // An operation that never completes has an unknown outcome.
+        let open = (0..).zip(&self.operations).filter(|(_, it)| it.completed.is_none()).map(|(index, _)| index);
+        for (event, index) in self.events.iter().copied().chain(open).enumerate() {
             if event % EVENTS_BETWEEN_LOOKS == 0 && is_over() {
                 return None;
             }
@@ -155,6 +161,7 @@ struct Translation<'h> {
     /// By key.
     partitions: Vec<String>,
     has_transactions: bool,
+    reads: ReadFrom,
     consumers: BTreeMap<u32, Consumer>,
 }
 
@@ -190,7 +197,9 @@ impl Translation<'_> {
             let outcome = match operation.outcome {
                 // The record of an aborted transaction may be in the log, and its offset promises nothing.
                 Ending::Failed if self.has_transactions => Ending::Unknown,
-                Ending::Unknown if self.has_transactions && offset.is_some() => Ending::Ok,
+                // Only a poll shows that a transaction with an unknown outcome was not aborted.
+                Ending::Unknown if self.reads.polled.contains(&(key, value)) => Ending::Ok,
+                Ending::Unknown if offset.is_some() && self.reads.committed.contains(&index) => Ending::Ok,
                 outcome => outcome,
             };
             self.checker.observe(TopicEvent::Sent { value: unique(key, value), outcome, offset }, index)?;
