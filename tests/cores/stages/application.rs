@@ -38,7 +38,7 @@ fn the_mistake_of_the_guide_replays_and_shrinks_and_is_kept() {
     let told = fails_with(&project, test, &[ONE_JVM], &["has no result", "calls send with", "killed"]);
     let seed = told.split_whitespace().find(|word| word.starts_with("-Dkraftbed.seed=")).expect("a replay");
     let headline = told.lines().find(|line| line.starts_with("the assertion")).expect("a message");
-    let options = [seed, "-Dkraftbed.shrink", "-Dkraftbed.keep", "-Dkraftbed.time=2m"];
+    let options = [seed, ONE_JVM, "-Dkraftbed.shrink", "-Dkraftbed.keep", "-Dkraftbed.time=2m"];
     let told = fails_with(&project, test, &options, &[headline, "left after", "src/test/kraftbed/"]);
     let smaller = told.split_whitespace().find(|word| word.ends_with("smaller.json'")).expect("a replay");
     fails_with(&project, test, &[&smaller.replace('\'', "")], &["has no result", smaller]);

@@ -13,6 +13,8 @@ import java.util.stream.Collectors;
 final class Program {
     /** The exit codes for a violation of safety, and of liveness. */
     private static final Set<Integer> VIOLATED = Set.of(1, 5);
+    /** The command of the instances, and the early notice of a failure, which the test's own message replaces. */
+    private static final Pattern LEFT_OUT = Pattern.compile("; starting it$|^(kraftbed: \\S+ seed |    |replay: )");
 
     record Result(int code, String output, String errors) {
         boolean hasFailedRun() {
@@ -48,11 +50,17 @@ final class Program {
             Process process = start(command.redirectOutput(output.toFile()));
             Runtime.getRuntime().addShutdownHook(new Thread(process::destroy));
             // Maven uses the real streams of this JVM, so the child must not inherit them.
-            String errors = process.errorReader(StandardCharsets.UTF_8).lines().peek(System.err::println)
+            String errors = process.errorReader(StandardCharsets.UTF_8).lines().peek(Program::passOn)
                 .collect(Collectors.joining("\n"));
             return new Result(process.waitFor(), Files.readString(output), errors);
         } finally {
             Files.delete(output);
+        }
+    }
+
+    private static void passOn(String line) {
+        if (!LEFT_OUT.matcher(line).find()) {
+            System.err.println(line);
         }
     }
 

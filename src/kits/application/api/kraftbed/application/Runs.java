@@ -14,6 +14,9 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 final class Runs {
     private static final boolean IS_MAVEN = Files.exists(Path.of("pom.xml"));
     private static final Path BUILD = Path.of(IS_MAVEN ? "target" : "build", "kraftbed-application");
+    /** A replay leaves out these options, so that they can stay in a POM or in the command. */
+    private static final String ONLY_FOR_SWEEPS = "(?<!\\S)(-j|--(jobs|seed-base|partition|check-determinism|time-limit"
+        + "|complete|baseline|coverage|keep|shrink))([ =]*[^-\\s]\\S*)?";
 
     private final Testbed bed;
     private final ExtensionContext context;
@@ -67,7 +70,9 @@ final class Runs {
             System.out.println("kraftbed: the application waits for a debugger on port 5005");
             words.addAll(List.of("--core-timeout", "24h"));
         }
-        parameter("options").ifPresent(options -> words.addAll(List.of(options.strip().split("\\s+"))));
+        parameter("options").map(options -> command.equals("run") ? options.replaceAll(ONLY_FOR_SWEEPS, "") : options)
+            .filter(options -> !options.isBlank())
+            .ifPresent(options -> words.addAll(List.of(options.strip().split("\\s+"))));
         Program.Result result = Program.call(words);
         Files.writeString(BUILD.resolve(name + ".txt"), result.output());
         if (result.hasFailedRun()) {

@@ -42,6 +42,10 @@ final class Scenario {
               { "after": ["500ms", "3s"], "do": ["heal", { "restart": "all" }] }
             ] },
             { "repeat": [0, 1], "steps": [
+              { "after": ["4s", "7s"], "do": { "shutdown": "instance" } },
+              { "after": ["6s", "8s"], "do": { "restart": "instance" } }
+            ] },
+            { "repeat": [0, 1], "steps": [
         %s
             ] }
           ],
