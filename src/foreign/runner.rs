@@ -136,9 +136,7 @@ pub(crate) fn refusal_of_upgrade(plan: &Plan) -> Option<String> {
 
 /// Why the cores of a plan cannot play it; `None` if they can.
 pub(crate) fn refusal(plan: &Plan) -> Option<String> {
-    if plan.all_cores().next().is_none() {
-        return None;
-    }
+    plan.all_cores().next()?;
     Team::take(plan, Choice::Any, &Rc::default()).ok()?.cores.refusal(plan)
 }
 

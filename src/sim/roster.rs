@@ -86,16 +86,16 @@ mod tests {
 
     #[test]
     fn voters_need_not_be_the_first_nodes() {
-        let roster = Roster { node_count: 5, voters: [1, 2, 4].map(HostId).to_vec() };
+        let roster = Roster { node_count: 5, member_count: 5, voters: [1, 2, 4].map(HostId).to_vec() };
         assert_eq!(roster.observers().collect::<Vec<_>>(), [HostId(0), HostId(3)]);
         assert!(roster.is_voter(HostId(4)) && !roster.is_voter(HostId(0)));
-        assert!(Roster { node_count: 2, voters: vec![HostId(1)] }.is_only_voter(HostId(1)));
+        assert!(Roster { node_count: 2, member_count: 2, voters: vec![HostId(1)] }.is_only_voter(HostId(1)));
     }
 
     #[test]
     fn half_of_the_voters_are_neither_a_majority_nor_a_minority() {
         for (voters, majority, minority) in [(1, 1, 0), (2, 2, 0), (3, 2, 1), (4, 3, 1), (5, 3, 2)] {
-            let roster = Roster { node_count: 6, voters: (0..voters).map(HostId).collect() };
+            let roster = Roster { node_count: 6, member_count: 6, voters: (0..voters).map(HostId).collect() };
             assert_eq!((roster.majority(), roster.minority()), (majority, minority), "{voters} voters");
         }
     }

@@ -1,6 +1,5 @@
 //! Builds the two parts of `src/kits/application`: the Maven artifact on which tests depend, and the core that runs the
 //! instances of a user's Kafka application.
-#![expect(clippy::disallowed_methods, reason = "artifacts are built from files, by other programs")]
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
