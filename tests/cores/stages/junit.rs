@@ -111,7 +111,7 @@ fn tests_of_kafka_pass_and_replay_and_notice_a_patch() {
 #[test]
 fn tests_of_the_oldest_and_the_newest_release_pass() {
     for version in ["4.0.0", "4.4.0"] {
-        let line = format!("junit AddPartitionsTest#testWrongReplicaCount --kafka {version} --seeds 1 --jobs 1");
+        let line = format!("junit FetchRequestMaxBytesTest --kafka {version} --seeds 1 --jobs 1");
         printed(&folder("junit-releases"), &line, 0);
     }
 }
