@@ -85,6 +85,7 @@ final class Fiber {
         if (process.lone != null) {
             process.lone.onTurn(this);
         }
+        Debugger.show(thread);
         try {
             do {
                 Carrier.run(thread, code);
@@ -95,6 +96,7 @@ final class Fiber {
                 throw e;
             }
         } finally {
+            Debugger.hide(thread);
             Sim.run(null);
         }
     }

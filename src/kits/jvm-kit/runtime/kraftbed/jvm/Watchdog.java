@@ -1,7 +1,6 @@
 package kraftbed.jvm;
 
 import jdk.internal.misc.InnocuousThread;
-import jdk.internal.misc.VM;
 
 /** Notices a simulated thread that never gives way: in a loop without a scheduling point, or at a real lock. */
 final class Watchdog {
@@ -13,10 +12,8 @@ final class Watchdog {
     private Watchdog() { }
 
     static void start(Thread carrier) {
-        for (String option : VM.getRuntimeArguments()) {
-            if (option.startsWith("-agentlib:jdwp")) {
-                return;
-            }
+        if (Debugger.IS_PRESENT) {
+            return;
         }
         Thread thread = InnocuousThread.newSystemThread("watchdog", () -> watch(carrier));
         thread.setDaemon(true);
