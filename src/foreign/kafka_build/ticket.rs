@@ -30,18 +30,20 @@ pub(crate) fn write(part: KafkaPart, names: &[&str], folder: &Path, tell: &dyn F
     files.into_iter().try_for_each(|(path, text)| tool::write(&folder.join(path), text))
 }
 
-/// Path and text of the patch, and of each file that it changes or adds.
+/// Path and text of the patch, and of each file that it changes or adds, except Kafka's own tests.
 fn patched_files(part: KafkaPart, names: &[&str], tell: &dyn Fn(&str)) -> Result<Vec<(String, String)>, String> {
     let (mut files, mut patch) = (Vec::new(), String::new());
     for (path, edits) in edits::parse(names.iter().map(|name| stored(part, &format!("fixes/{name}.edits")))) {
-        let parts = path.split_once("/src/main/java/").or_else(|| path.split_once("/src/main/scala/"));
-        let (module, class) = parts.expect("invariant: a fix changes the source of a module");
-        let artifact = if module == "core" { "kafka_2.13".to_owned() } else { format!("kafka-{module}") };
-        let original = source::read(&Request::sources(&artifact, VERSION), class, tell)?;
+        let Origin { artifact, is_test, class } = Origin::of(path).expect("invariant: a fix changes a module's source");
+        let request = if is_test { test_sources(&artifact) } else { Request::sources(&artifact, VERSION) };
+        let original = source::read(&request, class, tell)?;
         let original = original.ok_or_else(|| format!("the sources of Kafka {VERSION} lack {path}"))?;
         let original = String::from_utf8_lossy(&original);
         patch += &edits.diff(path, &original);
-        files.push((format!("{FIXED}/{class}"), edits.apply(&original)));
+        // Kafka's own tests need its test libraries, which neither the folder's POM nor `--core-patch` has.
+        if !is_test {
+            files.push((format!("{FIXED}/{class}"), edits.apply(&original)));
+        }
     }
     // Kafka's build demands the same licence header in every Java file.
     let header = files.iter().find_map(|(_, text)| Some(text.split_once("*/\n")?.0.to_owned()));
@@ -55,14 +57,44 @@ fn patched_files(part: KafkaPart, names: &[&str], tell: &dyn Fn(&str)) -> Result
     Ok(files)
 }
 
+/// The place of a file of Kafka's repository in the released jars of sources.
+struct Origin<'a> {
+    artifact: String,
+    is_test: bool,
+    /// The path within the jar.
+    class: &'a str,
+}
+
+impl<'a> Origin<'a> {
+    /// The path has the form `MODULE/src/main/LANGUAGE/CLASS`, or `test` in place of `main`.
+    fn of(path: &'a str) -> Option<Self> {
+        let (module, rest) = path.split_once("/src/")?;
+        let artifact = match module {
+            "core" => "kafka_2.13".to_owned(),
+            "group-coordinator/group-coordinator-api" => "kafka-group-coordinator-api".to_owned(),
+            _ => format!("kafka-{}", module.replace('/', "-")),
+        };
+        Some(Origin { artifact, is_test: rest.starts_with("test/"), class: rest.splitn(3, '/').nth(2)? })
+    }
+}
+
+fn test_sources(artifact: &str) -> Request {
+    let what = format!("the sources of the tests of {artifact} {VERSION}");
+    Request::single_jars(&what, &[["org.apache.kafka", artifact, VERSION, "test-sources"]])
+}
+
 /// The paths of the defects' tests, and of the classes that these use.
 fn test_files(part: KafkaPart, names: &[&str]) -> BTreeSet<String> {
-    let (Tests { folder, helpers, .. }, mut paths) = (Tests::of(part), BTreeSet::new());
-    for name in names {
-        let test = format!("{folder}/{}Test.java", name.split('_').map(capitalized).collect::<String>());
-        let used = stored(part, &test).split(|it: char| !it.is_alphanumeric()).filter(|word| helpers.contains(word));
-        paths.extend(used.map(|helper| format!("{folder}/{helper}.java")));
-        paths.insert(test);
+    let (folder, files) = (Tests::of(part).folder, sources(&format!("{}/defects", part.name())));
+    let test = |name: &&str| name.split('_').map(capitalized).collect::<String>() + "Test";
+    let (mut classes, mut paths) = (Vec::from_iter(names.iter().map(test)), BTreeSet::new());
+    let path = |class: &str| format!("{folder}/{class}.java");
+    let is_helper = |word: &&str| !word.ends_with("Test") && files.iter().any(|file| file.0 == path(word));
+    while let Some(class) = classes.pop() {
+        if paths.insert(path(&class)) {
+            let words = BTreeSet::from_iter(stored(part, &path(&class)).split(|it: char| !it.is_alphanumeric()));
+            classes.extend(words.into_iter().filter(is_helper).map(str::to_owned));
+        }
     }
     paths
 }
@@ -71,17 +103,15 @@ fn test_files(part: KafkaPart, names: &[&str]) -> BTreeSet<String> {
 struct Tests {
     module: &'static str,
     folder: &'static str,
-    /// The classes that several tests use.
-    helpers: [&'static str; 2],
 }
 
 impl Tests {
     fn of(part: KafkaPart) -> Tests {
-        let (module, folder, helpers) = match part {
-            KafkaPart::RaftClient => ("raft", "src/test/java/org/apache/kafka/raft", ["Logs", "Quorums"]),
-            KafkaPart::Server => ("core", "src/test/java/kafka/server", ["Proxy", "SingleNode"]),
+        let (module, folder) = match part {
+            KafkaPart::RaftClient => ("raft", "src/test/java/org/apache/kafka/raft"),
+            KafkaPart::Server => ("core", "src/test/java/kafka/server"),
         };
-        Tests { module, folder, helpers }
+        Tests { module, folder }
     }
 }
 
@@ -112,5 +142,6 @@ mvn test -Pfixed    # passes with the changed files in `fixed`
 ```
 
 `fix.patch` has the same changes and the tests, for `git apply` in a checkout of 4.3.1.
+It also updates those of Kafka's own tests that expect the old behaviour.
 If another patch has already added a class that the tests share, leave it out with `--exclude`.
 ";

@@ -1,121 +1,116 @@
 package kafka.server;
 
-import kafka.coordinator.transaction.TransactionStateManager;
-
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.compress.Compression;
-import org.apache.kafka.common.metrics.Metrics;
-import org.apache.kafka.common.record.internal.MemoryRecords;
-import org.apache.kafka.common.record.internal.SimpleRecord;
-import org.apache.kafka.common.requests.TransactionResult;
-import org.apache.kafka.common.utils.Time;
-import org.apache.kafka.coordinator.transaction.TransactionLog;
-import org.apache.kafka.coordinator.transaction.TransactionState;
-import org.apache.kafka.coordinator.transaction.generated.TransactionLogValue;
-import org.apache.kafka.server.util.Scheduler;
-import org.apache.kafka.storage.internals.log.LogConfig;
-import org.apache.kafka.storage.internals.log.LogDirFailureChannel;
-import org.apache.kafka.storage.internals.log.ProducerStateManagerConfig;
-import org.apache.kafka.storage.internals.log.UnifiedLog;
-import org.apache.kafka.storage.log.metrics.BrokerTopicStats;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.common.serialization.StringSerializer;
 
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
-import scala.Option;
-import scala.runtime.BoxedUnit;
-
-import static org.apache.kafka.common.protocol.MessageUtil.toVersionPrefixedBytes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.mockito.Mockito.RETURNS_MOCKS;
-import static org.mockito.Mockito.mock;
-import static org.mockito.Mockito.when;
 
-/**
- * A coordinator sends markers only for a replicated decision. Each test begins with a transaction log that has ONGOING
- * below the high watermark, and PREPARE_ABORT above it.
- */
+/** A transaction has one outcome, also if its coordinator restarts with a decision that its follower lacks. */
+@Timeout(300)
 class CoordinatorActsOnUnreplicatedRecordTest {
-    private static final TopicPartition PARTITION = new TopicPartition("__transaction_state", 0);
-    private static final int EPOCH = 1;
-
-    private final ReplicaManager replicas = mock(ReplicaManager.class);
-    private final List<Runnable> tasks = new ArrayList<>();
-    private final List<TransactionResult> markers = new ArrayList<>();
-    private UnifiedLog log;
-    private TransactionStateManager coordinator;
-
-    @BeforeEach
-    void elect(@TempDir Path directory) throws Exception {
-        log = UnifiedLog.create(directory.resolve(PARTITION.toString()).toFile(), new LogConfig(Map.of()), 0, 0,
-            mock(Scheduler.class, RETURNS_MOCKS), new BrokerTopicStats(), Time.SYSTEM, 60_000,
-            new ProducerStateManagerConfig(60_000, false), 60_000, new LogDirFailureChannel(1), true, Optional.empty());
-        append(TransactionState.ONGOING);
-        log.updateHighWatermark(log.logEndOffset());
-        append(TransactionState.PREPARE_ABORT);
-        when(replicas.getLog(PARTITION)).thenReturn(Option.apply(log));
-        when(replicas.getLogEndOffset(PARTITION)).thenReturn(Option.apply(log.logEndOffset()));
-
-        Scheduler scheduler = mock(Scheduler.class, call -> {
-            tasks.add(call.getArgument(1));
-            return null;
-        });
-        // The type of the config is inferred, because its package differs between 4.3 and 4.4.
-        coordinator = new TransactionStateManager(0, scheduler, replicas, null, mock(), Time.SYSTEM, new Metrics());
-        coordinator.startup(() -> 1, false);
-        coordinator.loadTransactionsForTxnTopicPartition(0, EPOCH, (epoch, result, metadata, next) -> {
-            markers.add(result);
-            return BoxedUnit.UNIT;
-        });
-    }
-
-    @AfterEach
-    void close() {
-        log.close();
-    }
+    private static final String TOPIC = "accounts";
+    private static final String TRANSACTION_LOG = "__transaction_state";
 
     @Test
-    void testMarkersWaitForHighWatermark() throws Exception {
-        runTasks();
-        assertEquals(List.of(), markers, "DEFECT: the coordinator sends markers for an unreplicated decision");
+    void testRestartWithinSession(@TempDir Path first, @TempDir Path second) throws Exception {
+        try (Proxy replication = new Proxy();
+             SingleNode successor = new SingleNode(first);
+             SingleNode coordinator = new SingleNode(second)) {
+            startCluster(successor, coordinator, replication);
+            try (var producer = producer(successor)) {
+                sendInTransaction(producer, "credit", "debit");
+                Path log = coordinator.logDirectory.resolve(TRANSACTION_LOG + "-0/00000000000000000000.log");
+                long sizeWithoutDecision = Files.size(log);
+                replication.loseResponses();
+                CompletableFuture.runAsync(producer::commitTransaction);
+                while (Files.size(log) == sizeWithoutDecision) {
+                    Thread.sleep(10);
+                }
+                producer.close(Duration.ZERO);
+            }
+            coordinator.stop();
+            replication.heal();
+            // Until its former session expires, the broker acts as the leader of its old epoch and accepts no
+            // connection. So the follower cannot fetch the decision, and a marker can reach only partition 0.
+            coordinator.start();
 
-        log.updateHighWatermark(log.logEndOffset());
-        runTasks();
-        assertEquals(List.of(TransactionResult.ABORT), markers);
+            // The producer's next instance makes the successor abort the transaction.
+            try (var producer = producer(successor)) {
+                sendInTransaction(producer, "end", "end");
+                producer.commitTransaction();
+            }
+            List<String> values = readCommitted(successor);
+            assertEquals(values.contains("credit"), values.contains("debit"),
+                "DEFECT: a consumer reads half of a transaction: " + values);
+        }
     }
 
-    @Test
-    void testReplacedCoordinatorSendsNoMarkers() {
-        runTasks();
-        when(replicas.getLogEndOffset(PARTITION)).thenReturn(Option.empty());
-        log.truncateTo(log.highWatermark());
-        runTasks();
-        coordinator.removeTransactionsForTxnTopicPartition(0, EPOCH + 1);
-        runTasks();
-
-        assertEquals(List.of(), markers, "DEFECT: the coordinator has sent markers for a decision that is truncated");
-        assertEquals(List.of(), tasks);
+    private static void startCluster(SingleNode successor, SingleNode coordinator, Proxy proxy) throws Exception {
+        coordinator.join(successor, proxy.port());
+        proxy.forwardTo(coordinator.proxiedPort);
+        for (SingleNode node : List.of(successor, coordinator)) {
+            node.set("transaction.state.log.num.partitions", "1");
+            // The controller does not learn of a stop, as with a kill.
+            node.set("controlled.shutdown.enable", "false");
+            // The restart must fit into the session, also on a busy machine.
+            node.set("broker.session.timeout.ms", "20000");
+            node.format();
+            node.start();
+        }
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", address(successor)))) {
+            admin.createTopics(List.of(
+                new NewTopic(TRANSACTION_LOG, Map.of(0, List.of(1, 0))).configs(Map.of("min.insync.replicas", "2")),
+                new NewTopic(TOPIC, Map.of(0, List.of(0), 1, List.of(1))))).all().get();
+        }
     }
 
-    private void append(TransactionState state) throws Exception {
-        var partitions = new TransactionLogValue.PartitionsSchema().setTopic("letters").setPartitionIds(List.of(0, 1));
-        var value = new TransactionLogValue().setProducerId(1).setTransactionTimeoutMs(60_000)
-            .setTransactionStatus(state.id()).setTransactionPartitions(List.of(partitions));
-        var record = new SimpleRecord(TransactionLog.keyToBytes("producer"), toVersionPrefixedBytes((short) 0, value));
-        log.appendAsLeader(MemoryRecords.withRecords(Compression.NONE, record), 0);
+    private static KafkaProducer<String, String> producer(SingleNode node) {
+        Map<String, Object> settings = Map.of("bootstrap.servers", address(node), "transactional.id", "transfer");
+        return new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer());
     }
 
-    private void runTasks() {
-        List<Runnable> due = List.copyOf(tasks);
-        tasks.clear();
-        due.forEach(Runnable::run);
+    /** Sends one value to each partition, and leaves the transaction open. */
+    private static void sendInTransaction(KafkaProducer<String, String> producer, String... values) throws Exception {
+        producer.initTransactions();
+        producer.beginTransaction();
+        for (int partition = 0; partition < values.length; partition++) {
+            producer.send(new ProducerRecord<>(TOPIC, partition, null, values[partition])).get();
+        }
+    }
+
+    private static List<String> readCommitted(SingleNode node) {
+        Map<String, Object> settings = Map.of("bootstrap.servers", address(node),
+            "isolation.level", "read_committed", "auto.offset.reset", "earliest");
+        try (var consumer = new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
+            consumer.assign(List.of(new TopicPartition(TOPIC, 0), new TopicPartition(TOPIC, 1)));
+            List<String> values = new ArrayList<>();
+            while (Collections.frequency(values, "end") < 2) {
+                consumer.poll(Duration.ofMillis(100)).forEach(record -> values.add(record.value()));
+            }
+            return values;
+        }
+    }
+
+    private static String address(SingleNode node) {
+        return SingleNode.HOST + ":" + node.directPort;
     }
 }

@@ -1,85 +1,153 @@
 package kafka.server;
 
-import org.apache.kafka.common.Uuid;
-import org.apache.kafka.common.metadata.PartitionChangeRecord;
-import org.apache.kafka.common.metadata.PartitionRecord;
-import org.apache.kafka.controller.PartitionChangeBuilder;
-import org.apache.kafka.metadata.PartitionRegistration;
-import org.apache.kafka.metadata.Replicas;
-import org.apache.kafka.server.common.MetadataVersion;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewPartitionReassignment;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.TopicPartitionInfo;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.common.serialization.StringSerializer;
 
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
-import java.util.HashSet;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /**
- * A removed replica has no part in later elections. Each test begins after a partition has moved from [0, 1] to [1, 2]
- * while broker 1 is down. The builder gets the calls that ReplicationControlManager makes for each event.
+ * A removed replica has no part in later elections. Before each test, a partition with one record moves from [0, 1] to
+ * [1, 2] while broker 1 is down.
  */
+@Timeout(300)
 class RemovedReplicaStaysEligibleTest {
-    private static final Uuid TOPIC = new Uuid(1, 1);
-    private static final int MIN_ISR = 2;
+    private static final TopicPartition PARTITION = new TopicPartition("letters", 0);
 
-    private final Set<Integer> activeBrokers = new HashSet<>(Set.of(0, 2));
-    private PartitionRegistration partition = new PartitionRegistration(new PartitionRecord()
-        .setReplicas(List.of(0, 1)).setDirectories(List.of(directory(0), directory(1)))
-        .setIsr(List.of(0)).setLeader(0).setLeaderEpoch(0).setPartitionEpoch(0));
+    private final List<SingleNode> brokers = new ArrayList<>();
+    private Proxy newLeader;
+    private Admin admin;
 
     @BeforeEach
-    void reassign() {
-        apply(change().setTargetReplicas(List.of(1, 2, 0)).setTargetAdding(List.of(2)).setTargetRemoving(List.of(0)));
-        apply(change().setTargetIsr(List.of(0, 2)));
-        assertEquals(List.of(1, 2), Replicas.toList(partition.replicas));
-        assertEquals(2, partition.leader);
+    @Timeout(300)
+    void move(@TempDir Path directory) throws Exception {
+        for (int id = 0; id < 3; id++) {
+            brokers.add(new SingleNode(Files.createDirectory(directory.resolve("broker" + id))));
+        }
+        newLeader = new Proxy();
+        newLeader.forwardTo(brokers.get(2).proxiedPort);
+        brokers.get(1).join(brokers.get(0), brokers.get(1).proxiedPort);
+        brokers.get(2).join(brokers.get(0), newLeader.port());
+        brokers.get(2).set("node.id", "2");
+        for (SingleNode node : brokers) {
+            node.format();
+            node.start();
+        }
+        admin = Admin.create(Map.of("bootstrap.servers", address()));
+        NewTopic topic = new NewTopic(PARTITION.topic(), Map.of(0, List.of(0, 1)));
+        admin.createTopics(List.of(topic.configs(Map.of("min.insync.replicas", "2")))).all().get();
+        send("acknowledged");
+
+        brokers.get(1).stop();
+        reassign(1, 2);
+        await(() -> Files.notExists(brokers.get(0).logDirectory.resolve(PARTITION.toString())));
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        admin.close();
+        Collections.reverse(brokers);
+        brokers.forEach(SingleNode::close);
+        newLeader.close();
     }
 
     @Test
-    void testLastKnownLeaderReturnsAfterUncleanShutdown() {
-        fence(2);
-        apply(change().setUncleanShutdownReplicas(List.of(2)));
-        unfence(2);
-        unfence(1);
+    void testReplicaThatIsAddedAgainMustCatchUp() throws Exception {
+        // The proxy keeps broker 0 behind, as the copying of a large partition does.
+        newLeader.loseResponses();
+        reassign(1, 2, 0);
+        brokers.get(2).stop();
+        newLeader.heal();
+        brokers.get(2).start();
+        brokers.get(1).start();
+        await(() -> partition().isr().size() == 3);
+        send("last");
 
-        assertEquals(2, partition.leader, "DEFECT: all brokers are up, and no leader is elected: " + partition);
+        assertEquals(List.of("acknowledged", "last"), readUpTo("last"), "DEFECT: the partition has lost its records");
     }
 
     @Test
-    void testReplicaThatIsAddedAgainMustCatchUp() {
-        apply(change().setTargetReplicas(List.of(1, 2, 0)).setTargetAdding(List.of(0)));
-        fence(2);
+    void testLastKnownLeaderReturnsAfterUncleanShutdown() throws Exception {
+        brokers.get(2).stop();
+        await(() -> !hasLeader());
+        for (SingleNode node : brokers.subList(1, 3)) {
+            // Without this file, the broker registers as it does after a kill.
+            Files.delete(node.logDirectory.resolve(".kafka_cleanshutdown"));
+            node.start();
+        }
+        // The controller elects when it unfences a broker, so this only waits for the brokers' metadata.
+        for (int tries = 0; tries < 50 && !hasLeader(); tries++) {
+            Thread.sleep(100);
+        }
 
-        assertNotEquals(0, partition.leader, "DEFECT: the replica that deleted its log is elected: " + partition);
-        unfence(2);
-        assertEquals(2, partition.leader);
+        assertTrue(hasLeader(), "DEFECT: all brokers are up, and no leader is elected: " + partition());
     }
 
-    private void fence(int broker) {
-        activeBrokers.remove(broker);
-        apply(change().setTargetIsr(Replicas.toList(Replicas.copyWithout(partition.isr, broker))));
+    private void reassign(Integer... target) throws Exception {
+        var reassignment = Optional.of(new NewPartitionReassignment(List.of(target)));
+        admin.alterPartitionReassignments(Map.of(PARTITION, reassignment)).all().get();
     }
 
-    private void unfence(int broker) {
-        activeBrokers.add(broker);
-        apply(change());
+    private boolean hasLeader() throws Exception {
+        var leader = partition().leader();
+        return leader != null && leader.id() >= 0;
     }
 
-    private PartitionChangeBuilder change() {
-        MetadataVersion version = MetadataVersion.latestProduction();
-        return new PartitionChangeBuilder(partition, TOPIC, 0, activeBrokers::contains, version, MIN_ISR, true)
-            .setDefaultDirProvider(RemovedReplicaStaysEligibleTest::directory);
+    private TopicPartitionInfo partition() throws Exception {
+        var topics = admin.describeTopics(List.of(PARTITION.topic())).allTopicNames().get();
+        return topics.get(PARTITION.topic()).partitions().get(0);
     }
 
-    private void apply(PartitionChangeBuilder change) {
-        change.build().ifPresent(record -> partition = partition.merge((PartitionChangeRecord) record.message()));
+    private void send(String value) throws Exception {
+        Map<String, Object> settings = Map.of("bootstrap.servers", address(), "acks", "all");
+        try (var producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
+            producer.send(new ProducerRecord<>(PARTITION.topic(), value)).get();
+        }
     }
 
-    private static Uuid directory(int broker) {
-        return new Uuid(2, broker);
+    private List<String> readUpTo(String last) {
+        Map<String, Object> settings = Map.of("bootstrap.servers", address(), "auto.offset.reset", "earliest");
+        try (var consumer = new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
+            consumer.assign(List.of(PARTITION));
+            List<String> values = new ArrayList<>();
+            while (!values.contains(last)) {
+                consumer.poll(Duration.ofMillis(100)).forEach(record -> values.add(record.value()));
+            }
+            return values;
+        }
+    }
+
+    private String address() {
+        return SingleNode.HOST + ":" + brokers.get(0).directPort;
+    }
+
+    private static void await(Callable<Boolean> condition) throws Exception {
+        while (!condition.call()) {
+            Thread.sleep(50);
+        }
     }
 }

@@ -75,6 +75,16 @@ final class SingleNode implements AutoCloseable {
         settings.put("controller.quorum.voters", first.settings.get("controller.quorum.voters"));
     }
 
+    /** Brokers then reach this node under that port, and clients directly. Call it before either node starts. */
+    void join(SingleNode first, int portForBrokers) {
+        join(first);
+        String listeners = "DIRECT://" + HOST + ":" + directPort + ",PROXIED://" + HOST + ":";
+        settings.put("listeners", listeners + proxiedPort);
+        settings.put("advertised.listeners", listeners + portForBrokers);
+        settings.put("inter.broker.listener.name", "PROXIED");
+        first.set("inter.broker.listener.name", "PROXIED");
+    }
+
     /** Takes effect at the next start. */
     void set(String name, String value) {
         settings.put(name, value);
