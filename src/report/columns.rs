@@ -21,12 +21,14 @@ use crate::history::format::nemesis;
 use crate::history::objects::Clock;
 use crate::ids::Offset;
 use crate::report::appearance::{self, Subkind};
+use crate::report::story::brokers::Focus;
 use crate::report::story::text::beside_node;
 use crate::report::story::waits::Waiter;
 use crate::report::tracks::{self, Field, STATES, Track, voter_track};
 use crate::report::{Operation, Report, finding, schema};
 use crate::sort::Sort;
 use crate::time::Instant;
+use crate::trace::brokers::{About, BrokerEvent, BrokerEventKind};
 use crate::trace::core_log::LogLine;
 use crate::trace::states::{Change, NodeChange, NodeStates};
 use crate::trace::typed::{Fault, Kind, TypedEvent};
@@ -38,6 +40,7 @@ pub(crate) struct Extras<'a> {
     pub log: &'a [LogLine],
     pub states: &'a NodeStates,
     pub contested: Option<Offset>,
+    pub focus: Option<Focus>,
     pub waits: Vec<Waiter>,
     /// The times in the file of a history, by [`Operation::places`].
     pub stamps: &'a [u64],
@@ -46,8 +49,15 @@ pub(crate) struct Extras<'a> {
 }
 
 impl Extras<'_> {
-    pub const NONE: Extras<'static> =
-        Extras { log: &[], states: NodeStates::NONE, contested: None, waits: Vec::new(), stamps: &[], faults: &[] };
+    pub const NONE: Extras<'static> = Extras {
+        log: &[],
+        states: NodeStates::NONE,
+        contested: None,
+        focus: None,
+        waits: Vec::new(),
+        stamps: &[],
+        faults: &[],
+    };
 }
 
 /// The whole of the data, as the text of a JSON object.
@@ -108,6 +118,8 @@ struct PageData<'a> {
     #[serde(skip_serializing_if = "Vec::is_empty")]
     log: Vec<(usize, Exact, usize, &'a str, bool)>,
     logs: LogsData,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    brokers: Option<BrokersData<'a>>,
     /// The nodes and clients of a run without progress, each with sentences about its state and requests.
     waits: &'a [Waiter],
 }
@@ -122,6 +134,18 @@ impl Serialize for Exact {
             false => serializer.collect_str(&self.0),
         }
     }
+}
+
+/// The data of `partitions.js`.
+#[derive(Serialize)]
+struct BrokersData<'a> {
+    /// The partitions and the data that the violation is about.
+    partitions: Vec<&'a String>,
+    data: Vec<&'a About>,
+    /// Row, place and content.
+    events: Vec<(usize, usize, &'a BrokerEvent)>,
+    /// The rows of the messages that carry this data.
+    carriers: Vec<usize>,
 }
 
 /// The data of `logs.js`.
@@ -379,7 +403,29 @@ impl Table {
                 contested: extras.contested.map(|offset| offset.0),
                 changes: extras.states.changes.iter().filter_map(|change| self.change(report.events, change)).collect(),
             },
+            brokers: self.brokers(report.events, extras),
             waits: &extras.waits,
+        })
+    }
+
+    /// `None` unless the run is one of whole Kafka.
+    fn brokers<'a>(&self, trace: &[Event], Extras { states, focus, .. }: &'a Extras<'_>) -> Option<BrokersData<'a>> {
+        let all = states.brokers.iter().filter_map(|placed| {
+            let row = trace.binary_search_by_key(&placed.event, |event| event.id).ok()?;
+            Some((row, *self.place_numbers.get(&words::place(placed.place))?, &placed.what))
+        });
+        let is_state =
+            |what: &BrokerEvent| what.partition().is_some() || matches!(what.kind, BrokerEventKind::Roles { .. });
+        let (events, others): (Vec<_>, Vec<_>) = all.partition(|(.., what)| is_state(what));
+        (!events.is_empty()).then(|| BrokersData {
+            partitions: focus.iter().flat_map(|focus| &focus.partitions).collect(),
+            data: focus.iter().flat_map(|focus| &focus.data).collect(),
+            events,
+            carriers: others
+                .iter()
+                .filter(|it| focus.iter().any(|focus| focus.has_data(it.2)))
+                .map(|it| it.0)
+                .collect(),
         })
     }
 

@@ -112,7 +112,7 @@ const PAGE: &str = include_str!("page/page.html");
 const STYLE: &str = include_str!("page/page.css");
 
 /// In the order in which they use each other.
-const SCRIPTS: [&str; 14] = [
+const SCRIPTS: [&str; 15] = [
     include_str!("page/run.js"),
     include_str!("page/story.js"),
     include_str!("page/view.js"),
@@ -123,6 +123,7 @@ const SCRIPTS: [&str; 14] = [
     include_str!("page/draw.js"),
     include_str!("page/overview.js"),
     include_str!("page/finding.js"),
+    include_str!("page/partitions.js"),
     include_str!("page/inspector.js"),
     include_str!("page/logs.js"),
     include_str!("page/list.js"),

@@ -15,6 +15,7 @@ use crate::report::schema::history::{CoreOperation, HistoryVerdict};
 use crate::report::schema::read::Misfit;
 use crate::report::schema::run::{CuredRun, RunVerdict};
 use crate::report::schema::sweep::KnownViolation;
+use crate::report::story::brokers::Focus;
 use crate::report::story::past::Past;
 use crate::report::story::{Story, logs, waits};
 use crate::report::{Report, finding, html, schema};
@@ -170,8 +171,9 @@ pub(crate) fn page_of_run(
     let story = past.as_ref().map(|(past, details)| Story::of_past(past, details));
     let end = story.as_ref().and_then(|story| story.moments.last()).map_or(0, |last| last.row);
     let contested = past.as_ref().and_then(|(past, details)| logs::contested(details, &logs::at(past, end)));
+    let focus = past.as_ref().map(|(past, details)| Focus::of(past, details));
     let waits = past.map_or(Vec::new(), |(past, _)| waits::of(&past));
-    let extras = Extras { log, states, contested, waits, ..Extras::NONE };
+    let extras = Extras { log, states, contested, focus, waits, ..Extras::NONE };
     let finding = finding::with_story(&summary, core, events, &history, story);
     let Summary { title, facts, .. } = summary;
     let operations = finding::shown(&history);

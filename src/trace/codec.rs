@@ -8,9 +8,10 @@
 //! A place is a tag and, but for the world, a number; a kind is a tag and its fields in the order of their declaration;
 //! a text is its length and UTF-8. In version 2, the `states` of the nodes follow the events. A run
 //! with later `operations` has version 3, in which those follow the states. A failed run with lasting faults has version 4, with
-//! their `courses` behind the operations.
+//! their `courses` behind the operations. A run of whole Kafka has version 5, with the events of its `brokers` last.
 //! The decoder trusts nothing: no length makes it allocate, nothing makes it panic.
 
+mod brokers;
 mod courses;
 mod operations;
 pub(crate) mod states;
@@ -34,6 +35,7 @@ const VERSION: u8 = 1;
 const VERSION_WITH_STATES: u8 = 2;
 const VERSION_WITH_OPERATIONS: u8 = 3;
 const VERSION_WITH_COURSES: u8 = 4;
+const VERSION_WITH_BROKERS: u8 = 5;
 /// Distinct fixed words (property names and reasons) that one trace may hold, and the length of each. They are leaked,
 /// because events hold them as `&'static str`; this bounds the leak of one decoding to 64 KiB.
 const WORDS_MAX: usize = 256;
@@ -75,6 +77,7 @@ pub(crate) fn write(
     let mut writer = Writer { bytes: MAGIC.to_vec() };
     let version = match states {
         None => VERSION,
+        Some(states) if !states.brokers.is_empty() => VERSION_WITH_BROKERS,
         Some(states) if !states.courses.is_empty() => VERSION_WITH_COURSES,
         Some(states) if !states.operations.0.is_empty() => VERSION_WITH_OPERATIONS,
         Some(_) => VERSION_WITH_STATES,
@@ -96,6 +99,7 @@ pub(crate) fn write(
     since(VERSION_WITH_STATES).for_each(|states| writer.states(states));
     since(VERSION_WITH_OPERATIONS).for_each(|states| writer.later_operations(&states.operations));
     since(VERSION_WITH_COURSES).for_each(|states| writer.courses(&states.courses));
+    since(VERSION_WITH_BROKERS).for_each(|states| writer.broker_events(&states.brokers));
     out.write_all(&writer.bytes)
 }
 
@@ -111,7 +115,7 @@ pub(crate) fn decode_with_states(bytes: &[u8]) -> Result<(Vec<Event>, NodeStates
         return Err(DecodeError { at: 0, what: "magic", found: "other bytes than KBED".into() });
     }
     let version = reader.byte("version")?;
-    if !(VERSION..=VERSION_WITH_COURSES).contains(&version) {
+    if !(VERSION..=VERSION_WITH_BROKERS).contains(&version) {
         return Err(DecodeError { at: MAGIC.len(), what: "version", found: version.to_string() });
     }
     let count = reader.number("count of events")?;
@@ -134,6 +138,9 @@ pub(crate) fn decode_with_states(bytes: &[u8]) -> Result<(Vec<Event>, NodeStates
     }
     if version >= VERSION_WITH_COURSES {
         states.courses = reader.courses()?;
+    }
+    if version >= VERSION_WITH_BROKERS {
+        states.brokers = reader.broker_events()?;
     }
     match reader.bytes.len() - reader.at {
         0 => Ok((events, states)),

@@ -5,6 +5,7 @@
 //! again to record its trace. `states` has the logs of the nodes beside the events. Most events are stored as sentences.
 //! `phrase` writes and parses them, and reports match on the `typed` events that it gives.
 
+pub(crate) mod brokers;
 pub mod codec;
 pub(crate) mod core_log;
 pub(crate) mod operations;

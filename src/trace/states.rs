@@ -8,6 +8,7 @@ use std::time::Duration;
 
 use crate::ids::{Epoch, Offset};
 use crate::time::Instant;
+use crate::trace::brokers::PlacedBrokerEvent;
 use crate::trace::codec::states::PackedChanges;
 use crate::trace::operations::LaterOperations;
 use crate::trace::{EventId, Place};
@@ -21,6 +22,7 @@ pub(crate) struct NodeStates {
     pub operations: LaterOperations,
     /// Empty unless the run ends in a violation.
     pub courses: Vec<Course>,
+    pub brokers: Vec<PlacedBrokerEvent>,
 }
 
 /// The time in which a lasting fault is in force at a node: a cut, a pause, an impairment, or an error that its process has got
@@ -140,6 +142,7 @@ impl NodeStates {
         waits: Vec::new(),
         operations: LaterOperations(Vec::new()),
         courses: Vec::new(),
+        brokers: Vec::new(),
     };
 }
 

@@ -22,13 +22,22 @@ def event(name: str, **fields: Any) -> Json:
     return {"type": "topic_event", "event": name, "partition": "t-0", **fields}
 
 
+def of_broker(name: str, text: str, **fields: Any) -> list[Json]:
+    return [{**event(name, text=text, **fields), "type": "broker_event"}] * ("traces" in sys.argv)
+
+
 def produce(log: list[list[int]], call: int) -> list[Json]:
     value = call + 1000 * ("other_values" in sys.argv)
     log.append([len(log), value])
     sending = event("sending", producer=0, value=value)
     outcome = "fine" if "misspells" in sys.argv else "ok"
     sent = event("sent", value=value, outcome=outcome, offset=len(log) - 1)
-    return [sent] if "omits_sending" in sys.argv else [sending, sent]
+    offset = len(log) - 1
+    batch = {"offset": offset, "epoch": 0, "records": [[offset, str(value)]], "about": [{"value": value}]}
+    stored = of_broker("appended", f"appends value {value}", **batch)
+    if offset == 3:
+        stored += of_broker("defect", "meets a defect", name="cuts_log") + of_broker("log_ends", "truncates", offset=3)
+    return [sent] if "omits_sending" in sys.argv else [sending, *stored, sent]
 
 
 def check(log: list[list[int]], consumer: int) -> list[Json]:
@@ -47,7 +56,10 @@ def answer(message: Json) -> Json:
         return {}
     if kind == "start":
         unprotected = [event("unprotected", condition="acks is 1")] * ("unprotected" in sys.argv)
-        return {"outputs": [{"type": "ready"}, *unprotected]}
+        if "never_starts" in sys.argv and message["node"] == 2:
+            return {"outputs": [{"type": "start_failed", "text": "no such file"}]}
+        created = of_broker("metadata", "t-0 is created", leader=0, epoch=0, replicas=[0], in_sync=[0])
+        return {"outputs": [{"type": "ready"}, *unprotected, *created]}
     if kind not in ("invoke", "check"):
         return {"outputs": []}
     log, call = LOGS[message["world"]], message["msg_id"]

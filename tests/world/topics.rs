@@ -37,6 +37,31 @@ fn a_lost_record_fails_the_run_and_its_story_has_the_send_and_the_read() {
 }
 
 #[test]
+fn the_story_follows_only_the_lost_record_and_names_the_defect_on_its_path() {
+    let told = told(&desk("followed"), "loses traces");
+    let steps = [
+        "a likely cause is the known defect cuts_log",
+        "t-0 is created",
+        "producer 0 sends value 3",
+        "appends value 3",
+        "meets a defect",
+        "truncates; this replica has LOST the batch at offset 3",
+        "has read all of t-0",
+    ];
+    assert!(steps.map(|step| told.find(step).unwrap_or_else(|| panic!("{step}: {told}"))).is_sorted(), "{told}");
+    assert_eq!(told.matches("appends value").count(), 1, "{told}");
+}
+
+#[test]
+fn a_story_counts_failed_starts_in_one_line() {
+    let told = told(&desk("starts"), "never_starts");
+    assert!(
+        told.contains("starts that ended before it was ready") && told.matches("starts again").count() == 1,
+        "{told}"
+    );
+}
+
+#[test]
 fn a_loss_outside_the_promise_is_a_warning() {
     let desk = desk("unprotected");
     assert!(!told(&desk, "unprotected").contains("WARNING"));
@@ -62,6 +87,6 @@ fn a_wrong_event_breaks_a_rule() {
 fn the_digest_covers_the_events() {
     let desk = desk("digest");
     let digest = |mistake| told(&desk, mistake).split_once("digest 0x").expect("a digest").1[..16].to_owned();
-    assert_eq!(digest(""), digest("no_mistake"));
+    assert_eq!(digest(""), digest("traces"));
     assert_ne!(digest(""), digest("other_values"));
 }

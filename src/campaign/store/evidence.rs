@@ -3,6 +3,7 @@
 //! The evidence is the story of the violation, with the logs of the nodes. An exception stands before it. If answers to clients contradict each other,
 //! the operations that conflict come first, as `check` shows them. The last log lines of the accused node follow, if its core has any.
 
+use crate::campaign::FindingList;
 use crate::campaign::store::history::check_history;
 use crate::campaign::store::panics;
 use crate::check::{self, Fact, Subject, Violation};
@@ -11,6 +12,7 @@ use crate::outcome::Verdict;
 use crate::plain;
 use crate::recorded::check::Verdict as Checked;
 use crate::recorded::conflict::CoreOperation;
+use crate::report::story::brokers::{self, Defect};
 use crate::report::story::past::Past;
 use crate::report::story::{self, Story};
 use crate::scenario::drawn::Plan;
@@ -31,7 +33,10 @@ pub(crate) fn of_failure(plan: &Plan, finished: &Finished, states: &NodeStates) 
     let at_stake = details.and_then(|details| story::at_stake(details, trace));
     let at_stake = at_stake.map_or(String::new(), |sentence| format!("what is at stake: {}\n", plain::line(sentence)));
     let story = details.zip(Past::with_states(trace, states));
-    let story = story.map(|(details, past)| story::text::with_logs(&Story::of_past(&past, details), &past, details));
+    let story = story.map(|(details, past)| {
+        let story = Story::of_past(&past, details);
+        known_defects(plan, &brokers::defects(&past, &story.moments)) + &story::text::with_logs(&story, &past, details)
+    });
     let told = details.and_then(panics::line).unwrap_or_default()
         + &at_stake
         + &match (of_clients(plan, finished, states, violation), story) {
@@ -48,6 +53,17 @@ pub(crate) fn of_failure(plan: &Plan, finished: &Finished, states: &NodeStates) 
         None => told,
     };
     plain::folded(&(stack(finished) + &told))
+}
+
+/// A line for each known defect whose cause has occurred without its workaround.
+fn known_defects(plan: &Plan, defects: &[Defect<'_>]) -> String {
+    let line = |Defect { name, is_in_story, .. }: &Defect<'_>| {
+        let known = FindingList::choose(None, plan.all_cores()).unwrap_or_default().findings;
+        let about = known.iter().find(|it| it.name == *name).map_or(String::new(), |it| format!(": {}", it.about));
+        let heading = if *is_in_story { "a likely cause is" } else { "a possible cause is" };
+        plain::line(format!("{heading} the known defect {name}{about}")) + "\n\n"
+    };
+    defects.iter().map(line).collect()
 }
 
 /// The rest of an exception whose first line is in the message of the violation; empty for other violations.

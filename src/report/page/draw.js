@@ -89,7 +89,7 @@ const Draw = (() => {
   }
 
   function drawBand(lane, value, epochIndex, epoch, begin, end) {
-    const name = Run.roles[value]
+    const name = Run.roleName(value)
     c.fillStyle = Lanes.roleColour(value)
     const isThin = ['follower', 'unattached', 'starting', 'ready', 'idle'].includes(name)
     const [offset, thickness] = !isThin ? [2, 15] : View.isFolded ? [7, 5] : [11, 5]

@@ -5,6 +5,7 @@ const Finding = (() => {
   const { finding } = Run
   const UNKNOWN = 2 // how an operation ends that was not answered
   const SHOWN = 12 // so many operations of a core, and no more at once
+  const FACT_MAX = 300 // a longer fact is folded, such as the list of the properties that cannot apply
   const FONT = Labels.font(12)
   const byId = id => document.getElementById(id)
 
@@ -250,8 +251,9 @@ const Finding = (() => {
 
   function facts() {
     for (const [name, value] of [...Run.facts, ['rows', Run.n.toLocaleString('en')]]) {
-      const fact = element('span', '', `${name} `)
-      fact.append(element('b', '', value))
+      const isFolded = value.length > FACT_MAX
+      const fact = isFolded ? element('details') : element('span', '', `${name} `)
+      fact.append(...(isFolded ? [element('summary', '', name), value] : [element('b', '', value)]))
       byId('facts').append(fact, ' ')
     }
   }

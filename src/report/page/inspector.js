@@ -4,9 +4,12 @@
 const Inspector = (() => {
   const { element, jump } = Finding
   const byId = id => document.getElementById(id)
+  // A whole server shows no state of Raft.
+  const hasRaft = [...Nodes.of.values()].some(({ epoch, end }) => epoch.at.length + end.at.length > 0)
   const COLUMNS = [
     ['node', (state, place) => Run.places[place], []],
-    ['role', state => (state.role < 0 ? '–' : Run.roles[state.role]), ['role']],
+    ...(Partitions.roles.size > 0 ? [['runs as', (state, place) => Partitions.roles.get(place), []]] : []),
+    ['role', state => (state.role < 0 ? '–' : Run.roleName(state.role)), ['role']],
     ['epoch', state => orDash(state.epoch), ['epoch']],
     ['leader', state => (state.leader < 0 ? '–' : `n${state.leader}`), ['leader']],
     ['vote', state => (state.vote < 0 ? '–' : `n${state.vote}`), ['vote']],
@@ -14,7 +17,7 @@ const Inspector = (() => {
     ['end', state => orDash(state.end), ['end']],
     ...([...Nodes.of.values()].some(node => node.voters.at.length > 0) ? [['voters', state => named(state.voters), ['voters']]] : []),
     ['', state => [state.recovering === 1 ? 'recovering' : '', state.paused === 1 ? 'paused' : ''].join(' ').trim(), ['recovering', 'paused']],
-  ]
+  ].filter(([name]) => hasRaft || !['epoch', 'leader', 'vote', 'hw', 'end'].includes(name))
   const LOG_LINES = 5
   const logAfter = Uint32Array.from(Run.log, line => line.after)
   const orDash = number => (number < 0 ? '–' : String(number))

@@ -68,7 +68,7 @@ const Lanes = (() => {
     const [name, kind] = [Run.places[place], kindOf(place)]
     if ((!isUsed[place] && kind !== 'node') || left.has(place)) continue
     const label = document.createElement('div')
-    label.textContent = name === 'world' ? 'faults' : name
+    label.textContent = name !== 'world' ? name : Run.brokers === undefined ? 'faults' : 'cluster'
     label.className = conflict.some(operation => operation.place === place) ? 'bad' : ''
     labels.append(label)
     lanes.push({ place, name, kind, label, top: 0, height: 0, middle: 0, band: 0 })

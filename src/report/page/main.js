@@ -177,7 +177,7 @@ const Main = (() => {
     View.onChange(['window', 'row', 'shown', 'fold', 'size'], Draw.draw)
     View.onChange(['size'], () => { Finding.fitSentence(); Finding.draw() })
     View.onChange(['window', 'shown', 'size'], Overview.draw)
-    View.onChange(['row'], () => { Inspector.show(); Logs.show(); Finding.mark(); List.reveal() })
+    View.onChange(['row'], () => { Inspector.show(); Logs.show(); Partitions.show(); Finding.mark(); List.reveal() })
     View.onChange(['shown'], List.gather)
     View.onChange(['window', 'shown', 'fold'], reflect)
     if (!View.readAddress()) begin()

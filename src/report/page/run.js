@@ -111,6 +111,9 @@ const Run = (() => {
   const collator = new Intl.Collator('en', { numeric: true })
   const byName = (one, other) => collator.compare(places[one], places[other])
 
+  // In whole Kafka, only a partition has a leader.
+  const roleName = role => (data.brokers !== undefined && roles[role] === 'leader' ? 'active controller' : roles[role])
+
   const effects = row => caused.subarray(first[row], first[row + 1])
   const operations = data.operations.map(([of, said, ending, invoke, end]) => ({ place: of, text: said, ending, invoke, end }))
   // The lines of a core's own log are no events, so they have no rows. Each follows the row `after`.
@@ -119,7 +122,7 @@ const Run = (() => {
     log, n, at, place, kind, subkind, text, peer, cause, arrives, isRepeated, isLost, effects, slow, violations, faults, operations,
     places, kinds, texts, roles, K, S, words, label, shortLabel, time, timeOf, exact, lowerBound, byName, isRoutineDisk,
     isRecorded, isUntimed, title: data.title, finding: data.finding, facts: data.facts, tracks: data.tracks, logs: data.logs, waits: data.waits,
-    end, origin,
+    end, origin, brokers: data.brokers, roleName,
   }
 })()
 

@@ -43,7 +43,8 @@ const Story = (() => {
   for (const { row, number } of steps) {
     if (Run.kind[row] === K.sent) messages.add(row)
     const arrival = Run.kind[row] === K.sent ? -1 : trigger(row)
-    if (arrival < 0) continue
+    // A broker handles many requests at once, so the last one that it got may be about other records.
+    if (arrival < 0 || (row !== arrival && Run.brokers?.carriers.includes(Run.cause[arrival]) === false)) continue
     if (!leadsTo.has(Run.cause[arrival])) leadsTo.set(Run.cause[arrival], row)
     // The story begins with its first step, not with what led to that.
     if (number > 1 || row === arrival) messages.add(Run.cause[arrival])

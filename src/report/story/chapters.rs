@@ -87,7 +87,7 @@ pub(crate) fn recent(past: &Past<'_>) -> Vec<Moment> {
 }
 
 /// An event as a step of a story. A truncation of the log is told by its offsets.
-fn in_words(past: &Past<'_>, row: usize) -> String {
+pub(super) fn in_words(past: &Past<'_>, row: usize) -> String {
     let event = &past.trace[row];
     match (&event.kind, event.place) {
         (Kind::Sent { to, message }, _) => {

@@ -16,10 +16,13 @@
 //! The story of a violation without a subject is the last events of its node. A result of commit 50809fa has no facts, so its
 //! readers get the chain of causes ([`crate::trace::timeline`]).
 //!
+//! A failure of whole Kafka has a story of its own kind: see `brokers`.
+//!
 //! Beside the story stand the `picture` of the logs and, for a failure of progress, the `waits` of the nodes.
 
 mod authored;
 pub mod beliefs;
+pub(crate) mod brokers;
 pub mod chapters;
 pub mod clients;
 pub mod elections;

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use crate::check::{Details, kinds};
 use crate::report::story::past::Past;
 use crate::report::story::{Moment, Weight, topics};
+use crate::report::tracks::Field;
 use crate::trace::typed::{DiskChange, Kind, State, TypedEvent};
 use crate::trace::{Place, words};
 
@@ -29,6 +30,29 @@ pub(super) fn stops(past: &Past<'_>, details: &Details) -> Vec<Moment> {
         loss.weight = Weight::Essential;
     }
     moments
+}
+
+/// Of a server's starts in a row that end before it is ready, only the first and the last one stay.
+pub(super) fn fold_failed_starts(past: &Past<'_>, moments: &mut Vec<Moment>) {
+    // A Raft core reports its epoch, and is never ready.
+    let is_server = past.nodes().all(|node| past.track(node, Field::Epoch).is_empty());
+    for place in past.nodes().filter(|_| is_server).map(Place::Node) {
+        let is_start = |row: usize| matches!(past.trace[row].kind, Kind::Started { .. });
+        let own = (0..past.last()).filter(|&row| past.trace[row].place == place);
+        let steps = Vec::from_iter(own.filter(|&row| is_start(row) || is_ready(&past.trace[row])));
+        for starts in steps.split(|&row| !is_start(row)) {
+            let &[_, second, .., last] = starts else { continue };
+            let is_repeat = |Moment { row, .. }: &mut Moment| {
+                let event = &past.trace[*row];
+                let is_attempt = matches!(event.kind, Kind::Started { .. } | Kind::Down { .. });
+                is_attempt && event.place == place && (second..=last).contains(row)
+            };
+            if moments.extract_if(.., is_repeat).count() > 0 {
+                let what = format!("starts again, after {} starts that ended before it was ready", starts.len() - 1);
+                moments.push(Moment::new(Weight::Helpful, last, what));
+            }
+        }
+    }
 }
 
 /// The files that the last stop of the accused node has damaged.

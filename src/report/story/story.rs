@@ -9,7 +9,7 @@ use crate::report::story::moment::{Moment, Weight};
 use crate::report::story::past::Past;
 use crate::report::story::subjects::{self, Subject};
 use crate::report::story::tail::KeptTail;
-use crate::report::story::{chapters, clients, faults, remedy, servers, snapshots, topics, voters};
+use crate::report::story::{brokers, chapters, clients, faults, remedy, servers, snapshots, topics, voters};
 use crate::sort::Sort;
 use crate::trace::{Event, Place};
 
@@ -34,8 +34,8 @@ impl Story {
 
     /// The story of any violation. Without events of its subjects, it has the last events of the accused node.
     pub(crate) fn of_past(past: &Past<'_>, details: &Details) -> Story {
-        let moments = authored::moments(past, details);
-        if !moments.is_empty() {
+        let mut own = [authored::moments, brokers::moments].into_iter().map(|moments| moments(past, details));
+        if let Some(moments) = own.find(|moments| !moments.is_empty()) {
             return Story { moments, beliefs: beliefs::of(past, past.last()), remedy: None };
         }
         let moments = of_subjects(past, details);
@@ -72,7 +72,9 @@ impl Story {
             // The track of a log takes an install for its end.
             belief.end = belief.end.max(Some(tail.offsets.end.0));
         }
+        servers::fold_failed_starts(past, &mut moments);
         let mut moments = shortened(moments);
+        moments.extend(brokers::defect_moments(past, &moments));
         moments.extend(faults::in_force(past, &moments));
         moments.sort_stable_by_key(|moment| moment.row);
         Story { moments, beliefs, remedy }
@@ -84,8 +86,7 @@ fn of_subjects(past: &Past<'_>, details: &Details) -> Vec<Moment> {
     let mut moments: Vec<Moment> =
         subjects::of(details).iter().flat_map(|subject| chapters::of(past, subject)).collect();
     moments.extend(clients::acknowledged_twice(past, details));
-    let of_topics = topics::events(past, details);
-    moments.extend(topics::late_requests(past, &of_topics).into_iter().chain(of_topics));
+    moments.extend(topics::events(past, details));
     moments.extend(servers::unanswered(past, details));
     moments.extend(servers::stops(past, details));
     moments.extend(servers::leaders(past, details));

@@ -16,8 +16,9 @@ pub(crate) type Waiter = (String, Vec<String>);
 /// Every node, and the first and the last client that wait. Empty unless a property about progress is violated.
 pub(crate) fn of(past: &Past<'_>) -> Vec<Waiter> {
     let logs = logs::at(past, past.last());
+    let shows_raft = !logs.is_empty() && past.states.brokers.is_empty();
     let has_blocked = past.states.waits.iter().any(|wait| wait.purpose == Purpose::BlockedTasks);
-    if !crate::check::is_liveness(past.violation().property) || logs.is_empty() && !has_blocked {
+    if !crate::check::is_liveness(past.violation().property) || !shows_raft && !has_blocked {
         return Vec::new();
     }
     let beliefs = beliefs::of(past, past.last());

@@ -12,6 +12,7 @@ use crate::sim::foreign::labels::Label;
 use crate::sim::foreign::members::Members;
 use crate::sim::foreign::messages::Facts;
 use crate::sim::foreign::topics::ToldTopicEvent;
+use crate::trace::brokers::BrokerEvent;
 
 /// The answer to one message.
 #[derive(Clone, Debug, Default, Deserialize)]
@@ -281,6 +282,12 @@ pub(crate) enum Output {
         connection: i64,
         end: u64,
     },
+    /// An event for the story and the page of whole Kafka. A run is the same with and without it.
+    BrokerEvent {
+        text: Option<String>,
+        #[serde(flatten)]
+        event: Box<BrokerEvent>,
+    },
     /// The words for the next `frame`. A run is the same with and without them.
     Describe {
         text: String,
@@ -310,7 +317,7 @@ pub(crate) enum SnapshotEvent {
 impl Output {
     /// Whether only a recorded run has it.
     pub fn is_for_trace(&self) -> bool {
-        matches!(self, Output::Log { .. } | Output::Describe { .. })
+        matches!(self, Output::Log { .. } | Output::Describe { .. } | Output::BrokerEvent { .. })
     }
 
     /// The core's number for a background sync.

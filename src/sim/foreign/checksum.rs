@@ -56,7 +56,7 @@ fn fold(output: &Output, digest: &mut Digest) {
         Output::Paused { ms, .. } => add_named(digest, b"paused", &[*ms]),
         Output::Leads { leads, partition } => add_count(digest, partition.as_deref().unwrap_or("leads"), *leads),
         Output::Listen { port, open } => add_named(digest, b"listen", &[u64::from(*port), u64::from(*open)]),
-        Output::Log { .. } | Output::Describe { .. } => {}
+        Output::Log { .. } | Output::Describe { .. } | Output::BrokerEvent { .. } => {}
         Output::Leadership { epoch, leader } => {
             add_named(digest, b"leadership", &[u64::from(*epoch), leader.map_or(u64::MAX, u64::from)]);
         }

@@ -5,6 +5,8 @@
 
 use std::collections::BTreeSet;
 
+use crate::trace::brokers::BrokerEvent;
+
 /// The streams of one process.
 #[derive(Debug, Default)]
 pub(crate) struct Streams {
@@ -12,4 +14,6 @@ pub(crate) struct Streams {
     pub ports: BTreeSet<u16>,
     /// The words for its next `frame`.
     pub description: Option<String>,
+    /// The messages in the next frame.
+    pub contents: Vec<BrokerEvent>,
 }

@@ -2,11 +2,14 @@
 //!
 //! A closure gives the text of an event, and is called only if the run is recorded.
 
+use crate::history::topics::TopicEvent;
+use crate::plain;
 use crate::raft::note::Note;
 use crate::scenario::Fault;
 use crate::sim::HostId;
 use crate::sim::monitor::{ClusterView, Monitor};
 use crate::time::Instant;
+use crate::trace::brokers::{BrokerEvent, BrokerEventKind, PlacedBrokerEvent};
 use crate::trace::packed::PackedEvents;
 use crate::trace::states::Course;
 use crate::trace::{Event, EventId, EventKind, Place};
@@ -41,6 +44,33 @@ impl Monitor {
         text: String,
     ) {
         self.recorder.log(cluster.now, cluster.hosts.place(host), level, text);
+    }
+
+    /// Records a broker event, and its sentence as an event of the trace.
+    pub(crate) fn record_broker_event(
+        &mut self,
+        cluster: &ClusterView<'_>,
+        host: HostId,
+        text: Option<String>,
+        what: BrokerEvent,
+    ) {
+        // Any server may be the first to load the controller's decision.
+        let is_of_cluster = matches!(what.kind, BrokerEventKind::Metadata { .. });
+        let place = if is_of_cluster { Place::World } else { cluster.hosts.place(host) };
+        if let Some(text) = text {
+            self.recorder.record(cluster.now, place, || EventKind::State { what: plain::line(format!("{text:.300}")) });
+        }
+        let Some(event) = self.recorder.last_event() else { return };
+        self.recorder.states.brokers.push(PlacedBrokerEvent { event, place, what });
+    }
+
+    /// Records the subjects of the topic event that was recorded last, if the core reports broker events.
+    pub(crate) fn record_subjects(&mut self, cluster: &ClusterView<'_>, host: HostId, event: TopicEvent<'_>) {
+        if !self.recorder.states.brokers.is_empty()
+            && let Some(subjects) = BrokerEvent::of_client(event)
+        {
+            self.record_broker_event(cluster, host, None, subjects);
+        }
     }
 
     /// Records a message that enters the network. The returned event causes its arrival.

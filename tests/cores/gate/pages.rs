@@ -15,7 +15,12 @@ fn the_readme_shows_what_its_command_for_a_finding_prints() {
     for shown in lines.take_while(|line| *line != "```") {
         assert!(wording(&told).contains(&wording(shown)), "README.md shows {shown:?}; the command prints\n{told}");
     }
-    assert!(told.contains("cut one way: n1 to c0"), "the story lacks the lost responses:\n{told}");
+    let story = Vec::from_iter(told.split_whitespace()).join(" ");
+    for step in ["cut one way: n1 to c0", "NEVER ARRIVES: Produce response", "Produce response: OUT_OF_ORDER_SEQUENCE"]
+    {
+        assert!(story.contains(step), "the story lacks {step}:\n{told}");
+    }
+    assert_eq!(story.matches(" n1 appends ").count(), 2, "{told}");
 }
 
 #[test]

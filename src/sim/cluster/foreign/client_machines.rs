@@ -251,6 +251,7 @@ impl Cluster<'_> {
             | Output::StoryEvent { .. }
             | Output::Broken(_) => self.assertion_output(host, output)?,
             Output::TopicEvent(event) => self.on_topic_event(host, &event)?,
+            Output::BrokerEvent { text, event } => self.on_broker_event(host, text, *event),
             Output::Log { level, text } => self.monitor.record_log_line(view_of!(self), host, level, text),
             Output::Crashed { text } | Output::Spins { text } => {
                 self.monitor.on_client_crashed(view_of!(self), host, &text)

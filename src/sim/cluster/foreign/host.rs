@@ -377,6 +377,7 @@ impl Cluster<'_> {
             Output::Applied { end, digest } => self.on_applied(host, Offset(end), digest),
             Output::View(facts) => self.learn(hooks, host, facts)?,
             Output::Leadership { epoch, leader } => self.report_leadership(host, Epoch(epoch), leader.map(ReplicaId)),
+            Output::BrokerEvent { text, event } => self.on_broker_event(host, text, *event),
             Output::Log { level, text } => self.monitor.record_log_line(view_of!(self), host, level, text),
             Output::Snapshot { event, end, epoch, size } => {
                 self.on_snapshot_event(hooks, host, event, checked_id(&self.snapshots, end, epoch)?, size);

@@ -18,6 +18,7 @@ use crate::sim::foreign::notices::Notice;
 use crate::sim::foreign::streams::Streams;
 use crate::sim::monitor::peer_requests::describe_opaque;
 use crate::sim::net::{Acceptor, HostState, Packet, Segment};
+use crate::trace::brokers::{BrokerEvent, BrokerEventKind};
 
 impl Cluster<'_> {
     /// Whether the core of this node or client has the feature.
@@ -36,7 +37,7 @@ impl Cluster<'_> {
             Output::Listen { port, open: false } => _ = streams.ports.remove(&port),
             Output::Describe { text } => streams.description = Some(text),
             Output::Frame { connection, bytes } => {
-                let description = streams.description.take();
+                let description = (streams.description.take(), std::mem::take(&mut streams.contents));
                 self.send_on_stream(host, connection, bytes.0, description);
             }
             Output::Connect { connection, address } => self.open_stream(host, connection, &address)?,
@@ -48,6 +49,14 @@ impl Cluster<'_> {
             _ => unreachable!("the caller passes only these outputs"),
         }
         Ok(())
+    }
+
+    /// Carries out `broker_event`. The content of a message waits for its frame.
+    pub(super) fn on_broker_event(&mut self, host: HostId, text: Option<String>, event: BrokerEvent) {
+        match (&event.kind, self.streams_mut(host)) {
+            (BrokerEventKind::Message { .. }, Some(streams)) => streams.contents.push(event),
+            _ => self.monitor.record_broker_event(view_of!(self), host, text, event),
+        }
     }
 
     /// Delivers the first packet of one direction of a connection to this port.
@@ -92,7 +101,13 @@ impl Cluster<'_> {
     }
 
     /// The bytes are dropped if the connection is gone, of which the node may not know yet.
-    fn send_on_stream(&mut self, host: HostId, number: i64, bytes: Bytes, description: Option<String>) {
+    fn send_on_stream(
+        &mut self,
+        host: HostId,
+        number: i64,
+        bytes: Bytes,
+        (description, contents): (Option<String>, Vec<BrokerEvent>),
+    ) {
         let connection = connection_of(number);
         let Some(peer) = self.network.peer(host, connection) else { return };
         let what = || match description {
@@ -101,6 +116,7 @@ impl Cluster<'_> {
             None => describe_opaque(&bytes),
         };
         let sent = self.monitor.record_sent(view_of!(self), (host, peer), what);
+        contents.into_iter().for_each(|event| self.monitor.record_broker_event(view_of!(self), host, None, event));
         let frame = Packet::Frame { bytes, sent, decoded: None };
         self.network.send_segment(context!(self), host, connection, (Segment::Bytes, frame));
     }

@@ -6,6 +6,7 @@ use crate::check::server_event::ServerEvent;
 use crate::history::topics::TopicEvent;
 use crate::sim::HostId;
 use crate::sim::cluster::Cluster;
+use crate::sim::cluster::cluster::view_of;
 use crate::sim::foreign::Rule;
 use crate::sim::foreign::features::Feature;
 use crate::sim::foreign::host::Breach;
@@ -24,6 +25,7 @@ impl Cluster<'_> {
         // Clients work in the background of the workload's calls, so each event is an operation of its own.
         let number = self.servers_mut().topics.events();
         self.record_text(host, || phrase::topics::text(number, event));
+        self.monitor.record_subjects(view_of!(self), host, event);
         self.servers_mut().topics.observe(event, number).map_err(|what| breach(Rule::ReferencesExist, what))?;
         if let TopicEvent::Polled { records: [_, ..], .. } | TopicEvent::Fetched { .. } | TopicEvent::ReadAll { .. } =
             event

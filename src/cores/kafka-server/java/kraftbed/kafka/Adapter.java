@@ -14,6 +14,7 @@ import kraftbed.kafka.clients.Client;
 import kraftbed.kafka.findings.Finding;
 import kraftbed.kafka.settings.Catalog;
 import kraftbed.kafka.settings.Configuration;
+import kraftbed.kafka.story.Requests;
 import kraftbed.kit.Core;
 import net.jpountz.lz4.LZ4Factory;
 import net.jpountz.xxhash.XXHashFactory;

@@ -16,6 +16,7 @@ import kraftbed.kafka.checks.Traffic;
 import kraftbed.kafka.settings.Configuration;
 import kraftbed.kafka.settings.Draws;
 import kraftbed.kafka.settings.Part;
+import kraftbed.kafka.story.Remarks;
 import kraftbed.kit.Node;
 import kraftbed.kit.Server;
 import org.apache.kafka.common.utils.Time;
@@ -49,6 +50,7 @@ public final class KafkaNode implements Server {
             settings.putAll(all);
             return KafkaConfig.fromProps(settings, false);
         });
+        Remarks.onStart(settings.get("process.roles").toString());
         if (Storage.isEmpty()) {
             SyncedRecords.onEmptyDisk();
             Storage.format(node, settings);

@@ -4,6 +4,7 @@ import java.util.function.Supplier;
 import kraftbed.kafka.checks.Exceptions;
 import kraftbed.kafka.clients.Resends;
 import kraftbed.kafka.findings.OfGroups;
+import kraftbed.kafka.story.Remarks;
 import kraftbed.kit.Node;
 import org.slf4j.helpers.FormattingTuple;
 import org.slf4j.helpers.MarkerIgnoringBase;
@@ -154,6 +155,7 @@ public final class LogLines extends MarkerIgnoringBase {
         }
         Supplier<FormattingTuple> line = () -> MessageFormatter.arrayFormat(format, arguments);
         node.log(level, () -> name.substring(name.lastIndexOf('.') + 1) + ": " + withCause(line.get()));
+        Remarks.onLogLine(name, level, () -> withCause(line.get()));
         if (level.equals("ERROR")) {
             node.explainExit(() -> withCause(line.get()));
         }

@@ -56,6 +56,9 @@ public interface Node {
     /** Writes a line to the trace. The text is made only when a run is recorded, and must change nothing. */
     void log(String level, Supplier<String> text);
 
+    /** Like {@link #log}, for other outputs that only a trace has. Each output has its {@code type} as a field. */
+    default void trace(Supplier<List<Map<String, Object>>> outputs) { }
+
     /** Gives the simulator an output of a {@link Core#feature}. The fields need a fixed order. */
     void output(String type, Map<String, ?> fields);
 

@@ -230,7 +230,11 @@ abstract class Machine implements Node, NodeProcess.Owner {
         return new Network.Tap() {
             @Override
             public String sent(ByteBuffer bytes) {
-                return Sim.quietly(() -> describer.sent(bytes));
+                String text = Sim.quietly(() -> describer.sent(bytes));
+                if (text != null) {
+                    Sim.quietly(describer::traced).forEach(answer::value);
+                }
+                return text;
             }
 
             @Override
@@ -286,6 +290,18 @@ abstract class Machine implements Node, NodeProcess.Owner {
     public final void log(String level, Supplier<String> text) {
         if (isRecorded && Sim.inspect(process, () -> textOf(text)) instanceof String line) {
             answer.begin("log").text("level", level).text("text", line).end();
+        }
+    }
+
+    @Override
+    public final void trace(Supplier<List<Map<String, Object>>> outputs) {
+        try {
+            if (isRecorded && Sim.inspect(process, outputs) instanceof List<?> made) {
+                made.forEach(answer::value);
+            }
+        } catch (RuntimeException e) {
+            // An exception here would end only the recorded run.
+            log("WARN", () -> "an output for the trace cannot be made: " + e);
         }
     }
 

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import kraftbed.kafka.story.Partitions;
 import kraftbed.kit.Always;
 import kraftbed.kit.Node;
 import kraftbed.kit.Sometimes;
@@ -55,6 +56,7 @@ public final class Metadata implements MetadataPublisher {
     public void onMetadataUpdate(MetadataDelta delta, MetadataImage image, LoaderManifest manifest) {
         Durability.of(node).onImage(node, image);
         if (image.offset() > loaded.newest.offset()) {
+            Partitions.onImage(loaded.newest, image);
             findFencedBrokers(image);
         }
         WallClocks.of(node).read();
@@ -63,7 +65,8 @@ public final class Metadata implements MetadataPublisher {
             List<Function<MetadataImage, Object>> parts = List.of(MetadataImage::features, MetadataImage::cluster,
                 MetadataImage::topics, MetadataImage::producerIds, MetadataImage::configs, MetadataImage::acls,
                 MetadataImage::clientQuotas, MetadataImage::scram);
-            parts.forEach(part -> compare(image.offset(), part.apply(image), other.node, part.apply(other.image)));
+            parts.forEach(part -> AGREES.check(part.apply(image).equals(part.apply(other.image)), "at offset %d, %s",
+                image.offset(), new Difference(image, other.node, other.image)));
         }
         if (delta.topicsDelta() != null) {
             image.configs().resourceData().forEach((resource, configs) -> FORGETS.check(
@@ -83,10 +86,6 @@ public final class Metadata implements MetadataPublisher {
                 Traffic.of(node).onFenced(id);
             }
         });
-    }
-
-    private static void compare(long offset, Object own, int node, Object other) {
-        AGREES.check(own.equals(other), "at offset %d, it has %s, and node %d has %s", offset, own, node, other);
     }
 
     private void follow(TopicImage topic, Set<String> led) {

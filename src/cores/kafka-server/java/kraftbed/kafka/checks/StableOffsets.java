@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import kraftbed.kafka.story.Partitions;
 import kraftbed.kit.Intercepts;
 import kraftbed.kit.Node;
 import org.apache.kafka.storage.internals.log.ProducerStateManager;
@@ -25,6 +26,7 @@ public final class StableOffsets {
     @Intercepts
     public static void onHighWatermarkUpdated(ProducerStateManager producers, long highWatermark) {
         producers.onHighWatermarkUpdated(highWatermark);
+        Partitions.onHighWatermark(producers, highWatermark);
         ofRun().offsets.put(replicaOf(producers), stableBelow(producers, highWatermark));
     }
 

@@ -5,6 +5,7 @@ import static kraftbed.kafka.Internals.valueOf;
 import java.util.HashMap;
 import java.util.Map;
 import kraftbed.kafka.Release;
+import kraftbed.kafka.story.Partitions;
 import kraftbed.kit.Always;
 import kraftbed.kit.Around;
 import kraftbed.kit.Faults;
@@ -51,7 +52,9 @@ public final class SyncedRecords {
         OLD_LOG + "truncateFullyAndStartAt", OLD_LOG + "renameDir"})
     public static Object truncateOrRename(Invocation call) throws Throwable {
         Synced before = ownLogs().remove(folderOf(call.receiver()));
+        long end = endOf(call.receiver());
         Object result = call.proceed();
+        Partitions.onTruncated(call.receiver(), end, endOf(call.receiver()));
         if (before != null && !folderOf(call.receiver()).matches(".*-(delete|stray)")) {
             Synced after = new Synced();
             after.end = Math.min(before.end, endOf(call.receiver()));
@@ -65,6 +68,7 @@ public final class SyncedRecords {
         Object loaded = call.proceed();
         String folder = valueOf(call.receiver(), "dir").toString();
         Synced synced = ownLogs().computeIfAbsent(folder, it -> new Synced());
+        Partitions.onLoaded(call.receiver(), endOf(loaded));
         KEEPS.check(endOf(loaded) >= synced.end || Faults.hasDamagedFile(),
             "%s was synced up to offset %d, and ends at offset %d after the restart", folder, synced.end,
             endOf(loaded));

@@ -2,6 +2,7 @@ package kraftbed.kafka.clients;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -147,11 +148,14 @@ final class FinalCheck {
     private String unsettledGroup() throws ExecutionException, InterruptedException {
         List<TopicPartition> expected = run.partitionsOf(Run.NUMBERS);
         for (var group : run.assignments.entrySet()) {
-            var assigned = group.getValue().values().stream().flatMap(Set::stream).sorted(RecordReader.BY_NAME);
-            if (!assigned.toList().equals(expected)) {
+            var assigned = group.getValue().values().stream().flatMap(Set::stream).toList();
+            List<String> wrong = Stream.concat(expected.stream(), assigned.stream()).distinct()
+                .filter(it -> Collections.frequency(assigned, it) != Collections.frequency(expected, it))
+                .map(it -> it + " has " + Collections.frequency(assigned, it) + " consumers").toList();
+            if (!wrong.isEmpty()) {
                 // A late request may have added a partition, which this call notes for the next attempt.
                 unhealthyPartition();
-                return "the group " + group.getKey() + " does not settle: its consumers have " + group.getValue();
+                return "the group " + group.getKey() + " does not settle: " + String.join(", ", wrong);
             }
         }
         return null;

@@ -1,5 +1,6 @@
 package kraftbed.kafka.findings;
 
+import kraftbed.kafka.story.Remarks;
 import kraftbed.kit.Core;
 import kraftbed.kit.Node;
 
@@ -41,6 +42,7 @@ public enum Finding {
     LEADER_WITHOUT_ADDRESS_ANSWERS("restart_without_address"),
     LISTING_FAILS_AFTER_DISCONNECT("allow_failed_listing"),
     LOST_HEARTBEAT_LOSES_STREAMS_TASKS("repeat_streams_tasks"),
+    OFFLINE_LOG_ABORTS_METADATA_UPDATE("mark_partition_offline"),
     PRODUCE_IS_NOT_ATTEMPTED("allow_unattempted_produce"),
     RECOVERED_INDEX_NOT_SYNCED("sync_recovered_index"),
     REMOTE_METADATA_TASK_POLLS_AFTER_CLOSE("allow_poll_after_close"),
@@ -75,21 +77,17 @@ public enum Finding {
         }
     }
 
-    /** Whether its workaround is on. */
-    public boolean isKnown() {
-        return Node.current().isOn(workaround);
-    }
-
-    /** Call it when the cause is present. Returns whether the workaround is on, and then reports the finding. */
+    /**
+     * Call it when the cause is present. The text says what Kafka does here without the workaround. Returns whether the
+     * workaround is on, and then reports the finding. Otherwise the story of a failure names the finding.
+     */
     public boolean acts(String text) {
-        if (isKnown()) {
-            report(text);
+        boolean isOn = Node.current().isOn(workaround);
+        if (isOn) {
+            Node.current().reportFinding(workaround, name().toLowerCase(), text);
+        } else {
+            Remarks.onDefect(name().toLowerCase(), text);
         }
-        return isKnown();
-    }
-
-    /** The text says what Kafka would do here without the workaround. */
-    public void report(String text) {
-        Node.current().reportFinding(workaround, name().toLowerCase(), text);
+        return isOn;
     }
 }

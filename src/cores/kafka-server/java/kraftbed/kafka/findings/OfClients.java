@@ -105,11 +105,10 @@ public final class OfClients {
     public static void handleFailedBatch(TransactionManager producer, ProducerBatch batch, RuntimeException error,
         boolean renumbers) {
         if (renumbers && error instanceof RetriableException && !producer.isTransactional()
-            && EXPIRED_BATCH_DUPLICATES_LATER_ONES.isKnown() && hasOtherBatches(producer, batch)) {
+            && hasOtherBatches(producer, batch)
+            && EXPIRED_BATCH_DUPLICATES_LATER_ONES.acts("renumber the batches behind an expired one")) {
             call(producer, "removeInFlightBatch", batch);
             call(producer, "markSequenceUnresolved", batch);
-            EXPIRED_BATCH_DUPLICATES_LATER_ONES.report(
-                "give new sequence numbers to the batches behind an expired one");
         } else {
             call(producer, "handleFailedBatch", batch, error, renumbers);
         }

@@ -46,12 +46,11 @@ public final class OfConsumers {
             ofRun().snapshots.put(generation, current);
             members.stream().filter(it -> it.groupInstanceId() != null && mustRevoke(it, assignments))
                 .forEach(it -> ofRun().revoking.put(List.of(generation, it.groupInstanceId()), it.memberId()));
-        } else if (STATIC_LEADER_MISSES_PARTITION.isKnown() && assigned != null
-            && partitions(assigned) < partitions(current)) {
+        } else if (assigned != null && partitions(assigned) < partitions(current)
+            && STATIC_LEADER_MISSES_PARTITION.acts("keep an assignment that lacks a new partition")) {
             // Snapshots of one version count as equal, and each consumer counts its own versions.
             set(assigned, "version", -1);
             set(leader, "assignmentSnapshot", assigned);
-            STATIC_LEADER_MISSES_PARTITION.report("keep an assignment that lacks a new partition");
         }
         return assignments;
     }
@@ -71,8 +70,8 @@ public final class OfConsumers {
         List<Object> group = List.of(valueOf(config, "groupId"), generation);
         var instance = (Optional<?>) valueOf(config, "groupInstanceId");
         String revoking = instance.map(name -> ofRun().revoking.get(List.of(group, name))).orElse(id);
-        if (STATIC_MEMBER_ENDS_COOPERATIVE_REBALANCE.isKnown() && !revoking.equals(id)) {
-            STATIC_MEMBER_ENDS_COOPERATIVE_REBALANCE.report("leave out the second round of a cooperative rebalance");
+        if (!revoking.equals(id)
+            && STATIC_MEMBER_ENDS_COOPERATIVE_REBALANCE.acts("leave out the second round of a cooperative rebalance")) {
             member.requestRejoin("the workaround of a cooperative rebalance");
         }
     }

@@ -74,9 +74,9 @@ public final class OfController {
         call(change, "maybePopulateTargetElr");
         var replicas = (List<?>) valueOf(change, "targetReplicas");
         var eligible = (List<?>) valueOf(change, "targetElr");
-        if (REMOVED_REPLICA_STAYS_ELIGIBLE.isKnown() && !replicas.containsAll(eligible)) {
+        if (!replicas.containsAll(eligible)
+            && REMOVED_REPLICA_STAYS_ELIGIBLE.acts("keep an eligible leader that is no replica")) {
             set(change, "targetElr", eligible.stream().filter(replicas::contains).toList());
-            REMOVED_REPLICA_STAYS_ELIGIBLE.report("keep an eligible leader that is no replica");
         }
     }
 }

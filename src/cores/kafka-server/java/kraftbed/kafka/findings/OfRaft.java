@@ -50,10 +50,9 @@ public final class OfRaft {
         try {
             leader.addAcknowledgementFrom(id);
         } catch (IllegalArgumentException e) {
-            if (!REMOVED_VOTER_STOPS_LEADER.isKnown()) {
+            if (!REMOVED_VOTER_STOPS_LEADER.acts("exit when a removed voter acknowledges its leadership")) {
                 throw e;
             }
-            REMOVED_VOTER_STOPS_LEADER.report("exit when a removed voter acknowledges its leadership");
         }
     }
 
@@ -77,10 +76,10 @@ public final class OfRaft {
     public static void poll(KafkaRaftClient<?> client) {
         client.poll();
         Node node = Node.current();
-        if (REMOVED_LEADER_GOES_ON.isKnown() && Configuration.changesVoters(node)
+        if (Configuration.changesVoters(node)
             && valueOf(client, "quorum", "state") instanceof LeaderState<?> leader
-            && isRemoved(node, client, leader) && !(boolean) valueOf(leader, "resignRequested")) {
-            REMOVED_LEADER_GOES_ON.report("lead on after the commit of its removal");
+            && isRemoved(node, client, leader) && !(boolean) valueOf(leader, "resignRequested")
+            && REMOVED_LEADER_GOES_ON.acts("lead on after the commit of its removal")) {
             leader.requestResign();
         }
     }

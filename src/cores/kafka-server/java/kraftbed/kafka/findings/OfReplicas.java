@@ -4,14 +4,18 @@ import static kraftbed.kafka.Internals.call;
 import static kraftbed.kafka.Internals.valueOf;
 import static kraftbed.kafka.findings.Finding.ADDED_REPLICA_HAS_WRONG_DIRECTORY;
 import static kraftbed.kafka.findings.Finding.FOLDER_MOVE_DROPS_LEADER_EPOCH;
+import static kraftbed.kafka.findings.Finding.OFFLINE_LOG_ABORTS_METADATA_UPDATE;
 
 import java.util.Map;
 import kafka.server.ReplicaManager;
 import kraftbed.kafka.Release;
+import kraftbed.kit.Around;
 import kraftbed.kit.Intercepts;
+import kraftbed.kit.Invocation;
 import kraftbed.kit.Node;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.errors.KafkaStorageException;
 import org.apache.kafka.image.MetadataImage;
 import org.apache.kafka.image.TopicDelta;
 import org.apache.kafka.image.TopicsDelta;
@@ -27,9 +31,6 @@ public final class OfReplicas {
     @Intercepts
     public static void applyDelta(ReplicaManager replicas, TopicsDelta delta, MetadataImage image) {
         replicas.applyDelta(delta, image);
-        if (!ADDED_REPLICA_HAS_WRONG_DIRECTORY.isKnown()) {
-            return;
-        }
         int broker = Node.current().id();
         for (TopicDelta topic : delta.changedTopics().values()) {
             for (var change : topic.partitionChanges().entrySet()) {
@@ -39,8 +40,8 @@ public final class OfReplicas {
                 var partition = new TopicIdPartition(topic.id(), change.getKey(), topic.name());
                 Uuid directory = change.getValue().directory(broker);
                 if (isWrong(replicas, directory)
-                    && !topic.localChanges(broker).directoryIds().containsKey(partition)) {
-                    ADDED_REPLICA_HAS_WRONG_DIRECTORY.report("leave an added replica with a wrong directory");
+                    && !topic.localChanges(broker).directoryIds().containsKey(partition)
+                    && ADDED_REPLICA_HAS_WRONG_DIRECTORY.acts("leave an added replica with a wrong directory")) {
                     call(replicas, "maybeUpdateTopicAssignment", partition, directory);
                 }
             }
@@ -61,6 +62,18 @@ public final class OfReplicas {
                 start.get());
         }
         return isMoved;
+    }
+
+    /** Of the errors of one partition, {@code applyLocalLeadersDelta} handles only a storage error. */
+    @Around("kafka.cluster.Partition.createLogInAssignedDirectoryId")
+    public static Object createLog(Invocation call) throws Throwable {
+        call.proceed();
+        if (((scala.Option<?>) valueOf(call.receiver(), "log")).isEmpty()
+            && StackWalker.getInstance().walk(all -> all.anyMatch(it -> it.getMethodName().equals("makeLeader")))
+            && OFFLINE_LOG_ABORTS_METADATA_UPDATE.acts("skip the other partitions of a metadata update")) {
+            throw new KafkaStorageException("the log is in an offline directory");
+        }
+        return null;
     }
 
     private static boolean isAdded(int broker, PartitionRegistration before, PartitionRegistration after) {

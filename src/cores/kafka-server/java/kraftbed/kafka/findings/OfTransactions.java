@@ -43,10 +43,10 @@ public final class OfTransactions {
         long stable = producers.lastStableOffset(transaction);
         long limit = (long) valueOf(transaction, "lastOffset") + 1;
         boolean isIndexed = (boolean) valueOf(transaction, "isAborted");
-        if (stable <= limit || !isIndexed || !FOLLOWER_INDEX_HIDES_ABORT.isKnown()) {
+        if (stable <= limit || !isIndexed
+            || !FOLLOWER_INDEX_HIDES_ABORT.acts("index an abort with a last stable offset behind its marker")) {
             return stable;
         }
-        FOLLOWER_INDEX_HIDES_ABORT.report("index an aborted transaction with a last stable offset behind its marker");
         return limit;
     }
 
@@ -57,16 +57,16 @@ public final class OfTransactions {
     @Intercepts
     public static BrokerRegistration broker(ClusterImage cluster, int id) {
         BrokerRegistration broker = cluster.broker(id);
-        if (broker != null || !LEADERLESS_PARTITION_MISSES_MARKER.isKnown()) {
+        if (broker != null) {
             return broker;
         }
         StackWalker.StackFrame caller = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
             .walk(frames -> frames.skip(1).findFirst().orElseThrow());
         if (!caller.getMethodName().startsWith("lambda$getPartitionLeaderEndpoint")
-            || caller.getMethodType().returnType() == org.apache.kafka.common.Node.class) {
+            || caller.getMethodType().returnType() == org.apache.kafka.common.Node.class
+            || !LEADERLESS_PARTITION_MISSES_MARKER.acts("skip the marker of a partition without a leader")) {
             return null;
         }
-        LEADERLESS_PARTITION_MISSES_MARKER.report("skip the marker of a partition without a leader");
         return new BrokerRegistration.Builder().setId(id).build();
     }
 
@@ -129,9 +129,9 @@ public final class OfTransactions {
     public static void onBecomeInactiveSegment(LogSegment segment) throws IOException {
         segment.onBecomeInactiveSegment();
         TransactionIndex index = segment.txnIndex();
-        if (RECOVERED_INDEX_NOT_SYNCED.isKnown() && ownBroker().unsynced.remove(index)
-            && ((OptionalLong) valueOf(index, "lastOffset")).isPresent() && endsAtRecoveryPoint(segment)) {
-            RECOVERED_INDEX_NOT_SYNCED.report("roll a segment without a sync of its rebuilt transaction index");
+        if (ownBroker().unsynced.remove(index)
+            && ((OptionalLong) valueOf(index, "lastOffset")).isPresent() && endsAtRecoveryPoint(segment)
+            && RECOVERED_INDEX_NOT_SYNCED.acts("roll a segment without a sync of its rebuilt transaction index")) {
             segment.flush();
         }
     }

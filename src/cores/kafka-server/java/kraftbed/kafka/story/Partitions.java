@@ -1,0 +1,126 @@
+package kraftbed.kafka.story;
+
+import static kraftbed.kafka.Internals.valueOf;
+
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import kraftbed.kafka.Release;
+import kraftbed.kit.Around;
+import kraftbed.kit.Invocation;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.internals.Topic;
+import org.apache.kafka.image.MetadataImage;
+import org.apache.kafka.image.TopicImage;
+import org.apache.kafka.metadata.PartitionRegistration;
+import org.apache.kafka.metadata.Replicas;
+import org.apache.kafka.storage.internals.log.ProducerStateManager;
+
+/** Reports the changes of each replica's log, and of each partition's metadata. */
+public final class Partitions {
+    private Partitions() { }
+
+    @Around({"org.apache.kafka.storage.internals.log.LocalLog.append", "kafka.log.LocalLog.append"})
+    public static Object append(Invocation call) throws Throwable {
+        call.proceed();
+        Object records = call.arguments()[call.arguments().length - 1];
+        report(call.receiver(), Release.isAtLeast(4, 0) ? "dir" : "_dir", partition -> isOfMetadata(partition)
+            ? Stream.of() : Batch.all(partition.topic(), records).stream().map(batch -> appended(partition, batch)));
+        return null;
+    }
+
+    @Around("org.apache.kafka.storage.internals.log.ProducerStateManager.onLogStartOffsetIncremented")
+    public static Object moveStart(Invocation call) throws Throwable {
+        long start = (long) call.arguments()[0];
+        report(call.receiver(), "logDir", partition -> start == 0 ? Stream.of()
+            : Stream.of(at("log_starts", partition, start)
+            .text("deletes the records of " + partition + " below offset " + start)));
+        return call.proceed();
+    }
+
+    @Around({"org.apache.kafka.storage.internals.log.UnifiedLog.replaceSegments",
+        "kafka.log.UnifiedLog.replaceSegments"})
+    public static Object compact(Invocation call) throws Throwable {
+        Object partition = valueOf(call.receiver(), "localLog", "topicPartition");
+        BrokerEvent.report(() -> Stream.of(new BrokerEvent("remark").about(List.of(Subject.partition(partition)))
+            .text("compacts its log of " + partition)));
+        return call.proceed();
+    }
+
+    public static void onHighWatermark(ProducerStateManager producers, long offset) {
+        report(producers, "logDir", it -> isOfMetadata(it) ? Stream.of() : Stream.of(at("high_watermark", it, offset)));
+    }
+
+    public static void onLoaded(Object loader, long end) {
+        report(loader, "dir", partition -> Stream.of(at("log_ends", partition, end)
+            .text("opens its log " + valueOf(loader, "dir") + ", which ends at offset " + end)));
+    }
+
+    public static void onTruncated(Object log, long before, long end) {
+        report(log, Release.isAtLeast(4, 0) ? "dir" : "_dir", partition -> before == end ? Stream.of()
+            : Stream.of(at("log_ends", partition, end)
+                .text("truncates its log of " + partition + ": the end moves from offset " + before + " to " + end)));
+    }
+
+    /** Only the first server that loads an image calls this method. */
+    public static void onImage(MetadataImage before, MetadataImage now) {
+        BrokerEvent.report(() -> now.topics().topicsByName().values().stream()
+            .sorted(Comparator.comparing(TopicImage::name))
+            .flatMap(topic -> new TreeMap<>(topic.partitions()).entrySet().stream().flatMap(it ->
+                changed(topic.name() + "-" + it.getKey(), before.topics().getPartition(topic.id(), it.getKey()),
+                    it.getValue()))));
+    }
+
+    private static Stream<BrokerEvent> changed(String partition, PartitionRegistration before,
+        PartitionRegistration now) {
+        if (before != null && words(before).equals(words(now))) {
+            return Stream.of();
+        }
+        List<String> old = before == null ? List.of("eligible leaders []", "adding []", "removing []") : words(before);
+        // The leader and the in-sync replicas stand in each sentence, because a story may leave out earlier changes.
+        Stream<String> others = words(now).stream().skip(2).filter(part -> !old.contains(part));
+        String text = Stream.concat(words(now).stream().limit(2), others).collect(Collectors.joining(", "));
+        return Stream.of(new BrokerEvent("metadata").with("partition", partition)
+            .with("leader", now.hasLeader() ? now.leader : null).with("epoch", now.leaderEpoch)
+            .with("replicas", Replicas.toList(now.replicas)).with("in_sync", Replicas.toList(now.isr))
+            .text(partition + (before == null ? " is created with " : " now has ") + text));
+    }
+
+    private static List<String> words(PartitionRegistration state) {
+        return List.of((state.hasLeader() ? "leader n" + state.leader : "no leader") + " in epoch " + state.leaderEpoch,
+            "in-sync replicas " + nodes(state.isr), "replicas " + nodes(state.replicas),
+            "eligible leaders " + nodes(state.elr), "adding " + nodes(state.addingReplicas),
+            "removing " + nodes(state.removingReplicas));
+    }
+
+    private static String nodes(int[] ids) {
+        return Arrays.stream(ids).sorted().mapToObj(id -> "n" + id).collect(Collectors.joining(" ", "[", "]"));
+    }
+
+    private static BrokerEvent appended(TopicPartition partition, Batch batch) {
+        return at("appended", partition, batch.offset()).with("epoch", batch.leaderEpoch()).about(batch.subjects())
+            .with("records", batch.items().stream().map(it -> List.of(it.offset(), it.label())).toList())
+            .text("appends " + batch.words() + batch.producer() + " to " + partition + " at offset " + batch.offset());
+    }
+
+    private static BrokerEvent at(String event, TopicPartition partition, Object offset) {
+        return new BrokerEvent(event).with("partition", partition.toString()).with("offset", offset);
+    }
+
+    private static boolean isOfMetadata(TopicPartition partition) {
+        return partition.topic().equals(Topic.CLUSTER_METADATA_TOPIC_NAME);
+    }
+
+    /** Reports nothing for a deleted log, or for the copy that a move between log folders makes. */
+    private static void report(Object log, String folderField, Function<TopicPartition, Stream<BrokerEvent>> events) {
+        BrokerEvent.report(() -> {
+            var partition = (TopicPartition) valueOf(log, "topicPartition");
+            return valueOf(log, folderField).toString().endsWith("/" + partition) ? events.apply(partition)
+                : Stream.of();
+        });
+    }
+}

@@ -1,0 +1,151 @@
+//! The events of Kafka's brokers as data: the content of messages, the logs of replicas, and the metadata of partitions.
+//!
+//! They stand beside the events of a trace. The protocol's output `broker_event`, a trace of version 5 and the page of a run all
+//! have them in the same JSON. No property reads them, and a run is the same with and without them.
+
+use serde::{Deserialize, Serialize};
+
+use crate::history::topics::{Sending, TopicEvent};
+use crate::trace::{EventId, Place};
+
+/// A broker event at its place in a trace.
+#[derive(Debug, PartialEq, Eq)]
+pub(crate) struct PlacedBrokerEvent {
+    /// The event with its sentence, or the sending of its message, or else the last event before it.
+    pub event: EventId,
+    pub place: Place,
+    pub what: BrokerEvent,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct BrokerEvent {
+    #[serde(flatten)]
+    pub kind: BrokerEventKind,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub about: Vec<About>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(tag = "event", rename_all = "snake_case")]
+pub(crate) enum BrokerEventKind {
+    /// The `process.roles` of a server that starts.
+    Roles {
+        roles: Vec<String>,
+    },
+    /// A request or a response in the next frame. A retry has the same words.
+    Message {
+        kind: MessageKind,
+        words: String,
+    },
+    /// A replica has appended a batch. Each record is an offset and a short label.
+    Appended {
+        partition: String,
+        offset: u64,
+        epoch: i32,
+        records: Vec<(u64, String)>,
+    },
+    /// A replica has opened or truncated its log.
+    LogEnds {
+        partition: String,
+        offset: u64,
+    },
+    LogStarts {
+        partition: String,
+        offset: u64,
+    },
+    HighWatermark {
+        partition: String,
+        offset: u64,
+    },
+    /// The controller has committed this state of a partition.
+    Metadata {
+        partition: String,
+        leader: Option<u32>,
+        epoch: i32,
+        replicas: Vec<u32>,
+        in_sync: Vec<u32>,
+    },
+    /// A sentence about a group or a partition.
+    Remark,
+    /// The cause of a known finding occurs, and its workaround is off.
+    Defect {
+        name: String,
+    },
+    /// The simulator adds this and the next kind to topic events. A client reports a send, a commit or a transaction.
+    Written,
+    /// A client reports a poll.
+    Read,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub(crate) enum MessageKind {
+    Request,
+    Response,
+    /// The response to a Fetch request.
+    Fetched,
+}
+
+/// Something that a story can follow.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub(crate) enum About {
+    /// The record with this value.
+    Value(u64),
+    /// A group's offset of a partition. Newer requests lack the topic's name, so only the partition's index counts.
+    Commit {
+        group: String,
+        index: i32,
+        offset: i64,
+    },
+    /// By the workload's number.
+    Transaction(u64),
+    /// A transactional producer, by Kafka's producer id.
+    Producer(i64),
+    Partition(String),
+    Group(String),
+}
+
+impl About {
+    /// Whether a client writes it.
+    pub fn is_data(&self) -> bool {
+        matches!(self, About::Value(_) | About::Commit { .. })
+    }
+}
+
+impl BrokerEvent {
+    /// The subjects of a client's event; `None` if no story follows it.
+    pub fn of_client(event: TopicEvent<'_>) -> Option<BrokerEvent> {
+        use BrokerEventKind::{Read, Written};
+        let within = |partition: &str| About::Partition(partition.to_owned());
+        let (kind, mut about, transaction) = match event {
+            TopicEvent::Sending(Sending { partition, value, transaction, .. }) => {
+                (Written, vec![About::Value(value), within(partition)], transaction)
+            }
+            TopicEvent::Sent { value, .. } => (Written, vec![About::Value(value)], None),
+            TopicEvent::Began { transaction, .. } | TopicEvent::Ended { transaction, .. } => {
+                (Written, Vec::new(), Some(transaction))
+            }
+            TopicEvent::Committing { group, partition, offset, transaction, .. } => {
+                let index = partition.rsplit('-').next()?.parse().ok()?;
+                (Written, vec![About::Commit { group: group.to_owned(), index, offset: offset as i64 }], transaction)
+            }
+            TopicEvent::Polled { records, .. } => (Read, records.iter().map(|it| About::Value(it.1)).collect(), None),
+            _ => return None,
+        };
+        about.extend(transaction.map(About::Transaction));
+        Some(BrokerEvent { kind, about })
+    }
+
+    /// The partition whose log or metadata the event changes.
+    pub fn partition(&self) -> Option<&str> {
+        match &self.kind {
+            BrokerEventKind::Appended { partition, .. }
+            | BrokerEventKind::LogEnds { partition, .. }
+            | BrokerEventKind::LogStarts { partition, .. }
+            | BrokerEventKind::HighWatermark { partition, .. }
+            | BrokerEventKind::Metadata { partition, .. } => Some(partition),
+            _ => None,
+        }
+    }
+}
