@@ -31,6 +31,12 @@ fn the_files_of_the_readme_start_three_nodes() {
 }
 
 #[test]
+fn a_property_sets_the_distance_of_recovery_points() {
+    let bytes = |line| read(&format!("{README_2}{line}")).expect("valid").node.raft.recovery_point_bytes;
+    assert_eq!(["", "kraftbed.recovery.point.bytes=4096"].map(bytes), [16 << 20, 4096]);
+}
+
+#[test]
 fn times_above_31_bits_are_refused() {
     let read = |millis: &str| read(&README_2.replace("verbose=true", &format!("quorum.fetch.timeout.ms={millis}")));
     assert_eq!(read("2147483647").expect("32 bits").node.raft.fetch_timeout, Duration::from_millis(2_147_483_647));

@@ -542,6 +542,18 @@ fn bench_measures_a_quorum_beside_its_floor() {
         // No quorum commits within a microsecond: that bound is missed, the other is kept.
         assert!(error.contains("✗ p50<1us") && error.contains("✓ records_per_second>1"), "{told}");
         assert_eq!(code, Some(7), "{told}");
+        let disk = result["disk"].as_array().expect("the rates of the disk");
+        assert!(disk.iter().all(|rate| rate["writers"] == 3 && rate["mb_per_second"].as_f64() > Some(0.0)), "{told}");
+        assert!(disk.iter().any(|rate| rate["writes"] == result["floor"][0]["writes"]), "{told}");
+        // The first floor is as in a result of an earlier release.
+        let (mut earlier, file) = (result.clone(), concat!(env!("CARGO_TARGET_TMPDIR"), "/earlier-bench.json"));
+        earlier["floor"][0].as_object_mut().expect("a row").remove("writes");
+        earlier["floor"][1]["writes"] = "zeroed".into();
+        std::fs::write(file, earlier.to_string()).expect("a file of this test");
+        let (out, error, _) =
+            run(&[&["bench", "--base-port", &base, "--output", "json", "--compare", file][..], &load].concat());
+        let again: serde_json::Value = serde_json::from_str(&out).expect(&error);
+        assert!(again["floor"][0]["writes"] == "plain" && again["floor"][1]["writes"] == "zeroed", "{out}");
         return;
     }
     panic!("no quorum came up:\n{told}");

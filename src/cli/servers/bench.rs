@@ -18,11 +18,14 @@ use crate::cli::shared::numbers;
 use crate::cli::shared::signals::Interrupted;
 use crate::cli::shared::stdout::{Unwritten, complain, say, say_lines};
 use crate::cli::simulate::show;
+use crate::lab::bench::appender::Writes;
 use crate::lab::bench::compare::{Threshold, load_of, worse_rows};
+use crate::lab::bench::disk::{APPEND_BYTES, DiskRate};
 use crate::lab::bench::limits::Limits;
-use crate::lab::bench::run::bench_apart;
+use crate::lab::bench::run::{EarlierFloor, Further, bench_apart};
 use crate::lab::bench::{Checked, Load, Measured, Options, Row, floor};
 use crate::outcome::Exit;
+use crate::plain::counted;
 use crate::recorded::check::Verdict;
 use crate::report::schema;
 use crate::report::schema::bench::{BenchResult, BenchRow, CheckedLoad, MachineLimits};
@@ -60,11 +63,11 @@ pub struct Arguments {
     #[arg(long = "override", value_name = "KEY=VALUE", value_parser = key_and_value)]
     overrides: Vec<(String, String)>,
     /// An earlier result, from sim-results/bench. If the rate or the median time, relative to the floor, is worse by
-    /// more than the tolerance, the exit code is 7.
-    #[arg(long, value_name = "FILE")]
-    compare: Option<PathBuf>,
+    /// more than the tolerance, the exit code is 7. The floor writes as in that result.
+    #[arg(long, visible_alias = "compare", value_name = "FILE")]
+    baseline: Option<PathBuf>,
     /// The tolerance: how much worse a figure may be than in the earlier result.
-    #[arg(long, default_value = "10%", value_parser = parse_percent, requires = "compare")]
+    #[arg(long, default_value = "10%", value_parser = parse_percent, requires = "baseline")]
     tolerance: f64,
     /// A bound that every row must keep, such as 'p99<30ms' or 'throughput>1MB/s'; may be given several times.
     #[arg(long, value_name = "BOUND", value_parser = Threshold::parse)]
@@ -73,8 +76,9 @@ pub struct Arguments {
     /// slows the client down.
     #[arg(long)]
     check: bool,
-    /// One JSON object on stdout.
-    #[arg(long, value_parser = ["text", "json"], default_value = "text")]
+    /// With json, stdout has one JSON object.
+    #[arg(long = "output-format", visible_alias = "output", value_name = "FORMAT")]
+    #[arg(value_parser = ["text", "json"], default_value = "text")]
     output: String,
 }
 
@@ -91,13 +95,15 @@ pub struct FloorArguments {
     nodes: u16,
     #[arg(long, default_value_t = 5)]
     frame_bytes: usize,
+    #[arg(long, value_parser = Writes::parse, default_value = "plain")]
+    writes: Writes,
 }
 
 /// Runs one process of the floor.
 pub fn run_floor(arguments: &FloorArguments) -> ExitCode {
     let done = match arguments.role.as_str() {
-        "lead" => floor::lead(&arguments.file, arguments.nodes, arguments.frame_bytes),
-        _ => floor::follow(arguments.port, &arguments.file),
+        "lead" => floor::lead_by(&arguments.file, arguments.nodes, arguments.frame_bytes, arguments.writes),
+        _ => floor::follow_by(arguments.port, &arguments.file, arguments.writes),
     };
     match done {
         Ok(()) => ExitCode::SUCCESS,
@@ -110,7 +116,7 @@ pub fn run_floor(arguments: &FloorArguments) -> ExitCode {
 
 /// Runs it.
 pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
-    let old = arguments.compare.as_deref().map(read_result).transpose()?;
+    let (old, floors) = arguments.baseline.as_deref().map(read_result).transpose()?.unzip();
     let folder = show::results_root().join("bench");
     let directory = std::path::absolute(folder.join(format!("data-{}", std::process::id())))?;
     let cleaning = arguments.clean.then(|| ("kraftbed.log.cleanup".to_owned(), "delete".to_owned()));
@@ -137,8 +143,8 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
         }
         if interrupted.exit().is_some() { ControlFlow::Break(()) } else { ControlFlow::Continue(()) }
     };
-    let mut clients = Vec::new();
-    let measured = bench_apart(&options, go_on, &mut clients);
+    let mut further = Further::default();
+    let measured = bench_apart(&options, go_on, &floors.unwrap_or_default(), &mut further);
     bar.finish_and_clear();
     // After an error, the logs of the nodes may say more.
     match measured.as_ref().is_ok_and(|measured| measured.error.is_none()) {
@@ -151,14 +157,14 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     let measured = measured?;
     let is_violated = measured.rows.iter().any(Row::is_violated);
     let result = written(&measured);
-    let text = json_of(&result, &clients);
+    let text = json_of(&result, &further);
     let file = folder.join(format!("{}.json", wall().0));
     let unwritten = files::put(&file, format!("{text}\n").as_bytes()).err();
 
     let misses = misses_of(&result, old.as_ref(), arguments);
     let said = match arguments.output.as_str() {
         "json" => say_lines(text),
-        _ => print(&result, &clients, unwritten.is_none().then_some(&*file)),
+        _ => print(&result, &further, unwritten.is_none().then_some(&*file)),
     };
     misses.iter().for_each(|miss| complain(format_args!("missed: {miss}")));
     let exit = match (interrupted.exit(), misses.is_empty()) {
@@ -182,7 +188,7 @@ fn misses_of(result: &BenchResult, old: Option<&BenchResult>, arguments: &Argume
     if let Some(old) = old {
         let worse = worse_rows(result, old, arguments.tolerance);
         // The measurements are shown all the same.
-        misses.extend(worse.unwrap_or_else(|reason| vec![format!("--compare: {reason}")]));
+        misses.extend(worse.unwrap_or_else(|reason| vec![format!("--baseline: {reason}")]));
     }
     misses
 }
@@ -208,11 +214,18 @@ fn progress() -> ProgressBar {
     ProgressBar::new(1).with_style(style.expect("invariant: the template is constant"))
 }
 
-fn read_result(path: &Path) -> Result<BenchResult, String> {
-    let wrong = |error: &dyn Display| format!("--compare {}: {error}", path.display());
+fn read_result(path: &Path) -> Result<(BenchResult, Vec<EarlierFloor>), String> {
+    let wrong = |error: &dyn Display| format!("--baseline {}: {error}", path.display());
     let text = fs::read_to_string(path).map_err(|error| wrong(&error))?;
     let value = serde_json::from_str(&text).map_err(|error| wrong(&error))?;
-    schema::read::read(&value).map_err(|misfit| wrong(&misfit))
+    let result: BenchResult = schema::read::read(&value).map_err(|misfit| wrong(&misfit))?;
+    let floor = |(index, row): (usize, &BenchRow)| {
+        // Earlier releases had only plain writes.
+        let writes = value["floor"][index]["writes"].as_str().map_or(Ok(Writes::Plain), Writes::parse);
+        writes.map(|writes| EarlierFloor { row: row.clone(), writes }).map_err(|error| wrong(&error))
+    };
+    let floors = result.floor.iter().enumerate().map(floor).collect::<Result<_, _>>()?;
+    Ok((result, floors))
 }
 
 fn written(measured: &Measured) -> BenchResult {
@@ -232,10 +245,13 @@ fn written(measured: &Measured) -> BenchResult {
     }
 }
 
-/// The result, with the client's CPU time in each row. `BenchRow` is released, and has no field for it.
-fn json_of(result: &BenchResult, clients: &[f64]) -> String {
+/// The result, with the measurements for which its released types have no field.
+fn json_of(result: &BenchResult, further: &Further) -> String {
     let mut value = serde_json::json!(result);
-    for (row, &seconds) in clients.iter().enumerate() {
+    let rate = |it: &DiskRate| serde_json::json!({"writers": it.writers, "writes": it.writes.name(), "mb_per_second": it.mb_per_second});
+    value["disk"] = further.disk.iter().map(rate).collect();
+    for (row, &(seconds, writes)) in further.rows.iter().enumerate() {
+        value["floor"][row]["writes"] = writes.name().into();
         value["rows"][row]["client_cpu_seconds"] = seconds.into();
     }
     schema::pretty(&value)
@@ -272,15 +288,8 @@ fn checked(Checked { operations, seconds, verdict }: &Checked) -> CheckedLoad {
     CheckedLoad { message: message.cloned(), operations: *operations, seconds: *seconds, verdict: word.to_owned() }
 }
 
-fn print(result: &BenchResult, clients: &[f64], file: Option<&Path>) -> Result<(), Unwritten> {
-    let limits = &result.limits;
-    say(format_args!(
-        "limits: fdatasync p50 {} us, {:.0}/s; loopback round trip p50 {} us; sequential write {:.0} MB/s",
-        limits.fdatasync_p50_us,
-        limits.fdatasync_per_second,
-        limits.loopback_round_trip_p50_us,
-        limits.sequential_write_mb_per_second
-    ))?;
+fn print(result: &BenchResult, further: &Further, file: Option<&Path>) -> Result<(), Unwritten> {
+    print_limits(&result.limits, further)?;
     say(format_args!(
         "{:<42} {:>10} {:>8} {:>8} {:>8} {:>8} {:>8} {:>9} {:>8} {:>7} {:>6}  {:>10} {:>8} {:>6} {:>6}",
         "load",
@@ -323,7 +332,7 @@ fn print(result: &BenchResult, clients: &[f64], file: Option<&Path>) -> Result<(
     }
     say(format_args!("cpu is in cores, all processes together; the last two columns are shares of the floor"))?;
     say("the floor is this machine's limit: processes that replicate and sync the same bytes without a protocol")?;
-    print_cpu(result, clients)?;
+    print_cpu(result, further)?;
     for row in &result.rows {
         let Some(CheckedLoad { message, operations, seconds, verdict }) = &row.check else { continue };
         let message = message.as_ref().map_or(String::new(), |message| format!(": {message}"));
@@ -332,15 +341,33 @@ fn print(result: &BenchResult, clients: &[f64], file: Option<&Path>) -> Result<(
     file.map_or(Ok(()), |file| say(format_args!("result: {}", file.display())))
 }
 
+fn print_limits(limits: &MachineLimits, further: &Further) -> Result<(), Unwritten> {
+    say(format_args!(
+        "limits: fdatasync p50 {} us, {:.0}/s; loopback round trip p50 {} us; sequential write {:.0} MB/s",
+        limits.fdatasync_p50_us,
+        limits.fdatasync_per_second,
+        limits.loopback_round_trip_p50_us,
+        limits.sequential_write_mb_per_second
+    ))?;
+    further.disk.chunk_by(|one, other| one.writers == other.writers).try_for_each(|rates| {
+        let ways = Vec::from_iter(rates.iter().map(|it| format!("{} {:.0}", it.writes.name(), it.mb_per_second)));
+        let (writers, size) = (counted(rates[0].writers, "writer"), APPEND_BYTES >> 10);
+        say(format_args!("disk, {writers} with a sync for each {size} KiB, in MB/s a writer: {}", ways.join(", ")))
+    })
+}
+
 /// Shows whether the nodes or the client are the limit.
-fn print_cpu(result: &BenchResult, clients: &[f64]) -> Result<(), Unwritten> {
+fn print_cpu(result: &BenchResult, further: &Further) -> Result<(), Unwritten> {
     say("")?;
-    say(format_args!("{:<42} {:>10} {:>8} {:>8}", "CPU time for each record, in us", "nodes", "client", "floor"))?;
-    for ((row, floor), &client) in result.rows.iter().zip(&result.floor).zip(clients) {
+    say(format_args!(
+        "{:<42} {:>10} {:>8} {:>8}  the floor's writes",
+        "CPU time for each record, in us", "nodes", "client", "floor"
+    ))?;
+    for ((row, floor), &(client, writes)) in result.rows.iter().zip(&result.floor).zip(&further.rows) {
         let each = |seconds: f64, row: &BenchRow| seconds * 1e6 / row.records.max(1) as f64;
         let (nodes, client, floor) =
             (each(row.cpu_seconds - client, row), each(client, row), each(floor.cpu_seconds, floor));
-        say(format_args!("{:<42} {nodes:>10.2} {client:>8.2} {floor:>8.2}", load_of(row)))?;
+        say(format_args!("{:<42} {nodes:>10.2} {client:>8.2} {floor:>8.2}  {}", load_of(row), writes.name()))?;
     }
     Ok(())
 }

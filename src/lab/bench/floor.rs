@@ -15,18 +15,16 @@
 #![expect(clippy::disallowed_types, clippy::disallowed_methods, reason = "real processes, files, sockets and time")]
 
 use std::collections::VecDeque;
-use std::fs::File;
 use std::io::{self, BufRead, BufReader, ErrorKind, Read, Write};
 use std::net::{Ipv4Addr, TcpListener, TcpStream};
-use std::os::unix::fs::FileExt;
 use std::os::unix::process::CommandExt;
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
 use std::time::{Duration, Instant};
 
 use mio::{Events, Interest, Poll, Token};
-use rustix::fs::{FallocateFlags, fallocate};
 
+use crate::lab::bench::appender::{Appender, Writes};
 use crate::lab::bench::measured_quorum::cpu_seconds;
 use crate::lab::bench::{Load, Row};
 use crate::lab::members::{SystemError, system};
@@ -61,16 +59,30 @@ impl Drop for Processes {
 }
 
 impl Floor<'_> {
-    /// Starts the processes, loads them, and ends them.
+    /// Starts the processes, loads them, and ends them. The processes use plain writes.
     pub fn measure(&self) -> Result<Row, SystemError> {
+        self.measure_by(Writes::Plain)
+    }
+
+    /// The way to write that has the highest rate in a short trial of this load.
+    pub(super) fn cheapest(&self, ways: impl Iterator<Item = Writes>) -> Result<Writes, SystemError> {
+        let (trial, mut best) = (Floor { seconds: self.seconds / 4, ..*self }, (0.0, Writes::Plain));
+        for writes in ways {
+            let rate = trial.measure_by(writes)?.records_per_second();
+            best = if rate > best.0 { (rate, writes) } else { best };
+        }
+        Ok(best.1)
+    }
+
+    pub(super) fn measure_by(&self, writes: Writes) -> Result<Row, SystemError> {
         let files: Vec<PathBuf> =
             (0..self.nodes).map(|node| self.directory.join(format!("floor-{node}.tmp"))).collect();
-        let measured = self.measure_with(&files).map_err(|source| system("measure the floor", source));
+        let measured = self.measure_with(&files, writes).map_err(|source| system("measure the floor", source));
         files.iter().for_each(|file| drop(std::fs::remove_file(file)));
         measured
     }
 
-    fn measure_with(&self, files: &[PathBuf]) -> io::Result<Row> {
+    fn measure_with(&self, files: &[PathBuf], writes: Writes) -> io::Result<Row> {
         let program = std::env::current_exe()?;
         let frame_bytes = self.record_bytes + LENGTH_BYTES;
         let mut processes = Processes::default();
@@ -83,7 +95,7 @@ impl Floor<'_> {
                 "--nodes",
                 &self.nodes.to_string(),
             ])
-            .arg("--file")
+            .args(["--writes", writes.name(), "--file"])
             .arg(&files[0])
             .stdout(Stdio::piped())
             // As for nodes: a Ctrl-C in the terminal reaches only `bench`, which keeps what it has measured.
@@ -95,7 +107,9 @@ impl Floor<'_> {
         BufReader::new(said).read_line(&mut port)?;
         for file in &files[1..] {
             let mut follower = Command::new(&program);
-            follower.args(["bench-floor", "follow", "--port", port.trim(), "--file"]).arg(file);
+            follower
+                .args(["bench-floor", "follow", "--port", port.trim(), "--writes", writes.name(), "--file"])
+                .arg(file);
             processes.0.push(follower.process_group(0).spawn()?);
         }
         let port = port.trim().parse().map_err(|_| io::Error::other("the leader of the floor did not say its port"))?;
@@ -199,36 +213,13 @@ impl Client {
     }
 }
 
-/// A file that grows in steps before it is written to.
-struct Log {
-    file: File,
-    end: u64,
-    allocated: u64,
-}
-
-impl Log {
-    fn create(path: &Path) -> io::Result<Log> {
-        Ok(Log { file: File::options().create(true).truncate(true).write(true).open(path)?, end: 0, allocated: 0 })
-    }
-
-    fn append(&mut self, bytes: &[u8]) -> io::Result<()> {
-        let end = self.end + bytes.len() as u64;
-        if end > self.allocated {
-            let step = (end - self.allocated).next_multiple_of(ALLOCATED_BYTES);
-            // Some file systems cannot reserve space. There, nodes do without it, too.
-            let _ = fallocate(&self.file, FallocateFlags::empty(), self.allocated, step);
-            self.allocated += step;
-        }
-        self.file.write_all_at(bytes, self.end)?;
-        self.file.sync_data()?;
-        self.end = end;
-        Ok(())
-    }
-}
-
 /// A follower, until its leader is gone.
 pub fn follow(port: u16, file: &Path) -> io::Result<()> {
-    let mut log = Log::create(file)?;
+    follow_by(port, file, Writes::Plain)
+}
+
+pub(crate) fn follow_by(port: u16, file: &Path, writes: Writes) -> io::Result<()> {
+    let mut log = Appender::create(file, writes)?;
     let mut stream = TcpStream::connect((Ipv4Addr::LOCALHOST, port))?;
     stream.set_nodelay(true)?;
     stream.write_all(b"F")?;
@@ -247,10 +238,14 @@ pub fn follow(port: u16, file: &Path) -> io::Result<()> {
 
 /// The leader: says its port on stdout, waits for its followers and one client, and serves until that one is gone.
 pub fn lead(file: &Path, nodes: u16, frame_bytes: usize) -> io::Result<()> {
+    lead_by(file, nodes, frame_bytes, Writes::Plain)
+}
+
+pub(crate) fn lead_by(file: &Path, nodes: u16, frame_bytes: usize, writes: Writes) -> io::Result<()> {
     let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0))?;
     println!("{}", listener.local_addr()?.port());
     let mut leader = Leader {
-        log: Log::create(file)?,
+        log: Appender::create(file, writes)?,
         frame_bytes,
         tail: VecDeque::new(),
         fresh: Vec::new(),
@@ -279,7 +274,7 @@ pub fn lead(file: &Path, nodes: u16, frame_bytes: usize) -> io::Result<()> {
 }
 
 struct Leader {
-    log: Log,
+    log: Appender,
     frame_bytes: usize,
     /// Batches that a follower may not have: offset and bytes.
     tail: VecDeque<(u64, Vec<u8>)>,
@@ -442,6 +437,3 @@ const TURN_BYTES: usize = 1 << 20;
 
 /// Bytes of an answer to a fetch, 1 MiB.
 const FETCH_BYTES: usize = 1 << 20;
-
-/// Bytes that a file grows by, 16 MiB.
-const ALLOCATED_BYTES: u64 = 16 << 20;

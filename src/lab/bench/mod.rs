@@ -8,12 +8,16 @@
 //! | file | is |
 //! |---|---|
 //! | [`limits`] | a disk's sync, a round trip, a sequential write |
+//! | `disk` | the syncs of as many writers as a quorum has |
 //! | [`floor`] | the bare processes |
+//! | `appender` | their ways to write |
 //! | [`run`] | all loads in turn |
 //! | [`measured_quorum`] | a quorum with its counters |
 //! | [`compare`] | thresholds, and one result against another |
 
+pub(crate) mod appender;
 pub mod compare;
+pub(crate) mod disk;
 pub mod floor;
 pub mod limits;
 pub mod measured_quorum;

@@ -3,10 +3,13 @@
 use std::fs;
 use std::ops::ControlFlow;
 
+use crate::lab::bench::appender::Writes;
+use crate::lab::bench::disk::{self, DiskRate};
 use crate::lab::bench::floor::Floor;
 use crate::lab::bench::measured_quorum::MeasuredQuorum;
-use crate::lab::bench::{BenchError, Measured, Options, Row, limits};
+use crate::lab::bench::{BenchError, Load, Measured, Options, Row, limits};
 use crate::lab::members::system;
+use crate::report::schema::bench::BenchRow;
 use crate::sort::Sort;
 
 /// Measures all loads. `say` gets the name of the next one, the number of those done, and of all. It may end the bench.
@@ -14,14 +17,36 @@ pub fn bench(
     options: &Options,
     say: impl FnMut(&str, usize, usize) -> ControlFlow<()>,
 ) -> Result<Measured, BenchError> {
-    bench_apart(options, say, &mut Vec::new())
+    bench_apart(options, say, &[], &mut Further::default())
 }
 
-/// The same. `clients` gets the client's part of the CPU-seconds of each row.
+/// The measurements for which the released [`Measured`] has no field.
+#[derive(Default)]
+pub(crate) struct Further {
+    pub disk: Vec<DiskRate>,
+    /// For each row: the client's part of the CPU-seconds, and the floor's way to write.
+    pub rows: Vec<(f64, Writes)>,
+}
+
+/// A row of the floor in an earlier result.
+pub(crate) struct EarlierFloor {
+    pub row: BenchRow,
+    pub writes: Writes,
+}
+
+impl EarlierFloor {
+    fn is_of(&self, floor: &Floor<'_>) -> bool {
+        let BenchRow { nodes, record_bytes, in_flight, clients, .. } = self.row;
+        (nodes, record_bytes, Load { in_flight, clients }) == (floor.nodes, floor.record_bytes, floor.load)
+    }
+}
+
+/// The same. The floor of a load in `earlier` writes as it did then, so that the two floors differ only by the machine's speed.
 pub(crate) fn bench_apart(
     options: &Options,
     mut say: impl FnMut(&str, usize, usize) -> ControlFlow<()>,
-    clients: &mut Vec<f64>,
+    earlier: &[EarlierFloor],
+    further: &mut Further,
 ) -> Result<Measured, BenchError> {
     let _ = say("limits of the machine", 0, 1);
     fs::create_dir_all(&options.directory).map_err(|source| system(options.directory.display().to_string(), source))?;
@@ -32,7 +57,7 @@ pub(crate) fn bench_apart(
         is_partial: false,
         error: None,
     };
-    match measure_all(options, &mut say, &mut measured, clients) {
+    match measure_all(options, &mut say, &mut measured, earlier, further) {
         // The measurements so far took minutes, so they are kept.
         Err(error) if !measured.rows.is_empty() => {
             Ok(Measured { is_partial: true, error: Some(error.to_string()), ..measured })
@@ -45,10 +70,13 @@ fn measure_all(
     options: &Options,
     say: &mut impl FnMut(&str, usize, usize) -> ControlFlow<()>,
     measured: &mut Measured,
-    clients: &mut Vec<f64>,
+    earlier: &[EarlierFloor],
+    further: &mut Further,
 ) -> Result<(), BenchError> {
     let total = options.nodes.len() * options.record_bytes.len() * options.loads.len();
     for &nodes in &options.nodes {
+        let rates = disk::rates(&options.directory, nodes, options.seconds / 2);
+        further.disk.extend(&rates);
         let mut quorum = MeasuredQuorum::start(options, nodes)?;
         for &record_bytes in &options.record_bytes {
             for &load in &options.loads {
@@ -60,15 +88,18 @@ fn measure_all(
                 }
                 let floor =
                     Floor { nodes, record_bytes, load, seconds: options.seconds, directory: &options.directory };
+                let ways = || rates.iter().map(|rate| rate.writes);
+                let same = earlier.iter().find(|it| it.is_of(&floor) && ways().any(|writes| writes == it.writes));
+                let writes = same.map_or_else(|| floor.cheapest(ways()), |earlier| Ok(earlier.writes))?;
                 let (mut rows, mut floors) = (Vec::new(), Vec::new());
                 for _ in 0..options.rounds {
-                    floors.push((floor.measure()?, ()));
+                    floors.push((floor.measure_by(writes)?, ()));
                     rows.push(quorum.measure_apart(options, record_bytes, load)?);
                 }
                 measured.floor.push(median(floors).0);
                 let (row, client) = median(rows);
                 measured.rows.push(row);
-                clients.push(client);
+                further.rows.push((client, writes));
             }
         }
     }

@@ -2,7 +2,9 @@
 
 use serde::{Deserialize, Serialize};
 
-/// `bench --output json`, and the file that `bench` writes and `bench --compare` reads.
+/// `bench --output-format json`, and the file that `bench` writes and `bench --baseline` reads.
+///
+/// The JSON also has the list `disk`, with `writers`, `writes` and `mb_per_second`, and `writes` in each row of the floor.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct BenchResult {
     /// The floor under each row: bare processes that append, send and sync the same bytes.
