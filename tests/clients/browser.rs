@@ -21,6 +21,7 @@ pub fn tests() -> Vec<Test> {
         ("page_of_a_failure_can_be_walked_through", walks),
         ("page_of_a_history_shows_what_conflicts", shows_a_conflict),
         ("page_of_a_history_shows_faults_and_active_clients", shows_faults),
+        ("page_of_kafka_shows_a_partition_at_the_chosen_step", shows_a_partition),
         ("page_shows_large_numbers_exactly", shows_large_numbers),
         ("page_shows_hostile_text_as_text", shows_hostile_text),
     ]
@@ -95,6 +96,18 @@ fn shows_large_numbers() -> Result<(), Failed> {
         {:process 4294967295, :type :invoke, :f :read, :value nil, :time 1800000000003000409}
         {:process 4294967295, :type :ok, :f :read, :value 9007199254740993, :time 1900000000005000611}";
     drive_history("numbers", history)
+}
+
+fn shows_a_partition() -> Result<(), Failed> {
+    let desk = desk("browser-partition")?;
+    let scenario = r#"{ "about": "No faults.", "version": 1, "voters": 3, "duration": "1s",
+        "core_settings": { "weight_produce": 1, "workload_rate": 50 },
+        "workload": [{ "clients": 2, "kind": "kv", "rate": "10/s" }] }"#;
+    fs::write(desk.join("busy.json"), scenario)?;
+    fs::write(desk.join("core.py"), include_str!("../world/topic_server.py"))?;
+    let run = ["run", "busy.json", "--core", "python3 core.py loses traces"];
+    Command::new(env!("CARGO_BIN_EXE_kraftbed")).args(run).current_dir(&desk).output()?;
+    drive("partition", &desk.join("sim-results/busy/1/report.html"), &desk)
 }
 
 /// Opens the page that `report` makes of a history.

@@ -91,7 +91,7 @@ pub const CRATES: &[(&str, &str)] = &[
     // Results are types, and a broken file is told by the place of the error; the messages of other cores are types too.
     (
         "serde",
-        "compat/known compat/sim/answers report trace/timeline outcome check/facts recorded campaign cli/servers/verifiable_producer sim/foreign \
+        "compat/known compat/sim/answers report trace/brokers trace/timeline outcome check/facts recorded campaign cli/servers/verifiable_producer sim/foreign \
          junit foreign/junit_build/subject",
     ),
     ("serde_path_to_error", "report/schema/read"),

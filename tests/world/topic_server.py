@@ -18,11 +18,11 @@ HELLO: Json = {
 LOGS: dict[int, list[list[int]]] = defaultdict(list)
 
 
-def event(name: str, **fields: Any) -> Json:
+def event(name: str, /, **fields: Any) -> Json:
     return {"type": "topic_event", "event": name, "partition": "t-0", **fields}
 
 
-def of_broker(name: str, text: str, **fields: Any) -> list[Json]:
+def of_broker(name: str, text: str, /, **fields: Any) -> list[Json]:
     return [{**event(name, text=text, **fields), "type": "broker_event"}] * ("traces" in sys.argv)
 
 
@@ -59,6 +59,8 @@ def answer(message: Json) -> Json:
         if "never_starts" in sys.argv and message["node"] == 2:
             return {"outputs": [{"type": "start_failed", "text": "no such file"}]}
         created = of_broker("metadata", "t-0 is created", leader=0, epoch=0, replicas=[0], in_sync=[0])
+        created += of_broker("appended", "has a marker", offset=0, epoch=7, records=[[0, "ABORT"]])
+        created += of_broker("roles", "is a broker", roles=["broker"])
         return {"outputs": [{"type": "ready"}, *unprotected, *created]}
     if kind not in ("invoke", "check"):
         return {"outputs": []}

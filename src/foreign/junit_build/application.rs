@@ -51,8 +51,9 @@ const FOLDER: &str = "application";
 
 const MAIN: &str = "kraftbed.application.Adapter";
 
-/// The files of other adapters that this one needs too: native libraries, and the workarounds in Kafka's clients.
-const SHARED: [&str; 8] = [
+/// The files of other adapters that this one needs too: native libraries, the workarounds in Kafka's clients, and the words
+/// for requests.
+const SHARED: [&str; 13] = [
     "/NativeLibraries.java",
     "/RocksStores.java",
     "/Internals.java",
@@ -60,5 +61,10 @@ const SHARED: [&str; 8] = [
     "/OfClients.java",
     "/OfConsumers.java",
     "/Release.java",
-    "/Requests.java",
+    "/story/Batch.java",
+    "/story/BrokerEvent.java",
+    "/story/Content.java",
+    "/story/Remarks.java",
+    "/story/Requests.java",
+    "/story/Subject.java",
 ];

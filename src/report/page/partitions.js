@@ -30,7 +30,7 @@ const Partitions = (() => {
       if (at > row) break
       if (what.partition !== partition) continue
       if (what.event === 'metadata') metadata = what
-      else replicas.set(place, changed(replicas.get(place) ?? { records: new Map(), end: 0, watermark: 0 }, what))
+      else if (Nodes.of.has(place)) replicas.set(place, changed(replicas.get(place) ?? { records: new Map(), end: 0, watermark: 0 }, what))
     }
     return { metadata, replicas: [...replicas].sort(([one], [other]) => one - other) }
   }

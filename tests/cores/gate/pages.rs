@@ -3,7 +3,7 @@
 use kraftbed::campaign::Known;
 
 use crate::support::program::{folder, printed};
-use crate::support::tickets::{findings_of_the_page, tickets};
+use crate::support::tickets::findings_of_the_page;
 
 /// Another build of the JDK may give other numbers.
 #[test]
@@ -31,19 +31,21 @@ fn every_known_finding_is_on_the_page() {
             assert!(page.iter().any(|shown| shown.finding == finding.name), "FINDINGS.md lacks {}", finding.name);
         }
     }
+    for finding in Known::lists(None, "kafka-server").expect("the lists").iter().flat_map(|list| &list.findings) {
+        assert!(PAGE.contains(&format!("`{}`", finding.name)), "FINDINGS.md lacks {}", finding.name);
+    }
 }
 
 #[test]
-fn the_pages_count_the_rows_of_the_table_and_each_ticket_has_one() {
-    let page = include_str!("../../../src/cores/kafka/FINDINGS.md");
-    let table = page.lines().skip_while(|line| !line.starts_with("|--")).skip(1).take_while(|it| it.starts_with('|'));
-    let (cosmetic, grave): (Vec<&str>, Vec<&str>) = table.partition(|row| row.starts_with("| cosmetic |"));
-    assert_eq!(grave.len(), tickets().len());
-    for name in tickets().keys() {
-        assert!(grave.iter().any(|row| row.contains(&format!("(defects/tickets/{name}.md)"))), "{name}");
+fn the_table_has_the_tickets_of_each_core_in_their_order() {
+    for (folder, order) in [
+        ("", include_str!("../../../src/cores/kafka/defects/gravest_first.txt")),
+        ("../kafka-server/", include_str!("../../../src/cores/kafka-server/defects/gravest_first.txt")),
+    ] {
+        let link = format!("`]({folder}defects/tickets/");
+        let names = PAGE.lines().filter_map(|row| Some(row.strip_prefix("| [`")?.split_once(&link)?.0));
+        assert_eq!(Vec::from_iter(names), Vec::from_iter(order.lines()));
     }
-    let order: Vec<&str> = include_str!("../../../src/cores/kafka/defects/gravest_first.txt").lines().collect();
-    assert_eq!(grave.iter().filter_map(|row| row.split('`').nth(1)).collect::<Vec<_>>(), order);
-    let count = format!("**{} defects**", cosmetic.len() + grave.len());
-    assert!(page.contains(&count) && include_str!("../../../README.md").contains(&count), "{count}");
 }
+
+const PAGE: &str = include_str!("../../../src/cores/kafka/FINDINGS.md");

@@ -27,6 +27,7 @@ pub(crate) struct Focus {
 }
 
 impl Focus {
+    /// Empty for a trace without broker events.
     pub fn of(past: &Past<'_>, details: &Details) -> Focus {
         let (all, named) = (rows(past), topics::events(past, details));
         let is_contested = details.kind == AnomalyKind::TwoRecordsAtOneOffset.word();
@@ -48,6 +49,7 @@ impl Focus {
         focus
     }
 
+    /// Whether the event carries one of the values or commits.
     pub fn has_data(&self, event: &BrokerEvent) -> bool {
         event.about.iter().any(|about| self.data.contains(about))
     }

@@ -355,8 +355,23 @@ async function hostile(file, folder) {
   await close()
 }
 
+async function partition(file, folder) {
+  const { context, complaints, close } = await open(folder, 'light')
+  const page = await visit(context, pathToFileURL(file).href)
+  assert.match(await page.textContent('#partitionstate'), /leader n0 in epoch 0, in-sync replicas n0/)
+  assert.deepEqual(await page.locator('#replicas .record').allTextContents(), ['ABORT7', 'ABORT7', 'ABORT7'])
+  assert.deepEqual(await page.locator('#nodes th').allTextContents(), ['node', 'runs as', 'role', ''])
+  assert.ok((await page.locator('#facts details:not([open]) summary').allTextContents()).includes('cannot apply'))
+  // The first step is the last node's metadata, which comes before that node's append.
+  await page.locator('#causes .step').first().click()
+  await settled(page)
+  assert.equal(await page.locator('#replicas .record').count(), 2)
+  assert.deepEqual(complaints, [])
+  await close()
+}
+
 const [what, file, folder] = process.argv.slice(2)
-const run = { walk, conflict, faults, numbers, hostile }[what]
+const run = { walk, conflict, faults, numbers, hostile, partition }[what]
 run(file, folder).then(() => process.exit(0), error => {
   console.error(error)
   process.exit(1)
