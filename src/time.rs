@@ -54,6 +54,14 @@ impl Sub for Instant {
     }
 }
 
+impl Instant {
+    /// For people: seconds with three decimals, such as `5.115s`.
+    pub(crate) fn rounded(self) -> String {
+        let millis = self.0.saturating_add(500_000) / 1_000_000;
+        format!("{}.{:03}s", millis / 1000, millis % 1000)
+    }
+}
+
 impl fmt::Display for Instant {
     /// Seconds with as many digits as carry information: `12.5s`, `0.000001s`.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {

@@ -1,4 +1,4 @@
-//! The code of a core that the runs of a sweep have reached: the key `coverage` of `sweep --output json`.
+//! The code of a core that the runs of a sweep have reached: the key `coverage` of `sweep --output-format json`.
 
 use serde::Serialize;
 

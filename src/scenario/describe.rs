@@ -98,6 +98,16 @@ impl Plan {
         Brief(self).to_string()
     }
 
+    /// The scenario, the seed and the nodes, without any drawn setting.
+    pub(crate) fn headline(&self) -> String {
+        let nodes = format!("{}, {}", counted(self.voters, "voter"), counted(self.observers, "observer"));
+        format!(
+            "scenario  {}, seed {}: {nodes}; --verbose shows the drawn settings",
+            plain::line(&self.name),
+            self.seed
+        )
+    }
+
     fn describe_differences(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let nodes =
             format!("{}, {}{}", counted(self.voters, "voter"), counted(self.observers, "observer"), self.world());

@@ -24,7 +24,7 @@ use crate::scenario::steps::ScriptReader;
 use crate::scenario::swarm::{ClusterTraits, read_faults};
 use crate::scenario::upgrade::{Upgrade, WrittenUpgrade};
 use crate::scenario::workload::read_workload;
-use crate::scenario::{core_settings, keys, voter_rules};
+use crate::scenario::{Fault, core_settings, keys, voter_rules};
 
 pub use crate::scenario::workload::{CLIENTS_MAX, OPERATIONS_MAX, VALUE_BYTES_MAX};
 
@@ -57,6 +57,8 @@ pub struct Scenario {
     upgrade_to: Option<String>,
     /// Properties that are waived beside those of the text.
     waived: Vec<String>,
+    /// The random faults that are left out, whatever the text says.
+    pub(crate) without: Vec<Fault>,
     /// Whether warnings fail, whatever the text says.
     pub(crate) strict: bool,
     /// The model that counts instead of that of the text.
@@ -101,6 +103,7 @@ impl Scenario {
             written_upgrade,
             upgrade_to: None,
             waived: Vec::new(),
+            without: Vec::new(),
             strict: false,
             power_loss: None,
             snapshots: None,
@@ -153,6 +156,7 @@ impl Scenario {
     /// The plan with the keys that count instead of those of the text.
     pub(crate) fn overridden(&self, mut plan: Plan) -> Plan {
         plan.power_loss = self.power_loss.unwrap_or(plan.power_loss);
+        plan.faults.retain(|fault, _| !self.without.contains(fault));
         plan.strict |= self.strict;
         plan.snapshots = self.snapshots.unwrap_or(plan.snapshots);
         plan.quorum.is_dynamic |= self.operator.is_some();
@@ -171,7 +175,15 @@ impl Scenario {
             plan.faults.extend(other.faults);
             plan.datagram |= other.datagram;
         }
-        plan
+        self.overridden(plan)
+    }
+
+    /// Whether a step injects this fault, or the scenario may need the random fault for the result that it expects.
+    pub(crate) fn needs(&self, fault: Fault) -> bool {
+        let plan = self.draw_with_all_faults("");
+        let has_aim = plan.expect.violates.is_some() || plan.expect.leader_changes.is_some_and(|(least, _)| least > 0);
+        plan.steps.iter().flat_map(|step| &step.actions).any(|action| action.injects(fault))
+            || has_aim && plan.faults.contains_key(&fault)
     }
 
     /// Lets another core than ours play the nodes, by its name or its command: those to which the text gives none, or

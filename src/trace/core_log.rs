@@ -125,7 +125,7 @@ pub(crate) fn last_of(node: u32, log: &[LogLine]) -> String {
     let (earlier, last) = of_node.split_at(of_node.len().saturating_sub(LINES_SHOWN));
     let warnings = Vec::from_iter(earlier.iter().copied().filter(|line| line.is_warning()));
     let warnings = &warnings[warnings.len().saturating_sub(LINES_SHOWN)..];
-    let row = |line: &&LogLine| format!("  {:<13} {}\n", line.at.to_string(), shortened(&line.text, CHARS_SHOWN));
+    let row = |line: &&LogLine| format!("  {:<7} {}\n", line.at.rounded(), shortened(&line.text, CHARS_SHOWN));
     let part = |heading: &str, lines: &[&LogLine]| match lines {
         [] => String::new(),
         _ => format!("{heading}:\n\n{}", lines.iter().map(row).collect::<String>()),

@@ -36,6 +36,36 @@ fn help_shows_every_command_once_under_its_job() {
 }
 
 #[test]
+fn help_names_each_released_spelling_as_an_alias() {
+    let desk = Desk::new("aliases");
+    for (command, flag, alias) in [
+        ("run", "output-format", "output"),
+        ("export", "output-format", "to"),
+        ("check", "input-format", "format"),
+        ("check", "time-limit", "timeout"),
+        ("bench", "baseline", "compare"),
+        ("sweep", "out", "index"),
+        ("keep", "out", "to"),
+        ("shrink", "out", "file"),
+        ("report", "out", "output"),
+    ] {
+        let help = Vec::from_iter(desk.call(&[command, "--help"]).stdout.split_whitespace()).join(" ");
+        assert!(help.contains(&format!("--{flag} <")) && help.contains(&format!(": --{alias}]")), "{help}");
+    }
+}
+
+#[test]
+fn four_commands_take_the_same_flags_for_a_core() {
+    let desk = Desk::new("flags for a core");
+    for command in ["run", "sweep", "shrink", "keep"] {
+        let help = desk.call(&[command, "--help"]).stdout;
+        for flag in "core upgrade-to core-patch core-timeout core-memory known run-commands without".split(' ') {
+            assert!(help.contains(&format!("--{flag} <")), "{command} lacks --{flag}");
+        }
+    }
+}
+
+#[test]
 fn cores_are_listed_without_building_one() {
     let desk = Desk::new("list of cores");
     let mut command = desk.command(&["list", "cores"]);

@@ -288,6 +288,16 @@ fn readme_is_short_and_names_every_guide() {
 }
 
 #[test]
+fn readme_links_a_short_guide_for_each_kind_of_user() {
+    let uses = ["scenarios", "sim-results", "src/server", "tests/histories"];
+    let users = ["src/cores/kafka-server", "src/kits/junit", "src/kits/application", "src/kits", "src/foreign"];
+    for guide in uses.into_iter().chain(users).map(|folder| format!("{folder}/README.md")) {
+        let words = read(&guide).split_whitespace().count();
+        assert!(words <= 1200 && read("README.md").contains(&format!("]({guide}")), "{guide} has {words} words");
+    }
+}
+
+#[test]
 fn readme_pages_show_every_kind_of_command() {
     let commands: Vec<Command> = GUIDES.iter().flat_map(|page| commands(page)).collect();
     for verb in ["sweep", "run", "list", "hunt", "report", "export", "check", "serve", "quorum", "torture", "bench"] {
@@ -342,13 +352,8 @@ fn readme_pages_count_the_properties_of_the_program() {
 fn readme_pages_count_the_findings_of_the_program() {
     let refusal = Desk::new("pages/findings").call(&["core", "ticket", "unknown", "ticket"]).stderr;
     let tickets = refusal.split_once("one of ").expect("the error lists the findings").1.split(',').count();
-    // The program has a ticket for each defect but the cosmetic ones.
-    let findings = read("src/cores/kafka/FINDINGS.md");
-    let of_server = read("src/cores/kafka-server/README.md").matches("](defects/tickets/").count();
-    assert_eq!(numbers_before(&read("README.md"), " more** in its brokers"), [of_server]);
-    let count = tickets - of_server + findings.matches("\n| cosmetic |").count();
-    for page in [read("README.md"), findings] {
-        assert_eq!(numbers_before(&page, " defects** in Kafka"), [count]);
+    for page in ["README.md", "src/cores/kafka/FINDINGS.md"] {
+        assert_eq!(numbers_before(&read(page), " defects** in Kafka"), [tickets], "{page}");
     }
 }
 

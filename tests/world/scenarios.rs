@@ -11,7 +11,7 @@ use kraftbed::scenario::Scenario;
 use kraftbed::sim::RunOptions;
 
 use crate::cases;
-use crate::program::ROOT;
+use crate::program::{Desk, ROOT};
 
 /// A sweep of these scenarios, `each` seeds of every one.
 pub fn options(wanted: &[&str], each: u64) -> SweepOptions {
@@ -68,4 +68,18 @@ fn what_ships_passes() {
     assert!(result.runs > 60, "only {} runs: are the scenarios found?", result.runs);
     assert!(told.is_empty(), "{told:#?}");
     assert_eq!(result.passed, result.runs, "undecided: {}", result.undecided);
+}
+
+#[test]
+fn a_flag_leaves_out_a_random_fault_and_skips_a_scenario_with_such_a_step() {
+    let desk = Desk::new("without a fault");
+    let scenario = |keys| format!(r#"{{ "about": "Kills.", "version": 1, "voters": 3, "duration": "30s", {keys} }}"#);
+    desk.write("random.json", scenario(r#""faults": { "kill": "strong", "pause": "strong" }"#));
+    desk.write("step.json", scenario(r#""steps": [{ "after": "1s", "do": { "kill": 0 } }]"#));
+    assert!(desk.json(&["run", "random.json"], 0)["faults"]["kill"].is_u64());
+    let without = desk.json(&["run", "random.json", "--without", "kill"], 0);
+    assert!(without["faults"]["kill"].is_null() && without["faults"]["pause"].is_u64(), "{without}");
+    assert!(without["replay"].to_string().contains(" --without kill"), "{without}");
+    let skipped = desk.call(&["run", "step.json", "--without", "kill"]);
+    assert!(skipped.code != 0 && skipped.stderr.contains("need this fault: step"), "{}", skipped.stderr);
 }

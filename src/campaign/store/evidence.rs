@@ -129,7 +129,7 @@ fn table(core: &[CoreOperation], clock: Clock) -> String {
     };
     let mut lines: Vec<String> = rows.iter().map(line).collect();
     if core.len() > ROWS_MAX {
-        lines.push(format!("  and {} more, all of them with --output json", core.len() - ROWS_MAX));
+        lines.push(format!("  and {} more, all of them with --output-format json", core.len() - ROWS_MAX));
     }
     lines.join("\n")
 }

@@ -31,8 +31,9 @@ pub struct Arguments {
     files: Vec<PathBuf>,
     #[command(flatten)]
     flags: Flags,
-    /// One JSON object on stdout.
-    #[arg(long, value_parser = ["text", "json"], default_value = "text")]
+    /// With json, stdout has one JSON object.
+    #[arg(long = "output-format", visible_alias = "output", value_name = "FORMAT")]
+    #[arg(value_parser = ["text", "json"], default_value = "text")]
     output: String,
 }
 
@@ -268,7 +269,7 @@ A history of Jepsen's or Maelstrom's Kafka workload is checked for anomalies, su
 and in JSON, one without an anomaly counts as linearizable.
 
 A history in which no read was answered has nothing to check. It fails the command only if all others are like it.
-With --output json, the verdict on such a history is linearizable, and it counts both as that and as
+With --output-format json, the verdict on such a history is linearizable, and it counts both as that and as
 nothing_to_check.
 
 With --failed-cas refused, a failed cas found another value if it has no :error, or one of :did-not-succeed,

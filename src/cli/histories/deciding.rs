@@ -16,7 +16,7 @@ pub struct Flags {
     #[arg(long, value_parser = parse_model, value_name = MODELS)]
     model: Option<Model>,
     /// The format of the files, if it is not recognised.
-    #[arg(long, value_parser = parse_format, value_name = FORMATS)]
+    #[arg(long = "input-format", visible_alias = "format", value_parser = parse_format, value_name = FORMATS)]
     format: Option<Format>,
     /// The initial value of a register, as the history would write it: 0, "a", [1 2]. [default: nil]
     #[arg(long, value_parser = parse_value, value_name = "VALUE", allow_hyphen_values = true)]
@@ -34,7 +34,7 @@ pub struct Flags {
     #[arg(long, value_parser = parse_order, value_name = "lines|times")]
     order: Option<Order>,
     /// How long each history may take, reading it included, such as 500ms or 30s.
-    #[arg(long, value_parser = parse_time, allow_hyphen_values = true, value_name = "TIME")]
+    #[arg(long = "time-limit", visible_alias = "timeout", value_parser = parse_time, allow_hyphen_values = true, value_name = "TIME")]
     timeout: Option<Duration>,
     /// The memory for each history, such as 512MB or 4GiB: for its unpacked text, its operations, and the search.
     #[arg(long, value_parser = numbers::bytes, value_name = "BYTES", default_value = "1GiB")]
@@ -64,7 +64,7 @@ impl Flags {
         });
         let said = [
             ("--model", self.model.map(Model::name)),
-            ("--format", self.format.map(Format::name)),
+            ("--input-format", self.format.map(Format::name)),
             ("--initial", self.initial.as_deref()),
             ("--failed-cas", failed_cas),
             ("--nil-read", nil_read),

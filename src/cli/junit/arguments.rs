@@ -84,7 +84,7 @@ pub(crate) struct Arguments {
     pub coverage: Option<Vec<String>>,
     /// Where tests.json, index.html and the failures go. [default: sim-results/junit, and with --partition auto
     /// sim-results/shards/M-of-N]
-    #[arg(long, value_name = "FOLDER")]
+    #[arg(long = "out", short = 'o', visible_alias = "index", value_name = "FOLDER")]
     index: Option<PathBuf>,
     /// Write a JUnit report, too.
     #[arg(long, value_name = "FILE")]

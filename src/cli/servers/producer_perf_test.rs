@@ -102,7 +102,7 @@ pub struct Arguments {
 #[command(next_help_heading = "Not in Kafka's tool")]
 struct Ours {
     /// The format on stdout: Kafka's lines, or one JSON object or CSV row with percentiles in microseconds.
-    #[arg(long, value_enum, default_value = "text")]
+    #[arg(long = "output-format", visible_alias = "output", value_name = "FORMAT", value_enum, default_value = "text")]
     output: Output,
     /// Exit with 1 if any record failed.
     #[arg(long)]

@@ -62,8 +62,9 @@ pub struct Arguments {
     /// The limit for the longest such time.
     #[arg(long, value_parser = numbers::duration, allow_hyphen_values = true)]
     next_ack_max: Option<Duration>,
-    /// One JSON object on stdout.
-    #[arg(long, value_parser = ["text", "json"], default_value = "text")]
+    /// With json, stdout has one JSON object.
+    #[arg(long = "output-format", visible_alias = "output", value_name = "FORMAT")]
+    #[arg(value_parser = ["text", "json"], default_value = "text")]
     output: String,
 }
 
@@ -344,8 +345,9 @@ impl TortureResult<'_> {
             ))?;
         }
         let acked: u64 = self.rounds.iter().map(|round| round.records[0]).sum();
+        let kept = if self.failed.is_none() { ", all of them there" } else { " in the clean rounds" };
         say(format_args!(
-            "{}: {} clean, {} failed; {acked} records acknowledged, all of them there, in {:.0?}",
+            "{}: {} clean, {} failed; {acked} records acknowledged{kept}, in {:.0?}",
             counted(self.rounds.len() + usize::from(self.failed.is_some()), "round"),
             self.rounds.len(),
             usize::from(self.failed.is_some()),

@@ -14,7 +14,7 @@ Examples:
   kraftbed sweep --seeds 1000              a thousand runs over all scenarios
   kraftbed sweep elections --seeds 200     only the scenarios of one folder
   kraftbed sweep standard --time-limit 10m --complete
-  kraftbed sweep --partition slice:1/4 --index shard-1    a quarter of the runs; `merge` joins the quarters
+  kraftbed sweep --partition slice:1/4 --out shard-1      a quarter of the runs; `merge` joins the quarters
 
 KRAFTBED_SEEDS, KRAFTBED_SEED, KRAFTBED_JOBS, KRAFTBED_TIME_LIMIT and KRAFTBED_CHECK_DETERMINISM give the defaults of
 these flags. KRAFTBED_SHARD, from 0, and KRAFTBED_SHARDS tell `--partition auto` its share.
@@ -48,8 +48,8 @@ Formats, and the tools that open them:
   porcupine  Porcupine, with the reader in sim-results/examples/porcupine/read.go
 
 Examples:
-  kraftbed export sim-results/standard/7 --to perfetto    for ui.perfetto.dev
-  kraftbed export sim-results/standard/7 --to jepsen -o history.edn";
+  kraftbed export sim-results/standard/7 --output-format perfetto    for ui.perfetto.dev
+  kraftbed export sim-results/standard/7 --output-format jepsen -o history.edn";
 
 pub const HUNT: &str = "\
 Examples:
@@ -71,7 +71,7 @@ pub const LIST: &str = "\
 Examples:
   kraftbed list scenarios
   kraftbed list cores                      the values of --core, and the programs that each needs
-  kraftbed list faults --output json";
+  kraftbed list faults --output-format json";
 
 pub const SERVE: &str = "\
 Examples:

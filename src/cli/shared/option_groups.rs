@@ -33,19 +33,19 @@ const COMMANDS: &[(&str, &str, Groups)] = &[
     ("run", "seed core trace verbose", SIMULATION),
     ("sweep", "seeds seed-base jobs core max-fail verbose", SIMULATION),
     ("junit", "class-path kafka seeds seed shrink", TESTS),
-    ("shrink", "seed core file", SIMULATION),
-    ("keep", "to seed core time-limit", SIMULATION),
-    ("check", "model format timeout output", HISTORY),
+    ("shrink", "seed core out", SIMULATION),
+    ("keep", "out seed core time-limit", SIMULATION),
+    ("check", "model input-format time-limit output-format", HISTORY),
     ("bench", "nodes record-bytes time", QUORUM),
     ("torture", "rounds seed fault nodes dynamic", QUORUM),
 ];
 
 const SIMULATION: Groups = &[
-    ("Runs", "seed seeds seed-base plant power-loss waive strict library partition check-determinism"),
+    ("Runs", "seed seeds seed-base plant power-loss without waive strict library partition check-determinism"),
     ("Limits", "jobs until time-limit events-max max-fail complete"),
     ("Another core", "core upgrade-to core-patch core-timeout core-memory known run-commands debug"),
     ("Replay (set by the line `replay:`)", "commit scenario-hash core-build file-command expect-digest"),
-    ("Results", "verbose dry-run trace output junit coverage index keep shrink baseline file to"),
+    ("Results", "verbose dry-run trace output-format junit coverage out keep shrink baseline"),
 ];
 
 const TESTS: Groups = &[
@@ -53,17 +53,17 @@ const TESTS: Groups = &[
     ("Runs", "seeds seed-base partition check-determinism"),
     ("Limits", "jobs time-limit max-fail complete core-timeout core-memory"),
     ("Replay", "seed delays debug"),
-    ("Results", "log-level shrink coverage index junit"),
+    ("Results", "log-level shrink coverage out junit"),
 ];
 
 const HISTORY: Groups = &[
-    ("Reading the history", "model format initial failed-cas refusal nil-read order"),
-    ("Limits", "timeout memory steps jobs"),
-    ("Results", "output"),
+    ("Reading the history", "model input-format initial failed-cas refusal nil-read order"),
+    ("Limits", "time-limit memory steps jobs"),
+    ("Results", "output-format"),
 ];
 
 const QUORUM: Groups = &[
     ("The quorum", "nodes base-port dynamic clean override dir"),
     ("Load and faults", "record-bytes in-flight batch-bytes time rounds seed first fault"),
-    ("Results", "compare tolerance threshold check next-ack-median next-ack-max output"),
+    ("Results", "baseline tolerance threshold check next-ack-median next-ack-max output-format"),
 ];

@@ -30,7 +30,7 @@ pub(crate) fn with_groups(program: Command) -> Command {
 const GROUPS: &[(&str, &[&str])] = &[
     ("Simulate", &["run", "sweep", "junit", "hunt", "list"]),
     ("Read results", &["report", "shrink", "keep", "export", "merge"]),
-    ("Test another Raft core", &["core"]),
+    ("Test your own server, application or Raft library", &["core"]),
     ("Check recorded histories", &["check"]),
     ("Run a real quorum", &["quorum", "serve", "storage", "features", "dump-log"]),
     ("Load and test a real quorum", &["producer-perf-test", "verifiable-producer", "bench", "torture"]),

@@ -23,26 +23,29 @@ use crate::plain;
 pub(super) struct Arguments {
     /// The folder for the adapter. It is created if it is missing, and no file in it is replaced.
     folder: PathBuf,
-    /// The language, for a core without threads, clock or I/O.
-    #[arg(long, value_enum, ignore_case = true, default_value_t = Language::Python)]
-    language: Language,
-    /// The kit, for a core with threads, goroutines or async tasks. A small example comes with it.
-    #[arg(long, value_enum, ignore_case = true, conflicts_with = "language")]
-    kit: Option<Kit>,
+    /// The kind of your code. A small example comes with each kit.
+    #[arg(long, value_enum, ignore_case = true, default_value_t = Kit::PlainPython)]
+    kit: Kit,
+    /// An alias: `--language go` means `--kit plain-go`.
+    #[arg(long, value_enum, ignore_case = true, conflicts_with = "kit")]
+    language: Option<Language>,
 }
 
 #[derive(Clone, Copy, Debug, ValueEnum)]
 enum Language {
-    /// The toy, a small Raft with its adapter.
     Python,
-    /// The adapter of etcd's raft, with every feature.
     Go,
-    /// The adapter of raft-rs.
     Rust,
 }
 
 #[derive(Clone, Copy, Debug, ValueEnum)]
 enum Kit {
+    /// A Raft library in Python without threads, clock or I/O. The example is the toy, a small Raft.
+    PlainPython,
+    /// Such a library in Go. The example is the adapter of etcd's raft, with every feature.
+    PlainGo,
+    /// Such a library in Rust. The example is the adapter of raft-rs.
+    PlainRust,
     /// Goroutines, mutexes, timers and blocking calls.
     Go,
     /// A whole key-value server in Go, with its own files and sockets.
@@ -66,16 +69,23 @@ struct Template {
 
 /// Runs it.
 pub(super) fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
-    let (folder, Template { mut sources, replace, build, command }) = (&arguments.folder, template(arguments));
+    let kit = match arguments.language {
+        None => arguments.kit,
+        Some(Language::Python) => Kit::PlainPython,
+        Some(Language::Go) => Kit::PlainGo,
+        Some(Language::Rust) => Kit::PlainRust,
+    };
+    let folder = &arguments.folder;
+    let Template { mut sources, replace, build, command } = template(folder, kit);
     if folder.exists() && !folder.is_dir() {
         return Err(format!("{} is a file; expected a folder, or a name that is free", folder.display()).into());
     }
     if let Some(taken) = sources.iter().map(|(path, _)| folder.join(path)).find(|file| file.exists()) {
         return Err(format!("{} exists already; expected a folder without the adapter's files", taken.display()).into());
     }
-    let (ignored, artifact) = match arguments.kit {
-        Some(Kit::JavaServer) => (("server/.gitignore", "/.gradle/"), Some(Artifact::Server)),
-        Some(Kit::KafkaApplication) => ((".gitignore", "/.gradle/"), Some(Artifact::Application)),
+    let (ignored, artifact) = match kit {
+        Kit::JavaServer => (("server/.gitignore", "/.gradle/"), Some(Artifact::Server)),
+        Kit::KafkaApplication => ((".gitignore", "/.gradle/"), Some(Artifact::Application)),
         _ => (("raft/.gitignore", "/core"), None),
     };
     let further = if artifact.is_some() { " and the kit's Maven artifact" } else { "" };
@@ -83,7 +93,7 @@ pub(super) fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
         let version = artifact.publish(&folder.join(jvm_kit::REPOSITORY))?;
         sources.iter_mut().for_each(|(_, text)| *text = text.replace(jvm_kit::ANY_VERSION, &version));
     }
-    if arguments.kit.is_some() && !folder.join(ignored.0).exists() {
+    if !matches!(kit, Kit::PlainPython | Kit::PlainGo | Kit::PlainRust) && !folder.join(ignored.0).exists() {
         sources.push((ignored.0.to_owned(), format!("{}\n/sim-results/\n/target/\n", ignored.1)));
     }
     for (path, text) in &sources {
@@ -100,23 +110,23 @@ pub(super) fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     Ok(Exit::Passed)
 }
 
-fn template(Arguments { folder, language, kit }: &Arguments) -> Template {
+fn template(folder: &Path, kit: Kit) -> Template {
     // A path that begins with a dot is neither an option nor a program of the system.
     let word = |below: &str| plain::word(Path::new(".").join(folder).join(below).as_os_str().as_bytes());
-    match (kit, language) {
-        (Some(Kit::Go), _) => Template {
+    match kit {
+        Kit::Go => Template {
             sources: sources("go-example", Adapter::GoKit),
             replace: "raft/raft.go, and adapt raft/adapter.go",
             build: Some(format!("go run -C {} kraftbed/kit/build -o core .", word("raft"))),
             command: Some(word("raft/core")),
         },
-        (Some(Kit::GoServer), _) => Template {
+        Kit::GoServer => Template {
             sources: sources("go-server-example", Adapter::GoKit),
             replace: "raft/server.go and raft/log.go, and adapt raft/adapter.go",
             build: Some(format!("go run -C {} kraftbed/kit/build -o core .", word("raft"))),
             command: Some(word("raft/core")),
         },
-        (Some(Kit::JavaServer), _) => Template {
+        Kit::JavaServer => Template {
             sources: built_in::files("java-server-example", Adapter::JvmKit)
                 .into_iter()
                 .filter(|(path, _)| path.starts_with("server/"))
@@ -125,7 +135,7 @@ fn template(Arguments { folder, language, kit }: &Arguments) -> Template {
             build: Some(format!("mvn -q -f {} process-classes", word("server"))),
             command: Some(word("server/target/kraftbed/core")),
         },
-        (Some(Kit::KafkaApplication), _) => Template {
+        Kit::KafkaApplication => Template {
             sources: built_in::sources("application-example")
                 .iter()
                 .map(|&(path, text)| (path.into(), text.into()))
@@ -134,25 +144,25 @@ fn template(Arguments { folder, language, kit }: &Arguments) -> Template {
             build: Some(format!("mvn -q -f {} test", word("pom.xml"))),
             command: None,
         },
-        (Some(Kit::Tokio), _) => Template {
+        Kit::Tokio => Template {
             sources: sources("tokio-example", Adapter::TokioKit),
             replace: "raft/src/raft.rs, and adapt raft/src/main.rs",
             build: Some(format!("(cd {} && cargo build --release --target-dir target)", word("raft"))),
             command: Some(word("raft/target/release/adapter")),
         },
-        (None, Language::Python) => Template {
+        Kit::PlainPython => Template {
             sources: sources("toy", Adapter::Python),
             replace: "HELLO and the class Node in toy.py",
             build: None,
             command: Some(format!("python3 {}", word("toy.py"))),
         },
-        (None, Language::Go) => Template {
+        Kit::PlainGo => Template {
             sources: sources("etcd", Adapter::Go),
             replace: "hello in hello.go, and newNode and step in node.go",
             build: Some(format!("go build -C {} -o core .", word(""))),
             command: Some(word("core")),
         },
-        (None, Language::Rust) => Template {
+        Kit::PlainRust => Template {
             sources: sources("raft-rs", Adapter::Rust),
             replace: "settings::hello, Node::start and Node::step",
             build: Some(format!(

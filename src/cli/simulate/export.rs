@@ -1,4 +1,4 @@
-//! `kraftbed export RUN --to FORMAT`: a run that was kept, for other tools.
+//! `kraftbed export RUN --output-format FORMAT`: a run that was kept, for other tools.
 #![expect(clippy::disallowed_methods, reason = "results are files")]
 
 use std::error::Error;
@@ -17,16 +17,16 @@ pub struct Arguments {
     /// A result: a folder that `run` or `sweep` left, such as sim-results/standard/11.
     run: PathBuf,
     /// perfetto, shiviz, jepsen or porcupine.
-    #[arg(long, value_name = "FORMAT", value_parser = parse_target)]
+    #[arg(long = "output-format", visible_alias = "to", value_name = "FORMAT", value_parser = parse_target)]
     to: Target,
     /// Where the file goes. [default: into RUN]
-    #[arg(long, short = 'o', value_name = "FILE")]
+    #[arg(long = "out", short = 'o', visible_alias = "output", value_name = "FILE")]
     output: Option<PathBuf>,
 }
 
 /// Makes the file, and says where it is.
 pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
-    warn_of_format("--output", arguments.output.as_deref());
+    warn_of_format(arguments.output.as_deref());
     let trace = arguments.run.join("trace.kbed");
     let bytes = std::fs::read(&trace)
         .map_err(|error| format!("{}: {error}: expected a file that `run` left", trace.display()))?;

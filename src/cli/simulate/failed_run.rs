@@ -1,14 +1,18 @@
 //! The arguments with which `shrink` and `keep` name a run that has failed.
 
 use std::error::Error;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
+use crate::campaign::store::results;
 use crate::campaign::sweep::plan_for;
-use crate::campaign::{Library, Named};
+use crate::campaign::{FindingList, Library, Named};
 use crate::cli::shared::detail::Detail;
-use crate::cli::simulate::{core_name, environment, origin, overrides, show};
+use crate::cli::simulate::{core_name, environment, known, known_run, origin, overrides, show};
+use crate::foreign::runner;
+use crate::outcome::Verdict;
 use crate::plant::{Plant, Plants};
 use crate::scenario::drawn::Plan;
+use crate::sim::RunOptions;
 
 /// A result, or the words of a replay line.
 #[derive(Debug, clap::Args)]
@@ -28,6 +32,8 @@ pub(super) struct Arguments {
     overrides: overrides::Arguments,
     #[command(flatten)]
     origin: origin::Arguments,
+    #[command(flatten)]
+    known: known::Arguments,
     /// The number of parallel runs. Without it, one for each processor.
     #[arg(long, short = 'j', value_parser = show::parse_jobs, allow_hyphen_values = true)]
     jobs: Option<usize>,
@@ -37,11 +43,22 @@ pub(super) struct Arguments {
 }
 
 impl Arguments {
-    /// Starts the cores, and returns the scenario and the plan of the run. Errors name the command.
-    pub fn find(&self, command: &str) -> Result<(Named, Plan), Box<dyn Error>> {
-        let named = scenario(self, command)?;
-        let plan = plan_for(&named, seed(self, &named)?, self.plant.iter().copied().fold(Plants::NONE, Plants::and));
-        Ok((named, plan))
+    /// Starts the cores, and returns the scenario, the plan and the known findings of the run. Errors name the command.
+    ///
+    /// If the seed fails although workarounds act, the plan has these workarounds, as in `run`. A result has its own already.
+    pub fn find(&self, command: &str) -> Result<(Named, Plan, FindingList), Box<dyn Error>> {
+        let mut named = scenario(self, command)?;
+        let known = self.known.list_for(std::slice::from_ref(&named))?;
+        let (seed, plants) = (seed(self, &named)?, self.plant.iter().copied().fold(Plants::NONE, Plants::and));
+        if !known.findings.is_empty() && results::verdict_beside(Path::new(&named.path)).is_none() {
+            let play = |named: &Named| runner::run_packed(&plan_for(named, seed, plants), RunOptions::default());
+            let shown = known_run::play(&known, &named, play, |_| String::new());
+            if matches!(shown.played.finished.outcome.verdict, Verdict::Violated(_)) {
+                named = shown.named;
+            }
+        }
+        let plan = plan_for(&named, seed, plants);
+        Ok((named, plan, known))
     }
 
     /// The number of threads.

@@ -30,8 +30,9 @@ pub struct Arguments {
     /// The number of parallel runs. Without it, one for each processor.
     #[arg(long, short = 'j', value_parser = show::parse_jobs, allow_hyphen_values = true)]
     jobs: Option<usize>,
-    /// One JSON object on stdout.
-    #[arg(long, value_parser = ["text", "json"], default_value = "text")]
+    /// With json, stdout has one JSON object.
+    #[arg(long = "output-format", visible_alias = "output", value_name = "FORMAT")]
+    #[arg(value_parser = ["text", "json"], default_value = "text")]
     output: String,
     /// Use the scenarios in this folder, not those in `scenarios` or in the program.
     #[arg(long, alias = "scenarios", value_name = "FOLDER")]

@@ -1,4 +1,4 @@
-//! `kraftbed keep RESULT --to FOLDER`: turns a failure into a regression test that survives changes of the code.
+//! `kraftbed keep RESULT --out FOLDER`: turns a failure into a regression test that survives changes of the code.
 
 use std::error::Error;
 use std::os::unix::ffi::OsStrExt;
@@ -15,7 +15,7 @@ use crate::cli::shared::numbers;
 use crate::cli::shared::progress::ProgressLine;
 use crate::cli::shared::signals::Interrupted;
 use crate::cli::shared::stdout::{Unwritten, complain, remark, say, say_folded, say_lines};
-use crate::cli::simulate::{failed_run, known, show};
+use crate::cli::simulate::{failed_run, show};
 use crate::foreign::{self, runner};
 use crate::outcome::{Exit, Verdict};
 use crate::plain::{self, counted};
@@ -31,21 +31,18 @@ pub(crate) struct Arguments {
     #[command(flatten)]
     run: failed_run::Arguments,
     /// The folder of your kept failures. No file in it is replaced.
-    #[arg(long, value_name = "FOLDER", default_value = "kept")]
+    #[arg(long = "out", short = 'o', visible_alias = "to", value_name = "FOLDER", default_value = "kept")]
     to: PathBuf,
     /// The longest time for the search and the measurement together, such as 90s or 10m.
     #[arg(long, value_parser = numbers::duration, default_value = "2m", allow_hyphen_values = true)]
     time_limit: Duration,
-    #[command(flatten)]
-    known: known::Arguments,
 }
 
 /// Runs it.
 pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     results::silence_panics();
     let interrupted = Interrupted::catch()?;
-    let (named, plan) = arguments.run.find("keep")?;
-    let known = arguments.known.list_for(std::slice::from_ref(&named))?;
+    let (named, plan, known) = arguments.run.find("keep")?;
     let Some(failure) = failure_of(arguments, &named, &plan, &known)? else {
         complain(format_args!(
             "kraftbed: {} with seed {} does not fail; `keep` needs the code with the bug",
@@ -122,10 +119,12 @@ fn failure_of(
         Some(file) => arguments.run.library().find(file).ok().and_then(|mut found| found.pop()),
         None => Some(named.clone()),
     };
+    // The text of the scenario would bring back the faults that are left out.
+    let original = original.filter(|_| named.scenario.without.is_empty()).map(|it| it.scenario.root);
     let (name, seed) = stored.as_ref().map_or((&named.name, plan.seed), |it| (&it.scenario, it.seed));
     let message = stored.as_ref().and_then(|it| it.message.as_deref()).or(outcome.verdict.message());
     let about = format!("Kept from {name} with seed {seed}: {}", show::headline(message.unwrap_or_default()));
-    Ok(Some(Failure { plan: plan.clone(), property, failed, original: original.map(|it| it.scenario.root), about }))
+    Ok(Some(Failure { plan: plan.clone(), property, failed, original, about }))
 }
 
 fn stored_failure(verdict: &RunVerdict) -> Option<(String, Failed)> {

@@ -23,8 +23,9 @@ pub struct Arguments {
     /// The things to list.
     #[arg(value_enum)]
     what: What,
-    /// One JSON object on stdout.
-    #[arg(long, value_parser = ["text", "json"], default_value = "text")]
+    /// With json, stdout has one JSON object.
+    #[arg(long = "output-format", visible_alias = "output", value_name = "FORMAT")]
+    #[arg(value_parser = ["text", "json"], default_value = "text")]
     output: String,
     /// Use the scenarios in this folder, not those in `scenarios` or in the program.
     #[arg(long, alias = "scenarios", value_name = "FOLDER")]

@@ -30,7 +30,13 @@ pub struct Arguments {
     #[arg(required = true, value_name = "DIR")]
     shards: Vec<PathBuf>,
     /// Where the joined sweep.json and index.html go.
-    #[arg(long, short = 'o', value_name = "FOLDER", default_value = "sim-results/sweep")]
+    #[arg(
+        long = "out",
+        short = 'o',
+        visible_alias = "output",
+        value_name = "FOLDER",
+        default_value = "sim-results/sweep"
+    )]
     output: PathBuf,
     /// Exit with 7, not with 0, if a time limit cut a shard short.
     #[arg(long)]
@@ -44,7 +50,7 @@ pub struct Arguments {
 
 /// Joins them; the end is that of one sweep of all their runs.
 pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
-    warn_of_format("--output", Some(&arguments.output));
+    warn_of_format(Some(&arguments.output));
     arguments.junit.iter().for_each(|file| files::void_junit(file));
     if let Some(tests) = summary::join(&arguments.shards)? {
         let is_lacking = summary::lacks_shares(&tests) || arguments.complete && tests.is_partial;

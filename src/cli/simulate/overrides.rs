@@ -1,10 +1,10 @@
-//! The flags of `run`, `sweep` and `shrink` that override keys of a scenario: `--power-loss`, `--waive` and `--strict`.
+//! The flags of `run`, `sweep`, `shrink` and `keep` that override keys of a scenario: `--power-loss`, `--without`, `--waive` and `--strict`.
 
 use crate::campaign::Named;
 use crate::check;
 use crate::cli::shared::stdout::remark;
-use crate::scenario::nearest;
 use crate::scenario::power_loss::PowerLoss;
+use crate::scenario::{Fault, nearest};
 
 /// The arguments.
 #[derive(Debug, clap::Args)]
@@ -14,6 +14,10 @@ pub(crate) struct Arguments {
     /// [default: that of the scenario, or else posix]
     #[arg(long, value_name = "MODEL", value_parser = PowerLoss::parse)]
     power_loss: Option<PowerLoss>,
+    /// Leave out this kind of `kraftbed list faults`. A scenario that needs the fault, such as one with a step for it, is skipped. May be
+    /// given several times.
+    #[arg(long, value_name = "FAULT", value_parser = parse_fault, value_delimiter = ',')]
+    without: Vec<Fault>,
     /// Do not check this property, or this kind of violation, to see the failures behind a bug that ends most runs early. May be given several times.
     #[arg(long, value_name = "NAME", value_parser = parse_property, value_delimiter = ',')]
     waive: Vec<&'static str>,
@@ -24,7 +28,18 @@ pub(crate) struct Arguments {
 
 impl Arguments {
     /// Gives the values of the flags to these scenarios.
-    pub fn apply(&self, scenarios: &mut [Named]) {
+    pub fn apply(&self, scenarios: &mut Vec<Named>) {
+        for &fault in &self.without {
+            let skipped = Vec::from_iter(scenarios.extract_if(.., |it| it.scenario.needs(fault)).map(|it| it.name));
+            if !skipped.is_empty() {
+                remark(format_args!(
+                    "--without {} skips the scenarios that need this fault: {}",
+                    fault.name(),
+                    skipped.join(", ")
+                ));
+            }
+            scenarios.iter_mut().for_each(|named| named.scenario.without.push(fault));
+        }
         if let Some(model) = self.power_loss {
             scenarios.iter_mut().for_each(|named| named.scenario.set_power_loss(model));
         }
@@ -33,6 +48,16 @@ impl Arguments {
             remark(format_args!("{property} is waived, so no run is checked for it"));
             scenarios.iter_mut().for_each(|named| named.scenario.waive(property));
         }
+    }
+}
+
+fn parse_fault(text: &str) -> Result<Fault, String> {
+    let names = Vec::from_iter(Fault::ALL.iter().map(|fault| fault.name()));
+    match (Fault::ALL.iter().find(|fault| fault.name() == text), nearest(text, &names)) {
+        (Some(Fault::TaskStall), _) => Err("tasks stall wherever processes pause; expected --without pause".to_owned()),
+        (Some(&fault), _) => Ok(fault),
+        (None, Some(near)) => Err(format!("no such kind of fault; did you mean {near}?")),
+        (None, None) => Err(format!("expected one of {}", names.join(", "))),
     }
 }
 

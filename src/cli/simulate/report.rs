@@ -27,7 +27,7 @@ pub struct Arguments {
     #[arg(value_name = "RESULT|HISTORY")]
     result: PathBuf,
     /// Where the page goes. [default: RESULT/report.html, or HISTORY.html]
-    #[arg(long, short = 'o', value_name = "FILE")]
+    #[arg(long = "out", short = 'o', visible_alias = "output", value_name = "FILE")]
     output: Option<PathBuf>,
     #[command(flatten, next_help_heading = "Of a history, as `check` takes them")]
     flags: Flags,
@@ -35,7 +35,7 @@ pub struct Arguments {
 
 /// Makes the page.
 pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
-    warn_of_format("--output", arguments.output.as_deref());
+    warn_of_format(arguments.output.as_deref());
     let result = &arguments.result;
     if result.as_os_str() == "-" && arguments.output.is_none() {
         return Err("standard input has no name that the page could have: -o says where it goes".into());

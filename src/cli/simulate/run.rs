@@ -75,8 +75,9 @@ pub struct Arguments {
     /// Write a JUnit report, too.
     #[arg(long, value_name = "FILE")]
     junit: Option<PathBuf>,
-    /// One JSON object on stdout.
-    #[arg(long, value_parser = ["text", "json"], default_value = "text")]
+    /// With json, stdout has one JSON object.
+    #[arg(long = "output-format", visible_alias = "output", value_name = "FORMAT")]
+    #[arg(value_parser = ["text", "json"], default_value = "text")]
     output: String,
     /// Use the scenarios in this folder, not those in `scenarios` or in the program.
     #[arg(long, alias = "scenarios", value_name = "FOLDER")]
@@ -252,7 +253,7 @@ impl JudgedRun<'_> {
     fn failure_text(&self, folder: Option<&Path>) -> String {
         let is_expected = self.finished.outcome.as_expected(&self.plan.expect) == Some(true);
         let word = self.again.map_or(show::word_of(is_expected), known::Again::heading);
-        let evidence = show::evidence(self.named, self.plan, &self.evidence, self.ordered.as_ref());
+        let evidence = show::evidence(self.named, self.plan, &self.evidence, self.ordered.as_ref(), self.detail);
         show::failure(&self.finished.outcome, word, &evidence, &self.replay, folder)
     }
 }

@@ -10,6 +10,7 @@ use crate::campaign::store::{build, files, results};
 use crate::campaign::{FindingList, Named, ordered};
 use crate::check::counter::Counter;
 use crate::check::{self, Evidence, kinds};
+use crate::cli::shared::detail::Detail;
 use crate::cli::shared::stdout::complain;
 use crate::cli::simulate::core_limits;
 use crate::foreign::builds;
@@ -107,6 +108,7 @@ pub(crate) fn replay(
     let plants: String = plants.iter().map(|plant| format!(" --plant {plant}")).collect();
     let disks = named.scenario.power_loss().map_or(String::new(), |model| format!(" --power-loss {}", model.name()));
     let waived: String = named.scenario.waived().iter().map(|property| format!(" --waive {property}")).collect();
+    let without: String = named.scenario.without.iter().map(|it| format!(" --without {}", it.name())).collect();
     let strict = if named.scenario.strict { " --strict" } else { "" };
     let chosen = named.scenario.chosen_upgrade();
     let upgrade = chosen.map_or(String::new(), |core| format!(" --upgrade-to {}", plain::word(core)));
@@ -114,7 +116,7 @@ pub(crate) fn replay(
     let limit =
         events_max.map_or(String::new(), |most| format!(" --events-max {most}")) + &core_limits::replay_options();
     format!(
-        "{} run {}{seed}{core}{upgrade}{}{plants}{disks}{strict}{waived}{limit}{cores}{} --scenario-hash {}",
+        "{} run {}{seed}{core}{upgrade}{}{plants}{disks}{without}{strict}{waived}{limit}{cores}{} --scenario-hash {}",
         program(),
         plain::path_word(&named.path),
         known.unwrap_or_default(),
@@ -174,8 +176,11 @@ pub(crate) fn voters(exercised: &BTreeMap<String, u64>) -> Option<String> {
 pub fn failure(outcome: &Outcome, word: &str, evidence: &str, replay: &str, folder: Option<&Path>) -> String {
     let Verdict::Violated(violation) = &outcome.verdict else { return String::new() };
     let property = violation.property;
-    let mut text =
-        format!("{word} {property}: {} (at {})\n", plain::with_stacks(&headline(&violation.message)), violation.at);
+    let mut text = format!(
+        "{word} {property}: {} (at {})\n",
+        plain::with_stacks(&headline(&violation.message)),
+        violation.at.rounded()
+    );
     text.push_str(&kinds::rule_line(property, outcome.details.as_ref()));
     if !evidence.is_empty() {
         text.push_str(evidence);
@@ -202,8 +207,17 @@ pub(super) fn headline(message: &str) -> String {
 }
 
 /// The evidence of a failure, the parameters of its run, and its result with metadata in order.
-pub(super) fn evidence(named: &Named, plan: &Plan, evidence: &str, ordered: Option<&OrderedRun>) -> String {
-    let parameters = results::changed_parameters(named, plan);
+pub(super) fn evidence(
+    named: &Named,
+    plan: &Plan,
+    evidence: &str,
+    ordered: Option<&OrderedRun>,
+    detail: Detail,
+) -> String {
+    let parameters = match detail {
+        Detail::Brief => plan.headline(),
+        Detail::Verbose => results::changed_parameters(named, plan),
+    };
     ordered::after(format!("{}\n\n{}", evidence.trim_end(), parameters.trim_end()), ordered)
 }
 

@@ -13,7 +13,7 @@ use crate::campaign::shrinker::{NotShrunk, Progress, ShrinkOptions, Shrunk, shri
 use crate::campaign::store::files::WriteError;
 use crate::campaign::store::results::Remarks;
 use crate::campaign::store::{evidence, files, results};
-use crate::campaign::{FindingList, Named, ordered};
+use crate::campaign::{Named, ordered};
 use crate::cli::junit::shrink::Search;
 use crate::cli::shared::detail::Detail;
 use crate::cli::shared::numbers;
@@ -38,7 +38,7 @@ pub struct Arguments {
     #[command(flatten)]
     run: failed_run::Arguments,
     /// Where the smaller scenario goes. [default: smaller.json in the folder of the run's result]
-    #[arg(long, short = 'o', value_name = "FILE")]
+    #[arg(long = "out", short = 'o', visible_alias = "file", value_name = "FILE")]
     file: Option<PathBuf>,
     /// End the search after this many events of all its runs. [default: 20000000, or 5000000 with another core than
     /// kraftbed's; each is one to two minutes of a processor]
@@ -52,7 +52,7 @@ pub struct Arguments {
 /// Runs it.
 pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     results::silence_panics();
-    warn_of_format("-o", arguments.file.as_deref());
+    warn_of_format(arguments.file.as_deref());
     let interrupted = Interrupted::catch()?;
     let (folder, time_limit) = (Path::new(&arguments.run.scenario), arguments.time_limit.unwrap_or(USUAL_TIME_LIMIT));
     if folder.join(saved::RUN).is_file() && folder.join(saved::RUN).with_extension("log").is_file() {
@@ -60,7 +60,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
         let search = Search { folder, file: arguments.file.clone(), time_limit, interrupted: &interrupted };
         return search.run(&arguments.run.core.consent);
     }
-    let ((named, plan), jobs) = (arguments.run.find("shrink")?, arguments.run.jobs()?);
+    let ((named, plan, known), jobs) = (arguments.run.find("shrink")?, arguments.run.jobs()?);
     let named = &named;
     let options = ShrinkOptions { jobs, events_max: arguments.events_max.unwrap_or(usual_events_max(&plan)) };
     let began = Instant::now();
@@ -69,7 +69,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
         Err(why) => return say_not_shrunk(named, &plan, why),
     };
     let is_late = began.elapsed() >= time_limit;
-    let replay = show::replay(named, plan.seed, &arguments.run.plant, &FindingList::default(), None);
+    let replay = show::replay(named, plan.seed, &arguments.run.plant, &known, None);
     let file = write_original(named, &plan, (&shrunk.original.finished, &shrunk.original.states), &replay)
         .and_then(|folder| write_smaller(&shrunk.text, &folder, arguments.file.as_deref()));
     // The search took minutes, so its result is shown even if it cannot be written.

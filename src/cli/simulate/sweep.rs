@@ -89,7 +89,7 @@ pub struct Arguments {
     #[arg(long)]
     shrink: bool,
     /// Where sweep.json and index.html go. [default: sim-results/sweep, and with --partition auto sim-results/shards/M-of-N]
-    #[arg(long, value_name = "FOLDER")]
+    #[arg(long = "out", short = 'o', visible_alias = "index", value_name = "FOLDER")]
     index: Option<PathBuf>,
     /// Begin no run after this many failures. Failures that the baseline has too do not count.
     #[arg(long, value_name = "N", value_parser = numbers::whole(1..=u64::MAX))]
@@ -105,8 +105,9 @@ pub struct Arguments {
     /// Write a JUnit report, too.
     #[arg(long, value_name = "FILE")]
     junit: Option<PathBuf>,
-    /// One JSON object on stdout.
-    #[arg(long, value_parser = ["text", "json"], default_value = "text")]
+    /// With json, stdout has one JSON object.
+    #[arg(long = "output-format", visible_alias = "output", value_name = "FORMAT")]
+    #[arg(value_parser = ["text", "json"], default_value = "text")]
     output: String,
     /// Use the scenarios in this folder, not those in `scenarios` or in the program.
     #[arg(long, value_name = "FOLDER")]

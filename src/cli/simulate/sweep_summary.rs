@@ -116,7 +116,7 @@ impl Summary<'_> {
                 say_lines(old.trim_end())?;
             } else {
                 let new = baseline::new_text(&failure.signature, comparison, &replay(failure, self.options));
-                say_lines(failure_text(shown, self.index, self.options) + &new)?;
+                say_lines(failure_text(shown, self.index, self.options, self.detail) + &new)?;
             }
         }
         baseline::say_changes(self.index, self.comparison)
@@ -201,7 +201,7 @@ fn say_details(result: &Sweep, options: &SweepSettings, cpu: Duration) -> Result
     Ok(())
 }
 
-fn failure_text(shown: &ShownFailure<'_>, index: &Index, options: &SweepSettings) -> String {
+fn failure_text(shown: &ShownFailure<'_>, index: &Index, options: &SweepSettings, detail: Detail) -> String {
     let ShownFailure { group, mildest, run: kept } = *shown;
     let (failure, folder) = (kept.failure, kept.folder.as_deref());
     let replay = replay(failure, options);
@@ -214,7 +214,7 @@ fn failure_text(shown: &ShownFailure<'_>, index: &Index, options: &SweepSettings
             show::failure(
                 &finished.outcome,
                 show::word_of(failure.is_as_expected),
-                &show::evidence(&failure.named, &plan, &evidence, kept.ordered.as_ref()),
+                &show::evidence(&failure.named, &plan, &evidence, kept.ordered.as_ref(), detail),
                 &replay,
                 folder,
             )

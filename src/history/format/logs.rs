@@ -1,4 +1,4 @@
-//! Events of a log in EDN: `:append` of values, `:tail`, `:poll`, as `kraftbed export --to jepsen` writes them.
+//! Events of a log in EDN: `:append` of values, `:tail`, `:poll`, as `kraftbed export --output-format jepsen` writes them.
 //!
 //! ```text
 //! {:process 3, :type :invoke, :f :append, :value ["c3-0" "c3-1"]}

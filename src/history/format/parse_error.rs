@@ -227,7 +227,7 @@ impl fmt::Display for ParseErrorKind {
                 write!(f, "more than {} forms within each other", crate::history::format::edn::DEPTH_MAX)
             }
             ParseErrorKind::TooLarge => f.write_str("a history has at most 4 GiB"),
-            ParseErrorKind::Empty => f.write_str("the file is empty; --format says that no operations are meant"),
+            ParseErrorKind::Empty => f.write_str("the file is empty; --input-format says that no operations are meant"),
             ParseErrorKind::UnknownFormat { found } => write!(
                 f,
                 "no known format looks like this: expected Jepsen's or Knossos' EDN, the same in JSON, lines of a Jepsen log, \

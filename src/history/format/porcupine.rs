@@ -10,7 +10,7 @@ pub(super) fn error(bytes: &[u8]) -> Option<Bad> {
     let has = |keys: &[&str]| keys.iter().all(|key| text.contains(&format!("\"{key}\":")));
     let (expected, found) = match () {
         () if has(&["version", "unit", "events", "kind", "id"]) => {
-            ("the history.jsonl of the run, or its export with --to jepsen", "an export for Porcupine")
+            ("the history.jsonl of the run, or its export with --output-format jepsen", "an export for Porcupine")
         }
         // A file in one of our formats may have further keys.
         () if has(&["f", "invoked"]) || has(&["f", "type", "process"]) => return None,

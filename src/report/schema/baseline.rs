@@ -1,4 +1,4 @@
-//! The key `baseline` of `sweep.json` and of `sweep --output json`: which failures an earlier sweep had too.
+//! The key `baseline` of `sweep.json` and of `sweep --output-format json`: which failures an earlier sweep had too.
 
 use serde::{Deserialize, Serialize};
 

@@ -1,4 +1,4 @@
-//! The keys about the model of a power loss, in `verdict.json` and in `run --output json`.
+//! The keys about the model of a power loss, in `verdict.json` and in `run --output-format json`.
 
 use serde::{Deserialize, Serialize};
 

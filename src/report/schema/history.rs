@@ -5,7 +5,7 @@ use serde_json::Value;
 
 use crate::check::Facts;
 
-/// `linearizability.json`, and one history of `check --output json`. A reader takes absent fields for empty ones: the results of
+/// `linearizability.json`, and one history of `check --output-format json`. A reader takes absent fields for empty ones: the results of
 /// commit 50809fa lack `facts`, `kind` and `notes`, and an [`UnreadableHistory`] lacks more.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(default)]
@@ -88,7 +88,7 @@ pub struct CoreOperation {
     pub value: Value,
 }
 
-/// `check --output json`.
+/// `check --output-format json`.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct CheckOutput {
     /// The histories, in the order of the command line.

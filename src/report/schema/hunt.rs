@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-/// `hunt --output json`.
+/// `hunt --output-format json`.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct HuntOutput {
     /// Whether a signal ended the hunt early.

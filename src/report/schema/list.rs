@@ -1,4 +1,4 @@
-//! `list --output json`: one object, whose only key is the name of the list.
+//! `list --output-format json`: one object, whose only key is the name of the list.
 
 use serde::Serialize;
 

@@ -1,17 +1,17 @@
-//! The JSON that kraftbed writes, as types: a file or an `--output json` is a struct, and what a field means stands beside it.
+//! The JSON that kraftbed writes, as types: a file or an `--output-format json` is a struct, and what a field means stands beside it.
 //!
 //! | type | is |
 //! |---|---|
 //! | [`run::RunVerdict`] | `verdict.json` |
-//! | [`run::RunOutput`] | `run --output json` |
+//! | [`run::RunOutput`] | `run --output-format json` |
 //! | [`sweep::SweepFile`] | `sweep.json` |
-//! | [`sweep::SweepOutput`] | `sweep --output json` |
-//! | [`history::HistoryVerdict`] | `linearizability.json`, and a history of `check --output json` |
-//! | [`history::CheckOutput`] | `check --output json` |
-//! | [`hunt::HuntOutput`] | `hunt --output json` |
-//! | [`torture::TortureOutput`] | `torture --output json` |
-//! | [`bench::BenchResult`] | `bench --output json`, and the file that `bench --compare` reads |
-//! | [`perf::PerfOutput`] | `producer-perf-test --output json` |
+//! | [`sweep::SweepOutput`] | `sweep --output-format json` |
+//! | [`history::HistoryVerdict`] | `linearizability.json`, and a history of `check --output-format json` |
+//! | [`history::CheckOutput`] | `check --output-format json` |
+//! | [`hunt::HuntOutput`] | `hunt --output-format json` |
+//! | [`torture::TortureOutput`] | `torture --output-format json` |
+//! | [`bench::BenchResult`] | `bench --output-format json`, and the file that `bench --baseline` reads |
+//! | [`perf::PerfOutput`] | `producer-perf-test --output-format json` |
 //!
 //! Results with another core have two further keys. `core_builds` has the name, version, runtime and libraries of each
 //! core. `cannot_apply` lists the unchecked properties that are about other kinds of core.

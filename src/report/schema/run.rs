@@ -106,7 +106,7 @@ pub struct FolderOwner {
     pub scenario_hash: String,
 }
 
-/// `run --output json`.
+/// `run --output-format json`.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct RunOutput {
     /// As in [`RunVerdict`].

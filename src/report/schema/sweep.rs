@@ -1,4 +1,4 @@
-//! The results of a sweep: `sweep.json` with every run, and the summary that `sweep --output json` prints.
+//! The results of a sweep: `sweep.json` with every run, and the summary that `sweep --output-format json` prints.
 
 use std::collections::BTreeMap;
 
@@ -256,7 +256,7 @@ fn even_null<'de, D: Deserializer<'de>>(field: D) -> Result<Option<Option<String
     Option::deserialize(field).map(Some)
 }
 
-/// `sweep --output json`.
+/// `sweep --output-format json`.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct SweepOutput {
     /// Runs that violated a property as their scenario says.

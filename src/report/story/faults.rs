@@ -47,7 +47,7 @@ fn courses_at<'p>(past: &'p Past<'_>, row: usize) -> Vec<&'p Course> {
 
 fn in_words(past: &Past<'_>, row: usize, course: &Course) -> String {
     let Some(nodes) = course.cut_from else { return words::what(&past.trace[row]) };
-    let until = course.ended_at.map_or(String::new(), |end: Instant| format!(", until {end}"));
+    let until = course.ended_at.map_or(String::new(), |end: Instant| format!(", until {}", end.rounded()));
     format!("n{} is cut off from {nodes}{until}", course.node)
 }
 

@@ -44,7 +44,7 @@ fn moments(story: &Story, events: &[TypedEvent<'_>]) -> String {
         let event = &events[moment.row];
         let (place, what) =
             beside_node(&event.kind, &moment.what).unwrap_or_else(|| (event.place, moment.what.clone()));
-        [event.at.to_string(), words::place(place), plain::line(what)]
+        [event.at.rounded(), words::place(place), plain::line(what)]
     });
     format!("the events that led to it:\n\n{}", table(rows.collect()))
 }

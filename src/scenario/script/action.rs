@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use crate::scenario::Fault;
 use crate::scenario::script::impairment::Impairment;
 use crate::scenario::script::{Moment, Target};
 
@@ -64,6 +65,32 @@ pub(crate) enum Action {
         /// The time after which the nodes start again, or the links heal.
         lasting: Option<Duration>,
     },
+}
+
+impl Action {
+    /// Whether the action may be a fault of this kind.
+    pub(crate) fn injects(&self, fault: Fault) -> bool {
+        match self {
+            Action::Crash(_) => fault == Fault::Power,
+            Action::Kill(_) => fault == Fault::Kill,
+            Action::Shutdown { .. } => fault == Fault::Shutdown,
+            Action::Pause { .. } => fault == Fault::Pause,
+            Action::Wipe(_) | Action::Reformat { .. } => fault == Fault::Wipe,
+            Action::Rot(_) => fault == Fault::Rot,
+            Action::Resign(_) => fault == Fault::Resign,
+            Action::Isolate(_) => fault == Fault::Isolate,
+            Action::Partition(_) | Action::Cut(_) => fault == Fault::Cut,
+            Action::CutOneWay(_) => fault == Fault::CutOneWay,
+            Action::Move { .. } => fault == Fault::Move,
+            Action::Advertise { .. } => fault == Fault::Advertise,
+            Action::Impair { impairment, .. } | Action::ImpairLinks { impairment, .. } => fault == impairment.kind,
+            Action::OneOf(actions) => actions.iter().any(|action| action.injects(fault)),
+            Action::Timed { during: Some(Moment::Recovery), .. } if fault == Fault::KillInRecovery => true,
+            Action::Timed { action, .. } => action.injects(fault),
+            Action::Restart(_) | Action::Heal | Action::HealNodes(_) => false,
+            Action::AddVoter { .. } | Action::RemoveVoter { .. } | Action::UpgradeQuorum { .. } => false,
+        }
+    }
 }
 
 /// The flags of `storage format` for a disk of a dynamic quorum.
