@@ -85,7 +85,9 @@ fn a_failure_names_the_skipped_entry_and_only_settings_that_the_core_has() {
         "workload": [{ "clients": 1, "kind": "append", "rate": "20/s" }],
     });
     desk.write("skip.json", scenario.to_string());
-    let told = desk.call(&["run", "skip.json", "--core", "python3 toy.py +entries_max=9"]).stdout;
+    let run = ["run", "skip.json", "--core", "python3 toy.py +entries_max=9", "--verbose"];
+    assert!(!desk.call(&run[..4]).stdout.contains("\nsettings "));
+    let told = desk.call(&run).stdout;
     assert!(told.contains(" skips offset 3; counted from 1, it goes on with index 5 after 3"), "{told}");
     assert!(
         told.contains("\nsettings  election_timeout 200ms, request_timeout 600ms\nwith      +entries_max=9\n"),

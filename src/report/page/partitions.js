@@ -3,7 +3,7 @@
 
 const Partitions = (() => {
   const { element } = Finding
-  /** @typedef {{label: string, epoch: number, isFollowed: boolean}} Entry */
+  /** @typedef {{label: string, epoch: number, isFollowed: boolean, beginsBatch: boolean}} Entry */
   /** @typedef {{records: Map<number, Entry>, end: number, watermark: number}} Replica */
   /** @typedef {{leader: number | null, epoch: number, replicas: number[], in_sync: number[]}} Metadata */
   const COLOURS = 8
@@ -42,7 +42,7 @@ const Partitions = (() => {
     if (event === 'log_starts') return { ...replica, records: kept(at => at >= offset) }
     if (event === 'log_ends') return { records: kept(at => at < offset), end: offset, watermark: Math.min(replica.watermark, offset) }
     records.forEach(([at, label], index) => {
-      replica.records.set(at, { label, epoch, isFollowed: followed.has(JSON.stringify(about?.[index])) })
+      replica.records.set(at, { label, epoch, beginsBatch: index === 0, isFollowed: followed.has(JSON.stringify(about?.[index])) })
       replica.end = at + 1
     })
     return replica
@@ -62,7 +62,7 @@ const Partitions = (() => {
     const entry = offset === null ? undefined : records.get(offset)
     const made = element('td', `${entry?.isFollowed ? 'contested' : ''} ${offset === watermark - 1 ? 'committed' : ''}`)
     if (entry === undefined) return made
-    const record = element('span', `record epoch${entry.epoch % COLOURS}`, entry.label || '·')
+    const record = element('span', `record epoch${entry.epoch % COLOURS} ${entry.beginsBatch ? 'batch' : ''}`, entry.label || '·')
     record.append(element('sub', '', entry.epoch))
     record.title = `offset ${offset}, leader epoch ${entry.epoch}`
     made.append(record)
@@ -78,7 +78,7 @@ const Partitions = (() => {
 
   /** @param {Metadata} metadata */
   function summary({ leader, epoch, replicas, in_sync }) {
-    const nodes = ids => ids.map(id => `n${id}`).sort().join(' ') || 'none'
+    const nodes = ids => ids.map(id => `n${id}`).join(' ') || 'none'
     return `leader ${nodes(leader === null ? [] : [leader])} in epoch ${epoch}, in-sync replicas ${nodes(in_sync)}, replicas ${nodes(replicas)}`
   }
 

@@ -24,14 +24,10 @@ pub(super) fn of_partitions(past: &Past<'_>, all: &[Row<'_>], focus: &Focus, fir
                     false => moments.push(moment(Weight::Around)),
                 }
             }
-            Of::LogEnds { .. } | Of::LogStarts { .. } | Of::Remark if it.row >= first => {
-                match past.trace[past.last()].place {
-                    accused @ Place::Node(_) => {
-                        moments.extend((it.place == accused).then(|| moment(Weight::Essential)))
-                    }
-                    _ => moments.push(moment(Weight::Around)),
-                }
-            }
+            Of::LogEnds { .. } | Of::Remark if it.row >= first => match past.trace[past.last()].place {
+                accused @ Place::Node(_) => moments.extend((it.place == accused).then(|| moment(Weight::Essential))),
+                _ => moments.push(moment(Weight::Around)),
+            },
             _ => {}
         }
     }
@@ -56,8 +52,8 @@ pub(super) fn faults(past: &Past<'_>, told: &[Moment]) -> Vec<Moment> {
     let moment = |row: usize| {
         let event = &past.trace[row];
         let at = match &event.kind {
-            // The start itself says more than the simulator's decision.
-            Kind::Fault(_) if matches!(past.trace[row + 1].kind, Kind::Started { .. }) => return None,
+            // These are restarts, whose starts say more, and the many pauses of threads, of which the story has those in force.
+            Kind::Fault(fault) if fault.kind.is_none() && fault.effect.is_none() => return None,
             Kind::Fault(fault) if !matches!(Subkind::of(&event.kind), Subkind::FrequentFault) => &fault.places[..],
             Kind::Started { .. } => std::slice::from_ref(&event.place),
             _ => return None,

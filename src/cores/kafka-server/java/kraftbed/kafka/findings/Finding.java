@@ -84,7 +84,7 @@ public enum Finding {
     public boolean acts(String text) {
         boolean isOn = Node.current().isOn(workaround);
         if (isOn) {
-            Node.current().reportFinding(workaround, name().toLowerCase(), text);
+            Node.current().reportFinding(workaround, name().toLowerCase(), "Kafka would " + text);
         } else {
             Remarks.onDefect(name().toLowerCase(), text);
         }

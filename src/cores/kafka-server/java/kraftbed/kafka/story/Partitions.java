@@ -80,31 +80,33 @@ public final class Partitions {
         if (before != null && words(before).equals(words(now))) {
             return Stream.of();
         }
-        List<String> old = before == null ? List.of("eligible leaders []", "adding []", "removing []") : words(before);
-        // The leader and the in-sync replicas stand in each sentence, because a story may leave out earlier changes.
-        Stream<String> others = words(now).stream().skip(2).filter(part -> !old.contains(part));
-        String text = Stream.concat(words(now).stream().limit(2), others).collect(Collectors.joining(", "));
         return Stream.of(new BrokerEvent("metadata").with("partition", partition)
             .with("leader", now.hasLeader() ? now.leader : null).with("epoch", now.leaderEpoch)
             .with("replicas", Replicas.toList(now.replicas)).with("in_sync", Replicas.toList(now.isr))
-            .text(partition + (before == null ? " is created with " : " now has ") + text));
+            .text(partition + (before == null ? " is created with " : " now has ") + words(now)));
     }
 
-    private static List<String> words(PartitionRegistration state) {
-        return List.of((state.hasLeader() ? "leader n" + state.leader : "no leader") + " in epoch " + state.leaderEpoch,
-            "in-sync replicas " + nodes(state.isr), "replicas " + nodes(state.replicas),
-            "eligible leaders " + nodes(state.elr), "adding " + nodes(state.addingReplicas),
-            "removing " + nodes(state.removingReplicas));
+    /** The whole state, because a story may leave out earlier changes. */
+    private static String words(PartitionRegistration state) {
+        return (state.hasLeader() ? "leader n" + state.leader : "no leader") + " in epoch " + state.leaderEpoch
+            + ", in-sync replicas " + nodes(state.isr) + " of " + nodes(state.replicas)
+            + ifAny("eligible leaders", state.elr) + ifAny("adding", state.addingReplicas)
+            + ifAny("removing", state.removingReplicas);
+    }
+
+    private static String ifAny(String name, int[] ids) {
+        return ids.length == 0 ? "" : ", " + name + " " + nodes(ids);
     }
 
     private static String nodes(int[] ids) {
-        return Arrays.stream(ids).sorted().mapToObj(id -> "n" + id).collect(Collectors.joining(" ", "[", "]"));
+        return Arrays.stream(ids).mapToObj(id -> "n" + id).collect(Collectors.joining(" ", "[", "]"));
     }
 
     private static BrokerEvent appended(TopicPartition partition, Batch batch) {
         return at("appended", partition, batch.offset()).with("epoch", batch.leaderEpoch()).about(batch.subjects())
             .with("records", batch.items().stream().map(it -> List.of(it.offset(), it.label())).toList())
-            .text("appends " + batch.words() + batch.producer() + " to " + partition + " at offset " + batch.offset());
+            .text("appends " + batch.words() + batch.producer() + " to " + partition + " at offset " + batch.offset()
+                + " in leader epoch " + batch.leaderEpoch());
     }
 
     private static BrokerEvent at(String event, TopicPartition partition, Object offset) {
