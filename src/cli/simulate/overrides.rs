@@ -1,5 +1,7 @@
 //! The flags of `run`, `sweep`, `shrink` and `keep` that override keys of a scenario: `--power-loss`, `--without`, `--waive` and `--strict`.
 
+use std::collections::BTreeSet;
+
 use crate::campaign::Named;
 use crate::check;
 use crate::cli::shared::stdout::remark;
@@ -29,7 +31,9 @@ pub(crate) struct Arguments {
 impl Arguments {
     /// Gives the values of the flags to these scenarios.
     pub fn apply(&self, scenarios: &mut Vec<Named>) {
-        for &fault in &self.without {
+        // These two kinds cut the power themselves.
+        let of_power = [Fault::Torn, Fault::LostSectors].iter().filter(|_| self.without.contains(&Fault::Power));
+        for &fault in BTreeSet::from_iter(self.without.iter().chain(of_power)) {
             let skipped = Vec::from_iter(scenarios.extract_if(.., |it| it.scenario.needs(fault)).map(|it| it.name));
             if !skipped.is_empty() {
                 remark(format_args!(

@@ -1,5 +1,4 @@
 //! A file to which the floor appends durably, in one of several ways. The cheapest way depends on the machine and on the load.
-#![expect(clippy::disallowed_methods, reason = "real files are measured")]
 
 use std::fs::File;
 use std::io;
@@ -134,6 +133,7 @@ const STEP_BYTES: u64 = 1 << 20;
 const BLOCK_BYTES: usize = 4096;
 
 #[cfg(test)]
+#[expect(clippy::disallowed_methods, reason = "a real file is read")]
 mod tests {
     use super::*;
 

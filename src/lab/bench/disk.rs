@@ -1,5 +1,5 @@
 //! The rate at which the disk syncs large appends, with one writer for each node and without a network.
-#![expect(clippy::disallowed_types, clippy::disallowed_methods, reason = "real files and time are measured")]
+#![expect(clippy::disallowed_types, reason = "real time is measured")]
 
 use std::path::Path;
 use std::time::{Duration, Instant};

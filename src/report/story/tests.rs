@@ -14,7 +14,13 @@ fn report(changes: &[Change], messages: &[&str], cause: u64) -> String {
     let arrivals = messages.iter().map(|&what| (None, EventKind::Received { from: Place::Node(1), what: what.into() }));
     let violation = EventKind::Violated { property: "said_only_durable", message: String::new() };
     let kinds = [(None, start)].into_iter().chain(arrivals).chain([(Some(EventId(cause + 1)), violation)]);
-    let event = |(id, (cause, kind))| Event { id: EventId(id), cause, at: Instant(id), place: Place::Node(0), kind };
+    let event = |(id, (cause, kind))| Event {
+        id: EventId(id),
+        cause,
+        at: Instant(id * 1_000_000),
+        place: Place::Node(0),
+        kind,
+    };
     let (events, mut states) = (Vec::from_iter((0..).zip(kinds).map(event)), NodeStates::default());
     changes.iter().for_each(|&what| states.changes.push(NodeChange { after: EventId(0), node: 0, what }));
     let past = Past::with_states(&events, &states).expect("a violation");
