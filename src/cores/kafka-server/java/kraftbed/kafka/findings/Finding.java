@@ -39,6 +39,7 @@ public enum Finding {
     LATE_MARKER_ENDS_NEXT_TRANSACTION("fence_late_markers"),
     LATE_REQUEST_JOINS_NEXT_TRANSACTION("fence_late_requests"),
     LEADERLESS_PARTITION_MISSES_MARKER("await_leader"),
+    LEADER_CHANGE_FAILS_POLL("refetch_after_validation"),
     LEADER_WITHOUT_ADDRESS_ANSWERS("restart_without_address"),
     LISTING_FAILS_AFTER_DISCONNECT("allow_failed_listing"),
     LOST_HEARTBEAT_LOSES_STREAMS_TASKS("repeat_streams_tasks"),

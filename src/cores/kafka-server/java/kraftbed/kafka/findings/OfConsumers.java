@@ -3,6 +3,7 @@ package kraftbed.kafka.findings;
 import static kraftbed.kafka.Internals.call;
 import static kraftbed.kafka.Internals.set;
 import static kraftbed.kafka.Internals.valueOf;
+import static kraftbed.kafka.findings.Finding.LEADER_CHANGE_FAILS_POLL;
 import static kraftbed.kafka.findings.Finding.STATIC_LEADER_MISSES_PARTITION;
 import static kraftbed.kafka.findings.Finding.STATIC_MEMBER_ENDS_COOPERATIVE_REBALANCE;
 
@@ -73,6 +74,20 @@ public final class OfConsumers {
         if (!revoking.equals(id)
             && STATIC_MEMBER_ENDS_COOPERATIVE_REBALANCE.acts("leave out the second round of a cooperative rebalance")) {
             member.requestRejoin("the workaround of a cooperative rebalance");
+        }
+    }
+
+    /** The second call finds the position invalid or behind the fetch, and drops the records for another fetch. */
+    @Around(value = "org.apache.kafka.clients.consumer.internals.FetchCollector.fetchRecords", isOptional = true)
+    public static Object fetchRecords(Invocation call) throws Throwable {
+        try {
+            return call.proceed();
+        } catch (IllegalStateException e) {
+            if (!e.toString().contains("without a valid current position")
+                || !LEADER_CHANGE_FAILS_POLL.acts("fail a poll whose position awaits validation")) {
+                throw e;
+            }
+            return call.proceed();
         }
     }
 
