@@ -144,8 +144,8 @@ struct BrokersData<'a> {
     data: Vec<&'a About>,
     /// Row, place and content.
     events: Vec<(usize, usize, &'a BrokerEvent)>,
-    /// The rows of the messages that carry this data.
-    carriers: Vec<usize>,
+    /// The words of the messages that carry this data, by the rows of their sending.
+    carriers: BTreeMap<usize, &'a str>,
 }
 
 /// The data of `logs.js`.
@@ -424,7 +424,10 @@ impl Table {
             carriers: others
                 .iter()
                 .filter(|it| focus.iter().any(|focus| focus.has_data(it.2)))
-                .map(|it| it.0)
+                .filter_map(|&(row, _, what)| match &what.kind {
+                    BrokerEventKind::Message { words, .. } => Some((row, words.as_str())),
+                    _ => None,
+                })
                 .collect(),
         })
     }

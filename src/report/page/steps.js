@@ -51,7 +51,7 @@ const Steps = (() => {
     const beside = (View.isFolded ? [] : [0, 1]).map(side => ({ x: x + (side === 0 ? 17 : -17), y, side, wraps: true, room: 330 }))
     const spots = [...whole, ...beside, ...[share, share * 0.7].filter(room => room > 60).flatMap(room => at(room, true))]
     // The arrow shows the two ends of a Kafka request, so its caption begins with the request's name.
-    const words = Run.brokers !== undefined && Run.peer[step.row] >= 0 ? step.words.replace(/^.*?: /, '') : step.words
+    const words = Run.brokers?.carriers[Run.kind[step.row] === Run.K.received ? Run.cause[step.row] : step.row] ?? step.words
     const [colour, weight] = step.isViolation ? [colours.bad, 700] : [colours.text, 500]
     Labels.add({ rank: RANK.caption - Number(step.isViolation) / 2, text: words.replace('__cluster_metadata-0/', ''), size: 12, weight, colour, back: colours.ground, spots })
   }

@@ -44,7 +44,7 @@ const Story = (() => {
     if (Run.kind[row] === K.sent) messages.add(row)
     const arrival = Run.kind[row] === K.sent ? -1 : trigger(row)
     // A broker handles many requests at once, so the last one that it got may be about other records.
-    if (arrival < 0 || (row !== arrival && Run.brokers?.carriers.includes(Run.cause[arrival]) === false)) continue
+    if (arrival < 0 || (row !== arrival && Run.brokers !== undefined && !(Run.cause[arrival] in Run.brokers.carriers))) continue
     if (!leadsTo.has(Run.cause[arrival])) leadsTo.set(Run.cause[arrival], row)
     // The story begins with its first step, not with what led to that.
     if (number > 1 || row === arrival) messages.add(Run.cause[arrival])
