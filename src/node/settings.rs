@@ -213,7 +213,8 @@ impl Settings<'_> {
         if let Some(count) = self.number("kraftbed.producers.max")? {
             node.raft.producers_max = count;
         }
-        node.raft.recovery_point_bytes = self.number("kraftbed.recovery.point.bytes")?.unwrap_or(RECOVERY_POINT_BYTES);
+        node.raft.recovery_point_bytes =
+            self.number("kraftbed.recovery.point.bytes")?.unwrap_or(node.raft.recovery_point_bytes);
         if let Some(millis) = self.number("log.message.timestamp.before.max.ms")? {
             node.timestamp_before_max = Duration::from_millis(millis);
         }
@@ -332,9 +333,6 @@ const RECORDS_BYTES_MAX: usize = 64 << 20;
 
 /// The voters for which a node of a dynamic quorum leaves room.
 const VOTERS_EXPECTED: usize = 9;
-
-/// Each recovery point costs a sync, for which the next append waits. A busy node appends 1 MiB in about three syncs.
-const RECOVERY_POINT_BYTES: usize = 16 << 20;
 
 #[cfg(test)]
 #[path = "settings_tests.rs"]

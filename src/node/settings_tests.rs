@@ -33,7 +33,7 @@ fn the_files_of_the_readme_start_three_nodes() {
 #[test]
 fn a_property_sets_the_distance_of_recovery_points() {
     let bytes = |line| read(&format!("{README_2}{line}")).expect("valid").node.raft.recovery_point_bytes;
-    assert_eq!(["", "kraftbed.recovery.point.bytes=4096"].map(bytes), [16 << 20, 4096]);
+    assert_eq!(["", "kraftbed.recovery.point.bytes=4096"].map(bytes), [1 << 20, 4096]);
 }
 
 #[test]
