@@ -120,7 +120,8 @@ final class JdkPatch {
             boolean isSuspect = hasSimulatedMonitors || hasBothMonitors || namesChangedMember();
             List<MethodModel> changed = type.methods().stream().filter(method -> hasChangedFrame(method)
                 || isSuspect && method.code().stream().flatMap(CodeModel::elementStream)
-                    .anyMatch(element -> replacement(method, element) != null)).toList();
+                    .anyMatch(element -> hasBothMonitors && element instanceof MonitorInstruction
+                        || replacement(method, element) != null)).toList();
             if (changed.isEmpty() && statics == null) {
                 return Optional.empty();
             }
@@ -201,6 +202,9 @@ final class JdkPatch {
             if (BufferWrites.CLASSES.contains(name)) {
                 BufferWrites.adapt(self, method, copy);
             }
+            if (hasBothMonitors) {
+                copy.withBothMonitors();
+            }
             return hasSimulatedMonitors ? copy.withSimulatedMonitor(self).withMarkedHandlers() : copy;
         }
 
@@ -219,10 +223,6 @@ final class JdkPatch {
                     code -> hook.call(code.with(access));
                 case FieldInstruction access when !isSharedInitializer
                     && fields.names().contains(Bytecode.nameOf(access.field())) -> code -> fields.access(code, access);
-                // The call comes first, where an exception leaves no real monitor held.
-                case MonitorInstruction _ when hasBothMonitors -> code -> code.dup()
-                    .invokestatic(Bytecode.MONITORS, Bytecode.monitorCall(element), Bytecode.TAKES_OBJECT)
-                    .with(element);
                 default -> hasSimulatedMonitors && Bytecode.monitorCall(element) != null
                     ? code -> Bytecode.simulateMonitor(code, element) : uses.replacement(method, element);
             };

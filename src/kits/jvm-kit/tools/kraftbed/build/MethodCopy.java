@@ -13,13 +13,12 @@ import java.lang.classfile.CodeModel;
 import java.lang.classfile.Label;
 import java.lang.classfile.MethodElement;
 import java.lang.classfile.MethodModel;
-import java.lang.classfile.instruction.LabelTarget;
+import java.lang.classfile.instruction.ExceptionCatch;
 import java.lang.classfile.instruction.LineNumber;
+import java.lang.classfile.instruction.MonitorInstruction;
 import java.lang.classfile.instruction.ReturnInstruction;
 import java.lang.constant.ClassDesc;
 import java.lang.constant.MethodTypeDesc;
-import java.util.HashSet;
-import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
@@ -32,6 +31,7 @@ final class MethodCopy {
     private Consumer<CodeBuilder> before = _ -> { };
     private Consumer<CodeBuilder> after;
     private boolean marksHandlers;
+    private boolean hasBothMonitors;
 
     MethodCopy(MethodModel method, BiConsumer<CodeBuilder, CodeElement> instructions) {
         this.method = method;
@@ -82,6 +82,12 @@ final class MethodCopy {
             .after(monitor.andThen(code -> code.invokestatic(Bytecode.MONITORS, "exit", Bytecode.TAKES_OBJECT)));
     }
 
+    /** Each synchronized block keeps its real monitor, and gets a simulated one around it. */
+    MethodCopy withBothMonitors() {
+        hasBothMonitors = true;
+        return this;
+    }
+
     void addTo(ClassBuilder type) {
         type.withMethod(name, method.methodTypeSymbol(), flags, copy -> {
             for (MethodElement part : method) {
@@ -95,18 +101,29 @@ final class MethodCopy {
     }
 
     private void write(CodeBuilder code, CodeModel original) {
-        Set<Label> handlers = new HashSet<>();
-        original.exceptionHandlers().forEach(handler -> handlers.add(handler.handler()));
+        Handlers handlers = new Handlers(original);
         original.elementStream().filter(LineNumber.class::isInstance).findFirst()
             .filter(_ -> Bytecode.has(method, ClassFile.ACC_SYNCHRONIZED)).ifPresent(code::with);
         before.accept(code);
         Label start = code.newBoundLabel();
+        boolean isInOpening = false;
         for (CodeElement element : original) {
             if (after != null && element instanceof ReturnInstruction) {
                 after.accept(code);
             }
-            instructions.accept(code, element);
-            if (element instanceof LabelTarget target && handlers.contains(target.label()) && marksHandlers) {
+            isInOpening = handlers.beginsAt(element) || isInOpening && !Handlers.endsOpening(element);
+            if (element instanceof ExceptionCatch range) {
+                handlers.withoutOpening(range).ifPresent(code);
+            } else if (!(hasBothMonitors && element instanceof MonitorInstruction)) {
+                instructions.accept(code, element);
+            } else if (isInOpening) {
+                // While the real monitor is held, the JIT needs a handler for each call. An opening has none.
+                Bytecode.simulateMonitor(code.dup().with(element), element);
+            } else {
+                Bytecode.simulateMonitor(code.dup(), element);
+                code.with(element);
+            }
+            if (marksHandlers && handlers.beginsAt(element)) {
                 code.invokestatic(Bytecode.SIM, "caught", MTD_void);
             }
         }
