@@ -12,9 +12,10 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import kraftbed.jvm.NativeCode;
+import kraftbed.jvm.MissingLibrary;
 import kraftbed.jvm.NodeProcess;
 import kraftbed.jvm.Sim;
+import kraftbed.jvm.Supervision;
 import kraftbed.kit.Node;
 import kraftbed.kit.Server;
 
@@ -56,7 +57,7 @@ public final class Instance implements Server {
         for (String path : application.projectFiles) {
             write(path, Adapter.PROJECT_FILES.get(path));
         }
-        process.supervision().begin(environment(), this::exit, code -> end("halts with code " + code));
+        Supervision.of(process).begin(environment(), this::exit, code -> end("halts with code " + code));
         Thread.setDefaultUncaughtExceptionHandler(Instance::onUncaught);
         if (Run.current().phase.compareTo(Run.Phase.FAULTS) <= 0 && AimedFaults.draw(2) == 0) {
             process.scheduler().pauses().begin(1 + AimedFaults.draw(Integer.MAX_VALUE), THREAD_PAUSE_MS_MAX);
@@ -87,12 +88,12 @@ public final class Instance implements Server {
 
     /** Like a read from a socket, it goes on after an interrupt. */
     static void sleep(long millis) {
-        Sim.process().supervision().stall(millis);
+        Supervision.of(Sim.process()).stall(millis);
     }
 
     /** The innermost cause, with the first sentence of its message. */
     static String inWords(Throwable thrown) {
-        NativeCode.checkFailure(thrown);
+        MissingLibrary.checkFailure(thrown);
         Throwable cause = Stream.iterate(thrown, Objects::nonNull, Throwable::getCause).limit(16).toList().getLast();
         // The names of lambdas have addresses, which differ between JVMs.
         String message = cause.getMessage() == null ? "" : ": " + cause.getMessage().replaceAll("/0x\\w+", "");
@@ -120,7 +121,7 @@ public final class Instance implements Server {
         }
         int finalCode = code;
         after(Duration.ZERO, () -> {
-            process.supervision().awaitLastThread();
+            Supervision.of(process).awaitLastThread();
             exit(finalCode);
         });
     }
@@ -132,7 +133,7 @@ public final class Instance implements Server {
         }
         isExiting = true;
         after(GRACE, () -> end("is killed, because its shutdown hooks take over " + GRACE.toSeconds() + " seconds"));
-        process.supervision().runShutdownHooks();
+        Supervision.of(process).runShutdownHooks();
         end(code == SIGTERM_CODE ? "has run its shutdown hooks, and exits" : "exits with code " + code);
     }
 

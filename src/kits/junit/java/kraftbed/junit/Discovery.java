@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
+import kraftbed.jvm.Disk;
 import kraftbed.jvm.LoneProcess;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.engine.support.descriptor.MethodSource;
@@ -39,7 +40,8 @@ final class Discovery implements LoneProcess.Driver {
 
     static Map<String, Object> methodsOf(List<String> classes, List<String> tags) {
         Discovery found = new Discovery();
-        LoneProcess.Ending ending = new LoneProcess(0, found).run(List.of(), MILLIS_MAX, () -> {
+        LoneProcess process = new LoneProcess(0, found);
+        LoneProcess.Ending ending = process.run(it -> Disk.of(it).mount(List.of()), MILLIS_MAX, () -> {
             try {
                 found.search(classes, tags);
             } catch (RuntimeException | Error e) {

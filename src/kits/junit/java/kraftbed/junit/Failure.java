@@ -7,7 +7,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import kraftbed.jvm.NativeCode;
+import kraftbed.jvm.MissingLibrary;
 
 /**
  * The exception that has ended a test.
@@ -23,7 +23,7 @@ record Failure(String text, String place, boolean namesTimeout) {
 
     /** {@code test} is null outside a test's own method. */
     static Failure of(Throwable thrown, Method test) {
-        NativeCode.checkFailure(thrown);
+        MissingLibrary.checkFailure(thrown);
         List<Throwable> causes = causesOf(thrown);
         List<StackTraceElement> frames = causes.stream().flatMap(Frames::of).toList();
         String line = frames.stream().filter(it -> test != null && it.getMethodName().equals(test.getName()))

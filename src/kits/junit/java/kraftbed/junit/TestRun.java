@@ -85,7 +85,8 @@ public final class TestRun implements LoneProcess.Driver, TestExecutionListener 
     }
 
     Map<String, Object> play(List<Disk.Found> files) {
-        LoneProcess.Ending ending = process.run(files, request.number("limit_ms"), this::execute);
+        LoneProcess.Ending ending =
+            process.run(it -> Disk.of(it).mount(files), request.number("limit_ms"), this::execute);
         String first = ending.text().lines().findFirst().orElse("");
         switch (ending.reason()) {
             case FINISHED -> { }

@@ -17,6 +17,7 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import kraftbed.build.LateClasses;
 import kraftbed.jvm.Answer;
+import kraftbed.jvm.Boot;
 import kraftbed.jvm.Definitions;
 import kraftbed.jvm.MainValues;
 import kraftbed.jvm.ProgramClasses;
@@ -41,7 +42,7 @@ public final class Launcher extends Simulator {
     /** The arguments are the core's {@code classes.jar}, and the adapter's class. */
     public static void main(String[] arguments) throws Throwable {
         ProgramClasses.open(arguments[0]);
-        Sim.boot();
+        Boot.run();
         Definitions.begin(new LateClasses(ProgramClasses.list("packages"), ProgramClasses.list("natives")));
         install(new Launcher());
         // These read real files at their first use.
@@ -134,7 +135,7 @@ public final class Launcher extends Simulator {
 
     @Override
     protected boolean hasDiskError() {
-        return Machine.current() instanceof Machine machine && machine.process.disk().hasFailed();
+        return Machine.current() instanceof Machine machine && machine.disk.hasFailed();
     }
 
     @Override

@@ -15,7 +15,7 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import kraftbed.jvm.Answer;
 import kraftbed.jvm.Disk;
-import kraftbed.jvm.NativeCode;
+import kraftbed.jvm.MissingLibrary;
 import kraftbed.jvm.Network;
 import kraftbed.jvm.NodeProcess;
 import kraftbed.jvm.Sim;
@@ -33,9 +33,11 @@ abstract class Machine implements Node, NodeProcess.Owner {
 
     final Core.Description core;
     final NodeProcess process;
+    final Disk disk;
     /** The thread that starts a server; null on the machine of a client. */
     Thread starter;
     private final Conversation.World world;
+    private final Network network;
     private final Answer answer;
     private final int id;
     private final List<Integer> voters;
@@ -68,6 +70,9 @@ abstract class Machine implements Node, NodeProcess.Owner {
         settings = (Message) start.fields().get("settings");
         isRecorded = settings.isOn("log");
         process = new NodeProcess(id, start.number("seed"), answer, this);
+        disk = Disk.of(process);
+        network = Network.of(process);
+        network.tapWith(this::tap);
         steps = settings.isOn("thread_steps") ? process.recordSteps() : null;
     }
 
@@ -116,7 +121,6 @@ abstract class Machine implements Node, NodeProcess.Owner {
 
     private void dispatch(Message message) {
         long connection = message.number("connection");
-        Network network = process.network();
         switch (message.text("type")) {
             case "tick" -> { }
             case "frame" -> network.onReceived(connection, message.bytes("bytes"));
@@ -130,19 +134,19 @@ abstract class Machine implements Node, NodeProcess.Owner {
             }
             case "window" -> network.onWindow(connection, message.number("end"));
             case "closed" -> network.onClosed(connection, message.isOn("reset"));
-            case "synced" -> process.disk().onSynced(message.number("id"), false);
-            case "sync_failed" -> process.disk().onSynced(message.number("id"), true);
-            case "disk_full" -> process.disk().fill((int) message.number("one_in"));
-            case "fail_write" -> process.disk().failNextWrite(true);
+            case "synced" -> disk.onSynced(message.number("id"), false);
+            case "sync_failed" -> disk.onSynced(message.number("id"), true);
+            case "disk_full" -> disk.fill((int) message.number("one_in"));
+            case "fail_write" -> disk.failNextWrite(true);
             case "disk_ok" -> {
-                process.disk().fill(0);
-                process.disk().failNextWrite(false);
+                disk.fill(0);
+                disk.failNextWrite(false);
             }
             case "stall_tasks", "resume_tasks" ->
                 process.scheduler().stallThreads((int) message.number("one_in"), (int) message.number("max_ms"));
             case "start", "start_client" -> {
-                process.disk().mount(message.messages("tree").stream().map(Machine::found).toList());
-                process.disk().fill((int) message.number("disk_full"));
+                disk.mount(message.messages("tree").stream().map(Machine::found).toList());
+                disk.fill((int) message.number("disk_full"));
                 start();
             }
             default -> handle(message);
@@ -189,7 +193,7 @@ abstract class Machine implements Node, NodeProcess.Owner {
 
     /** Leaves out the kit's frames, which follow those of a thread in each stack trace. */
     private void printLine(String line) {
-        isInFramesOfKit = line.contains("kraftbed.jvm.Fiber.runToEnd(") || isInFramesOfKit && line.startsWith("\tat ");
+        isInFramesOfKit = Stacks.beginsFramesOfKit(line) || isInFramesOfKit && line.startsWith("\tat ");
         if (!isInFramesOfKit) {
             answer.begin("log").text("text", line).end();
         }
@@ -201,7 +205,7 @@ abstract class Machine implements Node, NodeProcess.Owner {
 
     /** The innermost cause first, which names the trouble. A limit of the kit leaves the run undecided instead. */
     static String describe(Throwable thrown) {
-        NativeCode.checkFailure(thrown);
+        MissingLibrary.checkFailure(thrown);
         Throwable cause = thrown;
         for (int depth = 0; cause.getCause() != null && depth < 16; depth++) {
             cause = cause.getCause();
@@ -221,8 +225,8 @@ abstract class Machine implements Node, NodeProcess.Owner {
         endAfterExit(stable(reason == null ? exit + Stacks.inLines(stack) : reason + "\n" + exit));
     }
 
-    @Override
-    public final Network.Tap tap(boolean isOpener) {
+    /** Null if the connection's bytes need no description. */
+    private Network.Tap tap(boolean isOpener) {
         if (!isRecorded || core.describers() == null) {
             return null;
         }

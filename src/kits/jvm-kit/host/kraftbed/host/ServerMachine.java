@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import kraftbed.jvm.Answer;
-import kraftbed.jvm.NativeCode;
+import kraftbed.jvm.MissingLibrary;
 import kraftbed.jvm.Sim;
 import kraftbed.kit.Core;
 import kraftbed.kit.Server;
@@ -94,7 +94,7 @@ final class ServerMachine extends Machine {
         } catch (Store.Refused e) {
             answerError(request.number("msg_id"), REFUSED, String.valueOf(e.getMessage()));
         } catch (Exception e) {
-            NativeCode.checkFailure(e);
+            MissingLibrary.checkFailure(e);
             answerError(request.number("msg_id"), UNKNOWN, e.toString());
         } catch (Error e) {
             crash(describe(e));

@@ -27,7 +27,7 @@ public final class ChannelHooks {
 
     @Hook(value = CALLS + "read0", when = "isSimulated")
     public static int read(FileDescriptor descriptor, long address, int length) throws IOException {
-        return isPipe(descriptor) ? SocketHooks.read(descriptor, address, length)
+        return SocketHooks.isSocket(descriptor) ? SocketHooks.read(descriptor, address, length)
             : (int) call(descriptor, file -> deliver(file.read(length), address));
     }
 
@@ -38,7 +38,7 @@ public final class ChannelHooks {
 
     @Hook(value = CALLS + "readv0", when = "isSimulated")
     public static long scatter(FileDescriptor descriptor, long vectors, int count) throws IOException {
-        if (isPipe(descriptor)) {
+        if (SocketHooks.isSocket(descriptor)) {
             return SocketHooks.scatter(descriptor, vectors, count);
         }
         long total = 0;
@@ -50,7 +50,7 @@ public final class ChannelHooks {
 
     @Hook(CALLS + "write0")
     public static int write(FileDescriptor descriptor, long address, int length) throws IOException {
-        return isPipe(descriptor) ? SocketHooks.write(descriptor, address, length)
+        return SocketHooks.isSocket(descriptor) ? SocketHooks.write(descriptor, address, length)
             : (int) call(descriptor, file -> file.write(Memory.read(address, length)));
     }
 
@@ -61,7 +61,7 @@ public final class ChannelHooks {
 
     @Hook(CALLS + "writev0")
     public static long gather(FileDescriptor descriptor, long vectors, int count) throws IOException {
-        return isPipe(descriptor) ? SocketHooks.gather(descriptor, vectors, count)
+        return SocketHooks.isSocket(descriptor) ? SocketHooks.gather(descriptor, vectors, count)
             : call(descriptor, file -> file.write(Memory.gather(vectors, count)));
     }
 
@@ -127,8 +127,8 @@ public final class ChannelHooks {
             throws IOException {
         return !isSimulated(from) ? IOStatus.UNSUPPORTED_CASE : call(from, file -> {
             byte[] bytes = file.readAt(at, length);
-            Descriptor target = Descriptors.get(to, Descriptor.class);
-            return target instanceof TcpSocket socket ? socket.write(bytes) : ((OpenFile) target).write(bytes);
+            return SocketHooks.isSocket(to) ? SocketHooks.send(to, bytes)
+                : ((OpenFile) Descriptors.get(to, Descriptor.class)).write(bytes);
         });
     }
 
@@ -151,13 +151,8 @@ public final class ChannelHooks {
         }
     }
 
-    private static boolean isPipe(FileDescriptor descriptor) {
-        return isSimulatedNumber(Descriptors.numberOf(descriptor))
-            && Descriptors.get(descriptor, Descriptor.class) instanceof TcpSocket;
-    }
-
     private static int deliver(byte[] bytes, long address) {
-        Sim.process.disk.mappings.beforeChange(address, bytes.length);
+        Disk.current().mappings.beforeChange(address, bytes.length);
         Memory.write(address, bytes, 0, bytes.length);
         return bytes.length == 0 ? IOStatus.EOF : bytes.length;
     }

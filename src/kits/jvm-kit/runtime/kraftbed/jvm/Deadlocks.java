@@ -55,7 +55,18 @@ public final class Deadlocks {
         first.process.crash(text.toString());
     }
 
-    static Fiber awaitedOwner(Fiber fiber) {
+    /** The monitor or lock for which a simulated thread waits, or null. */
+    public static Object awaitedLock(Thread thread) {
+        Object monitor = Fiber.of(thread).monitors.wanted;
+        return monitor != null ? monitor : LockSupport.getBlocker(thread);
+    }
+
+    /** The thread that holds the {@link #awaitedLock}, or null. */
+    public static Thread awaitedThread(Thread thread) {
+        return awaitedOwner(Fiber.of(thread)) instanceof Fiber owner ? owner.thread : null;
+    }
+
+    private static Fiber awaitedOwner(Fiber fiber) {
         Object monitor = fiber.monitors.wanted;
         if (monitor != null) {
             Fiber owner = fiber.process.monitors.ownerOf(monitor);

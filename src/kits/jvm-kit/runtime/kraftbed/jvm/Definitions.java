@@ -44,13 +44,13 @@ public final class Definitions {
 
     @Hook(value = LOADER + "<init>", runs = Hook.Runs.AFTER)
     public static void onLoader(ClassLoader loader, Void unused) {
-        Mark.OF_LOADER.set(loader, Sim.process == Sim.neutral ? null : Sim.process);
+        OwnClass.CREATOR_OF_LOADER.set(loader, Sim.process == Sim.neutral ? null : Sim.process);
     }
 
     /** Null for a class that only other processes have defined. */
     @Hook(value = LOADER + "findLoadedClass0", runs = Hook.Runs.AFTER)
     public static Class<?> ifVisible(Class<?> type) {
-        return ofNodes.contains(type) && !Sim.fiber.process.jdk.defined.contains(type) ? null : type;
+        return ofNodes.contains(type) && !JdkStatics.of(Sim.fiber.process).defined.contains(type) ? null : type;
     }
 
     public static boolean isOriginal(Object bytes) {
@@ -97,7 +97,8 @@ public final class Definitions {
 
     private static Class<?> defineOnce(ClassLoader loader, byte[] original, Definer<Class<?>> definer)
             throws IllegalAccessException {
-        if (!Sim.isOn() || Sim.process == Sim.neutral || loader == null || Mark.OF_LOADER.get(loader) != null) {
+        if (!Sim.isOn() || Sim.process == Sim.neutral || loader == null
+            || OwnClass.CREATOR_OF_LOADER.get(loader) != null) {
             return definer.define(rewriteOf(original));
         }
         Source source = new Source(loader, ByteBuffer.wrap(original));
@@ -111,7 +112,7 @@ public final class Definitions {
         }
         inSharedLoaders.put(source, type);
         ofNodes.add(type);
-        Sim.process.jdk.defined.add(type);
+        JdkStatics.current().defined.add(type);
         return type;
     }
 

@@ -13,6 +13,8 @@ abstract class Descriptor {
     boolean isBlocking = true;
     final List<Descriptor> selectors = new ArrayList<>(0);
     private final List<Fiber> waiters = new ArrayList<>(0);
+    /** Counts the calls of {@link #signalWaiters}. */
+    private int signals;
 
     /** The calls that would not block. */
     abstract int readiness();
@@ -33,8 +35,8 @@ abstract class Descriptor {
     /** Waits until it is ready for one of the events, and returns those; or 0 after the deadline or a signal. */
     final int await(int events, long deadline) {
         Fiber fiber = Sim.fiber;
-        fiber.isSignalled = false;
-        while ((readiness() & (events | ERROR)) == 0 && Sim.process.now() < deadline && !fiber.isSignalled) {
+        int signalsBefore = signals;
+        while ((readiness() & (events | ERROR)) == 0 && Sim.process.now() < deadline && signals == signalsBefore) {
             waiters.add(fiber);
             fiber.await(deadline);
             waiters.remove(fiber);
@@ -59,7 +61,7 @@ abstract class Descriptor {
 
     /** Ends the blocking calls, so that the JDK can close it. */
     final void signalWaiters() {
-        waiters.forEach(fiber -> fiber.isSignalled = true);
+        signals++;
         changed();
     }
 }

@@ -6,14 +6,20 @@ import java.util.List;
 
 /** The file descriptors of one process. Their numbers are far above real ones, and are never used again. */
 final class Descriptors {
-    static final int FIRST = 1 << 28;
-    static final int FIRST_NEUTRAL = 1 << 29;
+    private static final int FIRST = 1 << 28;
+    private static final int FIRST_NEUTRAL = 1 << 29;
     private static final long NUMBER = Memory.field(FileDescriptor.class, "fd");
+    private static final ProcessLocal<Descriptors> OF_PROCESS = new ProcessLocal<>() {
+        @Override
+        protected Descriptors create(NodeProcess process) {
+            return new Descriptors(process == Sim.neutral ? FIRST_NEUTRAL : FIRST);
+        }
+    };
 
     private final int first;
     private final List<Descriptor> open = new ArrayList<>();
 
-    Descriptors(int first) {
+    private Descriptors(int first) {
         this.first = first;
     }
 
@@ -31,7 +37,7 @@ final class Descriptors {
 
     /** The open descriptor of the running process. */
     static <T extends Descriptor> T get(int number, Class<T> kind) {
-        Descriptors own = Sim.process.descriptors;
+        Descriptors own = OF_PROCESS.get();
         int index = number - own.first;
         Descriptor found = index >= 0 && index < own.open.size() ? own.open.get(index) : null;
         if (!kind.isInstance(found)) {
@@ -45,14 +51,15 @@ final class Descriptors {
     }
 
     static int add(Descriptor descriptor) {
-        Descriptors own = Sim.process.descriptors;
+        Descriptors own = OF_PROCESS.get();
         own.open.add(descriptor);
         return own.first + own.open.size() - 1;
     }
 
     static void close(int number) {
         Descriptor descriptor = get(number, Descriptor.class);
-        Sim.process.descriptors.open.set(number - Sim.process.descriptors.first, null);
+        Descriptors own = OF_PROCESS.get();
+        own.open.set(number - own.first, null);
         descriptor.close();
     }
 }

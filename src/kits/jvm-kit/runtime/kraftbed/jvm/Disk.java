@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import jdk.internal.vm.annotation.ForceInline;
 import kraftbed.jvm.Inode.Entry;
 import sun.nio.fs.Errno;
 
@@ -18,6 +19,12 @@ public final class Disk {
     /** The simulator's limit. */
     private static final long FILE_BYTES_MAX = 128 << 20;
     private static final int UMASK = 022;
+    private static final ProcessLocal<Disk> OF_PROCESS = new ProcessLocal<>() {
+        @Override
+        protected Disk create(NodeProcess process) {
+            return new Disk(process);
+        }
+    };
 
     final Mappings mappings = new Mappings(this);
     private final NodeProcess process;
@@ -37,8 +44,27 @@ public final class Disk {
         private boolean hasFailed;
     }
 
-    Disk(NodeProcess process) {
+    private Disk(NodeProcess process) {
         this.process = process;
+        process.afterThreads(mappings::reportChanges);
+        process.afterEnd(mappings::free);
+    }
+
+    /** Gives the neutral process its disk, and does the work that needs the real machine. Call it once, at first. */
+    public static void boot() {
+        current().mount(List.of());
+        ProgramFiles.list();
+        // Its first use loads a library.
+        Pages.release(Pages.take(1), 1);
+    }
+
+    public static Disk of(NodeProcess process) {
+        return OF_PROCESS.of(process);
+    }
+
+    @ForceInline
+    static Disk current() {
+        return OF_PROCESS.get();
     }
 
     public void mount(List<Found> tree) {

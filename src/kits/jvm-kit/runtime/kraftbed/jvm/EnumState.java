@@ -9,17 +9,19 @@ import jdk.internal.vm.annotation.ForceInline;
  * it. That object has only its name and ordinal. Its other fields are in the object that each process constructs.
  */
 public final class EnumState {
+    private static final Mark<OwnClass> TYPE_OF_CONSTANT = Mark.of(Enum.class);
+
     private EnumState() { }
 
     /** The object that has the constant's fields in the running process. */
     @ForceInline
     public static Enum<?> of(Enum<?> constant) {
         int ordinal = constant.ordinal();
-        OwnClass type = Mark.OF_ENUM.get(constant);
+        OwnClass type = TYPE_OF_CONSTANT.get(constant);
         if (type == null) {
             return constant;
         }
-        Object[] fields = Statics.ifReady(type.number);
+        Object[] fields = StaticFields.ifReady(type.number);
         fields = fields != null ? fields : Statics.atOnce(type.number);
         return (Enum<?>) fields[fields.length - 1 - ordinal];
     }
@@ -36,7 +38,7 @@ public final class EnumState {
             Enum<?> constant = (Enum<?>) Memory.UNSAFE.allocateInstance(made.getClass());
             Memory.UNSAFE.putReference(constant, Memory.field(Enum.class, "name"), made.name());
             Memory.UNSAFE.putInt(constant, Memory.field(Enum.class, "ordinal"), ordinal);
-            Mark.OF_ENUM.set(constant, type);
+            TYPE_OF_CONSTANT.set(constant, type);
             type.constants[ordinal] = constant;
         }
         Object[] fields = Statics.atOnce(type.number);

@@ -7,6 +7,7 @@ import jdk.internal.vm.ContinuationScope;
 final class Fiber {
     static final long NEVER = Long.MAX_VALUE;
     private static final ContinuationScope SCOPE = new ContinuationScope("kraftbed");
+    private static final Mark<Fiber> OF_THREAD = Mark.of(Thread.class);
 
     final Thread thread;
     final NodeProcess process;
@@ -19,8 +20,6 @@ final class Fiber {
     boolean hasEnded;
     /** That of {@code LockSupport.park}. */
     boolean hasPermit;
-    /** Whether a blocking call of a socket must return, because another thread closes the socket. */
-    boolean isSignalled;
     /** Its last scheduling point, for {@link ThreadSteps} and {@link LoneProcess}. */
     int lastPlace;
     /** Null unless its process is a {@link LoneProcess}. */
@@ -31,7 +30,7 @@ final class Fiber {
     private Detour detour;
 
     /** The state to restore after code of the neutral process. {@code shared} names code that runs once in the JVM. */
-    private record Detour(Detour outer, NodeProcess from, Statics seen, Draws neutralRandom, String shared) { }
+    private record Detour(Detour outer, NodeProcess from, StaticFields seen, Draws neutralRandom, String shared) { }
 
     /** Code of the neutral process would have to wait, or has an initializer that works only in a node. */
     static final class NeedsNode extends Error {
@@ -51,11 +50,11 @@ final class Fiber {
 
     /** Null if the thread is real, or has not been started. */
     static Fiber of(Object thread) {
-        return Mark.OF_THREAD.get(thread);
+        return OF_THREAD.get(thread);
     }
 
     void start() {
-        Mark.OF_THREAD.set(thread, this);
+        OF_THREAD.set(thread, this);
         code = new Continuation(SCOPE, this::runToEnd) {
             @Override
             protected void onPinned(Pinned reason) { }
@@ -67,7 +66,7 @@ final class Fiber {
             afterWait(0);
             thread.run();
         } catch (Throwable e) {
-            NativeCode.checkFailure(e);
+            MissingLibrary.checkFailure(e);
             thread.getUncaughtExceptionHandler().uncaughtException(thread, e);
         } finally {
             Carrier.onEnd(thread);
@@ -181,17 +180,17 @@ final class Fiber {
     }
 
     /** Enters the neutral process. */
-    void beginDetour(String shared, Statics seen) {
-        detour = new Detour(detour, Sim.process, Statics.see(seen), Sim.neutral.random, shared);
+    void beginDetour(String shared, StaticFields seen) {
+        detour = new Detour(detour, Sim.process, StaticFields.see(seen), Sim.neutral.random, shared);
         Sim.neutral.random = new Draws(shared == null ? 0 : shared.hashCode());
         Sim.enter(Sim.neutral);
-        Statics.see(seen);
+        StaticFields.see(seen);
     }
 
     void endDetour() {
         Sim.neutral.random = detour.neutralRandom;
         Sim.enter(detour.from);
-        Statics.see(detour.seen);
+        StaticFields.see(detour.seen);
         detour = detour.outer;
     }
 

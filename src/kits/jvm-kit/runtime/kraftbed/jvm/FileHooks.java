@@ -52,7 +52,7 @@ public final class FileHooks {
     @Hook(value = CALLS + "list0", when = "isSimulated", from = 1)
     public static String[] list(Object system, File file) {
         try {
-            return Sim.process.disk.list(file.getPath());
+            return Disk.current().list(file.getPath());
         } catch (Errno e) {
             return null;
         }
@@ -71,7 +71,7 @@ public final class FileHooks {
     @Hook(CALLS + "createFileExclusively0")
     public static boolean createFile(Object system, String path) throws IOException {
         try {
-            Sim.process.disk.create(path, false, 0666);
+            Disk.current().create(path, false, 0666);
             return true;
         } catch (Errno e) {
             if (e.number() != Errno.EEXIST) {
@@ -128,7 +128,7 @@ public final class FileHooks {
 
     private static Inode find(File file) {
         try {
-            return Sim.process.disk.entry(file.getPath()).inode();
+            return Disk.current().entry(file.getPath()).inode();
         } catch (Errno e) {
             return null;
         }
@@ -136,7 +136,7 @@ public final class FileHooks {
 
     private static boolean succeeds(Change change) {
         try {
-            change.of(Sim.process.disk);
+            change.of(Disk.current());
             return true;
         } catch (Errno e) {
             return false;

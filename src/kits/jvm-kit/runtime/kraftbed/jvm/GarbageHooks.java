@@ -3,12 +3,22 @@ package kraftbed.jvm;
 import java.lang.ref.Cleaner;
 import java.lang.ref.PhantomReference;
 import java.lang.ref.ReferenceQueue;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * To a node, the garbage collector seems never to run, because its times do not replay. No weak, soft or phantom
  * reference is cleared while its process lives, and the action of a {@code Cleaner} runs only if the node calls it.
  */
 public final class GarbageHooks {
+    /** The targets of the weak references of a process. */
+    private static final ProcessLocal<List<Object>> REFERENTS = new ProcessLocal<>() {
+        @Override
+        protected List<Object> create(NodeProcess process) {
+            return new ArrayList<>();
+        }
+    };
+
     private GarbageHooks() { }
 
     @Hook("java/lang/Runtime.gc")
@@ -20,7 +30,7 @@ public final class GarbageHooks {
         if (Sim.process != Sim.neutral
             && !(reference instanceof PhantomReference && reference.getClass().getClassLoader() == null
                 && reference.getClass() != PhantomReference.class)) {
-            Sim.process.referents.add(referent);
+            REFERENTS.get().add(referent);
         }
     }
 
@@ -65,13 +75,6 @@ public final class GarbageHooks {
     public static Cleaner.Cleanable register(Cleaner cleaner, Object object, Runnable action) {
         return new ByCall(action);
     }
-
-    public static boolean isSimulated(Object descriptor) {
-        return descriptor != null && ChannelHooks.isSimulated(descriptor);
-    }
-
-    @Hook(value = "java/io/FileCleanable.register", when = "isSimulated")
-    public static void registerFile() { }
 
     private static final class ByCall implements Cleaner.Cleanable {
         private Runnable action;

@@ -74,12 +74,12 @@ public final class Interfaces {
     }
 
     private static NetworkInterface create(String name, int index, InetAddress address) {
-        InterfaceAddress binding = (InterfaceAddress) Memory.construct(InterfaceAddress.class, List.of());
+        InterfaceAddress binding = (InterfaceAddress) JdkObjects.construct(InterfaceAddress.class, List.of());
         Memory.setObject(binding, "address", address);
         Memory.setObject(binding, "broadcast", isLoopback(name) ? null : InetAddress.ofLiteral("10.255.255.255"));
         Memory.UNSAFE.putShort(binding, Memory.field(InterfaceAddress.class, "maskLength"), (short) 8);
-        Object made = Memory.construct(NetworkInterface.class, List.of(String.class, int.class, InetAddress[].class),
-            name, index, new InetAddress[] {address});
+        Object made = JdkObjects.construct(NetworkInterface.class,
+            List.of(String.class, int.class, InetAddress[].class), name, index, new InetAddress[] {address});
         Memory.setObject(made, "displayName", name);
         Memory.setObject(made, "bindings", new InterfaceAddress[] {binding});
         Memory.setObject(made, "childs", new NetworkInterface[0]);

@@ -19,26 +19,34 @@ import jdk.internal.logger.SimpleConsoleLogger;
 
 /** The statics of shared classes of the JDK that each process has for itself. The JVM calls hooks while it boots. */
 public final class JdkStatics {
-    /** Far above the ids of real threads. */
-    private static final long FIRST_THREAD_ID = 1_000_000;
+    private static final ProcessLocal<JdkStatics> OF_PROCESS = new ProcessLocal<>() {
+        @Override
+        protected JdkStatics create(NodeProcess process) {
+            return new JdkStatics();
+        }
+    };
 
-    final ThreadGroup mainGroup = new ThreadGroup((ThreadGroup) Memory.construct(ThreadGroup.class, List.of()), "main");
     /** The classes that the process has defined in shared class loaders. */
     final Set<Class<?>> defined = new HashSet<>();
     /** By the build's number of the field. */
     private final Map<Integer, Object> fields = new HashMap<>();
     private final Map<ClassValue<?>, Map<Class<?>, Object>> classValues = new IdentityHashMap<>();
-    private long threads;
-    private int unnamedThreads;
-    private int pools;
     private ForkJoinPool commonPool;
     private SSLContext tls;
 
-    JdkStatics() { }
+    private JdkStatics() { }
+
+    static JdkStatics current() {
+        return OF_PROCESS.get();
+    }
+
+    static JdkStatics of(NodeProcess process) {
+        return OF_PROCESS.of(process);
+    }
 
     /** Reads a field such as the default time zone. A process begins with the value that {@code main} has left. */
     public static Object get(Object real, int number) {
-        Map<Integer, Object> own = Sim.process.jdk.fields;
+        Map<Integer, Object> own = current().fields;
         Object value = own.get(number);
         if (value == null && !own.containsKey(number)) {
             value = copyOf(real);
@@ -52,7 +60,7 @@ public final class JdkStatics {
     }
 
     public static void put(Object value, int number) {
-        Sim.process.jdk.fields.put(number, value);
+        current().fields.put(number, value);
     }
 
     public static void put(boolean value, int number) {
@@ -74,33 +82,14 @@ public final class JdkStatics {
         return classValues.computeIfAbsent(key, _ -> new HashMap<>());
     }
 
-    long nextThreadId() {
-        return FIRST_THREAD_ID + threads++;
-    }
-
-    @Hook("java/lang/Thread$ThreadIdentifiers.next")
-    public static long threadId() {
-        return Sim.process.jdk.nextThreadId();
-    }
-
-    @Hook("java/lang/Thread$ThreadNumbering.next")
-    public static int threadNumber() {
-        return Sim.process.jdk.unnamedThreads++;
-    }
-
-    @Hook("java/util/concurrent/ForkJoinPool.getAndAddPoolIds")
-    public static int poolNumber() {
-        return Sim.process.jdk.pools++;
-    }
-
     @FieldHook({"java/util/concurrent/ForkJoinPool.common", "java/util/concurrent/CompletableFuture.ASYNC_POOL"})
     public static ForkJoinPool commonPool(ForkJoinPool shared) {
         if (!Sim.isOn()) {
             return shared;
         }
-        JdkStatics own = Sim.process.jdk;
+        JdkStatics own = current();
         if (own.commonPool == null) {
-            own.commonPool = (ForkJoinPool) Memory.construct(ForkJoinPool.class, List.of(byte.class), (byte) 0);
+            own.commonPool = (ForkJoinPool) JdkObjects.construct(ForkJoinPool.class, List.of(byte.class), (byte) 0);
             if (System.getProperty("java.util.concurrent.ForkJoinPool.common.parallelism") == null) {
                 own.commonPool.setParallelism(2);
             }
@@ -111,15 +100,15 @@ public final class JdkStatics {
     /** The JDK would store its own default by a {@code VarHandle}, in the real field. */
     @FieldHook("javax/net/ssl/SSLContext.defaultContext")
     public static SSLContext tls(SSLContext real) throws NoSuchAlgorithmException {
-        if (Sim.isOn() && Sim.process.jdk.tls == null) {
+        if (Sim.isOn() && current().tls == null) {
             setTls(real == null ? SSLContext.getInstance("Default") : real);
         }
-        return Sim.isOn() ? Sim.process.jdk.tls : real;
+        return Sim.isOn() ? current().tls : real;
     }
 
     @Hook("javax/net/ssl/SSLContext.setDefault")
     public static void setTls(SSLContext context) {
-        Sim.process.jdk.tls = Objects.requireNonNull(context);
+        current().tls = Objects.requireNonNull(context);
     }
 
     /** Only thread dumps of the real JVM read this list of thread pools. */

@@ -1,8 +1,8 @@
 package kraftbed.jvm;
 
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /**
  * A process that runs without the simulator, as a test does. It has its own clock, and its packets stay on loopback.
@@ -68,10 +68,14 @@ public final class LoneProcess implements NodeProcess.Owner {
         return process.recordSteps();
     }
 
-    /** Runs the code in the thread "main" until it returns, or for at most so much virtual time. */
-    public Ending run(List<Disk.Found> files, long millisMax, Runnable code) {
+    /**
+     * Runs the code in the thread "main" until it returns, or for at most so much virtual time.
+     *
+     * @param prepare gets the process before its first thread, for example to mount files
+     */
+    public Ending run(Consumer<NodeProcess> prepare, long millisMax, Runnable code) {
         process.begin(0, 0);
-        process.disk.mount(files);
+        prepare.accept(process);
         Thread main = process.spawn("main", () -> {
             code.run();
             end(Reason.FINISHED, "");
@@ -152,11 +156,6 @@ public final class LoneProcess implements NodeProcess.Owner {
     @Override
     public void onExit(int code, StackTraceElement[] stack) {
         end(Reason.CRASHED, "the JVM exits with code " + code + Stacks.inLines(stack));
-    }
-
-    @Override
-    public Network.Tap tap(boolean isOpener) {
-        return null;
     }
 
     @Override

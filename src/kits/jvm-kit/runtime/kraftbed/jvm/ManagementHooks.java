@@ -4,7 +4,6 @@ import java.lang.reflect.Array;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
 import jdk.internal.misc.VM;
 
 /** The answers of the JDK's MXBeans about a process. The build makes all their other counters zero. */
@@ -69,7 +68,7 @@ public final class ManagementHooks {
     @Hook({"sun/management/MemoryImpl.getMemoryUsage0", POOL + "getUsage0", POOL + "getPeakUsage0"})
     public static Object usage() throws ClassNotFoundException {
         long most = Runtime.getRuntime().maxMemory();
-        return Memory.construct(Class.forName("java.lang.management.MemoryUsage"),
+        return JdkObjects.construct(Class.forName("java.lang.management.MemoryUsage"),
             Collections.nCopies(4, long.class), most, 0L, most, most);
     }
 
@@ -93,7 +92,7 @@ public final class ManagementHooks {
         for (Thread thread : ThreadHooks.threads()) {
             for (int i = 0; i < ids.length; i++) {
                 if (ids[i] == thread.threadId()) {
-                    ((Object[]) into)[i] = describe(Fiber.of(thread), depthMax, into.getClass().componentType());
+                    ((Object[]) into)[i] = describe(thread, depthMax, into.getClass().componentType());
                 }
             }
         }
@@ -109,20 +108,20 @@ public final class ManagementHooks {
         return found;
     }
 
-    private static Object describe(Fiber fiber, int depthMax, Class<?> type) {
+    private static Object describe(Thread thread, int depthMax, Class<?> type) {
         // The bits of JVMTI.
-        int state = switch (fiber.thread.getState()) {
+        int state = switch (thread.getState()) {
             case BLOCKED -> 0x401;
             case WAITING -> 0x11;
             case TIMED_WAITING -> 0x21;
             default -> 0x5;
         };
-        StackTraceElement[] stack = ThreadHooks.stack(fiber.thread);
-        Object lock = fiber.monitors.wanted != null ? fiber.monitors.wanted : LockSupport.getBlocker(fiber.thread);
+        StackTraceElement[] stack = ThreadHooks.stack(thread);
+        Object lock = Deadlocks.awaitedLock(thread);
         List<Class<?>> parameters = List.of(Thread.class, int.class, Object.class, Thread.class, long.class, long.class,
             long.class, long.class, StackTraceElement[].class);
-        return Memory.construct(type, parameters, fiber.thread, state, lock,
-            Deadlocks.awaitedOwner(fiber) instanceof Fiber owner ? owner.thread : null, 0L, -1L, 0L, -1L,
+        return JdkObjects.construct(type, parameters, thread, state, lock,
+            Deadlocks.awaitedThread(thread), 0L, -1L, 0L, -1L,
             depthMax < 0 ? stack : Arrays.copyOf(stack, Math.min(depthMax, stack.length)));
     }
 }

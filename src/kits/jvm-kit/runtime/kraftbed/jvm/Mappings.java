@@ -61,7 +61,7 @@ public final class Mappings {
 
     @Hook(value = "sun/nio/ch/UnixFileDispatcherImpl.map0", when = "isSimulated")
     public static long map(FileDescriptor descriptor, int mode, long position, long length, boolean isSync) {
-        Mappings all = Sim.process.disk.mappings;
+        Mappings all = Disk.current().mappings;
         all.reportChanges();
         Mapping mapping = new Mapping();
         mapping.file = Descriptors.get(descriptor, OpenFile.class).inode;
@@ -88,7 +88,7 @@ public final class Mappings {
     @Hook(value = "sun/nio/ch/UnixFileDispatcherImpl.unmap0", always = true)
     public static int unmap(long address, long length) {
         if (Sim.isOn()) {
-            Mappings all = Sim.process.disk.mappings;
+            Mappings all = Disk.current().mappings;
             all.reportChanges();
             all.changed.remove(all.byAddress.remove(address));
         }
@@ -97,7 +97,7 @@ public final class Mappings {
 
     @Hook("java/nio/MappedMemoryUtils.force0")
     public static void force(FileDescriptor descriptor, long address, long length) throws IOException {
-        Mappings all = Sim.process.disk.mappings;
+        Mappings all = Disk.current().mappings;
         if (all.at(address) instanceof Mapping mapping) {
             try {
                 all.disk.sync(mapping.file, false);
@@ -113,14 +113,14 @@ public final class Mappings {
     /** The build puts this call before each change of a buffer that may be direct. */
     public static void beforeChange(Buffer buffer, int index, int length) {
         if (Sim.isOn() && buffer.isDirect()) {
-            Sim.process.disk.mappings.beforeChange(Memory.UNSAFE.getLong(buffer, ADDRESS) + index, length);
+            Disk.current().mappings.beforeChange(Memory.UNSAFE.getLong(buffer, ADDRESS) + index, length);
         }
     }
 
     /** The build puts this call after each such change. */
     public static void afterChange() {
-        if (Sim.isOn() && Sim.process.disk.mappings.isChangeUrgent) {
-            Sim.process.disk.mappings.reportChanges();
+        if (Sim.isOn() && Disk.current().mappings.isChangeUrgent) {
+            Disk.current().mappings.reportChanges();
         }
     }
 
@@ -128,13 +128,13 @@ public final class Mappings {
     @Hook(value = "jdk/internal/foreign/AbstractMemorySegmentImpl.ofBuffer", runs = Hook.Runs.BEFORE)
     public static void beforeView(Buffer buffer) {
         if (Sim.isOn() && buffer != null) {
-            Sim.process.disk.mappings.expose(Memory.UNSAFE.getLong(buffer, ADDRESS));
+            Disk.current().mappings.expose(Memory.UNSAFE.getLong(buffer, ADDRESS));
         }
     }
 
     @Hook(value = "jdk/internal/foreign/SegmentFactories.mapSegment", runs = Hook.Runs.AFTER)
     public static MemorySegment onSegment(MemorySegment segment) {
-        Sim.process.disk.mappings.expose(segment.address());
+        Disk.current().mappings.expose(segment.address());
         return segment;
     }
 

@@ -1,8 +1,6 @@
 package kraftbed.jvm;
 
-import java.lang.reflect.Constructor;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 import jdk.internal.misc.Unsafe;
 
 /** The native memory that the JDK passes to system calls, and the private fields that these calls fill. */
@@ -27,17 +25,6 @@ final class Memory {
 
     static void setObject(Object object, String name, Object value) {
         UNSAFE.putReference(object, field(object.getClass(), name), value);
-    }
-
-    /** Calls a private constructor, as native code does. */
-    static Object construct(Class<?> type, List<Class<?>> parameters, Object... arguments) {
-        try {
-            Constructor<?> constructor = type.getDeclaredConstructor(parameters.toArray(new Class<?>[0]));
-            constructor.setAccessible(true);
-            return constructor.newInstance(arguments);
-        } catch (ReflectiveOperationException e) {
-            throw Unsupported.call(type.getName() + " of this JDK: " + e);
-        }
     }
 
     static byte[] read(long address, int length) {

@@ -7,7 +7,6 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /** Native libraries. Their calls are real, so only the adapter's {@code main} may load them. */
 public final class NativeCode {
-    private static final String ADVICE = "; load it before Core.serve";
     private static final Set<String> LOADED = ConcurrentHashMap.newKeySet();
 
     private NativeCode() { }
@@ -30,13 +29,13 @@ public final class NativeCode {
     @Hook(value = {"java/lang/Runtime.load0", "java/lang/Runtime.loadLibrary0"}, when = "isOutsideJdk", from = 1)
     public static void load(Runtime runtime, Class<?> caller, String name) {
         if (!LOADED.contains(name)) {
-            throw refusal("a simulated node cannot load " + name + ADVICE);
+            throw MissingLibrary.refusal("a simulated node cannot load " + name);
         }
     }
 
     @Hook({"jdk/internal/foreign/abi/AbstractLinker.downcallHandle0", "java/lang/foreign/SymbolLookup.libraryLookup"})
     public static Object link() {
-        throw refusal("a simulated node cannot link a native function" + ADVICE);
+        throw MissingLibrary.refusal("a simulated node cannot link a native function");
     }
 
     @Hook(value = "java/lang/ClassLoader.loadLibrary", runs = Hook.Runs.AFTER, when = "isOutsideJdk", always = true)
@@ -65,23 +64,5 @@ public final class NativeCode {
                 own.holdsLibrary = true;
             }
         });
-    }
-
-    /** Leaves the run undecided if the server has given up for lack of native code. Libraries wrap the refusal. */
-    public static void checkFailure(Throwable thrown) {
-        Error refusal = Sim.process.refusedLibrary;
-        Throwable cause = thrown;
-        for (int depth = 0; cause != null && depth < 16; depth++, cause = cause.getCause()) {
-            if (cause instanceof UnsatisfiedLinkError || refusal != null && cause instanceof Error
-                && Stacks.shareClass(cause.getStackTrace(), refusal.getStackTrace())) {
-                String reason = refusal == null ? "a native library is missing for " + cause.getMessage() + ADVICE
-                    : refusal.getMessage();
-                throw Unsupported.giveUp(reason, (refusal == null ? cause : refusal).getStackTrace());
-            }
-        }
-    }
-
-    private static Error refusal(String text) {
-        return Sim.process.refusedLibrary = new UnsatisfiedLinkError(text);
     }
 }

@@ -12,6 +12,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 import kraftbed.jvm.TcpSocket.State;
@@ -24,6 +25,12 @@ import kraftbed.jvm.TcpSocket.State;
 public final class Network {
     private static final int FIRST_FREE_PORT = 32768;
     private static final int FREE_PORTS = 28000;
+    private static final ProcessLocal<Network> OF_PROCESS = new ProcessLocal<>() {
+        @Override
+        protected Network create(NodeProcess process) {
+            return new Network(process);
+        }
+    };
 
     private final NodeProcess process;
     private final List<TcpSocket> bound = new ArrayList<>();
@@ -31,6 +38,7 @@ public final class Network {
     /** Writes to one socket that follow each other leave as one packet. */
     private final ByteArrayOutputStream unsent = new ByteArrayOutputStream();
     private TcpSocket sender;
+    private Function<Boolean, Tap> taps = _ -> null;
     private long opened;
     private int portsTaken;
 
@@ -41,8 +49,22 @@ public final class Network {
         void received(ByteBuffer bytes);
     }
 
-    Network(NodeProcess process) {
+    private Network(NodeProcess process) {
         this.process = process;
+        process.beforeOutput(this::flush);
+    }
+
+    public static Network of(NodeProcess process) {
+        return OF_PROCESS.of(process);
+    }
+
+    static Network current() {
+        return OF_PROCESS.get();
+    }
+
+    /** The function gets whether this end has opened a connection. It returns null for no description. */
+    public void tapWith(Function<Boolean, Tap> tapOfConnection) {
+        taps = tapOfConnection;
     }
 
     /** The message {@code opened} for a connection that this process has asked for. */
@@ -62,7 +84,7 @@ public final class Network {
         }
         socket.onConnected(hasFlowControl);
         socket.connection = connection;
-        socket.tap = process.owner().tap(false);
+        socket.tap = taps.apply(false);
         connections.put(connection, socket);
     }
 
@@ -121,7 +143,7 @@ public final class Network {
             return;
         }
         socket.connection = -++opened;
-        socket.tap = process.owner().tap(true);
+        socket.tap = taps.apply(true);
         connections.put(socket.connection, socket);
         String target = "n" + Addresses.nodeOf(address) + ":" + port;
         process.output("connect").number("connection", socket.connection).text("address", target).end();
@@ -151,7 +173,7 @@ public final class Network {
         }
     }
 
-    void flush() {
+    private void flush() {
         TcpSocket socket = sender;
         if (socket == null) {
             return;
@@ -160,9 +182,9 @@ public final class Network {
         sender = null;
         unsent.reset();
         if (socket.tap != null && socket.tap.sent(ByteBuffer.wrap(bytes).asReadOnlyBuffer()) instanceof String text) {
-            process.answer().begin("describe").text("text", text).end();
+            process.output("describe").text("text", text).end();
         }
-        process.answer().begin("frame").number("connection", socket.connection).bytes("bytes", bytes).end();
+        process.output("frame").number("connection", socket.connection).bytes("bytes", bytes).end();
     }
 
     /** A socket is closed. */

@@ -1,6 +1,8 @@
 package kraftbed.jvm;
 
+import java.lang.reflect.Constructor;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,22 +18,20 @@ public final class NodeProcess {
     final LoneProcess lone;
     final Scheduler scheduler;
     final Monitors monitors = new Monitors();
-    final Statics statics;
-    final JdkStatics jdk = new JdkStatics();
-    final Descriptors descriptors;
-    final Network network = new Network(this);
-    final Disk disk = new Disk(this);
-    final StandardStreams streams = new StandardStreams();
-    /** The targets of its weak references; see {@link GarbageHooks}. */
-    final List<Object> referents = new ArrayList<>();
-    final List<Runnable> afterEnd = new ArrayList<>();
+    final StaticFields statics;
+    final ThreadNumbers threadNumbers = new ThreadNumbers();
+    /** The value of each {@link ProcessLocal}, or null. */
+    final Object[] locals = new Object[ProcessLocal.COUNT_MAX];
     Draws random;
     /** Null unless the run is compared with another. */
     ThreadSteps steps;
-    /** The last refusal of {@link NativeCode}, or null. */
+    /** The last refusal of {@link MissingLibrary}, or null. */
     Error refusedLibrary;
     private final Map<Class<?>, Object> attachments = new HashMap<>();
-    private final Supervision supervision = new Supervision(this);
+    private final ThreadGroup mainGroup = new ThreadGroup(newSystemGroup(), "main");
+    private final List<Runnable> beforeOutput = new ArrayList<>();
+    private final List<Runnable> afterThreads = new ArrayList<>();
+    private final List<Runnable> afterEnd = new ArrayList<>();
     private final Answer answer;
     private final Owner owner;
     private long now;
@@ -46,9 +46,6 @@ public final class NodeProcess {
         /** Writes the output for a call of {@code System.exit} or {@code Runtime.halt}. */
         void onExit(int code, StackTraceElement[] stack);
 
-        /** Null if the connection's bytes need no description. */
-        Network.Tap tap(boolean isOpener);
-
         /** Takes bytes of standard output or standard error. */
         void print(byte[] bytes, int from, int length);
 
@@ -61,18 +58,10 @@ public final class NodeProcess {
         this.answer = answer;
         this.owner = owner;
         lone = owner instanceof LoneProcess own ? own : null;
-        statics = owner == null ? Statics.OUTSIDE : new Statics();
+        statics = owner == null ? StaticFields.OUTSIDE : new StaticFields();
         Draws seeds = new Draws(seed);
         random = new Draws(seeds.next());
         scheduler = new Scheduler(this, new Draws(seeds.next()));
-        descriptors = new Descriptors(owner == null ? Descriptors.FIRST_NEUTRAL : Descriptors.FIRST);
-    }
-
-    static NodeProcess neutral() {
-        NodeProcess neutral = new NodeProcess(0, 0, new Answer(), null);
-        Sim.enter(neutral);
-        neutral.disk.mount(List.of());
-        return neutral;
     }
 
     /** Begins a step at this time of the node's clock. */
@@ -96,8 +85,8 @@ public final class NodeProcess {
     public long finish() {
         scheduler.run();
         if (!hasEnded) {
-            disk.mappings.reportChanges();
-            network.flush();
+            runAll(afterThreads);
+            runAll(beforeOutput);
         }
         Sim.enter(Sim.neutral);
         long next = scheduler.next();
@@ -106,24 +95,24 @@ public final class NodeProcess {
 
     /** Starts a thread, also from outside the process's threads. */
     public Thread spawn(String name, Runnable code) {
-        Thread thread = new Thread(jdk.mainGroup, code, name, 0, false);
-        Memory.UNSAFE.putLong(thread, Memory.field(Thread.class, "tid"), jdk.nextThreadId());
+        Thread thread = new Thread(mainGroup, code, name, 0, false);
+        Memory.UNSAFE.putLong(thread, Memory.field(Thread.class, "tid"), threadNumbers.nextId());
         scheduler.add(thread);
         return thread;
     }
 
-    /** Begins an output, after all that the process has sent or stored so far. */
+    /** Begins an output, after those that the process has held back. */
     public Answer output(String type) {
         if (owner == null) {
             answer.clear();
         }
-        network.flush();
+        runAll(beforeOutput);
         return answer.begin(type);
     }
 
     /** Ends the process with the output that this code writes. In one of its threads, the call never returns. */
     public void end(Supplier<Answer> output) {
-        disk.mappings.reportChanges();
+        runAll(afterThreads);
         output.get().end();
         stop();
     }
@@ -146,9 +135,18 @@ public final class NodeProcess {
         hasEnded = true;
         scheduler.fibers.forEach(Fiber::discard);
         scheduler.fibers.clear();
-        disk.mappings.free();
-        referents.clear();
-        afterEnd.forEach(Runnable::run);
+        runAll(afterEnd);
+        Arrays.fill(locals, null);
+    }
+
+    /** The action writes the outputs that it has held back. It runs before each output, and last in each step. */
+    public void beforeOutput(Runnable action) {
+        beforeOutput.add(action);
+    }
+
+    /** The action runs when the threads of a step all wait, and before the output that ends the process. */
+    public void afterThreads(Runnable action) {
+        afterThreads.add(action);
     }
 
     /** The action runs outside all simulated threads, when the process is discarded. */
@@ -156,7 +154,7 @@ public final class NodeProcess {
         afterEnd.add(action);
     }
 
-    /** The process's one object of this class. */
+    /** The process's one object of this class, for code outside the runtime. */
     public <T> T attachment(Class<T> type, Supplier<T> create) {
         return type.cast(attachments.computeIfAbsent(type, _ -> create.get()));
     }
@@ -171,18 +169,6 @@ public final class NodeProcess {
 
     public Scheduler scheduler() {
         return scheduler;
-    }
-
-    public Supervision supervision() {
-        return supervision;
-    }
-
-    public Network network() {
-        return network;
-    }
-
-    public Disk disk() {
-        return disk;
     }
 
     /** Null for the neutral process. */
@@ -204,5 +190,22 @@ public final class NodeProcess {
 
     Answer answer() {
         return answer;
+    }
+
+    /** Only the JVM calls the constructor of a group without a parent. */
+    private static ThreadGroup newSystemGroup() {
+        try {
+            Constructor<ThreadGroup> constructor = ThreadGroup.class.getDeclaredConstructor();
+            constructor.setAccessible(true);
+            return constructor.newInstance();
+        } catch (ReflectiveOperationException e) {
+            throw Unsupported.call("java.lang.ThreadGroup of this JDK: " + e);
+        }
+    }
+
+    private static void runAll(List<Runnable> actions) {
+        for (int i = 0; i < actions.size(); i++) {
+            actions.get(i).run();
+        }
     }
 }

@@ -26,7 +26,7 @@ final class OpenFile extends Descriptor {
     }
 
     static OpenFile open(String path, int flags, int permissions) throws Errno {
-        Disk disk = Sim.process.disk;
+        Disk disk = Disk.current();
         boolean isNew = (flags & CREATE) != 0 && ((flags & EXCLUSIVE) != 0 || disk.entry(path).inode() == null);
         Inode inode = isNew ? disk.create(path, false, permissions) : disk.find(path);
         Disk.check(!inode.isDirectory() || (flags & (WRITE_ONLY | READ_WRITE | CREATE)) == 0, Errno.EISDIR);

@@ -14,8 +14,9 @@ import java.util.TreeMap;
 
 /** A class whose statics each process has for itself. This is the part that all processes share. */
 public final class OwnClass {
-    /** The end of the names of the members that the build adds. */
-    static final String ADDED = "$kit";
+    /** Null for a class loader that all processes share. */
+    static final Mark<NodeProcess> CREATOR_OF_LOADER = Mark.of(ClassLoader.class);
+    private static final Mark<OwnClass> OF_CLASS = Mark.of(Class.class);
     private static final BitSet TAKEN = new BitSet();
     private static volatile OwnClass[] byNumber = new OwnClass[1024];
 
@@ -51,13 +52,14 @@ public final class OwnClass {
             byNumber = own.number < byNumber.length ? byNumber : Arrays.copyOf(byNumber, 2 * own.number);
             byNumber[own.number] = own;
         }
-        Mark.OF_CLASS.set(type, own);
+        OF_CLASS.set(type, own);
         own.earlier.add(type.getSuperclass());
         for (String name : interfaces.isEmpty() ? new String[0] : interfaces.split(";")) {
             own.earlier.add(Class.forName(name, false, type.getClassLoader()));
         }
-        if (type.getClassLoader() != null && Mark.OF_LOADER.get(type.getClassLoader()) instanceof NodeProcess creator) {
-            creator.afterEnd.add(own::forget);
+        if (type.getClassLoader() != null
+            && CREATOR_OF_LOADER.get(type.getClassLoader()) instanceof NodeProcess creator) {
+            creator.afterEnd(own::forget);
         }
         return own.number;
     }
@@ -68,7 +70,7 @@ public final class OwnClass {
 
     /** Null if all processes share the class. */
     static OwnClass of(Class<?> type) {
-        return Mark.OF_CLASS.get(type);
+        return OF_CLASS.get(type);
     }
 
     /** The fields with their default values, and a place for the state of each enum constant. */
@@ -119,14 +121,15 @@ public final class OwnClass {
             Statics.initialize(earlier.get(i));
         }
         if (initializer == null) {
-            initializer = AddedMethods.find(type, "initialize" + ADDED, MethodType.methodType(void.class));
+            initializer =
+                AddedMethods.find(type, "initialize" + AddedMethods.SUFFIX, MethodType.methodType(void.class));
         }
         initializer.invokeExact();
     }
 
     /** Lets the JVM unload a class of a loader whose process has ended. */
     private void forget() {
-        Statics.OUTSIDE.forget(number);
+        StaticFields.OUTSIDE.forget(number);
         synchronized (TAKEN) {
             byNumber[number] = null;
             TAKEN.clear(number);

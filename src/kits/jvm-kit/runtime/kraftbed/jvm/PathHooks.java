@@ -88,7 +88,7 @@ public final class PathHooks {
     @Hook(value = CALLS + "realpath0", when = "isSimulated")
     public static byte[] realPath(long path) throws Errno {
         Inode inode = find(path);
-        Inode.Entry entry = Sim.process.disk.entry(Memory.text(path));
+        Inode.Entry entry = Disk.current().entry(Memory.text(path));
         return bytes(inode.number == Disk.ROOT ? "/" : "/" + (inode.isDirectory() ? inode.path() : entry.path()));
     }
 
@@ -100,35 +100,35 @@ public final class PathHooks {
 
     @Hook(CALLS + "mkdir0")
     public static void makeDirectory(long path, int permissions) throws Errno {
-        Sim.process.disk.create(Memory.text(path), true, permissions);
+        Disk.current().create(Memory.text(path), true, permissions);
     }
 
     @Hook(CALLS + "rmdir0")
     public static void removeDirectory(long path) throws Errno {
         Disk.check(find(path).isDirectory(), Errno.ENOTDIR);
-        Sim.process.disk.remove(Memory.text(path));
+        Disk.current().remove(Memory.text(path));
     }
 
     @Hook(CALLS + "unlink0")
     public static void unlink(long path) throws Errno {
         Disk.check(!find(path).isDirectory(), Errno.EISDIR);
-        Sim.process.disk.remove(Memory.text(path));
+        Disk.current().remove(Memory.text(path));
     }
 
     @Hook(CALLS + "link0")
     public static void link(long from, long to) throws Errno {
-        Sim.process.disk.link(Memory.text(from), Memory.text(to));
+        Disk.current().link(Memory.text(from), Memory.text(to));
     }
 
     @Hook(CALLS + "rename0")
     public static void rename(long from, long to) throws Errno {
-        Sim.process.disk.rename(Memory.text(from), Memory.text(to));
+        Disk.current().rename(Memory.text(from), Memory.text(to));
     }
 
     @Hook(value = CALLS + "opendir0", when = "isSimulated")
     public static long openDirectory(long path) throws Errno {
         Listing listing = new Listing();
-        listing.names = Arrays.asList(Sim.process.disk.list(Memory.text(path))).iterator();
+        listing.names = Arrays.asList(Disk.current().list(Memory.text(path))).iterator();
         return Descriptors.add(listing);
     }
 
@@ -247,7 +247,7 @@ public final class PathHooks {
     }
 
     private static Inode find(long path) throws Errno {
-        return Sim.process.disk.find(Memory.text(path));
+        return Disk.current().find(Memory.text(path));
     }
 
     private static OpenFile fileOf(int number) {

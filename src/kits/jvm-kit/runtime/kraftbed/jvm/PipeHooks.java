@@ -9,7 +9,7 @@ public final class PipeHooks {
 
     @Hook("sun/nio/ch/IOUtil.makePipe")
     public static long create(boolean isBlocking) {
-        TcpSocket[] ends = {new TcpSocket(Sim.process.network), new TcpSocket(Sim.process.network)};
+        TcpSocket[] ends = {new TcpSocket(Network.current()), new TcpSocket(Network.current())};
         for (int i = 0; i < ends.length; i++) {
             ends[i].localPeer = ends[1 - i];
             ends[i].isBlocking = isBlocking;

@@ -6,21 +6,22 @@ import java.util.Random;
 public final class RandomHooks {
     private static final String DEVICE = "sun/security/provider/NativePRNG$RandomIO.";
     private static final String SEEDS = "sun/security/provider/SeedGenerator.";
+    private static final Mark<Boolean> UNSEEDED = Mark.of(Random.class);
 
     private RandomHooks() { }
 
     @Hook(value = "java/util/Random.<init>", runs = Hook.Runs.AFTER, always = true)
     public static void onUnseeded(Random random) {
-        Mark.OF_RANDOM.set(random, true);
+        UNSEEDED.set(random, true);
     }
 
     @Hook(value = "java/util/Random.setSeed", runs = Hook.Runs.BEFORE, always = true)
     public static void onSeed(Random random) {
-        Mark.OF_RANDOM.set(random, null);
+        UNSEEDED.set(random, null);
     }
 
     public static boolean isUnseeded(Object random) {
-        return Mark.OF_RANDOM.get(random) != null;
+        return UNSEEDED.get(random) != null;
     }
 
     /** A generator without a seed keeps no state, so the JDK's static ones are harmless. */

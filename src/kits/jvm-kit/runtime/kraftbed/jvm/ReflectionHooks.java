@@ -45,7 +45,7 @@ public final class ReflectionHooks {
     public static Member[] members(Member[] all) {
         int count = 0;
         for (Member member : all) {
-            if (!member.getName().endsWith(OwnClass.ADDED)) {
+            if (!member.getName().endsWith(AddedMethods.SUFFIX)) {
                 all[count++] = member;
             }
         }
@@ -84,7 +84,7 @@ public final class ReflectionHooks {
     public static MethodHandle ofMethod(MethodHandle real, Object lookup, byte kind, Class<?> named, Object member) {
         Member method = (Member) member;
         return Modifier.isNative(method.getModifiers())
-            ? Objects.requireNonNullElse(AddedMethods.twinOf(method, OwnClass.ADDED), real) : real;
+            ? Objects.requireNonNullElse(AddedMethods.twinOf(method, AddedMethods.SUFFIX), real) : real;
     }
 
     /** {@code Field} rests on these handles, too. */
@@ -138,7 +138,7 @@ public final class ReflectionHooks {
     /** In the class, the value would outlive its process. */
     @Hook(value = "java/lang/ClassValue.get", when = "isOutsideJdk")
     public static Object valueOf(ClassValue<?> key, Class<?> type) {
-        Map<Class<?>, Object> values = Sim.process.jdk.valuesOf(key);
+        Map<Class<?>, Object> values = JdkStatics.current().valuesOf(key);
         if (!values.containsKey(type)) {
             values.putIfAbsent(type, Carrier.compute(key, type));
         }
@@ -147,13 +147,13 @@ public final class ReflectionHooks {
 
     @Hook(value = "java/lang/ClassValue.remove", when = "isOutsideJdk")
     public static void removeValue(ClassValue<?> key, Class<?> type) {
-        Sim.process.jdk.valuesOf(key).remove(type);
+        JdkStatics.current().valuesOf(key).remove(type);
     }
 
     /** Null unless each process has its own copy of the field. */
     private static MethodHandle accessorOf(Member field, MethodType type) {
         return Modifier.isStatic(field.getModifiers())
-            ? AddedMethods.find(field.getDeclaringClass(), field.getName() + OwnClass.ADDED, type) : null;
+            ? AddedMethods.find(field.getDeclaringClass(), field.getName() + AddedMethods.SUFFIX, type) : null;
     }
 
     private static boolean isOfEnum(Member field) {

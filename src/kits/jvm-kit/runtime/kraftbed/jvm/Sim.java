@@ -1,7 +1,6 @@
 package kraftbed.jvm;
 
 import java.util.function.Supplier;
-import jdk.internal.module.Modules;
 import jdk.internal.ref.CleanerFactory;
 import jdk.internal.vm.annotation.DontInline;
 import jdk.internal.vm.annotation.ForceInline;
@@ -26,16 +25,13 @@ public final class Sim {
 
     private Sim() { }
 
-    /** Makes the calling thread the one that runs all simulated threads. */
+    /** Creates the neutral process, and starts the real threads that the simulated ones need. */
     public static void boot() {
-        Modules.addExports(Object.class.getModule(), Sim.class.getPackageName());
         // The JDK's own cleaner and its continuations each start a real thread.
         Thread.ofVirtual().unstarted(() -> { });
         CleanerFactory.cleaner();
-        neutral = NodeProcess.neutral();
-        ProgramFiles.list();
-        // Its first use loads a library.
-        Pages.release(Pages.take(1), 1);
+        neutral = new NodeProcess(0, 0, new Answer(), null);
+        enter(neutral);
         Watchdog.start(Thread.currentThread());
     }
 
@@ -84,7 +80,7 @@ public final class Sim {
     /** Code begins that runs once for all processes, such as an initializer of this class of the JDK. */
     public static void beginShared(String name) {
         if (isOn()) {
-            fiber.beginDetour(name, Statics.OUTSIDE);
+            fiber.beginDetour(name, StaticFields.OUTSIDE);
         }
     }
 
@@ -133,6 +129,6 @@ public final class Sim {
         pointsLeft = next.scheduler.pointsLeft;
         placeFactor = next.scheduler.pauses.factor();
         placesAbove = next.steps == null ? RarePauses.PICKED_ABOVE : Integer.MIN_VALUE;
-        Statics.see(next.statics);
+        StaticFields.see(next.statics);
     }
 }

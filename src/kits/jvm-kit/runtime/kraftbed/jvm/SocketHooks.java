@@ -20,7 +20,7 @@ public final class SocketHooks {
         if (!isStream) {
             throw Unsupported.call("UDP");
         }
-        TcpSocket socket = new TcpSocket(Sim.process.network);
+        TcpSocket socket = new TcpSocket(Network.current());
         socket.options.set(SocketOptions.REUSE_ADDRESS, reusesAddress ? 1 : 0);
         return Descriptors.add(socket);
     }
@@ -28,12 +28,12 @@ public final class SocketHooks {
     @Hook("sun/nio/ch/Net.bind0")
     public static void bind(FileDescriptor socket, boolean isIpv6, boolean isExclusive, InetAddress address, int port)
             throws IOException {
-        Sim.process.network.bind(of(socket), address, port);
+        Network.current().bind(of(socket), address, port);
     }
 
     @Hook("sun/nio/ch/Net.listen")
     public static void listen(FileDescriptor socket, int backlog) {
-        Sim.process.network.listen(of(socket));
+        Network.current().listen(of(socket));
     }
 
     @Hook("sun/nio/ch/Net.accept")
@@ -51,7 +51,7 @@ public final class SocketHooks {
     /** The JDK waits for the result with {@link #poll}, also in blocking mode. */
     @Hook("sun/nio/ch/Net.connect0")
     public static int connect(boolean isIpv6, FileDescriptor socket, InetAddress address, int port) throws IOException {
-        Sim.process.network.connect(of(socket), address, port);
+        Network.current().connect(of(socket), address, port);
         return IOStatus.UNAVAILABLE;
     }
 
@@ -131,6 +131,16 @@ public final class SocketHooks {
     @Hook("sun/nio/ch/Net.localInetAddress")
     public static InetAddress localAddress(FileDescriptor socket) {
         return of(socket).local.getAddress();
+    }
+
+    /** Also true for a pipe. */
+    static boolean isSocket(FileDescriptor descriptor) {
+        return Descriptors.isSimulated(Descriptors.numberOf(descriptor))
+            && Descriptors.get(descriptor, Descriptor.class) instanceof TcpSocket;
+    }
+
+    static int send(FileDescriptor socket, byte[] bytes) throws IOException {
+        return of(socket).write(bytes);
     }
 
     private static TcpSocket of(FileDescriptor socket) {

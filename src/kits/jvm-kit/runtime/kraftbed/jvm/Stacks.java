@@ -1,5 +1,6 @@
 package kraftbed.jvm;
 
+import java.lang.invoke.AddedMethods;
 import java.util.Arrays;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -9,8 +10,17 @@ import java.util.stream.Stream;
 public final class Stacks {
     private static final Pattern HIDDEN =
         Pattern.compile("kraftbed\\.(host|junit|kit\\.Invocation)|org\\.(junit|mockito)\\.");
+    /** The kit calls the code of each simulated thread in this method. */
+    private static final String FIBER = Fiber.class.getName();
+    private static final String OUTERMOST = "runToEnd";
+    private static final String OUTERMOST_FRAME = FIBER + "." + OUTERMOST + "(";
 
     private Stacks() { }
+
+    /** Whether this line of a printed stack trace is the first behind the frames of a simulated thread. */
+    public static boolean beginsFramesOfKit(String line) {
+        return line.contains(OUTERMOST_FRAME);
+    }
 
     /** The innermost frames in one line. */
     static String inWords(StackTraceElement[] stack) {
@@ -26,7 +36,7 @@ public final class Stacks {
     /** The frames of a simulated thread, without those of the kit that runs it. */
     static Stream<StackTraceElement> ofThread(StackTraceElement[] stack) {
         return Arrays.stream(stack).takeWhile(
-            frame -> !(frame.getClassName().equals("kraftbed.jvm.Fiber") && frame.getMethodName().equals("runToEnd")));
+            frame -> !(frame.getClassName().equals(FIBER) && frame.getMethodName().equals(OUTERMOST)));
     }
 
     /** The method of the JDK that the program has called. */
@@ -43,7 +53,8 @@ public final class Stacks {
 
     /** The frames of the program. */
     public static Stream<StackTraceElement> own(StackTraceElement[] stack) {
-        return ofThread(stack).filter(frame -> frame.getLineNumber() >= 0 || !frame.getMethodName().endsWith("$kit"))
+        return ofThread(stack)
+            .filter(frame -> frame.getLineNumber() >= 0 || !frame.getMethodName().endsWith(AddedMethods.SUFFIX))
             .filter(frame -> frame.getModuleName() == null && !HIDDEN.matcher(frame.getClassName()).lookingAt());
     }
 

@@ -8,6 +8,13 @@ import java.nio.charset.StandardCharsets;
 
 /** {@code System.in}, {@code out} and {@code err} of one process. The real ones belong to the protocol. */
 public final class StandardStreams {
+    private static final ProcessLocal<StandardStreams> OF_PROCESS = new ProcessLocal<>() {
+        @Override
+        protected StandardStreams create(NodeProcess process) {
+            return new StandardStreams();
+        }
+    };
+
     private InputStream in = InputStream.nullInputStream();
     private PrintStream out;
     private PrintStream err;
@@ -24,7 +31,7 @@ public final class StandardStreams {
         }
     }
 
-    StandardStreams() { }
+    private StandardStreams() { }
 
     static void print(byte[] bytes, int from, int length) {
         if (Sim.isOn() && Sim.process != Sim.neutral) {
@@ -34,32 +41,32 @@ public final class StandardStreams {
 
     @FieldHook("java/lang/System.in")
     public static InputStream in(InputStream real) {
-        return Sim.isOn() ? Sim.process.streams.in : real;
+        return Sim.isOn() ? OF_PROCESS.get().in : real;
     }
 
     @FieldHook("java/lang/System.out")
     public static PrintStream out(PrintStream real) {
-        return Sim.isOn() ? Sim.process.streams.out = orNew(Sim.process.streams.out) : real;
+        return Sim.isOn() ? OF_PROCESS.get().out = orNew(OF_PROCESS.get().out) : real;
     }
 
     @FieldHook("java/lang/System.err")
     public static PrintStream err(PrintStream real) {
-        return Sim.isOn() ? Sim.process.streams.err = orNew(Sim.process.streams.err) : real;
+        return Sim.isOn() ? OF_PROCESS.get().err = orNew(OF_PROCESS.get().err) : real;
     }
 
     @Hook("java/lang/System.setIn0")
     public static void setIn(InputStream stream) {
-        Sim.process.streams.in = stream;
+        OF_PROCESS.get().in = stream;
     }
 
     @Hook("java/lang/System.setOut0")
     public static void setOut(PrintStream stream) {
-        Sim.process.streams.out = stream;
+        OF_PROCESS.get().out = stream;
     }
 
     @Hook("java/lang/System.setErr0")
     public static void setErr(PrintStream stream) {
-        Sim.process.streams.err = stream;
+        OF_PROCESS.get().err = stream;
     }
 
     @Hook({"java/lang/System.console", "sun/nio/ch/InheritedChannel.getChannel"})

@@ -150,6 +150,14 @@ public final class StreamHooks {
         Descriptors.setNumber(descriptor, -1);
     }
 
+    public static boolean needsNoCleaner(Object descriptor) {
+        return descriptor != null && ChannelHooks.isSimulated(descriptor);
+    }
+
+    /** The garbage collector must close no file, because its times do not replay. */
+    @Hook(value = "java/io/FileCleanable.register", when = "needsNoCleaner")
+    public static void registerCleaner() { }
+
     private static void open(Object stream, String path, int flags) throws IOException {
         try {
             OpenFile file = OpenFile.open(path, flags, 0666);

@@ -1,5 +1,6 @@
 package kraftbed.jvm;
 
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -8,7 +9,13 @@ import java.util.function.IntConsumer;
 
 /** The environment, the shutdown hooks and the exits of a process that runs a whole program, with its {@code main}. */
 public final class Supervision {
-    private final NodeProcess process;
+    private static final ProcessLocal<Supervision> OF_PROCESS = new ProcessLocal<>() {
+        @Override
+        protected Supervision create(NodeProcess process) {
+            return new Supervision();
+        }
+    };
+
     /** The JDK's steps of a shutdown, such as the program's hooks, by their order. */
     private final Map<Integer, Runnable> stages = new TreeMap<>();
     /** These three are null unless the process is supervised. */
@@ -16,8 +23,10 @@ public final class Supervision {
     private IntConsumer onExit;
     private IntConsumer onHalt;
 
-    Supervision(NodeProcess process) {
-        this.process = process;
+    private Supervision() { }
+
+    public static Supervision of(NodeProcess process) {
+        return OF_PROCESS.of(process);
     }
 
     /** The handlers of {@code System.exit} and {@code Runtime.halt} get the code, and must not return. */
@@ -33,10 +42,10 @@ public final class Supervision {
 
     /** Returns when only daemon threads are left. The caller is one of them. */
     public void awaitLastThread() {
-        while (process.scheduler.fibers.stream().filter(it -> !it.thread.isDaemon()).findAny().orElse(null)
-            instanceof Fiber other) {
+        while (Arrays.stream(ThreadHooks.threads()).filter(it -> !it.isDaemon()).findAny().orElse(null)
+            instanceof Thread other) {
             try {
-                other.thread.join();
+                other.join();
             } catch (InterruptedException e) {
                 // The JVM's own wait cannot be interrupted.
                 continue;
@@ -51,23 +60,23 @@ public final class Supervision {
 
     @FieldHook("java/lang/ProcessEnvironment.theUnmodifiableEnvironment")
     public static Map<String, String> environment(Map<String, String> real) {
-        return Sim.isOn() && Sim.process.supervision().environment instanceof Map<String, String> own ? own : real;
+        return Sim.isOn() && OF_PROCESS.get().environment instanceof Map<String, String> own ? own : real;
     }
 
     /** Each process has its own shutdown hooks and files to delete on exit. The real JVM must not run them. */
     @Hook("java/lang/Shutdown.add")
     public static void addStage(int order, boolean isAllowedDuringShutdown, Runnable stage) {
-        Sim.process.supervision().stages.put(order, stage);
+        OF_PROCESS.get().stages.put(order, stage);
     }
 
     @Hook("java/lang/Runtime.exit")
     public static void exit(Runtime runtime, int code) {
-        end(Sim.process.supervision().onExit, code);
+        end(OF_PROCESS.get().onExit, code);
     }
 
     @Hook("java/lang/Runtime.halt")
     public static void halt(Runtime runtime, int code) {
-        end(Sim.process.supervision().onHalt, code);
+        end(OF_PROCESS.get().onHalt, code);
     }
 
     private static void end(IntConsumer handler, int code) {

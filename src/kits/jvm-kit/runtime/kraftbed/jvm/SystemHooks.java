@@ -77,7 +77,7 @@ public final class SystemHooks {
 
     @Hook("java/lang/ProcessHandleImpl.info")
     public static Object describeProcess() throws ClassNotFoundException {
-        Object info = Memory.construct(Class.forName("java.lang.ProcessHandleImpl$Info"), List.of());
+        Object info = JdkObjects.construct(Class.forName("java.lang.ProcessHandleImpl$Info"), List.of());
         Memory.setObject(info, "command", "java");
         Memory.setObject(info, "user", "root");
         Memory.setLong(info, "startTime", Sim.process.startTime());

@@ -4,6 +4,9 @@ import java.lang.reflect.Member;
 
 /** Finds the methods that the kit's build has added to a class, whatever their access. */
 public final class AddedMethods {
+    /** The end of the names of all members that the build adds. */
+    public static final String SUFFIX = "$kit";
+
     private AddedMethods() { }
 
     /** Null unless the class itself declares such a static method. */

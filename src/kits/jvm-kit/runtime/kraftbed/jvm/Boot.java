@@ -1,0 +1,26 @@
+package kraftbed.jvm;
+
+import jdk.internal.module.Modules;
+
+/** Prepares the JVM for simulated processes. */
+public final class Boot {
+    private Boot() { }
+
+    /** Makes the calling thread the one that runs all simulated threads. */
+    public static void run() {
+        exportToAllModules();
+        Sim.boot();
+        Disk.boot();
+    }
+
+    /** The JVM's options reach only the class path and the JDK. A program may define further modules. */
+    private static void exportToAllModules() {
+        Module base = Object.class.getModule();
+        Module classPath = ClassLoader.getSystemClassLoader().getUnnamedModule();
+        for (String name : base.getPackages()) {
+            if (name.startsWith(Boot.class.getPackageName()) && base.isExported(name, classPath)) {
+                Modules.addExports(base, name);
+            }
+        }
+    }
+}
