@@ -51,9 +51,9 @@ compile() {
 
 build_kit() {
     compile "$new/runtime" runtime --patch-module java.base=runtime -XDstringConcat=inline
-    compile "$new/classes" "api host tools" --patch-module "java.base=$new/runtime" --add-exports java.base/kraftbed.jvm=ALL-UNNAMED
+    compile "$new/classes" "api host tools" --patch-module "java.base=$new/runtime" @exports.args
     java_tool "$new"
-    cp "$sources/java.args" "$new"
+    cp "$sources/java.args" "$sources/exports.args" "$new"
 }
 
 pack() {
@@ -64,7 +64,7 @@ build_artifact() {
     name=$new/kraftbed-kit-$version
     compile "$new/classes" "api artifact" --release 17
     cd "$sources"
-    pack "$new/classes/kraftbed/kit/build/sources.zip" api artifact host runtime tools build.sh java.args
+    pack "$new/classes/kraftbed/kit/build/sources.zip" api artifact host runtime tools build.sh java.args exports.args
     pack "$name.jar" -C "$new/classes" .
     pack "$name-sources.jar" -C api kraftbed -C artifact kraftbed/kit/build
     "$jdk/bin/javadoc" -J-XX:TieredStopAtLevel=1 -quiet -notimestamp --no-fonts -Xdoclint:none -encoding UTF-8 \
@@ -91,7 +91,7 @@ cached() {
 }
 
 jdk=$(find_jdk)
-version=1-$(cd "$sources" && { cat build.sh java.args; find . -name '*.java' | LC_ALL=C sort | xargs cat; } | sha256sum | cut -c 1-12)
+version=1-$(cd "$sources" && { cat build.sh java.args exports.args; find . -name '*.java' | LC_ALL=C sort | xargs cat; } | sha256sum | cut -c 1-12)
 kit=jvm-kit-$({ echo "$jdk $version"; cat "$jdk/release"; } | sha256sum | cut -c 1-12)
 case ${1:-} in
     jdk) echo "$jdk" ;;

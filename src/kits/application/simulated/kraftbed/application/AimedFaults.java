@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
-import kraftbed.jvm.NodeProcess;
-import kraftbed.jvm.Sim;
+import kraftbed.jvm.threads.NodeProcess;
+import kraftbed.jvm.threads.Sim;
 import kraftbed.kit.Node;
 
 /**

@@ -12,10 +12,10 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import kraftbed.jvm.MissingLibrary;
-import kraftbed.jvm.NodeProcess;
-import kraftbed.jvm.Sim;
-import kraftbed.jvm.Supervision;
+import kraftbed.jvm.system.Supervision;
+import kraftbed.jvm.threads.MissingLibrary;
+import kraftbed.jvm.threads.NodeProcess;
+import kraftbed.jvm.threads.Sim;
 import kraftbed.kit.Node;
 import kraftbed.kit.Server;
 

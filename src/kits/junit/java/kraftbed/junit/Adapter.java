@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Map;
 import kraftbed.host.Launcher;
 import kraftbed.host.Message;
-import kraftbed.jvm.Answer;
-import kraftbed.jvm.Disk;
-import kraftbed.jvm.ThreadSteps;
+import kraftbed.jvm.files.Disk;
+import kraftbed.jvm.json.Answer;
+import kraftbed.jvm.threads.ThreadSteps;
 
 /** The JVM of {@code kraftbed junit}. It answers the requests of kraftbed's {@code src/junit/jvm.rs}. */
 public final class Adapter {

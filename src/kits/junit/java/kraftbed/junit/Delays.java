@@ -3,7 +3,7 @@ package kraftbed.junit;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
-import kraftbed.jvm.LoneProcess;
+import kraftbed.jvm.threads.LoneProcess;
 
 /** Counts the moments of each thread during the test's method, and carries out the delays of the {@link Plan}. */
 final class Delays {

@@ -7,7 +7,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import kraftbed.jvm.MissingLibrary;
+import kraftbed.jvm.threads.MissingLibrary;
 
 /**
  * The exception that has ended a test.

@@ -2,7 +2,7 @@ package kraftbed.junit;
 
 import java.util.List;
 import java.util.stream.Stream;
-import kraftbed.jvm.Stacks;
+import kraftbed.jvm.threads.Stacks;
 
 /** The frames of a test and of the code under test, without those of JUnit, Mockito, the JDK and the kit. */
 final class Frames {

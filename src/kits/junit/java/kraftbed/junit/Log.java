@@ -6,8 +6,8 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Supplier;
-import kraftbed.jvm.LoneProcess;
-import kraftbed.jvm.Sim;
+import kraftbed.jvm.threads.LoneProcess;
+import kraftbed.jvm.threads.Sim;
 
 /** The output and the log lines of one run, with their virtual times and threads. Keeping them changes no run. */
 final class Log {

@@ -1,6 +1,6 @@
 package kraftbed.junit;
 
-import kraftbed.jvm.LoneProcess;
+import kraftbed.jvm.threads.LoneProcess;
 import kraftbed.kit.Intercepts;
 import org.slf4j.Logger;
 import org.slf4j.helpers.FormattingTuple;

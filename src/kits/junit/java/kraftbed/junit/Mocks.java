@@ -10,7 +10,7 @@ import java.lang.classfile.instruction.BranchInstruction;
 import java.lang.constant.ConstantDescs;
 import java.lang.reflect.Field;
 import java.util.List;
-import kraftbed.jvm.Sim;
+import kraftbed.jvm.threads.Sim;
 import kraftbed.kit.Around;
 import kraftbed.kit.Invocation;
 import org.mockito.Mockito;

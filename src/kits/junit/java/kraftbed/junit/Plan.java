@@ -4,8 +4,8 @@ import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import kraftbed.host.Message;
-import kraftbed.jvm.Draws;
-import kraftbed.jvm.LoneProcess;
+import kraftbed.jvm.threads.Draws;
+import kraftbed.jvm.threads.LoneProcess;
 
 /** Decides which delays a run gets: none, those of a seed, or those of a list. */
 interface Plan {

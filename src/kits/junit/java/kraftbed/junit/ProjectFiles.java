@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import kraftbed.jvm.Disk;
+import kraftbed.jvm.files.Disk;
 
 /** The files with which each run begins, because tests read {@code src/test/resources} and write to {@code target}. */
 final class ProjectFiles {

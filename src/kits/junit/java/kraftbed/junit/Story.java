@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
-import kraftbed.jvm.LoneProcess;
+import kraftbed.jvm.threads.LoneProcess;
 
 /** Records each delay with its thread and its source lines, and the code that other threads have run meanwhile. */
 final class Story {

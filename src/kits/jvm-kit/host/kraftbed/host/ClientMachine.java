@@ -1,7 +1,7 @@
 package kraftbed.host;
 
 import java.time.Duration;
-import kraftbed.jvm.Answer;
+import kraftbed.jvm.json.Answer;
 import kraftbed.kit.Call;
 import kraftbed.kit.Core;
 import kraftbed.kit.Workload;

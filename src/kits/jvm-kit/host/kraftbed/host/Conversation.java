@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
-import kraftbed.jvm.Answer;
-import kraftbed.jvm.Deadlocks;
+import kraftbed.jvm.json.Answer;
+import kraftbed.jvm.threads.Deadlocks;
 import kraftbed.kit.Core;
 
 /** A line of messages in, a line of answers out. kraftbed's src/foreign/PROTOCOL.md describes them. */

@@ -7,7 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import kraftbed.jvm.ProgramClasses;
+import kraftbed.jvm.classes.ProgramClasses;
 import kraftbed.kit.Core;
 import kraftbed.kit.Store;
 import kraftbed.kit.Workload;

@@ -15,9 +15,9 @@ import javax.management.MBeanRegistration;
 import javax.management.MBeanServer;
 import javax.management.ObjectInstance;
 import javax.management.ObjectName;
-import kraftbed.jvm.Monitors;
-import kraftbed.jvm.Sim;
-import kraftbed.jvm.StandardStreams;
+import kraftbed.jvm.descriptors.StandardStreams;
+import kraftbed.jvm.threads.Monitors;
+import kraftbed.jvm.threads.Sim;
 
 /**
  * The platform's MBean server of one process, to which the build leads the program's calls.

@@ -9,8 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import kraftbed.jvm.ManagementHooks;
-import kraftbed.jvm.ProgramClasses;
+import kraftbed.jvm.classes.ProgramClasses;
+import kraftbed.jvm.system.ManagementHooks;
 
 /** The real files and folders that a core may write: those that its author allows, and those of the JVM's options. */
 final class WritablePaths {

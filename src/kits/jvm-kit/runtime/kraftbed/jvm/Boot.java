@@ -1,6 +1,8 @@
 package kraftbed.jvm;
 
 import jdk.internal.module.Modules;
+import kraftbed.jvm.files.Disk;
+import kraftbed.jvm.threads.Sim;
 
 /** Prepares the JVM for simulated processes. */
 public final class Boot {

@@ -12,10 +12,10 @@ import java.lang.constant.MethodTypeDesc;
 import java.util.List;
 import java.util.Set;
 
-/** Lets the JDK's byte buffers tell {@code kraftbed.jvm.Mappings} of their writes. */
+/** Lets the JDK's byte buffers tell {@code kraftbed.jvm.files.Mappings} of their writes. */
 final class BufferWrites {
     static final Set<String> CLASSES = Set.of("java/nio/ByteBuffer", "java/nio/DirectByteBuffer");
-    private static final ClassDesc MAPPINGS = Bytecode.runtime("Mappings");
+    private static final ClassDesc MAPPINGS = Bytecode.runtime("files.Mappings");
     private static final MethodTypeDesc GIVES_INT = MethodTypeDesc.of(CD_int);
 
     private BufferWrites() { }

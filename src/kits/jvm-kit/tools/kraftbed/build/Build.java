@@ -120,6 +120,9 @@ public final class Build {
         String originals = classPath.stream().map(Path::toString).collect(Collectors.joining(":"));
         Path java = Path.of(System.getProperty("java.home"), "bin/java");
         List<String> modules = Files.readAllLines(kit.resolve(JdkPatch.MODULES));
+        // The patched modules call the runtime, too.
+        String exports = Files.readAllLines(kit.resolve("exports.args")).stream().filter(line -> line.startsWith("--"))
+            .map(option -> option + "$patched").collect(Collectors.joining(" "));
         return """
             #!/bin/sh
             # Written by the JVM kit's build.sh. Arguments are further options for the JVM.
@@ -127,17 +130,19 @@ public final class Build {
             here=$(cd "$(dirname "$0")" && pwd -P)
             # A run must not depend on options that are meant for other JVMs.
             unset JAVA_TOOL_OPTIONS _JAVA_OPTIONS JDK_JAVA_OPTIONS
+            patched=
             for module in %s; do
-                set -- "--patch-module=$module=$kit/$module.jar" "--add-exports=java.base/kraftbed.jvm=$module" "$@"
+                set -- "--patch-module=$module=$kit/$module.jar" "$@"
+                patched=$patched,$module
             done
-            LC_ALL=C.UTF-8 %s @"$kit/java.args" "$@" \\
+            LC_ALL=C.UTF-8 %s @"$kit/java.args" %s "$@" \\
                 -cp "$kit/classes":%s kraftbed.host.Launcher "$here/classes.jar" %s
             code=$?
             # The JVM ends with 3 when its heap is full. 75 leaves the run undecided.
             [ $code = 3 ] || exit $code
             echo "OutOfMemoryError in the heap that all nodes share; put a larger -Xmx than 1g behind the core" >&2
             exit 75
-            """.formatted(word(kit), String.join(" ", modules), word(java), word(originals), word(main));
+            """.formatted(word(kit), String.join(" ", modules), word(java), exports, word(originals), word(main));
     }
 
     private static String word(Object text) {

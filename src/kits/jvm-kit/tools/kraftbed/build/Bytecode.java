@@ -5,6 +5,7 @@ import static java.lang.constant.ConstantDescs.CD_boolean;
 import static java.lang.constant.ConstantDescs.CD_void;
 
 import java.lang.classfile.Annotation;
+import java.lang.classfile.Attributes;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.CodeBuilder;
@@ -26,22 +27,22 @@ import java.lang.constant.MethodHandleDesc;
 import java.lang.constant.MethodTypeDesc;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.lang.classfile.Attributes;
 
 /** What the changes of the JDK and of a server's classes have in common. */
 final class Bytecode {
     /** Stack maps would need all classes of the server. The JVM runs without verification instead. */
     static final ClassFile FILES = ClassFile.of(ClassFile.StackMapsOption.DROP_STACK_MAPS);
-    static final ClassDesc SIM = runtime("Sim");
-    static final ClassDesc MONITORS = runtime("Monitors");
+    static final ClassDesc SIM = runtime("threads.Sim");
+    static final ClassDesc MONITORS = runtime("threads.Monitors");
     static final MethodTypeDesc TAKES_OBJECT = MethodTypeDesc.of(CD_void, CD_Object);
     /** The end of the names of the members that the build adds. */
     static final String ADDED = "$kit";
 
     private Bytecode() { }
 
+    /** For example {@code threads.Sim}. */
     static ClassDesc runtime(String name) {
-        return ClassDesc.of("kraftbed.jvm", name);
+        return ClassDesc.of("kraftbed.jvm." + name);
     }
 
     static String nameOf(ClassModel type) {

@@ -173,7 +173,7 @@ final class ClassRewrite {
         }
         return switch (element) {
             case FieldInstruction stream when stream.owner().name().equalsString("java/lang/System") -> code -> code
-                .with(stream).invokestatic(Bytecode.runtime("StandardStreams"), stream.name().stringValue(),
+                .with(stream).invokestatic(Bytecode.runtime("descriptors.StandardStreams"), stream.name().stringValue(),
                     MethodTypeDesc.of(stream.typeSymbol(), stream.typeSymbol()));
             case InvokeInstruction call when call.opcode() != Opcode.INVOKESPECIAL -> ofCall(call);
             case InvokeDynamicInstruction site

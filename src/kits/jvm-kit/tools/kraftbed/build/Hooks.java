@@ -33,7 +33,7 @@ final class Hooks {
     final Map<String, Hook> ofFields = new HashMap<>();
     private final Map<MethodModel, Hook> ofMethods = new IdentityHashMap<>();
 
-    /** As {@code kraftbed.jvm.Hook.Runs}. */
+    /** As {@code kraftbed.jvm.jdk.Hook.Runs}. */
     enum Runs { INSTEAD, BEFORE, AFTER }
 
     /** {@code condition} is null if there is none. */
@@ -94,8 +94,8 @@ final class Hooks {
     }
 
     Hooks(Path runtime, Jdk jdk) throws IOException {
-        try (Stream<Path> files = Files.list(runtime.resolve("kraftbed/jvm"))) {
-            for (Path file : files.toList()) {
+        try (Stream<Path> files = Files.walk(runtime.resolve("kraftbed/jvm"))) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
                 ClassModel type = Bytecode.FILES.parse(file);
                 for (MethodModel method : type.methods()) {
                     for (var annotations : method.findAttributes(Attributes.runtimeInvisibleAnnotations())) {

@@ -176,7 +176,7 @@ final class JdkPatch {
             }
             if (name.equals("java/lang/Class")) {
                 copy.withMethodBody("hashCode", MethodTypeDesc.of(CD_int), ClassFile.ACC_PUBLIC, code -> code.aload(0)
-                    .invokestatic(Bytecode.runtime("Hashes"), "ofClass", MethodTypeDesc.of(CD_int, CD_Class))
+                    .invokestatic(Bytecode.runtime("system.Hashes"), "ofClass", MethodTypeDesc.of(CD_int, CD_Class))
                     .ireturn());
             }
         }

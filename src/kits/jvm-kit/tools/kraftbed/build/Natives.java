@@ -85,7 +85,7 @@ final class Natives {
                 Bytecode.isOn(code).ifThen(simulated -> returnZero(simulated, method));
             } else {
                 code.loadConstant(owner.replace('/', '.') + "." + method.methodName()).invokestatic(
-                    Bytecode.runtime("Unsupported"), "ifSimulated", MethodTypeDesc.of(CD_void, CD_String));
+                    Bytecode.runtime("threads.Unsupported"), "ifSimulated", MethodTypeDesc.of(CD_void, CD_String));
             }
             Hooks.load(code, method, 0, Hooks.parameters(method).size());
             code.invoke(isStatic ? Opcode.INVOKESTATIC : Opcode.INVOKEVIRTUAL, ClassDesc.ofInternalName(owner),

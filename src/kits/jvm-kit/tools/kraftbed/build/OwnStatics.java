@@ -24,14 +24,14 @@ import java.util.stream.Collectors;
 /**
  * The members of a class whose statics each process has for itself.
  *
- * <p>The statics are an array in {@code kraftbed.jvm.Statics}, in which a primitive value is an array of one. Each
- * field gets a method that reads it, and one that writes it. The initializer becomes an ordinary method, which each
- * process calls at its first use of the class. The initializer that the JVM runs only gives the class its number.
+ * <p>The statics are an array in {@code StaticFields}, in which a primitive value is an array of one. Each field gets a
+ * method that reads it, and one that writes it. The initializer becomes an ordinary method, which each process calls at
+ * its first use of the class. The initializer that the JVM runs only gives the class its number.
  */
 final class OwnStatics {
     private static final String INITIALIZER = "initialize" + Bytecode.ADDED;
     private static final String NUMBER = "number" + Bytecode.ADDED;
-    private static final ClassDesc STATICS = Bytecode.runtime("Statics");
+    private static final ClassDesc STATICS = Bytecode.runtime("classes.Statics");
     private static final int FLAGS = ClassFile.ACC_PUBLIC | ClassFile.ACC_STATIC | ClassFile.ACC_SYNTHETIC;
 
     private final ClassModel type;
@@ -96,12 +96,12 @@ final class OwnStatics {
         String interfaces = earlier.stream().filter(it -> it.flags().has(AccessFlag.INTERFACE))
             .map(it -> Bytecode.nameOf(it).replace('/', '.')).collect(Collectors.joining(";"));
         code.loadConstant(self).loadConstant(kinds).loadConstant(constants).loadConstant(interfaces)
-            .invokestatic(Bytecode.runtime("OwnClass"), "register",
+            .invokestatic(Bytecode.runtime("classes.OwnClass"), "register",
                 MethodTypeDesc.of(CD_int, CD_Class, CD_String, CD_int, CD_String))
             .putstatic(self, NUMBER, CD_int);
         if (type.methods().stream().anyMatch(method -> Bytecode.has(method, ClassFile.ACC_NATIVE))) {
             code.loadConstant(self)
-                .invokestatic(Bytecode.runtime("NativeCode"), "prepare", MethodTypeDesc.of(CD_void, CD_Class));
+                .invokestatic(Bytecode.runtime("classes.NativeCode"), "prepare", MethodTypeDesc.of(CD_void, CD_Class));
         }
         code.return_();
     }

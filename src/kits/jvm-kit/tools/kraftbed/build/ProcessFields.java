@@ -17,9 +17,9 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 
-/** The JDK's defaults, such as the time zone. Each process has its own value in {@code kraftbed.jvm.JdkStatics}. */
+/** The JDK's defaults, such as the time zone. Each process has its own value in the runtime's {@code JdkStatics}. */
 final class ProcessFields {
-    private static final ClassDesc VALUES = Bytecode.runtime("JdkStatics");
+    private static final ClassDesc VALUES = Bytecode.runtime("classes.JdkStatics");
 
     /** By class and name. */
     private final Map<String, Integer> numbers = new HashMap<>();

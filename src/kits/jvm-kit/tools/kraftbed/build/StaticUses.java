@@ -25,10 +25,10 @@ import java.util.function.Consumer;
 
 /** Leads the instructions of one class to the running process's static fields, and to its state of enum constants. */
 final class StaticUses {
-    private static final ClassDesc ENUM_STATE = Bytecode.runtime("EnumState");
+    private static final ClassDesc ENUM_STATE = Bytecode.runtime("classes.EnumState");
     private static final MethodTypeDesc MAPS_CONSTANT = MethodTypeDesc.of(CD_Enum, CD_Enum);
-    private static final DirectMethodHandleDesc LINK =
-        ConstantDescs.ofCallsiteBootstrap(Bytecode.runtime("ReflectionHooks"), "link", CD_CallSite, CD_MethodHandle);
+    private static final DirectMethodHandleDesc LINK = ConstantDescs.ofCallsiteBootstrap(
+        Bytecode.runtime("classes.ReflectionHooks"), "link", CD_CallSite, CD_MethodHandle);
 
     private final Classes classes;
     private final ClassModel user;

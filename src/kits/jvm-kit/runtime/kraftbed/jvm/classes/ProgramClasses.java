@@ -1,0 +1,98 @@
+package kraftbed.jvm.classes;
+
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.URL;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.jar.JarFile;
+import java.util.jar.Manifest;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+import jdk.internal.loader.BuiltinClassLoader;
+import jdk.internal.loader.Resource;
+import kraftbed.jvm.jdk.Hook;
+import kraftbed.jvm.jdk.Memory;
+
+/**
+ * The file {@code classes.jar} of a core, which has the rewritten classes and the build's lists.
+ *
+ * <p>It is not on the class path. Each class seems to come from its original jar or folder, with that manifest.
+ */
+public final class ProgramClasses {
+    private static ZipFile jar;
+    private static Object classPath;
+    private static List<Origin> origins;
+
+    private record Origin(URL url, Manifest manifest) { }
+
+    private ProgramClasses() { }
+
+    public static void open(String file) throws IOException {
+        jar = new ZipFile(file);
+        // The search opens all jars, so that no node is the first to do so.
+        ClassLoader.getSystemResource("no such resource");
+        origins = new ArrayList<>();
+        for (String entry : list("class-path")) {
+            try (JarFile original = new File(entry).isFile() ? new JarFile(entry, false) : null) {
+                Manifest manifest = original == null ? null : original.getManifest();
+                origins.add(new Origin(new File(entry).toURI().toURL(), manifest));
+            }
+        }
+        classPath = Memory.UNSAFE.getReference(
+            ClassLoader.getSystemClassLoader(), Memory.field(BuiltinClassLoader.class, "ucp"));
+    }
+
+    /** A list that the build has written. */
+    public static List<String> list(String name) {
+        try (InputStream list = jar.getInputStream(jar.getEntry(name))) {
+            return new String(list.readAllBytes(), StandardCharsets.UTF_8).lines().toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    public static boolean isRewritten(Object path, Object name) {
+        return path == classPath && jar.getEntry((String) name) != null;
+    }
+
+    @Hook(value = "jdk/internal/loader/URLClassPath.getResource", when = "isRewritten", always = true)
+    public static Object find(Object path, String name) {
+        ZipEntry entry = jar.getEntry(name);
+        Origin origin = origins.get(Integer.parseInt(entry.getComment()));
+        return new Resource() {
+            @Override
+            public String getName() {
+                return name;
+            }
+
+            @Override
+            public URL getURL() {
+                return origin.url;
+            }
+
+            @Override
+            public URL getCodeSourceURL() {
+                return origin.url;
+            }
+
+            @Override
+            public Manifest getManifest() {
+                return origin.manifest;
+            }
+
+            @Override
+            public InputStream getInputStream() throws IOException {
+                return jar.getInputStream(entry);
+            }
+
+            @Override
+            public int getContentLength() {
+                return (int) entry.getSize();
+            }
+        };
+    }
+}

@@ -1,0 +1,99 @@
+package kraftbed.jvm.system;
+
+import java.lang.ref.Cleaner;
+import java.lang.ref.PhantomReference;
+import java.lang.ref.ReferenceQueue;
+import java.util.ArrayList;
+import java.util.List;
+import kraftbed.jvm.jdk.Hook;
+import kraftbed.jvm.threads.Monitors;
+import kraftbed.jvm.threads.NodeProcess;
+import kraftbed.jvm.threads.ProcessLocal;
+import kraftbed.jvm.threads.Sim;
+
+/**
+ * To a node, the garbage collector seems never to run, because its times do not replay. No weak, soft or phantom
+ * reference is cleared while its process lives, and the action of a {@code Cleaner} runs only if the node calls it.
+ */
+public final class GarbageHooks {
+    /** The targets of the weak references of a process. */
+    private static final ProcessLocal<List<Object>> REFERENTS = new ProcessLocal<>() {
+        @Override
+        protected List<Object> create(NodeProcess process) {
+            return new ArrayList<>();
+        }
+    };
+
+    private GarbageHooks() { }
+
+    @Hook("java/lang/Runtime.gc")
+    public static void collect() { }
+
+    /** The JDK's own cleaners free native memory, which no node can notice. */
+    @Hook(value = "java/lang/ref/Reference.<init>", runs = Hook.Runs.AFTER)
+    public static void keep(Object reference, Object referent, Object queue) {
+        if (!Sim.process().isNeutral()
+            && !(reference instanceof PhantomReference && reference.getClass().getClassLoader() == null
+                && reference.getClass() != PhantomReference.class)) {
+            REFERENTS.get().add(referent);
+        }
+    }
+
+    @Hook("java/lang/ref/ReferenceQueue.remove")
+    public static Object take(ReferenceQueue<?> queue) throws InterruptedException {
+        return take(queue, 0);
+    }
+
+    @Hook("java/lang/ref/ReferenceQueue.remove")
+    public static Object take(ReferenceQueue<?> queue, long millis) throws InterruptedException {
+        Object found = queue.poll();
+        Monitors.enter(queue);
+        try {
+            for (boolean waits = found == null; waits; waits = found == null && millis == 0) {
+                Monitors.await(queue, millis);
+                found = queue.poll();
+            }
+            return found;
+        } finally {
+            Monitors.exit(queue);
+        }
+    }
+
+    @Hook(value = "java/lang/ref/ReferenceQueue.enqueue", runs = Hook.Runs.BEFORE)
+    public static void enqueue(ReferenceQueue<?> queue) {
+        Monitors.enter(queue);
+        Monitors.notifyEach(queue);
+        Monitors.exit(queue);
+    }
+
+    @Hook("jdk/internal/ref/CleanerImpl.start")
+    public static void startCleaner() { }
+
+    /** The JDK also uses a cleaner to stop the threads of a lost executor or timer, and to close sockets. */
+    public static boolean isNoticeable(Object action) {
+        String name = action.getClass().getName();
+        return !name.startsWith("java.util.zip.Inflater") && !name.startsWith("java.util.zip.Deflater")
+            && !name.startsWith("sun.nio.fs.NativeBuffer") && !name.startsWith("jdk.internal.foreign.");
+    }
+
+    @Hook(value = "java/lang/ref/Cleaner.register", when = "isNoticeable", from = 2)
+    public static Cleaner.Cleanable register(Cleaner cleaner, Object object, Runnable action) {
+        return new ByCall(action);
+    }
+
+    private static final class ByCall implements Cleaner.Cleanable {
+        private Runnable action;
+
+        ByCall(Runnable action) {
+            this.action = action;
+        }
+
+        @Override
+        public void clean() {
+            if (action instanceof Runnable once) {
+                action = null;
+                once.run();
+            }
+        }
+    }
+}

@@ -1,0 +1,65 @@
+package kraftbed.jvm.threads;
+
+import java.lang.invoke.AddedMethods;
+import java.util.Arrays;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Stack traces for messages, without the frames of the JDK, the kit, JUnit and Mockito. */
+public final class Stacks {
+    private static final Pattern HIDDEN =
+        Pattern.compile("kraftbed\\.(host|junit|kit\\.Invocation)|org\\.(junit|mockito)\\.");
+    /** The kit calls the code of each simulated thread in this method. */
+    private static final String FIBER = Fiber.class.getName();
+    private static final String OUTERMOST = "runToEnd";
+    private static final String OUTERMOST_FRAME = FIBER + "." + OUTERMOST + "(";
+
+    private Stacks() { }
+
+    /** Whether this line of a printed stack trace is the first behind the frames of a simulated thread. */
+    public static boolean beginsFramesOfKit(String line) {
+        return line.contains(OUTERMOST_FRAME);
+    }
+
+    /** The innermost frames in one line. */
+    static String inWords(StackTraceElement[] stack) {
+        String words = own(stack).limit(3).map(Stacks::brief).collect(Collectors.joining(", called by "));
+        return words.isEmpty() ? "the JDK's own code" : words;
+    }
+
+    /** The innermost frames, each after a line break. */
+    public static String inLines(StackTraceElement[] stack) {
+        return own(stack).limit(6).map(frame -> "\n\tat " + frame).collect(Collectors.joining());
+    }
+
+    /** The frames of a simulated thread, without those of the kit that runs it. */
+    static Stream<StackTraceElement> ofThread(StackTraceElement[] stack) {
+        return Arrays.stream(stack).takeWhile(
+            frame -> !(frame.getClassName().equals(FIBER) && frame.getMethodName().equals(OUTERMOST)));
+    }
+
+    /** The method of the JDK that the program has called. */
+    static String entranceOfJdk(StackTraceElement[] stack) {
+        StackTraceElement last = ofThread(stack).takeWhile(frame -> frame.getModuleName() != null).toList().getLast();
+        return last.getClassName() + "." + last.getMethodName();
+    }
+
+    /** Whether the innermost frames of the program are in one class. */
+    static boolean shareClass(StackTraceElement[] left, StackTraceElement[] right) {
+        return own(left).findFirst().map(StackTraceElement::getClassName)
+            .equals(own(right).findFirst().map(StackTraceElement::getClassName));
+    }
+
+    /** The frames of the program. */
+    public static Stream<StackTraceElement> own(StackTraceElement[] stack) {
+        return ofThread(stack)
+            .filter(frame -> frame.getLineNumber() >= 0 || !frame.getMethodName().endsWith(AddedMethods.SUFFIX))
+            .filter(frame -> frame.getModuleName() == null && !HIDDEN.matcher(frame.getClassName()).lookingAt());
+    }
+
+    private static String brief(StackTraceElement frame) {
+        String type = frame.getClassName().substring(frame.getClassName().lastIndexOf('.') + 1);
+        return type + "." + frame.getMethodName() + ":" + frame.getLineNumber();
+    }
+}

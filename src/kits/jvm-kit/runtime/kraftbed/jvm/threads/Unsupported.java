@@ -1,0 +1,40 @@
+package kraftbed.jvm.threads;
+
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.PrintStream;
+
+/**
+ * Ends the JVM, or only a {@link LoneProcess}, at a call that the kit does not simulate. So the run is undecided, and
+ * nothing real is touched.
+ */
+public final class Unsupported {
+    /** The protocol's exit code for an undecided run. */
+    private static final int UNDECIDED = 75;
+
+    private Unsupported() { }
+
+    /** The build puts this call before each native method that has no hook, and is not known to be harmless. */
+    public static void ifSimulated(String name) {
+        if (Sim.isOn()) {
+            throw call(Stacks.entranceOfJdk(new Throwable().getStackTrace()) + ", which needs " + name);
+        }
+    }
+
+    /** Never returns. The result is for a {@code throw} that tells the compiler so. */
+    public static Error call(String name) {
+        return giveUp("the JVM kit does not simulate " + name, new Throwable().getStackTrace());
+    }
+
+    static Error giveUp(String reason, StackTraceElement[] stack) {
+        if (LoneProcess.current() instanceof LoneProcess lone && lone.canWait()) {
+            lone.end(LoneProcess.Reason.NOT_SIMULATED, reason + Stacks.inLines(stack));
+        }
+        Sim.run(null);
+        PrintStream error = new PrintStream(new FileOutputStream(FileDescriptor.err), true);
+        Stacks.ofThread(stack).forEach(frame -> error.println("\tat " + frame));
+        error.println(reason + ", in " + Stacks.inWords(stack));
+        Runtime.getRuntime().halt(UNDECIDED);
+        return new Error(reason);
+    }
+}
