@@ -55,10 +55,7 @@ impl Kit {
     pub fn javac(&self, libraries: &[PathBuf]) -> Command {
         let (built, mut javac) = (self.built.trim_end(), Command::new(self.sources.jdk.join("bin/javac")));
         javac.args(["-J-XX:TieredStopAtLevel=1", "-g", "-nowarn", "-proc:none", "-encoding", "UTF-8"]);
-        javac.args([
-            &format!("--patch-module=java.base={built}/runtime"),
-            "--add-exports=java.base/kraftbed.jvm=ALL-UNNAMED",
-        ]);
+        javac.args([format!("--patch-module=java.base={built}/runtime"), format!("@{built}/exports.args")]);
         javac.arg("-cp").arg(adapter::class_path([&[Path::new(built).join("classes")], libraries].concat()));
         javac
     }
