@@ -1,0 +1,30 @@
+package shop;
+
+import static java.util.stream.Collectors.counting;
+import static java.util.stream.Collectors.groupingBy;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import kraftbed.application.KraftbedTest;
+import kraftbed.application.Testbed;
+import org.apache.kafka.common.serialization.Serdes;
+
+class ShopTest {
+    @KraftbedTest(seeds = 10)
+    void eachOrderGetsAnInvoice(Testbed bed) {
+        bed.application(Invoices.class).instances(2).env("BROKERS", bed.bootstrapServers());
+        var orders = bed.topic("orders", 3).input(n -> "customer " + n % 7, n -> "order " + n);
+        var invoices = bed.topic("invoices", 3);
+        bed.atLeastOnce(orders, invoices)
+            .matchedBy(order -> "invoice for " + order.value(), invoice -> invoice.value())
+            .inOrderForEachKey();
+    }
+
+    @KraftbedTest(seeds = 10)
+    void eachOrderIsCountedOnce(Testbed bed) {
+        bed.application(OrderCounts.class, "counts.properties").file("counts.properties");
+        var orders = bed.topic("orders", 3).input(n -> "customer " + n % 7, n -> "order " + n);
+        var counts = bed.topic("counts", 3, Serdes.String(), Serdes.Long());
+        bed.afterFaults(() -> assertEquals(
+            orders.records().stream().collect(groupingBy(order -> order.key(), counting())), counts.lastValues()));
+    }
+}
