@@ -8,10 +8,10 @@
   <module name="LineLength">
     <property name="max" value="120"/>
   </module>
-  <!-- These classes become a part of the JDK. -->
+  <!-- These classes become a part of the JDK, or test such classes. -->
   <module name="SuppressionSingleFilter">
     <property name="id" value="insideJdk"/>
-    <property name="files" value="jvm-kit/runtime/"/>
+    <property name="files" value="jvm-kit/runtime/|jvm-runtime/"/>
   </module>
   <module name="TreeWalker">
     <module name="AvoidStarImport"/>
