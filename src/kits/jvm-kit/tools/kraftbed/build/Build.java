@@ -2,6 +2,7 @@ package kraftbed.build;
 
 import java.io.File;
 import java.io.IOException;
+import java.lang.classfile.ClassModel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -109,7 +110,9 @@ public final class Build {
     private static byte[] rewritten(Program program, ClassRewrite.Options options, String name) {
         Program.Found found = program.files.get(name);
         try {
-            return new ClassRewrite(program, options, program.type(name)).bytes().orElse(found.bytes());
+            // The program's model of the class would keep all instructions, and fill the heap.
+            ClassModel type = Bytecode.FILES.parse(found.bytes());
+            return new ClassRewrite(program, options, type).bytes().orElse(found.bytes());
         } catch (IllegalArgumentException e) {
             throw new Refusal(name + " in " + found.origin() + " cannot be rewritten: " + e.getMessage());
         }

@@ -11,6 +11,7 @@ import java.lang.classfile.ClassModel;
 import java.lang.classfile.CodeBuilder;
 import java.lang.classfile.CodeElement;
 import java.lang.classfile.FieldModel;
+import java.lang.classfile.Instruction;
 import java.lang.classfile.MethodModel;
 import java.lang.classfile.Opcode;
 import java.lang.classfile.constantpool.ClassEntry;
@@ -52,6 +53,10 @@ final class Bytecode {
     /** With its class, and without its type. */
     static String nameOf(MemberRefEntry member) {
         return member.owner().asInternalName() + "." + member.name();
+    }
+
+    static String ownerOf(MethodModel method) {
+        return nameOf(method.parent().orElseThrow());
     }
 
     /** Empty for {@code Object}. */
@@ -96,6 +101,23 @@ final class Bytecode {
 
     static String key(MemberRefEntry member) {
         return member.owner().asInternalName() + "." + member.name() + member.type();
+    }
+
+    /** False for most instructions, which no rewrite needs to look at. */
+    static boolean mayChange(CodeElement element) {
+        return element instanceof Instruction instruction && switch (instruction.opcode().kind()) {
+            case FIELD_ACCESS, INVOKE, INVOKE_DYNAMIC, MONITOR, RETURN -> true;
+            default -> false;
+        };
+    }
+
+    /** Whether the method has an instruction that {@link #mayChange} and is meant. */
+    static boolean hasInstruction(MethodModel method, Predicate<CodeElement> isMeant) {
+        boolean[] isFound = {false};
+        // A stream or an iterator would first make a list of all instructions.
+        method.code().ifPresent(code -> code.forEach(it ->
+            isFound[0] = isFound[0] || mayChange(it) && isMeant.test(it)));
+        return isFound[0];
     }
 
     /** Whether this is a reference to such a method, as in {@code System::nanoTime}. */

@@ -113,7 +113,7 @@ final class ClassRewrite {
         return method.code().orElse(null) instanceof CodeModel code && (statics != null && statics.changes(method)
             || Bytecode.has(method, ClassFile.ACC_SYNCHRONIZED) || !code.exceptionHandlers().isEmpty()
             || runsOnce(method)
-            || code.elementStream().anyMatch(element -> isPoint(element) || replacement(method, element) != null));
+            || Bytecode.hasInstruction(method, it -> isPoint(it) || replacement(method, it) != null));
     }
 
     private boolean runsOnce(MethodModel method) {
@@ -192,8 +192,9 @@ final class ClassRewrite {
             return code -> code
                 .invokestatic(ClassDesc.of("kraftbed.host.Jmx"), "getPlatformMBeanServer", call.typeSymbol());
         }
-        return options.interceptors.get(key) instanceof MethodModel method
-            && method.parent().orElseThrow() instanceof ClassModel adapter && adapter != type ? code -> code
-            .invokestatic(adapter.thisClass().asSymbol(), call.name().stringValue(), method.methodTypeSymbol()) : null;
+        return options.interceptors.get(key) instanceof MethodModel method && !Bytecode.ownerOf(method).equals(name)
+            ? code -> code.invokestatic(ClassDesc.ofInternalName(Bytecode.ownerOf(method)), call.name().stringValue(),
+                method.methodTypeSymbol())
+            : null;
     }
 }

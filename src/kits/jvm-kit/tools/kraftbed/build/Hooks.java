@@ -21,7 +21,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -31,7 +30,8 @@ import java.util.stream.Stream;
 final class Hooks {
     /** By the class and name of the JDK's field. */
     final Map<String, Hook> ofFields = new HashMap<>();
-    private final Map<MethodModel, Hook> ofMethods = new IdentityHashMap<>();
+    /** By the class of the JDK's method, and then by {@link Bytecode#key}. */
+    private final Map<String, Map<String, Hook>> ofMethods = new HashMap<>();
 
     /** As {@code kraftbed.jvm.jdk.Hook.Runs}. */
     enum Runs { INSTEAD, BEFORE, AFTER }
@@ -108,7 +108,8 @@ final class Hooks {
 
     /** Null if this method of the JDK has no hook. */
     Hook of(MethodModel method) {
-        return ofMethods.get(method);
+        String owner = Bytecode.ownerOf(method);
+        return ofMethods.containsKey(owner) ? ofMethods.get(owner).get(Bytecode.key(owner, method)) : null;
     }
 
     /** With the receiver. */
@@ -149,7 +150,9 @@ final class Hooks {
             }
             MethodModel shortest = jdk.methods(target).filter(hook::fits)
                 .min(Comparator.comparing(it -> parameters(it).size())).orElseThrow(() -> Jdk.lacks(target));
-            if (ofMethods.put(shortest, hook) != null) {
+            String owner = Bytecode.ownerOf(shortest);
+            Map<String, Hook> ofOwner = ofMethods.computeIfAbsent(owner, _ -> new HashMap<>());
+            if (ofOwner.put(Bytecode.key(owner, shortest), hook) != null) {
                 throw new IllegalStateException(target + " has two hooks");
             }
         }

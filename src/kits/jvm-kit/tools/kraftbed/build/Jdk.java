@@ -7,6 +7,7 @@ import java.lang.module.ModuleReader;
 import java.lang.module.ResolvedModule;
 import java.lang.reflect.AccessFlag;
 import java.net.URI;
+import java.nio.ByteBuffer;
 import java.nio.file.FileSystems;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -29,27 +30,33 @@ final class Jdk implements Classes {
         }
     }
 
-    final Map<String, List<ClassModel>> byModule = new TreeMap<>();
+    /** The names of the classes. */
+    final Map<String, List<String>> byModule = new TreeMap<>();
     final Set<String> withOwnStatics = new TreeSet<>();
+    private final Map<String, byte[]> files = new HashMap<>();
     private final Map<String, ClassModel> types = new HashMap<>();
 
     Jdk() throws IOException {
         for (ResolvedModule module : ModuleLayer.boot().configuration().modules()) {
-            List<ClassModel> own = new ArrayList<>();
+            List<String> names = new ArrayList<>();
             try (ModuleReader reader = module.reference().open()) {
                 for (String file : reader.list().filter(it -> it.endsWith(".class") && it.contains("/")).toList()) {
-                    own.add(Bytecode.FILES.parse(reader.open(file).orElseThrow().readAllBytes()));
-                    types.put(Bytecode.nameOf(own.getLast()), own.getLast());
+                    names.add(file.substring(0, file.length() - ".class".length()));
+                    ByteBuffer content = reader.read(file).orElseThrow();
+                    byte[] bytes = new byte[content.remaining()];
+                    content.get(bytes);
+                    files.put(names.getLast(), bytes);
                 }
             }
-            byModule.put(module.name(), own);
+            byModule.put(module.name(), names);
         }
-        types.forEach((name, type) -> {
+        for (String name : files.keySet()) {
             // No enum of the JDK holds a state of its process.
-            if (JdkRules.hasOwnStatics(name) && OwnStatics.hasState(type) && !type.flags().has(AccessFlag.ENUM)) {
+            if (JdkRules.hasOwnStatics(name) && OwnStatics.hasState(type(name))
+                && !type(name).flags().has(AccessFlag.ENUM)) {
                 withOwnStatics.add(name);
             }
-        });
+        }
     }
 
     /** Null if no module has the package of this class. */
@@ -74,7 +81,12 @@ final class Jdk implements Classes {
 
     @Override
     public ClassModel type(String name) {
-        return types.get(name);
+        return files.containsKey(name) ? types.computeIfAbsent(name, _ -> Bytecode.FILES.parse(files.get(name))) : null;
+    }
+
+    /** New models, because a model keeps all that has been read of it, which would fill the heap. */
+    Stream<ClassModel> classesOf(String module) {
+        return byModule.get(module).stream().map(name -> Bytecode.FILES.parse(files.get(name)));
     }
 
     @Override

@@ -11,7 +11,6 @@ import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.CodeBuilder;
 import java.lang.classfile.CodeElement;
-import java.lang.classfile.CodeModel;
 import java.lang.classfile.MethodModel;
 import java.lang.classfile.Opcode;
 import java.lang.classfile.constantpool.ConstantPoolBuilder;
@@ -50,16 +49,16 @@ final class JdkPatch {
     private final Hooks hooks;
     private final Natives natives;
     private final ProcessFields fields;
-    /** The classes that have a field with a hook, or with a value for each process. */
-    private final Set<String> withChangedFields = new HashSet<>();
+    /** The fields with a hook, or with a value for each process. */
+    private final Set<String> changedFields = new HashSet<>();
 
     private JdkPatch(Path runtime) throws IOException {
         jdk = new Jdk();
         hooks = new Hooks(runtime, jdk);
         natives = new Natives(jdk, hooks);
         fields = new ProcessFields(jdk);
-        Stream.concat(fields.names().stream(), hooks.ofFields.keySet().stream())
-            .forEach(field -> withChangedFields.add(field.substring(0, field.indexOf('.'))));
+        changedFields.addAll(fields.names());
+        changedFields.addAll(hooks.ofFields.keySet());
         JdkRules.RUN_ONCE.forEach(name -> jdk.methods(name).findAny().orElseThrow(() -> Jdk.lacks(name)));
     }
 
@@ -70,9 +69,8 @@ final class JdkPatch {
         List<String> modules = new ArrayList<>();
         for (String module : patch.jdk.byModule.keySet()) {
             Map<String, byte[]> changed = module.equals("java.base") ? filesOf(runtime) : new TreeMap<>();
-            for (ClassModel type : patch.jdk.byModule.get(module)) {
-                patch.new OneClass(type).bytes().ifPresent(it -> changed.put(Bytecode.nameOf(type) + ".class", it));
-            }
+            patch.jdk.classesOf(module).forEach(type ->
+                patch.new OneClass(type).bytes().ifPresent(it -> changed.put(Bytecode.nameOf(type) + ".class", it)));
             if (!changed.isEmpty()) {
                 modules.add(module);
                 try (StoredJar jar = new StoredJar(kit.resolve(module + ".jar"))) {
@@ -119,9 +117,9 @@ final class JdkPatch {
         Optional<byte[]> bytes() {
             boolean isSuspect = hasSimulatedMonitors || hasBothMonitors || namesChangedMember();
             List<MethodModel> changed = type.methods().stream().filter(method -> hasChangedFrame(method)
-                || isSuspect && method.code().stream().flatMap(CodeModel::elementStream)
-                    .anyMatch(element -> hasBothMonitors && element instanceof MonitorInstruction
-                        || replacement(method, element) != null)).toList();
+                || isSuspect && Bytecode.hasInstruction(method,
+                    it -> hasBothMonitors && it instanceof MonitorInstruction || replacement(method, it) != null))
+                .toList();
             if (changed.isEmpty() && statics == null) {
                 return Optional.empty();
             }
@@ -141,14 +139,13 @@ final class JdkPatch {
 
         private boolean namesChangedMember() {
             for (PoolEntry entry : type.constantPool()) {
-                if (entry instanceof FieldRefEntry field ? withChangedFields.contains(field.owner().asInternalName())
+                if (entry instanceof FieldRefEntry field ? changedFields.contains(Bytecode.nameOf(field))
                     || jdk.hasOwnStatics(field.owner().asInternalName())
                     : entry instanceof MemberRefEntry method && natives.targetOf(method) != null) {
                     return true;
                 }
             }
-            return jdk.ancestry(name).stream().map(Bytecode::nameOf)
-                .anyMatch(it -> jdk.hasOwnStatics(it) || withChangedFields.contains(it));
+            return jdk.ancestry(name).stream().map(Bytecode::nameOf).anyMatch(jdk::hasOwnStatics);
         }
 
         /** Whether the method gets code around its own. */

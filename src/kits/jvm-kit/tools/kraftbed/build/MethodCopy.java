@@ -22,7 +22,10 @@ import java.lang.constant.MethodTypeDesc;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
-/** Writes a method again, with other instructions, and with code before it and on each way out of it. */
+/**
+ * Writes a method again, with code before it and on each way out of it. A function writes the instructions that
+ * {@link Bytecode#mayChange}.
+ */
 final class MethodCopy {
     private final MethodModel method;
     private final BiConsumer<CodeBuilder, CodeElement> instructions;
@@ -114,6 +117,8 @@ final class MethodCopy {
             isInOpening = handlers.beginsAt(element) || isInOpening && !Handlers.endsOpening(element);
             if (element instanceof ExceptionCatch range) {
                 handlers.withoutOpening(range).ifPresent(code);
+            } else if (!Bytecode.mayChange(element)) {
+                code.with(element);
             } else if (!(hasBothMonitors && element instanceof MonitorInstruction)) {
                 instructions.accept(code, element);
             } else if (isInOpening) {

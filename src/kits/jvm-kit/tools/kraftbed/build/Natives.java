@@ -13,7 +13,6 @@ import java.lang.classfile.constantpool.MemberRefEntry;
 import java.lang.constant.ClassDesc;
 import java.lang.constant.MethodTypeDesc;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -34,7 +33,7 @@ final class Natives {
     Natives(Jdk jdk, Hooks hooks) {
         this.jdk = jdk;
         this.hooks = hooks;
-        jdk.byModule.values().stream().flatMap(List::stream).forEach(type -> {
+        jdk.byModule.keySet().stream().flatMap(jdk::classesOf).forEach(type -> {
             String owner = Bytecode.nameOf(type);
             for (MethodModel method : type.methods()) {
                 if (Bytecode.has(method, ClassFile.ACC_NATIVE)
@@ -58,12 +57,12 @@ final class Natives {
 
     boolean isWrapped(MethodModel method) {
         return Bytecode.has(method, ClassFile.ACC_NATIVE)
-            && wrapped.containsKey(Bytecode.key(Bytecode.nameOf(method.parent().orElseThrow()), method));
+            && wrapped.containsKey(Bytecode.key(Bytecode.ownerOf(method), method));
     }
 
     /** A call through an interface would miss the wrapper, so a counter that an interface declares is replaced. */
     void addTo(ClassBuilder type, MethodModel method) {
-        String owner = Bytecode.nameOf(method.parent().orElseThrow());
+        String owner = Bytecode.ownerOf(method);
         boolean isStatic = Bytecode.has(method, ClassFile.ACC_STATIC);
         Hooks.Hook hook = hooks.of(method);
         if (JdkRules.isCounter(owner) && !isStatic && Bytecode.has(method, ClassFile.ACC_PUBLIC)) {

@@ -45,7 +45,8 @@ final class OwnStatics {
         this.type = type;
         self = type.thisClass().asSymbol();
         fields = type.fields().stream().filter(Bytecode::isStatic).toList();
-        earlier = classes.initializedWith(Bytecode.nameOf(type)).stream().filter(it -> it != type
+        String name = Bytecode.nameOf(type);
+        earlier = classes.initializedWith(name).stream().filter(it -> !Bytecode.nameOf(it).equals(name)
             && Bytecode.initializerOf(it).isPresent() && classes.hasOwnStatics(Bytecode.nameOf(it))).toList();
         hasInitializer = Bytecode.initializerOf(type).isPresent();
     }

@@ -27,7 +27,7 @@ final class ProcessFields {
     ProcessFields(Jdk jdk) {
         JdkRules.PROCESS_FIELDS.forEach(jdk::checkField);
         JdkRules.PROCESS_FIELDS.forEach(field -> numbers.put(field, numbers.size()));
-        jdk.byModule.get("java.base").stream()
+        jdk.classesOf("java.base")
             .filter(type -> Bytecode.nameOf(type).startsWith("java") && type.flags().has(AccessFlag.PUBLIC))
             .flatMap(type -> type.methods().stream()).filter(ProcessFields::isSetter)
             .flatMap(setter -> setter.code().stream()).flatMap(CodeModel::elementStream).forEach(element -> {
