@@ -34,24 +34,31 @@ find_jdk() {
     return 2
 }
 
+# These programs end before the optimizing compiler pays off. The JVM's warnings would go to the standard output.
+quick_java() {
+    "$jdk/bin/java" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms512m -Xmn64m -Xmx2g -XX:+UseTransparentHugePages \
+        -XX:-UsePerfData -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Xlog:disable "$@"
+}
+
 java_tool() {
     folder=$1
     shift
-    "$jdk/bin/java" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xmx2g -cp "$folder/classes" kraftbed.build.Build "$folder" "$@"
+    quick_java -cp "$folder/classes" kraftbed.build.Build "$folder" "$@"
 }
 
 compile() {
-    folder=$1 parts=$2
-    shift 2
-    # The names of the parts have no spaces.
-    # shellcheck disable=SC2046,SC2086
-    (cd "$sources" && "$jdk/bin/javac" -J-XX:+UseSerialGC -J-XX:TieredStopAtLevel=1 -g -proc:none -encoding UTF-8 \
-        -d "$folder" "$@" $(find $parts -name '*.java'))
+    (cd "$sources" && quick_java tools/kraftbed/build/Compilations.java "$@")
+}
+
+# The names have no spaces, so callers let the shell split them.
+sources_in() {
+    (cd "$sources" && find "$@" -name '*.java')
 }
 
 build_kit() {
-    compile "$new/runtime" runtime --patch-module java.base=runtime -XDstringConcat=inline
-    compile "$new/classes" "api host tools" --patch-module "java.base=$new/runtime" @exports.args
+    # shellcheck disable=SC2046
+    compile -d "$new/runtime" --patch-module java.base=runtime -XDstringConcat=inline $(sources_in runtime) --then \
+        -d "$new/classes" --patch-module "java.base=$new/runtime" @exports.args $(sources_in api host tools)
     java_tool "$new"
     cp "$sources/java.args" "$sources/exports.args" "$new"
 }
@@ -62,7 +69,8 @@ pack() {
 
 build_artifact() {
     name=$new/kraftbed-kit-$version
-    compile "$new/classes" "api artifact" --release 17
+    # shellcheck disable=SC2046
+    compile -d "$new/classes" --release 17 $(sources_in api artifact)
     cd "$sources"
     pack "$new/classes/kraftbed/kit/build/sources.zip" api artifact host runtime tools build.sh java.args exports.args
     pack "$name.jar" -C "$new/classes" .
