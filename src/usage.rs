@@ -1,8 +1,7 @@
 //! The CPU time and the memory of this process, and of those that it has started.
-#![expect(clippy::disallowed_methods, clippy::disallowed_types, reason = "the kernel tells this in files")]
+#![expect(clippy::disallowed_methods, reason = "the kernel tells this in files")]
 
-use std::sync::{Mutex, PoisonError};
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use rustix::time::{ClockId, clock_gettime};
 
@@ -26,6 +25,36 @@ pub fn descendants_cpu_time() -> Duration {
     time
 }
 
+/// Measures a process group, without reading the files of all other processes each time.
+#[derive(Debug)]
+pub struct GroupMeter {
+    group: u64,
+    /// The processes that were outside the group at the last reading, sorted. A process inherits its group, so they stay outside.
+    outsiders: Vec<u64>,
+}
+
+impl GroupMeter {
+    /// Every process that is to join the group by a call must have joined it.
+    pub fn new(group: u32) -> GroupMeter {
+        GroupMeter { group: group.into(), outsiders: Vec::new() }
+    }
+
+    /// The group's present totals.
+    pub fn read(&mut self) -> GroupUsage {
+        let mut ids = ids_in("/proc");
+        let candidates = ids.iter().filter(|id| self.outsiders.binary_search(id).is_err());
+        let stats = candidates.filter_map(|id| Stat::read("/proc", *id));
+        let members = Vec::from_iter(stats.filter(|stat| stat.group == self.group));
+        ids.retain(|id| members.iter().all(|member| member.id != *id));
+        self.outsiders = ids;
+        GroupUsage {
+            cpu: members.iter().map(|stat| stat.cpu + stat.cpu_of_ended).sum(),
+            resident_bytes: members.iter().map(|stat| kilobytes_in_status(&stat.id.to_string(), "VmRSS:") * 1024).sum(),
+            members: members.iter().map(|stat| stat.id).collect(),
+        }
+    }
+}
+
 /// The totals of a process group. They are zero without `/proc`.
 pub struct GroupUsage {
     pub cpu: Duration,
@@ -34,20 +63,6 @@ pub struct GroupUsage {
 }
 
 impl GroupUsage {
-    /// The figures may be a moment old: all threads share one reading of `/proc`.
-    pub fn of(group: u32) -> GroupUsage {
-        static LAST: Mutex<Option<(Instant, Vec<Stat>)>> = Mutex::new(None);
-        let mut last = LAST.lock().unwrap_or_else(PoisonError::into_inner);
-        last.take_if(|(at, _)| at.elapsed() >= READING_AGE_MAX);
-        let (_, all) = last.get_or_insert_with(|| (Instant::now(), Stat::all_in("/proc")));
-        let members = || all.iter().filter(|stat| stat.group == u64::from(group));
-        GroupUsage {
-            cpu: members().map(|stat| stat.cpu + stat.cpu_of_ended).sum(),
-            resident_bytes: members().map(|stat| kilobytes_in_status(&stat.id.to_string(), "VmRSS:") * 1024).sum(),
-            members: members().map(|stat| stat.id).collect(),
-        }
-    }
-
     /// Whether one of its threads runs, or waits for a processor.
     pub fn is_runnable(&self) -> bool {
         self.members.iter().flat_map(|id| Stat::all_in(&format!("/proc/{id}/task"))).any(|stat| stat.is_runnable)
@@ -67,20 +82,26 @@ struct Stat {
 
 impl Stat {
     fn all_in(folder: &str) -> Vec<Stat> {
-        let names = std::fs::read_dir(folder).into_iter().flatten().flatten().map(|entry| entry.file_name());
-        let mut ids: Vec<u64> = names.filter_map(|name| name.to_str()?.parse().ok()).collect();
-        ids.sort();
-        ids.into_iter().filter_map(|id| Stat::parse(id, &std::fs::read(format!("{folder}/{id}/stat")).ok()?)).collect()
+        ids_in(folder).into_iter().filter_map(|id| Stat::read(folder, id)).collect()
     }
 
-    fn parse(id: u64, text: &[u8]) -> Option<Stat> {
-        let text = String::from_utf8_lossy(text);
+    fn read(folder: &str, id: u64) -> Option<Stat> {
+        let bytes = std::fs::read(format!("{folder}/{id}/stat")).ok()?;
+        let text = String::from_utf8_lossy(&bytes);
         let fields = Vec::from_iter(text.rsplit_once(") ")?.1.split(' '));
         let number = |index: usize| fields.get(index)?.parse::<u64>().ok();
         let time = |index: usize| Some(TICK * u32::try_from(number(index)? + number(index + 1)?).unwrap_or(u32::MAX));
         let is_runnable = fields[0] == "R";
         Some(Stat { id, is_runnable, parent: number(1)?, group: number(2)?, cpu: time(11)?, cpu_of_ended: time(13)? })
     }
+}
+
+/// The processes or threads in a folder of `/proc`, sorted.
+fn ids_in(folder: &str) -> Vec<u64> {
+    let names = std::fs::read_dir(folder).into_iter().flatten().flatten().map(|entry| entry.file_name());
+    let mut ids: Vec<u64> = names.filter_map(|name| name.to_str()?.parse().ok()).collect();
+    ids.sort_unstable();
+    ids
 }
 
 /// The most memory that this process has had.
@@ -92,8 +113,6 @@ fn kilobytes_in_status(process: &str, key: &str) -> u64 {
     let status = std::fs::read_to_string(format!("/proc/{process}/status")).unwrap_or_default();
     status.lines().find_map(|line| line.strip_prefix(key)?.split_whitespace().next()?.parse().ok()).unwrap_or(0)
 }
-
-const READING_AGE_MAX: Duration = Duration::from_millis(200);
 
 /// The unit of times in `/proc`, `USER_HZ`.
 const TICK: Duration = Duration::from_millis(10);

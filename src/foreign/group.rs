@@ -12,7 +12,7 @@ use std::time::{Duration, Instant};
 use rustix::process::{Pid, Signal, kill_process_group};
 
 use crate::foreign::limits::{INTERVAL, Limits, Waited};
-use crate::usage::GroupUsage;
+use crate::usage::GroupMeter;
 
 /// A running group. It is killed when this is dropped.
 #[derive(Debug)]
@@ -20,6 +20,7 @@ pub(super) struct Group {
     pub leader: Child,
     /// `None` once the group is killed. Until then the guard keeps the group's id from being used again.
     guard: Option<Child>,
+    meter: GroupMeter,
     measured_at: Instant,
 }
 
@@ -35,7 +36,7 @@ impl Group {
             .process_group(Pid::from_child(&leader).as_raw_pid())
             .spawn()
             .inspect_err(|_| drop(leader.kill().and_then(|()| leader.wait())))?;
-        Ok(Group { leader, guard: Some(guard), measured_at: Instant::now() })
+        Ok(Group { meter: GroupMeter::new(leader.id()), leader, guard: Some(guard), measured_at: Instant::now() })
     }
 
     /// Its resident memory, if that is above the limit. It is measured once in each [`INTERVAL`].
@@ -44,8 +45,7 @@ impl Group {
             return None;
         }
         self.measured_at = Instant::now();
-        Some(GroupUsage::of(self.leader.id()).resident_bytes)
-            .filter(|bytes| *bytes > Limits::current().memory_bytes_max)
+        Some(self.meter.read().resident_bytes).filter(|bytes| *bytes > Limits::current().memory_bytes_max)
     }
 
     /// Waits until the command has ended; `None` after [`GRACE`]. The time in which it waits for a processor does not count.
@@ -59,7 +59,7 @@ impl Group {
                     None => std::thread::sleep(POLL),
                 }
             }
-            let usage = GroupUsage::of(self.leader.id());
+            let usage = self.meter.read();
             let used = usage.cpu.saturating_sub(cpu.replace(usage.cpu).unwrap_or(usage.cpu));
             spent += if usage.is_runnable() { used.min(INTERVAL) } else { INTERVAL };
         }
