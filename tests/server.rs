@@ -15,6 +15,8 @@ mod founding;
 mod kafka_files;
 #[path = "support/quorum.rs"]
 mod quorum;
+#[path = "support/repository.rs"]
+mod repository;
 #[path = "support/shell.rs"]
 mod shell;
 

@@ -10,6 +10,7 @@ use std::path::{Path, PathBuf};
 
 use serde_json::Value;
 
+use crate::bundle;
 use crate::campaign::store::files;
 use crate::check;
 use crate::encoding;
@@ -275,9 +276,7 @@ impl Library {
 
     fn files(&self) -> Result<Vec<File>, LoadError> {
         match self.is_built_in {
-            true => {
-                Ok(BUILT_IN.iter().map(|(path, text)| File { path: self.root.join(path), text: Some(text) }).collect())
-            }
+            true => Ok(built_in().map(|(path, text)| File { path: self.root.join(path), text: Some(text) }).collect()),
             false => files_below(&self.root),
         }
     }
@@ -311,6 +310,11 @@ impl File {
     }
 }
 
+/// Path and text of the repository's scenarios, sorted by path.
+fn built_in() -> impl Iterator<Item = (&'static str, &'static str)> {
+    bundle::below(FOLDER).filter(|(path, _)| path.ends_with(".json") && *path != "schema.json")
+}
+
 /// The scenarios of a folder, except those in a folder `planted`, `cores` or `mistakes` below it. If the folder itself has
 /// such a name, all of them.
 fn load_sound(folder: &Path, files: &[File]) -> Result<Vec<Named>, LoadError> {
@@ -318,7 +322,7 @@ fn load_sound(folder: &Path, files: &[File]) -> Result<Vec<Named>, LoadError> {
         let below = file.path.strip_prefix(folder).unwrap_or(&file.path);
         // A user's own folder may be called `servers`, too.
         let is_for_servers = (below.starts_with(SERVERS) || below.starts_with(OF_KAFKA))
-            && BUILT_IN.iter().any(|(path, _)| below == Path::new(path));
+            && built_in().any(|(path, _)| below == Path::new(path));
         is_for_servers
             || below.components().any(|part| [PLANTED, CORES, MISTAKES].iter().any(|name| part.as_os_str() == *name))
     };
@@ -419,9 +423,6 @@ const MISTAKES: &str = "mistakes";
 
 /// The folder of scenarios in a repository.
 const FOLDER: &str = "scenarios";
-
-/// Path and text of the repository's scenarios, sorted by path.
-const BUILT_IN: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/scenarios.rs"));
 
 /// The seeds with which a core must be able to play the steps of a scenario.
 const SEEDS_FOR_STEPS: u64 = 16;

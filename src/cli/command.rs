@@ -6,6 +6,7 @@ use std::process::ExitCode;
 
 use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
 
+use crate::bundle;
 use crate::campaign::store::build;
 use crate::cli::histories::check;
 use crate::cli::junit;
@@ -123,6 +124,9 @@ enum Command {
 /// Parses the command line, runs the command, and says how the process is to end.
 #[expect(clippy::disallowed_methods, reason = "the command line is read here")]
 pub fn main() -> ExitCode {
+    if let Err(why) = bundle::check() {
+        return ended(Err(why.into()));
+    }
     let line = names::translate(std::env::args_os().collect());
     if line.asks_for_help() {
         return line.help(Arguments::command().term_width(COLUMNS));

@@ -8,6 +8,7 @@ use std::collections::BTreeMap;
 use std::collections::btree_map::Entry;
 use std::sync::{Mutex, PoisonError};
 
+use crate::bundle;
 use crate::foreign::coverage::session;
 use crate::foreign::kafka_build::adapter;
 use crate::foreign::library::{self, Counters};
@@ -44,15 +45,20 @@ pub fn with_version(core: &str) -> String {
     if ["kafka", "kafka-server"].contains(&core) { format!("{core}:{DEFAULT_VERSION}") } else { core.to_owned() }
 }
 
+/// Path and text of the files of all cores and kits. A path begins with the name of the core or kit.
+pub(super) fn all_sources() -> impl Iterator<Item = (&'static str, &'static str)> {
+    bundle::below("src/cores").chain(bundle::below("src/kits"))
+}
+
 /// Path and text of the files that a core is built from.
 pub(crate) fn sources(folder: &str) -> Vec<(&'static str, &'static str)> {
-    let own = SOURCES.iter().filter_map(|(path, text)| Some((path.strip_prefix(folder)?.strip_prefix('/')?, *text)));
+    let own = all_sources().filter_map(|(path, text)| Some((path.strip_prefix(folder)?.strip_prefix('/')?, text)));
     // Lists of findings change more often than the program.
     let own = own.filter(|(path, _)| !path.ends_with(".json"));
     let own = own.filter(|(path, _)| !path.starts_with("defects/"));
     // `cargo package` leaves out a folder that has a `Cargo.toml`, so that file has another name here.
     let own = own.map(|(path, text)| (path.trim_end_matches(".in"), text));
-    // The build script leaves out hidden folders.
+    // The bundle leaves out hidden folders.
     own.map(|(path, text)| (if path == "cargo-config.toml" { ".cargo/config.toml" } else { path }, text)).collect()
 }
 
@@ -81,6 +87,3 @@ static COMMANDS: Mutex<BTreeMap<String, String>> = Mutex::new(BTreeMap::new());
 
 /// The folder of a core's known findings: a file for each version, or one for all.
 pub(super) const KNOWN: &str = "known/";
-
-/// Path and text of all sources.
-pub(super) const SOURCES: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/cores.rs"));

@@ -13,6 +13,7 @@ use std::time::Duration;
 
 use serde_json::Value;
 
+use crate::bundle;
 use crate::check::{CORE, Evidence};
 use crate::foreign::limits::Limits;
 use crate::foreign::tape::{Comparison, Tape, compare};
@@ -95,8 +96,8 @@ pub fn check(core: &str, play_cured: PlayCured<'_>, report: &mut dyn FnMut(&Rule
     let command = &built_in::command(split_settings(core).0, &|_| ())?;
     let Ok(features) = unasked(command).inspect_err(|error| report(&RuleResult::of(error))) else { return Ok(()) };
     let mut lines = Vec::new();
-    for (scenario, text) in RUNS {
-        let (tape, result) = play(core, (scenario, text), play_cured, report);
+    for scenario in RUNS {
+        let (tape, result) = play(core, scenario, play_cured, report);
         result.iter().for_each(&mut *report);
         if !matches!(result, None | Some(RuleResult::Failed { .. })) {
             return Ok(());
@@ -123,10 +124,11 @@ pub fn check(core: &str, play_cured: PlayCured<'_>, report: &mut dyn FnMut(&Rule
 
 /// The evidence that a core provides if it plays all nodes; `None` if it cannot be started.
 pub(crate) fn evidence(core: &str) -> Option<Evidence> {
-    runner::evidence(&scenario_for(core, RUNS[0]).plan(SEED, RUNS[0].0))
+    runner::evidence(&scenario_for(core, RUNS[0]).plan(SEED, RUNS[0]))
 }
 
-fn scenario_for(core: &str, (name, text): (&str, &str)) -> Scenario {
+fn scenario_for(core: &str, name: &str) -> Scenario {
+    let text = bundle::text(&format!("scenarios/cores/{name}.json")).expect("invariant: these scenarios are tested");
     let mut scenario = Scenario::parse(name, text, &[]).expect("invariant: these scenarios are tested");
     scenario.set_core(core);
     scenario
@@ -158,11 +160,11 @@ fn report_trial(
 /// Plays a run, and returns its messages and answers, with what was wrong.
 fn play(
     core: &str,
-    (name, text): (&'static str, &str),
+    name: &'static str,
     play_cured: PlayCured<'_>,
     report: &mut dyn FnMut(&RuleResult),
 ) -> (Tape, Option<RuleResult>) {
-    let scenario = scenario_for(core, (name, text));
+    let scenario = scenario_for(core, name);
     let run = |scenario: &Scenario| {
         let (plan, tape) = (scenario.plan(SEED, name), Rc::new(RefCell::new(Tape::recording())));
         let played = wait(runner::take_turns(&plan, Runner::new(RunOptions::default()), &tape));
@@ -401,11 +403,8 @@ const NEW_PROCESSES_MAX: usize = 7;
 /// Long enough to be seen by a clock of milliseconds.
 const PAUSE: Duration = Duration::from_millis(30);
 
-/// The runs that a core must pass, each with its scenario's text.
-const RUNS: [(&str, &str); 2] = [
-    ("check_calm", include_str!("../../scenarios/cores/check_calm.json")),
-    ("check_faults", include_str!("../../scenarios/cores/check_faults.json")),
-];
+/// The scenarios that a core must pass.
+const RUNS: [&str; 2] = ["check_calm", "check_faults"];
 
 /// The kinds of violation by which a core breaks [`Rule::TicksWork`]. Too many steps or connections have other causes.
 const SPINS: [&str; 2] = ["idle_ticks", "ticks_without_progress"];

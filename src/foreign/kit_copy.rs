@@ -9,6 +9,7 @@ use std::fs;
 use std::io::ErrorKind;
 use std::path::{Component, Path};
 
+use crate::bundle;
 use crate::foreign::built_in;
 use crate::foreign::cache::sha256;
 use crate::foreign::shipped::Adapter;
@@ -88,7 +89,8 @@ impl KitCopy {
     fn checksums(&self, project: &Path) -> Result<BTreeMap<String, String>, String> {
         let (file, mut checksums) = (project.join(self.list), BTreeMap::new());
         let list = read(&file)?;
-        for (line, number) in list.as_deref().map_or(UNLISTED.into(), String::from_utf8_lossy).lines().zip(1..) {
+        let unlisted = || bundle::text(UNLISTED).expect("invariant: a test refreshes such a copy").into();
+        for (line, number) in list.as_deref().map_or_else(unlisted, String::from_utf8_lossy).lines().zip(1..) {
             let Some((checksum, path)) = line.split_once("  ").filter(|(checksum, _)| checksum.len() == 64) else {
                 return Err(format!("{}:{number}: found {line:?}, expected a SHA-256 and a path", file.display()));
             };
@@ -110,4 +112,4 @@ fn read(file: &Path) -> Result<Option<Vec<u8>>, String> {
 }
 
 /// The checksums of the only release that copied kits without a list.
-const UNLISTED: &str = include_str!("../kits/72ca10b.sum");
+const UNLISTED: &str = "src/kits/72ca10b.sum";

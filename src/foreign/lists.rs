@@ -11,7 +11,7 @@ use std::sync::{LazyLock, Mutex, PoisonError};
 
 use serde_json::Value;
 
-use crate::foreign::built_in::{KNOWN, SOURCES};
+use crate::foreign::built_in::{KNOWN, all_sources};
 use crate::foreign::name::{CoreName, Origin};
 use crate::sim::foreign::core::split_settings;
 use crate::sim::foreign::messages::Hello;
@@ -62,7 +62,7 @@ pub(crate) fn of_all_versions(name: &str) -> impl Iterator<Item = &'static Shipp
 /// The text of a shipped core's file of old symptoms.
 pub(crate) fn old_symptoms(name: &str) -> Option<&'static str> {
     let wanted = format!("{name}/{OLD_SYMPTOMS}");
-    SOURCES.iter().find(|(path, _)| *path == wanted).map(|(_, text)| *text)
+    all_sources().find(|(path, _)| *path == wanted).map(|(_, text)| text)
 }
 
 /// The version of a core, as far as it is known.
@@ -133,7 +133,7 @@ const OLD_SYMPTOMS: &str = "known/old_symptoms.json";
 pub(crate) static SHIPPED: LazyLock<Vec<ShippedList>> = LazyLock::new(|| {
     let is_list =
         |path: &str| path.split_once('/').is_some_and(|(_, below)| below.starts_with(KNOWN) && below != OLD_SYMPTOMS);
-    SOURCES.iter().filter(|(path, _)| is_list(path)).flat_map(|(path, text)| lists_in(path, text)).collect()
+    all_sources().filter(|(path, _)| is_list(path)).flat_map(|(path, text)| lists_in(path, text)).collect()
 });
 
 /// The name and the version in the last `hello_ok` of each command.

@@ -1,4 +1,4 @@
-//! The edits after which cargo compiles the crate again. A tiny package has the real build script and the real pages.
+//! The edits after which cargo compiles the crate again. A tiny package has the real build script, bundle and pages.
 #![expect(clippy::disallowed_methods, reason = "a package is files")]
 
 use std::fs;
@@ -8,8 +8,30 @@ use std::process::Command;
 use crate::folder;
 use crate::program::{Answer, ROOT};
 
-const FILES: [&str; 5] =
-    ["scenarios/a.json", "scenarios/clocks/a.json", "src/cores/kafka/pom.xml", "src/kits/a/a.go", "src/server/mod.rs"];
+const BUNDLED: [&str; 5] = [
+    "scenarios/a.json",
+    "scenarios/clocks/a.json",
+    "src/cores/kafka/pom.xml",
+    "src/cores/kafka/defects/tickets/a.md",
+    "src/kits/a/a.rs",
+];
+
+const COMPILED: &str = "src/server/mod.rs";
+
+const REAL: [&str; 6] = [
+    ".ci/install",
+    "src/build.rs",
+    "src/bundle/checkout.rs",
+    "src/bundle/in_use.rs",
+    "src/bundle/mod.rs",
+    "src/digest.rs",
+];
+
+const MAIN: &str = r#"mod bundle; mod digest;
+fn main() {
+    let files = Vec::from_iter(bundle::below("src").chain(bundle::below("scenarios")));
+    print!("{:?}", (env!("KRAFTBED_COMMIT"), env!("KRAFTBED_COMPILED"), bundle::is_edited(), files));
+}"#;
 
 struct Package(PathBuf);
 
@@ -18,14 +40,14 @@ impl Package {
     fn new(test_and_copy: &str, pages: &[&str]) -> Package {
         let package = Package(folder::of_this_run().join("rebuilt").join(test_and_copy));
         let _ = fs::remove_dir_all(&package.0);
-        for file in ["src/build.rs", "src/digest.rs"].iter().chain(pages) {
+        for file in REAL.iter().chain(pages) {
             package.add(file, &fs::read_to_string(Path::new(ROOT).join(file)).expect("the checkout has it"));
         }
-        package.add("Cargo.toml", "[package]\nname = 'tiny'\nedition = '2024'\nbuild = 'src/build.rs'\n[workspace]\n");
-        let values =
-            r#"env!("KRAFTBED_COMMIT"), env!("KRAFTBED_SOURCES"), include!(concat!(env!("OUT_DIR"), "/cores.rs"))"#;
-        package.add("src/main.rs", &format!("fn main() {{ print!(\"{{:?}}\", ({values})) }}"));
-        for file in FILES {
+        package
+            .add("Cargo.toml", "[package]\nname = 'kraftbed'\nedition = '2024'\nbuild = 'src/build.rs'\n[workspace]\n");
+        package.add(".gitignore", "/target\n");
+        package.add("src/main.rs", MAIN);
+        for file in BUNDLED.into_iter().chain([COMPILED]) {
             package.add(file, test_and_copy);
         }
         call(&package.0, env!("CARGO"), &["generate-lockfile", "--offline"]);
@@ -47,7 +69,7 @@ impl Package {
         fs::write(&file, fs::read_to_string(&file).unwrap_or_default() + text).expect("the folder can be written");
     }
 
-    /// Whether cargo compiles anything, and the commit, the digest and the embedded files of the program.
+    /// Whether cargo compiles anything, and the commit, the digest and the bundle of the program.
     fn build(&self, profile: &str) -> (bool, String) {
         let answer =
             call(&self.0, env!("CARGO"), &["run", "--offline", "--profile", profile, "--target-dir", "../target"]);
@@ -56,7 +78,9 @@ impl Package {
 }
 
 fn call(folder: &Path, program: &str, words: &[&str]) -> Answer {
-    let answer = Answer::of(Command::new(program).args(words).current_dir(folder).output().expect(program));
+    let mut command = Command::new(program);
+    command.args(words).env("KRAFTBED_CHECKOUT", "").current_dir(folder);
+    let answer = Answer::of(command.output().expect(program));
     assert_eq!(answer.code, 0, "{}", answer.stderr);
     answer
 }
@@ -67,26 +91,69 @@ fn pages_are_no_part_of_the_program() {
         call(Path::new(ROOT), "git", &["ls-files", "src/*.md", "scenarios/*.md", ":!*/defects/tickets/*"]).stdout;
     let pages: Vec<&str> = pages.lines().collect();
     let package = Package::new("pages/copy", &pages);
-    let (_, mut program) = package.build("dev");
-    assert!(!program.contains('+'), "{program}");
+    let programs = ["dev", "release"].map(|profile| (profile, package.build(profile).1));
     for page in pages {
         package.add(page, "More.\n");
-        assert_eq!(package.build("dev"), (false, program.clone()), "{page}");
     }
-    for file in FILES.into_iter().chain(["scenarios/clocks/new.json", "src/kits/a/new.go"]) {
-        package.add(file, " ");
-        let before = std::mem::replace(&mut program, package.build("dev").1);
-        assert!(program != before && program.contains('+'), "{file}: {program}");
+    for (profile, program) in programs {
+        assert!(!program.contains('+'), "{program}");
+        assert_eq!(package.build(profile), (false, program));
     }
-    // A new entry directly in `scenarios` counts from the next change, and is watched from then on.
-    package.add("scenarios/new/a.json", "");
-    assert_eq!(package.build("dev"), (false, program.clone()));
-    for file in ["scenarios/a.json", "scenarios/new/a.json"] {
-        package.add(file, " ");
-        let before = std::mem::replace(&mut program, package.build("dev").1);
-        assert_ne!(program, before, "{file}");
+}
+
+#[test]
+fn an_edit_of_the_bundle_compiles_only_the_release_build() {
+    let package = Package::new("bundle/copy", &["scenarios/README.md"]);
+    let [_, _] = ["dev", "release"].map(|profile| package.build(profile));
+    for file in BUNDLED.into_iter().chain(["scenarios/clocks/new.json", "src/kits/a/new.go"]) {
+        let edit = format!("an edit of {file}");
+        package.add(file, &edit);
+        let (is_compiled, program) = package.build("dev");
+        assert!(!is_compiled && program.contains(&edit) && program.contains(", true, "), "{program}");
+        let (is_compiled, program) = package.build("release");
+        assert!(is_compiled && program.contains(&edit) && program.contains('+'), "{program}");
     }
-    assert_eq!(package.build("dev"), (false, program));
+    package.add(COMPILED, " ");
+    let (is_compiled, program) = package.build("dev");
+    assert!(is_compiled && program.contains('+') && program.contains(", false, "), "{program}");
+}
+
+#[test]
+fn a_program_has_its_bundle_without_its_checkout() {
+    let package = Package::new("gone/copy", &[]);
+    let programs =
+        [("dev", "debug"), ("release", "release")].map(|(profile, folder)| (folder, package.build(profile).1));
+    fs::remove_dir_all(&package.0).expect("the folder can be written");
+    let test = package.0.parent().expect("a folder");
+    for (folder, program) in programs {
+        assert_eq!(call(test, &format!("{}/target/{folder}/kraftbed", test.display()), &[]).stdout, program);
+    }
+}
+
+#[test]
+fn the_gate_builds_again_only_for_rust_and_always_has_the_files_of_the_checkout() {
+    let package = Package::new("gate/copy", &["README.md", "scenarios/README.md"]);
+    let program = package.0.join("target/installed/bin/kraftbed");
+    let install = || {
+        let checkout = call(&package.0, "bash", &[".ci/install"]).stdout.trim_end().to_owned();
+        let output = Command::new(&program).env("KRAFTBED_CHECKOUT", &checkout).output().expect("the program starts");
+        (checkout, fs::metadata(&program).and_then(|it| it.modified()).expect("a time"), Answer::of(output).stdout)
+    };
+    let (checkout, first_build, _) = install();
+    assert_eq!(checkout, "", "a fresh machine tests the embedded files");
+    for file in BUNDLED.into_iter().chain(["README.md", "scenarios/README.md"]) {
+        package.add(file, &format!("a broken {file}"));
+    }
+    package.commit();
+    let (_, build, printed) = install();
+    assert_eq!(build, first_build);
+    assert!(BUNDLED.iter().all(|file| printed.contains(&format!("a broken {file}"))), "{printed}");
+    let mut last_build = first_build;
+    for (file, edit) in [(COMPILED, " "), ("Cargo.toml", "[profile.release]\nopt-level = 1\n")] {
+        package.add(file, edit);
+        let (checkout, build, _) = install();
+        assert!(checkout.is_empty() && build > std::mem::replace(&mut last_build, build), "{file}");
+    }
 }
 
 #[test]

@@ -10,8 +10,9 @@ use crate::program::{Answer, ROOT};
 /// One test, because both builds share a folder for their libraries.
 #[test]
 fn from_a_checkout_and_from_a_repository() {
-    install("path", ["--path", ROOT]).does_its_work();
-    install("git", ["--git", &format!("file://{ROOT}")]).does_its_work();
+    let commit = Answer::of(Command::new("git").args(["-C", ROOT, "rev-parse", "HEAD"]).output().expect("git starts"));
+    install("path", ["--path", ROOT]).does_its_work(&commit.stdout);
+    install("git", ["--git", &format!("file://{ROOT}")]).does_its_work(&commit.stdout);
 }
 
 /// The build is not optimized, because the test is about the files that the program contains.
@@ -19,10 +20,10 @@ fn install(name: &str, source: [&str; 2]) -> Installed {
     let root = folder::of_this_run().join("unpackaged");
     // In the folder of the tests, the build would replace the program that they call.
     let target = root.join("target");
-    forget_what_was_built(&target.join("debug/.fingerprint"));
+    forget_what_was_built(&target.join("release/.fingerprint"));
     let mut cargo = Command::new(env!("CARGO"));
-    cargo.args(["install", "--debug", "--locked", "--no-track", "--force"]).args(source).arg("--root").arg(&root);
-    cargo.args(["--config=profile.dev.opt-level=0", "--config=profile.dev.incremental=false"]);
+    cargo.args(["install", "--locked", "--no-track", "--force"]).args(source).arg("--root").arg(&root);
+    cargo.args(["--config=profile.release.opt-level=0", "--config=profile.release.lto=false"]);
     let answer = Answer::of(cargo.env("CARGO_TARGET_DIR", target).env_remove("RUSTFLAGS").output().expect("cargo"));
     assert_eq!(answer.code, 0, "{}", answer.stderr);
     Installed::new(name, root.join("bin/kraftbed"))

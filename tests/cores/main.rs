@@ -7,6 +7,8 @@
 #[path = "../bugs/mod.rs"]
 mod bugs;
 mod gate;
+#[path = "../support/repository.rs"]
+mod repository;
 #[path = "../support/seeds.rs"]
 mod seeds;
 mod stages;

@@ -9,6 +9,7 @@ use serde_json::Value;
 
 use crate::folder;
 use crate::quorum::{Quorum, Start, free_ports};
+use crate::repository;
 use crate::shell;
 
 const TOPIC: [&str; 2] = ["--topic", "__cluster_metadata"];
@@ -289,9 +290,9 @@ fn a_server_loads_itself_while_it_leads() {
 fn the_steps_of_kafkas_raft_readme_work_as_the_page_shows_them() {
     let quorum = Quorum::start("page", 3);
     quorum.await_leader(0);
-    let page = include_str!("../../src/server/README.md");
+    let page = repository::read("src/server/README.md");
     let config = quorum.properties(1).with_file_name("producer.properties");
-    let shipped = include_str!("../../scenarios/quorum/producer.properties");
+    let shipped = repository::read("scenarios/quorum/producer.properties");
     std::fs::write(&config, shipped.replace("localhost:9092", &quorum.bootstrap())).expect("target/tmp can be written");
     let step = |name: &str, more: &[&str]| {
         let line = page.lines().find_map(|line| line.strip_prefix(&format!("$ kraftbed {name} "))).expect("a command");

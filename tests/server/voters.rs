@@ -9,6 +9,7 @@ use kraftbed::server::admin;
 
 use crate::commands::run;
 use crate::quorum::{Quorum, Start, free_ports};
+use crate::repository;
 use crate::snapshots::await_line;
 use crate::{client, folder, get, metric, numbers, produce, read_all, with_arguments};
 
@@ -154,7 +155,7 @@ fn the_voters_change_as_the_page_shows() {
 
 /// The commands on the server's page between two headings.
 fn page(from: &str, to: &str) -> impl Iterator<Item = &'static str> {
-    let lines = include_str!("../../src/server/README.md").lines().skip_while(move |line| *line != from);
+    let lines = repository::read("src/server/README.md").leak().lines().skip_while(move |line| *line != from);
     lines.take_while(move |line| *line != to).filter_map(|line| line.strip_prefix("$ kraftbed "))
 }
 

@@ -63,7 +63,7 @@ impl Desk {
     pub fn command(&self, words: &[&str]) -> Command {
         let mut command = Command::new(tested::program());
         // Seeds and limits of the shell that runs the tests are not those of the tests.
-        for (name, _) in std::env::vars_os() {
+        for (name, _) in std::env::vars_os().filter(|(name, _)| name != "KRAFTBED_CHECKOUT") {
             if ["KRAFTBED_", "MADSIM_TEST_"].iter().any(|ours| name.to_string_lossy().starts_with(ours)) {
                 command.env_remove(name);
             }

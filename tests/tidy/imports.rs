@@ -42,11 +42,15 @@ pub const MODULES: &[(&str, &str)] = &[
          compat::plan compat::sim",
     ),
     ("server", "time prng plant record log protocol raft machine node client history"),
+    ("bundle", ""),
     ("usage", ""),
     // Processes, which the simulator asks through a function from bytes to bytes.
-    ("foreign", "check scenario trace::core_log outcome sim usage"),
+    ("foreign", "check scenario trace::core_log outcome sim bundle usage"),
     ("recorded", "time history check::Details outcome report usage"),
-    ("campaign", "time prng plant raft history client check scenario trace outcome report sim foreign usage recorded"),
+    (
+        "campaign",
+        "time prng plant raft history client check scenario trace outcome report sim bundle foreign usage recorded",
+    ),
     ("junit", "outcome report foreign campaign::store"),
     (
         "lab",
@@ -55,7 +59,7 @@ pub const MODULES: &[(&str, &str)] = &[
     (
         "cli",
         "time prng plant record log protocol raft machine node history client check scenario trace outcome report sim \
-         server foreign usage recorded campaign junit lab",
+         server bundle foreign usage recorded campaign junit lab",
     ),
 ];
 

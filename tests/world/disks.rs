@@ -28,6 +28,7 @@ use kraftbed::trace::EventKind;
 use serde_json::{Value, json};
 
 use crate::program::{Desk, ROOT};
+use crate::repository;
 
 #[test]
 fn golden_scripts() {
@@ -64,7 +65,7 @@ fn only_a_stop_between_operations_catches_a_removal_before_a_rename() {
     assert!(caught.stdout.contains("CAUGHT") && caught.stdout.contains(stop), "{}", caught.stdout);
     let smaller = desk.call(&["shrink", "removes_before_rename", "--events-max", "50000"]);
     assert!(smaller.stdout.contains(r#""during": {"before": "rename""#), "{}{}", smaller.stdout, smaller.stderr);
-    let text = include_str!("../../scenarios/planted/removes_before_rename.json");
+    let text = repository::read("scenarios/planted/removes_before_rename.json");
     let in_sync = text.replace(r#"{ "before": "rename", "file": "quorum-state" }"#, r#""sync""#);
     assert_ne!(in_sync, text);
     let properties: Vec<&str> = kraftbed::check::all().iter().map(|(name, _)| *name).collect();

@@ -44,6 +44,8 @@ mod program;
 mod progress;
 mod reading;
 mod readme;
+#[path = "../support/repository.rs"]
+mod repository;
 mod rules;
 #[path = "../support/sample.rs"]
 mod sample;

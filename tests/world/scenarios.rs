@@ -12,6 +12,7 @@ use kraftbed::sim::RunOptions;
 
 use crate::cases;
 use crate::program::{Desk, ROOT};
+use crate::repository;
 
 /// A sweep of these scenarios, `each` seeds of every one.
 pub fn options(wanted: &[&str], each: u64) -> SweepOptions {
@@ -37,7 +38,7 @@ pub fn options(wanted: &[&str], each: u64) -> SweepOptions {
 /// Readers run the examples first. Unlike the scenarios that ship, these have Kafka's timeouts.
 #[test]
 fn examples_of_the_page_pass() {
-    let page = [include_str!("../../scenarios/README.md"), include_str!("../../scenarios/REFERENCE.md")].concat();
+    let page = ["scenarios/README.md", "scenarios/REFERENCE.md"].map(repository::read).concat();
     let properties: Vec<&str> = check::all().into_iter().map(|(name, _)| name).collect();
     let fence = "`".repeat(3);
     let begin = format!("{fence}json\n");

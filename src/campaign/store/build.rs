@@ -2,6 +2,9 @@
 
 use std::sync::LazyLock;
 
+use crate::bundle;
+use crate::digest::Digest;
+
 /// The version of the package.
 pub const VERSION: &str = env!("CARGO_PKG_VERSION");
 
@@ -9,9 +12,22 @@ pub const VERSION: &str = env!("CARGO_PKG_VERSION");
 /// differed from it. Empty if unknown.
 pub const COMMIT: &str = env!("KRAFTBED_COMMIT");
 
-/// The digest of the sources, the libraries and the compiler. Programs with the same one run a seed in the same way.
+/// [`COMMIT`], with a `+` also if this process has other scenarios, kits or adapters than the build had.
+pub(crate) fn commit() -> &'static str {
+    static IN_USE: LazyLock<String> = LazyLock::new(|| match COMMIT {
+        commit if commit.is_empty() || commit.ends_with('+') || !bundle::is_edited() => commit.to_owned(),
+        commit => format!("{commit}+"),
+    });
+    &IN_USE
+}
+
+/// The digest of the sources, the libraries and the compiler, with the scenarios, kits and adapters that this process has.
+/// Programs with the same one run a seed in the same way.
 pub fn sources() -> u64 {
-    env!("KRAFTBED_SOURCES").parse().expect("invariant: the build script writes a number")
+    let mut digest = Digest::new();
+    digest.word(env!("KRAFTBED_COMPILED").parse().expect("invariant: the build script writes a number"));
+    digest.word(bundle::digest());
+    digest.value()
 }
 
 /// Version and commit, for people.
@@ -28,9 +44,9 @@ pub fn short_commit() -> &'static str {
     COMMIT.get(..SHORT).unwrap_or_default()
 }
 
-/// Whether files differed from the commit when this was built.
+/// Whether the program's files differ from the commit.
 pub fn is_changed() -> bool {
-    COMMIT.ends_with('+')
+    commit().ends_with('+')
 }
 
 /// The argument of `run` by which another build can say that it is one; empty if the commit is unknown.

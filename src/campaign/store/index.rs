@@ -99,7 +99,7 @@ fn maker(options: &SweepSettings) -> SweepOrigin {
     };
     SweepOrigin {
         version: build::VERSION.to_owned(),
-        commit: build::COMMIT.to_owned(),
+        commit: build::commit().to_owned(),
         program: build::sources(),
         plants: options.plants.each().map(|plant| plant.name().to_owned()).collect(),
         events_max: options.events_max,

@@ -195,7 +195,7 @@ fn verdict(plan: &Plan, finished: &Finished, scenario_file: Option<&str>, replay
     RunVerdict {
         as_expected: outcome.as_expected(&plan.expect),
         at_nanoseconds: violation.map(|violation| violation.at.0),
-        commit: build::COMMIT.to_owned(),
+        commit: build::commit().to_owned(),
         core: is_foreign.then(|| plan.all_core_words()),
         digest: Some(Hexadecimal(outcome.digest)),
         events: outcome.events,

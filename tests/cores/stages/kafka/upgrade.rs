@@ -8,6 +8,7 @@ use kraftbed::sim::recorder::Trace;
 use kraftbed::trace::EventKind;
 
 use crate::KAFKA;
+use crate::repository;
 use crate::support::runs::build;
 
 #[test]
@@ -16,7 +17,7 @@ fn kafka_is_upgraded_one_node_after_the_other() {
     build(KAFKA);
     let cures = "+keep_vote +sync_on_start +rest_when_idle";
     let cores = format!(r#""core": "kafka:3.9.0 {cures}", "upgrade": {{ "to": "{KAFKA} {cures}","#);
-    let text = include_str!("../../../../scenarios/cores/rolling_upgrade.json").replace(r#""upgrade": {"#, &cores);
+    let text = repository::read("scenarios/cores/rolling_upgrade.json").replace(r#""upgrade": {"#, &cores);
     let plan = Scenario::parse("rolling_upgrade.json", &text, &[]).expect("a scenario").draw_full(1, "rolling_upgrade");
     let recorded = run_full(&plan, RunOptions { trace: Trace::Recorded, ..RunOptions::default() });
     assert_eq!(recorded.outcome.verdict, Verdict::Passed);

@@ -1,0 +1,50 @@
+//! Reads the program's files from a checkout.
+//!
+//! The build script and the program share this code, so an unchanged checkout has exactly the embedded files.
+#![expect(clippy::disallowed_methods, reason = "a checkout is a folder")]
+
+use std::fs;
+use std::path::{Path, PathBuf};
+
+/// Path and text of the bundle's files in this checkout, in the order of [`FOLDERS`] and then of the paths.
+pub fn bundle(root: &Path) -> Result<Vec<(String, String)>, String> {
+    let mut files = Vec::new();
+    for folder in FOLDERS {
+        for path in files_below(&root.join(folder))? {
+            let text = fs::read_to_string(&path).map_err(|error| format!("{}: {error}", path.display()))?;
+            let name = path.strip_prefix(root).expect("invariant: the file was found below the root");
+            files.push((name.to_string_lossy().into_owned(), text));
+        }
+    }
+    Ok(files)
+}
+
+/// The program's files below a folder, sorted by path.
+pub fn files_below(folder: &Path) -> Result<Vec<PathBuf>, String> {
+    let entries = fs::read_dir(folder).and_then(Iterator::collect::<Result<Vec<_>, _>>);
+    let mut entries = entries.map_err(|error| format!("{}: {error}", folder.display()))?;
+    entries.sort_unstable_by_key(fs::DirEntry::file_name);
+    let mut files = Vec::new();
+    for entry in entries.iter().filter(|entry| !is_left_out(entry)) {
+        match entry.file_type().is_ok_and(|kind| kind.is_dir()) {
+            true => files.extend(files_below(&entry.path())?),
+            false => files.push(entry.path()),
+        }
+    }
+    Ok(files)
+}
+
+/// Whether this is a page, a hidden file, the output of a build or a link to a folder. The program writes the texts of
+/// tickets, so they are no pages.
+pub fn is_left_out(entry: &fs::DirEntry) -> bool {
+    let (name, path) = (entry.file_name(), entry.path());
+    let name = name.to_string_lossy();
+    let is_ticket = || path.parent().is_some_and(|folder| folder.ends_with("defects/tickets"));
+    (name.ends_with(".md") && !is_ticket())
+        || name.starts_with('.')
+        || ["target", "__pycache__"].contains(&&*name)
+        || (entry.file_type().is_ok_and(|kind| kind.is_symlink()) && path.is_dir())
+}
+
+/// The folders of a checkout that hold the bundle.
+pub const FOLDERS: [&str; 3] = ["scenarios", "src/cores", "src/kits"];
