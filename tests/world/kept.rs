@@ -52,6 +52,36 @@ fn a_kept_failure_fails_for_new_seeds_and_passes_without_its_bug() {
     assert!(told.contains(" 2 failed in one way, 0 undecided\n"), "each file stops at its first failure: {told}");
 }
 
+/// The application kit makes these calls.
+#[test]
+fn a_program_gets_the_story_and_the_files_of_a_failure_as_json() {
+    let desk = desk("json");
+    let json = |line: &str, code| {
+        let answer = call(&desk, &format!("{line} --output-format json --quiet"), code);
+        assert!(!answer.stderr.contains("replay: "), "{}", answer.stderr);
+        serde_json::from_str::<serde_json::Value>(&answer.printed).expect("only JSON")
+    };
+    let text = |json: &serde_json::Value, key: &str| json[key].as_str().expect(key).to_owned();
+    let seed = text(&json(&format!("sweep kills.json --seeds 30 --max-fail 1 {PLANT}"), 1)["failures"][0], "seed_text");
+    let run = json(&format!("run kills.json --seed {seed} {PLANT}"), 1);
+    let folder = text(&run, "folder");
+    assert!(text(&run, "causes").contains("starts again"), "{run}");
+    assert!(desk.read(&format!("{folder}/summary.txt")).contains(&text(&run, "causes")));
+
+    let shrunk = json(&format!("shrink {folder}"), 0);
+    let again = json(&format!("run {}", text(&shrunk, "file")), 0);
+    assert!(shrunk["limit"].is_null() && shrunk["message"] == again["message"], "{shrunk}");
+    assert!(text(&shrunk, "causes").starts_with(&text(&again, "causes")), "{shrunk}");
+    assert_eq!(json(&format!("shrink {folder} --events-max 1"), 0)["limit"], "events");
+
+    let kept = json(&format!("keep {folder} --time-limit 1h"), 0);
+    let file: serde_json::Value = serde_json::from_str(&desk.read(&text(&kept, "file"))).expect("JSON");
+    assert!(
+        ["failed", "tried", "runs"].iter().all(|key| kept[key].is_u64() && kept[key] == file["kept"][key]),
+        "{kept}"
+    );
+}
+
 #[test]
 fn the_failure_of_another_core_is_kept_after_its_code_has_changed() {
     let desk = desk("toy");

@@ -111,6 +111,8 @@ fn without_a_terminal_the_command_is_shown_and_started() {
     assert!(answer.stdout.contains(&format!(" --file-command '{COMMAND}'")), "{}", answer.stdout);
     assert_eq!(desk.call(&["sweep", "--seeds", "1"]).code, 0);
     assert!(desk.read("sim-results/sweep/index.html").contains(COMMAND));
+    let quiet = desk.call(&["run", "calm", "--output", "json", "--quiet"]);
+    assert_eq!((quiet.code, quiet.stderr.as_str()), (0, ""));
 }
 
 #[test]

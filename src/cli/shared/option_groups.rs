@@ -45,7 +45,7 @@ const SIMULATION: Groups = &[
     ("Limits", "jobs until time-limit events-max max-fail complete"),
     ("Another core", "core upgrade-to core-patch core-timeout core-memory known run-commands debug"),
     ("Replay (set by the line `replay:`)", "commit scenario-hash core-build file-command expect-digest"),
-    ("Results", "verbose dry-run trace output-format junit coverage out keep shrink baseline"),
+    ("Results", "verbose quiet dry-run trace output-format junit coverage out keep shrink baseline"),
 ];
 
 const TESTS: Groups = &[

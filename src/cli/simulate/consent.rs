@@ -10,6 +10,7 @@ use std::os::unix::fs::OpenOptionsExt;
 use rustix::event::{PollFd, PollFlags, poll};
 
 use crate::campaign::Named;
+use crate::cli::shared::detail::Notices;
 use crate::cli::shared::stdout::complain;
 use crate::cli::simulate::environment;
 use crate::foreign::name::Kafka;
@@ -25,6 +26,8 @@ pub(crate) struct Arguments {
     /// [default: ask at a terminal, yes elsewhere] [env: KRAFTBED_RUN_COMMANDS]
     #[arg(long, value_name = "yes|no", value_parser = parse)]
     run_commands: Option<bool>,
+    #[command(flatten)]
+    pub notices: Notices,
 }
 
 impl Arguments {
@@ -64,7 +67,9 @@ impl Arguments {
         if !is_allowed {
             return Err(format!("{named}; it was not started. `--run-commands yes` starts it"));
         }
-        complain(format_args!("kraftbed: {named}; starting it"));
+        if self.notices.are_wanted() {
+            complain(format_args!("kraftbed: {named}; starting it"));
+        }
         Ok(())
     }
 }

@@ -7,6 +7,7 @@ use crate::campaign::store::results;
 use crate::campaign::sweep::plan_for;
 use crate::campaign::{FindingList, Library, Named};
 use crate::cli::shared::detail::Detail;
+use crate::cli::shared::stdout::{Unwritten, complain_lines, say_lines};
 use crate::cli::simulate::{core_name, environment, known, known_run, origin, overrides, show};
 use crate::foreign::runner;
 use crate::outcome::Verdict;
@@ -40,6 +41,9 @@ pub(super) struct Arguments {
     /// Use the scenarios in this folder, not those in `scenarios` or in the program.
     #[arg(long, value_name = "FOLDER")]
     library: Option<PathBuf>,
+    /// With json, stdout has one JSON object.
+    #[arg(long = "output-format", value_name = "FORMAT", value_parser = ["text", "json"], default_value = "text")]
+    output: String,
 }
 
 impl Arguments {
@@ -59,6 +63,22 @@ impl Arguments {
         }
         let plan = plan_for(&named, seed, plants);
         Ok((named, plan, known))
+    }
+
+    /// Whether the output is for programs.
+    pub fn is_json(&self) -> bool {
+        self.output == "json"
+    }
+
+    /// Prints the scenario that a search has found. The search took minutes, so a scenario without a file is never left out.
+    pub fn say_scenario(&self, text: &str, file: Option<&Path>) -> Result<(), Unwritten> {
+        if !self.is_json() {
+            return say_lines(text);
+        }
+        if file.is_none() {
+            complain_lines(text);
+        }
+        Ok(())
     }
 
     /// The number of threads.

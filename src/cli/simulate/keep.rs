@@ -19,7 +19,9 @@ use crate::cli::simulate::{failed_run, show};
 use crate::foreign::{self, runner};
 use crate::outcome::{Exit, Verdict};
 use crate::plain::{self, counted};
+use crate::report::schema;
 use crate::report::schema::run::RunVerdict;
+use crate::report::schema::searches::KeepOutput;
 use crate::scenario::core_settings::split_settings;
 use crate::scenario::drawn::Plan;
 use crate::scenario::kept::Kept;
@@ -81,11 +83,12 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
         return Ok(Exit::Undecided);
     }
     let path = files::put_new(&arguments.to, &failure.property, file.text.as_bytes());
-    // The search took minutes, so its result is shown even if it cannot be written.
-    say_lines(&file.text)?;
-    say_kept(&file.kept, &path?)?;
-    say(format_args!("test: {}", sweep_line(&arguments.to, &file, &plan, list.as_deref())))?;
-    Ok(if file.kept.runs.is_some() { Exit::Passed } else { Exit::Undecided })
+    arguments.run.say_scenario(&file.text, path.as_deref().ok())?;
+    let Kept { failed, tried, runs, .. } = file.kept;
+    let test = sweep_line(&arguments.to, &file, &plan, list.as_deref());
+    let output = KeepOutput { failed, file: path?.display().to_string(), runs, test, tried };
+    if arguments.run.is_json() { say_lines(schema::pretty(&output)) } else { say_kept(&output) }?;
+    Ok(if runs.is_some() { Exit::Passed } else { Exit::Undecided })
 }
 
 /// The failure that a result has stored, or else that of the run; `None` if there is neither.
@@ -137,12 +140,13 @@ fn stored_failure(verdict: &RunVerdict) -> Option<(String, Failed)> {
     ))
 }
 
-fn say_kept(Kept { failed, tried, runs, .. }: &Kept, path: &Path) -> Result<(), Unwritten> {
-    let measured = format!("{}: {failed} of {} fail", plain::line(path.display()), counted(*tried, "new seed"));
+fn say_kept(KeepOutput { failed, file, runs, test, tried }: &KeepOutput) -> Result<(), Unwritten> {
+    let measured = format!("{}: {failed} of {} fail", plain::line(file), counted(*tried, "new seed"));
     say_folded(match runs {
         Some(runs) => format!("KEPT {measured}; {runs} runs miss this bug less than once in 1,000 sweeps"),
         None => format!("TOO RARE {measured}, so a pass of this file proves nothing; try a longer --time-limit"),
-    })
+    })?;
+    say(format_args!("test: {test}"))
 }
 
 /// The command that sweeps the folder with the code that has failed.

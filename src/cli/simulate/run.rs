@@ -23,7 +23,7 @@ use crate::plain::{self, counted};
 use crate::plant::{Plant, Plants};
 use crate::report::junit::{self, Case, Suite};
 use crate::report::schema::disks::{Disks, OrderedRun};
-use crate::report::schema::run::{CuredRun, RunOutput};
+use crate::report::schema::run::{CuredRun, RunEvidence, RunOutput};
 use crate::report::schema::warnings::WarningsKey;
 use crate::report::schema::{self, Joined};
 use crate::scenario::drawn::{Expect, Plan};
@@ -138,7 +138,8 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     let digest = if arguments.expect_digest == Some(first_digest) { first_digest } else { finished.outcome.digest };
     let case = run.case(began.elapsed()).with_digests((arguments.expect_digest.unwrap_or(digest), digest));
     let junit = arguments.junit.as_ref().map(|file| write_junit(file, named, &plan, case));
-    let said = if as_json { run.say_json() } else { run.say_text(arguments, folder.as_deref().ok()) };
+    let say = if as_json { JudgedRun::say_json } else { JudgedRun::say_text };
+    let said = say(&run, arguments, folder.as_deref().ok());
     unsaid = unsaid.or(said.err());
     doubt.into_iter().for_each(remark);
     if let Some(expected) = arguments.expect_digest.filter(|expected| *expected != digest) {
@@ -185,12 +186,15 @@ impl JudgedRun<'_> {
         self.again.map_or(&self.finished.outcome, |again| &again.outcome)
     }
 
-    fn say_json(&self) -> Result<(), Unwritten> {
+    fn say_json(&self, arguments: &Arguments, folder: Option<&Path>) -> Result<(), Unwritten> {
         let judged = results::judged_words(self.plan, self.last_outcome());
+        let judged = judged.filter(|_| arguments.core.consent.notices.are_wanted());
         judged.iter().for_each(|judged| complain(format_args!("kraftbed: {judged}")));
         let output = show::run_output(&self.finished.outcome, &self.plan.expect, &self.replay);
         let file = Joined { file: RunOutput { known: self.cured(), ..output }, keys: &self.warnings };
-        say_lines(schema::pretty(&Joined { file, keys: Disks::of(self.plan, self.ordered.clone()) }))
+        let file = Joined { file, keys: Disks::of(self.plan, self.ordered.clone()) };
+        let keys = RunEvidence { causes: &self.evidence, folder: folder.map(Path::to_string_lossy) };
+        say_lines(schema::pretty(&Joined { file, keys }))
     }
 
     fn say_text(&self, arguments: &Arguments, folder: Option<&Path>) -> Result<(), Unwritten> {

@@ -27,6 +27,8 @@ use crate::junit::saved;
 use crate::outcome::{Exit, Verdict};
 use crate::plain;
 use crate::plain::counted;
+use crate::report::schema;
+use crate::report::schema::searches::{Limit, ShrinkOutput};
 use crate::scenario::drawn::Plan;
 use crate::sim::runner::Played;
 use crate::sim::{Finished, RunOptions};
@@ -56,6 +58,9 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     let interrupted = Interrupted::catch()?;
     let (folder, time_limit) = (Path::new(&arguments.run.scenario), arguments.time_limit.unwrap_or(USUAL_TIME_LIMIT));
     if folder.join(saved::RUN).is_file() && folder.join(saved::RUN).with_extension("log").is_file() {
+        if arguments.run.is_json() {
+            return Err("a run of `kraftbed junit` is shrunk only with --output-format text".into());
+        }
         arguments.run.core.limits.set();
         let search = Search { folder, file: arguments.file.clone(), time_limit, interrupted: &interrupted };
         return search.run(&arguments.run.core.consent);
@@ -66,23 +71,21 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     let began = Instant::now();
     let shrunk = match search_smaller(&plan, &options, time_limit, &interrupted) {
         Ok(shrunk) => shrunk,
-        Err(why) => return say_not_shrunk(named, &plan, why),
+        Err(why) => return say_not_shrunk(arguments, named, &plan, why),
     };
     let is_late = began.elapsed() >= time_limit;
     let replay = show::replay(named, plan.seed, &arguments.run.plant, &known, None);
     let file = write_original(named, &plan, (&shrunk.original.finished, &shrunk.original.states), &replay)
         .and_then(|folder| write_smaller(&shrunk.text, &folder, arguments.file.as_deref()));
-    // The search took minutes, so its result is shown even if it cannot be written.
-    say_lines(&shrunk.text)?;
-    say_shrunk(&shrunk, &file?, &options)?;
-    if is_late {
-        say("the search ended at its time limit; with a longer --time-limit it may find a smaller one")?;
-    }
+    arguments.run.say_scenario(&shrunk.text, file.as_deref().ok())?;
+    let is_spent = shrunk.progress.events >= options.events_max;
+    let output = output(&shrunk, &file?, is_late.then_some(Limit::Time).or(is_spent.then_some(Limit::Events)));
+    if arguments.run.is_json() { say_lines(schema::pretty(&output)) } else { say_shrunk(&shrunk, &output, &options) }?;
     Ok(interrupted.exit().unwrap_or(Exit::Passed))
 }
 
 /// Says why there is no smaller scenario, and returns how the command ends.
-fn say_not_shrunk(named: &Named, plan: &Plan, why: NotShrunk) -> Result<Exit, Box<dyn Error>> {
+fn say_not_shrunk(arguments: &Arguments, named: &Named, plan: &Plan, why: NotShrunk) -> Result<Exit, Box<dyn Error>> {
     match why {
         NotShrunk::Passed(finished) => {
             foreign::misfit(&finished.outcome).map_or(Ok(()), Err)?;
@@ -99,25 +102,40 @@ fn say_not_shrunk(named: &Named, plan: &Plan, why: NotShrunk) -> Result<Exit, Bo
         }
         NotShrunk::Unstable(text) => {
             let cause = if plan.cores.is_empty() { "a bug in kraftbed" } else { "that the core is not deterministic" };
-            say_lines(&text)?;
+            arguments.run.say_scenario(&text, None)?;
             Err(format!("this scenario did not fail the second time, which shows {cause}").into())
         }
     }
 }
 
-/// Says the failure of the smaller scenario in this file, and how the search ended.
-fn say_shrunk(shrunk: &Shrunk, file: &Path, options: &ShrinkOptions) -> Result<(), Unwritten> {
+/// The result of a search whose smaller scenario is in this file.
+fn output(shrunk: &Shrunk, file: &Path, limit: Option<Limit>) -> ShrinkOutput {
     let Played { finished, states, .. } = &shrunk.played;
-    let is_expected = finished.outcome.as_expected(&shrunk.plan.expect) == Some(true);
     let ordered = ordered::compare(&shrunk.plan, &finished.outcome, RunOptions::default());
-    let evidence = ordered::after(evidence::of_failure(&shrunk.plan, finished, states), ordered.as_ref());
-    let replay = replay_of(file) + &builds::replay_options(shrunk.plan.all_cores(), None);
-    say_lines(show::failure(&finished.outcome, show::word_of(is_expected), &evidence, &replay, None))?;
-    let (parts, runs) = (parts_in_words(&shrunk.plan), shrunk.progress.runs);
-    say(format_args!("left after {}: {parts}; file: {}", counted(runs, "run"), plain::line(file.display())))?;
+    ShrinkOutput {
+        causes: ordered::after(evidence::of_failure(&shrunk.plan, finished, states), ordered.as_ref()),
+        file: file.display().to_string(),
+        left: parts_in_words(&shrunk.plan),
+        limit,
+        message: finished.outcome.verdict.message().unwrap_or_default().to_owned(),
+        replay: replay_of(file) + &builds::replay_options(shrunk.plan.all_cores(), None),
+        runs: shrunk.progress.runs,
+    }
+}
+
+/// Says the failure of the smaller scenario, and how the search ended.
+fn say_shrunk(shrunk: &Shrunk, output: &ShrinkOutput, options: &ShrinkOptions) -> Result<(), Unwritten> {
+    let (outcome, ShrinkOutput { causes, file, left, limit, replay, runs, .. }) =
+        (&shrunk.played.finished.outcome, output);
+    let is_expected = outcome.as_expected(&shrunk.plan.expect) == Some(true);
+    say_lines(show::failure(outcome, show::word_of(is_expected), causes, replay, None))?;
+    say(format_args!("left after {}: {left}; file: {}", counted(*runs, "run"), plain::line(file)))?;
     if shrunk.progress.events >= options.events_max {
         let longer = options.events_max.saturating_mul(4);
         say(format_args!("the search ended at its limit; with --events-max {longer} it may find a smaller one"))?;
+    }
+    if matches!(limit, Some(Limit::Time)) {
+        say("the search ended at its time limit; with a longer --time-limit it may find a smaller one")?;
     }
     Ok(())
 }

@@ -147,7 +147,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     let unannounced = if arguments.output == "text" { announce(arguments, &options).err() } else { None };
     // The speed of the sweep does not include the time to build cores, to write results and to make failures smaller.
     let (detail, building) = (arguments.detail.detail(), descendants_cpu_time());
-    let (mut result, states, mildest, log) = run_with_progress(&options, &interrupted, detail);
+    let (mut result, states, mildest, log) = run_with_progress(arguments, &options, &interrupted);
     let cpu = cpu_time() + descendants_cpu_time().saturating_sub(building);
     let (coverage, unmeasured) = write_coverage(measurement.as_ref(), &interrupted);
     if let Err(why) = release::compare(&mut result, &options, interrupted.flag(), &|line| remark(line)) {
@@ -232,11 +232,11 @@ fn note_pinned_seeds(options: &SweepSettings) {
 }
 
 fn run_with_progress<'a>(
+    arguments: &Arguments,
     options: &'a SweepSettings,
     interrupted: &Interrupted,
-    detail: Detail,
 ) -> (Sweep, Vec<NodeStates>, Vec<Mildest>, SweepLog<'a>) {
-    let log = Mutex::new(SweepLog::new(options, detail));
+    let log = Mutex::new(SweepLog::new(options, arguments.detail.detail(), arguments.core.consent.notices));
     let (mut result, states, mut mildest) = run_sweep(options, interrupted.flag(), &|update| {
         log.lock().unwrap_or_else(PoisonError::into_inner).on_update(update)
     });
@@ -273,7 +273,8 @@ fn say_result(
     let said = match arguments.output.as_str() {
         _ if misfit.is_some() && summary.result.failed == 0 => Ok(()),
         "json" => {
-            let remarks = [summary.log.unfinished_words(), index.unchecked_words(summary.exit), index.judged_words()];
+            let judged = index.judged_words().filter(|_| arguments.core.consent.notices.are_wanted());
+            let remarks = [summary.log.unfinished_words(), index.unchecked_words(summary.exit), judged];
             remarks.into_iter().flatten().for_each(|words| complain(format_args!("kraftbed: {words}")));
             say_lines(summary.json())
         }

@@ -8,7 +8,7 @@ use crate::campaign::store::files::WriteError;
 use crate::campaign::store::results::{self, Remarks};
 use crate::campaign::sweep::{Update, plan_for};
 use crate::campaign::{Named, Progress, SweepSettings};
-use crate::cli::shared::detail::Detail;
+use crate::cli::shared::detail::{Detail, Notices};
 use crate::cli::shared::progress::ProgressLine;
 use crate::cli::simulate::sweep_summary::replay_of;
 use crate::cli::simulate::{show, warnings};
@@ -22,6 +22,7 @@ use crate::trace::states::NodeStates;
 pub(super) struct SweepLog<'a> {
     options: &'a SweepSettings,
     pub line: ProgressLine,
+    notices: Notices,
     /// The signatures of the failures that have been printed.
     printed: BTreeSet<String>,
     /// The lines that follow the verdict of an undecided run with a folder, by its seed and its scenario's path.
@@ -34,10 +35,10 @@ pub(super) struct SweepLog<'a> {
 
 impl SweepLog<'_> {
     /// On a terminal, the log has a progress bar.
-    pub fn new(options: &SweepSettings, detail: Detail) -> SweepLog<'_> {
+    pub fn new(options: &SweepSettings, detail: Detail, notices: Notices) -> SweepLog<'_> {
         let line = ProgressLine::new("{bar:32} {pos}/{len} runs  {msg}", detail);
         let (printed, undecided, unfinished, warnings) = Default::default();
-        SweepLog { options, line, printed, undecided, unfinished, warnings, unwritten: None }
+        SweepLog { options, line, notices, printed, undecided, unfinished, warnings, unwritten: None }
     }
 
     /// Prints an update if it is the first of its kind, and keeps what the summary needs.
@@ -90,6 +91,9 @@ impl SweepLog<'_> {
     }
 
     fn print(&self, named: &Named, seed: u64, result: &str) {
+        if !self.notices.are_wanted() {
+            return;
+        }
         let headline = plain::folded(&plain::line(format_args!("kraftbed: {} seed {seed} {result}", named.name)));
         self.line.print(&format!("{headline}\nreplay: {}", replay_of(named, seed, self.options)));
     }

@@ -17,6 +17,8 @@
 //! core. `cannot_apply` lists the unchecked properties that are about other kinds of core.
 //! The key `warnings` has each kind of warning, with its `message`, `property`, `replay`, `runs` and `seed`.
 //! `src/report/schema/mildest.rs` describes the key `mildest` of a sweep that has failed.
+//! `src/report/schema/run.rs` describes the keys `causes` and `folder` of `run`.
+//! `src/report/schema/searches.rs` describes the output of `shrink` and `keep`.
 //! `src/outcome/coverage.rs` describes the key `coverage` of `sweep --coverage`.
 //!
 //! Each `seed` and `seed_base` also stands as a text, in `seed_text` and `seed_base_text`: JavaScript rounds large numbers.
@@ -36,6 +38,7 @@ pub(crate) mod mildest;
 pub mod perf;
 pub mod read;
 pub mod run;
+pub(crate) mod searches;
 mod seeds;
 pub mod sweep;
 pub mod torture;

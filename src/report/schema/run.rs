@@ -1,5 +1,6 @@
 //! The result of one run.
 
+use std::borrow::Cow;
 use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
@@ -153,4 +154,13 @@ pub struct RunOutput {
     pub verdict: String,
     /// The virtual time that the run took, in seconds.
     pub virtual_seconds: f64,
+}
+
+/// Further keys of `run --output-format json`.
+#[derive(Debug, Serialize)]
+pub(crate) struct RunEvidence<'a> {
+    /// The events that led to the violation, as text; empty without a violation.
+    pub causes: &'a str,
+    /// The folder of the run's files; null if it cannot be written.
+    pub folder: Option<Cow<'a, str>>,
 }
