@@ -51,7 +51,7 @@ fn watched(path: PathBuf, ignored: &[PathBuf]) -> Vec<PathBuf> {
     if ignored.contains(&path) {
         return Vec::new();
     }
-    let entries = Vec::from_iter(fs::read_dir(&path).into_iter().flatten().flatten());
+    let entries = checkout::entries(&path).unwrap_or_default();
     let own = entries.iter().filter(|entry| !checkout::is_left_out(entry));
     let below = Vec::from_iter(own.flat_map(|entry| watched(entry.path(), ignored)));
     if below.iter().cloned().eq(entries.iter().map(fs::DirEntry::path)) { vec![path] } else { below }

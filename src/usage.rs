@@ -100,7 +100,7 @@ impl Stat {
 fn ids_in(folder: &str) -> Vec<u64> {
     let names = std::fs::read_dir(folder).into_iter().flatten().flatten().map(|entry| entry.file_name());
     let mut ids: Vec<u64> = names.filter_map(|name| name.to_str()?.parse().ok()).collect();
-    ids.sort_unstable();
+    ids.sort();
     ids
 }
 

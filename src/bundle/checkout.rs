@@ -3,8 +3,8 @@
 //! The build script and the program share this code, so an unchanged checkout has exactly the embedded files.
 #![expect(clippy::disallowed_methods, reason = "a checkout is a folder")]
 
-use std::fs;
 use std::path::{Path, PathBuf};
+use std::{fs, io};
 
 /// Path and text of the bundle's files in this checkout, in the order of [`FOLDERS`] and then of the paths.
 pub fn bundle(root: &Path) -> Result<Vec<(String, String)>, String> {
@@ -21,9 +21,7 @@ pub fn bundle(root: &Path) -> Result<Vec<(String, String)>, String> {
 
 /// The program's files below a folder, sorted by path.
 pub fn files_below(folder: &Path) -> Result<Vec<PathBuf>, String> {
-    let entries = fs::read_dir(folder).and_then(Iterator::collect::<Result<Vec<_>, _>>);
-    let mut entries = entries.map_err(|error| format!("{}: {error}", folder.display()))?;
-    entries.sort_unstable_by_key(fs::DirEntry::file_name);
+    let entries = entries(folder).map_err(|error| format!("{}: {error}", folder.display()))?;
     let mut files = Vec::new();
     for entry in entries.iter().filter(|entry| !is_left_out(entry)) {
         match entry.file_type().is_ok_and(|kind| kind.is_dir()) {
@@ -32,6 +30,13 @@ pub fn files_below(folder: &Path) -> Result<Vec<PathBuf>, String> {
         }
     }
     Ok(files)
+}
+
+/// All entries of a folder, sorted by name.
+pub fn entries(folder: &Path) -> io::Result<Vec<fs::DirEntry>> {
+    let mut entries = fs::read_dir(folder)?.collect::<io::Result<Vec<_>>>()?;
+    entries.sort_by_cached_key(fs::DirEntry::file_name);
+    Ok(entries)
 }
 
 /// Whether this is a page, a hidden file, the output of a build or a link to a folder. The program writes the texts of
