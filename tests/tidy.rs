@@ -8,10 +8,14 @@
 mod allowances;
 #[path = "tidy/coverage.rs"]
 mod coverage;
+#[path = "tidy/data.rs"]
+mod data;
 #[path = "tidy/determinism.rs"]
 mod determinism;
 #[path = "tidy/imports.rs"]
 mod imports;
+#[path = "tidy/java.rs"]
+mod java;
 #[path = "tidy/old_paths.rs"]
 mod old_paths;
 #[path = "tidy/sentences.rs"]
@@ -57,6 +61,21 @@ fn obeyed_everywhere(law: fn(&[Source]) -> Vec<Breach>) {
 #[test]
 fn modules_depend_only_on_the_rows_above() {
     obeyed(imports::modules(&CRATE));
+}
+
+#[test]
+fn packages_in_java_are_layers() {
+    obeyed(java::packages_are_layers(&files("src", "java")));
+}
+
+#[test]
+fn data_is_not_compiled_in() {
+    obeyed_everywhere(data::is_not_compiled_in);
+}
+
+#[test]
+fn pages_have_no_unchecked_seed() {
+    obeyed(data::seeds_are_checked(&["scenarios", "sim-results", "src", "tests"].map(|it| files(it, "md")).concat()));
 }
 
 #[test]

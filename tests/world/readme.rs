@@ -245,6 +245,7 @@ fn readme_shows_what_its_commands_print() {
     let codes: Vec<i32> = commands.iter().filter(|command| !command.output.is_empty()).map(Command::code).collect();
     assert_eq!(codes, [0, 1], "README.md shows a sweep that passes, and a finding in Kafka");
     holds("README.md");
+    holds("src/cores/kafka-server/README.md");
 }
 
 #[test]

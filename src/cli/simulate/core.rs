@@ -90,7 +90,7 @@ new version there, and in its build files.")]
         folder: String,
     },
     /// Looks for the known findings of a core in each of its versions, and prints a table in Markdown: after how many runs each is
-    /// seen. Takes minutes.
+    /// seen. Takes minutes for a Raft library, and can take days for whole Kafka.
     #[command(after_help = examples::FINDINGS, after_long_help = long_help::findings())]
     Findings(findings::Arguments),
     /// Writes a folder about a defect in Kafka that can be filed as it is: the ticket's text, a JUnit test that needs only Maven, and the

@@ -2,18 +2,22 @@
 
 use kraftbed::campaign::Known;
 
+use crate::repository;
 use crate::support::program::{folder, printed};
-use crate::support::tickets::findings_of_the_page;
 
 /// Another build of the JDK may give other numbers.
 #[test]
-fn the_readme_shows_what_its_command_for_a_finding_prints() {
-    let mut lines = include_str!("../../../README.md").lines();
-    let typed = lines.find_map(|line| line.strip_prefix("$ kraftbed ").filter(|line| line.contains("kafka-server")));
-    let told = printed(&folder("kafka-server-readme"), typed.expect("a command"), 1);
+fn the_readme_and_the_guide_show_what_their_command_for_a_finding_prints() {
+    let is_command = |line: &str| line.starts_with("$ kraftbed run ") && line.contains("kafka-server");
+    let [readme, guide] = ["README.md", "src/cores/kafka-server/README.md"].map(|page| {
+        let block = repository::read(page).leak().lines().skip_while(|line| !is_command(line));
+        Vec::from_iter(block.take_while(|line| *line != "```"))
+    });
+    assert_eq!(readme[0], guide[0]);
+    let told = printed(&folder("kafka-server-readme"), &readme[0]["$ kraftbed ".len()..], 1);
     let wording = |text: &str| text.replace(|it: char| !it.is_alphabetic(), "").replace("cleaned", "numbers");
-    for shown in lines.take_while(|line| *line != "```") {
-        assert!(wording(&told).contains(&wording(shown)), "README.md shows {shown:?}; the command prints\n{told}");
+    for shown in readme[1..].iter().chain(&guide[1..]) {
+        assert!(wording(&told).contains(&wording(shown)), "a page shows {shown:?}; the command prints\n{told}");
     }
     let story = Vec::from_iter(told.split_whitespace()).join(" ");
     for step in ["cut one way: n1 to c0", "NEVER ARRIVES: Produce response", "Produce response: OUT_OF_ORDER_SEQUENCE"]
@@ -25,27 +29,21 @@ fn the_readme_shows_what_its_command_for_a_finding_prints() {
 
 #[test]
 fn every_known_finding_is_on_the_page() {
-    let page = findings_of_the_page();
-    for list in Known::lists(None, "kafka").expect("the lists that come with the core") {
-        for finding in &list.findings {
-            assert!(page.iter().any(|shown| shown.finding == finding.name), "FINDINGS.md lacks {}", finding.name);
-        }
-    }
-    for finding in Known::lists(None, "kafka-server").expect("the lists").iter().flat_map(|list| &list.findings) {
-        assert!(PAGE.contains(&format!("`{}`", finding.name)), "FINDINGS.md lacks {}", finding.name);
+    let (page, lists) = (repository::read(PAGE), ["kafka", "kafka-server"].map(|core| Known::lists(None, core)));
+    for finding in lists.into_iter().flat_map(|lists| lists.expect("the lists")).flat_map(|list| list.findings) {
+        assert!(page.contains(&format!("`{}`", finding.name)), "FINDINGS.md lacks {}", finding.name);
     }
 }
 
 #[test]
 fn the_table_has_the_tickets_of_each_core_in_their_order() {
-    for (folder, order) in [
-        ("", include_str!("../../../src/cores/kafka/defects/gravest_first.txt")),
-        ("../kafka-server/", include_str!("../../../src/cores/kafka-server/defects/gravest_first.txt")),
-    ] {
+    let page = repository::read(PAGE);
+    for folder in ["", "../kafka-server/"] {
+        let order = repository::read(&format!("src/cores/kafka/{folder}defects/gravest_first.txt"));
         let link = format!("`]({folder}defects/tickets/");
-        let names = PAGE.lines().filter_map(|row| Some(row.strip_prefix("| [`")?.split_once(&link)?.0));
+        let names = page.lines().filter_map(|row| Some(row.strip_prefix("| [`")?.split_once(&link)?.0));
         assert_eq!(Vec::from_iter(names), Vec::from_iter(order.lines()));
     }
 }
 
-const PAGE: &str = include_str!("../../../src/cores/kafka/FINDINGS.md");
+const PAGE: &str = "src/cores/kafka/FINDINGS.md";

@@ -9,4 +9,5 @@ pub mod patches;
 pub mod program;
 pub mod projects;
 pub mod runs;
+pub mod shown;
 pub mod tickets;

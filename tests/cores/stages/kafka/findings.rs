@@ -3,46 +3,47 @@
 use std::path::Path;
 
 use kraftbed::campaign::Known;
-use kraftbed::campaign::known::Cured;
 use kraftbed::outcome::Verdict;
+use regex_lite::{NoExpand, Regex};
 
 use crate::support::program::call_line;
 use crate::support::runs::{build, play_cured, play_named, play_shipped, shipped, violating};
-use crate::support::tickets::{Shown, findings_of_the_page};
-use crate::{KAFKA, ROOT, seeds};
+use crate::support::shown::{self, Shown};
+use crate::support::tickets::tickets;
+use crate::{KAFKA, ROOT, repository, seeds};
 
 #[test]
 fn every_command_of_the_page_shows_its_finding_and_the_cure_takes_it_away() {
-    build(KAFKA);
-    seeds::all(findings_of_the_page().into_iter().map(|Shown { text, finding, scenario, seed, core, failure }| {
-        let (named, known) = (shipped(scenario, core), Known::choose(None, [core]).expect("the core's list"));
-        let shows = |seed| {
-            let Cured { found, made, .. } = play_cured(&named, seed, &known);
-            let first = found.first().filter(|first| first.name == finding && made.verdict == Verdict::Passed);
-            first.map(|it| (seed, it.message.clone())).ok_or_else(|| format!("{found:?}, and then {:?}", made.verdict))
-        };
-        let (found, message) = shows(seed).or_else(|_| seeds::find(finding, 200, shows))?;
-        let mut true_text = text.replace(&format!("{scenario} --seed {seed} "), &format!("{scenario} --seed {found} "));
-        if let Some(line) = failure.filter(|line| !line.contains(&message))
-            && let Verdict::Violated(violation) = play_named(&named, found).outcome.verdict
-        {
-            true_text = true_text.replace(line, &format!("FAILED {}: {message}", violation.property));
+    seeds::all(shown::findings().into_iter().map(|finding| {
+        let Shown { scenario, seed, core, message } = shown::search(&finding)?;
+        let word = if core.contains(' ') { format!("'{core}'") } else { core.to_owned() };
+        let run = format!("{scenario} --seed {seed} --core {word}");
+        let place = format!(r"\b{scenario} --seed \d+ --core ('[^']*'|[\w:.]+)");
+        if !tickets().contains(&finding) {
+            return is_on_page("FINDINGS", &place, &run);
         }
-        let page = if text.starts_with("# ") { &format!("defects/tickets/{finding}") } else { "FINDINGS" };
-        is_on_page(&format!("src/cores/kafka/{page}.md"), text, &true_text)
+        let ticket = format!("defects/tickets/{finding}");
+        is_on_page(&ticket, &place, &run)?;
+        match play_named(&shipped(&scenario, core), seed).outcome.verdict {
+            Verdict::Violated(it) => {
+                is_on_page(&ticket, "(?m)^FAILED .*", &format!("FAILED {}: {message}", it.property))
+            }
+            other => Err(format!("{finding}: {other:?}")),
+        }
     }));
 }
 
-/// Compares a part of a page with the true text, or replaces it for `.ci/rewrite`.
-fn is_on_page(page: &str, shown: &str, true_text: &str) -> Result<(), String> {
-    let file = Path::new(ROOT).join(page);
-    match shown.lines().zip(true_text.lines()).find(|(old, new)| old != new) {
-        Some(_) if std::env::var("UPDATE_GOLDENFILES").is_ok_and(|value| value == "1") => {
-            let text = std::fs::read_to_string(&file).expect(page).replace(shown, true_text);
-            std::fs::write(file, text).map_err(|why| format!("{page}: {why}"))
+/// Demands the true text in each place of the page that matches the pattern, or writes it there for `.ci/rewrite`.
+fn is_on_page(page: &str, place: &str, true_text: &str) -> Result<(), String> {
+    let page = format!("src/cores/kafka/{page}.md");
+    let (text, place) = (repository::read(&page), Regex::new(place).expect("a pattern"));
+    match place.replace_all(&text, NoExpand(true_text)) {
+        _ if !place.is_match(&text) => Err(format!("{page} lacks {true_text:?}")),
+        rewritten if rewritten == text => Ok(()),
+        rewritten if std::env::var("UPDATE_GOLDENFILES").is_ok_and(|value| value == "1") => {
+            std::fs::write(Path::new(ROOT).join(&page), &*rewritten).map_err(|why| format!("{page}: {why}"))
         }
-        Some((old, new)) => Err(format!("{page} shows {old:?}; expected {new:?}, which .ci/rewrite writes")),
-        None => Ok(()),
+        _ => Err(format!("{page} is stale: expected {true_text:?}, which .ci/rewrite writes")),
     }
 }
 
@@ -55,9 +56,9 @@ fn metadata_in_order_takes_away_only_the_findings_that_need_posix() {
         if code == expected { Ok(()) } else { Err(printed) }
     };
     seeds::all([seeds::find("a torn offset, in order", 20, |seed| ends_with(1, "power_loss_tears_offset", seed))]);
-    for scenario in ["power_loss_after_truncation", "power_loss_in_cleaning", "kill_after_download"] {
-        let shown = findings_of_the_page().into_iter().find(|it| it.scenario == scenario).expect(scenario);
-        assert_eq!(ends_with(0, scenario, shown.seed), Ok(()));
+    let findings = ["truncated_records_return", "cleaning_leaves_hole", "recovery_trusts_unsynced_snapshot"];
+    for Shown { scenario, seed, .. } in seeds::all(findings.map(shown::search)) {
+        assert_eq!(ends_with(0, &scenario, seed), Ok(()));
     }
 }
 
@@ -65,8 +66,8 @@ fn metadata_in_order_takes_away_only_the_findings_that_need_posix() {
 #[test]
 fn late_responses_and_few_bootstrap_servers_do_no_harm_since_their_fixes() {
     let fixed = ["late_response_has_other_records", "observer_ignores_named_leader"];
-    for Shown { scenario, seed, .. } in findings_of_the_page().into_iter().filter(|it| fixed.contains(&it.finding)) {
-        let outcome = play_shipped(scenario, &format!("{KAFKA} +rest_as_observer"), seed).outcome;
+    for Shown { scenario, seed, .. } in seeds::all(fixed.map(shown::search)) {
+        let outcome = play_shipped(&scenario, &format!("{KAFKA} +rest_as_observer"), seed).outcome;
         assert_eq!(outcome.verdict, Verdict::Passed, "{scenario}");
     }
 }
@@ -79,7 +80,7 @@ fn a_voter_that_spins_is_not_taken_for_a_known_observer() {
     let list = format!("{ROOT}/src/cores/kafka/known/4.3.json");
     let known = Known::choose(Some(Path::new(&list)), [core]).expect("the list of another version");
     let named = shipped("fetch_waits", core);
-    let shown = findings_of_the_page().into_iter().find(|it| it.scenario == named.name).expect("a finding");
+    let shown = shown::search("follower_spins_while_its_fetch_waits").expect("a run");
     let cured = play_cured(&named, shown.seed, &known);
     assert!(matches!(cured.made.verdict, Verdict::Violated(_)), "{:?}", cured.found);
 }

@@ -9,7 +9,8 @@ use kraftbed::outcome::Verdict;
 use crate::KAFKA;
 use crate::support::program::{call_line, folder};
 use crate::support::runs::{build, play_cured, shipped};
-use crate::support::tickets::{Shown, findings_of_the_page, maven, tickets};
+use crate::support::shown::{self, Shown};
+use crate::support::tickets::{maven, tickets};
 
 #[test]
 fn every_test_fails_on_both_releases_and_the_fixes_remove_every_finding() {
@@ -25,9 +26,10 @@ fn every_test_fails_on_both_releases_and_the_fixes_remove_every_finding() {
 
     let core = format!("{KAFKA} patch:{}", project.join("fixed").display());
     let (tickets, mut known) = (tickets(), Known::choose(None, [KAFKA]).expect("the shipped list"));
-    known.findings.retain(|finding| !tickets.contains_key(&finding.name));
-    for Shown { finding, scenario, seed, .. } in findings_of_the_page().into_iter().take(tickets.len()) {
-        assert_eq!(play_cured(&shipped(scenario, &core), seed, &known).made.verdict, Verdict::Passed, "{finding}");
+    known.findings.retain(|finding| !tickets.contains(&finding.name));
+    for finding in tickets {
+        let Shown { scenario, seed, .. } = shown::search(&finding).expect("a run");
+        assert_eq!(play_cured(&shipped(&scenario, &core), seed, &known).made.verdict, Verdict::Passed, "{finding}");
     }
 }
 
