@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
@@ -16,7 +15,10 @@ final class Runs {
     private static final Path BUILD = Path.of(IS_MAVEN ? "target" : "build", "kraftbed-application");
     /** A replay leaves out these options, so that they can stay in a POM or in the command. */
     private static final String ONLY_FOR_SWEEPS = "(?<!\\S)(-j|--(jobs|seed-base|partition|check-determinism|time-limit"
-        + "|complete|baseline|coverage|keep|shrink))([ =]*[^-\\s]\\S*)?";
+        + "|complete|baseline|coverage|keep|shrink|output-format))([ =]*[^-\\s]\\S*)?";
+    private static final String AS_JSON = "--output-format=json";
+    /** The test's own message replaces the early notice of a failure. */
+    private static final String QUIET = "--quiet";
 
     private final Testbed bed;
     private final ExtensionContext context;
@@ -39,18 +41,18 @@ final class Runs {
         Testbed.require(isReplay || !isOn("debug"), "kraftbed.debug without a seed", "also kraftbed.seed");
         Path classPath = Files.createDirectories(BUILD).resolve(name + ".class-path");
         Files.writeString(classPath, System.getProperty("java.class.path"));
-        Program.call(List.of("core", "application", "@" + classPath, BUILD.toString())).orThrow();
+        Program.Result built = Program.call(List.of("core", "application", "@" + classPath, BUILD.toString()));
+        built.requireSuccess(built.output());
         Path scenario = Files.writeString(BUILD.resolve(name + ".json"), Scenario.of(bed, core()));
         if (isReplay) {
-            judge(parameter("scenario").map(Path::of).orElse(scenario), "run",
-                seed.map(number -> "--seed=" + number).stream().toArray(String[]::new));
+            replay(parameter("scenario").map(Path::of).orElse(scenario), seed);
             return;
         }
         File[] files = kept.toFile().listFiles((folder, file) -> file.endsWith(".json"));
         for (File file : Stream.of(files == null ? new File[0] : files).sorted().toList()) {
-            judge(file.toPath(), "sweep");
+            sweep(file.toPath());
         }
-        judge(scenario, "sweep", "--seeds", parameter("seeds").orElse(Integer.toString(test.seeds())));
+        sweep(scenario, "--seeds", parameter("seeds").orElse(Integer.toString(test.seeds())));
     }
 
     private String core() {
@@ -59,50 +61,77 @@ final class Runs {
             + parameter("jvm").map(options -> " " + options).orElse("") + (isOn("debug") ? agent : "");
     }
 
-    private void judge(Path scenario, String command, String... arguments) throws Exception {
-        Path report = BUILD.resolve(name + ".xml");
-        List<String> words = new ArrayList<>(List.of(command, scenario.toString(), "--junit", report.toString()));
+    private void sweep(Path scenario, String... arguments) throws Exception {
+        Path folder = Path.of("sim-results", name, "sweep");
+        List<String> words = new ArrayList<>(List.of("sweep", scenario.toString(), "--max-fail=1", "--out=" + folder));
         words.addAll(List.of(arguments));
-        words.addAll(List.of("--core", "kafka-server:" + test.kafka()));
-        if (command.equals("sweep")) {
-            words.addAll(List.of("--max-fail", "1", "--index", "sim-results/" + name + "/sweep"));
-        } else if (isOn("debug")) {
-            System.out.println("kraftbed: the application waits for a debugger on port 5005");
-            words.addAll(List.of("--core-timeout", "24h"));
+        Program.Result result = simulate(words, parameter("options").orElse(""));
+        if (!result.hasFailedRun()) {
+            result.requireSuccess(result.output());
         }
-        parameter("options").map(options -> command.equals("run") ? options.replaceAll(ONLY_FOR_SWEEPS, "") : options)
-            .filter(options -> !options.isBlank())
-            .ifPresent(options -> words.addAll(List.of(options.strip().split("\\s+"))));
+        judge(result, Report.ofSweep(Json.parse(Files.readString(folder.resolve("sweep.json"))), folder), scenario);
+    }
+
+    private void replay(Path scenario, Optional<String> seed) throws Exception {
+        List<String> words = new ArrayList<>(List.of("run", scenario.toString(), AS_JSON));
+        seed.ifPresent(number -> words.add("--seed=" + number));
+        if (isOn("debug")) {
+            System.out.println("kraftbed: the application waits for a debugger on port 5005");
+            words.add("--core-timeout=24h");
+        }
+        Program.Result result = simulate(words, parameter("options").orElse("").replaceAll(ONLY_FOR_SWEEPS, ""));
+        Optional<Report> report = result.json().map(Report::ofRun);
+        if (!result.hasFailedRun()) {
+            result.requireSuccess(report.flatMap(Report::problem).map(it -> it.text() + logOf(it)).orElse(""));
+        }
+        judge(result, report.orElseThrow(), scenario);
+    }
+
+    private Program.Result simulate(List<String> command, String options) throws Exception {
+        List<String> words = new ArrayList<>(command);
+        words.addAll(List.of(QUIET, "--core", "kafka-server:" + test.kafka()));
+        Stream.of(options.split("\\s+")).filter(word -> !word.isEmpty()).forEach(words::add);
         Program.Result result = Program.call(words);
         Files.writeString(BUILD.resolve(name + ".txt"), result.output());
+        return result;
+    }
+
+    private void judge(Program.Result result, Report report, Path scenario) throws Exception {
         if (result.hasFailedRun()) {
-            throw new AssertionError(explain(Report.read(report), scenario));
+            Report.Problem failure = report.problem().orElseThrow(() -> new AssertionError(result.output()));
+            shrinkAndKeep(failure.folder());
+            throw new AssertionError(explain(failure, scenario));
         }
-        String known = String.join(", ", result.orThrow().knownFindings());
-        System.out.println("kraftbed: " + (scenario.startsWith(BUILD) ? name : scenario) + " passes "
-            + (command.equals("run") ? "this seed" : Report.runsIn(report) + " runs")
+        String known = String.join(", ", report.knownFindings());
+        System.out.println("kraftbed: " + (scenario.startsWith(BUILD) ? name : scenario) + " passes " + report.runs()
             + (known.isEmpty() ? "" : "; workarounds have repaired these defects of Kafka: " + known));
     }
 
-    /** Also shrinks or keeps the failure, if the user asks for that. */
-    private String explain(Report failure, Path scenario) throws Exception {
-        String folder = "sim-results/" + failure.scenario() + "/" + failure.seed();
-        String time = parameter("time").orElse("5m");
+    /** Does each only if the user asks for it. */
+    private void shrinkAndKeep(Path failure) throws Exception {
+        String limit = "--time-limit=" + parameter("time").orElse("5m");
         if (isOn("shrink")) {
-            String told = Program.call(List.of("shrink", folder, "--time-limit", time)).afterScenario();
-            System.out.println(told.replaceFirst("(?m)^replay: .*",
-                Matcher.quoteReplacement(replay(Path.of(folder, "smaller.json")))));
+            Program.call(List.of("shrink", failure.toString(), limit, AS_JSON, QUIET)).json()
+                .map(shrunk -> Report.ofShrink(shrunk, replayOf(Path.of(shrunk.text("file")))))
+                .ifPresent(System.out::println);
         }
         if (isOn("keep")) {
-            String told = Program.call(List.of("keep", folder, "--to=" + kept, "--time-limit", time)).afterScenario();
-            System.out.println(told.replaceFirst("(?m)^test: .*", "the test now runs this file first"));
+            Program.call(List.of("keep", failure.toString(), "--out=" + kept, limit, AS_JSON, QUIET)).json()
+                .map(Report::ofKeep).ifPresent(System.out::println);
         }
-        boolean hasOwnSeed = parameter("scenario").isPresent() && parameter("seed").isEmpty();
-        return failure.text() + (scenario.startsWith(BUILD) ? "\n" + Scenario.legend(bed) : "") + "\nlog: " + folder
-            + "/core.log\n" + replay(scenario) + (hasOwnSeed ? "" : " -Dkraftbed.seed=" + failure.seed()) + "\n";
     }
 
-    private String replay(Path scenario) {
+    private String explain(Report.Problem failure, Path scenario) {
+        boolean hasOwnSeed = parameter("scenario").isPresent() && parameter("seed").isEmpty();
+        return failure.text() + (scenario.startsWith(BUILD) ? "\n" + Scenario.legend(bed) : "") + "\n" + logOf(failure)
+            + replayOf(scenario) + (hasOwnSeed ? "" : " -Dkraftbed.seed=" + failure.seed()) + "\n";
+    }
+
+    private static String logOf(Report.Problem run) {
+        return "log: " + run.folder().resolve("core.log") + "\n";
+    }
+
+    private String replayOf(Path scenario) {
         String test = context.getRequiredTestClass().getSimpleName() + "#" + context.getRequiredTestMethod().getName();
         return "replay: " + (IS_MAVEN ? "mvn test -Dtest='" + test + "'" : "gradle test --tests '" + name + "'")
             + (scenario.startsWith(BUILD) ? "" : " -Dkraftbed.scenario='" + scenario + "'");
