@@ -19,6 +19,8 @@
 
     <module>jvm-runtime</module>
     <module>jvm-kit</module>
+    <module>native-libraries</module>
+    <module>kafka-common</module>
     <module>junit</module>
     <module>kafka-server</module>
     <module>kafka</module>

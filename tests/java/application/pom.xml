@@ -4,8 +4,8 @@
   <artifactId>application</artifactId>
 
   <dependencies>
-    <dependency><groupId>kraftbed.java</groupId><artifactId>junit</artifactId><version>1</version></dependency>
-    <dependency><groupId>kraftbed.java</groupId><artifactId>kafka-server</artifactId><version>1</version></dependency>
+    <dependency><groupId>kraftbed.java</groupId><artifactId>native-libraries</artifactId><version>1</version></dependency>
+    <dependency><groupId>kraftbed.java</groupId><artifactId>kafka-common</artifactId><version>1</version></dependency>
     <dependency>
       <groupId>kraftbed</groupId><artifactId>kafka-server</artifactId><version>1</version>
       <type>pom</type><scope>provided</scope>

@@ -4,7 +4,7 @@
   <artifactId>junit</artifactId>
 
   <dependencies>
-    <dependency><groupId>kraftbed.java</groupId><artifactId>jvm-kit</artifactId><version>1</version></dependency>
+    <dependency><groupId>kraftbed.java</groupId><artifactId>native-libraries</artifactId><version>1</version></dependency>
     <dependency>
       <groupId>kraftbed</groupId><artifactId>junit</artifactId><version>1</version>
       <type>pom</type><scope>provided</scope>

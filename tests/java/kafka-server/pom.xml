@@ -4,7 +4,7 @@
   <artifactId>kafka-server</artifactId>
 
   <dependencies>
-    <dependency><groupId>kraftbed.java</groupId><artifactId>jvm-kit</artifactId><version>1</version></dependency>
+    <dependency><groupId>kraftbed.java</groupId><artifactId>kafka-common</artifactId><version>1</version></dependency>
     <dependency>
       <groupId>kraftbed</groupId><artifactId>kafka-server</artifactId><version>1</version>
       <type>pom</type><scope>provided</scope>

@@ -1,8 +1,8 @@
 package kraftbed.kafka;
 
-import static kraftbed.kafka.Internals.call;
-import static kraftbed.kafka.Internals.set;
-import static kraftbed.kafka.Internals.valueOf;
+import static kraftbed.kafka.common.release.Internals.call;
+import static kraftbed.kafka.common.release.Internals.set;
+import static kraftbed.kafka.common.release.Internals.valueOf;
 
 import java.util.concurrent.ThreadLocalRandom;
 import kraftbed.kit.Around;

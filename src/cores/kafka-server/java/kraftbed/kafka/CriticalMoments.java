@@ -1,6 +1,6 @@
 package kraftbed.kafka;
 
-import static kraftbed.kafka.Internals.valueOf;
+import static kraftbed.kafka.common.release.Internals.valueOf;
 
 import kraftbed.kit.Around;
 import kraftbed.kit.Faults;

@@ -8,12 +8,12 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
-import kraftbed.junit.NativeLibraries;
-import kraftbed.kafka.findings.Finding;
-import kraftbed.kafka.story.Requests;
+import kraftbed.kafka.common.findings.Finding;
+import kraftbed.kafka.common.story.Requests;
 import kraftbed.kit.Core;
 import kraftbed.kit.Node;
 import kraftbed.kit.Workload;
+import kraftbed.natives.NativeLibraries;
 import org.apache.kafka.common.utils.AppInfoParser;
 
 /** The core of one {@link KraftbedTest}: its nodes are the {@link Instance}s, and its client is the {@link Driver}. */

@@ -1,6 +1,6 @@
 package kraftbed.application;
 
-import static kraftbed.kafka.Internals.valueOf;
+import static kraftbed.kafka.common.release.Internals.valueOf;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

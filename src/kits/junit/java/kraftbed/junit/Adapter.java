@@ -8,6 +8,7 @@ import kraftbed.host.Message;
 import kraftbed.jvm.files.Disk;
 import kraftbed.jvm.json.Answer;
 import kraftbed.jvm.threads.ThreadSteps;
+import kraftbed.natives.NativeLibraries;
 
 /** The JVM of {@code kraftbed junit}. It answers the requests of kraftbed's {@code src/junit/jvm.rs}. */
 public final class Adapter {

@@ -1,11 +1,11 @@
 package kraftbed.kafka.checks;
 
-import static kraftbed.kafka.findings.Finding.PRODUCE_IS_NOT_ATTEMPTED;
+import static kraftbed.kafka.common.findings.Finding.PRODUCE_IS_NOT_ATTEMPTED;
 
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
-import kraftbed.kafka.findings.OfClients;
+import kraftbed.kafka.common.findings.OfClients;
 import kraftbed.kit.Node;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.ApiException;

@@ -1,6 +1,6 @@
 package kraftbed.kafka.checks;
 
-import static kraftbed.kafka.findings.Finding.SEND_OUTLASTS_DELIVERY_TIMEOUT;
+import static kraftbed.kafka.common.findings.Finding.SEND_OUTLASTS_DELIVERY_TIMEOUT;
 
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
@@ -18,9 +18,9 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import kraftbed.kafka.Internals;
+import kraftbed.kafka.common.findings.OfClients;
+import kraftbed.kafka.common.release.Internals;
 import kraftbed.kafka.findings.KnownExceptions;
-import kraftbed.kafka.findings.OfClients;
 import kraftbed.kafka.settings.Part;
 import kraftbed.kit.Checklist;
 import kraftbed.kit.Node;

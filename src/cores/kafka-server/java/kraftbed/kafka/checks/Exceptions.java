@@ -1,6 +1,6 @@
 package kraftbed.kafka.checks;
 
-import static kraftbed.kafka.findings.Finding.UNREADY_AUTHORIZER_HAS_NO_ERROR_CODE;
+import static kraftbed.kafka.common.findings.Finding.UNREADY_AUTHORIZER_HAS_NO_ERROR_CODE;
 
 import java.io.UncheckedIOException;
 import java.util.Arrays;

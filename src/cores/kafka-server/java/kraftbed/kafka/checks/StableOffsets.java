@@ -1,6 +1,6 @@
 package kraftbed.kafka.checks;
 
-import static kraftbed.kafka.Internals.valueOf;
+import static kraftbed.kafka.common.release.Internals.valueOf;
 
 import java.util.HashMap;
 import java.util.HashSet;

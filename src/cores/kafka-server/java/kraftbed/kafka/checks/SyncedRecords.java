@@ -1,10 +1,10 @@
 package kraftbed.kafka.checks;
 
-import static kraftbed.kafka.Internals.valueOf;
+import static kraftbed.kafka.common.release.Internals.valueOf;
 
 import java.util.HashMap;
 import java.util.Map;
-import kraftbed.kafka.Release;
+import kraftbed.kafka.common.release.Release;
 import kraftbed.kafka.story.Partitions;
 import kraftbed.kit.Always;
 import kraftbed.kit.Around;

@@ -1,6 +1,6 @@
 package kraftbed.kafka.checks;
 
-import static kraftbed.kafka.findings.Finding.DELETED_TOPIC_BLOCKS_TRANSACTION;
+import static kraftbed.kafka.common.findings.Finding.DELETED_TOPIC_BLOCKS_TRANSACTION;
 
 import java.time.Duration;
 import java.util.HashMap;

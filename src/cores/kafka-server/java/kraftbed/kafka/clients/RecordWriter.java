@@ -10,7 +10,7 @@ import java.util.concurrent.Future;
 import kraftbed.kafka.Event;
 import kraftbed.kafka.Event.Outcome;
 import kraftbed.kafka.checks.Calls;
-import kraftbed.kafka.findings.Finding;
+import kraftbed.kafka.common.findings.Finding;
 import kraftbed.kafka.settings.Configuration;
 import kraftbed.kafka.settings.Draws;
 import kraftbed.kafka.settings.Part;

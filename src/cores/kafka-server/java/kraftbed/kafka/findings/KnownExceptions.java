@@ -1,17 +1,18 @@
 package kraftbed.kafka.findings;
 
-import static kraftbed.kafka.findings.Finding.FOLDER_MOVE_FAILS_REMOTE_COPY;
-import static kraftbed.kafka.findings.Finding.FOLDER_MOVE_LOSES_ITS_STATE;
-import static kraftbed.kafka.findings.Finding.LISTING_FAILS_AFTER_DISCONNECT;
-import static kraftbed.kafka.findings.Finding.REMOTE_METADATA_TASK_POLLS_AFTER_CLOSE;
-import static kraftbed.kafka.findings.Finding.REMOTE_TASK_PRECEDES_ITS_METADATA;
-import static kraftbed.kafka.findings.Finding.REMOVAL_FROM_EMPTY_GROUP_THROWS;
-import static kraftbed.kafka.findings.Finding.RESPONSE_MEETS_REMOVED_METRICS;
-import static kraftbed.kafka.findings.Finding.SHARE_OFFSETS_LACK_THEIR_GROUP;
-import static kraftbed.kafka.findings.Finding.UNSTARTED_ACCEPTOR_FAILS_TO_CLOSE;
+import static kraftbed.kafka.common.findings.Finding.FOLDER_MOVE_FAILS_REMOTE_COPY;
+import static kraftbed.kafka.common.findings.Finding.FOLDER_MOVE_LOSES_ITS_STATE;
+import static kraftbed.kafka.common.findings.Finding.LISTING_FAILS_AFTER_DISCONNECT;
+import static kraftbed.kafka.common.findings.Finding.REMOTE_METADATA_TASK_POLLS_AFTER_CLOSE;
+import static kraftbed.kafka.common.findings.Finding.REMOTE_TASK_PRECEDES_ITS_METADATA;
+import static kraftbed.kafka.common.findings.Finding.REMOVAL_FROM_EMPTY_GROUP_THROWS;
+import static kraftbed.kafka.common.findings.Finding.RESPONSE_MEETS_REMOVED_METRICS;
+import static kraftbed.kafka.common.findings.Finding.SHARE_OFFSETS_LACK_THEIR_GROUP;
+import static kraftbed.kafka.common.findings.Finding.UNSTARTED_ACCEPTOR_FAILS_TO_CLOSE;
 
 import java.util.List;
 import kraftbed.kafka.checks.Exceptions;
+import kraftbed.kafka.common.findings.Finding;
 
 /**
  * The findings that consist of one exception, and have no fix. Each exemption covers one class of exception from one

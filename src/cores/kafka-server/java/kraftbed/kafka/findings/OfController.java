@@ -1,11 +1,11 @@
 package kraftbed.kafka.findings;
 
-import static kraftbed.kafka.Internals.call;
-import static kraftbed.kafka.Internals.set;
-import static kraftbed.kafka.Internals.valueOf;
-import static kraftbed.kafka.findings.Finding.CHANGED_REASSIGNMENT_NEVER_ENDS;
-import static kraftbed.kafka.findings.Finding.DELETED_TOPIC_KEEPS_CONFIGS;
-import static kraftbed.kafka.findings.Finding.REMOVED_REPLICA_STAYS_ELIGIBLE;
+import static kraftbed.kafka.common.findings.Finding.CHANGED_REASSIGNMENT_NEVER_ENDS;
+import static kraftbed.kafka.common.findings.Finding.DELETED_TOPIC_KEEPS_CONFIGS;
+import static kraftbed.kafka.common.findings.Finding.REMOVED_REPLICA_STAYS_ELIGIBLE;
+import static kraftbed.kafka.common.release.Internals.call;
+import static kraftbed.kafka.common.release.Internals.set;
+import static kraftbed.kafka.common.release.Internals.valueOf;
 
 import java.util.ArrayList;
 import java.util.List;

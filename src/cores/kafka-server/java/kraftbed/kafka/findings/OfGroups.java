@@ -1,22 +1,22 @@
 package kraftbed.kafka.findings;
 
-import static kraftbed.kafka.Internals.call;
-import static kraftbed.kafka.Internals.set;
-import static kraftbed.kafka.Internals.valueOf;
-import static kraftbed.kafka.findings.Finding.CLEANUP_DROPS_PENDING_OFFSETS;
-import static kraftbed.kafka.findings.Finding.COMPACTED_ASSIGNMENTS_STOP_LOADING;
-import static kraftbed.kafka.findings.Finding.COORDINATOR_TAKES_FOLLOWER_WATERMARK;
-import static kraftbed.kafka.findings.Finding.DOWNGRADE_SKIPS_REBALANCE;
-import static kraftbed.kafka.findings.Finding.EXPELLED_MEMBER_GETS_FATAL_ERROR;
-import static kraftbed.kafka.findings.Finding.LATE_INITIALIZATION_RESETS_SHARE_STATE;
-import static kraftbed.kafka.findings.Finding.STATIC_LEADER_MISSES_PARTITION;
-import static kraftbed.kafka.findings.Finding.UPGRADE_BEFORE_FIRST_GENERATION_FAILS;
+import static kraftbed.kafka.common.findings.Finding.CLEANUP_DROPS_PENDING_OFFSETS;
+import static kraftbed.kafka.common.findings.Finding.COMPACTED_ASSIGNMENTS_STOP_LOADING;
+import static kraftbed.kafka.common.findings.Finding.COORDINATOR_TAKES_FOLLOWER_WATERMARK;
+import static kraftbed.kafka.common.findings.Finding.DOWNGRADE_SKIPS_REBALANCE;
+import static kraftbed.kafka.common.findings.Finding.EXPELLED_MEMBER_GETS_FATAL_ERROR;
+import static kraftbed.kafka.common.findings.Finding.LATE_INITIALIZATION_RESETS_SHARE_STATE;
+import static kraftbed.kafka.common.findings.Finding.STATIC_LEADER_MISSES_PARTITION;
+import static kraftbed.kafka.common.findings.Finding.UPGRADE_BEFORE_FIRST_GENERATION_FAILS;
+import static kraftbed.kafka.common.release.Internals.call;
+import static kraftbed.kafka.common.release.Internals.set;
+import static kraftbed.kafka.common.release.Internals.valueOf;
 
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import kraftbed.kafka.Release;
 import kraftbed.kafka.checks.Exceptions;
+import kraftbed.kafka.common.release.Release;
 import kraftbed.kit.Around;
 import kraftbed.kit.Intercepts;
 import kraftbed.kit.Invocation;

@@ -1,12 +1,12 @@
 package kraftbed.kafka.findings;
 
-import static kraftbed.kafka.Internals.valueOf;
-import static kraftbed.kafka.findings.Finding.LATE_MARKER_ENDS_NEXT_TRANSACTION;
-import static kraftbed.kafka.findings.Finding.LATE_REQUEST_JOINS_NEXT_TRANSACTION;
+import static kraftbed.kafka.common.findings.Finding.LATE_MARKER_ENDS_NEXT_TRANSACTION;
+import static kraftbed.kafka.common.findings.Finding.LATE_REQUEST_JOINS_NEXT_TRANSACTION;
+import static kraftbed.kafka.common.release.Internals.valueOf;
 
 import java.util.HashMap;
 import java.util.Map;
-import kraftbed.kafka.Release;
+import kraftbed.kafka.common.release.Release;
 import kraftbed.kafka.settings.Configuration;
 import kraftbed.kafka.settings.FeatureLevels;
 import kraftbed.kit.Around;

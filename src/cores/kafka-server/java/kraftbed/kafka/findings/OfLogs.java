@@ -1,13 +1,13 @@
 package kraftbed.kafka.findings;
 
-import static kraftbed.kafka.Internals.call;
-import static kraftbed.kafka.Internals.valueOf;
-import static kraftbed.kafka.findings.Finding.DISK_ERROR_IN_RECOVERY_EMPTIES_SEGMENT;
-import static kraftbed.kafka.findings.Finding.DUPLICATE_CHECKPOINT_STOPS_CLEANER;
-import static kraftbed.kafka.findings.Finding.FETCHED_BATCHES_OVERFILL_INDEX;
-import static kraftbed.kafka.findings.Finding.REMOTE_PRODUCER_SNAPSHOT_IS_DELETED;
-import static kraftbed.kafka.findings.Finding.RETRY_AFTER_RESTART_IS_DUPLICATED;
-import static kraftbed.kafka.findings.Finding.SHORTER_REMOTE_SEGMENT_HIDES_RECORDS;
+import static kraftbed.kafka.common.findings.Finding.DISK_ERROR_IN_RECOVERY_EMPTIES_SEGMENT;
+import static kraftbed.kafka.common.findings.Finding.DUPLICATE_CHECKPOINT_STOPS_CLEANER;
+import static kraftbed.kafka.common.findings.Finding.FETCHED_BATCHES_OVERFILL_INDEX;
+import static kraftbed.kafka.common.findings.Finding.REMOTE_PRODUCER_SNAPSHOT_IS_DELETED;
+import static kraftbed.kafka.common.findings.Finding.RETRY_AFTER_RESTART_IS_DUPLICATED;
+import static kraftbed.kafka.common.findings.Finding.SHORTER_REMOTE_SEGMENT_HIDES_RECORDS;
+import static kraftbed.kafka.common.release.Internals.call;
+import static kraftbed.kafka.common.release.Internals.valueOf;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;

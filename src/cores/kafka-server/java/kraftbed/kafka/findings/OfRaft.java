@@ -1,12 +1,12 @@
 package kraftbed.kafka.findings;
 
-import static kraftbed.kafka.Internals.call;
-import static kraftbed.kafka.Internals.set;
-import static kraftbed.kafka.Internals.valueOf;
-import static kraftbed.kafka.findings.Finding.LEADER_WITHOUT_ADDRESS_ANSWERS;
-import static kraftbed.kafka.findings.Finding.REMOVED_LEADER_GOES_ON;
-import static kraftbed.kafka.findings.Finding.REMOVED_VOTER_STOPS_LEADER;
-import static kraftbed.kafka.findings.Finding.TRUNCATION_HIDES_VOTER_CHANGES;
+import static kraftbed.kafka.common.findings.Finding.LEADER_WITHOUT_ADDRESS_ANSWERS;
+import static kraftbed.kafka.common.findings.Finding.REMOVED_LEADER_GOES_ON;
+import static kraftbed.kafka.common.findings.Finding.REMOVED_VOTER_STOPS_LEADER;
+import static kraftbed.kafka.common.findings.Finding.TRUNCATION_HIDES_VOTER_CHANGES;
+import static kraftbed.kafka.common.release.Internals.call;
+import static kraftbed.kafka.common.release.Internals.set;
+import static kraftbed.kafka.common.release.Internals.valueOf;
 
 import java.util.Optional;
 import java.util.OptionalInt;

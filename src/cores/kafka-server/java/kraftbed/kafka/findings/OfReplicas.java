@@ -1,14 +1,14 @@
 package kraftbed.kafka.findings;
 
-import static kraftbed.kafka.Internals.call;
-import static kraftbed.kafka.Internals.valueOf;
-import static kraftbed.kafka.findings.Finding.ADDED_REPLICA_HAS_WRONG_DIRECTORY;
-import static kraftbed.kafka.findings.Finding.FOLDER_MOVE_DROPS_LEADER_EPOCH;
-import static kraftbed.kafka.findings.Finding.OFFLINE_LOG_ABORTS_METADATA_UPDATE;
+import static kraftbed.kafka.common.findings.Finding.ADDED_REPLICA_HAS_WRONG_DIRECTORY;
+import static kraftbed.kafka.common.findings.Finding.FOLDER_MOVE_DROPS_LEADER_EPOCH;
+import static kraftbed.kafka.common.findings.Finding.OFFLINE_LOG_ABORTS_METADATA_UPDATE;
+import static kraftbed.kafka.common.release.Internals.call;
+import static kraftbed.kafka.common.release.Internals.valueOf;
 
 import java.util.Map;
 import kafka.server.ReplicaManager;
-import kraftbed.kafka.Release;
+import kraftbed.kafka.common.release.Release;
 import kraftbed.kit.Around;
 import kraftbed.kit.Intercepts;
 import kraftbed.kit.Invocation;

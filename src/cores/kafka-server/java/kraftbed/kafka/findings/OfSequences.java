@@ -1,11 +1,12 @@
 package kraftbed.kafka.findings;
 
-import static kraftbed.kafka.Internals.valueOf;
-import static kraftbed.kafka.findings.Finding.FIRST_BATCH_IS_OVERTAKEN;
-import static kraftbed.kafka.findings.Finding.SEQUENCE_OVERFLOW_REORDERS_BATCHES;
+import static kraftbed.kafka.common.findings.Finding.FIRST_BATCH_IS_OVERTAKEN;
+import static kraftbed.kafka.common.findings.Finding.SEQUENCE_OVERFLOW_REORDERS_BATCHES;
+import static kraftbed.kafka.common.release.Internals.valueOf;
 
 import java.util.HashMap;
 import java.util.Map;
+import kraftbed.kafka.common.findings.OfClients;
 import kraftbed.kit.Around;
 import kraftbed.kit.Invocation;
 import kraftbed.kit.Node;

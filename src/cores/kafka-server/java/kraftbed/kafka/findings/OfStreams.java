@@ -1,15 +1,15 @@
 package kraftbed.kafka.findings;
 
-import static kraftbed.kafka.Internals.call;
-import static kraftbed.kafka.findings.Finding.LOST_HEARTBEAT_LOSES_STREAMS_TASKS;
+import static kraftbed.kafka.common.findings.Finding.LOST_HEARTBEAT_LOSES_STREAMS_TASKS;
+import static kraftbed.kafka.common.release.Internals.call;
 
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import kraftbed.kafka.Internals;
-import kraftbed.kafka.Release;
+import kraftbed.kafka.common.release.Internals;
+import kraftbed.kafka.common.release.Release;
 import kraftbed.kit.Around;
 import kraftbed.kit.Invocation;
 

@@ -1,11 +1,11 @@
 package kraftbed.kafka.findings;
 
-import static kraftbed.kafka.Internals.valueOf;
-import static kraftbed.kafka.findings.Finding.COORDINATOR_ACTS_ON_UNREPLICATED_RECORD;
-import static kraftbed.kafka.findings.Finding.COORDINATOR_RELOADS_IN_ITS_EPOCH;
-import static kraftbed.kafka.findings.Finding.FOLLOWER_INDEX_HIDES_ABORT;
-import static kraftbed.kafka.findings.Finding.LEADERLESS_PARTITION_MISSES_MARKER;
-import static kraftbed.kafka.findings.Finding.RECOVERED_INDEX_NOT_SYNCED;
+import static kraftbed.kafka.common.findings.Finding.COORDINATOR_ACTS_ON_UNREPLICATED_RECORD;
+import static kraftbed.kafka.common.findings.Finding.COORDINATOR_RELOADS_IN_ITS_EPOCH;
+import static kraftbed.kafka.common.findings.Finding.FOLLOWER_INDEX_HIDES_ABORT;
+import static kraftbed.kafka.common.findings.Finding.LEADERLESS_PARTITION_MISSES_MARKER;
+import static kraftbed.kafka.common.findings.Finding.RECOVERED_INDEX_NOT_SYNCED;
+import static kraftbed.kafka.common.release.Internals.valueOf;
 
 import java.io.IOException;
 import java.util.HashMap;

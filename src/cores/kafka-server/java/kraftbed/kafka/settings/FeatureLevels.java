@@ -1,6 +1,6 @@
 package kraftbed.kafka.settings;
 
-import static kraftbed.kafka.Internals.call;
+import static kraftbed.kafka.common.release.Internals.call;
 
 import java.util.ArrayList;
 import java.util.Arrays;

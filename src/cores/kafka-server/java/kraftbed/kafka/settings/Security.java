@@ -1,6 +1,6 @@
 package kraftbed.kafka.settings;
 
-import kraftbed.kafka.Release;
+import kraftbed.kafka.common.release.Release;
 import kraftbed.kit.Node;
 import org.apache.kafka.common.security.plain.PlainLoginModule;
 import org.apache.kafka.common.security.scram.ScramLoginModule;

@@ -1,6 +1,6 @@
 package kraftbed.kafka.story;
 
-import static kraftbed.kafka.Internals.valueOf;
+import static kraftbed.kafka.common.release.Internals.valueOf;
 
 import java.util.Arrays;
 import java.util.Comparator;
@@ -9,7 +9,10 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import kraftbed.kafka.Release;
+import kraftbed.kafka.common.release.Release;
+import kraftbed.kafka.common.story.Batch;
+import kraftbed.kafka.common.story.BrokerEvent;
+import kraftbed.kafka.common.story.Subject;
 import kraftbed.kit.Around;
 import kraftbed.kit.Invocation;
 import org.apache.kafka.common.TopicPartition;

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 /** Stack traces for messages, without the frames of the JDK, the kit, JUnit and Mockito. */
 public final class Stacks {
     private static final Pattern HIDDEN =
-        Pattern.compile("kraftbed\\.(host|junit|kit\\.Invocation)|org\\.(junit|mockito)\\.");
+        Pattern.compile("kraftbed\\.(host|junit|natives|kit\\.Invocation)|org\\.(junit|mockito)\\.");
     /** The kit calls the code of each simulated thread in this method. */
     private static final String FIBER = Fiber.class.getName();
     private static final String OUTERMOST = "runToEnd";

@@ -1,6 +1,6 @@
-package kraftbed.kafka.story;
+package kraftbed.kafka.common.story;
 
-import static kraftbed.kafka.Internals.call;
+import static kraftbed.kafka.common.release.Internals.call;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -12,16 +12,16 @@ import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.utils.Utils;
 
 /** A batch of records in words. Kafka's classes of records have moved between releases, so this uses reflection. */
-record Batch(long offset, int leaderEpoch, String producer, List<Item> items, List<Subject> subjects) {
+public record Batch(long offset, int leaderEpoch, String producer, List<Item> items, List<Subject> subjects) {
     private static final List<String> STATES = List.of("Empty", "Ongoing", "PrepareCommit", "PrepareAbort",
         "CompleteCommit", "CompleteAbort", "Dead", "PrepareEpochFence");
     private static final int ITEMS_SHOWN = 6;
 
     /** One record. The label fits into a cell of the page. The subject is null if no story follows the record. */
-    record Item(long offset, String label, String words, Subject subject) { }
+    public record Item(long offset, String label, String words, Subject subject) { }
 
     /** The topic is empty if a message has only its id. */
-    static List<Batch> all(String topic, Object records) {
+    public static List<Batch> all(String topic, Object records) {
         List<Batch> batches = new ArrayList<>();
         try {
             for (Object batch : records == null ? List.of() : (Iterable<?>) call(records, "batches")) {
@@ -34,7 +34,7 @@ record Batch(long offset, int leaderEpoch, String producer, List<Item> items, Li
         return batches;
     }
 
-    String words() {
+    public String words() {
         String shown = items.stream().limit(ITEMS_SHOWN).map(Item::words).collect(Collectors.joining(", "));
         return items.isEmpty() ? "an empty batch" : items.size() <= ITEMS_SHOWN ? shown
             : shown + " and " + (items.size() - ITEMS_SHOWN) + " more";

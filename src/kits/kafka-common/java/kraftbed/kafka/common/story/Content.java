@@ -1,6 +1,6 @@
-package kraftbed.kafka.story;
+package kraftbed.kafka.common.story;
 
-import static kraftbed.kafka.Internals.valueOf;
+import static kraftbed.kafka.common.release.Internals.valueOf;
 
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,4 +1,4 @@
-package kraftbed.junit;
+package kraftbed.natives;
 
 import java.util.List;
 
@@ -15,7 +15,7 @@ public final class NativeLibraries {
     }
 
     /** Calls the static method with this full name, if the class path has its class. */
-    static void callIfPresent(String method) {
+    public static void callIfPresent(String method) {
         String type = method.substring(0, method.lastIndexOf('.'));
         try {
             if (ClassLoader.getSystemResource(type.replace('.', '/') + ".class") != null) {

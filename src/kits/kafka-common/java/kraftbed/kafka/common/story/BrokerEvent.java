@@ -1,4 +1,4 @@
-package kraftbed.kafka.story;
+package kraftbed.kafka.common.story;
 
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -8,28 +8,28 @@ import java.util.stream.Stream;
 import kraftbed.kit.Node;
 
 /** The protocol's output {@code broker_event}, from which the simulator makes the story and the page of a failure. */
-final class BrokerEvent {
+public final class BrokerEvent {
     final Map<String, Object> fields = new LinkedHashMap<>();
 
-    BrokerEvent(String name) {
+    public BrokerEvent(String name) {
         with("type", "broker_event").with("event", name);
     }
 
     /** The events are made only in a recorded run, by code that must change nothing. */
-    static void report(Supplier<Stream<BrokerEvent>> events) {
+    public static void report(Supplier<Stream<BrokerEvent>> events) {
         Node.current().trace(() -> events.get().map(event -> event.fields).toList());
     }
 
-    BrokerEvent with(String field, Object value) {
+    public BrokerEvent with(String field, Object value) {
         fields.put(field, value);
         return this;
     }
 
-    BrokerEvent about(Collection<Subject> subjects) {
+    public BrokerEvent about(Collection<Subject> subjects) {
         return with("about", subjects.stream().distinct().map(it -> Map.of(it.kind(), it.name())).toList());
     }
 
-    BrokerEvent text(String sentence) {
+    public BrokerEvent text(String sentence) {
         return with("text", sentence);
     }
 }

@@ -1,4 +1,4 @@
-package kraftbed.kafka;
+package kraftbed.kafka.common.release;
 
 import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;

@@ -1,4 +1,4 @@
-package kraftbed.kafka.story;
+package kraftbed.kafka.common.story;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;

@@ -1,4 +1,4 @@
-package kraftbed.junit;
+package kraftbed.natives;
 
 import java.io.File;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package kraftbed.kafka;
+package kraftbed.kafka.common.release;
 
 import java.io.IOException;
 import java.io.InputStream;

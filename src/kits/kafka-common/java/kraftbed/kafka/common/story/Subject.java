@@ -1,9 +1,9 @@
-package kraftbed.kafka.story;
+package kraftbed.kafka.common.story;
 
 import java.util.Map;
 
 /** Something that a story can follow. */
-record Subject(String kind, Object name) {
+public record Subject(String kind, Object name) {
     static Subject value(long value) {
         return new Subject("value", value);
     }
@@ -17,7 +17,7 @@ record Subject(String kind, Object name) {
         return new Subject("producer", id);
     }
 
-    static Subject partition(Object partition) {
+    public static Subject partition(Object partition) {
         return new Subject("partition", partition.toString());
     }
 

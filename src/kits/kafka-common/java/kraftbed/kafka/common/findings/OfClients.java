@@ -1,11 +1,11 @@
-package kraftbed.kafka.findings;
+package kraftbed.kafka.common.findings;
 
-import static kraftbed.kafka.Internals.call;
-import static kraftbed.kafka.Internals.valueOf;
-import static kraftbed.kafka.findings.Finding.ADMIN_WAITS_FOR_SILENT_BROKER;
-import static kraftbed.kafka.findings.Finding.COMMIT_OVERTAKES_SEND;
-import static kraftbed.kafka.findings.Finding.EXPIRED_BATCH_DUPLICATES_LATER_ONES;
-import static kraftbed.kafka.findings.Finding.EXPIRY_DURING_ABORT_STOPS_PRODUCER;
+import static kraftbed.kafka.common.findings.Finding.ADMIN_WAITS_FOR_SILENT_BROKER;
+import static kraftbed.kafka.common.findings.Finding.COMMIT_OVERTAKES_SEND;
+import static kraftbed.kafka.common.findings.Finding.EXPIRED_BATCH_DUPLICATES_LATER_ONES;
+import static kraftbed.kafka.common.findings.Finding.EXPIRY_DURING_ABORT_STOPS_PRODUCER;
+import static kraftbed.kafka.common.release.Internals.call;
+import static kraftbed.kafka.common.release.Internals.valueOf;
 
 import java.util.Collection;
 import java.util.Deque;
@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.concurrent.TimeUnit;
-import kraftbed.kafka.Release;
+import kraftbed.kafka.common.release.Release;
 import kraftbed.kit.Around;
 import kraftbed.kit.Intercepts;
 import kraftbed.kit.Invocation;

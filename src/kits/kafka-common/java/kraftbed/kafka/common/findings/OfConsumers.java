@@ -1,11 +1,11 @@
-package kraftbed.kafka.findings;
+package kraftbed.kafka.common.findings;
 
-import static kraftbed.kafka.Internals.call;
-import static kraftbed.kafka.Internals.set;
-import static kraftbed.kafka.Internals.valueOf;
-import static kraftbed.kafka.findings.Finding.LEADER_CHANGE_FAILS_POLL;
-import static kraftbed.kafka.findings.Finding.STATIC_LEADER_MISSES_PARTITION;
-import static kraftbed.kafka.findings.Finding.STATIC_MEMBER_ENDS_COOPERATIVE_REBALANCE;
+import static kraftbed.kafka.common.findings.Finding.LEADER_CHANGE_FAILS_POLL;
+import static kraftbed.kafka.common.findings.Finding.STATIC_LEADER_MISSES_PARTITION;
+import static kraftbed.kafka.common.findings.Finding.STATIC_MEMBER_ENDS_COOPERATIVE_REBALANCE;
+import static kraftbed.kafka.common.release.Internals.call;
+import static kraftbed.kafka.common.release.Internals.set;
+import static kraftbed.kafka.common.release.Internals.valueOf;
 
 import java.nio.ByteBuffer;
 import java.util.HashMap;

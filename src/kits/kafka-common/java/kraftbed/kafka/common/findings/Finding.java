@@ -1,11 +1,11 @@
-package kraftbed.kafka.findings;
+package kraftbed.kafka.common.findings;
 
-import kraftbed.kafka.story.Remarks;
+import kraftbed.kafka.common.story.Remarks;
 import kraftbed.kit.Core;
 import kraftbed.kit.Node;
 
 /**
- * The entries of {@code known/all.json}, each with its workaround.
+ * The entries of {@code src/cores/kafka-server/known/all.json}, each with its workaround.
  *
  * <p>A workaround must change no run in which it does not report. Locks and volatile fields are scheduling points, so
  * it reads Kafka's state by reflection, or looks for its cause also when it is off.

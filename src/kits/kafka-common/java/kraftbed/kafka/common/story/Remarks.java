@@ -1,4 +1,4 @@
-package kraftbed.kafka.story;
+package kraftbed.kafka.common.story;
 
 import java.util.List;
 import java.util.UUID;

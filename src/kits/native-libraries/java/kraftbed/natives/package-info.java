@@ -1,0 +1,2 @@
+/** Lets code with native libraries run in a simulation: Kafka's codecs, and RocksDB. */
+package kraftbed.natives;
