@@ -24,14 +24,7 @@ import org.xerial.snappy.Snappy;
 
 /** Whole Apache Kafka as a core: its servers on the nodes, and its Java clients on machines of their own. */
 public final class Adapter {
-    /** The kit gives each process the values that {@code main} has put into this class. */
-    private static Catalog catalog;
-
     private Adapter() { }
-
-    public static Catalog catalog() {
-        return catalog;
-    }
 
     public static void main(String[] arguments) throws ClassNotFoundException {
         // SLF4J would warn that it finds the adapter's logger twice: rewritten, and as it was compiled.
@@ -46,11 +39,12 @@ public final class Adapter {
         }
         Traffic.declare();
         Calls.declare();
-        catalog = new Catalog();
+        Catalog catalog = new Catalog();
         Core core = new Core("kafka-server", Release.VERSION).feature("fixed_observers").feature("topics");
         Configuration.declare(core);
         Finding.declare(core);
-        core.fault("wipe").workload(Client.workload()).describe(Requests::new).serve(KafkaNode.class, KafkaNode::start);
+        core.fault("wipe").workload(Client.workload(catalog)).describe(Requests::new)
+            .serve(KafkaNode.class, node -> KafkaNode.start(node, catalog));
     }
 
     /** Their native libraries must be loaded before the first run. */

@@ -15,9 +15,11 @@ import kraftbed.kafka.checks.SyncedRecords;
 import kraftbed.kafka.checks.Traffic;
 import kraftbed.kafka.common.release.Internals;
 import kraftbed.kafka.common.story.Remarks;
+import kraftbed.kafka.settings.Catalog;
 import kraftbed.kafka.settings.Configuration;
 import kraftbed.kafka.settings.Draws;
 import kraftbed.kafka.settings.Part;
+import kraftbed.kafka.settings.Settings;
 import kraftbed.kit.Node;
 import kraftbed.kit.Server;
 import org.apache.kafka.common.utils.Time;
@@ -41,12 +43,13 @@ public final class KafkaNode implements Server {
         ((SharedServer) Internals.valueOf(server, "sharedServer")).loader().installPublishers(List.of(metadata));
     }
 
-    static KafkaNode start(Node node) throws IOException {
+    static KafkaNode start(Node node, Catalog catalog) throws IOException {
+        Draws.install(catalog);
         Exceptions.watchThreads();
         Traffic.of(node).onStart(node.id());
         Durability.of(node).onStart(node, Storage.isEmpty());
         Properties settings = new Properties();
-        KafkaConfig config = Draws.ofCluster(node).create(Part.SERVER, Configuration.ofServer(node), all -> {
+        KafkaConfig config = Draws.ofCluster(node).create(Part.SERVER, settingsWithPlugIns(node), all -> {
             settings.clear();
             settings.putAll(all);
             return KafkaConfig.fromProps(settings, false);
@@ -59,6 +62,14 @@ public final class KafkaNode implements Server {
         KafkaRaftServer server = new KafkaRaftServer(config, Time.SYSTEM);
         server.startup();
         return new KafkaNode(node, server);
+    }
+
+    private static Settings settingsWithPlugIns(Node node) {
+        Settings all = Configuration.ofServer(node).require("metric.reporters", TelemetrySink.class.getName());
+        if (Configuration.hasTieredStorage(node)) {
+            all.require("remote.log.storage.manager.class.name", RemoteStore.class.getName());
+        }
+        return all;
     }
 
     @Override

@@ -5,6 +5,7 @@ import kraftbed.kafka.checks.Exceptions;
 import kraftbed.kafka.clients.Resends;
 import kraftbed.kafka.common.story.Remarks;
 import kraftbed.kafka.findings.OfGroups;
+import kraftbed.kafka.findings.Thrown;
 import kraftbed.kit.Node;
 import org.slf4j.helpers.FormattingTuple;
 import org.slf4j.helpers.MarkerIgnoringBase;
@@ -171,7 +172,7 @@ public final class LogLines extends MarkerIgnoringBase {
         if (line.getThrowable() == null) {
             return line.getMessage();
         }
-        Throwable cause = Exceptions.innermost(line.getThrowable());
-        return cause + "; " + line.getMessage() + Exceptions.framesOf(cause);
+        Throwable cause = Thrown.innermost(line.getThrowable());
+        return cause + "; " + line.getMessage() + Thrown.framesOf(cause);
     }
 }

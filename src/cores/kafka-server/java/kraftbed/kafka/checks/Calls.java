@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 import kraftbed.kafka.common.findings.OfClients;
 import kraftbed.kafka.common.release.Internals;
 import kraftbed.kafka.findings.KnownExceptions;
+import kraftbed.kafka.findings.Thrown;
 import kraftbed.kafka.settings.Part;
 import kraftbed.kit.Checklist;
 import kraftbed.kit.Node;
@@ -135,12 +136,12 @@ public final class Calls implements InvocationHandler {
         return (result, error) -> {
             open.remove(number);
             checkTime(call);
-            Throwable cause = error == null ? null : Exceptions.innermost(error);
+            Throwable cause = error == null ? null : Thrown.innermost(error);
             boolean isAllowed = cause == null || AllowedErrors.has(call.method, cause) || KnownExceptions.has(cause);
             if (isAllowed) {
                 THROWS_AS_DOCUMENTED.holds();
             } else {
-                THROWS_AS_DOCUMENTED.breaksIn(call.method, "%s gets %s", call.client, Exceptions.withStack(cause));
+                THROWS_AS_DOCUMENTED.breaksIn(call.method, "%s gets %s", call.client, Thrown.withStack(cause));
             }
         };
     }

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
-import kraftbed.kafka.Event;
+import kraftbed.kafka.events.Event;
 import kraftbed.kafka.settings.Configuration;
 import kraftbed.kafka.settings.FeatureLevels;
 import kraftbed.kit.Node;

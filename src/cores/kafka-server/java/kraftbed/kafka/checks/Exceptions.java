@@ -3,14 +3,12 @@ package kraftbed.kafka.checks;
 import static kraftbed.kafka.common.findings.Finding.UNREADY_AUTHORIZER_HAS_NO_ERROR_CODE;
 
 import java.io.UncheckedIOException;
-import java.util.Arrays;
-import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.stream.Collectors;
 import kraftbed.kafka.findings.KnownExceptions;
+import kraftbed.kafka.findings.Thrown;
 import kraftbed.kafka.settings.Configuration;
 import kraftbed.kit.Faults;
 import kraftbed.kit.Intercepts;
@@ -27,7 +25,6 @@ import org.apache.kafka.server.util.ShutdownableThread;
 public final class Exceptions {
     private static final Rule THREADS_LIVE = new Rule("no thread of Kafka dies");
     private static final Rule LOGS_NO_BUG = new Rule("Kafka logs no programming error");
-    private static final int FRAMES_SHOWN = 8;
     /** These unchecked exceptions of the JDK wrap another one, or tell a thread that its work has been stopped. */
     private static final Set<Class<?>> ORDINARY = Set.of(RuntimeException.class, CompletionException.class,
         UncheckedIOException.class, CancellationException.class, RejectedExecutionException.class);
@@ -66,9 +63,9 @@ public final class Exceptions {
         if (logger.endsWith(".KafkaThread")) {
             onDeath(thrown);
         } else if (bug != null && !Configuration.servesApplications(Node.current()) && !isExcused(bug)) {
-            LOGS_NO_BUG.breaksIn(placeOf(bug), "%s\nin the line: %s", withStack(bug), format);
+            LOGS_NO_BUG.breaksIn(Thrown.placeOf(bug), "%s\nin the line: %s", Thrown.withStack(bug), format);
         } else if (bug != null || Faults.hasDiskError() || Faults.hasDamagedFile()
-            || innermost(thrown) instanceof AuthorizerNotReadyException
+            || Thrown.innermost(thrown) instanceof AuthorizerNotReadyException
             && UNREADY_AUTHORIZER_HAS_NO_ERROR_CODE.acts("fail the run with UNKNOWN_SERVER_ERROR")) {
             Node node = Node.current();
             boolean isServer = node.id() < node.voters().size() + node.observers().size();
@@ -78,45 +75,17 @@ public final class Exceptions {
 
     /** The innermost cause if it is an unchecked exception or an error of Java or Scala, or else null. */
     static Throwable programmingError(Throwable thrown) {
-        Throwable cause = innermost(thrown);
+        Throwable cause = Thrown.innermost(thrown);
         boolean isUnchecked = cause instanceof RuntimeException || cause instanceof Error;
         boolean isOfLanguage = cause.getClass().getName().matches("(java|scala)\\..*");
         return isUnchecked && isOfLanguage && !ORDINARY.contains(cause.getClass()) ? cause : null;
     }
 
-    public static Throwable innermost(Throwable thrown) {
-        return thrown.getCause() == null ? thrown : innermost(thrown.getCause());
-    }
-
-    /** The first frames of Kafka's code, each on a line. */
-    public static String framesOf(Throwable thrown) {
-        return Arrays.stream(thrown.getStackTrace()).filter(Exceptions::isOfKafka).limit(FRAMES_SHOWN)
-            .map(frame -> "\n\tat " + frame).collect(Collectors.joining());
-    }
-
-    /** Kafka's methods on the stack, the innermost first, each as {@code Class.method}. */
-    public static List<String> methodsOf(Throwable thrown) {
-        return Arrays.stream(thrown.getStackTrace()).filter(Exceptions::isOfKafka)
-            .map(frame -> frame.getClassName().replaceAll(".*\\.", "") + "." + frame.getMethodName()).toList();
-    }
-
-    private static String placeOf(Throwable thrown) {
-        return methodsOf(thrown).stream().findFirst().orElse("a library");
-    }
-
-    private static boolean isOfKafka(StackTraceElement frame) {
-        return frame.getLineNumber() > 0 && frame.getClassName().matches("(org.apache.)?kafka\\..*");
-    }
-
-    static String withStack(Throwable thrown) {
-        return thrown + framesOf(thrown);
-    }
-
     private static void onDeath(Throwable thrown) {
-        Throwable cause = innermost(thrown);
+        Throwable cause = Thrown.innermost(thrown);
         if (!isExcused(cause)) {
-            THREADS_LIVE.breaksIn(placeOf(cause), "%s ends with %s", Thread.currentThread().getName(),
-                withStack(cause));
+            THREADS_LIVE.breaksIn(Thrown.placeOf(cause), "%s ends with %s", Thread.currentThread().getName(),
+                Thrown.withStack(cause));
         }
     }
 

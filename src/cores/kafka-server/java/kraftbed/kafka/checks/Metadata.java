@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
-import kraftbed.kafka.story.Partitions;
+import kraftbed.kafka.events.Partitions;
 import kraftbed.kit.Always;
 import kraftbed.kit.Node;
 import kraftbed.kit.Sometimes;

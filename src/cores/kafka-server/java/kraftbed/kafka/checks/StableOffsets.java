@@ -6,7 +6,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
-import kraftbed.kafka.story.Partitions;
+import kraftbed.kafka.events.Partitions;
 import kraftbed.kit.Intercepts;
 import kraftbed.kit.Node;
 import org.apache.kafka.storage.internals.log.ProducerStateManager;

@@ -5,7 +5,7 @@ import static kraftbed.kafka.common.release.Internals.valueOf;
 import java.util.HashMap;
 import java.util.Map;
 import kraftbed.kafka.common.release.Release;
-import kraftbed.kafka.story.Partitions;
+import kraftbed.kafka.events.Partitions;
 import kraftbed.kit.Always;
 import kraftbed.kit.Around;
 import kraftbed.kit.Faults;

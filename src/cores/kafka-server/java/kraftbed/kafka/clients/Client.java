@@ -8,7 +8,9 @@ import java.util.concurrent.TimeoutException;
 import kraftbed.kafka.checks.Calls;
 import kraftbed.kafka.checks.Exceptions;
 import kraftbed.kafka.checks.Traffic;
+import kraftbed.kafka.settings.Catalog;
 import kraftbed.kafka.settings.Configuration;
+import kraftbed.kafka.settings.Draws;
 import kraftbed.kit.Always;
 import kraftbed.kit.Call;
 import kraftbed.kit.Node;
@@ -36,7 +38,8 @@ public final class Client {
     private Reader reader;
     private Operator operator;
 
-    private Client(Node machine) {
+    private Client(Node machine, Catalog catalog) {
+        Draws.install(catalog);
         this.machine = machine;
         run = Run.of(machine);
         transactor = new Transactor(machine);
@@ -47,8 +50,9 @@ public final class Client {
         Exceptions.watchThreads();
     }
 
-    public static Workload<Client> workload() {
-        return new Workload<>(Client::new).setUp((client, call) -> client.operator().setUp())
+    public static Workload<Client> workload(Catalog catalog) {
+        return new Workload<>(machine -> new Client(machine, catalog))
+            .setUp((client, call) -> client.operator().setUp())
             .operation("produce", 24, Client::produce)
             .operation("transact", 20, (client, call) -> client.transactor.invoke())
             .operation("poll", 12, (client, call) -> client.reader().poll())

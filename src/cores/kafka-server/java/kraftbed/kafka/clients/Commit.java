@@ -2,8 +2,8 @@ package kraftbed.kafka.clients;
 
 import java.util.List;
 import java.util.Map;
-import kraftbed.kafka.Event;
-import kraftbed.kafka.Event.Outcome;
+import kraftbed.kafka.events.Event;
+import kraftbed.kafka.events.Event.Outcome;
 import kraftbed.kafka.settings.Configuration;
 import kraftbed.kit.Node;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;

@@ -11,11 +11,11 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
-import kraftbed.kafka.Event;
 import kraftbed.kafka.checks.Durability;
-import kraftbed.kafka.checks.Exceptions;
 import kraftbed.kafka.checks.Traffic;
 import kraftbed.kafka.checks.WallClocks;
+import kraftbed.kafka.events.Event;
+import kraftbed.kafka.findings.Thrown;
 import kraftbed.kafka.settings.Configuration;
 import kraftbed.kafka.settings.Times;
 import kraftbed.kit.Node;
@@ -106,7 +106,7 @@ final class FinalCheck {
         } catch (InterruptException e) {
             throw e;
         } catch (ExecutionException | KafkaException e) {
-            return Exceptions.innermost(e).toString();
+            return Thrown.innermost(e).toString();
         }
     }
 

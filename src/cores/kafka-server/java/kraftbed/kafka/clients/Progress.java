@@ -3,7 +3,7 @@ package kraftbed.kafka.clients;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import kraftbed.kafka.Event;
+import kraftbed.kafka.events.Event;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.common.TopicPartition;

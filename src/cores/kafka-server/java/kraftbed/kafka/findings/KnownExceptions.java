@@ -11,7 +11,6 @@ import static kraftbed.kafka.common.findings.Finding.SHARE_OFFSETS_LACK_THEIR_GR
 import static kraftbed.kafka.common.findings.Finding.UNSTARTED_ACCEPTOR_FAILS_TO_CLOSE;
 
 import java.util.List;
-import kraftbed.kafka.checks.Exceptions;
 import kraftbed.kafka.common.findings.Finding;
 
 /**
@@ -45,7 +44,7 @@ public final class KnownExceptions {
 
     /** Reports the finding of this innermost cause, if it has one whose workaround is on. */
     public static boolean has(Throwable cause) {
-        List<String> stack = Exceptions.methodsOf(cause);
+        List<String> stack = Thrown.methodsOf(cause);
         return ALL.stream().anyMatch(known -> known.type == cause.getClass() && stack.indexOf(known.methods[0]) == 0
             && stack.containsAll(List.of(known.methods))
             && known.finding.acts("fail the run with its " + known.type.getSimpleName()));

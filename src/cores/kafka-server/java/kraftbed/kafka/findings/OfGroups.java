@@ -15,7 +15,6 @@ import static kraftbed.kafka.common.release.Internals.valueOf;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import kraftbed.kafka.checks.Exceptions;
 import kraftbed.kafka.common.release.Release;
 import kraftbed.kit.Around;
 import kraftbed.kit.Intercepts;
@@ -116,7 +115,7 @@ public final class OfGroups {
         try {
             return call.proceed();
         } catch (IllegalStateException e) {
-            if (Exceptions.methodsOf(e).stream().noneMatch(method -> method.startsWith("CoordinatorLoaderImpl."))
+            if (Thrown.methodsOf(e).stream().noneMatch(method -> method.startsWith("CoordinatorLoaderImpl."))
                 || !COMPACTED_ASSIGNMENTS_STOP_LOADING.acts("fail to load a group whose records are compacted")) {
                 throw e;
             }

@@ -3,8 +3,6 @@ package kraftbed.kafka.settings;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
-import kraftbed.kafka.RemoteStore;
-import kraftbed.kafka.TelemetrySink;
 import kraftbed.kafka.common.release.Release;
 import kraftbed.kit.Core;
 import kraftbed.kit.Node;
@@ -114,7 +112,6 @@ public final class Configuration {
         all.require("unclean.leader.election.enable", electsUncleanly(node));
         all.require("broker.rack", rack(node.id()));
         all.require("replica.selector.class", RackAwareReplicaSelector.class.getName());
-        all.require("metric.reporters", TelemetrySink.class.getName());
         all.require("group.share.delivery.count.limit", 10);
         if (!node.isOn("without_syncs")) {
             all.require("log.flush.interval.messages", 1);
@@ -160,7 +157,6 @@ public final class Configuration {
 
     private static void addTieredStorage(Settings all, Node node) {
         all.require("remote.log.storage.system.enable", true);
-        all.require("remote.log.storage.manager.class.name", RemoteStore.class.getName());
         all.require("remote.log.metadata.manager.listener.name", "PLAINTEXT");
         String ofClients = "rlmm.config.remote.log.metadata.common.client.";
         all.require(ofClients + "enable.metrics.push", false);

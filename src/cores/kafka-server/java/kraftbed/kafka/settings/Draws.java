@@ -5,7 +5,6 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.Function;
-import kraftbed.kafka.Adapter;
 import kraftbed.kit.Node;
 import org.apache.kafka.common.config.ConfigException;
 
@@ -17,6 +16,8 @@ public final class Draws {
     private static final int VARIED_ONE_IN = 8;
     private static final int WEAK_ONE_IN = 8;
 
+    private static Catalog catalog;
+
     private final Node node;
     private final String owner;
 
@@ -24,6 +25,11 @@ public final class Draws {
     public Draws(Node node, String owner) {
         this.node = node;
         this.owner = owner;
+    }
+
+    /** Call it in each process, because each has its own statics. */
+    public static void install(Catalog ofAllRuns) {
+        catalog = ofAllRuns;
     }
 
     public static Draws ofCluster(Node node) {
@@ -56,7 +62,7 @@ public final class Draws {
             all.putAll(settings.required());
             try {
                 T created = constructor.apply(all);
-                Adapter.catalog().of(part).stream().map(Catalog.Choice::name).filter(all::containsKey)
+                catalog.of(part).stream().map(Catalog.Choice::name).filter(all::containsKey)
                     .forEach(part.checklist()::use);
                 node.log("INFO", () -> "the drawn settings of " + owner + " are " + drawn);
                 return created;
@@ -70,7 +76,7 @@ public final class Draws {
 
     public TreeMap<String, String> draw(Part part) {
         TreeMap<String, String> drawn = new TreeMap<>();
-        for (Catalog.Choice choice : Adapter.catalog().of(part)) {
+        for (Catalog.Choice choice : catalog.of(part)) {
             boolean isTime = choice.kind() != Catalog.Kind.OTHER || choice.name().contains("flush");
             boolean isShortened = choice.kind() == Catalog.Kind.HOUSEKEEPING_TIMER && node.isOn("short_timers");
             if (!choice.values().isEmpty() && !(isTime && Times.areDefault(node))

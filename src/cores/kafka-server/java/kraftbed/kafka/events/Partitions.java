@@ -1,4 +1,4 @@
-package kraftbed.kafka.story;
+package kraftbed.kafka.events;
 
 import static kraftbed.kafka.common.release.Internals.valueOf;
 

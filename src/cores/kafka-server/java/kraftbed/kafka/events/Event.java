@@ -1,4 +1,4 @@
-package kraftbed.kafka;
+package kraftbed.kafka.events;
 
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -1,0 +1,2 @@
+/** Chooses the settings of Kafka's servers, clients and topics for a run. */
+package kraftbed.kafka.settings;
