@@ -29,6 +29,7 @@ final class Storage {
     Voters voters;
     private final Folder folder;
     private final Cures cures;
+    private final DiskCures diskCures;
     private final LogCures cured;
     private boolean endsWithAppend;
     private boolean hasInstalled;
@@ -38,11 +39,13 @@ final class Storage {
         SplittableRandom situations) {
         JsonNode settings = start.settings;
         this.cures = cures;
-        folder = new Folder(start.files, outputs::tell, cures);
-        folder.cures.beforeRecovery(start.unsyncedFiles(), start.hasUnsyncedNames);
+        folder = new Folder(start.files, outputs::tell);
+        diskCures = new DiskCures(cures, folder);
+        folder.watcher = diskCures;
+        diskCures.beforeRecovery(start.unsyncedFiles(), start.hasUnsyncedNames);
         enter();
         tasks = new Tasks(clock, random, uses);
-        folder.cures.checkpointTask = tasks;
+        diskCures.tasks = tasks;
         snapshots = new Snapshots(start, tasks, folder, outputs, cures, uses, situations);
         checks = new FileChecks(start, folder, snapshots, clock);
         elections = new ElectionFile(cures);
@@ -50,7 +53,7 @@ final class Storage {
         Object kafkas = Versions.log(start.node, settings.path("segment_ms").asLong(segmentMs),
             checks.retentionBytes, checks.retentionMs, clock, tasks);
         if (cures.has(Cure.REPEAT_INSTALL))
-            folder.cures.endBeforeInstall().ifPresent(end -> repeatInstall(kafkas, end));
+            diskCures.endBeforeInstall().ifPresent(end -> repeatInstall(kafkas, end));
         cured = new LogCures(cures, kafkas, outputs, () -> voters);
         log = Versions.asLog((method, values) -> snapshots.afterCall(kafkas, method, call(method, values)));
     }
@@ -62,7 +65,7 @@ final class Storage {
 
     /** The core of a controller is initialized. Its first message may name the end of its log. */
     void syncRecovered() {
-        if (!cures.has(Cure.SYNC_ON_START) || !folder.cures.hasUnsyncedRecords())
+        if (!cures.has(Cure.SYNC_ON_START) || !diskCures.hasUnsyncedRecords())
             return;
         Versions.callLog(log, "flush", true);
         cures.report(Cure.SYNC_ON_START, "restarted_voter_vouches_for_unsynced_records",

@@ -1,7 +1,6 @@
 package kraftbed;
 
 import kraftbed.Uses.Use;
-import kraftbed.disk.DiskCures;
 
 import org.apache.kafka.server.util.Scheduler;
 import org.slf4j.LoggerFactory;
@@ -18,7 +17,7 @@ import java.util.concurrent.TimeUnit;
  * The background thread of Kafka's log, which syncs a full segment, rewrites the epoch checkpoint after a truncation,
  * and deletes files. Its tasks keep their order. Each runs between two polls of the core, late by a random time.
  */
-final class Tasks implements Scheduler, DiskCures.CheckpointTask {
+final class Tasks implements Scheduler {
     private static final int LAG_MS_MAX = 20;
     /** The beginning of the name of the task that rewrites the epoch checkpoint. */
     private static final String CHECKPOINT = "leader-epoch-cache-flush";
@@ -64,12 +63,12 @@ final class Tasks implements Scheduler, DiskCures.CheckpointTask {
 
     @Override public void resizeThreadPool(int size) { }
 
-    @Override public boolean isPending() {
+    boolean hasCheckpoint() {
         return tasks.stream().anyMatch(task -> task.name.startsWith(CHECKPOINT));
     }
 
     /** The task writes the present epochs, so it does no harm when it runs again in its turn. */
-    @Override public void runNow() {
+    void runCheckpoint() {
         tasks.stream().filter(task -> task.name.startsWith(CHECKPOINT)).findFirst().ifPresent(this::run);
     }
 

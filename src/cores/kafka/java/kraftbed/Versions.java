@@ -1,6 +1,7 @@
 package kraftbed;
 
 import kraftbed.disk.Folder;
+import kraftbed.misfit.Misfit;
 
 import org.apache.kafka.clients.ApiVersions;
 import org.apache.kafka.clients.HostResolver;

@@ -1,6 +1,6 @@
 package kraftbed.disk;
 
-import kraftbed.Misfit;
+import kraftbed.misfit.Misfit;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;

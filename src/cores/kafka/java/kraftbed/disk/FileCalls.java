@@ -1,6 +1,6 @@
 package kraftbed.disk;
 
-import kraftbed.Misfit;
+import kraftbed.misfit.Misfit;
 
 import java.io.BufferedReader;
 import java.io.ByteArrayInputStream;

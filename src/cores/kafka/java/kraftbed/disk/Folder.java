@@ -1,7 +1,6 @@
 package kraftbed.disk;
 
-import kraftbed.Cures;
-import kraftbed.Misfit;
+import kraftbed.misfit.Misfit;
 
 import java.nio.ByteBuffer;
 import java.nio.file.FileAlreadyExistsException;
@@ -23,6 +22,21 @@ public final class Folder {
         void tell(String type, Object... fields);
     }
 
+    /** Is told of the changes of files, and may make further ones. A name is that of a file in this folder. */
+    public interface Watcher {
+        void beforeCreation(String name);
+
+        void beforeRename(String name);
+
+        void afterRename(String former);
+
+        void afterSyncOfNames();
+
+        void beforeWrite(Inode file, ByteBuffer bytes);
+
+        void afterTruncation(Inode file);
+    }
+
     private record Removed(String name, Inode file) { }
 
     /** The same for all nodes. It does not exist on the machine. */
@@ -31,7 +45,8 @@ public final class Folder {
     /** That of the node which runs. Kafka's calls name only a path. */
     private static Folder current;
 
-    public final DiskCures cures;
+    /** Must be set before the first change. */
+    public Watcher watcher;
     /** The file behind each buffer that Kafka takes for a memory mapping. */
     final Map<ByteBuffer, Inode> mappings = new IdentityHashMap<>();
     final Outputs outputs;
@@ -41,9 +56,8 @@ public final class Folder {
     private final List<Removed> removed = new ArrayList<>();
     private boolean isFull;
 
-    public Folder(Map<String, byte[]> contents, Outputs outputs, Cures switches) {
+    public Folder(Map<String, byte[]> contents, Outputs outputs) {
         this.outputs = outputs;
-        cures = new DiskCures(switches, this);
         contents.forEach((name, bytes) -> files.put(name, new Inode(name, bytes, this)));
     }
 
@@ -100,7 +114,7 @@ public final class Folder {
     Inode findOrCreate(Path path) {
         Inode file = find(path);
         if (file == null) {
-            cures.beforeCreation(name(path));
+            watcher.beforeCreation(name(path));
             file = new Inode(name(path), new byte[0], this);
             files.put(file.name, file);
             changeNames("write", "file", file.name, "at", 0, "bytes", new byte[0]);
@@ -110,14 +124,14 @@ public final class Folder {
 
     void rename(Path from, Path to) throws NoSuchFileException {
         Inode file = open(from);
-        cures.beforeRename(file.name);
+        watcher.beforeRename(file.name);
         files.remove(file.name);
         file.name = name(to);
         Inode replaced = files.put(file.name, file);
         if (replaced != null)
             replaced.name = null;
         changeNames("rename", "file", name(from), "to", file.name);
-        cures.afterRename(name(from));
+        watcher.afterRename(name(from));
     }
 
     /** Returns whether there was such a file. */
@@ -131,15 +145,15 @@ public final class Folder {
         return file != null;
     }
 
-    void syncNames() {
+    public void syncNames() {
         if (hasUnsyncedNames)
             outputs.tell("sync_names");
         hasUnsyncedNames = false;
-        cures.afterSyncOfNames();
+        watcher.afterSyncOfNames();
     }
 
     /** The file, or null. */
-    Inode find(Path path) {
+    public Inode find(Path path) {
         return isDirectory(path) ? null : files.get(name(path));
     }
 

@@ -4,8 +4,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /** The content of a file. An open file outlives its name; the simulator is told nothing about it from then on. */
-final class Inode {
-    /** Null if the file is removed or replaced. */
+public final class Inode {
     String name;
     /** The number of open channels. */
     int channels;
@@ -24,12 +23,12 @@ final class Inode {
     }
 
     /** Returns the number of bytes, which are all that remain in the source. */
-    int write(ByteBuffer source, long position) {
+    public int write(ByteBuffer source, long position) {
         int count = source.remaining();
         int at = Math.toIntExact(position);
         if (count > 0) {
             if (name != null)
-                folder.cures.beforeWrite(this, source);
+                folder.watcher.beforeWrite(this, source);
             reserve(at + count);
             source.get(bytes, at, count);
             length = Math.max(length, at + count);
@@ -49,31 +48,36 @@ final class Inode {
         length = end;
         change("truncate", "file", name, "length", end);
         if (isShorter && name != null)
-            folder.cures.afterTruncation(this);
+            folder.watcher.afterTruncation(this);
     }
 
     /** Kafka syncs both indexes with each sync of a segment. They seldom change, and then that takes no time. */
-    void sync() {
+    public void sync() {
         if (isDirty && name != null)
             folder.outputs.tell("sync", "file", name);
         isDirty = false;
     }
 
-    boolean isDirty() {
+    /** Null if the file is removed or replaced. */
+    public String name() {
+        return name;
+    }
+
+    public boolean isDirty() {
         return isDirty;
     }
 
-    int length() {
+    public int length() {
         return length;
     }
 
     /** At most so many bytes. The next change of the file may overwrite them. */
-    ByteBuffer read(long position, long countMax) {
+    public ByteBuffer read(long position, long countMax) {
         int at = (int) Math.min(position, length);
         return ByteBuffer.wrap(bytes, at, (int) Math.min(countMax, length - at));
     }
 
-    byte[] copy() {
+    public byte[] copy() {
         return Arrays.copyOf(bytes, length);
     }
 

@@ -1,7 +1,7 @@
-package kraftbed.disk;
+package kraftbed;
 
-import kraftbed.Cure;
-import kraftbed.Cures;
+import kraftbed.disk.Folder;
+import kraftbed.disk.Inode;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -12,7 +12,7 @@ import java.util.OptionalLong;
 import java.util.zip.CRC32C;
 
 /** The cures for findings about Kafka's files. They know a cause by the files, and by the calls that change them. */
-public final class DiskCures {
+final class DiskCures implements Folder.Watcher {
     private static final String SEGMENT = ".log";
     private static final String SNAPSHOT = ".checkpoint";
     private static final String EPOCHS = "leader-epoch-checkpoint";
@@ -26,15 +26,8 @@ public final class DiskCures {
     private static final int LAST_OFFSET_DELTA_AT = 23;
     private static final int HEADER_BYTES = 61;
 
-    /** The background task that rewrites the epoch checkpoint after a truncation. */
-    public interface CheckpointTask {
-        boolean isPending();
-
-        void runNow();
-    }
-
     /** Null until the scheduler exists. */
-    public CheckpointTask checkpointTask;
+    Tasks tasks;
     private final Cures cures;
     private final Folder folder;
     private List<Inode> unsyncedSegments = List.of();
@@ -49,7 +42,7 @@ public final class DiskCures {
     }
 
     /** Gets the files that the last process has left unsynced, and whether it has left such names. */
-    public void beforeRecovery(Collection<String> unsynced, boolean hasUnsyncedNames) {
+    void beforeRecovery(Collection<String> unsynced, boolean hasUnsyncedNames) {
         unsyncedSegments = folder.names(SEGMENT).stream().filter(unsynced::contains).map(this::file).toList();
         hasUnsyncedSnapshot = hasUnsyncedNames && folder.names(SNAPSHOT).stream().anyMatch(name -> offset(name) > 0);
         hasUnsyncedRemoval = hasUnsyncedNames && !folder.names(SEGMENT + ".deleted").isEmpty();
@@ -58,13 +51,14 @@ public final class DiskCures {
     }
 
     /** Whether the log has records that neither the last process nor this one has synced. */
-    public boolean hasUnsyncedRecords() {
+    boolean hasUnsyncedRecords() {
         return unsyncedSegments.stream()
-            .anyMatch(file -> file.name != null && file.name.endsWith(SEGMENT) && file.isDirty() && file.length() > 0);
+            .filter(file -> file.name() != null && file.name().endsWith(SEGMENT))
+            .anyMatch(file -> file.isDirty() && file.length() > 0);
     }
 
     /** The end of the old log, if an empty segment at the end of a snapshot follows it after a hole. */
-    public OptionalLong endBeforeInstall() {
+    OptionalLong endBeforeInstall() {
         List<String> segments = folder.names(SEGMENT);
         if (segments.size() < 2)
             return OptionalLong.empty();
@@ -73,22 +67,22 @@ public final class DiskCures {
             return OptionalLong.empty();
         Inode old = file(segments.get(segments.size() - 2));
         List<ByteBuffer> batches = batches(old.read(0, old.length()));
-        long end = batches.isEmpty() ? offset(old.name) : end(batches.get(batches.size() - 1));
+        long end = batches.isEmpty() ? offset(old.name()) : end(batches.get(batches.size() - 1));
         return end < offset(last) ? OptionalLong.of(end) : OptionalLong.empty();
     }
 
-    void afterSyncOfNames() {
+    @Override public void afterSyncOfNames() {
         hasUnsyncedSnapshot = false;
         hasUnsyncedRemoval = false;
     }
 
-    void beforeCreation(String name) {
+    @Override public void beforeCreation(String name) {
         if (name.endsWith(SEGMENT) && hasSnapshotAt(offset(name)))
             syncSnapshotName();
     }
 
     /** Kafka renames a segment or a snapshot before it removes it. */
-    void beforeRename(String name) {
+    @Override public void beforeRename(String name) {
         if (name.endsWith(SNAPSHOT) || isFirstSegment(name))
             syncSnapshotName();
         if (hasUnsyncedRemoval && isFirstSegment(name) && cures.has(Cure.SYNC_ON_TRUNCATE)) {
@@ -97,7 +91,7 @@ public final class DiskCures {
         }
     }
 
-    void afterRename(String former) {
+    @Override public void afterRename(String former) {
         if (isFirstSegment(former)) {
             hasUnsyncedRemoval = true;
         } else if (former.endsWith(SEGMENT) && cures.has(Cure.SYNC_ON_TRUNCATE)) {
@@ -106,21 +100,21 @@ public final class DiskCures {
         }
     }
 
-    void afterTruncation(Inode file) {
-        if (cures.has(Cure.SYNC_ON_TRUNCATE) && file.name.endsWith(SEGMENT)) {
+    @Override public void afterTruncation(Inode file) {
+        if (cures.has(Cure.SYNC_ON_TRUNCATE) && file.name().endsWith(SEGMENT)) {
             file.sync();
             cures.report(Cure.SYNC_ON_TRUNCATE, "truncated_records_return", "not sync the truncation of a segment");
         }
     }
 
-    void beforeWrite(Inode file, ByteBuffer bytes) {
-        if (!cures.has(Cure.TASKS_AT_ONCE) || checkpointTask == null || !file.name.endsWith(SEGMENT)
-                || !checkpointTask.isPending())
+    @Override public void beforeWrite(Inode file, ByteBuffer bytes) {
+        if (!cures.has(Cure.TASKS_AT_ONCE) || tasks == null || !file.name().endsWith(SEGMENT)
+                || !tasks.hasCheckpoint())
             return;
         List<ByteBuffer> batches = batches(bytes.slice());
         if (batches.isEmpty() || !hasLaterEpochAt(batches.get(batches.size() - 1)))
             return;
-        checkpointTask.runNow();
+        tasks.runCheckpoint();
         cures.report(Cure.TASKS_AT_ONCE, "stale_epoch_checkpoint",
             "append records to which its checkpoint gives a truncated epoch");
     }
@@ -135,7 +129,7 @@ public final class DiskCures {
 
     /** Erases the length of an intact batch with a wrong offset, so that Kafka's recovery ends the log there. */
     private void eraseTornBatch(Inode segment) {
-        long expected = offset(segment.name);
+        long expected = offset(segment.name());
         long at = 0;
         for (ByteBuffer batch : batches(segment.read(0, segment.length()))) {
             if (batch.getLong(0) != expected) {

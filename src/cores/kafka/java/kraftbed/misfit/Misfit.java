@@ -1,4 +1,4 @@
-package kraftbed;
+package kraftbed.misfit;
 
 /**
  * This build of Kafka differs from what the adapter can run: a class or a method is missing, or a file operation is not
@@ -20,7 +20,7 @@ public final class Misfit extends Error {
     }
 
     /** The JVM's errors for a class, method or field that is missing are misfits, too. */
-    static void recognise(Throwable fault) {
+    public static void recognise(Throwable fault) {
         for (Throwable cause = fault; cause != null && pending == null; cause = cause.getCause()) {
             if (cause instanceof NoSuchMethodError)
                 pending = new Misfit("it has no method " + cause.getMessage(), cause);
@@ -39,7 +39,7 @@ public final class Misfit extends Error {
     }
 
     /** The one that was thrown since the last call, or null. */
-    static Misfit take() {
+    public static Misfit take() {
         Misfit taken = pending;
         pending = null;
         return taken;
