@@ -8,6 +8,7 @@
 
   <properties>
     <kafka>4.3.1</kafka>
+    <src>${project.basedir}/../..</src>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
   </properties>
 
@@ -71,6 +72,19 @@
     <directory>${project.basedir}/target</directory>
     <sourceDirectory>${project.basedir}/java</sourceDirectory>
     <plugins>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
+        <version>3.6.0</version>
+        <configuration>
+          <sources><source>${src}/kits/jvm-kit/protocol</source></sources>
+        </configuration>
+        <executions>
+          <execution>
+            <goals><goal>add-source</goal></goals>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
         <version>3.11.0</version>

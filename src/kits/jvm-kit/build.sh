@@ -58,7 +58,7 @@ sources_in() {
 build_kit() {
     # shellcheck disable=SC2046
     compile -d "$new/runtime" --patch-module java.base=runtime -XDstringConcat=inline $(sources_in runtime) --then \
-        -d "$new/classes" --patch-module "java.base=$new/runtime" @exports.args $(sources_in api host tools)
+        -d "$new/classes" --patch-module "java.base=$new/runtime" @exports.args $(sources_in api host protocol tools)
     java_tool "$new"
     cp "$sources/java.args" "$sources/exports.args" "$new"
 }
@@ -72,7 +72,7 @@ build_artifact() {
     # shellcheck disable=SC2046
     compile -d "$new/classes" --release 17 $(sources_in api artifact)
     cd "$sources"
-    pack "$new/classes/kraftbed/kit/build/sources.zip" api artifact host runtime tools build.sh java.args exports.args
+    pack "$new/classes/kraftbed/kit/build/sources.zip" api artifact host protocol runtime tools build.sh java.args exports.args
     pack "$name.jar" -C "$new/classes" .
     pack "$name-sources.jar" -C api kraftbed -C artifact kraftbed/kit/build
     "$jdk/bin/javadoc" -J-XX:TieredStopAtLevel=1 -quiet -notimestamp --no-fonts -Xdoclint:none -encoding UTF-8 \

@@ -16,6 +16,7 @@
           <sources>
             <source>${src}/kits/jvm-kit/artifact</source>
             <source>${src}/kits/jvm-kit/host</source>
+            <source>${src}/kits/jvm-kit/protocol</source>
             <source>${src}/kits/jvm-kit/tools</source>
           </sources>
         </configuration>

@@ -8,6 +8,10 @@
   <groupId>kraftbed.java</groupId>
   <artifactId>kafka</artifactId>
 
+  <properties>
+    <src>${project.basedir}/../../../src</src>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><version>5.13.1</version>
@@ -17,7 +21,7 @@
 
   <build>
     <directory>${project.basedir}/../../../target/java/kafka</directory>
-    <sourceDirectory>${project.basedir}/../../../src/cores/kafka/java</sourceDirectory>
+    <sourceDirectory>${src}/cores/kafka/java</sourceDirectory>
     <plugins>
       <plugin><artifactId>maven-resources-plugin</artifactId><version>3.3.1</version></plugin>
       <plugin><artifactId>maven-surefire-plugin</artifactId><version>3.5.2</version></plugin>

@@ -16,7 +16,7 @@ final class Addresses {
     private final String advertisedHost;
     private final boolean usesStableNames;
 
-    Addresses(Message start, Cures cures) {
+    Addresses(Start start, Cures cures) {
         areFixed = start.hosts.isEmpty();
         hosts = areFixed ? start.nodes().sorted().map(id -> "n" + id).toList() : start.hosts;
         usesStableNames = cures.has(Cure.STABLE_NAMES);

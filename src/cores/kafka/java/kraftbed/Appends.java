@@ -26,6 +26,8 @@ final class Appends {
     private static final List<byte[]> OVERSIZED =
         Collections.nCopies(64, new byte[KafkaRaftClient.MAX_BATCH_SIZE_BYTES / 64]);
 
+    private record Append(int operation, byte[] bytes) { }
+
     /** An operation, and the offset of the last record that was prepared with it. */
     private record Pending(int operation, long lastOffset) { }
 
@@ -38,7 +40,7 @@ final class Appends {
     private final Uses uses;
     private final EmptyBatch empty;
     private final Outputs outputs;
-    private final Deque<Message> arrived = new ArrayDeque<>();
+    private final Deque<Append> arrived = new ArrayDeque<>();
     /** Operations that wait for their record to be committed, by its offset. */
     private final TreeMap<Long, Pending> pending = new TreeMap<>();
     /** The epoch in which this node leads, or -1. */
@@ -57,8 +59,8 @@ final class Appends {
         this.outputs = outputs;
     }
 
-    void add(Message append) {
-        arrived.add(append);
+    void add(int operation, byte[] bytes) {
+        arrived.add(new Append(operation, bytes));
         runDue();
     }
 
@@ -112,7 +114,7 @@ final class Appends {
     }
 
     private void prepare() {
-        List<Message> appends = new ArrayList<>();
+        List<Append> appends = new ArrayList<>();
         while (!arrived.isEmpty() && appends.size() < RECORDS_MAX)
             appends.add(arrived.remove());
         try {
@@ -126,7 +128,7 @@ final class Appends {
             int replayMs = uses.draw(Use.SLOW_APPENDS, 4) ? uses.random.nextInt(REPLAY_MS_MAX + 1) : 0;
             prepared = new Due(first, clock.milliseconds() + replayMs);
         } catch (NotLeaderException | BufferAllocationException | RecordBatchTooLargeException refusal) {
-            for (Message append : appends)
+            for (Append append : appends)
                 outputs.tell("error", "in_reply_to", append.operation, "code", 11, "text", refusal.getMessage());
         }
     }

@@ -11,11 +11,11 @@ public final class Cures {
     private final Set<String> reported = new HashSet<>();
     private final Outputs outputs;
 
-    Cures(Message start, Outputs outputs) {
+    Cures(Start start, Outputs outputs) {
         this.outputs = outputs;
         node = start.node;
         for (Cure cure : Cure.values()) {
-            if (cure.misfit == null && start.settings.path(cure.word).asBoolean())
+            if (cure.misfit == null && start.isOn(cure.word))
                 on.add(cure);
         }
     }

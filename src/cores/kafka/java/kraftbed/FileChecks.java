@@ -18,12 +18,12 @@ final class FileChecks {
     private final Clock clock;
     private boolean mayClean;
 
-    FileChecks(Message start, Folder folder, Snapshots snapshots, Clock clock) {
+    FileChecks(Start start, Folder folder, Snapshots snapshots, Clock clock) {
         this.folder = folder;
         this.snapshots = snapshots;
         this.clock = clock;
-        retentionBytes = start.settings.path("retention_bytes").asLong(NO_LIMIT);
-        retentionMs = start.settings.path("retention_ms").asLong(NO_LIMIT);
+        retentionBytes = start.number("retention_bytes", NO_LIMIT);
+        retentionMs = start.number("retention_ms", NO_LIMIT);
     }
 
     void beforeCleaning() {

@@ -24,7 +24,7 @@ final class Gauges {
     private final boolean hasStaticVoters;
     private boolean ignoresStaticVoters;
 
-    Gauges(KafkaRaftClient<?> core, Storage storage, Message start, Clock clock, Cures cures) {
+    Gauges(KafkaRaftClient<?> core, Storage storage, Start start, Clock clock, Cures cures) {
         this.core = core;
         this.storage = storage;
         this.cures = cures;

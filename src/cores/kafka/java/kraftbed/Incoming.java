@@ -79,10 +79,10 @@ final class Incoming {
     private final int chunkDelayMsMax;
 
     Incoming(Function<RaftRequest.Inbound, CompletionStage<ApiMessage>> handler, Outputs outputs, Clock clock, ListenerName listener,
-        IntSupplier sendDelay, Message start, Cures cures, Uses uses, SplittableRandom random) {
+        IntSupplier sendDelay, Start start, Cures cures, Uses uses, SplittableRandom random) {
         versionsMax = uses.have(Use.OLD_REQUESTS) && !start.mayChangeVoters() && start.hosts.isEmpty() ? OLD : Map.of();
         this.handler = handler;
-        this.chunkBytes = start.settings.path("snapshot_chunk_bytes").asInt(Integer.MAX_VALUE);
+        this.chunkBytes = (int) start.number("snapshot_chunk_bytes", Integer.MAX_VALUE);
         this.slowsSearches = start.mayChangeVoters();
         this.cures = cures;
         this.sendDelay = sendDelay;
@@ -92,7 +92,7 @@ final class Incoming {
         this.random = random;
         stall = new Stall("network thread", 16, start, clock, random.split());
         firstChunkBytes = start.randomFaultsMs() > 0 ? 16 << random.nextInt(4) : chunkBytes;
-        chunkDelayMsMax = start.settings.path("request_timeout_ms").asInt(0) / 2;
+        chunkDelayMsMax = (int) start.number("request_timeout_ms", 0) / 2;
     }
 
     void onOpened(int connection) {

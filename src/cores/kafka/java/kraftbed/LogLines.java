@@ -1,7 +1,5 @@
 package kraftbed;
 
-import com.fasterxml.jackson.databind.JsonNode;
-
 import org.apache.kafka.common.errors.OffsetOutOfRangeException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.slf4j.Logger;
@@ -28,11 +26,11 @@ public final class LogLines extends MarkerIgnoringBase {
     }
 
     /** The lowest level that these settings ask for. */
-    static int level(JsonNode settings) {
-        Level level = settings.path("log_trace").asBoolean() ? Level.TRACE
-            : settings.path("log_debug").asBoolean() ? Level.DEBUG
+    static int level(Start start) {
+        Level level = start.isOn("log_trace") ? Level.TRACE
+            : start.isOn("log_debug") ? Level.DEBUG
             : Level.INFO;
-        return settings.path("log").asBoolean() ? level.toInt() : OFF;
+        return start.isOn("log") ? level.toInt() : OFF;
     }
 
     /** The lines from this level on go to these outputs, until the next call. */

@@ -1,10 +1,8 @@
 package kraftbed;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.databind.ObjectMapper;
-
 import kraftbed.misfit.Misfit;
+import kraftbed.protocol.Message;
+import kraftbed.protocol.MessageReader;
 
 import java.io.FileDescriptor;
 import java.io.FileInputStream;
@@ -29,36 +27,38 @@ public final class Main {
         // The hosts in Kafka's settings are simulated, so no build of Kafka may ask a name server for them.
         System.setProperty("jdk.net.hosts.file", "/dev/null");
         Main main = new Main();
-        JsonParser lines = new ObjectMapper().createParser(new FileInputStream(FileDescriptor.in));
-        while (lines.nextToken() != null) {
+        MessageReader reader = new MessageReader(new FileInputStream(FileDescriptor.in));
+        for (List<Message> line; (line = reader.nextLine()) != null;) {
             main.outputs.beginLine();
-            while (lines.nextToken() == JsonToken.START_OBJECT)
-                main.answer(Message.read(lines));
+            for (Message message : line)
+                main.answer(message);
             main.outputs.endLine();
         }
     }
 
     private void answer(Message message) throws IOException {
-        Map<Integer, Node> nodes = worlds.computeIfAbsent(message.world, world -> new HashMap<>());
-        int id = message.node;
-        switch (message.type) {
+        String type = message.text("type");
+        int world = (int) message.number("world");
+        Map<Integer, Node> nodes = worlds.computeIfAbsent(world, it -> new HashMap<>());
+        int id = (int) message.number("node");
+        switch (type) {
             case "hello" -> greet();
             case "start" -> step(message, nodes);
             case "opened", "frame", "closed", "tick", "append", "read", "snapshot", "resign", "shutdown" -> {
                 if (nodes.containsKey(id))
                     step(message, nodes);
                 else
-                    outputs.tell("error", "code", 10, "text", "a " + message.type + " for node " + id + ", which has not started");
+                    outputs.tell("error", "code", 10, "text", "a " + type + " for node " + id + ", which has not started");
             }
             case "kill" -> {
                 nodes.remove(id);
                 outputs.tellNothing();
             }
             case "end" -> {
-                worlds.remove(message.world);
+                worlds.remove(world);
                 outputs.tellNothing();
             }
-            default -> outputs.tell("error", "code", 10, "text", "this core knows no message of type '" + message.type + "'");
+            default -> outputs.tell("error", "code", 10, "text", "this core knows no message of type '" + type + "'");
         }
     }
 
@@ -86,13 +86,13 @@ public final class Main {
     }
 
     private void step(Message message, Map<Integer, Node> nodes) throws IOException {
-        int id = message.node;
+        int id = (int) message.number("node");
         outputs.beginStep();
         long next = Node.NEVER;
         String crash;
         try {
-            if (message.type.equals("start"))
-                nodes.put(id, new Node(message, outputs));
+            if (message.text("type").equals("start"))
+                nodes.put(id, new Node(new Start(message), outputs));
             next = nodes.get(id).step(message);
             crash = Contract.take();
         } catch (Throwable fault) {

@@ -1,6 +1,6 @@
 package kraftbed;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import kraftbed.protocol.Message;
 
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.AbstractConfig;
@@ -28,6 +28,7 @@ import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -84,9 +85,9 @@ final class Node {
     /** The epoch whose resignation waits until the network thread holds a response with records, or -1. */
     private int resignsIn = -1;
 
-    Node(Message start, Outputs outputs) throws IOException {
+    Node(Start start, Outputs outputs) throws IOException {
         this.outputs = outputs;
-        logLevel = LogLines.level(start.settings);
+        logLevel = LogLines.level(start);
         LogLines.enter(outputs, logLevel);
         int id = start.node;
         String name = "n" + id;
@@ -102,18 +103,18 @@ final class Node {
         QuorumConfig config = new QuorumConfig(settings);
         random = new Draws(seed, cures, config.electionTimeoutMs(), config.electionBackoffMaxMs());
         outgoing = new Outgoing(outputs, addresses, clock);
-        incoming = new Incoming(this::handle, outputs, clock, LISTENER, sendDelay(start.settings, seeds.split()), start, cures,
+        incoming = new Incoming(this::handle, outputs, clock, LISTENER, sendDelay(start, seeds.split()), start, cures,
             uses, situations.split());
         channel = new KafkaNetworkChannel(clock, LISTENER,
             Versions.networkClient(outgoing, Node::resolve, name, config.requestTimeoutMs(), clock), config.requestTimeoutMs(), name);
         storage = new Storage(start, clock, new Random(seeds.nextLong()), outputs, cures, uses, situations.split());
         Stall machineStall = new Stall("state machine", 8, start, clock, situations.split());
         boolean isVoter = start.voters.contains(id);
-        pollDelayMs = start.settings.path("observer_poll_delay_ms").asInt(0);
+        pollDelayMs = (int) start.number("observer_poll_delay_ms", 0);
         hasObservers = !start.observers.isEmpty();
         observerStall = new Stall("observer's core", 4, start, clock, situations.split());
         // An observer of fixed voters is a broker: it cannot become a voter, has no listener for the quorum, and does not sync what it fetches.
-        boolean isController = isVoter || start.mayChangeVoters() || start.settings.path("controller_observers").asBoolean();
+        boolean isController = isVoter || start.mayChangeVoters() || start.isOn("controller_observers");
         Endpoints listeners = isController ? listeners(start, addresses) : Endpoints.empty();
         boolean hasFewServers = start.randomFaultsMs() > 0 && situations.nextInt(4) > 0;
         // Kafka asks only its bootstrap servers for the leader, and every node of a static list may have been removed.
@@ -128,11 +129,11 @@ final class Node {
         requests = new RequestChecks(settings, start.cluster, clock);
         core = Versions.raftClient(storage.log, OptionalInt.of(id), directory, Clients.BYTES,
             requests.watch(channel, this::epochState), mailbox.asQueue(),
-            buffers, clock, clock, fetchWaitMs(start.settings, config), isController, start.cluster,
+            buffers, clock, clock, fetchWaitMs(start, config), isController, start.cluster,
             QuorumConfig.parseBootstrapServers(bootstrap.stream().map(Settings::text).toList()), listeners,
             new SupportedVersionRange((short) 0, (short) 1), random, config);
         if (storage.snapshots.isOn)
-            Versions.cleanEvery(core, start.settings.path("clean_every_ms").asLong(seeds.nextLong(100, 2000)));
+            Versions.cleanEvery(core, start.number("clean_every_ms", seeds.nextLong(100, 2000)));
         appends = new Appends(core, config.appendLingerMs(), clock, uses, new EmptyBatch(core, buffers, cures), outputs);
         clients = new Clients(id, outputs, storage, appends, machineStall);
         loader = new Loader(core, storage, uses, new Stall("second listener", 8, start, clock, uses.random.split()));
@@ -150,7 +151,7 @@ final class Node {
         quorum = Versions.quorum(core);
         pollCures = new PollCures(cures, core, storage.voters, addresses, clock);
         voteCures = new VoteCures(cures, core, storage, clock, config.retryBackoffMs());
-        fetchCures = new FetchCures(cures, core, outgoing, addresses, clock, config, fetchWaitMs(start.settings, config));
+        fetchCures = new FetchCures(cures, core, outgoing, addresses, clock, config, fetchWaitMs(start, config));
         random.isCandidate = quorum::isCandidate;
         requests.onSend = request -> {
             voteCures.onSend(request);
@@ -167,14 +168,16 @@ final class Node {
         LogLines.enter(outputs, logLevel);
         outputs.setView(view);
         outputs.setNetwork(network);
-        clock.set(message.now);
+        clock.set(message.number("now"));
         Chance.seedThread(random.nextLong());
-        restMs = isResting && message.type.equals("tick") ? Math.min(2 * restMs, REST_MS_MAX) : REST_MS_MIN;
-        switch (message.type) {
-            case "opened", "frame", "closed" -> onConnection(message.connection, message);
-            case "append" -> appends.add(message);
-            case "read" -> clients.read(message.operation, message.limit);
-            case "snapshot" -> storage.snapshots.take(core, storage.voters, message.end, message.values);
+        String type = message.text("type");
+        restMs = isResting && type.equals("tick") ? Math.min(2 * restMs, REST_MS_MAX) : REST_MS_MIN;
+        switch (type) {
+            case "opened", "frame", "closed" -> onConnection((int) message.number("connection"), message);
+            case "append" -> appends.add((int) message.number("msg_id"), message.bytes("value"));
+            case "read" -> clients.read((int) message.number("msg_id"), (int) message.number("limit"));
+            case "snapshot" -> storage.snapshots.take(core, storage.voters, message.number("end"),
+                message.texts("values").stream().map(Base64.getDecoder()::decode).toList());
             case "resign" -> resign();
             case "shutdown" -> core.shutdown(SHUTDOWN_MS);
             default -> { }
@@ -260,7 +263,7 @@ final class Node {
     /** Connections that the node has opened have negative numbers. */
     private void onConnection(int connection, Message message) throws IOException {
         boolean isOutgoing = connection < 0;
-        switch (message.type) {
+        switch (message.text("type")) {
             case "opened" -> {
                 if (isOutgoing)
                     outgoing.onOpened(connection);
@@ -274,7 +277,7 @@ final class Node {
                     incoming.onClosed(connection);
             }
             default -> {
-                ByteBuffer frame = ByteBuffer.wrap(message.bytes);
+                ByteBuffer frame = ByteBuffer.wrap(message.bytes("bytes"));
                 if (isOutgoing)
                     outgoing.onFrame(connection, frame);
                 else
@@ -342,37 +345,37 @@ final class Node {
      * A server has no setting for the wait of a Fetch; only Kafka's tests can choose it. Scenarios with short timeouts need a shorter one,
      * because a Fetch that waits longer than its request may take is never answered in time.
      */
-    private static int fetchWaitMs(JsonNode settings, QuorumConfig config) {
-        if (settings.path("real_fetch_wait").asBoolean())
+    private static int fetchWaitMs(Start start, QuorumConfig config) {
+        if (start.isOn("real_fetch_wait"))
             return REAL_FETCH_WAIT_MS;
-        return Math.min(settings.path("fetch_max_wait_ms").asInt(REAL_FETCH_WAIT_MS), config.requestTimeoutMs() * 3 / 4);
+        return Math.min((int) start.number("fetch_max_wait_ms", REAL_FETCH_WAIT_MS), config.requestTimeoutMs() * 3 / 4);
     }
 
     /**
      * The controller.quorum.bootstrap.servers of an observer: some of the voters, so that the leader may be missing, but
      * two, because one may stay away. Without any, Kafka takes all voters.
      */
-    private static List<InetSocketAddress> bootstrapServers(Message start, Addresses addresses, int most, SplittableRandom random) {
+    private static List<InetSocketAddress> bootstrapServers(Start start, Addresses addresses, int most, SplittableRandom random) {
         List<Integer> voters = new ArrayList<>(start.voters);
         Collections.shuffle(voters, new Random(random.nextLong()));
         int drawn = random.nextBoolean() ? 0 : Math.max(2, 1 + random.nextInt(voters.size()));
         if (most < voters.size())
             drawn = most;
-        int count = start.settings.path("bootstrap_servers").asInt(drawn);
+        int count = (int) start.number("bootstrap_servers", drawn);
         return voters.stream().limit(count).map(addresses::of).toList();
     }
 
     /** Half of the responses with records are sent at once. */
-    private static IntSupplier sendDelay(JsonNode settings, SplittableRandom random) {
-        int longestMs = settings.path("send_delay_ms").asInt(0);
+    private static IntSupplier sendDelay(Start start, SplittableRandom random) {
+        int longestMs = (int) start.number("send_delay_ms", 0);
         return () -> longestMs > 0 && random.nextBoolean() ? 1 + random.nextInt(longestMs) : 0;
     }
 
     /** The operator names only the first listener of a voter, so a node with two must update its entry. */
-    private static Endpoints listeners(Message start, Addresses addresses) {
+    private static Endpoints listeners(Start start, Addresses addresses) {
         int drawn = start.mayChangeVoters() && start.directory.hashCode() % 4 == 0 ? 2 : 1;
         Map<ListenerName, InetSocketAddress> all = new HashMap<>(Map.of(LISTENER, addresses.advertised(Addresses.PORT)));
-        if (start.settings.path("listeners").asInt(drawn) > 1)
+        if (start.number("listeners", drawn) > 1)
             all.put(new ListenerName("CLIENTS"), addresses.advertised(9093));
         return Endpoints.fromInetSocketAddresses(all);
     }

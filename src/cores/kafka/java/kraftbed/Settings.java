@@ -1,7 +1,5 @@
 package kraftbed;
 
-import com.fasterxml.jackson.databind.JsonNode;
-
 import kraftbed.Uses.Use;
 
 import org.apache.kafka.common.config.AbstractConfig;
@@ -20,22 +18,21 @@ final class Settings {
     private Settings() {
     }
 
-    static AbstractConfig of(Message start, Addresses addresses, Uses uses) {
-        JsonNode settings = start.settings;
+    static AbstractConfig of(Start start, Addresses addresses, Uses uses) {
         Map<String, Object> values = new HashMap<>();
         // Kafka's names of the timeouts are those of the simulator with other separators.
         for (String name : QuorumConfig.CONFIG_DEF.names()) {
-            JsonNode value = settings.path(name.replace("controller.quorum.", "").replace('.', '_'));
-            if (value.isNumber() && name.endsWith(".ms"))
-                values.put(name, value.asInt());
+            String setting = name.replace("controller.quorum.", "").replace('.', '_');
+            if (start.has(setting) && name.endsWith(".ms"))
+                values.put(name, (int) start.number(setting, 0));
         }
-        if (settings.has("fetch_bytes_max"))
-            values.put(FETCH_BYTES, settings.path("fetch_bytes_max").asInt());
-        if (settings.has("snapshot_chunk_bytes"))
-            values.put(CHUNK_BYTES, settings.path("snapshot_chunk_bytes").asInt());
+        if (start.has("fetch_bytes_max"))
+            values.put(FETCH_BYTES, (int) start.number("fetch_bytes_max", 0));
+        if (start.has("snapshot_chunk_bytes"))
+            values.put(CHUNK_BYTES, (int) start.number("snapshot_chunk_bytes", 0));
         if (uses.have(Use.NO_LINGER))
             values.put(QuorumConfig.QUORUM_LINGER_MS_CONFIG, 0);
-        values.put(AUTO_JOIN, settings.path("auto_join").asBoolean());
+        values.put(AUTO_JOIN, start.isOn("auto_join"));
         values.put(QuorumConfig.QUORUM_VOTERS_CONFIG,
             start.voters.stream().map(voter -> voter + "@" + text(addresses.of(voter))).toList());
         return new AbstractConfig(QuorumConfig.CONFIG_DEF, values, false);

@@ -42,16 +42,16 @@ final class Snapshots {
     private int writers;
     private boolean isLate;
 
-    Snapshots(Message start, Tasks tasks, Folder folder, Outputs outputs, Cures cures, Uses uses,
+    Snapshots(Start start, Tasks tasks, Folder folder, Outputs outputs, Cures cures, Uses uses,
         SplittableRandom random) {
         this.folder = folder;
         this.uses = uses;
         this.outputs = outputs;
         this.cures = cures;
         this.tasks = tasks;
-        isOn = start.settings.path("snapshots").asBoolean();
+        isOn = start.isOn("snapshots");
         boolean isDrawn = start.randomFaultsMs() > 0 && random.nextInt(4) == 0;
-        isInsideBatch = start.settings.path("snapshots_inside_batches").asBoolean(isDrawn);
+        isInsideBatch = start.has("snapshots_inside_batches") ? start.isOn("snapshots_inside_batches") : isDrawn;
     }
 
     void onApplied(Batch<byte[]> batch) {

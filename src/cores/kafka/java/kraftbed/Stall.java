@@ -24,12 +24,12 @@ final class Stall {
     private long end;
 
     /** A stall begins at one in so many pieces of work. */
-    Stall(String thread, int oneIn, Message start, Clock clock, SplittableRandom random) {
+    Stall(String thread, int oneIn, Start start, Clock clock, SplittableRandom random) {
         this.thread = thread;
         this.oneIn = oneIn;
         this.clock = clock;
         this.random = random;
-        longestMs = Math.min(LONGEST_MS, FETCH_TIMEOUTS_MAX * start.settings.path("fetch_timeout_ms").asLong(1));
+        longestMs = Math.min(LONGEST_MS, FETCH_TIMEOUTS_MAX * start.number("fetch_timeout_ms", 1));
         calmAt = clock.milliseconds() - start.now + start.randomFaultsMs();
         isProne = random.nextBoolean();
     }

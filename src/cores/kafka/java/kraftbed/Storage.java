@@ -1,7 +1,5 @@
 package kraftbed;
 
-import com.fasterxml.jackson.databind.JsonNode;
-
 import kraftbed.disk.Folder;
 
 import org.apache.kafka.common.TopicPartition;
@@ -35,14 +33,13 @@ final class Storage {
     private boolean hasInstalled;
 
     /** Recovers the log from the files of the message. */
-    Storage(Message start, Clock clock, Random random, Outputs outputs, Cures cures, Uses uses,
+    Storage(Start start, Clock clock, Random random, Outputs outputs, Cures cures, Uses uses,
         SplittableRandom situations) {
-        JsonNode settings = start.settings;
         this.cures = cures;
         folder = new Folder(start.files, outputs::tell);
         diskCures = new DiskCures(cures, folder);
         folder.watcher = diskCures;
-        diskCures.beforeRecovery(start.unsyncedFiles(), start.hasUnsyncedNames);
+        diskCures.beforeRecovery(start.unsyncedFiles, start.hasUnsyncedNames);
         enter();
         tasks = new Tasks(clock, random, uses);
         diskCures.tasks = tasks;
@@ -50,7 +47,7 @@ final class Storage {
         checks = new FileChecks(start, folder, snapshots, clock);
         elections = new ElectionFile(cures);
         long segmentMs = random.nextBoolean() ? SEGMENT_MS_DEFAULT : 500 + random.nextInt(5000);
-        Object kafkas = Versions.log(start.node, settings.path("segment_ms").asLong(segmentMs),
+        Object kafkas = Versions.log(start.node, start.number("segment_ms", segmentMs),
             checks.retentionBytes, checks.retentionMs, clock, tasks);
         if (cures.has(Cure.REPEAT_INSTALL))
             diskCures.endBeforeInstall().ifPresent(end -> repeatInstall(kafkas, end));

@@ -37,12 +37,12 @@ final class Uses {
     private final Clock clock;
     private final long randomFaultsMs;
 
-    Uses(Message start, Clock clock, SplittableRandom random) {
+    Uses(Start start, Clock clock, SplittableRandom random) {
         this.clock = clock;
         this.random = random;
         randomFaultsMs = start.randomFaultsMs();
         for (Use use : Use.values()) {
-            if (start.settings.path(use.name().toLowerCase(Locale.ROOT)).asBoolean())
+            if (start.isOn(use.name().toLowerCase(Locale.ROOT)))
                 fixed.add(use);
             if (random.nextInt(4) == 0)
                 drawn.add(use);

@@ -24,7 +24,7 @@ final class View {
     private long[] numbers = {};
     private Object[] objects = {};
 
-    View(KafkaRaftClient<?> core, ElectionFile votes, Voters voters, Message start, Outputs outputs) {
+    View(KafkaRaftClient<?> core, ElectionFile votes, Voters voters, Start start, Outputs outputs) {
         this.core = core;
         this.quorum = Versions.quorum(core);
         this.votes = votes;

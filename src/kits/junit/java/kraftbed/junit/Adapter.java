@@ -4,11 +4,11 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import kraftbed.host.Launcher;
-import kraftbed.host.Message;
 import kraftbed.jvm.files.Disk;
 import kraftbed.jvm.json.Answer;
 import kraftbed.jvm.threads.ThreadSteps;
 import kraftbed.natives.NativeLibraries;
+import kraftbed.protocol.Message;
 
 /** The JVM of {@code kraftbed junit}. It answers the requests of kraftbed's {@code src/junit/jvm.rs}. */
 public final class Adapter {

@@ -1,8 +1,8 @@
 package kraftbed.junit;
 
-import kraftbed.host.Message;
 import kraftbed.jvm.threads.Draws;
 import kraftbed.jvm.threads.LoneProcess;
+import kraftbed.protocol.Message;
 
 /**
  * The delays of a seed. The seed draws one order of threads, and which kinds of lost time the run has.

@@ -3,9 +3,9 @@ package kraftbed.junit;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
-import kraftbed.host.Message;
 import kraftbed.jvm.threads.Draws;
 import kraftbed.jvm.threads.LoneProcess;
+import kraftbed.protocol.Message;
 
 /** Decides which delays a run gets: none, those of a seed, or those of a list. */
 interface Plan {

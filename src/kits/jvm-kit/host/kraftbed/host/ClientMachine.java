@@ -5,6 +5,7 @@ import kraftbed.jvm.json.Answer;
 import kraftbed.kit.Call;
 import kraftbed.kit.Core;
 import kraftbed.kit.Workload;
+import kraftbed.protocol.Message;
 
 /** The machine of a workload's client. */
 final class ClientMachine<C> extends Machine {

@@ -3,7 +3,6 @@ package kraftbed.host;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,14 +11,14 @@ import java.util.function.Consumer;
 import kraftbed.jvm.json.Answer;
 import kraftbed.jvm.threads.Deadlocks;
 import kraftbed.kit.Core;
+import kraftbed.protocol.Message;
+import kraftbed.protocol.MessageReader;
 
 /** A line of messages in, a line of answers out. kraftbed's src/foreign/PROTOCOL.md describes them. */
 final class Conversation {
     private static final Set<String> TYPES = Set.of("start", "start_client", "tick", "frame", "opened", "closed",
         "synced", "sync_failed", "disk_full", "fail_write", "disk_ok", "stall_tasks", "resume_tasks", "end_pauses",
         "shutdown", "set_up", "put", "get", "get_local", "cas", "delete", "invoke", "check", "window");
-    /** The JDK allocates native memory for a larger read. */
-    private static final int READ_BYTES = 8192;
 
     private final Core.Description core;
     private final Hello hello;
@@ -35,20 +34,12 @@ final class Conversation {
         this.hello = hello;
     }
 
-    /** The simulator sends its next line only after the answer, so a read never has a part of that one. */
     static void serve(InputStream from, OutputStream to, Answer answer, Consumer<Message> handler) throws IOException {
-        byte[] line = new byte[1 << 16];
-        int length = 0;
-        for (int count; (count = from.read(line, length, Math.min(READ_BYTES, line.length - length))) > 0;) {
-            length += count;
-            if (line[length - 1] == '\n') {
-                answer.open('[');
-                Message.parseLine(line, length).forEach(handler);
-                answer.close(']').send(to);
-                length = 0;
-            } else if (length == line.length) {
-                line = Arrays.copyOf(line, 2 * length);
-            }
+        MessageReader reader = new MessageReader(from);
+        for (List<Message> line; (line = reader.nextLine()) != null;) {
+            answer.open('[');
+            line.forEach(handler);
+            answer.close(']').send(to);
         }
     }
 

@@ -27,6 +27,7 @@ import kraftbed.kit.Call;
 import kraftbed.kit.Core;
 import kraftbed.kit.Node;
 import kraftbed.kit.Simulator;
+import kraftbed.protocol.Message;
 
 /** The main class of every core. It prepares the JVM, calls the adapter's {@code main}, and serves its calls. */
 public final class Launcher extends Simulator {

@@ -24,6 +24,7 @@ import kraftbed.jvm.threads.ThreadSteps;
 import kraftbed.kit.Core;
 import kraftbed.kit.Describer;
 import kraftbed.kit.Node;
+import kraftbed.protocol.Message;
 
 /** One start of a server or a client: passes the simulator's messages to its process, and writes the answers. */
 abstract class Machine implements Node, NodeProcess.Owner {

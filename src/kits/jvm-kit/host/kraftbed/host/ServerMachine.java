@@ -9,6 +9,7 @@ import kraftbed.jvm.threads.Sim;
 import kraftbed.kit.Core;
 import kraftbed.kit.Server;
 import kraftbed.kit.Store;
+import kraftbed.protocol.Message;
 
 /** The machine of a server: its start and shutdown, its leadership, and the calls to a {@link Store}. */
 final class ServerMachine extends Machine {
