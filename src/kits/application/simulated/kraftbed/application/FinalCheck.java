@@ -86,7 +86,7 @@ final class FinalCheck {
     private Failure brokenPromise() {
         try {
             for (Flow<?, ?, ?> flow : bed.flows) {
-                FlowCheck<?, ?, ?> check = new FlowCheck<>(flow);
+                FlowCheck<?, ?, ?> check = new FlowCheck<>(flow, run.events);
                 check.wrongResult().ifPresent(Failure::report);
                 if (check.missingResult().orElse(null) instanceof Failure missing) {
                     return missing;

@@ -16,13 +16,16 @@ import org.apache.kafka.common.TopicPartition;
 /** Compares the input of a {@link Flow} with the results so far. */
 final class FlowCheck<K, V, R> {
     private final Flow<K, V, R> flow;
+    private final List<Event> events;
     private final List<ConsumerRecord<K, V>> inputs;
     /** By their id, in the order of the first result of each. */
     private final Map<Object, List<R>> results = new LinkedHashMap<>();
     private final String promise;
 
-    FlowCheck(Flow<K, V, R> flow) {
+    /** The story of a failure is picked from these events. */
+    FlowCheck(Flow<K, V, R> flow, List<Event> events) {
         this.flow = flow;
+        this.events = events;
         inputs = flow.input.records.stream().filter(record -> idOf(record) != null).toList();
         flow.output.results().forEach(it -> results.computeIfAbsent(idOfResult(it), _ -> new ArrayList<>()).add(it));
         promise = "each record of " + flow.input.name + " reaches " + flow.output.name;
@@ -74,7 +77,7 @@ final class FlowCheck<K, V, R> {
     }
 
     private RecordStory storyOf(ConsumerRecord<K, V> input) {
-        return new RecordStory(new TopicPartition(input.topic(), input.partition()), input.offset(),
+        return new RecordStory(events, new TopicPartition(input.topic(), input.partition()), input.offset(),
             fact -> resultsIn(fact).stream().anyMatch(result -> idOf(input).equals(idOfResult(result))));
     }
 

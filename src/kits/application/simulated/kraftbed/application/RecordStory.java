@@ -14,13 +14,14 @@ final class RecordStory {
     /** The end of a process so soon after a commit may explain a loss. */
     private static final int SOON_MS = 8000;
 
-    private final List<Event> all = List.copyOf(Run.current().events);
+    private final List<Event> all;
     private final TreeSet<Event> picked = new TreeSet<>(Comparator.comparing(Event::number));
     private final TopicPartition partition;
     private final long offset;
     private final List<Event> reads;
 
-    RecordStory(TopicPartition partition, long offset, Predicate<Event.Fact> isResult) {
+    RecordStory(List<Event> events, TopicPartition partition, long offset, Predicate<Event.Fact> isResult) {
+        all = List.copyOf(events);
         this.partition = partition;
         this.offset = offset;
         reads = all.stream().filter(it -> it.fact() instanceof Event.Read read && read.partition().equals(partition)

@@ -2,7 +2,6 @@ package kraftbed.kafka.checks;
 
 import static kraftbed.kafka.common.findings.Finding.DELETED_TOPIC_BLOCKS_TRANSACTION;
 
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -104,10 +103,13 @@ public final class Traffic {
         return reads.contains(read);
     }
 
-    /** Waits for this time, and returns a request that was repeated meanwhile, in words, or null. */
-    public String repeatedRequest(Duration quiet) throws InterruptedException {
+    /** The workload rests from now on. */
+    public void beginRest() {
         repeats.replaceAll((sender, it) -> new Repeats(it.count, it.errors, false));
-        Thread.sleep(quiet.toMillis());
+    }
+
+    /** A request that was repeated since {@link #beginRest}, in words, or null. */
+    public String repeatedRequest() {
         for (var entry : repeats.entrySet()) {
             Repeats found = entry.getValue();
             boolean addsDeletedTopic = entry.getKey().request.equals(ApiKeys.ADD_PARTITIONS_TO_TXN.name)

@@ -85,8 +85,14 @@ final class FinalCheck {
         }
         // A member asks for its offsets again and again while a transaction hangs in them.
         if (run.groups.stream().noneMatch(group -> mayHang(machine, partitionOf(group)))) {
-            await(() -> Traffic.of(machine).repeatedRequest(QUIET));
+            await(this::repeatedRequest);
         }
+    }
+
+    private String repeatedRequest() throws InterruptedException {
+        Traffic.of(machine).beginRest();
+        Thread.sleep(QUIET.toMillis());
+        return Traffic.of(machine).repeatedRequest();
     }
 
     /** The function returns what is still wrong, or null. */

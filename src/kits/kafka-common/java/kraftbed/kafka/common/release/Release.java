@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 /** The version of Kafka on the class path. */
 public final class Release {
     public static final String VERSION = read();
-    private static final int NUMBER = number();
+    private static final int NUMBER = numberOf(VERSION);
 
     private Release() { }
 
@@ -19,8 +19,8 @@ public final class Release {
     }
 
     /** A checkout whose classes lack the file with the version counts as the newest release. */
-    private static int number() {
-        Matcher found = Pattern.compile("(\\d+)\\.(\\d+)").matcher(VERSION);
+    static int numberOf(String version) {
+        Matcher found = Pattern.compile("(\\d+)\\.(\\d+)").matcher(version);
         return found.lookingAt() ? 100 * Integer.parseInt(found.group(1)) + Integer.parseInt(found.group(2))
             : Integer.MAX_VALUE;
     }
