@@ -21,9 +21,7 @@ pub(crate) fn build_core(class_path: &str, folder: &Path, tell: &dyn Fn(&str)) -
         .ok_or("the class path has no jar of kafka-clients; expected version 3.0 or later")?;
     let root = cache::root(tell)?;
     let kit = Kit::find(&root)?;
-    let mut files = [sources("junit"), sources("kafka-server")].concat();
-    files.retain(|(path, _)| SHARED.iter().any(|name| path.ends_with(name)));
-    files.extend(sources(FOLDER));
+    let files = [FOLDER, "kafka-common", "native-libraries"].map(sources).concat();
     let adapter = compile(&kit, &files, &class_path, &root, "kraftbed needs kafka-clients 3.0 or later")?;
     let entries = [vec![adapter], class_path.entries.clone()].concat();
     Rewrite { main: MAIN, entries, own: class_path.folders(), packages: "" }.write(&kit, folder, tell)
@@ -50,21 +48,3 @@ pub(in crate::foreign) fn build_artifact(kit: &JvmKit) -> Result<(String, PathBu
 const FOLDER: &str = "application";
 
 const MAIN: &str = "kraftbed.application.Adapter";
-
-/// The files of other adapters that this one needs too: native libraries, the workarounds in Kafka's clients, and the words
-/// for requests.
-const SHARED: [&str; 13] = [
-    "/NativeLibraries.java",
-    "/RocksStores.java",
-    "/Internals.java",
-    "/Finding.java",
-    "/OfClients.java",
-    "/OfConsumers.java",
-    "/Release.java",
-    "/story/Batch.java",
-    "/story/BrokerEvent.java",
-    "/story/Content.java",
-    "/story/Remarks.java",
-    "/story/Requests.java",
-    "/story/Subject.java",
-];

@@ -78,7 +78,7 @@ impl Program {
 
 /// The folder of the adapter's classes.
 fn compile_adapter(kit: &Kit, class_path: &ClassPath, root: &Path) -> Result<PathBuf, String> {
-    let mut files = sources("junit");
+    let mut files = ["junit", "native-libraries"].map(sources).concat();
     files.retain(|(path, _)| OPTIONAL.iter().all(|(file, jar)| !path.ends_with(file) || class_path.jar(jar).is_some()));
     compile(kit, &files, class_path, root, "kraftbed needs JUnit 5.5 or later, and Mockito 2.25 or later")
 }

@@ -120,7 +120,10 @@ fn find_or_build(
     root: &Path,
     tell: &dyn Fn(&str),
 ) -> Result<(PathBuf, Vec<PathBuf>), String> {
-    let sources = if part == KafkaPart::Server { server::adapter_sources() } else { sources("kafka") };
+    let sources = match part {
+        KafkaPart::RaftClient => ["kafka", "jvm-kit/protocol"].map(sources).concat(),
+        KafkaPart::Server => server::adapter_sources(),
+    };
     let origins: Vec<&PathBuf> = libraries.iter().flat_map(|library| &library.parts).collect();
     let stamp = cache::stamp(&origins).map_err(|error| format!("its libraries cannot be read: {error}"))?;
     let texts = sources.iter().flat_map(|&(path, text)| [path, text]);

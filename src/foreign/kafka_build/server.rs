@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use crate::foreign::built_in::sources;
-use crate::foreign::jvm_kit::{FOLDER, JvmKit};
+use crate::foreign::jvm_kit::JvmKit;
 use crate::foreign::kafka_build::adapter;
 use crate::foreign::{cache, tool};
 use crate::plain;
@@ -61,10 +61,9 @@ impl Kit {
     }
 }
 
-/// Path and text of the adapter's sources, and of the kit's classes that it uses.
+/// Path and text of the adapter's sources, and of the kits' classes that it uses.
 pub(super) fn adapter_sources() -> Vec<(&'static str, &'static str)> {
-    let api = sources(FOLDER).into_iter().filter(|(path, _)| path.starts_with("api/"));
-    sources("kafka-server").into_iter().chain(api).collect()
+    ["kafka-server", "kafka-common", "jvm-kit/api"].map(sources).concat()
 }
 
 /// Options for the JVM may follow.
