@@ -92,7 +92,9 @@ fn quick_runs_max(part: KafkaPart) -> u64 {
 pub(super) fn javac(class_path: impl IntoIterator<Item = PathBuf>, classes: &Path) -> Command {
     let mut javac = Command::new("javac");
     // javac ends before the optimizing compiler or a parallel collector pays off.
-    javac.args(["-J-XX:TieredStopAtLevel=1", "-J-XX:-UsePerfData", "-J-Xshare:auto", "-J-Xms256m"]);
+    javac.args(["-J-XX:TieredStopAtLevel=1", "-J-XX:-UsePerfData", "-J-XX:ActiveProcessorCount=1", "-J-Xms256m"]);
+    // Without annotation processors, javac runs only the JDK's own classes.
+    javac.args(["-J-XX:+UnlockDiagnosticVMOptions", "-J-XX:-BytecodeVerificationRemote"]);
     javac.args(["--release", "17", "-encoding", "UTF-8", "-g", "-nowarn", "-proc:none", "-sourcepath", ""]);
     javac.arg("-cp").arg(self::class_path(class_path)).arg("-d").arg(classes);
     javac

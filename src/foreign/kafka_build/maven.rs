@@ -112,8 +112,8 @@ impl Request {
 
     fn ask(&self, place: &Path) -> Result<(), String> {
         tool::write(&place.join("pom.xml"), &self.pom)?;
-        // Maven ends before the optimizing compiler pays off.
-        tool::write(&place.join(".mvn/jvm.config"), "-XX:TieredStopAtLevel=1")?;
+        // Maven ends before the optimizing compiler or a parallel collector pays off.
+        tool::write(&place.join(".mvn/jvm.config"), "-XX:TieredStopAtLevel=1 -XX:ActiveProcessorCount=1")?;
         let mut maven = Command::new("mvn");
         maven.current_dir(place).args(["--batch-mode", "--quiet", "--update-snapshots"]);
         maven.args([&format!("-Dkafka={}", self.version), &format!("-Dmdep.outputFile={LIST}"), GOAL]);
