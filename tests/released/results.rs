@@ -1,39 +1,86 @@
 //! A result that a release has stored still opens. Never edit the files in the folder `results`.
 //!
-//! Commit 71d7556f wrote them for `run kafka_duplicates --seed 1 --core kafka-server --known none`. The nodes' files, the
-//! log, and the files that follow from the others are left out. The `+` behind the commit stands for a change of
-//! kraftbed's own node, which takes no part in this run.
+//! | folder | written by |
+//! |---|---|
+//! | `71d7556f` | `run kafka_duplicates --seed 1 --core kafka-server --known none` |
+//! | `fb8a05ca/kafka` | `sweep kafka_duplicates --seeds 1` with the same core; its trace has version 5 |
+//! | `fb8a05ca/junit` | two shares of `junit FlakyTest#losesAnUpdate --seeds 8 --shrink` in `tests/cores/junit_project` |
+//!
+//! The nodes' files, Kafka's log, and the files that follow from the others are left out. The `+` behind the commit 71d7556f
+//! stands for a change of kraftbed's own node, which takes no part in that run. A replay needs a JVM, so the stages
+//! `kafka-server` and `junit` test it.
 
 use std::fs;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use kraftbed::campaign::Library;
 
 #[test]
 fn a_result_of_whole_kafka_gives_its_page_and_its_exports() {
-    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("released-results");
-    let _ = fs::remove_dir_all(&folder);
-    fs::create_dir_all(&folder).expect("a folder");
-    let written = |arguments: &[&str], name: &str| {
-        let mut program = Command::new(env!("CARGO_BIN_EXE_kraftbed"));
-        let output =
-            program.args(arguments).args([KAFKA, "-o", name]).current_dir(&folder).output().expect("the program");
-        assert!(output.status.success(), "{arguments:?}: {}", String::from_utf8_lossy(&output.stderr));
-        fs::read_to_string(folder.join(name)).expect(name)
-    };
-    let page = written(&["report"], "report.html");
-    for words in ["topics_keep_promises", "value 8 was sent once", "value 8 is acknowledged at offset 18"] {
-        assert!(page.contains(words), "the page lacks: {words}");
-    }
-    for format in ["perfetto", "shiviz"] {
-        assert!(written(&["export", "--to", format], format).contains("numbers-0"), "{format} lacks the partition");
+    let folder = folder("pages");
+    let of_clients = ["value 8 was sent once", "value 8 is acknowledged at offset 18"];
+    let of_brokers = ["appends value 10 (producer id 0, epoch 1, sequence 0)", "which ends at offset 9"];
+    for (result, words) in KAFKA_RUNS.into_iter().zip([of_clients, of_brokers]) {
+        let written = |command: &str, name: &str| {
+            call(&folder, command, &[result], name, 0);
+            fs::read_to_string(folder.join(name)).expect(name)
+        };
+        let page = written("report", "report.html");
+        for words in words.into_iter().chain(["topics_keep_promises"]) {
+            assert!(page.contains(words), "the page of {result} lacks: {words}");
+        }
+        for format in ["perfetto", "shiviz"] {
+            assert!(written(&format!("export --to {format}"), format).contains("numbers-0"), "{format} of {result}");
+        }
     }
 }
 
 #[test]
 fn the_resolved_scenario_of_whole_kafka_is_a_scenario() {
-    Library::built_in().find(&format!("{KAFKA}/scenario.json")).unwrap_or_else(|error| panic!("{error}"));
+    for result in KAFKA_RUNS {
+        let file = format!("{RESULTS}/{result}/scenario.json");
+        Library::built_in().find(&file).unwrap_or_else(|error| panic!("{error}"));
+    }
 }
 
-const KAFKA: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/released/results/71d7556f");
+#[test]
+fn a_sweep_of_whole_kafka_is_merged() {
+    let folder = folder("sweep");
+    let told = call(&folder, "merge", &["fb8a05ca/kafka"], "merged", 1);
+    for words in ["value 10 was sent once", "types of requests: 26 of 89", "digest 0xaf469c5deb72345c"] {
+        assert!(told.contains(words), "{told}");
+    }
+    assert!(fs::read_to_string(folder.join("merged/index.html")).expect("a page").contains("NEVER ARRIVES"));
+}
+
+#[test]
+fn shares_of_junit_are_merged() {
+    let folder = folder("junit");
+    let told = call(&folder, "merge --junit report.xml", &["fb8a05ca/junit/first", "fb8a05ca/junit/second"], ".", 1);
+    assert!(told.contains("losesAnUpdate is flaky: it fails with 2 of 8 seeds"), "{told}");
+    for file in ["index.html", "report.xml"] {
+        assert!(fs::read_to_string(folder.join(file)).expect(file).contains("in add(Stock.java:20)"), "{file}");
+    }
+}
+
+fn folder(name: &str) -> PathBuf {
+    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("released-results").join(name);
+    let _ = fs::remove_dir_all(&folder);
+    fs::create_dir_all(&folder).expect("a folder");
+    folder
+}
+
+/// The output of a command that reads these results, writes `out`, and ends with this code.
+#[track_caller]
+fn call(folder: &Path, command: &str, results: &[&str], out: &str, code: i32) -> String {
+    let mut program = Command::new(env!("CARGO_BIN_EXE_kraftbed"));
+    program.args(command.split(' ')).args(results.iter().map(|result| format!("{RESULTS}/{result}")));
+    let output = program.args(["-o", out]).current_dir(folder).output().expect("the program");
+    assert_eq!(output.status.code(), Some(code), "{command} {results:?}: {}", String::from_utf8_lossy(&output.stderr));
+    String::from_utf8(output.stdout).expect("UTF-8")
+}
+
+const RESULTS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/released/results");
+
+const KAFKA_RUNS: [&str; 2] = ["71d7556f", "fb8a05ca/kafka/kafka_duplicates/1"];

@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use crate::ROOT;
-use crate::support::program::{call, folder, succeed};
+use crate::support::program::{call, folder, shell, succeed};
 use crate::support::projects::maven_test;
 
 #[test]
@@ -34,6 +34,20 @@ fn the_jvm_kit_keeps_its_api_and_a_released_java_server_passes() {
     assert_eq!(call(&example, &["core", "update", ".."]).0, 0, "a project with this folder gets a copy of the kit");
     let (has_passed, told) = maven_test(&example, 1);
     assert!(has_passed && told.contains("1 passed, 0 failed"), "{told}");
+}
+
+/// The stage `application` runs this project with its own jar.
+#[test]
+fn the_application_kit_keeps_its_api() {
+    let example = folder("released-application");
+    shell(&example, &format!("cp -R '{ROOT}/tests/released/kits/application-example/.' ."));
+    let (code, artifact) = call(&example, &["core", "maven", "--application", "kit-repository"]);
+    assert_eq!(code, 0, "{artifact}");
+    let version = artifact.trim_end().rsplit(':').next().expect("a version");
+    shell(
+        &example,
+        &format!("sed -i 's/1-824b978a1cfe/{version}/' pom.xml && mvn --batch-mode --quiet test-compile >&2"),
+    );
 }
 
 /// A copy of the released example, beside the kit that `core new` writes.

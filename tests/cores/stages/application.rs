@@ -34,7 +34,7 @@ fn each_mistake_fails_with_its_story() {
 #[test]
 fn the_mistake_of_the_guide_replays_and_shrinks_and_is_kept() {
     let (project, test) = (project("application-guide", "shop"), "ShopTest#eachOrderGetsAnInvoice");
-    shell(&project, r"sed -i 's/\.get();/;/' src/main/java/shop/Invoices.java");
+    shell(&project, FORGETS_ITS_SEND);
     let told = fails_with(&project, test, &[ONE_JVM], &["has no result", "calls send with", "killed"]);
     let seed = told.split_whitespace().find(|word| word.starts_with("-Dkraftbed.seed=")).expect("a replay");
     let headline = told.lines().find(|line| line.starts_with("the assertion")).expect("a message");
@@ -43,6 +43,27 @@ fn the_mistake_of_the_guide_replays_and_shrinks_and_is_kept() {
     let smaller = told.split_whitespace().find(|word| word.ends_with("smaller.json'")).expect("a replay");
     fails_with(&project, test, &[&smaller.replace('\'', "")], &["has no result", smaller]);
     fails_with(&project, test, &[ONE_JVM], &["-Dkraftbed.scenario='src/test/kraftbed/"]);
+}
+
+/// That jar reads kraftbed's sentences. If this test fails, do not edit the project: restore the sentence.
+#[test]
+fn a_released_project_passes_and_fails_with_its_own_jar() {
+    let (project, test) = (folder("application-released"), "ShopTest#eachOrderGetsAnInvoice");
+    shell(&project, &format!("cp -R '{ROOT}/tests/released/kits/application-example/.' ."));
+    let told = maven(&project, test, &[ONE_JVM, "-Dkraftbed.seeds=2"]).unwrap();
+    assert!(told.contains("eachOrderGetsAnInvoice passes 2 runs") && !told.contains("as its core"), "{told}");
+
+    shell(&project, FORGETS_ITS_SEND);
+    let told = fails_with(&project, test, &[ONE_JVM], &["has no result\n\n", "calls send with", "Kafka runs on n0"]);
+    let replay = format!("\nreplay: mvn test -Dtest='{test}' ");
+    let seed = told.split_once(&replay).and_then(|(_, rest)| rest.lines().next()).expect("a replay");
+    let log = told.lines().find_map(|line| line.strip_prefix("log: ")).expect("a log");
+    assert!(project.join(log).is_file() && !told.contains("replay: kraftbed"), "{told}");
+
+    let options = [seed, ONE_JVM, "-Dkraftbed.shrink", "-Dkraftbed.time=1s"];
+    let smaller = format!("{replay}-Dkraftbed.scenario='{}'", log.replace("core.log", "smaller.json"));
+    let told = fails_with(&project, test, &options, &["has no result", &smaller]);
+    assert!(!told.contains("\"voters\""), "the jar cuts off the scenario that `shrink` prints");
 }
 
 #[test]
@@ -103,6 +124,9 @@ fn fails_with(project: &Path, test: &str, options: &[&str], texts: &[&str]) -> S
     texts.iter().for_each(|text| assert!(told.contains(text), "the failure of {test} lacks {text}"));
     told
 }
+
+/// The mistake of the guide.
+const FORGETS_ITS_SEND: &str = r"sed -i 's/\.get();/;/' src/main/java/shop/Invoices.java";
 
 /// The start of a JVM costs as much as five runs.
 const ONE_JVM: &str = "-Dkraftbed.options=--jobs 1 --check-determinism 0";

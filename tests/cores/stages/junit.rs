@@ -81,6 +81,16 @@ fn a_failure_replays_at_any_log_level_and_shrinks_to_its_line_and_its_fix_passes
 }
 
 #[test]
+fn a_failure_that_a_release_has_stored_replays_and_shrinks() {
+    let (folder, files) = (project("junit-released"), "second/shop.FlakyTest.losesAnUpdate/6");
+    succeed(Command::new("cp").args(["-r", &format!("{ROOT}/tests/released/results/fb8a05ca/junit/.")]).arg(&folder));
+    for (command, code) in [(format!("junit --delays {files}/smaller.json"), 1), (format!("shrink {files}"), 0)] {
+        let told = printed(&folder, &command, code);
+        assert!(told.contains("in add(Stock.java:20)") && told.contains("expected: <2> but was: <1>"), "{told}");
+    }
+}
+
+#[test]
 fn state_that_outlives_a_run_is_named_with_its_line() {
     let folder = project("junit-difference");
     let test = r#"class LeakTest { int runs; @org.junit.jupiter.api.Test void leaks() {

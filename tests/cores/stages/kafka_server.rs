@@ -7,7 +7,7 @@ use std::path::Path;
 use crate::seeds;
 use crate::support::findings::{keeps_digests, meets, recognises_causes};
 use crate::support::patches::{make_checkout, patch};
-use crate::support::program::{call_line, folder, printed, read_json};
+use crate::support::program::{call, call_line, folder, printed, read_json};
 use crate::support::tickets::maven;
 
 #[test]
@@ -31,6 +31,14 @@ fn a_run_after_another_replays_in_a_fresh_jvm_with_requests_leaders_and_log_line
     ] {
         assert!(trace.contains(words), "the trace lacks {words}");
     }
+}
+
+#[test]
+fn a_failure_that_a_release_has_stored_replays() {
+    let folder = folder("kafka-server-released");
+    let result = format!("{}/tests/released/results/fb8a05ca/kafka/kafka_duplicates/1", crate::ROOT);
+    let (code, told) = call(&folder, &["run", &result, "--known", "none"]);
+    assert!(code == 1 && told.contains("FAILED topics_keep_promises: duplicated record"), "{told}");
 }
 
 #[test]
