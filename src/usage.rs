@@ -27,7 +27,7 @@ pub fn descendants_cpu_time() -> Duration {
 
 /// Measures a process group, without reading the files of all other processes each time.
 #[derive(Debug)]
-pub struct GroupMeter {
+pub(crate) struct GroupMeter {
     group: u64,
     /// The processes that were outside the group at the last reading, sorted. A process inherits its group, so they stay outside.
     outsiders: Vec<u64>,

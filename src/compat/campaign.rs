@@ -97,6 +97,13 @@ pub(crate) mod root {
     }
     pub mod usage {
         pub use crate::usage::*;
+
+        impl GroupUsage {
+            /// The present totals of this process group.
+            pub fn of(group: u32) -> GroupUsage {
+                GroupMeter::new(group).read()
+            }
+        }
     }
     pub mod check {
         pub use crate::recorded::check::*;
