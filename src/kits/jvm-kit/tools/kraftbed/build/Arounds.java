@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Lets the methods that an adapter has marked with {@code Around} run in place of the server's.
@@ -45,9 +46,9 @@ final class Arounds {
     /** The marked methods, by the internal name of the server's class and by the name of its method. */
     private final Map<String, Map<String, MethodModel>> marked = new TreeMap<>();
 
-    Arounds(Map<String, ClassModel> types) {
-        types.values().stream().flatMap(type -> type.methods().stream()).forEach(method -> Bytecode
-            .annotation(method, "Lkraftbed/kit/Around;").ifPresent(annotation -> add(method, annotation, types)));
+    Arounds(Stream<MethodModel> ofAdapter, Map<String, ClassModel> types) {
+        ofAdapter.forEach(method -> Bytecode.annotation(method, "Lkraftbed/kit/Around;")
+            .ifPresent(annotation -> add(method, annotation, types)));
     }
 
     /** The internal names of the classes that must change. */

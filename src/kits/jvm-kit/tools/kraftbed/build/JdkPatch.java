@@ -115,7 +115,8 @@ final class JdkPatch {
 
         /** Empty if the class stays as it is. */
         Optional<byte[]> bytes() {
-            boolean isSuspect = hasSimulatedMonitors || hasBothMonitors || namesChangedMember();
+            boolean isSuspect =
+                hasSimulatedMonitors || hasBothMonitors || !JdkRules.isText(type) && namesChangedMember();
             List<MethodModel> changed = type.methods().stream().filter(method -> hasChangedFrame(method)
                 || isSuspect && Bytecode.hasInstruction(method,
                     it -> hasBothMonitors && it instanceof MonitorInstruction || replacement(method, it) != null))

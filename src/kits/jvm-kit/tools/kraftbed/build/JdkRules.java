@@ -1,5 +1,6 @@
 package kraftbed.build;
 
+import java.lang.classfile.ClassModel;
 import java.lang.classfile.MethodModel;
 import java.util.List;
 import java.util.Set;
@@ -93,6 +94,12 @@ final class JdkRules {
 
     static boolean hasBothMonitors(String name) {
         return BOTH_MONITORS.matcher(name).matches();
+    }
+
+    /** A generated resource bundle only lists strings. The bundles have most of the JDK's constants. */
+    static boolean isText(ClassModel type) {
+        return Bytecode.parentOf(type).endsWith("Bundle") && type.methods().stream()
+            .allMatch(it -> it.methodName().equalsString("<init>") || it.methodName().equalsString("getContents"));
     }
 
     /** Whether a node may call the real native method. No other one is reached, in any module. */

@@ -6,13 +6,16 @@ import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.MethodModel;
 import java.lang.constant.MethodTypeDesc;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
@@ -24,6 +27,8 @@ final class Program implements Classes {
     /** By internal name. */
     final Map<String, Found> files = new TreeMap<>();
     private final Map<String, ClassModel> types = new HashMap<>();
+    /** The few classes that name the kit's interface, and so may have its annotations. */
+    private final Set<String> ofAdapter = new HashSet<>();
     private final Sharing sharing = new Sharing(this);
     private final TestRules tests;
 
@@ -40,7 +45,7 @@ final class Program implements Classes {
                 throw new Build.Refusal("the class path has " + entry + ", which cannot be read: " + e.getMessage());
             }
         }
-        Arounds arounds = new Arounds(types);
+        Arounds arounds = new Arounds(methodsOfAdapter(), types);
         for (String name : arounds.classes()) {
             files.put(name, new Found(arounds.rewrite(types.get(name)), files.get(name).origin));
             types.put(name, Bytecode.FILES.parse(files.get(name).bytes));
@@ -73,14 +78,17 @@ final class Program implements Classes {
     /** For {@link ClassRewrite.Options#interceptors}. */
     Map<String, MethodModel> interceptors() {
         Map<String, MethodModel> found = new HashMap<>();
-        types.values().stream().flatMap(type -> type.methods().stream())
-            .filter(method -> Bytecode.annotation(method, "Lkraftbed/kit/Intercepts;").isPresent())
+        methodsOfAdapter().filter(method -> Bytecode.annotation(method, "Lkraftbed/kit/Intercepts;").isPresent())
             .forEach(method -> found.put(interceptedBy(method), method));
         return found;
     }
 
     boolean isException(String name) {
         return Bytecode.parentOf(ancestry(name).getLast()).matches("java.*(Throwable|Exception|Error)");
+    }
+
+    private Stream<MethodModel> methodsOfAdapter() {
+        return types.keySet().stream().filter(ofAdapter::contains).flatMap(name -> type(name).methods().stream());
     }
 
     private String interceptedBy(MethodModel method) {
@@ -128,6 +136,9 @@ final class Program implements Classes {
             // A file in another folder than its package is only a resource.
             if (Bytecode.nameOf(type).equals(name) && files.putIfAbsent(name, found) == null) {
                 types.put(name, type);
+                if (new String(found.bytes, StandardCharsets.ISO_8859_1).contains("kraftbed/kit/")) {
+                    ofAdapter.add(name);
+                }
             }
         } catch (IllegalArgumentException e) {
             throw new IOException(path + " is no class for JDK 25: " + e.getMessage(), e);

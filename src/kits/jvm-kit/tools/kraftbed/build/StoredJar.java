@@ -16,10 +16,12 @@ import java.util.zip.ZipOutputStream;
 
 /** Writes a jar without compression, which would slow each start of the JVM. */
 final class StoredJar implements Closeable {
+    private static final int BUFFER_BYTES = 1 << 18;
+
     private final ZipOutputStream zip;
 
     StoredJar(Path file) throws IOException {
-        zip = new ZipOutputStream(new BufferedOutputStream(Files.newOutputStream(file)));
+        zip = new ZipOutputStream(new BufferedOutputStream(Files.newOutputStream(file), BUFFER_BYTES));
     }
 
     void add(String name, byte[] bytes) {
