@@ -78,8 +78,9 @@ fn a_checkout_takes_the_place_of_the_embedded_files() {
     let copied = copy.start(Path::new("cp"), &["-r", &format!("{ROOT}/target/installed/source"), "copy"]);
     assert_eq!(copied.code, 0, "{}", copied.stderr);
     let maker = |installed: &Installed| {
-        let swept = installed.call(&["sweep", "light", "--seeds", "1", "--output-format", "json"]);
-        let sweep: Value = serde_json::from_str(&swept.stdout).expect("JSON");
+        assert_eq!(installed.call(&["sweep", "light", "--seeds", "1"]).code, 0);
+        let sweep = std::fs::read(installed.folder.join("sim-results/sweep/sweep.json")).expect("a result");
+        let sweep: Value = serde_json::from_slice(&sweep).expect("JSON");
         ["program", "commit"].map(|field| sweep[field].as_str().expect(field).to_owned())
     };
     let [digest, commit] = maker(&embedded);

@@ -43,8 +43,7 @@ impl Package {
         for file in REAL.iter().chain(pages) {
             package.add(file, &fs::read_to_string(Path::new(ROOT).join(file)).expect("the checkout has it"));
         }
-        package
-            .add("Cargo.toml", "[package]\nname = 'kraftbed'\nedition = '2024'\nbuild = 'src/build.rs'\n[workspace]\n");
+        package.add("Cargo.toml", "[package]\nname = 'kraftbed'\nedition = '2024'\nbuild = 'src/build.rs'\n");
         package.add(".gitignore", "/target\n");
         package.add("src/main.rs", MAIN);
         for file in BUNDLED.into_iter().chain([COMPILED]) {
