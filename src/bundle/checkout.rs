@@ -1,7 +1,6 @@
 //! Reads the program's files from a checkout.
 //!
 //! The build script and the program share this code, so an unchanged checkout has exactly the embedded files.
-#![expect(clippy::disallowed_methods, reason = "a checkout is a folder")]
 
 use std::path::{Path, PathBuf};
 use std::{fs, io};
