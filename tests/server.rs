@@ -5,6 +5,8 @@
 mod addresses;
 #[path = "server/commands.rs"]
 mod commands;
+#[path = "server/damage.rs"]
+mod damage;
 #[path = "server/directories.rs"]
 mod directories;
 #[path = "support/folder.rs"]

@@ -38,12 +38,6 @@ pub fn expected(scenarios: &[Named], seed_base: u64) -> BTreeSet<String> {
                 .filter(|property| !is_waived(&plan.waive, property.name) && exercises(plan, property.exercised_by));
             properties.extend(due.map(|property| Counter::Checks.mark(property.name)));
         }
-        // With the default size, most runs end before a node writes a recovery point, and only bytes below one can rot.
-        if !drawn.iter().any(|plan| plan.settings.recovery_point_bytes <= RECOVERY_POINT_BYTES_SMALL)
-            && !drawn.iter().all(|plan| plan.faults.contains_key(&Fault::Rot))
-        {
-            faults.remove(&Fault::Rot);
-        }
         let is_rough = [Fault::Isolate, Fault::Stall, Fault::Kill].iter().all(|kind| faults.contains(kind));
         // Foreign cores take no notes, and may lack some roles.
         let first = named.scenario.plan(seed_base, &named.name);
@@ -165,7 +159,6 @@ const DRAWS: u64 = 64;
 /// The largest sizes in `standard`, whose runs show which marks a sweep must reach.
 const SEGMENT_BYTES_SMALL: u64 = 32_768;
 const LOG_TAIL_BYTES_SMALL: usize = 262_144;
-const RECOVERY_POINT_BYTES_SMALL: usize = 65_536;
 
 const SNAPSHOT_BYTES_SMALL: u64 = 2_048;
 
@@ -203,9 +196,7 @@ mod tests {
     /// With the default sizes, the log of a run is one segment. Otherwise, no sweep of such a scenario could pass.
     #[test]
     fn marks_that_need_small_sizes_are_expected_only_with_small_sizes() {
-        for (settings, is_expected) in
-            [("", false), (r#""segment_bytes": 4096, "log_tail_bytes": 16384, "recovery_point_bytes": 4096"#, true)]
-        {
+        for (settings, is_expected) in [("", false), (r#""segment_bytes": 4096, "log_tail_bytes": 16384"#, true)] {
             let text = format!(
                 r#"{{ "about": "All faults.", "version": 1, "voters": 3, "settings": {{ {settings} }},
                     "workload": [{{ "clients": 3, "kind": "append", "rate": "20/s" }}],
@@ -214,10 +205,10 @@ mod tests {
             let scenario = Scenario::parse("all.json", &text, &[]).expect("a scenario");
             let named = Named { name: "all".to_owned(), path: "all.json".to_owned(), scenario };
             let expected = expected(&[named], 1);
-            for mark in ["fault:rot", "truncated:whole_segment", "limit:unflushed bytes"] {
+            for mark in ["truncated:whole_segment", "limit:unflushed bytes"] {
                 assert_eq!(expected.contains(mark), is_expected, "{mark} with {settings:?}");
             }
-            assert!(expected.contains("fault:wipe") && expected.contains("note:diverged"), "{expected:?}");
+            assert!(expected.contains("fault:rot") && expected.contains("note:diverged"), "{expected:?}");
         }
     }
 }

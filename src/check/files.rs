@@ -2,6 +2,7 @@
 
 use std::fmt;
 
+use crate::ids::Offset;
 use crate::log::{FileName, SnapshotId};
 use crate::time::Timestamp;
 
@@ -17,6 +18,12 @@ pub(crate) trait Files: fmt::Debug {
 
     /// The first wanted file whose bytes a power loss could change.
     fn unsynced_bytes(&self, is_wanted: &dyn Fn(FileName) -> bool) -> Option<FileName>;
+
+    /// The offset in the file of the recovery point, or in its temporary file; 0 if the file cannot be read.
+    fn recovery_point_in(&self, file: FileName) -> Offset;
+
+    /// The recovery point that a power loss may leave.
+    fn durable_recovery_point(&self) -> Offset;
 
     /// The time in the header of a snapshot; `None` if the file cannot be read.
     fn written(&self, id: SnapshotId) -> Option<Timestamp>;

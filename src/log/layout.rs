@@ -199,6 +199,14 @@ impl Layout {
         assert!(out.len() > before, "every disk operation yields a file operation that completes it");
     }
 
+    /// The operations for the [`BackgroundQueue`](crate::log::BackgroundQueue) that raise the recovery point.
+    pub(crate) fn raise_recovery_point(&mut self, point: Offset) -> Vec<FileOp> {
+        assert!(point <= self.end(), "the recovery point {point} is beyond the log's end {}", self.end());
+        let mut out = Vec::new();
+        self.move_recovery_point(point, &mut out);
+        out
+    }
+
     fn begin_plan(&mut self, seq: DiskSeq) {
         assert!(self.planned < Some(seq), "disk operations are planned in order: {seq:?} after {:?}", self.planned);
         self.planned = Some(seq);

@@ -12,6 +12,7 @@
 //!  raft ── DiskOp{seq} ──▶ layout ── FileOp… ──▶ driver ── completion ──▶ DiskDone{seq} ──▶ raft
 //! ```
 
+mod background;
 pub mod checkpoint;
 pub mod dump;
 mod dump_control;
@@ -33,6 +34,8 @@ pub use layout::Layout;
 pub use log::{Log, Position, Slice};
 pub use producers::{Admission, ProducerTable, SequenceError};
 pub use queue::{FileQueue, QueuedOp};
+
+pub(crate) use background::BackgroundQueue;
 pub use quorum_state::QuorumState;
 pub use recovery::{Cut, Demand, Recovered, Recovery, RecoveryError};
 

@@ -66,6 +66,11 @@ impl FileQueue {
         Some(next)
     }
 
+    /// The next operation.
+    pub(crate) fn peek(&self) -> Option<&FileOp> {
+        self.waiting.front().map(|queued| &queued.op)
+    }
+
     /// The number of waiting operations.
     pub fn len(&self) -> usize {
         self.waiting.len()

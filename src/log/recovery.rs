@@ -261,6 +261,11 @@ impl Recovery {
         self.scan.gap().filter(|(from, _)| self.texts.recovery_point.is_some_and(|point| *from < point))
     }
 
+    /// The parts of files that the repairs remove. They are known before the first repair.
+    pub(crate) fn cuts(&self) -> &[Cut] {
+        &self.cuts
+    }
+
     /// The result of [`Recovery::with_snapshots`], after [`Demand::Finished`].
     pub(crate) fn finish_with_snapshots(self) -> (Recovered, FoundSnapshots, Layout) {
         let found = self.search.as_ref().expect("invariant: recovery began with snapshots").found.clone();

@@ -442,6 +442,9 @@ impl Node {
                 self.file_ops.extend(Layout::replace_key(&meta, &former));
                 self.queue_file_ops(seq, out);
             }
+            Effect::RaiseRecoveryPoint(point) => {
+                out.push(Output::RaiseRecoveryPoint(self.layout.raise_recovery_point(point)));
+            }
             Effect::Load { load, what } => self.load(load, what, out),
             Effect::Apply { batches } => self.apply(batches, out),
             Effect::TakeSnapshot(id) => self.take_snapshot(now, id),

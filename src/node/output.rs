@@ -4,7 +4,7 @@
 //! So a driver knows of a restored state before records are applied to it, and of a voter before it connects to it.
 
 use crate::ids::{Endpoint, Offset, ReplicaId};
-use crate::log::{FileRange, LoadId, QueuedOp};
+use crate::log::{FileOp, FileRange, LoadId, QueuedOp};
 use crate::protocol::{ConnectionId, Frame};
 use crate::raft::{Note, SnapshotNote, VoterNote};
 use crate::record::RecordBatch;
@@ -26,6 +26,8 @@ pub(crate) enum Output {
     Resume { connection: ConnectionId },
     /// Put a file operation into the [`crate::log::FileQueue`].
     File(QueuedOp),
+    /// Put these operations into the [`crate::log::BackgroundQueue`].
+    RaiseRecoveryPoint(Vec<FileOp>),
     /// Read this range of a file, and report `Loaded`.
     Load { load: LoadId, range: FileRange },
     /// Committed batches were applied; `machine` is the machine's digest after them.

@@ -53,7 +53,7 @@ pub struct Config {
     pub producers_max: usize,
     /// The largest batch that a client may send, 8 MiB. (Kafka: `MAX_BATCH_SIZE_BYTES`.)
     pub batch_bytes_max: usize,
-    /// The recovery point is written after this many flushed bytes, 1 MiB, and also at shutdown.
+    /// The recovery point is written after this many flushed bytes, 1 MiB, and also after a delay and at shutdown.
     pub recovery_point_bytes: usize,
     /// Planted bugs.
     pub quirks: Plants,

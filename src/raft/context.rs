@@ -23,6 +23,7 @@ use crate::raft::message::{
     BeginQuorumEpochRequest, FetchResponse, FetchSnapshotResponse, ResponseBody, SnapshotChunk, VoteRequest,
 };
 use crate::raft::recovering::state::VoteRecovery;
+use crate::raft::recovery_point::RecoveryPoint;
 use crate::raft::routes::Routes;
 use crate::raft::shutdown::stage::ShutdownStage;
 use crate::raft::snapshots::state::Snapshots;
@@ -79,10 +80,7 @@ pub(super) struct Context {
     /// Voters that did not answer the last request, with the number of unanswered requests in a row. Whether one of
     /// them could lead is unknown.
     pub unanswered: Vec<(ReplicaId, u32)>,
-    /// The recovery point that was written last. It is not used while the replica is recovering.
-    pub recovery_point: Offset,
-    /// Bytes appended since the recovery point was written.
-    pub bytes_since_recovery_point: usize,
+    pub recovery_point: RecoveryPoint,
     /// Whether the next fetch is a retry, because the last one failed, timed out, or was forgotten with its role.
     pub fetch_is_retry: bool,
     /// The receiver of the last fetch, if that has timed out, or was an observer's failed try beside its leader. It decides where the
@@ -102,6 +100,11 @@ impl Context {
     /// The planted bugs that this node has.
     pub fn plants(&self) -> Plants {
         self.config.quirks
+    }
+
+    /// Whether the driver knows all effects. The released entry points know no snapshots, voter changes or background writes.
+    pub fn has_features(&self) -> bool {
+        self.membership.settings.is_some()
     }
 
     /// The time for timers and deadlines.
@@ -218,6 +221,9 @@ impl Context {
             self.frames_wait_for = seq;
             self.frames_wait_since = self.instant();
         }
+        if matches!(op, DiskOp::Adopt | DiskOp::Truncate { .. } | DiskOp::Recovering(_) | DiskOp::RecoveryPoint(_)) {
+            self.recovery_point.changed_by = seq;
+        }
         self.emit(Effect::Disk { seq, op });
         seq
     }
@@ -280,7 +286,7 @@ impl Context {
                 let controls = ControlRecord::parse_batch(batch).unwrap_or_default();
                 self.learn_voters((batch.base_offset().0..).map(Offset).zip(controls));
             }
-            self.bytes_since_recovery_point += batch.size_bytes();
+            self.recovery_point.bytes_above += batch.size_bytes();
             first_of_epoch.extend(self.log.append(batch.clone()));
         }
         let seq = self.disk(DiskOp::Append { batches, first_of_epoch });
@@ -306,25 +312,12 @@ impl Context {
             self.voters.truncate(end);
             self.membership.has_news = true;
         }
-        self.recovery_point = self.recovery_point.min(end);
+        self.recovery_point.lower(end);
         self.disk(DiskOp::Truncate { end, epochs: self.log.epochs().entries().to_vec() });
         // The bytes of a load may be older than the truncation, so they are requested again.
         if self.applier.forget_load() {
             self.apply();
         }
-    }
-
-    /// Writes the recovery point when enough bytes have become durable since the last time. It may lag behind, but
-    /// never run ahead.
-    pub fn advance_recovery_point(&mut self) {
-        let is_due = self.bytes_since_recovery_point >= self.config.recovery_point_bytes
-            && !self.plants().contains(Plant::RecoveryPointStays);
-        if !is_due || self.vote_recovery.is_recovering() || self.log.flushed() <= self.recovery_point {
-            return;
-        }
-        self.bytes_since_recovery_point = self.log.unflushed_bytes();
-        self.recovery_point = self.log.flushed();
-        self.disk(DiskOp::RecoveryPoint(self.recovery_point));
     }
 
     /// Raises the high watermark to `to`, and applies the records that are committed now.

@@ -39,7 +39,7 @@ fn check_log(ctx: &Context) {
     let is_behind = ctx.log.last_epoch() <= ctx.election.epoch || ctx.vote_recovery.is_unsure();
     assert!(is_behind, "the log knows a later epoch than the election");
     assert!(
-        ctx.vote_recovery.is_recovering() || ctx.recovery_point <= ctx.log.flushed(),
+        ctx.vote_recovery.is_recovering() || ctx.recovery_point.certain <= ctx.log.flushed(),
         "the recovery point lies above the flushed end"
     );
 }

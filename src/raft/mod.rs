@@ -174,11 +174,10 @@
 //! # What is missing
 //!
 //! A replica from [`Replica::recover`] has no snapshots, changes no voters and keeps its key, because [`Input`] and [`Effect`]
-//! cannot express these. It answers a
-//! fetch below the start of its log with OFFSET_OUT_OF_RANGE, and drops an offered snapshot with a pause.
+//! cannot express these. It answers a fetch below the start of its log with OFFSET_OUT_OF_RANGE, and drops an offered snapshot
+//! with a pause. It writes its recovery point only after enough bytes and at shutdown, and between its appends.
 //!
-//! The recovery point is written when enough bytes are flushed, and at shutdown. The replica does not know about
-//! segments, nor when a new one begins. A pre-vote of a higher epoch raises the receiver's epoch, as in Java.
+//! The replica does not know about segments, nor when a new one begins. A pre-vote of a higher epoch raises the receiver's epoch, as in Java.
 
 mod apply;
 mod calls;
@@ -193,6 +192,7 @@ pub mod note;
 mod parked;
 mod probes;
 mod recovering;
+mod recovery_point;
 pub mod replica;
 mod requests;
 mod responses;

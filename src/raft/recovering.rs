@@ -57,6 +57,7 @@ use crate::raft::calls::{Peer, SentRequest};
 use crate::raft::context::{Context, next_epoch};
 use crate::raft::message::{ErrorCode, FetchRequest, SaidHighWatermark};
 use crate::raft::recovering::state::{Inquiry, InquiryKind, Loss};
+use crate::raft::recovery_point;
 use crate::raft::role::next::Transition;
 use crate::raft::{Note, Request, Response, VoteRight, Voter, VoterSet, membership};
 
@@ -184,8 +185,7 @@ pub(super) fn try_end(ctx: &mut Context) {
         ctx.vote_recovery.loss = None;
         // The recovery point on disk may be above the end of this log, because it dates from before the loss. The
         // next start would then miss records that no replica has.
-        ctx.recovery_point = flushed;
-        ctx.disk(DiskOp::RecoveryPoint(flushed));
+        recovery_point::write(ctx, flushed);
         let unmarked = ctx.disk(DiskOp::Recovering(None));
         ctx.gate.close_until(unmarked);
         ctx.note(Note::Recovered);

@@ -8,6 +8,7 @@ pub(super) mod stage;
 
 use crate::log::{DiskOp, DiskSeq};
 use crate::raft::context::Context;
+use crate::raft::recovery_point;
 use crate::raft::role::Role;
 use crate::raft::role::next::Transition;
 use crate::raft::shutdown::stage::ShutdownStage;
@@ -40,9 +41,11 @@ pub(super) fn poll(role: &mut Role, ctx: &mut Context) {
     }
     ctx.persist();
     snapshots::on_close(ctx);
-    if !ctx.vote_recovery.is_recovering() && !ctx.snapshots.is_installing() && ctx.recovery_point != ctx.log.end() {
-        ctx.recovery_point = ctx.log.end();
-        ctx.disk(DiskOp::RecoveryPoint(ctx.recovery_point));
+    if !ctx.vote_recovery.is_recovering()
+        && !ctx.snapshots.is_installing()
+        && ctx.recovery_point.certain != ctx.log.end()
+    {
+        recovery_point::write(ctx, ctx.log.end());
     }
     // An answer that arrives later must neither change the role nor write after the close.
     ctx.calls.forget_all();

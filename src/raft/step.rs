@@ -73,6 +73,8 @@ pub(crate) enum Effect {
     SnapshotDisk { seq: DiskSeq, op: SnapshotOp },
     /// Replace `meta.properties`, as a disk operation with this number.
     ReplaceKey { seq: DiskSeq, meta: MetaProperties, former: Vec<DirectoryId> },
+    /// Raise the recovery point, at any time before the next disk operation that writes the point. It has no completion.
+    RaiseRecoveryPoint(Offset),
     /// Read these bytes from the disk, at any time.
     Load { load: LoadId, what: Stored },
     /// Apply committed records. They come in order, once in each incarnation, with the control batches.

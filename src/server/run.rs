@@ -454,6 +454,7 @@ impl Server {
             Output::Hold { connection } => self.network.hold(connection),
             Output::Resume { connection } => self.network.resume(connection),
             Output::File(operation) => self.disk.push(operation),
+            Output::RaiseRecoveryPoint(operations) => self.disk.raise_recovery_point(operations),
             Output::Load { load, range } => self.loads.push_back((load, range)),
             // Only the checkers of the simulator need it.
             Output::Applied { .. } => {}

@@ -10,7 +10,7 @@
 //! **Invariants**
 //! - the durable bytes of a file are `File::platter_length` many: those of `File::parted` in its range, and elsewhere
 //!   those of the cache.
-//! - operations are carried out one after another, in the order of the [`FileQueue`].
+//! - operations are carried out one after another, in the order of the [`FileQueue`]. Those of the background come between them.
 
 pub(super) mod journal;
 pub(crate) mod tree;
@@ -24,7 +24,7 @@ use litemap::LiteMap;
 
 use crate::ids::Offset;
 use crate::log::file::Directory;
-use crate::log::{DiskSeq, FileName, FileOp, FileQueue, FileRange, Gone, QueuedOp};
+use crate::log::{DiskSeq, FileName, FileOp, FileQueue, FileRange, Gone, QueuedOp, checkpoint};
 use crate::scenario::power_loss::PowerLoss;
 use crate::sim::disk::journal::Journal;
 use crate::sim::disk::tree::Tree;
@@ -364,6 +364,12 @@ impl Disk {
             Some((&FileName::Segment(base), _)) => base,
             _ => Offset::ZERO,
         }
+    }
+
+    /// The recovery point on the platter; 0 without one.
+    pub(crate) fn durable_recovery_point(&self) -> Offset {
+        let bytes = self.durable_names.get(&FileName::RecoveryPoint).map(|&number| self.files[number].durable());
+        bytes.and_then(|bytes| checkpoint::read_recovery_point(&bytes).ok()?).unwrap_or_default()
     }
 
     /// Whether an operation removes a segment, an index or a snapshot that begins below the end of the newest snapshot. A

@@ -6,9 +6,10 @@
 //! | creates a segment | all segments and snapshots, and all removals of these |
 //! | writes to a segment | the names of the epoch checkpoint, the quorum-state and the other segments |
 //! | names a snapshot | all segments, and the index files of those that recovery will skip |
-//! | replaces the epoch checkpoint or the recovery point, or removes the marker of a loss | all segments, and their removals |
+//! | replaces the recovery point | the records below the new point |
+//! | replaces the epoch checkpoint, or removes the marker of a loss | all segments, and their removals |
 //! | removes a segment or a snapshot below a snapshot | the name of that snapshot |
-//! | shortens the log | the name of the recovery point |
+//! | shortens the log, or removes a segment or a snapshot | a lowered recovery point |
 //! | removes the next segment while it cleans | the removal of the one before |
 //!
 //! A wrong order loses data only if the power fails between the two operations, and the disk has kept just the later one. Recovery finds
@@ -51,14 +52,17 @@ impl BuiltIn for DependenciesAreDurable {
                 ("renames a file to", to, Some(from))
             }
             _ if seen.state().is_none() => return Ok(()),
+            FileOp::Rename { from, to: to @ FileName::RecoveryPoint } => {
+                let durable_end = seen.observation.disks.of(seen.observation.node).map(|disk| disk.durable_end());
+                let is_above = Some(files.recovery_point_in(from)) > durable_end;
+                ("renames a file to", to, unsynced(files, &is_segment).filter(|_| is_above))
+            }
             FileOp::Rename { to, .. } => ("renames a file to", to, before_rename(files, to)),
             FileOp::Write { file: file @ FileName::Segment(_), .. } => match files.exists(file) {
                 true => ("writes to", file, files.unsynced_name(&|other| other != file && is_needed_by_records(other))),
                 false => ("creates", file, unsynced(files, &is_needed_by_records)),
             },
-            FileOp::Truncate { file, .. } => {
-                ("shortens", file, files.unsynced_name(&|it| it == FileName::RecoveryPoint))
-            }
+            FileOp::Truncate { file, .. } => ("shortens", file, files.unsynced_name(&|it| is_lowered_point(files, it))),
             FileOp::Remove { file } if files.exists(file) => ("removes", file, before_removal(seen, files, file)),
             _ => return Ok(()),
         };
@@ -74,7 +78,7 @@ impl BuiltIn for DependenciesAreDurable {
 
 fn before_rename(files: &dyn Files, to: FileName) -> Option<FileName> {
     match to {
-        FileName::LeaderEpochCheckpoint | FileName::RecoveryPoint => unsynced(files, &is_segment),
+        FileName::LeaderEpochCheckpoint => unsynced(files, &is_segment),
         FileName::Snapshot(id) => {
             // Recovery skips a segment if the next one begins below the end of the snapshot.
             let bases = files.listing().into_iter().filter_map(|(file, _)| base_of(file));
@@ -89,7 +93,8 @@ fn before_rename(files: &dyn Files, to: FileName) -> Option<FileName> {
 }
 
 fn before_removal(seen: &Seen<'_>, files: &dyn Files, file: FileName) -> Option<FileName> {
-    let is_relied_on = |other| matches!(other, FileName::Snapshot(_) | FileName::RecoveryPoint) && files.exists(other);
+    let is_relied_on =
+        |other| (matches!(other, FileName::Snapshot(_)) || is_lowered_point(files, other)) && files.exists(other);
     match file {
         FileName::Recovering => unsynced(files, &|other| is_segment(other) || other == FileName::QuorumState),
         // The snapshot of an install replaces all segments, so they may go in any order.
@@ -99,6 +104,11 @@ fn before_removal(seen: &Seen<'_>, files: &dyn Files, file: FileName) -> Option<
         FileName::Segment(_) | FileName::Snapshot(_) => files.unsynced_name(&is_relied_on),
         _ => None,
     }
+}
+
+/// A raise of the recovery point may be under way at any time, and no other operation relies on it.
+fn is_lowered_point(files: &dyn Files, file: FileName) -> bool {
+    file == FileName::RecoveryPoint && files.recovery_point_in(file) < files.durable_recovery_point()
 }
 
 fn unsynced(files: &dyn Files, is_wanted: &dyn Fn(FileName) -> bool) -> Option<FileName> {
@@ -145,6 +155,14 @@ mod tests {
 
         fn unsynced_bytes(&self, _: &dyn Fn(FileName) -> bool) -> Option<FileName> {
             None
+        }
+
+        fn recovery_point_in(&self, _: FileName) -> Offset {
+            Offset::ZERO
+        }
+
+        fn durable_recovery_point(&self) -> Offset {
+            Offset::ZERO
         }
 
         fn written(&self, _: SnapshotId) -> Option<Timestamp> {

@@ -135,6 +135,7 @@ Faults:
   stop_leader         pauses the leader (SIGSTOP) until another node leads
   kill_follower       kills a follower, and starts it again
   wipe                kills a node, removes its directory, and starts it at once
+  damage              kills a node, and flips a bit in a record that the node synced a second before
   rolling_restart     stops each node in turn, and starts it again
   kill_all            kills all nodes at once, and starts them again
   cut_connections     cuts the clients' connections in the middle of a frame
@@ -149,7 +150,7 @@ Faults of a dynamic quorum, after which all nodes are voters again:
   move_all            stops all voters, and starts them at other addresses
 
 Examples:
-  kraftbed torture --rounds 20 --seed 1    every kind of fault in turn
+  kraftbed torture --rounds 20 --seed 1    random faults; about half of them are kill_leader
   kraftbed torture --fault wipe --rounds 100
   kraftbed torture --clean --rounds 50     with snapshots that replace old records
   kraftbed torture --dynamic --nodes 5     with voters that are removed, replaced and added

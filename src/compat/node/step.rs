@@ -49,6 +49,7 @@ impl Output {
             output::Output::Hold { connection } => Output::Hold { connection },
             output::Output::Resume { connection } => Output::Resume { connection },
             output::Output::File(op) => Output::File(op),
+            output::Output::RaiseRecoveryPoint(_) => unreachable!("a node without features has no background"),
             output::Output::Load { load, range } => Output::Load { load, range },
             output::Output::Applied { batches, end, machine } => Output::Applied { batches, end, machine },
             output::Output::Printed(line) => Output::Printed(line),

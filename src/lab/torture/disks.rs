@@ -4,6 +4,7 @@
 
 use std::fs::{self, File};
 use std::io::{self, BufReader, ErrorKind, Read};
+use std::os::unix::fs::FileExt;
 use std::path::{Path, PathBuf};
 
 use bytes::Bytes;
@@ -66,6 +67,37 @@ pub(crate) fn cleaned(log_directory: &Path, to: Offset) -> Result<Cleaned, Syste
 pub(crate) fn end(log_directory: &Path, from: Offset) -> Result<Offset, SystemError> {
     let last = list(log_directory)?.iter().rev().find_map(|(file, _)| base(*file)).unwrap_or_default().max(from);
     Ok(batches(log_directory, last, Offset(u64::MAX))?.last().map_or(last, RecordBatch::end))
+}
+
+/// A byte of a segment.
+pub(crate) struct Place {
+    pub file: PathBuf,
+    pub at: u64,
+}
+
+impl Place {
+    /// Flips its lowest bit.
+    pub fn flip(&self) -> Result<(), SystemError> {
+        let flip = |file: File| {
+            let mut byte = [0];
+            file.read_exact_at(&mut byte, self.at)?;
+            file.write_all_at(&[byte[0] ^ 1], self.at)
+        };
+        let opened = File::options().read(true).write(true).open(&self.file);
+        opened.and_then(flip).map_err(|source| system(self.file.display().to_string(), source))
+    }
+}
+
+/// The last byte of the batch that ends at `end`; `None` if there is no such batch, or a snapshot has its records.
+pub(crate) fn last_uncovered_batch_below(log_directory: &Path, end: Offset) -> Result<Option<Place>, SystemError> {
+    let files = list(log_directory)?;
+    let is_covered = files.iter().any(|(file, _)| matches!(file, FileName::Snapshot(id) if id.end >= end));
+    let segment = files.into_iter().rfind(|(file, _)| base(*file).is_some_and(|base| base < end));
+    let Some((_, file)) = segment.filter(|_| !is_covered) else { return Ok(None) };
+    let bytes = Bytes::from(fs::read(&file).map_err(|source| system(file.display().to_string(), source))?);
+    let below = Batches::of(&bytes).map_while(Result::ok).take_while(|batch| batch.end() <= end);
+    let length: usize = below.map(|batch| batch.size_bytes()).sum();
+    Ok(length.checked_sub(1).map(|at| Place { file, at: at as u64 }))
 }
 
 fn base(file: FileName) -> Option<Offset> {

@@ -13,6 +13,8 @@ pub(crate) enum Fault {
     KillFollower,
     /// A process is killed and its directory removed; it starts at once, with nothing.
     Wipe,
+    /// A process is killed, and a bit flips in a record that it synced a second before.
+    Damage,
     /// Each node in turn is asked to stop, and started again.
     RollingRestart,
     /// Every process is killed at the same moment, and all are started again.
@@ -30,11 +32,12 @@ pub(crate) enum Fault {
 
 impl Fault {
     /// All of them.
-    pub const ALL: [Fault; 14] = [
+    pub const ALL: [Fault; 15] = [
         Fault::KillLeader,
         Fault::StopLeader,
         Fault::KillFollower,
         Fault::Wipe,
+        Fault::Damage,
         Fault::RollingRestart,
         Fault::KillAll,
         Fault::CutConnections,
@@ -54,6 +57,7 @@ impl Fault {
             Fault::StopLeader => "stop_leader",
             Fault::KillFollower => "kill_follower",
             Fault::Wipe => "wipe",
+            Fault::Damage => "damage",
             Fault::RollingRestart => "rolling_restart",
             Fault::KillAll => "kill_all",
             Fault::CutConnections => "cut_connections",
@@ -78,7 +82,7 @@ impl Fault {
         match self {
             Fault::KillLeader => 12,
             Fault::StopLeader | Fault::KillFollower | Fault::RollingRestart | Fault::KillAll => 2,
-            Fault::Wipe | Fault::CutConnections => 2,
+            Fault::Wipe | Fault::Damage | Fault::CutConnections => 2,
             Fault::Strangers => 1,
             // Almost half of the rounds of a dynamic quorum change its voters.
             Fault::Voters(_) => 6,

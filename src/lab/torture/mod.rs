@@ -11,7 +11,7 @@
 //! |---|---|
 //! | [`fault`] | the faults of a quorum |
 //! | [`load`] | producers that go on |
-//! | [`round`] | one round, and the faults that change or move voters |
+//! | [`round`] | one round, and the faults that damage files, or change or move voters |
 //! | [`strangers`] | hostile clients |
 //! | `witness` | the consumer of a log that is cleaned, and the comparison of snapshots |
 //! | [`disks`] | the content of the files |

@@ -6,6 +6,7 @@
 
 #![expect(clippy::disallowed_types, clippy::disallowed_methods, reason = "a real quorum takes real time")]
 
+mod damage;
 mod moves;
 mod voters;
 
@@ -189,6 +190,7 @@ impl Torture {
         let victim = match fault {
             Fault::KillFollower => *prng.pick(&followers),
             Fault::Wipe
+            | Fault::Damage
             | Fault::MoveNode
             | Fault::Voters(VoterFault::ReplaceDisk | VoterFault::ShrinkAndGrow | VoterFault::KillDuringChange) => {
                 prng.range(1..u64::from(self.options.nodes) + 1) as u16
@@ -261,6 +263,7 @@ impl Torture {
                 waited
             }
             Fault::Wipe => self.wipe(victim, ack),
+            Fault::Damage => self.damage(victim, ack),
             Fault::RollingRestart => {
                 let mut nodes: Vec<u16> = self.members.plan().ids().collect();
                 prng.shuffle(&mut nodes);

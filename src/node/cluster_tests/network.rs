@@ -213,6 +213,9 @@ impl Stage {
                             .map(|seq| (id, Input::DiskDone { seq })),
                     );
                 }
+                Output::RaiseRecoveryPoint(ops) => {
+                    lines.extend(ops.into_iter().flat_map(|op| host.directory.carry_out(op)))
+                }
                 Output::Load { load, range } => {
                     network.inputs.push_back((id, Input::Loaded { load, bytes: host.directory.disk.load(range) }));
                 }

@@ -124,7 +124,7 @@ pub(super) fn try_finish(ctx: &mut Context) -> bool {
     ctx.log.replace(id, producers.limit(ctx.config.producers_max));
     ctx.voters.truncate(Offset::ZERO);
     ctx.learn_voters(snapshot.placed_controls());
-    (ctx.recovery_point, ctx.bytes_since_recovery_point) = (id.end, 0);
+    ctx.recovery_point.follow_install(id.end);
     ctx.applier.skip_to(id.end);
     recovering::on_installed(ctx);
     let snapshots = &mut ctx.snapshots;

@@ -9,10 +9,11 @@ use std::time::Duration;
 use bytes::Bytes;
 
 use crate::ids::Offset;
-use crate::log::{Cleaning, Cleanup, DiskOp, FileName, SnapshotFile, SnapshotId, SnapshotOp, SnapshotSettings};
+use crate::log::{Cleaning, Cleanup, FileName, SnapshotFile, SnapshotId, SnapshotOp, SnapshotSettings};
 use crate::plant::Plant;
 use crate::raft::SnapshotNote;
 use crate::raft::context::Context;
+use crate::raft::recovery_point;
 use crate::raft::snapshots::state::{CleaningStep, Saving, StoredSnapshot};
 use crate::raft::step::Effect;
 
@@ -92,9 +93,8 @@ fn write_next(ctx: &mut Context) {
     }
     // The first chunk followed the appends, so these are durable (R1). Below the recovery point, a log that ends too early
     // shows a loss, and not an unfinished install.
-    if ctx.recovery_point < id.end && !ctx.vote_recovery.is_recovering() {
-        ctx.recovery_point = ctx.log.flushed();
-        ctx.disk(DiskOp::RecoveryPoint(ctx.recovery_point));
+    if ctx.recovery_point.certain < id.end && !ctx.vote_recovery.is_recovering() {
+        recovery_point::write(ctx, ctx.log.flushed());
     }
     let done = ctx.snapshot_disk(SnapshotOp::Name { id, file, roll_bytes: ctx.snapshots.settings().roll_bytes() });
     ctx.snapshots.saving = Some(Saving::Naming { id, file, done });

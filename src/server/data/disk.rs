@@ -7,7 +7,8 @@
 //! sync, it would lose its leadership. Besides, two followers often sync sooner, and then it need not wait for its own disk to
 //! answer a client.
 //!
-//! The [`DataDirectory`] moves with the job: only its owner can write, so there is no lock and no way to overtake.
+//! The [`DataDirectory`] moves with the job: only its owner can write, so there is no lock and no way to overtake. Only
+//! the raises of the recovery point have a thread of their own (`background`).
 //!
 //! **Invariants**
 //! - operations complete in the order they were pushed;
@@ -22,8 +23,9 @@ use std::{io, thread};
 use bytes::Bytes;
 use mio::Waker;
 
-use crate::log::{DiskSeq, FileQueue, FileRange, QueuedOp};
+use crate::log::{DiskSeq, FileOp, FileQueue, FileRange, QueuedOp};
 use crate::node::metrics::Histogram;
+use crate::server::data::background::Background;
 use crate::server::data::files::{DataDirectory, FileError, read_range};
 
 /// A node's disk. Operations are pushed, then [`Disk::work`] is called once the frames of the turn have left.
@@ -38,7 +40,8 @@ pub struct Disk {
     /// `None` only while the value is dropped.
     jobs: Option<Sender<Job>>,
     reports: Receiver<Report>,
-    thread: Option<JoinHandle<()>>,
+    background: Arc<Background>,
+    threads: Vec<JoinHandle<()>>,
     syncs: Histogram,
 }
 
@@ -65,9 +68,12 @@ impl Disk {
     pub fn start(directory: DataDirectory, waker: Arc<Waker>) -> io::Result<Disk> {
         let (jobs, jobs_to_do) = channel();
         let (reports_from, reports) = channel();
-        let thread = thread::Builder::new()
-            .name("kraftbed-disk".into())
-            .spawn(move || serve_jobs(&jobs_to_do, &reports_from, &waker))?;
+        let (background, twin) = (Arc::new(Background::default()), directory.twin());
+        let named = |name: &str| thread::Builder::new().name(name.into());
+        let (shared, own_waker) = (Arc::clone(&background), Arc::clone(&waker));
+        let disk = named("kraftbed-disk").spawn(move || serve_jobs(&jobs_to_do, &shared, &reports_from, &own_waker))?;
+        let shared = Arc::clone(&background);
+        let raises = named("kraftbed-point").spawn(move || shared.serve(twin, &waker))?;
         Ok(Disk {
             root: directory.root().to_path_buf(),
             queue: FileQueue::default(),
@@ -75,7 +81,8 @@ impl Disk {
             directory: Some(directory),
             jobs: Some(jobs),
             reports,
-            thread: Some(thread),
+            background,
+            threads: vec![disk, raises],
             syncs: Histogram::default(),
         })
     }
@@ -84,6 +91,11 @@ impl Disk {
     pub fn push(&mut self, operation: QueuedOp) {
         self.waiting += usize::from(operation.completes.is_some());
         self.queue.push(operation);
+    }
+
+    /// Raises the recovery point, beside the other operations.
+    pub(crate) fn raise_recovery_point(&self, operations: Vec<FileOp>) {
+        self.background.push(operations);
     }
 
     /// Whether [`Disk::work`] would do something at this moment.
@@ -99,6 +111,7 @@ impl Disk {
         }
         let Some(mut directory) = self.take_directory() else { return Ok(()) };
         while let Some(operation) = self.queue.next() {
+            self.background.await_turn(&operation.op)?;
             directory.perform(&operation.op)?;
             done.extend(operation.completes);
         }
@@ -123,6 +136,7 @@ impl Disk {
 
     /// Takes what the disk thread has finished; completions go to `done` in order.
     pub fn collect(&mut self, done: &mut Vec<DiskSeq>) -> Result<(), FileError> {
+        self.background.check()?;
         loop {
             match self.reports.try_recv() {
                 Ok(Report::Done(seq)) => done.push(seq),
@@ -159,17 +173,18 @@ impl Disk {
 }
 
 impl Drop for Disk {
-    /// Waits for the disk thread, so that the directory is unlocked and quiet afterwards.
+    /// Waits for the threads, so that the directory is unlocked and quiet afterwards.
     fn drop(&mut self) {
         self.jobs = None;
-        if let Some(thread) = self.thread.take() {
-            // A panic of the thread has been reported where it was noticed.
+        // The disk thread may wait for a raise, so it ends first. A panic of a thread has been reported where it was noticed.
+        for thread in self.threads.drain(..) {
             let _ = thread.join();
+            self.background.close();
         }
     }
 }
 
-fn serve_jobs(jobs: &Receiver<Job>, reports: &Sender<Report>, waker: &Waker) {
+fn serve_jobs(jobs: &Receiver<Job>, background: &Background, reports: &Sender<Report>, waker: &Waker) {
     // The receiver is gone once the node is gone, so a failed send is ignored.
     let tell = |report| {
         let _ = reports.send(report);
@@ -181,7 +196,7 @@ fn serve_jobs(jobs: &Receiver<Job>, reports: &Sender<Report>, waker: &Waker) {
             if let Some(seq) = done.take() {
                 tell(Report::Done(seq));
             }
-            if let Err(error) = directory.perform(&operation.op) {
+            if let Err(error) = background.await_turn(&operation.op).and_then(|()| directory.perform(&operation.op)) {
                 return tell(Report::Failed(error));
             }
             done = operation.completes;
@@ -202,7 +217,7 @@ mod tests {
     use super::*;
     use crate::ids::{DirectoryId, Offset, ReplicaId};
     use crate::log::recovery::RecoveryOptions;
-    use crate::log::{CLUSTER_METADATA_ID, Demand, FileName, FileOp, Layout, MetaProperties, Recovery};
+    use crate::log::{CLUSTER_METADATA_ID, Demand, FileName, Layout, MetaProperties, Recovery};
     use crate::prng::Prng;
 
     /// A directory of its own for each test, removed at the end.

@@ -16,6 +16,7 @@ use std::io::{self, IoSlice, Read, Seek, SeekFrom, Write};
 use std::os::unix::fs::FileExt;
 use std::panic::AssertUnwindSafe;
 use std::path::{Path, PathBuf};
+use std::sync::Arc;
 use std::thread::{self, JoinHandle};
 use std::time::Duration;
 
@@ -39,7 +40,7 @@ pub struct DataDirectory {
     sync_times: Vec<Duration>,
     /// The thread that closes the segment which was removed last.
     closer: AssertUnwindSafe<Option<JoinHandle<()>>>,
-    _lock: File,
+    lock: Arc<File>,
 }
 
 /// Whether another directory than this one holds a log. An empty folder is none: a start that was refused leaves one.
@@ -100,14 +101,17 @@ impl DataDirectory {
             Err(TryLockError::Error(source)) => return Err(failed("lock", &lock_path, source)),
         }
         create_directory(&root.join(PARTITION_DIRECTORY))?;
-        Ok(DataDirectory {
-            root: root.to_path_buf(),
-            open: Vec::new(),
-            clock: Clock::start(),
-            sync_times: Vec::new(),
-            closer: AssertUnwindSafe(None),
-            _lock: lock,
-        })
+        Ok(DataDirectory::locked(root, Arc::new(lock)))
+    }
+
+    /// The same directory for another thread, which must work on other files.
+    pub(super) fn twin(&self) -> DataDirectory {
+        DataDirectory::locked(&self.root, Arc::clone(&self.lock))
+    }
+
+    fn locked(root: &Path, lock: Arc<File>) -> DataDirectory {
+        let (open, sync_times, closer) = (Vec::new(), Vec::new(), AssertUnwindSafe(None));
+        DataDirectory { root: root.to_path_buf(), open, clock: Clock::start(), sync_times, closer, lock }
     }
 
     /// The directory's path.

@@ -10,10 +10,14 @@
 //! | `recover` | carries out the reads and repairs of recovery |
 //! | `snapshots` | sets aside the files that recovery removes, and keeps our snapshots out of Kafka's directories |
 //! | [`storage`], [`release`] | `storage format` and `storage info`; the metadata versions and features that they accept |
+//! | `background` | the thread that raises the recovery point |
+//! | `cuts` | copies of the bytes that recovery cuts off the log |
 //! | `initial_voters` | the flags of `storage format` for dynamic quorums |
 //! | [`allow_vote`] | `storage allow-vote`: lets a node vote although the nodes that it waits for are lost |
 
 pub mod allow_vote;
+mod background;
+mod cuts;
 pub mod disk;
 pub mod files;
 pub(crate) mod initial_voters;

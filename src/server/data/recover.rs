@@ -13,10 +13,10 @@ use crate::node::applied::AppliedState;
 use crate::node::settings::ServerSettings;
 use crate::raft::{VoterSet, voters_found};
 use crate::server::console::Console;
-use crate::server::data::allow_vote;
 use crate::server::data::files::{DataDirectory, list_files, read_range};
 use crate::server::data::snapshots::{self, Keeps};
 use crate::server::data::start::StartError;
+use crate::server::data::{allow_vote, cuts};
 
 /// Recovers a directory. If the snapshots have another state machine and the log is whole, the node goes on without them, so that
 /// its machine gets every record.
@@ -76,6 +76,7 @@ fn recover_once(
                 }
                 if std::mem::take(&mut is_first) {
                     snapshots::set_aside(recovery.discarded(), keeps, directory, console)?;
+                    cuts::set_aside(recovery.cuts(), directory, console);
                 }
                 directory.perform(&operation)?;
             }

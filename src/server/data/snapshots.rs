@@ -3,6 +3,7 @@
 #![expect(clippy::disallowed_methods, reason = "files for which a node has no names")]
 
 use std::fs;
+use std::path::PathBuf;
 
 use crate::ids::Offset;
 use crate::log::file::PARTITION_DIRECTORY;
@@ -50,8 +51,7 @@ pub(super) fn set_aside(
     directory: &DataDirectory,
     console: &Console,
 ) -> Result<(), FileError> {
-    // Kafka refuses to start if a folder is not named like a partition. This is its own form for one that is no longer used.
-    let folder = directory.root().join(format!("{PARTITION_DIRECTORY}.{}-stray", wall().0));
+    let folder = stray_folder(directory);
     let is_kept = keeps == Keeps::All || discarded.iter().any(|discarded| discarded.is_damaged);
     if discarded.is_empty() || !is_kept {
         tell(discarded, Level::Info, "Removing", console);
@@ -73,6 +73,12 @@ pub(super) fn set_aside(
     Ok(())
 }
 
+/// A new folder for files that the node does not use.
+pub(super) fn stray_folder(directory: &DataDirectory) -> PathBuf {
+    // Kafka refuses to start if a folder is not named like a partition. This is its own form for one that is no longer used.
+    directory.root().join(format!("{PARTITION_DIRECTORY}.{}-stray", wall().0))
+}
+
 /// Warns a lone voter whose segments have all been replaced by a snapshot that ends at `end`.
 pub(super) fn warn_of_reuse(end: Offset, console: &Console) {
     let what = format_args!(
@@ -92,4 +98,4 @@ fn tell(discarded: &[Discarded], level: Level, verb: &str, console: &Console) {
 }
 
 /// The source that the log lines name.
-const SOURCE: &str = "LogRecovery";
+pub(super) const SOURCE: &str = "LogRecovery";

@@ -126,6 +126,7 @@ impl Cluster<'_> {
                 self.network.hold(context!(self), host, connection, FlowControl::Resume);
             }
             Output::File(op) => self.hosts[host].disk.push(op, self.monitor.cause()),
+            Output::RaiseRecoveryPoint(ops) => self.hosts[host].background.push(ops),
             Output::Load { load, range } => self.begin_load(host, load, range),
             Output::Applied { batches, end, machine } => {
                 let what = ObservedEvent::Applied { batches: &batches, end, machine };

@@ -24,7 +24,7 @@ impl Cluster<'_> {
         if state.disk.current.is_some() || state.is_paused {
             return;
         }
-        let Some(next) = state.disk.queue.next() else { return };
+        let Some(next) = state.next_file_op() else { return };
         let takes = self.disk_takes(host, &next.op);
         if is_sync(&next.op) {
             hooks.on_node_event(self, host, NodeEvent::SyncBegins { takes });
@@ -92,7 +92,8 @@ impl Cluster<'_> {
             Some(seq) => {
                 let state = &mut self.hosts[host];
                 state.disk.complete(seq);
-                state.marks.complete(&state.disk);
+                state.marks.complete_beside(&state.disk, &state.background);
+                state.synced_ends.note(state.clock.read(self.now).monotonic, state.marks.view().durable_end());
                 let has_recovered = was_damaged && state.marks.damage == Damage::None;
                 let has_cut_log = std::mem::take(&mut state.has_cut_log);
                 if has_cut_log || has_recovered {

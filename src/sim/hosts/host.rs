@@ -7,7 +7,7 @@ use std::time::Duration;
 use bytes::Bytes;
 use litemap::LiteMap;
 
-use crate::log::{FileName, FileOp, FileRange, Gone, LoadId, Recovery};
+use crate::log::{BackgroundQueue, FileName, FileOp, FileRange, Gone, LoadId, QueuedOp, Recovery};
 use crate::node::Node;
 use crate::prng::Prng;
 use crate::raft::{RoleKind, View};
@@ -22,6 +22,7 @@ use crate::sim::disk::Disk;
 use crate::sim::foreign::Foreign;
 use crate::sim::hosts::addresses::Addresses;
 use crate::sim::hosts::identity::Identity;
+use crate::sim::hosts::synced_ends::SyncedEnds;
 use crate::sim::hosts::work::WorkCounter;
 use crate::sim::monitor::marks::Marks;
 use crate::sim::net::HostState;
@@ -58,6 +59,9 @@ pub(crate) struct Host {
 
     // The disk.
     pub disk: Disk,
+    /// The raises of the recovery point. The disk takes them and the other operations in a random order.
+    pub background: BackgroundQueue,
+    pub synced_ends: SyncedEnds,
     /// Draws of this disk.
     pub stream: Stream,
     /// The number of times that the disk was replaced.
@@ -216,6 +220,8 @@ impl Host {
             addresses: Addresses::first(id),
             task: None,
             stays_down: false,
+            background: BackgroundQueue::default(),
+            synced_ends: SyncedEnds::default(),
             disk_due: Instant::ZERO,
             has_cut_log: false,
             dies_in_boot_after: None,
@@ -278,6 +284,20 @@ impl Host {
         self.is_up() || matches!(self.state, State::Booting(_))
     }
 
+    /// The next file operation of the running process.
+    pub fn next_file_op(&mut self) -> Option<QueuedOp> {
+        let must_wait = || self.disk.queue.peek().is_none_or(BackgroundQueue::must_finish_before);
+        match self.node().is_some() && !self.background.is_empty() && (must_wait() || self.stream.chance(1, 2)) {
+            true => self.background.take().map(|op| QueuedOp { op, completes: None }),
+            false => self.disk.queue.next(),
+        }
+    }
+
+    /// Whether the disk has completed all operations of the running process.
+    pub fn is_disk_idle(&self) -> bool {
+        self.disk.is_idle() && self.background.is_empty()
+    }
+
     /// Begins a start. An empty directory is formatted first.
     pub fn begin_boot(&mut self, plan: &Plan) {
         self.incarnation += 1;
@@ -287,6 +307,7 @@ impl Host {
         self.loads = Loads::default();
         self.waiting.clear();
         self.disk.forget_queue();
+        (self.background, self.synced_ends) = Default::default();
         let mut boot = Boot::default();
         if !self.disk.names.contains_key(&FileName::MetaProperties) {
             boot.format = self.format(plan).into();

@@ -8,6 +8,7 @@
 //! | `addresses` | the present addresses of the nodes, and the node that a connection reaches |
 //! | `identity` | the key of a node, the format of its disk, and the configuration with which it starts |
 //! | `mixed_settings` | timeouts and sizes that differ from node to node |
+//! | `synced_ends` | the records whose damage a node has promised to notice |
 //! | `work` | counts the work of a node, for the check against busy loops |
 
 pub(crate) mod addresses;
@@ -16,6 +17,7 @@ pub(crate) mod host;
 mod hosts;
 mod identity;
 mod mixed_settings;
+mod synced_ends;
 pub(crate) mod work;
 
 pub(crate) use host::{CrashMoment, Deferred, Host, PlannedRestart, State};

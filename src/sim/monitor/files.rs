@@ -4,8 +4,9 @@ use crate::check::Evidence;
 use crate::check::event::ObservedEvent;
 use crate::check::files::Files;
 use crate::digest::Digest;
+use crate::ids::Offset;
 use crate::log::snapshot::Snapshot;
-use crate::log::{FileName, FileOp, FileRange, SnapshotId};
+use crate::log::{FileName, FileOp, FileRange, SnapshotId, checkpoint};
 use crate::sim::HostId;
 use crate::sim::disk::{Disk, EntryChange};
 use crate::sim::hosts::State;
@@ -56,6 +57,15 @@ impl Files for Disk {
 
     fn unsynced_bytes(&self, is_wanted: &dyn Fn(FileName) -> bool) -> Option<FileName> {
         self.names.iter().find(|&(&file, &number)| is_wanted(file) && self.files[number].is_dirty()).map(|it| *it.0)
+    }
+
+    fn recovery_point_in(&self, file: FileName) -> Offset {
+        let bytes = self.read(FileRange { file, at: 0, length: u64::MAX });
+        checkpoint::read_recovery_point(&bytes).ok().flatten().unwrap_or_default()
+    }
+
+    fn durable_recovery_point(&self) -> Offset {
+        Disk::durable_recovery_point(self)
     }
 
     fn written(&self, id: SnapshotId) -> Option<Timestamp> {

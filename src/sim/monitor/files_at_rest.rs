@@ -26,7 +26,7 @@ impl Monitor {
 
     fn show_files_from(&mut self, cluster: &ClusterView<'_>, host: HostId, rest: IdleReason, from: Offset) {
         let state = &cluster.hosts[host];
-        let (Some(node), true) = (state.node(), state.disk.is_idle()) else { return };
+        let (Some(node), true) = (state.node(), state.is_disk_idle()) else { return };
         let whole = |(file, length)| (file, state.disk.read(FileRange { file, at: 0, length }));
         let is_shown = |(file, _): &(FileName, u64)| !matches!(*file, FileName::Segment(base) | FileName::Index(base) | FileName::TimeIndex(base) if base < from);
         let files: Vec<_> = state.disk.listing().into_iter().filter(is_shown).map(whole).collect();

@@ -16,8 +16,8 @@ use std::ops::Range;
 
 use crate::check::{BatchMark, Damage, DiskView, DurabilityGap, MarkLog};
 use crate::ids::{Epoch, Offset};
-use crate::log::file::Directory;
-use crate::log::{FileName, FileOp, FileRange, QuorumState};
+use crate::log::file::{Directory, Replaced};
+use crate::log::{BackgroundQueue, FileName, FileOp, FileRange, QuorumState};
 use crate::record::{BatchHeader, HEADER_BYTES, RecordBatch};
 use crate::sim::disk::{Disk, EntryChange};
 use crate::sim::monitor::marks::shown::ShownLog;
@@ -255,10 +255,18 @@ impl Marks {
 
     /// Handles the completion of a disk operation: no power loss may undo it or an earlier one. Index files are exempt.
     pub fn complete(&mut self, disk: &Disk) {
+        self.complete_beside(disk, &BackgroundQueue::default());
+    }
+
+    /// The same while these operations are left in the background. No completion covers an unfinished raise of the recovery point.
+    pub(crate) fn complete_beside(&mut self, disk: &Disk, background: &BackgroundQueue) {
         if self.lapse.is_some() {
             return;
         }
-        let is_exempt = |name: FileName| matches!(name, FileName::Index(_) | FileName::TimeIndex(_));
+        let is_exempt = |name: FileName| match name {
+            FileName::RecoveryPoint | FileName::Temporary(Replaced::RecoveryPoint) => !background.is_empty(),
+            _ => matches!(name, FileName::Index(_) | FileName::TimeIndex(_)),
+        };
         let mut entries = disk.pending.iter().map(EntryChange::name).filter(|&name| !is_exempt(name));
         let end = self.marks.last().map(|mark| mark.end);
         self.lapse = match (entries.next(), disk.last_segment()) {

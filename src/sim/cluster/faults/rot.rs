@@ -1,7 +1,7 @@
 //! Rot: a power loss, after which bytes that were synced are damaged or gone.
 //!
-//! Only bytes below the recovery point are damaged. There a node can and must notice it, and recover (R11). Above that
-//! point, missing records look like a torn write, and the log's format cannot tell the difference.
+//! A node must notice the damage, and recover (R11). So only those records are damaged for which it has promised that: the
+//! records below its recovery point, and all that it synced a second ago. Damage of newer records looks like a torn write.
 //!
 //! The newest snapshot may be damaged, too. Damage loses nothing if an older snapshot and the log make up for it, or if a
 //! snapshot replaces the damaged segment. `skipped_damage` has the damage that no recovery reads.
@@ -10,7 +10,7 @@
 use crate::check::Damage;
 use crate::ids::Offset;
 use crate::log::snapshot::Snapshot;
-use crate::log::{FileName, SnapshotId, checkpoint};
+use crate::log::{FileName, SnapshotId};
 use crate::record::Batches;
 use crate::sim::HostId;
 use crate::sim::cluster::faults::skipped_damage::{SkippedDamage, is_skipped};
@@ -18,6 +18,7 @@ use crate::sim::cluster::faults::{Effect, Source};
 use crate::sim::cluster::{Cluster, Hooks};
 use crate::sim::decide::Stream;
 use crate::sim::disk::Disk;
+use crate::sim::hosts::Host;
 use crate::sim::image::SECTOR_BYTES;
 use crate::sim::monitor::marks::{DamagePoint, Marks};
 
@@ -60,21 +61,32 @@ impl Cluster<'_> {
         }
         let state = &self.hosts[host];
         let is_sound = state.marks.damage == Damage::None && !state.marks.has_rot && state.skipped_damage.is_none();
-        self.may_vote_later(host) && state.is_started() && is_sound && can_rot(&state.marks, &state.disk)
+        self.may_vote_later(host) && state.is_started() && is_sound && can_rot(state, self.promised_end(host))
+    }
+
+    /// The end of the records that the node synced a second ago, by its own clock. The promise does not hold while the disk has
+    /// not completed the node's operations, or while the process is paused.
+    fn promised_end(&self, host: HostId) -> Offset {
+        let state = &self.hosts[host];
+        match state.node().is_some() && state.is_disk_idle() && !state.is_paused {
+            true => state.synced_ends.promised(state.clock.read(self.now).monotonic),
+            false => Offset::ZERO,
+        }
     }
 
     /// Cuts the power of a node and damages its synced bytes.
     pub(super) fn rot(&mut self, hooks: &mut impl Hooks, host: HostId) {
+        let promised = self.promised_end(host);
         self.power_off(hooks, host);
         if self.servers.is_some() {
             return self.damage_server(hooks, host);
         }
         let state = &mut self.hosts[host];
         // The power loss may have finished a step of cleaning or of an install.
-        if !can_rot(&state.marks, &state.disk) {
+        if !can_rot(state, promised) {
             return;
         }
-        let below = batches_below(&state.marks, recovery_point(&state.disk));
+        let below = batches_below(&state.marks, state.disk.durable_recovery_point().max(promised));
         let newest = state.marks.valid_snapshots().pop();
         let (corruption, point) = match newest.filter(|_| below <= state.marks.cleaned() || state.stream.chance(1, 3)) {
             Some(id) => (corrupt_snapshot(&mut state.disk, &mut state.marks, id, &mut state.stream), None),
@@ -108,9 +120,9 @@ impl Cluster<'_> {
     }
 }
 
-/// Whether a snapshot or a segment has records below the recovery point. During an install that point is 0.
-fn can_rot(marks: &Marks, disk: &Disk) -> bool {
-    let point = recovery_point(disk);
+/// Whether a snapshot or a segment has records whose damage the node must notice. During an install the recovery point is 0.
+fn can_rot(Host { marks, disk, .. }: &Host, promised: Offset) -> bool {
+    let point = disk.durable_recovery_point().max(promised);
     batches_below(marks, point) > 0 && point >= marks.covered()
 }
 
@@ -159,14 +171,7 @@ fn settle_names(disk: &mut Disk) {
     }
 }
 
-/// The recovery point on the platter; 0 without one.
-fn recovery_point(disk: &Disk) -> Offset {
-    let number = disk.durable_names.get(&FileName::RecoveryPoint);
-    let point = number.and_then(|&number| checkpoint::read_recovery_point(&disk.files[number].durable()).ok());
-    point.flatten().unwrap_or(Offset::ZERO)
-}
-
-/// The number of batches that begin below the recovery point.
+/// The number of batches that begin below an offset.
 fn batches_below(marks: &Marks, point: Offset) -> usize {
     marks.view().log.partition_point(|mark| mark.base < point)
 }
@@ -188,7 +193,10 @@ fn corrupt(
     let number = disk.names[&FileName::Segment(segment)];
     let mut bytes = disk.files[number].cache.clone();
     let at = from + stream.index(to - from);
-    let corruption = draw_corruption(stream, bytes[at], lower_epoch(marks, index));
+    let corruption = match draw_corruption(stream, bytes[at], lower_epoch(marks, index)) {
+        Corruption::RecoveryPoint if !disk.names.contains_key(&FileName::RecoveryPoint) => Corruption::Flip,
+        drawn => drawn,
+    };
     match corruption {
         // Half of the flips hit the few bytes that the checksum does not cover.
         Corruption::Flip if at.is_multiple_of(2) => bytes[from + at / 2 % UNCHECKED_BYTES] ^= 1 << stream.index(8),

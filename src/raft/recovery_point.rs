@@ -1,0 +1,95 @@
+//! Raises the recovery point soon after records are flushed, so that recovery does not take their damage for an unfinished
+//! write (R11).
+//!
+//! A raise only adds a proof, and no other operation relies on it. So the driver writes it in the background, beside the
+//! appends. Every write of the point that other operations do rely on is an ordinary disk operation.
+//!
+//! **Invariants**
+//! - No raise is emitted while an ordinary operation that may write the point is incomplete. The raise could overtake it.
+
+use std::time::Duration;
+
+use crate::ids::Offset;
+use crate::log::{DiskOp, DiskSeq};
+use crate::plant::Plant;
+use crate::raft::context::Context;
+use crate::raft::step::Effect;
+use crate::time::Instant;
+
+/// The writes of the recovery point in this incarnation. They do not count while the replica is recovering.
+#[derive(Debug)]
+pub(super) struct RecoveryPoint {
+    /// The point on disk is at least this offset when the emitted disk operations are complete.
+    pub certain: Offset,
+    /// The point that was written last, also in the background.
+    written: Offset,
+    /// The bytes that were appended above that point.
+    pub bytes_above: usize,
+    /// The last disk operation that may write the point.
+    pub changed_by: DiskSeq,
+    /// When the flushed records above the point have waited long enough.
+    due: Option<Instant>,
+}
+
+impl RecoveryPoint {
+    /// The point that is on disk.
+    pub fn at(offset: Offset) -> RecoveryPoint {
+        RecoveryPoint { certain: offset, written: offset, bytes_above: 0, changed_by: DiskSeq(0), due: None }
+    }
+
+    /// Follows the install of a snapshot, for which the layout has written its end.
+    pub fn follow_install(&mut self, end: Offset) {
+        *self = RecoveryPoint { changed_by: self.changed_by, ..RecoveryPoint::at(end) };
+    }
+
+    /// Follows a truncation of the log, for which the layout lowers the point.
+    pub fn lower(&mut self, end: Offset) {
+        (self.certain, self.written) = (self.certain.min(end), self.written.min(end));
+    }
+}
+
+/// Writes the point before all later disk operations.
+pub(super) fn write(ctx: &mut Context, offset: Offset) {
+    ctx.disk(DiskOp::RecoveryPoint(offset));
+    let point = &mut ctx.recovery_point;
+    (point.certain, point.written, point.due) = (offset, offset, None);
+}
+
+/// Raises the point to the flushed end in the background, when enough bytes are above the point or [`DELAY`] has passed.
+pub(super) fn poll(ctx: &mut Context) {
+    if !may_rise(ctx) {
+        ctx.recovery_point.due = None;
+        return;
+    }
+    let (now, has_timer) = (ctx.instant(), !ctx.plants().contains(Plant::RecoveryPointWaitsForBytes));
+    let point = &mut ctx.recovery_point;
+    let is_late = has_timer && *point.due.get_or_insert(now + DELAY) <= now;
+    if (is_late || point.bytes_above >= ctx.config.recovery_point_bytes) && point.changed_by <= ctx.disk_done {
+        (point.written, point.bytes_above, point.due) = (ctx.log.flushed(), ctx.log.unflushed_bytes(), None);
+        ctx.emit(Effect::RaiseRecoveryPoint(ctx.log.flushed()));
+    }
+}
+
+/// The counterpart of [`poll`] for a driver without background writes, after each flush.
+pub(super) fn write_after_bytes(ctx: &mut Context) {
+    if may_rise(ctx) && ctx.recovery_point.bytes_above >= ctx.config.recovery_point_bytes {
+        ctx.recovery_point.bytes_above = ctx.log.unflushed_bytes();
+        write(ctx, ctx.log.flushed());
+    }
+}
+
+/// When [`poll`] must be called, unless a disk operation completes first.
+pub(super) fn deadline(ctx: &Context) -> Option<Instant> {
+    ctx.recovery_point.due.filter(|_| ctx.recovery_point.changed_by <= ctx.disk_done)
+}
+
+fn may_rise(ctx: &Context) -> bool {
+    ctx.log.flushed() > ctx.recovery_point.written
+        && !ctx.vote_recovery.is_recovering()
+        && !ctx.snapshots.is_installing()
+        && !ctx.shutdown.is_closing()
+        && !ctx.plants().contains(Plant::RecoveryPointStays)
+}
+
+/// A record is promised to be below the point a second after its sync. This leaves three quarters of that second to the disk.
+const DELAY: Duration = Duration::from_millis(250);

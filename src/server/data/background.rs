@@ -1,0 +1,84 @@
+//! The thread that raises the recovery point, so that no append waits for the two syncs of a raise.
+//!
+//! **Invariants**
+//! - After the first error the thread carries out nothing more (R9).
+
+use std::sync::{Condvar, Mutex, MutexGuard, PoisonError};
+
+use mio::Waker;
+
+use crate::log::{BackgroundQueue, FileOp};
+use crate::server::data::files::{DataDirectory, FileError};
+
+/// The state that this thread shares with the node's thread and the disk thread.
+#[derive(Debug, Default)]
+pub(super) struct Background {
+    state: Mutex<State>,
+    changed: Condvar,
+}
+
+/// The raises, and the progress of the thread.
+#[derive(Debug, Default)]
+struct State {
+    queue: BackgroundQueue,
+    is_working: bool,
+    is_closed: bool,
+    error: Option<FileError>,
+}
+
+impl Background {
+    /// Carries out raises until [`Background::close`] or an error. `waker` interrupts the node's poll after an error.
+    pub fn serve(&self, mut directory: DataDirectory, waker: &Waker) {
+        while let Some(operation) = self.take() {
+            let error = directory.perform(&operation).err();
+            directory.take_sync_times().for_each(drop);
+            let mut state = self.lock();
+            state.is_working = false;
+            if error.is_some() {
+                (state.is_closed, state.error) = (true, error);
+                let _ = waker.wake();
+            }
+            self.changed.notify_all();
+        }
+    }
+
+    /// Hands the operations of a raise to the thread.
+    pub fn push(&self, raise: Vec<FileOp>) {
+        self.lock().queue.push(raise);
+        self.changed.notify_all();
+    }
+
+    /// Waits until this operation of the ordinary queue may be carried out.
+    pub fn await_turn(&self, operation: &FileOp) -> Result<(), FileError> {
+        if !BackgroundQueue::must_finish_before(operation) {
+            return Ok(());
+        }
+        let mut state = self.wait_while(|state| state.is_working || !(state.queue.is_empty() || state.is_closed));
+        state.error.take().map_or(Ok(()), Err)
+    }
+
+    /// The error that has ended the thread, once.
+    pub fn check(&self) -> Result<(), FileError> {
+        self.lock().error.take().map_or(Ok(()), Err)
+    }
+
+    /// Ends the thread after its present operation.
+    pub fn close(&self) {
+        self.lock().is_closed = true;
+        self.changed.notify_all();
+    }
+
+    fn take(&self) -> Option<FileOp> {
+        let mut state = self.wait_while(|state| state.queue.is_empty() && !state.is_closed);
+        state.is_working = !state.is_closed;
+        if state.is_closed { None } else { state.queue.take() }
+    }
+
+    fn wait_while(&self, must_wait: impl Fn(&State) -> bool) -> MutexGuard<'_, State> {
+        self.changed.wait_while(self.lock(), |state| must_wait(state)).unwrap_or_else(PoisonError::into_inner)
+    }
+
+    fn lock(&self) -> MutexGuard<'_, State> {
+        self.state.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
