@@ -58,7 +58,7 @@ pub fn play(scenarios: &mut Vec<Named>, core: Option<&str>, tell: &dyn Fn(&str))
     fit_to_cores(scenarios, core, tell).map(|left_out| left_out.lines().for_each(|line| tell(line)))
 }
 
-/// The same, but it returns what is left out. `tell` is called only for a core that must be built first.
+/// The same, but it returns what is left out. `tell` is called only for steps that can never act, and before a build.
 pub(crate) fn fit_to_cores(
     scenarios: &mut Vec<Named>,
     core: Option<&str>,
@@ -67,6 +67,7 @@ pub(crate) fn fit_to_cores(
     if let Some(core) = core {
         scenarios.iter_mut().for_each(|named| named.scenario.set_core(core));
     }
+    scenarios.iter().flat_map(|named| named.scenario.step_warnings()).for_each(|warning| tell(&warning));
     let cores: BTreeSet<&str> = scenarios.iter().flat_map(|named| named.scenario.cores()).collect();
     cores.into_iter().try_for_each(|core| foreign::open(core, tell))?;
     if let Some(why) = scenarios.iter().find_map(refuse_upgrade) {

@@ -35,6 +35,7 @@ use crate::report::schema::sweep::KnownViolation;
 use crate::scenario::FaultKind;
 use crate::scenario::drawn::Plan;
 use crate::scenario::fault::Severity;
+use crate::sim::drivers::script::missed::MissedStep;
 use crate::sim::foreign::turns::in_turn;
 use crate::sim::monitor::recorder::Trace;
 use crate::sim::runner::Played;
@@ -223,6 +224,8 @@ pub(crate) enum Update<'a> {
     /// Neither the scenario nor the baseline expects this failure.
     Failed(&'a Named, u64, &'a RunFailure),
     Warned(&'a Named, u64, &'a [Detailed]),
+    /// Steps of this seed did not do all that they should.
+    Missed(&'a Named, u64, &'a [MissedStep]),
     /// The first seed that has come out differently the second time.
     Nondeterministic(&'a Named, u64),
     Undecided(&'a Named, &'a Finished, &'a NodeStates),
@@ -346,6 +349,9 @@ impl Sweeper<'_> {
         let failed = sweep.failed;
         if made.digests.is_some() && sweep.nondeterminism.is_none() {
             (self.report)(Update::Nondeterministic(&named, made.outcome.seed));
+        }
+        if !made.missed_steps.is_empty() {
+            (self.report)(Update::Missed(&named, made.outcome.seed, &made.missed_steps));
         }
         if !made.warnings.is_empty() {
             (self.report)(Update::Warned(&named, made.outcome.seed, &made.warnings));

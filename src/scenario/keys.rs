@@ -87,6 +87,7 @@ pub const CONDITION: &[&str] = &[
 /// [`crate::scenario::impairment`].
 pub const ACTIONS: &[&str] = &[
     "crash",
+    "power",
     "kill",
     "shutdown",
     "pause",

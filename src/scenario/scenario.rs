@@ -34,10 +34,10 @@ pub use crate::scenario::workload::{CLIENTS_MAX, OPERATIONS_MAX, VALUE_BYTES_MAX
 /// with every seed.
 #[derive(Clone, Debug)]
 pub struct Scenario {
-    file: String,
+    pub(super) file: String,
     hash: u64,
     pub(crate) root: Value,
-    properties: Vec<String>,
+    pub(super) properties: Vec<String>,
     /// The plan at the least of every range: for everything that no seed changes.
     pub(crate) least: Plan,
     /// The most observers that a seed gives it.
@@ -320,7 +320,7 @@ impl Scenario {
 }
 
 /// Reads a whole scenario in one way: at the least or the most of every range, or drawn.
-fn read(reader: &Reader<'_>, root: &Value) -> Result<Plan, ScenarioError> {
+pub(super) fn read(reader: &Reader<'_>, root: &Value) -> Result<Plan, ScenarioError> {
     let root = Node { path: String::new(), value: root };
     let object = reader.object(&root, keys::SCENARIO)?;
     let about = read_about(reader, &object)?;

@@ -282,7 +282,7 @@ impl<'a, 'r> ScriptReader<'a, 'r> {
         let target = || self.target(&value, Place::Action);
         let refused = || object.get("refused").map(|node| self.reader.word(&node, keys::REFUSALS)).transpose();
         let action = match name {
-            "crash" => Action::Crash(target()?),
+            "crash" | "power" => Action::Crash(target()?),
             "kill" => Action::Kill(target()?),
             "shutdown" => Action::Shutdown { target: target()?, within: duration("within")?.unwrap_or(GRACE) },
             "pause" => Action::Pause { target: target()?, lasting: duration("lasting")? },
@@ -307,6 +307,7 @@ impl<'a, 'r> ScriptReader<'a, 'r> {
                 let address = self.reader.word(&self.reader.require(&object, "as")?, keys::ADVERTISED)?;
                 Action::Advertise { nodes: target()?, address }
             }
+            "heal" if is_list_of_pairs(&value) => Action::HealLinks(self.pairs(&value, Place::Link)?),
             "heal" => Action::HealNodes(target()?),
             _ => Action::OneOf(self.alternatives(&value)?),
         };
@@ -444,6 +445,12 @@ fn is_list_of_lists(node: &Node<'_>) -> bool {
     matches!(&node.value.shape, Shape::List(values) if !values.is_empty() && values.iter().all(is_list))
 }
 
+/// Whether a value is written like the pairs of `cut`.
+fn is_list_of_pairs(node: &Node<'_>) -> bool {
+    let is_pair = |value: &Value| matches!(&value.shape, Shape::List(ends) if ends.len() == 2);
+    matches!(&node.value.shape, Shape::List(values) if !values.is_empty() && values.iter().all(is_pair))
+}
+
 /// The keys that may stand beside the name of an action.
 fn options_of(name: &str) -> Vec<&'static str> {
     let own = match name {
@@ -453,7 +460,7 @@ fn options_of(name: &str) -> Vec<&'static str> {
         "reformat" => vec!["with", "controllers"],
         "move" => vec!["to"],
         "advertise" => vec!["as"],
-        "crash" | "kill" => vec!["during", "lasting"],
+        "crash" | "power" | "kill" => vec!["during", "lasting"],
         "pause" | "rot" | "isolate" | "partition" | "cut" | "cut_one_way" => vec!["lasting"],
         _ => Entry::parse(name).map(Entry::options).unwrap_or_default(),
     };

@@ -251,6 +251,7 @@ pub(crate) fn action(of: &Action) -> Value {
         }
         Action::Heal => Value::text("heal"),
         Action::HealNodes(of) => Value::object([("heal", target(of))]),
+        Action::HealLinks(links) => Value::object([("heal", pairs(links))]),
         Action::AddVoter { nodes, .. } => request("add_voter", target(nodes)),
         Action::RemoveVoter { nodes, .. } => request("remove_voter", target(nodes)),
         Action::UpgradeQuorum { refused: None } => Value::text("upgrade"),

@@ -6,6 +6,7 @@ use crate::outcome::Verdict;
 use crate::scenario::drawn::Plan;
 use crate::sim::Finished;
 use crate::sim::cluster::faults::enacted::TimedAction;
+use crate::sim::drivers::script::missed::MissedStep;
 use crate::sim::foreign::answer::Prevented;
 use crate::sim::foreign::{CoreError, Cores, ForeignNodes};
 use crate::sim::monitor::recorder::Trace;
@@ -50,6 +51,7 @@ pub(crate) struct Played {
     pub prevented: Vec<Prevented>,
     /// The first harmless violation of each kind, in the order of time.
     pub warnings: Vec<Detailed>,
+    pub missed_steps: Vec<MissedStep>,
 }
 
 impl<'r> Runner<'r> {
@@ -98,7 +100,7 @@ impl<'r> Runner<'r> {
         }
         world.cluster.end_foreign().await;
         let (is_spent, actions) = (world.events() >= most, world.cluster.faults().enacted.actions().to_vec());
-        let warnings = world.cluster.monitor().warnings();
+        let (warnings, missed_steps) = (world.cluster.monitor().warnings(), world.missed_steps());
         let (mut finished, mut earlier, states) = world.finish_packed();
         if earlier.count() > 0 && matches!(finished.outcome.verdict, Verdict::Violated(_)) {
             finished.outcome.trace = std::mem::take(&mut earlier).followed_by(&finished.outcome.trace).collect();
@@ -106,7 +108,7 @@ impl<'r> Runner<'r> {
         if is_spent && finished.outcome.is_stopped {
             finished.outcome.verdict = Verdict::Undecided(format!("after {most} events it is not over"));
         }
-        Played { finished, actions, earlier, states, prevented: Vec::new(), warnings }
+        Played { finished, actions, earlier, states, prevented: Vec::new(), warnings, missed_steps }
     }
 }
 
@@ -116,7 +118,8 @@ impl Played {
         let mut world = World::of(plan, Trace::Digest, ForeignNodes::none());
         world.cluster.monitor_mut().on_core_error(Instant::ZERO, None, error);
         let (finished, earlier, states) = world.finish_packed();
-        Played { finished, actions: Vec::new(), earlier, states, prevented: Vec::new(), warnings: Vec::new() }
+        let (actions, prevented, warnings, missed_steps) = Default::default();
+        Played { finished, actions, earlier, states, prevented, warnings, missed_steps }
     }
 }
 

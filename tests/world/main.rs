@@ -35,6 +35,7 @@ mod library;
 mod limits;
 mod memory;
 mod mildest;
+mod missed_steps;
 mod namesakes;
 mod outputs;
 mod places;

@@ -317,9 +317,10 @@ pub(crate) fn targets_of(action: &mut Action) -> Vec<&mut Target> {
         Action::Reformat { nodes, controllers: others, .. } | Action::Move { nodes, to: others } => {
             others.iter_mut().chain([nodes]).collect()
         }
-        Action::Cut(pairs) | Action::CutOneWay(pairs) | Action::ImpairLinks { links: pairs, .. } => {
-            pairs.iter_mut().flat_map(|(from, to)| [from, to]).collect()
-        }
+        Action::Cut(pairs)
+        | Action::CutOneWay(pairs)
+        | Action::HealLinks(pairs)
+        | Action::ImpairLinks { links: pairs, .. } => pairs.iter_mut().flat_map(|(from, to)| [from, to]).collect(),
         Action::Partition(groups) => groups.iter_mut().collect(),
         Action::Timed { action, .. } => targets_of(action),
         // The faults of a run have no alternatives.

@@ -110,10 +110,11 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     };
     let replay_of = |named: &Named| show::replay(named, seed, &arguments.plant, &known, events_max);
     let Shown { named, played, first_digest, known: again } = known_run::play(&known, named, play, replay_of);
-    let (named, Played { finished, earlier, states, warnings, .. }) = (&named, &played);
+    let (named, Played { finished, earlier, states, warnings, missed_steps, .. }) = (&named, &played);
     foreign::misfit(&finished.outcome).map_or(Ok(()), Err)?;
     let plan = plan_for(named, seed, quirks);
-    let (replay, warnings) = (replay_of(named), warnings::of_run(named, seed, warnings, replay_of));
+    let (replay, mut warnings) = (replay_of(named), warnings::of_run(named, seed, warnings, replay_of));
+    warnings.join(warnings::of_steps(named, seed, missed_steps));
     let ordered = ordered::compare(&plan, &finished.outcome, options);
     let evidence =
         shared_state::before(evidence::of_failure(&plan, finished, states), &plan, &finished.outcome, options);

@@ -54,6 +54,7 @@ impl SweepLog<'_> {
             Update::Warned(named, seed, found) => {
                 self.warnings.join(warnings::of_run(named, seed, found, |named| replay_of(named, seed, self.options)));
             }
+            Update::Missed(named, seed, steps) => self.warnings.join(warnings::of_steps(named, seed, steps)),
             Update::Nondeterministic(named, seed) => self.print(named, seed, "gives two different runs"),
             Update::Undecided(named, finished, states) => self.on_undecided(named, finished, states),
             Update::Unfinished(named, seed) => self.unfinished.entry(named.name.clone()).or_default().extend([seed]),

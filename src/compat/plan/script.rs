@@ -229,6 +229,9 @@ impl From<live::Action> for Action {
             Live::Resign(nodes) => Action::Resign(nodes),
             Live::Isolate(nodes) => Action::Isolate(nodes),
             Live::HealNodes(nodes) => Action::HealNodes(nodes),
+            Live::HealLinks(pairs) => Action::HealNodes(Target::List(
+                pairs.into_iter().map(|(one, other)| Target::List(vec![one, other])).collect(),
+            )),
             Live::Shutdown { target, within } => Action::Shutdown { target, within },
             Live::Pause { target, lasting } => Action::Pause { target, lasting },
             Live::Partition(groups) => Action::Partition(groups),
@@ -242,6 +245,16 @@ impl From<live::Action> for Action {
             Live::OneOf(actions) => Action::OneOf(all(actions)),
         }
     }
+}
+
+/// The pairs of a `heal` of links, which the released action has as a list of lists of two.
+fn pairs_in(target: &Target) -> Option<Vec<(Target, Target)>> {
+    let Target::List(entries) = target else { return None };
+    let pair = |entry: &Target| match entry {
+        Target::List(ends) if ends.len() == 2 => Some((ends[0].clone(), ends[1].clone())),
+        _ => None,
+    };
+    entries.iter().map(pair).collect()
 }
 
 impl From<Action> for live::Action {
@@ -267,7 +280,7 @@ impl From<Action> for live::Action {
             Action::Rot(nodes) => Live::Rot(nodes),
             Action::Resign(nodes) => Live::Resign(nodes),
             Action::Isolate(nodes) => Live::Isolate(nodes),
-            Action::HealNodes(nodes) => Live::HealNodes(nodes),
+            Action::HealNodes(nodes) => pairs_in(&nodes).map_or(Live::HealNodes(nodes), Live::HealLinks),
             Action::Shutdown { target, within } => Live::Shutdown { target, within },
             Action::Pause { target, lasting } => Live::Pause { target, lasting },
             Action::Partition(groups) => Live::Partition(groups),

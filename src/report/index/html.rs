@@ -42,7 +42,7 @@ pub(crate) fn render(index: &Index, additions: &Additions, comparison: Option<&C
         ("script", SCRIPT.to_owned()),
         ("badge", badge(exit)),
         ("sentence", sentence(index) + &String::from_iter(compared)),
-        ("facts", facts(index, &additions.builds)),
+        ("facts", facts(index, additions)),
         ("properties", property_tables::section(index)),
         ("ways", failures(index, &additions.mildest, comparison)),
         ("heat", heat::map(index)),
@@ -87,7 +87,7 @@ fn made_by(maker: &SweepOrigin) -> String {
     format!("{}{commit}, program 0x{:016x}", maker.version, maker.program)
 }
 
-fn facts(index: &Index, builds: &[CoreBuild]) -> String {
+fn facts(index: &Index, additions: &Additions) -> String {
     let mut facts = vec![
         ("digest", format!("0x{:016x}", index.digest())),
         ("events", digits(index.runs.iter().map(|run| run.events).sum())),
@@ -98,10 +98,11 @@ fn facts(index: &Index, builds: &[CoreBuild]) -> String {
     let shards: Vec<String> = index.shards.iter().map(shard).collect();
     facts.push(("swept", shards.join("; ")));
     facts.extend(index.maker.core.iter().map(|core| ("core", core.clone())));
-    facts.extend(builds.iter().map(CoreBuild::fact));
+    facts.extend(additions.builds.iter().map(CoreBuild::fact));
     facts.extend((!index.maker.plants.is_empty()).then(|| ("injected", index.maker.plants.join(", "))));
     facts.extend(index.never_exercised().into_iter().map(|mark| ("never exercised", mark.to_owned())));
     facts.extend(index.escapes().into_iter().map(|told| ("not caught", told)));
+    facts.extend(additions.warnings.missed_in_words().into_iter().map(|step| ("missed step", step)));
     facts.extend(index.missing_words().map(|missing| ("missing", missing)));
     for found in &index.nondeterminism {
         let (first, second) = found.digests;

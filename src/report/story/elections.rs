@@ -71,7 +71,7 @@ pub fn votes(past: &Past<'_>, of: u64, epoch: u64) -> Vec<Moment> {
 /// The last drill, which is one request to a quiet cluster or one fault in it, and the changes of roles since.
 pub fn drill(past: &Past<'_>) -> Vec<Moment> {
     let drilled = |event: &TypedEvent<'_>| match &event.kind {
-        Kind::Fault(fault) if fault.kind.is_none() && fault.is_drill() => Some(fault.text.to_string()),
+        Kind::Fault(fault) if fault.is_drill() => Some(fault.text.to_string()),
         _ => None,
     };
     let Some((begin, what)) = past.trace.iter().enumerate().rev().find_map(|(row, event)| Some((row, drilled(event)?)))

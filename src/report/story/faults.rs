@@ -1,9 +1,10 @@
-//! The lasting faults that were in force at the nodes of a story, at the times of its moments.
+//! The lasting faults that were in force at the nodes of a story, at the times of its moments, and the faults that stopped them.
 
 use std::cmp::Reverse;
 
 use crate::report::story::past::Past;
 use crate::report::story::{Moment, Weight};
+use crate::scenario::fault::{Fault, FaultKind, Severity};
 use crate::sort::Sort;
 use crate::time::Instant;
 use crate::trace::states::Course;
@@ -24,7 +25,22 @@ pub(super) fn in_force(past: &Past<'_>, told: &[Moment]) -> Vec<Moment> {
             }
         }
     }
+    let stops = told.iter().rev().filter_map(|moment| stop_before(past, moment.row));
+    let untold = stops.filter(|row| told.iter().all(|moment| moment.row != *row)).take(FAULTS_MAX);
+    found.extend(untold.map(|row| Moment::new(Weight::Helpful, row, words::what(&past.trace[row]))));
     found
+}
+
+/// The fault that ended the last process of a node, if this event is the node's start.
+fn stop_before(past: &Past<'_>, start: usize) -> Option<usize> {
+    let (Kind::Started { .. }, place @ Place::Node(node)) = (&past.trace[start].kind, past.trace[start].place) else {
+        return None;
+    };
+    let is_start =
+        |row: &usize| past.trace[*row].place == place && matches!(past.trace[*row].kind, Kind::Started { .. });
+    let ends_process = |kind: FaultKind| Fault::from(kind).severity() >= Severity::Kills;
+    let is_stop = |row: &usize| matches!(&past.trace[*row].kind, Kind::Fault(it) if it.node == Some(node) && it.kind.is_some_and(ends_process));
+    (0..start).rev().take_while(|row| !is_start(row)).filter(is_stop).last()
 }
 
 /// The faults at the node of an event. A client's event counts at the node that has answered, and the violation of no single node at all.

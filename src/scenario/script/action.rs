@@ -21,7 +21,7 @@ pub(crate) enum Action {
     Restart(Target),
     /// Kill, and replace the disk by an empty one.
     Wipe(Target),
-    /// Power loss, and synced bytes below the recovery point are damaged or gone.
+    /// Power loss, and synced bytes are damaged or gone.
     Rot(Target),
     /// Ask the leader among these to resign.
     Resign(Target),
@@ -41,6 +41,8 @@ pub(crate) enum Action {
     Heal,
     /// Heal all links of these nodes, and end the impairments of the nodes and of their links.
     HealNodes(Target),
+    /// Heal the links of these pairs in both directions, and end their impairments.
+    HealLinks(Vec<(Target, Target)>),
     /// The operator makes each of these nodes a voter. With `refused` it sends the request as it is, and once, and the
     /// leader must answer with this error code.
     AddVoter { nodes: Target, refused: Option<i16> },
@@ -87,7 +89,7 @@ impl Action {
             Action::OneOf(actions) => actions.iter().any(|action| action.injects(fault)),
             Action::Timed { during: Some(Moment::Recovery), .. } if fault == Fault::KillInRecovery => true,
             Action::Timed { action, .. } => action.injects(fault),
-            Action::Restart(_) | Action::Heal | Action::HealNodes(_) => false,
+            Action::Restart(_) | Action::Heal | Action::HealNodes(_) | Action::HealLinks(_) => false,
             Action::AddVoter { .. } | Action::RemoveVoter { .. } | Action::UpgradeQuorum { .. } => false,
         }
     }
@@ -137,6 +139,7 @@ impl Action {
     pub fn cuts_or_stops(&self) -> bool {
         match self {
             Action::Crash(_) | Action::Kill(_) | Action::Restart(_) | Action::Heal | Action::HealNodes(_) => true,
+            Action::HealLinks(_) => true,
             Action::Isolate(_) | Action::Partition(_) | Action::Cut(_) | Action::CutOneWay(_) => true,
             Action::Timed { action, .. } => action.cuts_or_stops(),
             other => other.is_request(),

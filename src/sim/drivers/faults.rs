@@ -6,7 +6,7 @@ use std::rc::Rc;
 use std::time::Duration;
 
 use crate::scenario::Fault;
-use crate::scenario::script::{Action, Target};
+use crate::scenario::script::{Action, Moment, Target};
 use crate::sim::HostId;
 use crate::sim::cluster::Cluster;
 use crate::sim::cluster::faults::{Effect, Source};
@@ -15,6 +15,7 @@ use crate::sim::drivers::nemesis::choices::Chooser;
 use crate::sim::drivers::nemesis::nemesis::Delayed;
 use crate::sim::drivers::operator::Goal;
 use crate::sim::drivers::script::effects::{self, Choice, Timing};
+use crate::sim::drivers::script::missed::MissedStep;
 use crate::sim::hosts::PlannedRestart;
 
 impl Drivers {
@@ -55,6 +56,11 @@ impl Drivers {
         }
     }
 
+    /// The steps that have not done all that the scenario asked for.
+    pub(crate) fn missed_steps(&self) -> &[MissedStep] {
+        self.script.missed.all()
+    }
+
     /// Injects these effects in order. A power loss may follow a random kill.
     pub(super) fn inject_all(&mut self, cluster: &mut Cluster<'_>, source: Source, effects: Vec<Effect>) {
         for effect in effects {
@@ -63,6 +69,11 @@ impl Drivers {
                 Effect::Stop(ref stop) if stop.kind == Fault::Kill => Some(stop.host),
                 _ => None,
             };
+            match effect {
+                Effect::Crash { host, .. } if source == Source::Step => self.script.missed.on_crash(host),
+                Effect::Stop(ref stop) if source == Source::Step => self.script.missed.on_crash(stop.host),
+                _ => {}
+            }
             cluster.inject(self, source.clone(), effect);
             if let Some(host) = killed.filter(|_| source == Source::Nemesis) {
                 self.nemesis.maybe_lose_power_soon(cluster, host);
@@ -85,11 +96,19 @@ impl Drivers {
             }
             Action::Heal => cluster.inject(self, Source::Step, Effect::Heal { hosts: None }),
             Action::HealNodes(target) => {
-                let hosts = Some(self.script.resolve(cluster, target, &[]));
+                let hosts = Some(self.script.resolve_victims(cluster, target));
                 cluster.inject(self, Source::Step, Effect::Heal { hosts });
             }
+            Action::HealLinks(pairs) => {
+                let mut named = Vec::new();
+                for pair in pairs {
+                    let groups = self.script.resolve_pair(cluster, pair, &mut named);
+                    let effect = effects::heal_links(cluster, groups);
+                    self.inject_step(cluster, effect);
+                }
+            }
             Action::Impair { impairment, nodes } => {
-                let hosts = self.script.resolve(cluster, nodes, &[]);
+                let hosts = self.script.resolve_victims(cluster, nodes);
                 cluster.inject(self, Source::Step, Effect::Impair { impairment: *impairment, hosts });
             }
             Action::ImpairLinks { impairment, links } => {
@@ -108,20 +127,13 @@ impl Drivers {
             Action::UpgradeQuorum { refused } => self.give_goal(cluster, Goal::Upgrade, *refused),
             Action::Reformat { nodes, format, controllers } => {
                 let controllers = controllers.as_ref().map(|them| self.script.resolve_sorted(cluster, them));
-                for host in self.script.resolve(cluster, nodes, &[]) {
+                for host in self.script.resolve_victims(cluster, nodes) {
                     let effect = Effect::Reformat { host, format: *format, controllers: controllers.clone() };
                     let effect = effects::wipe(cluster, self.operator.as_ref(), host, effect);
                     self.inject_step(cluster, effect);
                 }
             }
-            Action::Move { nodes, to } => {
-                let nodes = self.script.resolve(cluster, nodes, &[]);
-                let to = to.as_ref().map(|to| self.script.resolve(cluster, to, &nodes)).unwrap_or_default();
-                for (index, host) in nodes.into_iter().enumerate() {
-                    let effect = effects::move_node(cluster, host, to.get(index).copied());
-                    self.inject_step(cluster, effect);
-                }
-            }
+            Action::Move { nodes, to } => self.move_nodes(cluster, nodes, to.as_ref()),
             Action::Timed { action, during, lasting } => match &**action {
                 Action::Kill(target) | Action::Crash(target) | Action::Rot(target) => {
                     self.act_on_each(cluster, action, target, Timing { during: during.as_ref(), lasting: *lasting });
@@ -141,9 +153,30 @@ impl Drivers {
     }
 
     fn act_on_each(&mut self, cluster: &mut Cluster<'_>, action: &Action, target: &Target, timing: Timing<'_>) {
-        for host in self.script.resolve(cluster, target, &[]) {
+        let hosts = self.script.resolve_victims(cluster, target);
+        if let Some(why) = effects::finds_none(cluster, action, &hosts) {
+            self.script.miss(cluster, why);
+        }
+        for host in hosts {
+            match timing.during {
+                Some(Moment::Recovery) => self.script.await_recovery(host),
+                Some(_) => self.script.await_crash(host),
+                None => {}
+            }
             let effect =
                 effects::on_node(cluster, self.operator.as_ref(), &mut self.planned_crashes, action, host, timing);
+            self.inject_step(cluster, effect);
+        }
+    }
+
+    fn move_nodes(&mut self, cluster: &mut Cluster<'_>, nodes: &Target, to: Option<&Target>) {
+        let nodes = self.script.resolve_victims(cluster, nodes);
+        let addresses = to.map(|to| self.script.resolve(cluster, to, &nodes));
+        if addresses.as_ref().is_some_and(|addresses| addresses.len() < nodes.len()) {
+            self.script.miss(cluster, "`to` has too few nodes, so a node moves to a new address".to_owned());
+        }
+        for (index, host) in nodes.into_iter().enumerate() {
+            let effect = effects::move_node(cluster, host, addresses.as_ref().and_then(|to| to.get(index).copied()));
             self.inject_step(cluster, effect);
         }
     }
@@ -176,7 +209,7 @@ impl Drivers {
                 }
             }
             Action::Isolate(target) => {
-                for host in self.script.resolve(cluster, target, &[]) {
+                for host in self.script.resolve_victims(cluster, target) {
                     let others = cluster.roster().nodes().filter(|&other| other != host).collect();
                     cut(self, cluster, Fault::Isolate, [vec![host], others]);
                 }
@@ -190,7 +223,7 @@ impl Drivers {
         match choice {
             Ok(Some(effect)) => cluster.inject(self, Source::Step, effect),
             Ok(None) => {}
-            Err(why_not) => cluster.note(|| why_not),
+            Err(why_not) => self.script.miss(cluster, why_not),
         }
     }
 
@@ -201,7 +234,7 @@ impl Drivers {
         goal: fn(HostId) -> Goal,
         refused: Option<i16>,
     ) {
-        for host in self.script.resolve(cluster, target, &[]) {
+        for host in self.script.resolve_victims(cluster, target) {
             self.give_goal(cluster, goal(host), refused);
         }
     }
@@ -209,7 +242,10 @@ impl Drivers {
     /// A step about voters is recorded even in a world without an operator.
     fn give_goal(&mut self, cluster: &mut Cluster<'_>, goal: Goal, refused: Option<i16>) {
         cluster.record_step(goal.step(refused));
-        self.operator.iter_mut().for_each(|operator| operator.add_goal(cluster, goal, refused));
+        match &mut self.operator {
+            Some(operator) => operator.add_goal(cluster, goal, refused),
+            None => self.script.miss(cluster, format!("the run has no operator that could {goal}")),
+        }
     }
 }
 

@@ -152,6 +152,7 @@ impl Drivers {
         cluster.note(|| "the faults are over".to_owned());
         self.ending.judge_leader_changes(cluster, &self.script);
         self.nemesis.stop();
+        self.script.missed.end_waits(cluster.hosts());
         cluster.roster().nodes().for_each(|node| self.spot_checks.close(cluster, node));
         let outage = self.ending.draw_outage(cluster, self.operator.as_ref());
         self.heal_all_but(cluster, outage);

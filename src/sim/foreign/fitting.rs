@@ -146,7 +146,10 @@ fn acts_on_leader(action: &Action) -> bool {
             needs_leader(nodes) || others.iter().any(needs_leader)
         }
         Action::Partition(groups) => groups.iter().any(needs_leader),
-        Action::Cut(pairs) | Action::CutOneWay(pairs) | Action::ImpairLinks { links: pairs, .. } => {
+        Action::Cut(pairs)
+        | Action::CutOneWay(pairs)
+        | Action::HealLinks(pairs)
+        | Action::ImpairLinks { links: pairs, .. } => {
             pairs.iter().any(|(one, other)| needs_leader(one) || needs_leader(other))
         }
         Action::OneOf(actions) => actions.iter().any(acts_on_leader),

@@ -7,6 +7,7 @@ use crate::compat::plan::script::EnactedAction as ReleasedAction;
 use crate::history::Operation;
 use crate::outcome::{NOTHING_JUDGED, Outcome, Verdict};
 use crate::scenario::drawn::Decisions;
+use crate::sim::drivers::script::missed::MissedStep;
 use crate::sim::foreign::ForeignNodes;
 use crate::sim::hosts::Host;
 use crate::sim::monitor::Results;
@@ -57,6 +58,11 @@ impl World<'_> {
         let states = std::mem::take(&mut recorder.states);
         outcome.trace = recorder.into_events();
         (Finished { outcome, history, disks, decisions, actions, core_log }, earlier, states)
+    }
+
+    /// The steps that have not done all that the scenario asked for.
+    pub(crate) fn missed_steps(&self) -> Vec<MissedStep> {
+        self.drivers.missed_steps().to_vec()
     }
 
     /// The outcome, without the trace.

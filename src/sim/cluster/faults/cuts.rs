@@ -65,12 +65,12 @@ impl Cluster<'_> {
         self.heal(&links);
     }
 
-    /// Heals all links of some hosts. The scheduled ends forget these links, because each would heal a later cut.
-    pub(super) fn heal_links(&mut self, is_healed: impl Fn(HostId) -> bool) {
+    /// Heals some directions of links. The scheduled ends forget these, because each would heal a later cut.
+    pub(super) fn heal_links(&mut self, is_healed: impl Fn(HostId, HostId) -> bool) {
         for links in self.faults.cuts.ends.values_mut() {
-            links.retain(|&(from, to)| !is_healed(from) && !is_healed(to));
+            links.retain(|&(from, to)| !is_healed(from, to));
         }
-        self.network.heal_all(context!(self), |from, to| is_healed(from) || is_healed(to));
+        self.network.heal_all(context!(self), is_healed);
     }
 }
 

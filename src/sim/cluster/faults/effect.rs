@@ -14,7 +14,9 @@ use crate::scenario::script::moment::{FileMoment, Operation};
 use crate::scenario::script::{Action, Advertised, Format, Moment, Target};
 use crate::sim::HostId;
 use crate::sim::cluster::faults::cuts::{cut_in_words, list_links};
-use crate::sim::cluster::faults::enacted::{dies_in_recovery, nodes, of_clock, of_crash, of_cuts, timed};
+use crate::sim::cluster::faults::enacted::{
+    dies_in_recovery, nodes, nodes_or_clients, of_clock, of_crash, of_cuts, timed,
+};
 use crate::sim::cluster::faults::held::Link;
 use crate::sim::cluster::faults::impaired::in_words;
 use crate::sim::cluster::faults::rot::Rotted;
@@ -34,8 +36,8 @@ pub(crate) enum Source {
     Step,
     /// The cluster itself: a disk that fails, or a part of another effect.
     Machine,
-    /// A phase after the faults, with its own sentence for the trace. Every run has these phases, so their faults are not
-    /// counted, and no step repeats them.
+    /// A phase after the faults, with its own sentence for the trace. Every run has these phases, so no step repeats their
+    /// faults.
     LastPhase(String),
 }
 
@@ -94,6 +96,8 @@ pub(crate) enum Effect {
     Reset { place: usize },
     /// Ends the cuts and impairments of these nodes, or of all.
     Heal { hosts: Option<Vec<HostId>> },
+    /// Ends the cuts and impairments of the links between two groups of hosts.
+    HealLinks { groups: [Vec<HostId>; 2] },
     /// Restarts a node at the first address of the node `to`, or at a new one.
     Move { host: HostId, to: Option<HostId> },
     /// The part of a move that concerns one node.
@@ -133,7 +137,13 @@ impl Cluster<'_> {
     /// Counts a fault, records it in the trace, carries it out, and notes the step that repeats it.
     pub(crate) fn inject(&mut self, hooks: &mut impl Hooks, source: Source, effect: Effect) {
         if let Source::LastPhase(what) = &source {
-            self.note(|| what.clone());
+            match effect.kind() {
+                Some(kind) => {
+                    self.faults.counts.add(kind);
+                    self.monitor.record_fault(self.now, Some(kind), || what.clone());
+                }
+                None => self.note(|| what.clone()),
+            }
             let event = self.monitor.last_event();
             self.carry_out_fault(hooks, &source, &effect);
             event.into_iter().for_each(|event| self.begin_courses(&effect, event));
@@ -234,6 +244,7 @@ impl Cluster<'_> {
             Effect::Reset { place } => _ = self.network.reset_one(context!(self), |_| place),
             Effect::Heal { hosts: None } => self.heal_all(),
             Effect::Heal { hosts: Some(ref hosts) } => self.heal_nodes(hosts),
+            Effect::HealLinks { ref groups } => self.heal_between(groups),
             Effect::Move { host, to } => self.move_node(hooks, host, to),
             Effect::ChangeAddress { host, ref address } => self.restart_at(hooks, host, address.clone()),
             Effect::Advertise { host, address } => {
@@ -279,6 +290,10 @@ impl Cluster<'_> {
                 return of_cuts(&links, self.hosts.len(), self.clients, lasting);
             }
             Effect::Heal { hosts } => hosts.map_or(Action::Heal, |hosts| Action::HealNodes(nodes(&hosts))),
+            Effect::HealLinks { groups: [some, others] } => Action::HealLinks(vec![(
+                nodes_or_clients(&some, self.hosts.len()),
+                nodes_or_clients(&others, self.hosts.len()),
+            )]),
             Effect::Move { host, to } => Action::Move { nodes: id(host), to: to.map(id) },
             Effect::Advertise { host, address } => Action::Advertise { nodes: id(host), address },
             Effect::Drift { host } => of_clock(Fault::Drift, host, self.hosts[host].clock.drift_ppm()),
@@ -335,6 +350,7 @@ impl Effect {
             | Effect::Rot { .. }
             | Effect::CutLasts { .. }
             | Effect::Heal { .. }
+            | Effect::HealLinks { .. }
             | Effect::Move { .. }
             | Effect::Drift { .. }
             | Effect::Impair { .. } => return None,
@@ -388,6 +404,9 @@ impl Effect {
             Effect::Reset { .. } => "a connection is reset".to_owned(),
             Effect::Heal { hosts: None } => "all links healed".to_owned(),
             Effect::Heal { hosts: Some(ref healed) } => format!("all links of {} healed", hosts.named(healed)),
+            Effect::HealLinks { groups: [ref some, ref others] } => {
+                format!("links between {} and {} healed", hosts.named(some), hosts.named(others))
+            }
             Effect::ChangeAddress { host, ref address } => format!("n{} moves to the host {address}", host.0),
             Effect::Advertise { host, address: Advertised::NoHost } => {
                 format!("n{} restarts with listeners that have no host", host.0)

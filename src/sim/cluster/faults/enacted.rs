@@ -78,6 +78,15 @@ pub(super) fn of_cuts(
     between_nodes.into_iter().chain(of_clients).collect()
 }
 
+/// These hosts as a target. The clients come after `node_count` nodes.
+pub(super) fn nodes_or_clients(hosts: &[HostId], node_count: usize) -> Target {
+    let target = |host: &HostId| match host.0.checked_sub(node_count as u32) {
+        Some(client) => Target::Clients(vec![client]),
+        None => Target::Id(host.0),
+    };
+    Target::List(hosts.iter().map(target).collect())
+}
+
 /// A kill or a power loss.
 pub(crate) fn of_crash(kind: Fault, host: HostId, lasting: Option<Duration>) -> Action {
     let target = Target::Id(host.0);

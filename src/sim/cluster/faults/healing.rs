@@ -40,14 +40,20 @@ impl Cluster<'_> {
     }
 
     pub(super) fn heal_all(&mut self) {
-        self.heal_links(|_| true);
+        self.heal_links(|_, _| true);
         self.end_on_nodes(|_| true);
         self.end_on_links(|_| true);
         self.roster.nodes().for_each(|node| self.end_write_faults(node));
     }
 
+    pub(super) fn heal_between(&mut self, [some, others]: &[Vec<HostId>; 2]) {
+        let leads = |from, to| some.contains(&from) && others.contains(&to);
+        self.heal_links(|from, to| leads(from, to) || leads(to, from));
+        self.end_on_links(|held| leads(held.on.0, held.on.1) || leads(held.on.1, held.on.0));
+    }
+
     pub(super) fn heal_nodes(&mut self, hosts: &[HostId]) {
-        self.heal_links(|host| hosts.contains(&host));
+        self.heal_links(|from, to| hosts.contains(&from) || hosts.contains(&to));
         self.end_on_nodes(|held| hosts.contains(&held.on));
         self.end_on_links(|held| hosts.contains(&held.on.0) || hosts.contains(&held.on.1));
     }

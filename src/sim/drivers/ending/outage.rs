@@ -65,7 +65,8 @@ impl Outage {
             Kind::Isolated | Kind::CutFrom(_) => {
                 let others = cluster.roster().nodes().filter(|&other| self.is_cut(host, other));
                 let links = others.flat_map(|other| [(host, other), (other, host)]).collect();
-                Effect::Cut { kind: Fault::Isolate, links, lasting: None }
+                let kind = if self.kind == Kind::Isolated { Fault::Isolate } else { Fault::Cut };
+                Effect::Cut { kind, links, lasting: None }
             }
         }
     }

@@ -44,7 +44,7 @@ pub(in crate::sim::drivers) fn on_node(
         Action::Resign(_) => {
             (cluster.hosts().leader() == Some(host) && !state.is_paused).then_some(Effect::Resign { host })
         }
-        Action::Shutdown { .. } if state.is_paused => None,
+        Action::Shutdown { .. } if state.is_paused => return Err(format!("n{} does not stop: it is paused", host.0)),
         Action::Shutdown { within, .. } if state.is_started() => Some(Effect::Shutdown { host, within }),
         // As after a second kill, this step decides when the node starts.
         Action::Shutdown { within, .. } => {
@@ -94,6 +94,28 @@ pub(in crate::sim::drivers) fn cut_between(cluster: &Cluster<'_>, kind: Fault, g
         true => Err(format!("{}: there is no such link", cut_in_words(kind, &groups, cluster.hosts()))),
         false => Ok(Some(Effect::CutBetween { kind, groups, links })),
     }
+}
+
+/// Heals the links between two groups.
+pub(in crate::sim::drivers) fn heal_links(cluster: &Cluster<'_>, groups: [Vec<HostId>; 2]) -> Choice {
+    if pairs(&groups).next().is_none() {
+        let [these, those] = groups.map(|group| cluster.hosts().named(&group));
+        return Err(format!("heal between {these} and {those}: there is no such link"));
+    }
+    Ok(Some(Effect::HealLinks { groups }))
+}
+
+/// Why an action has nothing to do on any of these nodes, although it may name nodes on which it does not act.
+pub(in crate::sim::drivers) fn finds_none(cluster: &Cluster<'_>, action: &Action, hosts: &[HostId]) -> Option<String> {
+    let runs = |host: &HostId| cluster.hosts()[*host].is_started() && !cluster.hosts()[*host].is_paused;
+    let why = match action {
+        Action::Restart(_) if hosts.iter().all(runs) => "`restart` finds no node that is down or paused",
+        Action::Resign(_) if !cluster.hosts().leader().is_some_and(|it| hosts.contains(&it) && runs(&it)) => {
+            "`resign` finds no running leader"
+        }
+        _ => return None,
+    };
+    Some(format!("{why} among {}", cluster.hosts().named(hosts))).filter(|_| !hosts.is_empty())
 }
 
 /// Impairs the links between two groups.
@@ -147,7 +169,7 @@ fn rot(cluster: &Cluster<'_>, operator: Option<&Operator>, host: HostId, restart
         false => "it is down",
         true if !cluster.may_vote_later(host) => "it is no voter",
         true if cluster.cores().evidence.is_of_server() => "damaged nodes must stay a minority of fixed members",
-        true => "no more durable faults are allowed, or there is no recovery point",
+        true => "no more durable faults are allowed, or no record was synced a second ago",
     };
     Err(format!("n{} keeps its data: {why}", host.0))
 }

@@ -9,6 +9,7 @@ use crate::scenario::script::{Action, Step, Target, Trigger};
 use crate::sim::HostId;
 use crate::sim::cluster::Cluster;
 use crate::sim::decide::{Decider, Stream};
+use crate::sim::drivers::script::missed::Missed;
 use crate::sim::drivers::script::targets::leaves_out_named;
 use crate::sim::drivers::workload::servers::patience_with_servers;
 use crate::sim::roster::Roster;
@@ -36,6 +37,7 @@ pub struct Script {
     first_commit: Option<Epoch>,
     /// Whether a condition waits for acknowledged writes.
     counts_writes: bool,
+    pub(crate) missed: Missed,
 }
 
 /// The values at the time of the previous step, with which conditions are compared.
@@ -62,6 +64,7 @@ impl Script {
             log_end: Offset::ZERO,
             first_commit: None,
             counts_writes: plan.conditions().any(|condition| condition.acknowledged.is_some()),
+            missed: Missed::default(),
         }
     }
 
@@ -141,6 +144,22 @@ impl Script {
             log_end: self.log_end,
             acknowledged_writes: cluster.history().acknowledged_writes,
         };
+    }
+
+    /// The present step does not do what it should. Says why in the trace, too.
+    pub(crate) fn miss(&mut self, cluster: &mut Cluster<'_>, why: String) {
+        cluster.note(|| why.clone());
+        self.missed.add(self.next, why);
+    }
+
+    /// The present step has planned a crash of this node.
+    pub(crate) fn await_crash(&mut self, host: HostId) {
+        self.missed.await_crash(self.next, host);
+    }
+
+    /// The present step has planned a crash in the next recovery of this node.
+    pub(crate) fn await_recovery(&mut self, host: HostId) {
+        self.missed.await_recovery(self.next, host);
     }
 
     /// Draws one of these actions.

@@ -17,7 +17,7 @@ impl Script {
     ) -> [Vec<HostId>; 2] {
         let (one, other) = pair;
         let is_any = |end: &Target| matches!(end, Target::Any(_));
-        if is_any(one) && !is_any(other) && !has_rest(other) {
+        if (has_rest(one) || is_any(one) && !is_any(other)) && !has_rest(other) {
             let others = self.resolve_end(cluster, other, &[], named);
             let some = self.resolve_end(cluster, one, &others, named);
             return [some, others];
@@ -27,16 +27,28 @@ impl Script {
         [some, others]
     }
 
-    /// The nodes of each group of a partition. A node belongs to the first group that names it.
+    /// The nodes of each group of a partition. A node belongs to the first group that names it. `any` chooses among the
+    /// nodes that are left then, and `rest` takes the others, wherever they stand.
     pub(crate) fn resolve_groups(&mut self, cluster: &mut Cluster<'_>, groups: &[Target]) -> Vec<Vec<HostId>> {
-        let (mut named, mut resolved) = (Vec::new(), Vec::new());
-        for group in groups {
+        let (mut named, mut resolved) = (Vec::new(), vec![Vec::new(); groups.len()]);
+        let mut turns = Vec::from_iter(groups.iter().enumerate());
+        turns.sort_stable_by_key(|(_, group)| (has_rest(group), leaves_out_named(group, &[])));
+        for (index, group) in turns {
             let mut hosts = self.resolve(cluster, group, &named);
             hosts.retain(|host| !named.contains(host));
             named.extend(&hosts);
-            resolved.push(hosts);
+            resolved[index] = hosts;
         }
         resolved
+    }
+
+    /// The nodes on which an action acts. Without any, the step has missed.
+    pub(crate) fn resolve_victims(&mut self, cluster: &mut Cluster<'_>, target: &Target) -> Vec<HostId> {
+        let hosts = self.resolve(cluster, target, &[]);
+        if hosts.is_empty() {
+            self.miss(cluster, "the target of the step is no node at this time".to_owned());
+        }
+        hosts
     }
 
     /// The nodes of a target, ascending.
@@ -87,7 +99,7 @@ impl Script {
                 hosts
             }
             Target::Leader if self.conditions(cluster).leader().is_none() => {
-                cluster.note(|| "the step finds no leader, because no node leads".to_owned());
+                self.miss(cluster, "the step finds no leader, because no node leads".to_owned());
                 Vec::new()
             }
             exact => self.conditions(cluster).resolve_exactly(exact),
