@@ -158,14 +158,19 @@ pub(crate) fn earlier_verdict(root: &Path, plan: &Plan) -> Option<RunVerdict> {
 
 /// Names the resolved scenario of a result `NAME-replay`, after the scenario of that result. Other scenarios keep their names.
 pub(crate) fn name_replay(named: &mut Named) {
+    if let Some(name) = original_name(named) {
+        named.name = format!("{name}-replay");
+    }
+}
+
+/// The name of the scenario from which a result was made, if this is the result's resolved scenario.
+pub(crate) fn original_name(named: &Named) -> Option<String> {
     let verdict = folder_of(Path::new(&named.path)).and_then(|folder| verdict_beside(&folder.join(SCENARIO)));
     // The name becomes that of a folder, and the result may come from anywhere.
     let is_plain = |name: &String| {
         (1..=NAME_BYTES_MAX).contains(&name.len()) && name.chars().all(|it| it.is_alphanumeric() || "_-.".contains(it))
     };
-    if let Some(name) = verdict.map(|verdict| verdict.scenario).filter(is_plain) {
-        named.name = format!("{}-replay", name.trim_end_matches("-replay"));
-    }
+    verdict.map(|verdict| verdict.scenario).filter(is_plain).map(|name| name.trim_end_matches("-replay").to_owned())
 }
 
 /// The log lines that a result has of its cores.
