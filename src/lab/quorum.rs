@@ -13,10 +13,12 @@ use std::time::{Duration, Instant};
 
 use crate::ids::Endpoint;
 use crate::lab::members::{ExitedNode, Members, Plan, QuorumKind, Signal, SystemError, system};
+use crate::node::Properties;
 use crate::node::settings::VoterSource;
 use crate::server::data::files::{DataDirectory, FileError};
 use crate::server::data::recover::recorded_voters;
 use crate::server::data::start::trace_of_use;
+use crate::server::data::storage::random_uuid;
 use crate::server::run::read_properties;
 use crate::server::signals::Signals;
 
@@ -123,13 +125,32 @@ fn start(plan: &Plan, kind: QuorumKind, tell: &mut impl FnMut(Event)) -> Result<
     if plan.base_port.checked_add(plan.nodes - 1).is_none() {
         return Err(QuorumError::Ports);
     }
-    let mut members = Members::prepare_as(plan.clone(), check_folder(plan, kind)?)?;
+    let kind = check_folder(plan, kind)?;
+    let mut members = Members::prepare_as(with_cluster_id(plan)?, kind)?;
     for node in plan.ids() {
         let process = members.launch(node)?;
         let (endpoint, properties) = (plan.endpoint(node), plan.properties_file(node));
         tell(Event::Started { node, endpoint, process, properties });
     }
     Ok(members)
+}
+
+/// Unless the user names a `cluster.id`, a quorum goes on with that of its directories, and a new quorum gets a random one.
+fn with_cluster_id(plan: &Plan) -> Result<Plan, SystemError> {
+    let mut plan = plan.clone();
+    if plan.overrides.iter().any(|(key, _)| key == CLUSTER_ID) {
+        return Ok(plan);
+    }
+    let moved = plan.overrides.iter().filter(|(key, _)| ["log.dirs", "metadata.log.dir"].contains(&key.as_str()));
+    let moved = moved.flat_map(|(_, list)| list.split(',')).map(|directory| PathBuf::from(directory.trim()));
+    let stored = moved.chain(plan.ids().map(|node| plan.log_directory(node))).find_map(|directory| {
+        let meta = Properties::parse(&std::fs::read(directory.join("meta.properties")).ok()?).ok()?;
+        Some(meta.find(CLUSTER_ID)?.value.clone())
+    });
+    let failed = |error: String| system("draw a cluster id", std::io::Error::other(error));
+    let id = stored.map_or_else(random_uuid, Ok).map_err(|error| failed(error.to_string()))?;
+    plan.overrides.push((CLUSTER_ID.to_owned(), id));
+    Ok(plan)
 }
 
 /// Refuses a folder whose quorum runs, because its properties files would be replaced. Also refuses another number of nodes
@@ -183,6 +204,8 @@ fn stop(members: &mut Members, tell: &mut impl FnMut(Event)) -> Result<(), Quoru
     let nodes = members.running();
     if nodes.is_empty() { Ok(()) } else { Err(QuorumError::Killed { nodes }) }
 }
+
+const CLUSTER_ID: &str = "cluster.id";
 
 /// How often the watcher looks.
 const PAUSE: Duration = Duration::from_millis(200);

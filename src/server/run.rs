@@ -168,6 +168,7 @@ impl Server {
         let bootstrap = BootstrapMonitor::new(if node.raft.voters.is_empty() { &node.raft.bootstrap } else { &[] });
         let prng = entropy::prng().map_err(ServeError::System)?;
         let self_load = options.self_load.map(|plan| SelfLoad::new(plan, &config.node.topic, prng));
+        console.log(Level::Info, "KafkaConfig", format_args!("The only topic is {}", config.node.topic));
         let allowed = Some(directory.root().to_owned()).filter(|root| allow_vote::was_allowed(root));
         let remedy = allow_vote::command_for_any_folder(&options.file, &options.overrides, directory.root());
         let mut outputs = Vec::new();

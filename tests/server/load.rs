@@ -199,7 +199,11 @@ fn a_producer_that_waits_says_why() {
     let quorum = Quorum::start("load-waits", 1);
     let closed = format!("127.0.0.1:{}", free_ports(1)[0]);
     for (server, topic, expected) in [
-        (quorum.bootstrap(), "nosuch", "topic nosuch: UnknownTopicOrPartitionException; trying again".to_owned()),
+        (
+            quorum.bootstrap(),
+            "nosuch",
+            "PartitionException; trying again. The only topic of a kraftbed node is __cluster_metadata".to_owned(),
+        ),
         (closed.clone(), "__cluster_metadata", format!("to {closed}: Connection refused (os error 111); trying")),
     ] {
         let mut command = Command::new(env!("CARGO_BIN_EXE_kraftbed"));

@@ -14,6 +14,7 @@ use crate::lab::members::{ExitedNode, Plan, QuorumKind};
 use crate::lab::quorum::{Event, watch_as};
 use crate::server::admin;
 use crate::server::clock::wall;
+use crate::server::run::read_properties;
 
 /// The arguments.
 #[derive(Debug, clap::Args)]
@@ -102,6 +103,9 @@ impl Start {
             let _ = say(describe_event(&event));
             if matches!(event, Event::Leads { .. }) && !has_led {
                 has_led = true;
+                if let Ok(read) = read_properties(&plan.properties_file(1), &[]) {
+                    let _ = say(format_args!("the only topic is {}", read.config.node.topic));
+                }
                 let _ = say(format_args!("bootstrap.servers={}", plan.bootstrap()));
             }
         });

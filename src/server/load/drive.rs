@@ -11,7 +11,7 @@ use crate::client::producer::{Counters, Ended, Producer, Refused, Settings, exce
 use crate::client::{Input, Output};
 use crate::ids::Endpoint;
 use crate::prng::Prng;
-use crate::protocol::ConnectionId;
+use crate::protocol::{ConnectionId, errors};
 use crate::record::Shape;
 use crate::server::client::IDLE_MAX;
 use crate::server::clock::Clock;
@@ -152,7 +152,8 @@ impl Drive {
             return None;
         }
         self.quiet_until = now + TROUBLE_INTERVAL;
-        Some(format!("[Producer clientId={}] {}; trying again", settings.client_id, what.join("; ")))
+        let hint = if refusal == Some(errors::UNKNOWN_TOPIC_OR_PARTITION) { ONLY_TOPIC } else { "" };
+        Some(format!("[Producer clientId={}] {}; trying again{hint}", settings.client_id, what.join("; ")))
     }
 
     /// Lets all producers send what they have, however little.
@@ -265,6 +266,9 @@ fn client_of(connection: ConnectionId) -> usize {
 
 /// Connections of one client: 2³² of them, then come those of the next.
 const CLIENT_SHIFT: u32 = 32;
+
+/// The producer waits all the same, because its broker may be Kafka's, where the topic may still be created.
+const ONLY_TOPIC: &str = ". The only topic of a kraftbed node is __cluster_metadata, unless kraftbed.topic renames it";
 
 /// How often problems are reported.
 const TROUBLE_INTERVAL: Duration = Duration::from_secs(1);
