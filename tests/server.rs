@@ -32,6 +32,8 @@ mod tools;
 mod voters;
 #[path = "server/votes.rs"]
 mod votes;
+#[path = "server/words.rs"]
+mod words;
 
 use std::io::{Read, Write};
 use std::net::TcpStream;

@@ -9,6 +9,7 @@ use crate::campaign::{Named, play};
 use crate::foreign::runner;
 use crate::outcome::Verdict;
 use crate::plant::Plants;
+use crate::progress::Task;
 use crate::sim::RunOptions;
 
 pub use crate::compat::campaign::findings::*;
@@ -62,10 +63,15 @@ pub(crate) fn search_lists(
         found.entry(&finding.name).or_insert_with(new).listed.push(number);
     }
     let mut found: Vec<FindingSearch> = found.into_values().collect();
-    for list in lists {
+    let (task, total) = (Task::begin("looking for known findings"), (lists.len() * found.len()) as u64);
+    for (number, list) in lists.iter().enumerate() {
+        let search = |(searched, done): (&FindingSearch, usize)| {
+            task.count(done as u64, Some(total), "finding");
+            search_variants(&searched.finding, list, library, tell, &task)
+        };
         // A thread has processes of its own, and they end with it.
         let searches = std::thread::scope(|scope| {
-            let all = || found.iter().map(|searched| search_variants(&searched.finding, list, library, tell)).collect();
+            let all = || found.iter().zip(number * found.len()..).map(search).collect();
             scope.spawn(all).join().expect("invariant: no run panics")
         });
         let searches: Result<Vec<Search>, String> = searches;
@@ -80,11 +86,12 @@ fn search_variants(
     list: &FindingList,
     library: &Library,
     tell: &dyn Fn(&str),
+    task: &Task,
 ) -> Result<Search, String> {
-    let mut search = search_one((wanted, &wanted.shown_by), list, library, tell)?;
+    let mut search = search_one((wanted, &wanted.shown_by), list, library, tell, task)?;
     for variant in &wanted.variants {
         let Search::NotSeen { seeds: before } = search else { break };
-        search = match search_one((wanted, variant), list, library, tell)? {
+        search = match search_one((wanted, variant), list, library, tell, task)? {
             Search::NotSeen { seeds } => Search::NotSeen { seeds: before + seeds },
             other => other,
         };
@@ -98,6 +105,7 @@ fn search_one(
     list: &FindingList,
     library: &Library,
     tell: &dyn Fn(&str),
+    task: &Task,
 ) -> Result<Search, String> {
     let core = list.core.as_deref().ok_or("the list names no \"core\" in which to look for its findings")?;
     let mut found = library.find(&shown_by.scenario).map_err(|error| error.to_string())?;
@@ -113,11 +121,13 @@ fn search_one(
     let all =
         FindingList { findings: [std::slice::from_ref(wanted), &others.findings].concat(), ..FindingList::default() };
     let seeds = shown_by.seeds;
+    let note = |seed: u64| task.note(format!("{} in {core}, run {seed} of at most {seeds}", wanted.name));
     if wanted.violations.is_empty() {
-        return Ok(search_report(wanted, &named.with_cures(wanted.cure.as_deref()), seeds));
+        return Ok(search_report(wanted, &named.with_cures(wanted.cure.as_deref()), seeds, &note));
     }
     let mut undecided = None;
     for seed in 1..=seeds {
+        note(seed);
         let run = |named: &Named| runner::run(&plan_for(named, seed, Plants::NONE), RunOptions::default()).outcome;
         let before = others.go_on((named, run(named)), run);
         let last = all.go_on((&before.named, before.made), run);
@@ -132,8 +142,9 @@ fn search_one(
 }
 
 /// Looks for a finding that has no listed violation, in the reports of its cure.
-fn search_report(wanted: &ListedFinding, named: &Named, seeds: u64) -> Search {
+fn search_report(wanted: &ListedFinding, named: &Named, seeds: u64, note: &dyn Fn(u64)) -> Search {
     let is_reported = |&seed: &u64| {
+        note(seed);
         let played = runner::play(&plan_for(named, seed, Plants::NONE), RunOptions::default());
         played.prevented.iter().any(|report| report.finding == wanted.name)
     };

@@ -4,8 +4,10 @@ use std::sync::atomic::AtomicBool;
 use std::time::Duration;
 
 use crate::campaign::library::Named;
-use crate::campaign::sweep::{Failure, SweepSettings, run_sweep};
+use crate::campaign::sweep::{Failure, SweepSettings, Update, run_sweep};
+use crate::plain::counted;
 use crate::plant::{Plant, Plants};
+use crate::progress::Task;
 use crate::scenario::quorum_keys::OperatorKeys;
 use crate::scenario::snapshot_keys::SnapshotKeys;
 
@@ -57,15 +59,32 @@ pub(crate) fn hunt_plants<'a>(
 ) -> impl Iterator<Item = PlantHunt> + 'a {
     let plants =
         options.planted.iter().flat_map(|named| named.scenario.quirks().each().map(move |plant| (named, plant)));
-    plants.map_while(move |(named, plant)| hunt_one(options, named, plant, interrupted))
+    let plants = Vec::from_iter(plants);
+    let (task, total) = (Task::begin("hunting"), plants.len() as u64);
+    plants.into_iter().zip(0..).map_while(move |((named, plant), done)| {
+        task.count(done, Some(total), "bug");
+        hunt_one(options, (named, plant), interrupted, &task)
+    })
 }
 
 /// Hunts one plant; `None` if a signal came before it was caught or had all its runs.
-fn hunt_one(options: &HuntOptions, named: &Named, plant: Plant, interrupted: &AtomicBool) -> Option<PlantHunt> {
+fn hunt_one(
+    options: &HuntOptions,
+    (named, plant): (&Named, Plant),
+    interrupted: &AtomicBool,
+    task: &Task,
+) -> Option<PlantHunt> {
     let expected = named.scenario.expect().violates.as_deref();
     let within = named.scenario.catches_within();
     let swept = |options: SweepSettings| {
-        let (result, ..) = run_sweep(&options, interrupted, &|_| {});
+        let (scenario, before) = (&options.scenarios[0].name, options.seed_base - 1);
+        let note = |runs: u64| task.note(format!("{plant} after {} of {scenario}", counted(before + runs, "run")));
+        note(0);
+        let (result, ..) = run_sweep(&options, interrupted, &|update| {
+            if let Update::Progress(progress) = update {
+                note(progress.done);
+            }
+        });
         assert_eq!(result.panicked, None, "invariant: the simulator does not panic");
         result
     };

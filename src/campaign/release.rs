@@ -19,6 +19,7 @@ use crate::campaign::{FindingList, Named};
 use crate::foreign::name::{CoreName, is_command, with_patch};
 use crate::foreign::{self, limits};
 use crate::outcome::Exit;
+use crate::progress::Task;
 use crate::report::index::Run;
 use crate::report::index::release::Frequency;
 use crate::sim::foreign::core::{split_settings, with_setting};
@@ -55,6 +56,7 @@ pub(crate) fn compare(
     let one_in = (ONE_IN * options.known.findings.len() as u64).saturating_mul(options.partition.1);
     let (mut runs, mut unopened) = (sweep.made.clone(), BTreeSet::from_iter(releases.values()));
     runs.sort_stable_by_key(|run| (run.seed, run.scenario));
+    let _task = Task::begin("comparing the known findings with the release");
     let risen = risen(&runs, one_in, |batch| {
         if interrupted.load(Ordering::Relaxed) || deadline.is_some_and(|at| Instant::now() >= at) {
             return Err("no time is left".to_owned());

@@ -2,8 +2,10 @@
 
 use std::error::Error;
 use std::ffi::OsString;
+use std::io::{IsTerminal, stderr};
 use std::process::ExitCode;
 
+use clap::error::{ContextKind, ContextValue};
 use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
 
 use crate::bundle;
@@ -26,6 +28,7 @@ use crate::cli::shared::manual;
 use crate::cli::shared::numbers;
 use crate::cli::shared::option_groups;
 use crate::cli::shared::overview;
+use crate::cli::shared::progress;
 use crate::cli::shared::signals;
 use crate::cli::shared::stdout::{complain, complain_lines};
 use crate::cli::simulate::core;
@@ -143,11 +146,36 @@ pub fn main() -> ExitCode {
 fn parse(words: impl Iterator<Item = OsString>) -> Result<Arguments, clap::Error> {
     let mut program =
         overview::with_groups(option_groups::with_groups(numbers::with_negative_values(Arguments::command())));
-    let mut matches = program.try_get_matches_from_mut(words)?;
+    let mut matches = program.try_get_matches_from_mut(words).map_err(with_tip_for_seed)?;
     Arguments::from_arg_matches_mut(&mut matches).map_err(|error| error.format(&mut program))
 }
 
+/// The nearest option to `--seed` is `--seeds`, which would make so many runs.
+fn with_tip_for_seed(mut error: clap::Error) -> clap::Error {
+    let word = |word: &str| ContextValue::String(word.to_owned());
+    let is_meant = [(ContextKind::InvalidArg, "--seed"), (ContextKind::SuggestedArg, "--seeds")];
+    if is_meant.iter().all(|(kind, text)| error.get(*kind) == Some(&word(text))) {
+        error.insert(ContextKind::SuggestedArg, word("--seed-base"));
+        error.remove(ContextKind::Usage);
+    }
+    error
+}
+
+/// The commands for real nodes have logs of their own, and `check` has a bar of its own.
+fn shows_progress(command: &Command) -> bool {
+    match command {
+        Command::Run(_) | Command::Sweep(_) | Command::Junit(_) | Command::Keep(_) | Command::Shrink(_) => true,
+        Command::Merge(_) | Command::Export(_) | Command::Report(_) => true,
+        Command::Hunt(_) | Command::Core(_) | Command::Bench(_) => true,
+        Command::Check(_) => !stderr().is_terminal(),
+        _ => false,
+    }
+}
+
 fn run(command: Command) -> ExitCode {
+    if shows_progress(&command) {
+        progress::start();
+    }
     // Other commands that may take long catch signals.
     if matches!(command, Command::Run(_) | Command::Core(_) | Command::DumpLog(_) | Command::ProducerPerfTest(_)) {
         signals::end_process_1();
@@ -184,6 +212,7 @@ fn run(command: Command) -> ExitCode {
 fn ended(exit: Result<Exit, Box<dyn Error>>) -> ExitCode {
     // A core that does not end gives a warning, too.
     drop(pool::lend());
+    progress::stop();
     builds::warnings().iter().for_each(|warning| complain(format_args!("kraftbed: {warning}")));
     let usage = |error: Box<dyn Error>| {
         match error.downcast_ref() {

@@ -20,6 +20,7 @@ use crate::foreign::tape::{Comparison, Tape, compare};
 use crate::foreign::{Process, built_in, runner};
 use crate::outcome::{NOTHING_JUDGED, Outcome, Verdict};
 use crate::plain;
+use crate::progress::Task;
 use crate::scenario::Scenario;
 use crate::sim::RunOptions;
 use crate::sim::foreign::answer::Prevented;
@@ -152,6 +153,7 @@ fn report_trial(
     report: &mut dyn FnMut(&RuleResult),
     trial: impl FnOnce() -> Result<(), CoreError>,
 ) -> bool {
+    let _task = Task::begin(format_args!("checking the core: {how}"));
     let tried = trial();
     report(&tried.as_ref().map_or_else(RuleResult::of, |()| RuleResult::Kept(rule, how)));
     tried.is_ok()
@@ -164,6 +166,7 @@ fn play(
     play_cured: PlayCured<'_>,
     report: &mut dyn FnMut(&RuleResult),
 ) -> (Tape, Option<RuleResult>) {
+    let _task = Task::begin(format_args!("checking the core with the scenario {name}"));
     let scenario = scenario_for(core, name);
     let run = |scenario: &Scenario| {
         let (plan, tape) = (scenario.plan(SEED, name), Rc::new(RefCell::new(Tape::recording())));

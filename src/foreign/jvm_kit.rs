@@ -10,6 +10,7 @@ use std::process::Command;
 use crate::foreign::built_in::sources;
 use crate::foreign::junit_build::application;
 use crate::foreign::{cache, tool};
+use crate::progress::Task;
 use crate::sort::Sort;
 
 /// The kit's sources in the cache, with a JDK that fits them.
@@ -39,10 +40,17 @@ impl JvmKit {
         shell
     }
 
+    /// The output of `build.sh` for one of its parts. `tell` is called if the cache lacks that part, which `name` describes.
+    pub fn find_or_build(&self, part: &str, name: &str, tell: &dyn Fn(&str)) -> Result<String, String> {
+        tool::output(self.build().arg(part).env("KRAFTBED_ONLY_CACHED", "1"), "a shell", String::new).or_else(|_| {
+            let _task = Task::announced(&format!("building {name} in {}, once", self.cache.display()), tell);
+            tool::output(self.build().arg(part), "a shell", || format!("{name} cannot be built"))
+        })
+    }
+
     /// The version of the kit's own artifact, and the folder of its files.
-    fn build_artifact(&self) -> Result<(String, PathBuf), String> {
-        let printed =
-            tool::output(self.build().arg("artifact"), "a shell", || "the JVM kit cannot be packed".to_owned())?;
+    fn build_artifact(&self, tell: &dyn Fn(&str)) -> Result<(String, PathBuf), String> {
+        let printed = self.find_or_build("artifact", "the JVM kit's Maven artifact", tell)?;
         let (version, built) = printed.trim_end().split_once('\n').expect("invariant: the script prints two lines");
         Ok((version.to_owned(), built.into()))
     }
@@ -67,11 +75,11 @@ impl Artifact {
     }
 
     /// Adds the artifact to the Maven repository in this folder, and returns its version.
-    pub fn publish(self, repository: &Path) -> Result<String, String> {
-        let kit = JvmKit::find(&cache::root(&|_| ())?)?;
+    pub fn publish(self, repository: &Path, tell: &dyn Fn(&str)) -> Result<String, String> {
+        let kit = JvmKit::find(&cache::root(tell)?)?;
         let (version, built) = match self {
-            Artifact::Server => kit.build_artifact()?,
-            Artifact::Application => application::build_artifact(&kit)?,
+            Artifact::Server => kit.build_artifact(tell)?,
+            Artifact::Application => application::build_artifact(&kit, tell)?,
         };
         for name in names_in(&built) {
             let (from, to) = (built.join(&name), self.folder_in(repository).join(&version).join(name));

@@ -12,6 +12,7 @@ use crate::foreign::name::{self, CoreName, Origin};
 use crate::foreign::shipped::{Adapter, Package, Shipped};
 use crate::foreign::{cache, tool};
 use crate::plain;
+use crate::progress::Task;
 use crate::sort::Sort;
 
 /// A core in the cache.
@@ -54,10 +55,9 @@ pub(super) fn build(core: CoreName<'_>, counters: Counters, tell: &dyn Fn(&str))
     let recipe = format!("{name}-{}", build.hash(&files));
     let sources = |place: &Path| adapter.kit().map_or(place.to_owned(), |_| place.join(BESIDE_KIT));
     let add = || {
-        if adapter != Adapter::Python {
-            let with = if counters == Counters::With { " with counters" } else { "" };
-            tell(&format!("building {name}{with} in {}, once; this needs {}", root.display(), adapter.needs()));
-        }
+        let with = if counters == Counters::With { " with counters" } else { "" };
+        let what = format!("building {name}{with} in {}, once; this needs {}", root.display(), adapter.needs());
+        let _task = (adapter != Adapter::Python).then(|| Task::announced(&what, tell));
         cache::add(&root, &recipe, |place| {
             files.iter().try_for_each(|(path, text)| tool::write(&place.join(path), text))?;
             build.run(&sources(place))

@@ -14,6 +14,7 @@ use crate::foreign::pool::{self, Choice};
 use crate::foreign::tape::Tape;
 use crate::foreign::{builds, built_in, limits};
 use crate::outcome::{Outcome, Verdict};
+use crate::progress::Task;
 use crate::scenario::drawn::Plan;
 use crate::sim::foreign::core::{is_misfit, split_settings};
 use crate::sim::foreign::features::Feature;
@@ -36,6 +37,7 @@ pub(crate) fn play(plan: &Plan, options: RunOptions) -> Played {
 
 /// The same for a run that only explains a result. `None` if a signal leaves no time for it.
 pub(crate) fn play_in_time(plan: &Plan, options: RunOptions) -> Option<Played> {
+    let _task = Task::begin(format_args!("repeating {} with seed {}, to explain its result", plan.name, plan.seed));
     let is_wanted = || !limits::is_overdue();
     let runner = Runner { is_wanted: &is_wanted, ..Runner::new(options) };
     let played = is_wanted().then(|| wait(take_turns(plan, runner, &Rc::default())));
@@ -50,7 +52,13 @@ pub(crate) fn end_used_processes(plan: &Plan) {
 
 /// The same as [`play`] for a run that is written as a result. Most events of a long one stay packed.
 pub(crate) fn run_packed(plan: &Plan, options: RunOptions) -> Played {
+    let _task = task_of(plan);
     wait(take_turns(plan, Runner { packs_events: true, ..Runner::new(options) }, &Rc::default()))
+}
+
+/// The task of a command that makes only this run.
+pub(crate) fn task_of(plan: &Plan) -> Task {
+    Task::begin(format_args!("running {} with seed {}", plan.name, plan.seed))
 }
 
 /// Runs a plan while other runs of this thread have their turns. The tape records the messages and answers, or compares
@@ -108,6 +116,7 @@ pub(crate) fn misfit(outcome: &Outcome) -> Option<&str> {
 pub fn open(core: &str, tell: &dyn Fn(&str)) -> Result<(), CoreError> {
     let core = split_settings(core).0;
     built_in::command(core, tell)?;
+    let _task = Task::begin(format_args!("starting the core {core}"));
     begin(core, Choice::Any, &Rc::default()).map(|_| ())
 }
 

@@ -57,7 +57,8 @@ pub(crate) fn xml(results: &Results, exit: Exit) -> String {
     let mut out = format!("{} {}>\n", junit::BEGINNING, counts(&Vec::from_iter(results.tests.values())));
     for (class, tests) in classes {
         let (class, counts) = (escaped(class), counts(&Vec::from_iter(tests.iter().map(|(_, test)| *test))));
-        out += &format!("  <testsuite name=\"{class}\" {counts}>\n");
+        let skipped = tests.iter().filter(|(_, test)| element(test) == Some("skipped")).count();
+        out += &format!("  <testsuite name=\"{class}\" {counts} skipped=\"{skipped}\">\n");
         for (method, test) in tests {
             let (name, time) = (escaped(method), junit::seconds(wall_ms(test)));
             out += &format!("    <testcase name=\"{name}\" classname=\"{class}\" time=\"{time}\">");
@@ -72,11 +73,12 @@ pub(crate) fn xml(results: &Results, exit: Exit) -> String {
     out + "</testsuites>\n"
 }
 
+/// The schema of Jenkins' xUnit plugin allows no count of skipped tests at the root.
 fn counts(tests: &[&TestResult]) -> String {
     let count = |wanted| tests.iter().filter(|test| element(test) == Some(wanted)).count();
-    let [failures, errors, skipped] = ["failure", "error", "skipped"].map(count);
+    let [failures, errors] = ["failure", "error"].map(count);
     let time = junit::seconds(tests.iter().copied().map(wall_ms).sum());
-    format!(r#"tests="{}" failures="{failures}" errors="{errors}" skipped="{skipped}" time="{time}""#, tests.len())
+    format!(r#"tests="{}" failures="{failures}" errors="{errors}" time="{time}""#, tests.len())
 }
 
 fn element(test: &TestResult) -> Option<&'static str> {

@@ -4,12 +4,16 @@
 //!
 //! The type of a failure is the property. Undecided and missing runs are errors. Failures that the baseline has too are
 //! skipped.
+//!
+//! The report keeps `junit-10.xsd`, the schema of Jenkins' xUnit plugin. That schema allows `properties` only in a suite, so those
+//! of a case are the lines `name=value` of its `system-out`: `digest`, `events`, `verdict`, and for a violation `kind` and `facts`.
 
 use std::fmt::Write;
 use std::time::Duration;
 
 use crate::check::{Details, kinds};
 use crate::outcome::{Exit, Outcome, Verdict};
+use crate::plain;
 use crate::report::index::baseline::Comparison;
 use crate::report::index::{Index, Nondeterminism, Run, Swept, not_caught};
 use crate::report::schema;
@@ -260,8 +264,10 @@ pub fn document(suites: &[Suite]) -> String {
     let mut out = format!("{BEGINNING} {}>\n", counts(suites.iter().flat_map(|suite| &suite.cases)));
     for suite in suites {
         let (name, counts) = (escaped(&suite.name), counts(suite.cases.iter()));
-        writeln!(out, "  <testsuite name=\"{name}\" {counts}>").expect(WRITES);
-        write_properties(&mut out, "    ", &suite.properties);
+        let skipped = suite.cases.iter().filter(|case| case.problem.is_none() && old_failure(case).is_some()).count();
+        let skipped = if skipped > 0 { format!(" skipped=\"{skipped}\"") } else { String::new() };
+        writeln!(out, "  <testsuite name=\"{name}\" {counts}{skipped}>").expect(WRITES);
+        write_properties(&mut out, &suite.properties);
         for case in &suite.cases {
             write_case(&mut out, &name, case);
         }
@@ -274,7 +280,6 @@ pub fn document(suites: &[Suite]) -> String {
 fn write_case(out: &mut String, suite: &str, case: &Case) {
     let (seed, time) = (case.seed, seconds(case.wall_ms));
     writeln!(out, "    <testcase name=\"seed {seed}\" classname=\"{suite}\" time=\"{time}\">").expect(WRITES);
-    write_properties(out, "      ", &case.properties);
     if let Some(problem) = &case.problem {
         let element = if problem.is_error { "error" } else { "failure" };
         let (kind, message) = (escaped(&problem.kind), escaped(&problem.message));
@@ -284,6 +289,10 @@ fn write_case(out: &mut String, suite: &str, case: &Case) {
         writeln!(out, "      <skipped message=\"the baseline has this failure too: {}\"/>", escaped(old))
             .expect(WRITES);
     }
+    if !case.properties.is_empty() {
+        let lines = case.properties.iter().map(|(name, value)| format!("{name}={}\n", escaped(&plain::line(value))));
+        writeln!(out, "      <system-out>{}</system-out>", String::from_iter(lines)).expect(WRITES);
+    }
     out.push_str("    </testcase>\n");
 }
 
@@ -291,31 +300,30 @@ fn old_failure(case: &Case) -> Option<&str> {
     case.properties.iter().find(|(name, _)| *name == OLD).map(|(_, failure)| failure.as_str())
 }
 
-fn write_properties(out: &mut String, indent: &str, properties: &[(&'static str, String)]) {
+fn write_properties(out: &mut String, properties: &[(&'static str, String)]) {
     if properties.is_empty() {
         return;
     }
-    writeln!(out, "{indent}<properties>").expect(WRITES);
+    out.push_str("    <properties>\n");
     for (name, value) in properties {
-        writeln!(out, "{indent}  <property name=\"{name}\" value=\"{}\"/>", escaped(value)).expect(WRITES);
+        writeln!(out, "      <property name=\"{name}\" value=\"{}\"/>", escaped(value)).expect(WRITES);
     }
-    writeln!(out, "{indent}</properties>").expect(WRITES);
+    out.push_str("    </properties>\n");
 }
 
 fn counts<'a>(cases: impl Iterator<Item = &'a Case>) -> String {
-    let (mut tests, mut failures, mut errors, mut skipped, mut wall_ms) = (0, 0, 0, 0, 0);
+    let (mut tests, mut failures, mut errors, mut wall_ms) = (0, 0, 0, 0);
     for case in cases {
         tests += 1;
         wall_ms = case.wall_ms.saturating_add(wall_ms);
         match &case.problem {
             Some(problem) if problem.is_error => errors += 1,
             Some(_) => failures += 1,
-            None => skipped += u64::from(old_failure(case).is_some()),
+            None => {}
         }
     }
     let time = seconds(wall_ms);
-    let skipped = if skipped > 0 { format!(" skipped=\"{skipped}\"") } else { String::new() };
-    format!("tests=\"{tests}\" failures=\"{failures}\" errors=\"{errors}\"{skipped} time=\"{time}\"")
+    format!("tests=\"{tests}\" failures=\"{failures}\" errors=\"{errors}\" time=\"{time}\"")
 }
 
 /// The value of the attribute `time`.
@@ -375,28 +383,25 @@ mod tests {
       <property name=\"scenario\" value=\"a &quot;b&quot;.json\"/>
     </properties>
     <testcase name=\"seed 1\" classname=\"light\" time=\"1.007\">
-      <properties>
-        <property name=\"digest\" value=\"0x01\"/>
-      </properties>
+      <system-out>digest=0x01
+</system-out>
     </testcase>
     <testcase name=\"seed 2\" classname=\"light\" time=\"0.012\">
-      <properties>
-        <property name=\"digest\" value=\"0x01\"/>
-      </properties>
       <failure type=\"leaders_are_elected\" message=\"two leaders\">leaders_are_elected: two leaders
 replay: kraftbed run light --seed 2
 
 time  n2
 1s    → n3  Fetch@4
 </failure>
+      <system-out>digest=0x01
+</system-out>
     </testcase>
     <testcase name=\"seed 3\" classname=\"light\" time=\"0.000\">
-      <properties>
-        <property name=\"digest\" value=\"0x01\"/>
-      </properties>
       <error type=\"undecided\" message=\"over\">undecided: over
 replay: kraftbed run light --seed 3
 </error>
+      <system-out>digest=0x01
+</system-out>
     </testcase>
   </testsuite>
 </testsuites>

@@ -7,6 +7,8 @@
 #[path = "../bugs/mod.rs"]
 mod bugs;
 mod gate;
+#[path = "../support/junit_schema.rs"]
+mod junit_schema;
 #[path = "../support/repository.rs"]
 mod repository;
 #[path = "../support/seeds.rs"]

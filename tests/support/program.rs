@@ -18,6 +18,9 @@ const FAILING: &str = r#"{ "about": "The leader loses power.",
     "version": 1, "voters": 3, "plant": "restarts_as_leader", "workload": [{ "clients": 2, "kind": "producer", "rate": "20/s" }],
     "steps": [{ "when": { "high_watermark_over": 10 }, "do": { "crash": "leader", "lasting": "100ms" } }] }"#;
 
+/// The beginning of a line of progress.
+pub const PROGRESS: &str = "kraftbed: [";
+
 /// A folder to run in.
 pub struct Desk {
     pub folder: PathBuf,
@@ -89,6 +92,8 @@ impl Answer {
     /// From a process that has ended.
     pub fn of(output: Output) -> Answer {
         let [printed, stderr] = [output.stdout, output.stderr].map(|bytes| String::from_utf8(bytes).expect("text"));
+        // On a busy machine, any command may take long enough to show its progress.
+        let stderr = String::from_iter(stderr.split_inclusive('\n').filter(|line| !line.starts_with(PROGRESS)));
         Answer {
             code: output.status.code().unwrap_or(-1),
             stdout: unfolded(&printed),

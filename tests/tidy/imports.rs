@@ -44,14 +44,16 @@ pub const MODULES: &[(&str, &str)] = &[
     ("server", "time prng plant record log protocol raft machine node client history"),
     ("bundle", ""),
     ("usage", ""),
+    ("progress", ""),
     // Processes, which the simulator asks through a function from bytes to bytes.
-    ("foreign", "check scenario trace::core_log outcome sim bundle usage"),
+    ("foreign", "check scenario trace::core_log outcome sim bundle usage progress"),
     ("recorded", "time history check::Details outcome report usage"),
     (
         "campaign",
-        "time prng plant raft history client check scenario trace outcome report sim bundle foreign usage recorded",
+        "time prng plant raft history client check scenario trace outcome report sim bundle foreign usage progress \
+         recorded",
     ),
-    ("junit", "outcome report foreign campaign::store"),
+    ("junit", "outcome report foreign progress campaign::store"),
     (
         "lab",
         "time prng plant record log protocol raft machine node history client outcome report server recorded campaign::store",
@@ -59,7 +61,7 @@ pub const MODULES: &[(&str, &str)] = &[
     (
         "cli",
         "time prng plant record log protocol raft machine node history client check scenario trace outcome report sim \
-         server bundle foreign usage recorded campaign junit lab",
+         server bundle foreign usage progress recorded campaign junit lab",
     ),
 ];
 

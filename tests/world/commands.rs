@@ -231,7 +231,7 @@ fn the_index_and_the_junit_file_have_every_run() {
     let failed = runs.iter().filter(|(_, _, verdict)| *verdict == "violated").count();
     assert_eq!(junit.matches("<failure type=\"leaders_are_elected\" message=\"").count(), failed, "{junit}");
     assert!(junit.contains(failure["replay"].as_str().expect("text")), "{junit}");
-    assert!(junit.contains(&format!("<property name=\"digest\" value={}/>", index["runs"][2]["digest"])), "{junit}");
+    assert!(junit.contains(&format!(">digest={}\n", index["runs"][2]["digest"].as_str().expect("text"))), "{junit}");
 
     // A run by itself says of that seed what the sweep said.
     assert_eq!(desk.call(&["run", FAILS, "--junit", "one.xml"]).code, 1);

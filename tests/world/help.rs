@@ -89,7 +89,7 @@ fn cores_are_listed_without_building_one() {
 fn every_list_has_the_same_entries_as_json() {
     let desk = Desk::new("lists as json");
     for what in ["scenarios", "faults", "properties", "plants", "cores"] {
-        let (text, json) = (desk.call(&["list", what]).stdout, desk.json(&["list", what], 0));
+        let (text, json) = (desk.call(&["list", what, "--verbose"]).stdout, desk.json(&["list", what], 0));
         let entries = json[what].as_array().expect("a list");
         assert_eq!(entries.len(), text.lines().count(), "{what}");
         for (entry, line) in entries.iter().zip(text.lines()) {

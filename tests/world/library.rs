@@ -135,7 +135,5 @@ fn a_result_can_be_run_again_and_made_smaller_by_its_folder() {
     assert_eq!((again.code, digest(&again.stdout)), (1, digest(&failed.stdout)), "{}", again.stderr);
     assert_eq!(desk.call(&["shrink", result, "-o", "one.json"]).code, 0);
     let shrunk = desk.call(&[&["shrink"], &words[..], &["-o", "two.json"]].concat());
-    // On a busy machine the search takes long enough to print its progress.
-    let warnings: Vec<&str> = shrunk.stderr.lines().filter(|line| !line.contains("% of the events")).collect();
-    assert_eq!((shrunk.code, warnings), (0, Vec::new()));
+    assert_eq!((shrunk.code, shrunk.stderr.as_str()), (0, ""));
 }

@@ -27,6 +27,8 @@ mod golden;
 mod help;
 mod jobs;
 mod judged;
+#[path = "../support/junit_schema.rs"]
+mod junit_schema;
 mod kafka_builds;
 mod kafka_histories;
 mod kept;
@@ -61,6 +63,7 @@ mod snapshots;
 mod steps;
 mod stories;
 mod strangers;
+mod summaries;
 #[path = "../support/swarm.rs"]
 mod swarm;
 mod sweep_page;
@@ -71,5 +74,6 @@ mod texts;
 mod topics;
 mod upgrades;
 mod voter_scenarios;
+mod waiting;
 mod warnings;
 mod workloads;

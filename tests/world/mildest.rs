@@ -44,5 +44,5 @@ fn a_failure_after_kills_does_not_hide_behind_one_after_a_power_loss() {
     let joined = desk.call(&["merge", "shards/3", "shards/1", "shards/2", "-o", "joined"]);
     assert_eq!(replays(&joined.stdout), replays(&whole.stdout), "{}", joined.stderr);
     assert_eq!(file("joined")["mildest"], index["mildest"]);
-    assert!(desk.read("joined/index.html").contains("<a href=\"./../sim-results/mild/1/report.html\">"));
+    assert!(desk.read("joined/index.html").contains("<a href=\"./runs/mild/1/report.html\">"));
 }

@@ -1,4 +1,4 @@
-//! The page of a sweep begins with the properties, and its counts are true.
+//! The page of a sweep lists the properties, and its counts are true.
 
 use serde_json::Value;
 

@@ -57,6 +57,7 @@ pub(crate) fn shrink(
         with_faults_as_steps(&mut trials, plan, actions, &first).unwrap_or_else(|| (plan.clone(), first.clone()));
     let passes = if plan.roles.is_empty() { PASSES } else { PASSES_WITH_ROLES };
     loop {
+        report(trials.progress(count_parts(&best)));
         while let Some(found) = trials.first_failing(&usual_features(&best), TRIES_WITH_USUAL_FEATURES) {
             (best, failed) = found;
         }

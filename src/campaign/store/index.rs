@@ -237,18 +237,17 @@ pub fn read(file: &Path, seen_from: &Path) -> Result<Index, String> {
 
 /// A path as seen from a folder: `../light/1` for `sim-results/light/1` from `sim-results/sweep`.
 pub(crate) fn relative(from: &Path, path: &Path) -> String {
-    let absolute = |path: &Path| std::path::absolute(path).map(|path| plain(&path)).unwrap_or_default();
-    let (from, path) = (absolute(from), absolute(path));
+    let (from, path) = (parts_of(from), parts_of(path));
     let shared = from.iter().zip(&path).take_while(|(one, other)| one == other).count();
     let up = from[shared..].iter().map(|_| "..");
     let parts: Vec<&str> = up.chain(path[shared..].iter().map(String::as_str)).collect();
     parts.join("/")
 }
 
-/// The parts of a path, `..` taken back.
-fn plain(path: &Path) -> Vec<String> {
+/// The parts of a path from the root on, `..` taken back.
+pub(super) fn parts_of(path: &Path) -> Vec<String> {
     let mut parts = Vec::new();
-    for component in path.components() {
+    for component in std::path::absolute(path).unwrap_or_default().components() {
         match component {
             Component::ParentDir => {
                 parts.pop();

@@ -8,6 +8,7 @@ pub mod evidence;
 pub(crate) mod files;
 pub(crate) mod history;
 pub mod index;
+pub(crate) mod linked_runs;
 mod panics;
 pub mod place;
 pub mod results;

@@ -8,11 +8,10 @@ use std::time::Instant;
 use crate::campaign::store::files;
 use crate::cli::junit::arguments::Arguments;
 use crate::cli::junit::{shrink, summary};
-use crate::cli::shared::detail::Detail;
 use crate::cli::shared::numbers;
-use crate::cli::shared::progress::ProgressLine;
+use crate::cli::shared::progress;
 use crate::cli::shared::signals::Interrupted;
-use crate::cli::shared::stdout::{remark, say, say_lines};
+use crate::cli::shared::stdout::{complain, remark, say, say_lines};
 use crate::cli::simulate::sweep::{parse_ratio, parse_seeds};
 use crate::cli::simulate::{code_coverage, core_limits, environment, show};
 use crate::foreign::debug;
@@ -27,6 +26,7 @@ use crate::junit::story;
 use crate::junit::sweep::{self, Progress, Settings};
 use crate::outcome::Exit;
 use crate::plain::{self, counted};
+use crate::progress::Task;
 use crate::sim::foreign::CoreError;
 
 /// Runs it.
@@ -40,7 +40,9 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     if let Some(saved) = saved {
         return replay(arguments, jvm, saved.request(), "replay.json");
     }
+    let search = Task::begin("looking for tests");
     let found = jvm.find(&program.roots, &selection, &arguments.tag)?;
+    drop(search);
     if arguments.list || arguments.seed.is_some() {
         found.unreadable.iter().for_each(|(class, why)| remark(format_args!("{class} cannot be loaded: {why}")));
     }
@@ -52,6 +54,7 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
         (_, tests) if arguments.list => Ok(tests.iter().try_for_each(|it| say(it.name())).map(|()| Exit::Passed)?),
         (Some(seed), [test]) => {
             let test = Test { invocation: test.invocation.or(test.is_parameterized.then_some(1)), ..test.clone() };
+            let _task = Task::begin(format_args!("running {} without delays", test.name()));
             let calm = if seed == CALM { Run::default() } else { jvm.run(Request::calm(&test)) };
             replay(arguments, jvm, Request { seed, calm: calm.size, ..Request::calm(&test) }, saved::RUN)
         }
@@ -72,11 +75,13 @@ pub(super) fn replay_line(subject: &Subject, words: &str) -> String {
 
 fn replay(arguments: &Arguments, mut jvm: Jvm, request: Request<'_>, file: &str) -> Result<Exit, Box<dyn Error>> {
     if let Some(port) = arguments.debug {
+        progress::stop();
         let (agent, advice) = debug::agent(port)?;
         jvm = Jvm::new(&format!("{} {agent}", jvm.command));
         jvm.patience = debug::NO_LIMIT;
         remark(format_args!("the test {advice}"));
     }
+    let _task = Task::begin(format_args!("running {} with seed {}", request.test.name(), request.seed));
     let run = jvm.run(Request { log_level: Some(&arguments.log_level), ..request });
     let saved = Saved::new(&arguments.subject(), request, run);
     let exit = match saved.run.outcome {
@@ -137,17 +142,15 @@ fn sweep(
         counted(found.tests.len(), "test method"),
         counted(seeds, "seed")
     ))?;
-    let (subject, line) = (arguments.subject(), ProgressLine::new("{bar:30} {pos}/{len} runs  {msg}", Detail::Brief));
+    let (subject, task) = (arguments.subject(), Task::begin("sweeping the tests").within(time_limit));
+    task.count(0, Some(runs), "run");
     let on_run = |Progress { runs, planned, failed_tests, news }: Progress<'_>| {
         if let Some((name, trouble)) = news {
             let what = if trouble.outcome == Outcome::Blocked { "it stays blocked" } else { &trouble.place };
-            line.print(&plain::line(format_args!("kraftbed: {name} fails with seed {}: {what}", trouble.seed)));
+            complain(format_args!("kraftbed: {name} fails with seed {}: {what}", trouble.seed));
         }
-        line.show(
-            (runs, planned),
-            &format!("{runs}/{planned} runs"),
-            format!("{} failed", counted(failed_tests, "test")),
-        );
+        task.count(runs, Some(planned), "run");
+        task.note(format!("{} failed", counted(failed_tests, "test")));
     };
     let settings = Settings {
         subject: &subject,
@@ -163,12 +166,11 @@ fn sweep(
         replay: &|name, seed| replay_line(&subject, &format!("{} --seed {seed}", plain::word(name))),
         on_run: &on_run,
     };
-    let swept = sweep::run(&settings, found, jvm);
-    line.clear();
-    Ok(swept)
+    Ok(sweep::run(&settings, found, jvm))
 }
 
 fn say_coverage(program: &Program, folder: &Path) -> Result<(), Box<dyn Error>> {
+    let _task = Task::begin("writing the reports of coverage");
     let Some(mut coverage) = program.coverage(folder)? else { return Ok(()) };
     code_coverage::write_summary(&mut coverage, folder)?;
     Ok(code_coverage::brief(&coverage).iter().try_for_each(say)?)

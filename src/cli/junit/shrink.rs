@@ -8,8 +8,6 @@ use std::time::{Duration, Instant};
 use crate::campaign::store::files;
 use crate::cli::junit::arguments::LOG_LEVEL;
 use crate::cli::junit::command::{build, replay_line};
-use crate::cli::shared::detail::Detail;
-use crate::cli::shared::progress::ProgressLine;
 use crate::cli::shared::signals::Interrupted;
 use crate::cli::shared::stdout::{remark, say, say_lines};
 use crate::cli::simulate::consent;
@@ -22,6 +20,7 @@ use crate::junit::saved::{self, Saved};
 use crate::junit::{shrinker, story};
 use crate::outcome::Exit;
 use crate::plain::{self, counted};
+use crate::progress::Task;
 
 /// The search for one failure.
 pub(crate) struct Search<'a> {
@@ -60,6 +59,7 @@ impl Search<'_> {
     /// Returns the smaller run, which a fresh JVM has confirmed, and the command that replays it.
     fn shrink(&self, jvm: &mut Jvm, saved: &Saved) -> Result<(Run, String), Box<dyn Error>> {
         let (original, name) = (&saved.run, saved.test.name());
+        let task = Task::begin(format_args!("shrinking {name}")).within(Some(self.time_limit));
         let is_same =
             |run: &Run| run.place == original.place && (run.outcome == original.outcome || run.outcome.is_failure());
         if !is_same(&jvm.run(saved.request())) {
@@ -67,17 +67,17 @@ impl Search<'_> {
                 format!("{name} no longer fails in this way; after a change of the code, sweep it again").into()
             );
         }
-        let (line, began) = (ProgressLine::new("{spinner} {pos} runs  {msg}", Detail::Brief), Instant::now());
+        let began = Instant::now();
         let (mut delays, mut left, mut runs) = (original.delays.clone(), original.delays.len(), 0);
         let ended = shrinker::shrink(&mut delays, &mut |tried| {
             (began.elapsed() < self.time_limit && self.interrupted.exit().is_none()).then(|| {
                 let fails = is_same(&jvm.run(Request { delays: Some(tried), ..saved.request() }));
                 (runs, left) = (runs + 1, if fails { tried.len() } else { left });
-                line.show((runs, runs), &counted(runs, "run"), format!("{} left", counted(left, "delay")));
+                task.count(runs, None, "run");
+                task.note(format!("{} so far", counted(left, "delay")));
                 fails
             })
         });
-        line.clear();
         let request = Request { delays: Some(&delays), log_level: Some(LOG_LEVEL), ..saved.request() };
         let run = match self.interrupted.exit() {
             Some(_) => Run { delays: delays.clone(), ..original.clone() },

@@ -4,28 +4,26 @@
 use std::error::Error;
 use std::fmt::Display;
 use std::fs;
-use std::io::IsTerminal;
 use std::ops::ControlFlow;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 use std::time::Duration;
 
-use indicatif::{ProgressBar, ProgressStyle};
-
 use crate::campaign::store::files;
+use crate::cli::servers::bench_tables;
 use crate::cli::servers::serve::key_and_value;
 use crate::cli::shared::numbers;
 use crate::cli::shared::signals::Interrupted;
-use crate::cli::shared::stdout::{Unwritten, complain, say, say_lines};
+use crate::cli::shared::stdout::{complain, say, say_lines};
 use crate::cli::simulate::show;
 use crate::lab::bench::appender::Writes;
-use crate::lab::bench::compare::{Threshold, load_of, worse_rows};
-use crate::lab::bench::disk::{APPEND_BYTES, DiskRate};
+use crate::lab::bench::compare::{Threshold, worse_rows};
+use crate::lab::bench::disk::DiskRate;
 use crate::lab::bench::limits::Limits;
 use crate::lab::bench::run::{EarlierFloor, Further, bench_apart};
 use crate::lab::bench::{Checked, Load, Measured, Options, Row, floor};
 use crate::outcome::Exit;
-use crate::plain::counted;
+use crate::progress::Task;
 use crate::recorded::check::Verdict;
 use crate::report::schema;
 use crate::report::schema::bench::{BenchResult, BenchRow, CheckedLoad, MachineLimits};
@@ -132,20 +130,16 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
         directory: directory.clone(),
         check: arguments.check,
     };
-    let bar = progress();
+    let task = Task::begin("measuring");
     let interrupted = Interrupted::catch()?;
     let go_on = |what: &str, done, total| {
-        bar.set_length(total as u64);
-        bar.set_position(done as u64);
-        bar.set_message(what.to_owned());
-        if bar.is_hidden() {
-            complain(format_args!("{done}/{total} {what}"));
-        }
+        task.count(done as u64, Some(total as u64), "load");
+        task.note(format!("now {what}"));
         if interrupted.exit().is_some() { ControlFlow::Break(()) } else { ControlFlow::Continue(()) }
     };
     let mut further = Further::default();
     let measured = bench_apart(&options, go_on, &floors.unwrap_or_default(), &mut further);
-    bar.finish_and_clear();
+    drop(task);
     // After an error, the logs of the nodes may say more.
     match measured.as_ref().is_ok_and(|measured| measured.error.is_none()) {
         true => _ = fs::remove_dir_all(&directory),
@@ -164,7 +158,10 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     let misses = misses_of(&result, old.as_ref(), arguments);
     let said = match arguments.output.as_str() {
         "json" => say_lines(text),
-        _ => print(&result, &further, unwritten.is_none().then_some(&*file)),
+        _ => {
+            let place = unwritten.is_none().then(|| format!("result: {}", file.display()));
+            bench_tables::lines(&result, &further).into_iter().chain(place).try_for_each(say)
+        }
     };
     misses.iter().for_each(|miss| complain(format_args!("missed: {miss}")));
     let exit = match (interrupted.exit(), misses.is_empty()) {
@@ -204,14 +201,6 @@ fn remove_data(directory: &Path) {
     for data in folders(directory).iter().flat_map(|quorum| folders(quorum)) {
         let _ = fs::remove_dir_all(data);
     }
-}
-
-fn progress() -> ProgressBar {
-    if !std::io::stderr().is_terminal() {
-        return ProgressBar::hidden();
-    }
-    let style = ProgressStyle::with_template("{bar:30} {pos}/{len} {msg}  {elapsed}");
-    ProgressBar::new(1).with_style(style.expect("invariant: the template is constant"))
 }
 
 fn read_result(path: &Path) -> Result<(BenchResult, Vec<EarlierFloor>), String> {
@@ -286,90 +275,6 @@ fn checked(Checked { operations, seconds, verdict }: &Checked) -> CheckedLoad {
         Verdict::Undecided { why } => ("undecided", Some(why)),
     };
     CheckedLoad { message: message.cloned(), operations: *operations, seconds: *seconds, verdict: word.to_owned() }
-}
-
-fn print(result: &BenchResult, further: &Further, file: Option<&Path>) -> Result<(), Unwritten> {
-    print_limits(&result.limits, further)?;
-    say(format_args!(
-        "{:<42} {:>10} {:>8} {:>8} {:>8} {:>8} {:>8} {:>9} {:>8} {:>7} {:>6}  {:>10} {:>8} {:>6} {:>6}",
-        "load",
-        "records/s",
-        "MB/s",
-        "p50 us",
-        "p95 us",
-        "p99 us",
-        "p99.9 us",
-        "max us",
-        "rec/req",
-        "syncs/s",
-        "cpu",
-        "floor/s",
-        "its p50",
-        "rate",
-        "p50"
-    ))?;
-    for (row, floor) in result.rows.iter().zip(&result.floor) {
-        let (rate, floor_rate) = (row.records_per_second.unwrap_or(0.0), floor.records_per_second.unwrap_or(0.0));
-        let (p50, floor_p50) = (row.p50_us.unwrap_or(0), floor.p50_us.unwrap_or(0));
-        say(format_args!(
-            "{:<42} {:>10.0} {:>8.2} {:>8} {:>8} {:>8} {:>8} {:>9} {:>8.1} {:>7.0} {:>6.2}  {:>10.0} {:>8} {:>6.2} {:>6.2}",
-            load_of(row),
-            rate,
-            row.mb_per_second.unwrap_or(0.0),
-            p50,
-            row.p95_us.unwrap_or(0),
-            row.p99_us.unwrap_or(0),
-            row.p999_us.unwrap_or(0),
-            row.max_us.unwrap_or(0),
-            row.records_per_request,
-            row.syncs as f64 / row.seconds,
-            row.cpu_seconds / row.seconds,
-            floor_rate,
-            floor_p50,
-            rate / floor_rate,
-            p50 as f64 / floor_p50.max(1) as f64
-        ))?;
-    }
-    say(format_args!("cpu is in cores, all processes together; the last two columns are shares of the floor"))?;
-    say("the floor is this machine's limit: processes that replicate and sync the same bytes without a protocol")?;
-    print_cpu(result, further)?;
-    for row in &result.rows {
-        let Some(CheckedLoad { message, operations, seconds, verdict }) = &row.check else { continue };
-        let message = message.as_ref().map_or(String::new(), |message| format!(": {message}"));
-        say(format_args!("{}: {verdict}, {operations} operations checked in {seconds:.3} s{message}", load_of(row)))?;
-    }
-    file.map_or(Ok(()), |file| say(format_args!("result: {}", file.display())))
-}
-
-fn print_limits(limits: &MachineLimits, further: &Further) -> Result<(), Unwritten> {
-    say(format_args!(
-        "limits: fdatasync p50 {} us, {:.0}/s; loopback round trip p50 {} us; sequential write {:.0} MB/s",
-        limits.fdatasync_p50_us,
-        limits.fdatasync_per_second,
-        limits.loopback_round_trip_p50_us,
-        limits.sequential_write_mb_per_second
-    ))?;
-    further.disk.chunk_by(|one, other| one.writers == other.writers).try_for_each(|rates| {
-        let ways = Vec::from_iter(rates.iter().map(|it| format!("{} {:.0}", it.writes.name(), it.mb_per_second)));
-        let (writers, size) = (counted(rates[0].writers, "writer"), APPEND_BYTES >> 10);
-        say(format_args!("disk, {writers} with a sync for each {size} KiB, in MB/s a writer: {}", ways.join(", ")))
-    })
-}
-
-/// Shows whether the nodes or the client are the limit.
-fn print_cpu(result: &BenchResult, further: &Further) -> Result<(), Unwritten> {
-    say("")?;
-    say(format_args!(
-        "{:<42} {:>10} {:>8} {:>8}  the floor's writes",
-        "CPU time for each record, in us", "nodes", "client", "floor"
-    ))?;
-    for ((row, floor), &(client, writes)) in result.rows.iter().zip(&result.floor).zip(&further.rows) {
-        let each = |seconds: f64, row: &BenchRow| seconds * 1e6 / row.records.max(1) as f64;
-        let (nodes, client, floor) =
-            (each(row.cpu_seconds - client, row), each(client, row), each(floor.cpu_seconds, floor));
-        say(format_args!("{:<42} {nodes:>10.2} {client:>8.2} {floor:>8.2}  {}", load_of(row), writes.name()))?;
-    }
-    Ok(())
 }
 
 fn parse_load(text: &str) -> Result<Load, String> {

@@ -1,65 +1,94 @@
-//! Shows how far a long command is: a bar on a terminal, elsewhere a line now and then.
-#![expect(clippy::disallowed_types, reason = "commands have a clock and a terminal")]
+//! Shows the [tasks](crate::progress) of a command on standard error: a bar on a terminal, elsewhere a line now and then.
+//!
+//! A thread of its own does that, so a command is never silent for long, whatever it waits for.
+#![expect(clippy::disallowed_types, clippy::disallowed_methods, reason = "commands have a clock and a terminal")]
 
-use std::io::IsTerminal;
-use std::sync::atomic::{AtomicU64, Ordering};
-use std::time::Instant;
+use std::sync::{Mutex, MutexGuard, PoisonError};
+use std::thread::{Builder, sleep};
+use std::time::{Duration, Instant};
 
-use indicatif::{ProgressBar, ProgressStyle};
+use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
 
-use crate::cli::shared::detail::Detail;
-use crate::cli::shared::stdout::{complain, complain_lines};
+use crate::cli::shared::stdout::complain;
+use crate::plain;
+use crate::progress::{NOTICED_AFTER, Status, status};
 
-/// The bar or the line of one command, on standard error.
-pub struct ProgressLine {
+/// No progress is shown while such a value exists.
+#[must_use]
+pub(crate) struct Pause(());
+
+struct Screen {
     bar: Option<ProgressBar>,
-    began: Instant,
-    printed: AtomicU64,
-    seconds_between_lines: f64,
+    pauses: u32,
 }
 
-impl ProgressLine {
-    /// `template` is the text of the bar.
-    pub fn new(template: &str, detail: Detail) -> ProgressLine {
-        let style = ProgressStyle::with_template(template).unwrap_or_else(|_| ProgressStyle::default_bar());
-        let bar = std::io::stderr().is_terminal().then(|| ProgressBar::new(0).with_style(style));
-        // A terminal whose type is unknown or `dumb` shows no bar.
-        let bar = bar.filter(|bar| !bar.is_hidden());
-        // Some build servers end a job that prints nothing for ten minutes.
-        let seconds_between_lines = if detail == Detail::Verbose { 5.0 } else { 300.0 };
-        ProgressLine { bar, began: Instant::now(), printed: AtomicU64::new(0), seconds_between_lines }
-    }
+/// Shows progress from here on.
+pub(crate) fn start() {
+    // Without the thread, the command still does its work.
+    let _ = Builder::new().name("progress".to_owned()).spawn(show);
+}
 
-    /// Seconds since the beginning; never zero.
-    pub fn seconds(&self) -> f64 {
-        self.began.elapsed().as_secs_f64().max(1e-3)
-    }
+/// Shows no more progress.
+pub(crate) fn stop() {
+    std::mem::forget(pause());
+}
 
-    /// So much is done. `counted` says it in words where there is no bar.
-    pub fn show(&self, (done, total): (u64, u64), counted: &str, message: String) {
-        if let Some(bar) = &self.bar {
-            bar.set_length(total);
-            bar.set_position(done);
-            return bar.set_message(message);
+/// Takes the bar away, so that the caller can write to the terminal or ask a question.
+pub(crate) fn pause() -> Pause {
+    let mut screen = screen();
+    screen.pauses += 1;
+    screen.bar.take().into_iter().for_each(|bar| bar.finish_and_clear());
+    Pause(())
+}
+
+impl Drop for Pause {
+    fn drop(&mut self) {
+        screen().pauses -= 1;
+    }
+}
+
+fn show() {
+    // A pipe has no bar, and neither has a terminal whose type is unknown or `dumb`.
+    let (began, has_bar) = (Instant::now(), !ProgressDrawTarget::stderr().is_hidden());
+    let mut line_due = FIRST_LINE_AFTER;
+    sleep(NOTICED_AFTER);
+    loop {
+        sleep(TICK);
+        let (elapsed, mut screen) = (began.elapsed(), screen());
+        if screen.pauses > 0 || !has_bar && elapsed < line_due {
+            continue;
         }
-        let slot = (self.seconds() / self.seconds_between_lines) as u64;
-        if self.printed.fetch_max(slot, Ordering::Relaxed) < slot {
-            complain(format_args!("{counted}  {message}"));
-        }
-    }
-
-    /// Writes lines above the bar.
-    pub(crate) fn print(&self, text: &str) {
-        match &self.bar {
-            Some(bar) => bar.suspend(|| complain_lines(text)),
-            None => complain_lines(text),
-        }
-    }
-
-    /// Takes the bar away.
-    pub fn clear(&self) {
-        if let Some(bar) = &self.bar {
-            bar.finish_and_clear();
+        let Status { words, share } = status().unwrap_or(Status { words: "still working".to_owned(), share: None });
+        let line = format!("[{}:{:02}] {words}", elapsed.as_secs() / 60, elapsed.as_secs() % 60);
+        if has_bar {
+            screen.draw(plain::line(line), share);
+        } else {
+            drop(screen);
+            complain(format_args!("kraftbed: {line}"));
+            line_due = elapsed + BETWEEN_LINES;
         }
     }
 }
+
+impl Screen {
+    fn draw(&mut self, line: String, share: Option<(u64, u64)>) {
+        let template = if share.is_some() { "{bar:10} {wide_msg}" } else { "{wide_msg}" };
+        let (bar, (done, total)) = (self.bar.get_or_insert_with(ProgressBar::no_length), share.unwrap_or_default());
+        bar.set_style(ProgressStyle::with_template(template).expect("invariant: the template is constant"));
+        bar.set_length(total);
+        bar.set_position(done);
+        bar.set_message(line);
+    }
+}
+
+fn screen() -> MutexGuard<'static, Screen> {
+    static SCREEN: Mutex<Screen> = Mutex::new(Screen { bar: None, pauses: 0 });
+    SCREEN.lock().unwrap_or_else(PoisonError::into_inner)
+}
+
+const TICK: Duration = Duration::from_millis(200);
+
+const FIRST_LINE_AFTER: Duration = Duration::from_secs(10);
+
+/// The manual promises 30 seconds, also on a busy machine.
+const BETWEEN_LINES: Duration = Duration::from_secs(20);

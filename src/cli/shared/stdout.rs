@@ -10,6 +10,7 @@ use std::error::Error;
 use std::fmt::{self, Display};
 use std::io::{ErrorKind, Write, stderr, stdout};
 
+use crate::cli::shared::progress;
 use crate::plain;
 
 /// The output could not be written.
@@ -26,11 +27,12 @@ impl Error for Unwritten {}
 
 /// Writes a line to standard error, and ignores a closed one.
 pub fn complain(text: impl Display) {
-    let _ = writeln!(stderr(), "{}", plain::line(text));
+    complain_lines(plain::line(text));
 }
 
 /// The same for a text of several lines. Users' texts in it must be escaped with [`plain::line`].
 pub(crate) fn complain_lines(text: impl Display) {
+    let _pause = progress::pause();
     let _ = writeln!(stderr(), "{}", plain::lines(text));
 }
 
@@ -55,7 +57,7 @@ pub fn say_lines(text: impl Display) -> Result<(), Unwritten> {
 }
 
 fn write(text: String) -> Result<(), Unwritten> {
-    let mut out = stdout().lock();
+    let (_pause, mut out) = (progress::pause(), stdout().lock());
     match writeln!(out, "{text}").and_then(|()| out.flush()) {
         Err(error) if error.kind() != ErrorKind::BrokenPipe => Err(Unwritten(error)),
         _ => Ok(()),

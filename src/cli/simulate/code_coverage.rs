@@ -7,6 +7,7 @@ use crate::campaign::store::files;
 use crate::foreign::coverage::session::{RESULTS, Session};
 use crate::outcome::coverage::{Coverage, CoverageKey, File, Function, PatchedFile};
 use crate::plain::{self, counted};
+use crate::progress::Task;
 use crate::sim::foreign::CoreError;
 use crate::sort::Sort;
 
@@ -52,6 +53,7 @@ impl Measurement {
 
     /// Writes the reports of the runs so far.
     pub fn write(&self) -> Result<CoverageKey, String> {
+        let _task = Task::begin("writing the reports of coverage");
         let mut coverage = self.session.report(&self.folders)?;
         for (of_core, folder) in coverage.iter_mut().zip(&self.folders) {
             write_summary(of_core, folder)?;

@@ -11,6 +11,7 @@ use rustix::event::{PollFd, PollFlags, poll};
 
 use crate::campaign::Named;
 use crate::cli::shared::detail::Notices;
+use crate::cli::shared::progress;
 use crate::cli::shared::stdout::complain;
 use crate::cli::simulate::environment;
 use crate::foreign::name::Kafka;
@@ -84,6 +85,7 @@ fn parse(text: &str) -> Result<bool, String> {
 
 /// Asks at the terminal, and remembers a yes.
 fn ask(command: &str) -> bool {
+    let _pause = progress::pause();
     let _ = write!(
         stderr(),
         "It runs with all your permissions. Start it, now and whenever you run it in this folder? [y/N] "

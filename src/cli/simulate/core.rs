@@ -110,7 +110,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
         Action::Update { folder } => core_update::run(folder),
         Action::Maven { repository, application } => {
             let kit = if *application { jvm_kit::Artifact::Application } else { jvm_kit::Artifact::Server };
-            say(format_args!("kraftbed:{}:{}", kit.name(), kit.publish(repository)?))?;
+            say(format_args!("kraftbed:{}:{}", kit.name(), kit.publish(repository, &|line| remark(line))?))?;
             Ok(Exit::Passed)
         }
         Action::Application { class_path, folder } => {

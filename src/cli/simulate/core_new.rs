@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 use clap::ValueEnum;
 
 use crate::campaign::store::files;
-use crate::cli::shared::stdout::say;
+use crate::cli::shared::stdout::{remark, say};
 use crate::cli::simulate::show;
 use crate::foreign::jvm_kit::Artifact;
 use crate::foreign::kit_copy::KitCopy;
@@ -90,7 +90,7 @@ pub(super) fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     };
     let further = if artifact.is_some() { " and the kit's Maven artifact" } else { "" };
     if let Some(artifact) = artifact {
-        let version = artifact.publish(&folder.join(jvm_kit::REPOSITORY))?;
+        let version = artifact.publish(&folder.join(jvm_kit::REPOSITORY), &|line| remark(line))?;
         sources.iter_mut().for_each(|(_, text)| *text = text.replace(jvm_kit::ANY_VERSION, &version));
     }
     if !matches!(kit, Kit::PlainPython | Kit::PlainGo | Kit::PlainRust) && !folder.join(ignored.0).exists() {

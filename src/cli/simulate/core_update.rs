@@ -5,7 +5,7 @@ use std::fs;
 use std::path::Path;
 
 use crate::campaign::store::files;
-use crate::cli::shared::stdout::say;
+use crate::cli::shared::stdout::{remark, say};
 use crate::foreign::jvm_kit::{self, Artifact};
 use crate::foreign::kit_copy::{KitCopy, Step};
 use crate::outcome::Exit;
@@ -39,7 +39,7 @@ pub(super) fn run(project: &Path) -> Result<Exit, Box<dyn Error>> {
 /// Adds this program's version of the artifact, and names it in the build files in place of the former versions.
 fn update_artifact(project: &Path, artifact: Artifact) -> Result<(), Box<dyn Error>> {
     let repository = project.join(jvm_kit::REPOSITORY);
-    let (former, version) = (artifact.versions_in(&repository), artifact.publish(&repository)?);
+    let (former, version) = (artifact.versions_in(&repository), artifact.publish(&repository, &|line| remark(line))?);
     say(format_args!("{} has kraftbed:{}:{version}", plain::line(repository.display()), artifact.name()))?;
     let names = ["pom.xml", "build.gradle", "build.gradle.kts"].into_iter();
     for file in names.flat_map(|name| [project.join(name), project.join("server").join(name)]) {

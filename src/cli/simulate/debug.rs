@@ -4,6 +4,7 @@ use std::io::{IsTerminal, stderr, stdin};
 
 use crate::campaign::Named;
 use crate::cli::shared::numbers;
+use crate::cli::shared::progress;
 use crate::cli::shared::stdout::complain;
 use crate::cli::simulate::core_name;
 use crate::foreign::debug::{self, Debugging};
@@ -25,6 +26,7 @@ impl Arguments {
     /// To be called before the cores start.
     pub fn begin(&self, core: &core_name::Arguments) {
         let Some(port) = self.debug else { return };
+        progress::stop();
         let core = core.core.as_deref().filter(|name| Kafka::parse(name).is_some()).map(|name| core.patch.on(name));
         debug::begin(Debugging { port, core, tell: |line| complain(format_args!("kraftbed: {line}")) });
     }

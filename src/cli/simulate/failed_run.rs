@@ -61,7 +61,8 @@ impl Arguments {
                 named = shown.named;
             }
         }
-        let plan = plan_for(&named, seed, plants);
+        let mut plan = plan_for(&named, seed, plants);
+        plan.name = results::original_name(&named).unwrap_or(plan.name);
         Ok((named, plan, known))
     }
 

@@ -10,15 +10,14 @@ use crate::campaign::shrinker::trials::Failed;
 use crate::campaign::store::{files, results};
 use crate::campaign::{FindingList, Named};
 use crate::check;
-use crate::cli::shared::detail::Detail;
 use crate::cli::shared::numbers;
-use crate::cli::shared::progress::ProgressLine;
 use crate::cli::shared::signals::Interrupted;
 use crate::cli::shared::stdout::{Unwritten, complain, remark, say, say_folded, say_lines};
 use crate::cli::simulate::{failed_run, show};
 use crate::foreign::{self, runner};
 use crate::outcome::{Exit, Verdict};
 use crate::plain::{self, counted};
+use crate::progress::Task;
 use crate::report::schema;
 use crate::report::schema::run::RunVerdict;
 use crate::report::schema::searches::KeepOutput;
@@ -53,27 +52,24 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
         return Ok(Exit::NothingSelected);
     };
     files::make_folder(&arguments.to)?;
-    let (line, time_limit) =
-        (ProgressLine::new("{bar:32} {pos}/{len} s  {msg}", Detail::Verbose), arguments.time_limit);
+    let task = Task::begin("making a regression test").within(Some(arguments.time_limit));
     let report = |runs, cost: Option<u64>| {
-        let (done, all) = (line.seconds() as u64, time_limit.as_secs());
-        let state = match cost {
+        task.count(runs, None, "run");
+        task.note(match cost {
             None if runs == 0 => "shrinking the failure".to_owned(),
-            None => format!("{}, comparing the first scenarios", counted(runs, "run")),
-            Some(cost) => format!("{runs} runs, a failure now takes {cost} events"),
-        };
-        line.show((done, all), &format!("{done} of at most {all} s"), state);
+            None => "comparing the first scenarios".to_owned(),
+            Some(cost) => format!("a failure now takes {cost} events"),
+        });
     };
     let list = known.asked.clone();
     let options = KeepOptions {
         jobs: arguments.run.jobs()?,
-        time_limit,
+        time_limit: arguments.time_limit,
         known,
         interrupted: interrupted.flag(),
         report: &report,
     };
     let file = keep(&failure, options);
-    line.clear();
     if let Some(exit) = interrupted.exit() {
         return Ok(exit);
     }
@@ -98,6 +94,7 @@ fn failure_of(
     plan: &Plan,
     known: &FindingList,
 ) -> Result<Option<Failure>, String> {
+    let _task = runner::task_of(plan);
     let outcome = runner::run(plan, RunOptions::default()).outcome;
     foreign::misfit(&outcome).map_or(Ok(()), Err)?;
     let stored = results::verdict_beside(Path::new(&named.path));

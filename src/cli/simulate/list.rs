@@ -10,7 +10,7 @@ use crate::cli::shared::stdout::{say, say_lines};
 use crate::foreign::built_in;
 use crate::foreign::shipped::{Adapter, KafkaPart, SHIPPED};
 use crate::outcome::Exit;
-use crate::plain::counted;
+use crate::plain::{self, counted};
 use crate::plant::Plant;
 use crate::report::schema;
 use crate::report::schema::list::ListEntry;
@@ -23,6 +23,9 @@ pub struct Arguments {
     /// The things to list.
     #[arg(value_enum)]
     what: What,
+    /// Print the whole description of each scenario, and not only as much as fits a line.
+    #[arg(long, short = 'v')]
+    verbose: bool,
     /// With json, stdout has one JSON object.
     #[arg(long = "output-format", visible_alias = "output", value_name = "FORMAT")]
     #[arg(value_parser = ["text", "json"], default_value = "text")]
@@ -36,7 +39,7 @@ pub struct Arguments {
 enum What {
     /// Scenario files.
     Scenarios,
-    /// Kinds of fault.
+    /// Kinds of fault, each with the family that `swarm` takes.
     Faults,
     /// Properties that are checked.
     Properties,
@@ -51,7 +54,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     let (key, width, entries): (&str, usize, Vec<ListEntry>) = match arguments.what {
         What::Scenarios => {
             let all = Library::choose(arguments.library.as_deref()).all()?;
-            ("scenarios", 70, all.iter().map(|named| entry(&named.path, named.scenario.about())).collect())
+            ("scenarios", 46, all.iter().map(|named| entry(&named.path, named.scenario.about())).collect())
         }
         What::Faults => ("faults", 20, Fault::ALL.iter().copied().map(fault).collect()),
         What::Properties => {
@@ -65,13 +68,27 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
         say_lines(schema::pretty(&BTreeMap::from([(key, entries)])))?;
         return Ok(Exit::Passed);
     }
-    for ListEntry { about, name, needs, not_for_kafka, step } in entries {
+    for ListEntry { about, family, name, needs, not_for_kafka, step } in entries {
         let needs = needs.map(|needs| format!(" Needs {needs}.")).unwrap_or_default();
         let step = step.map(|action| format!(" (step: {action})")).unwrap_or_default();
         let reason = not_for_kafka.map(|reason| format!(" Not checked for Kafka: {reason}.")).unwrap_or_default();
-        say(format_args!("{name:<width$} {about}{needs}{reason}{step}"))?;
+        say(match arguments.what {
+            What::Scenarios if !arguments.verbose => in_one_line(format!("{:<width$}", plain::line(name)), &about),
+            What::Faults => format!("{name:<width$} {:<8} {about}{step}", family.unwrap_or("-")),
+            _ => format!("{name:<width$} {about}{needs}{reason}"),
+        })?;
     }
     Ok(Exit::Passed)
+}
+
+/// The beginning, and as many words of the description as fit behind it.
+fn in_one_line(beginning: String, about: &str) -> String {
+    let line = format!("{beginning} {}", plain::line(about));
+    let Some((end, _)) = line.char_indices().nth(SCENARIO_COLUMNS) else { return line };
+    match line[..end].rmatch_indices(' ').find(|(space, _)| *space > beginning.len() && space + 1 < end) {
+        Some((space, _)) => format!("{} …", &line[..space]),
+        None => beginning,
+    }
 }
 
 fn entry(name: &str, about: &str) -> ListEntry {
@@ -83,7 +100,8 @@ fn property((name, statement): (&str, &str)) -> ListEntry {
 }
 
 fn fault(kind: Fault) -> ListEntry {
-    ListEntry { step: keys::action_for(kind).map(str::to_owned), ..entry(kind.name(), kind.row().about) }
+    let family = kind.is_in_swarms().then(|| kind.row().family.name());
+    ListEntry { family, step: keys::action_for(kind).map(str::to_owned), ..entry(kind.name(), kind.row().about) }
 }
 
 /// Builds and starts nothing. Of Kafka, it lists the versions that have a list of known findings.
@@ -108,3 +126,5 @@ fn cores() -> Result<Vec<ListEntry>, String> {
     }
     Ok(cores)
 }
+
+const SCENARIO_COLUMNS: usize = 100;

@@ -4,6 +4,7 @@ use std::error::Error;
 use std::path::{Path, PathBuf};
 
 use crate::campaign::store::files::WriteError;
+use crate::campaign::store::linked_runs::LinkedRuns;
 use crate::campaign::store::{files, index};
 use crate::check::kinds;
 use crate::cli::junit::summary;
@@ -17,6 +18,7 @@ use crate::plain::counted;
 use crate::report::index::baseline::Comparison;
 use crate::report::index::join::join;
 use crate::report::index::json::Additions;
+use crate::report::index::scenarios_run::ScenariosRun;
 use crate::report::index::{Index, Nondeterminism};
 use crate::report::junit;
 use crate::report::schema::mildest::MildestKey;
@@ -29,7 +31,7 @@ pub struct Arguments {
     /// Folders with the sweep.json of a shard, in them or in their folder `sweep`. The tests.json of `junit` is joined, too.
     #[arg(required = true, value_name = "DIR")]
     shards: Vec<PathBuf>,
-    /// Where the joined sweep.json and index.html go.
+    /// Where the joined sweep.json and index.html go, with copies of the runs to which the page links.
     #[arg(
         long = "out",
         short = 'o',
@@ -59,8 +61,9 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
         summary::say_all(&tests, exit, unwritten.is_none().then_some(&arguments.output))?;
         return Ok(show::unless_unwritten(exit, unwritten));
     }
-    let (joined, files) = read_and_join(arguments)?;
-    let additions = index::additions_of(&files, &arguments.output)?;
+    let (mut joined, files) = read_and_join(arguments)?;
+    let mut additions = index::additions_of(&files, &arguments.output)?;
+    let linked = LinkedRuns::relink(&mut joined, &mut additions.mildest, &arguments.output);
     let written = [index::JSON, index::HTML].map(|file| arguments.output.join(file));
     written.iter().try_for_each(|file| files::apart(file, &files))?;
     if let Some(junit) = &arguments.junit {
@@ -72,7 +75,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
         Exit::Passed if arguments.complete && joined.is_partial() => Exit::Missed,
         exit => exit,
     };
-    let unwritten = write(arguments, &joined, &additions, comparison, exit).err();
+    let unwritten = write(arguments, &joined, &additions, comparison, exit).and(linked.copy()).err();
     let page = arguments.output.join(index::HTML);
     let said = print(&joined, &additions, comparison, exit, unwritten.is_none().then_some(&*page));
     let exit = show::unless_unwritten(exit, unwritten);
@@ -119,8 +122,9 @@ fn print(
     let caught = show::caught(joined.caught());
     let cut = if joined.is_partial() { ", cut short" } else { "" };
     let (shards, shares) = (joined.shards.len(), counted(joined.shares(), "share"));
-    say(format_args!(
-        "{runs} of {shards} of {shares}: {passed} passed, {failed} failed, {undecided} undecided{caught}{cut}"
+    let scenarios = ScenariosRun::of(joined).clause();
+    say_folded(format_args!(
+        "{runs} of {shards} of {shares}: {passed} passed, {failed} failed, {undecided} undecided{caught}{cut}{scenarios}"
     ))?;
     if let Some(page) = page {
         say(format_args!("page: {}", page.display()))?;

@@ -15,10 +15,8 @@ use crate::campaign::store::results::Remarks;
 use crate::campaign::store::{evidence, files, results};
 use crate::campaign::{Named, ordered};
 use crate::cli::junit::shrink::Search;
-use crate::cli::shared::detail::Detail;
 use crate::cli::shared::numbers;
 use crate::cli::shared::paths::warn_of_format;
-use crate::cli::shared::progress::ProgressLine;
 use crate::cli::shared::signals::Interrupted;
 use crate::cli::shared::stdout::{Unwritten, complain, say, say_lines};
 use crate::cli::simulate::{failed_run, show};
@@ -27,6 +25,7 @@ use crate::junit::saved;
 use crate::outcome::{Exit, Verdict};
 use crate::plain;
 use crate::plain::counted;
+use crate::progress::Task;
 use crate::report::schema;
 use crate::report::schema::searches::{Limit, ShrinkOutput};
 use crate::scenario::drawn::Plan;
@@ -147,15 +146,15 @@ pub(crate) fn search_smaller(
     time_limit: Duration,
     interrupted: &Interrupted,
 ) -> Result<Shrunk, NotShrunk> {
-    let line = ProgressLine::new("{bar:32} {percent}% of the events  {msg}", Detail::Brief);
+    let task = Task::begin(format_args!("shrinking {} with seed {}", plan.name, plan.seed)).within(Some(time_limit));
     let report = |Progress { runs, events, parts }| {
-        let percent = events * 100 / options.events_max;
-        let (runs, parts) = (counted(runs, "run"), counted(parts, "part"));
-        let message = format!("{runs}, {parts} left of {} seed {}", plain::line(&plan.name), plan.seed);
-        line.show((events, options.events_max), &format!("{percent}% of the events"), message);
+        let percent = (events * 100 / options.events_max).min(100);
+        task.count(runs, None, "run");
+        task.note(format!("{percent}% of the events, {} so far", counted(parts, "part")));
     };
+    task.note("0% of the events".to_owned());
     let (must_end, is_interrupted, began) = (&AtomicBool::new(false), interrupted.flag(), Instant::now());
-    let shrunk = std::thread::scope(|scope| {
+    std::thread::scope(|scope| {
         let (_running, ended) = mpsc::channel::<()>();
         scope.spawn(move || {
             while ended.recv_timeout(Duration::from_millis(50)) == Err(RecvTimeoutError::Timeout) {
@@ -164,9 +163,7 @@ pub(crate) fn search_smaller(
             }
         });
         shrink(plan, options, must_end, &report)
-    });
-    line.clear();
-    shrunk
+    })
 }
 
 /// Writes the result of the original run, unless the scenario was read from one, and returns the result's folder.

@@ -9,6 +9,7 @@ use std::time::Duration;
 use crate::campaign::library::LeftOut;
 use crate::campaign::shrinker::ShrinkOptions;
 use crate::campaign::store::files::WriteError;
+use crate::campaign::store::linked_runs::LinkedRuns;
 use crate::campaign::store::results::Remarks;
 use crate::campaign::store::{files, index, results};
 use crate::campaign::sweep::{Mildest, plan_for, run_sweep};
@@ -20,7 +21,7 @@ use crate::cli::shared::stdout::{Unwritten, complain, complain_lines, remark, sa
 use crate::cli::simulate::code_coverage::{self, Measurement};
 use crate::cli::simulate::shards::{self, Share};
 use crate::cli::simulate::shown_failures::{self, ShownFailure};
-use crate::cli::simulate::sweep_log::SweepLog;
+use crate::cli::simulate::sweep_log::{self, SweepLog};
 use crate::cli::simulate::sweep_summary::{KeptFailure, Summary, replay, replay_of};
 use crate::cli::simulate::{baseline, core_name, environment, known, left_out, overrides, show, shrink};
 use crate::foreign::builds;
@@ -36,6 +37,7 @@ use crate::report::index::baseline::Comparison;
 use crate::report::index::json::Additions;
 use crate::report::index::kept::KeptKey;
 use crate::report::junit;
+use crate::report::schema::mildest::MildestKey;
 use crate::sim::foreign::core::is_misfit;
 use crate::trace::states::NodeStates;
 use crate::usage::{cpu_time, descendants_cpu_time};
@@ -88,7 +90,8 @@ pub struct Arguments {
     /// Look for the smallest scenario that fails like the smallest seed of each failure, and write it to its folder.
     #[arg(long)]
     shrink: bool,
-    /// Where sweep.json and index.html go. [default: sim-results/sweep, and with --partition auto sim-results/shards/M-of-N]
+    /// Where sweep.json and index.html go, with copies of the runs to which the page links. [default: sim-results/sweep, and
+    /// with --partition auto sim-results/shards/M-of-N]
     #[arg(long = "out", short = 'o', visible_alias = "index", value_name = "FOLDER")]
     index: Option<PathBuf>,
     /// Begin no run after this many failures. Failures that the baseline has too do not count.
@@ -158,18 +161,18 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     let kept = keep(&options, result.failures.iter().zip(all_states), &mut unkept);
     let milder = keep(&options, mildest.iter().map(|it| (&it.failure, &it.states)), &mut unkept);
     let shown = shown_failures::all(&kept, &mildest, &milder);
-    let mut index = index_of(&index_folder, &options, (&result, &states), &kept);
-    // Also after the time limit, a signal leaves runs without a verdict.
-    index.shards[0].is_interrupted |= log.unfinished_words().is_some();
+    let mut index = index_of(&index_folder, &options, (&result, &states), &kept, &log);
+    let mut mildest = shown_failures::key(&shown, &index, &options, &index_folder);
+    let linked = linked_runs(arguments, &mut index, &mut mildest);
     let comparison = options.baseline.as_ref().map(|baseline| baseline.compare(&index));
     let comparison = comparison.as_ref();
     let verdict = verdict(arguments, &result, &index, comparison);
-    let mildest = shown_failures::key(&shown, &index, &options, &index_folder);
     let additions = Additions { builds: builds_of(&options), warnings: log.warnings.clone(), kept: tests, mildest };
     let unindexed = write(arguments, &additions, &index, comparison, interrupted.exit().unwrap_or(verdict)).err();
+    unkept = unkept.or(linked.copy().err());
     // The search takes minutes. If the job is killed meanwhile, the result of the sweep is there.
     if arguments.shrink && unkept.is_none() {
-        unkept = make_smaller(&options, &shown, comparison, &interrupted).err();
+        unkept = make_smaller(&options, &shown, comparison, &interrupted).and_then(|()| linked.copy()).err();
     }
     // A signal may have come meanwhile.
     let exit = interrupted.exit().unwrap_or(verdict);
@@ -236,13 +239,13 @@ fn run_with_progress<'a>(
     options: &'a SweepSettings,
     interrupted: &Interrupted,
 ) -> (Sweep, Vec<NodeStates>, Vec<Mildest>, SweepLog<'a>) {
-    let log = Mutex::new(SweepLog::new(options, arguments.detail.detail(), arguments.core.consent.notices));
+    let log = Mutex::new(SweepLog::new(options, arguments.core.consent.notices));
+    let task = sweep_log::task_of(options);
     let (mut result, states, mut mildest) = run_sweep(options, interrupted.flag(), &|update| {
-        log.lock().unwrap_or_else(PoisonError::into_inner).on_update(update)
+        log.lock().unwrap_or_else(PoisonError::into_inner).on_update(update, &task)
     });
     result.record_mildest(&mut mildest, options);
     let log = log.into_inner().unwrap_or_else(PoisonError::into_inner);
-    log.line.clear();
     if let Some((path, seed)) = &result.panicked {
         complain(format_args!("kraftbed: the run of {path} with seed {seed} panicked; the other results follow"));
     }
@@ -333,13 +336,25 @@ fn index_of(
     options: &SweepSettings,
     (result, states): (&Sweep, &[NodeStates]),
     kept: &[KeptFailure<'_>],
+    log: &SweepLog<'_>,
 ) -> Index {
     let mut index =
         index::of(result, states, options, &|named, seed| replay_of(&result.known.played(named, seed), seed, options));
     // As in the index, unexpected failures replace expected ones with the same signature.
     let folders = kept.iter().rev().filter_map(|it| Some((it.failure.signature.clone(), it.folder.clone()?))).collect();
     index::name_folders(&mut index, &folders, folder);
+    // Also after the time limit, a signal leaves runs without a verdict.
+    index.shards[0].is_interrupted |= log.unfinished_words().is_some();
     index
+}
+
+/// The page of a whole sweep in its usual folder needs no copies, because the runs lie beside that folder.
+fn linked_runs(arguments: &Arguments, index: &mut Index, mildest: &mut MildestKey) -> LinkedRuns {
+    let Share { share: (_, shares), is_chosen } = arguments.partition;
+    match arguments.index.is_some() || is_chosen || shares > 1 {
+        true => LinkedRuns::relink(index, mildest, &index_folder(arguments)),
+        false => LinkedRuns::default(),
+    }
 }
 
 /// Writes the index, and JUnit's XML where it is asked for.

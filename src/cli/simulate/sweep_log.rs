@@ -4,16 +4,18 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::campaign::schedule::Schedule;
 use crate::campaign::store::files::WriteError;
 use crate::campaign::store::results::{self, Remarks};
 use crate::campaign::sweep::{Update, plan_for};
 use crate::campaign::{Named, Progress, SweepSettings};
-use crate::cli::shared::detail::{Detail, Notices};
-use crate::cli::shared::progress::ProgressLine;
+use crate::cli::shared::detail::Notices;
+use crate::cli::shared::stdout::complain_lines;
 use crate::cli::simulate::sweep_summary::replay_of;
 use crate::cli::simulate::{show, warnings};
 use crate::outcome::Exit;
 use crate::plain::{self, counted};
+use crate::progress::Task;
 use crate::report::schema::warnings::WarningsKey;
 use crate::sim::Finished;
 use crate::trace::states::NodeStates;
@@ -21,7 +23,6 @@ use crate::trace::states::NodeStates;
 /// The updates of a sweep so far.
 pub(super) struct SweepLog<'a> {
     options: &'a SweepSettings,
-    pub line: ProgressLine,
     notices: Notices,
     /// The signatures of the failures that have been printed.
     printed: BTreeSet<String>,
@@ -34,17 +35,19 @@ pub(super) struct SweepLog<'a> {
 }
 
 impl SweepLog<'_> {
-    /// On a terminal, the log has a progress bar.
-    pub fn new(options: &SweepSettings, detail: Detail, notices: Notices) -> SweepLog<'_> {
-        let line = ProgressLine::new("{bar:32} {pos}/{len} runs  {msg}", detail);
+    /// An empty log.
+    pub fn new(options: &SweepSettings, notices: Notices) -> SweepLog<'_> {
         let (printed, undecided, unfinished, warnings) = Default::default();
-        SweepLog { options, line, notices, printed, undecided, unfinished, warnings, unwritten: None }
+        SweepLog { options, notices, printed, undecided, unfinished, warnings, unwritten: None }
     }
 
     /// Prints an update if it is the first of its kind, and keeps what the summary needs.
-    pub fn on_update(&mut self, update: Update<'_>) {
+    pub fn on_update(&mut self, update: Update<'_>, task: &Task) {
         match update {
-            Update::Progress(progress) => self.on_progress(&progress),
+            Update::Progress(Progress { done, total, failed, .. }) => {
+                task.count(done, Some(total), "run");
+                task.note(format!("{failed} failed"));
+            }
             Update::Failed(named, seed, failure) => {
                 if self.printed.insert(failure.signature.clone().unwrap_or_default()) {
                     let property = failure.property.as_deref().unwrap_or_default();
@@ -59,12 +62,6 @@ impl SweepLog<'_> {
             Update::Undecided(named, finished, states) => self.on_undecided(named, finished, states),
             Update::Unfinished(named, seed) => self.unfinished.entry(named.name.clone()).or_default().extend([seed]),
         }
-    }
-
-    fn on_progress(&self, Progress { done, total, failed, .. }: &Progress) {
-        let rate = *done as f64 / self.line.seconds();
-        let message = format!("{rate:.*} runs/s  {failed} failed", usize::from(rate < 10.0));
-        self.line.show((*done, *total), &format!("{done}/{total} runs"), message);
     }
 
     /// The run is not made again for its events: it could hang again, and another run would say nothing about this one.
@@ -96,7 +93,7 @@ impl SweepLog<'_> {
             return;
         }
         let headline = plain::folded(&plain::line(format_args!("kraftbed: {} seed {seed} {result}", named.name)));
-        self.line.print(&format!("{headline}\nreplay: {}", replay_of(named, seed, self.options)));
+        complain_lines(format_args!("{headline}\nreplay: {}", replay_of(named, seed, self.options)));
     }
 
     /// A sentence with the runs that a signal has stopped.
@@ -109,6 +106,14 @@ impl SweepLog<'_> {
         (!runs.is_empty())
             .then(|| format!("{}, not counted: {}", counted(runs.len(), "unfinished run"), runs.join(", ")))
     }
+}
+
+/// The task of a sweep that begins.
+pub(super) fn task_of(options: &SweepSettings) -> Task {
+    let task = Task::begin("sweeping").within(options.time_limit);
+    let runs = Schedule::new(&options.scenarios, options.seeds, options.seed_base, options.partition).runs();
+    task.count(0, Some(runs), "run");
+    task
 }
 
 /// The number of undecided runs that get a folder. The one with the smallest seed always gets one.

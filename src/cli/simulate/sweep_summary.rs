@@ -21,6 +21,7 @@ use crate::plain::counted;
 use crate::plant::Plant;
 use crate::report::index::baseline::Comparison;
 use crate::report::index::json::Additions;
+use crate::report::index::scenarios_run::ScenariosRun;
 use crate::report::index::{Index, Run};
 use crate::report::schema::baseline::BaselineKey;
 use crate::report::schema::disks::OrderedRun;
@@ -73,6 +74,7 @@ impl Summary<'_> {
         let keys = BaselineKey { baseline: self.comparison.map(|comparison| &comparison.report) };
         let keys = Joined { file: keys, keys: Joined { file: &self.additions.warnings, keys: &self.additions.kept } };
         let keys = Joined { file: keys, keys: Joined { file: self.coverage, keys: &self.additions.mildest } };
+        let keys = Joined { file: keys, keys: ScenariosRun::of(self.index) };
         schema::pretty(&Joined { file: output(self.result, self.options, self.exit, self.cpu), keys })
     }
 
@@ -88,7 +90,7 @@ impl Summary<'_> {
         assertions::lines(&self.result.exercised, self.detail).into_iter().try_for_each(say_folded)?;
         self.additions.kept.lines(self.index, &self.additions.builds).try_for_each(say_folded)?;
         self.coverage.coverage.iter().flat_map(code_coverage::brief).try_for_each(say_folded)?;
-        say_totals(self.result, self.cpu)?;
+        say_totals(self.result, self.index, self.cpu)?;
         if self.detail == Detail::Verbose {
             say_details(self.result, self.options, self.cpu)?;
         }
@@ -152,9 +154,9 @@ fn say_unsettled(result: &Sweep, options: &SweepSettings, log: &SweepLog<'_>) ->
 }
 
 /// Says how the runs ended, and how fast they were.
-fn say_totals(result: &Sweep, cpu: Duration) -> Result<(), Unwritten> {
-    say(format_args!(
-        "{}: {} passed, {} failed{}, {} undecided{}{}",
+fn say_totals(result: &Sweep, index: &Index, cpu: Duration) -> Result<(), Unwritten> {
+    say_folded(format_args!(
+        "{}: {} passed, {} failed{}, {} undecided{}{}{}",
         counted(result.runs, "run"),
         result.passed,
         result.failed,
@@ -166,6 +168,7 @@ fn say_totals(result: &Sweep, cpu: Duration) -> Result<(), Unwritten> {
         result.undecided,
         show::caught(result.caught),
         if result.partial { ", cut short" } else { "" },
+        ScenariosRun::of(index).clause(),
     ))?;
     let (length, unit) = match result.virtual_time.as_secs_f64() {
         seconds @ ..60.0 => (seconds, "seconds"),

@@ -12,6 +12,7 @@ use crate::foreign::kafka_build::adapter;
 use crate::foreign::kafka_build::maven::Request;
 use crate::foreign::kafka_build::server::Kit;
 use crate::foreign::{cache, tool};
+use crate::progress::Task;
 
 /// Writes the script `core` into this folder. The class path is that of the application's tests.
 pub(crate) fn build_core(class_path: &str, folder: &Path, tell: &dyn Fn(&str)) -> Result<(), String> {
@@ -20,21 +21,22 @@ pub(crate) fn build_core(class_path: &str, folder: &Path, tell: &dyn Fn(&str)) -
         .jar("kafka-clients")
         .ok_or("the class path has no jar of kafka-clients; expected version 3.0 or later")?;
     let root = cache::root(tell)?;
-    let kit = Kit::find(&root)?;
+    let kit = Kit::find(&root, tell)?;
     let files = [FOLDER, "kafka-common", "native-libraries"].map(sources).concat();
-    let adapter = compile(&kit, &files, &class_path, &root, "kraftbed needs kafka-clients 3.0 or later")?;
+    let adapter = compile(&kit, &files, &class_path, &root, "kraftbed needs kafka-clients 3.0 or later", tell)?;
     let entries = [vec![adapter], class_path.entries.clone()].concat();
     Rewrite { main: MAIN, entries, own: class_path.folders(), packages: "" }.write(&kit, folder, tell)
 }
 
 /// Builds the artifact if necessary. Returns its version, and the folder of the files.
-pub(in crate::foreign) fn build_artifact(kit: &JvmKit) -> Result<(String, PathBuf), String> {
+pub(in crate::foreign) fn build_artifact(kit: &JvmKit, tell: &dyn Fn(&str)) -> Result<(String, PathBuf), String> {
     let mut files = sources(FOLDER);
     files.retain(|(path, _)| !path.starts_with("simulated/"));
     let version = format!("1-{}", cache::hash(files.iter().map(|(_, text)| text)));
     let build = |place: &Path| {
         files.iter().try_for_each(|(path, text)| tool::write(&place.join(path), text))?;
-        let libraries = adapter::class_path(Request::of_kit(FOLDER).jars(&kit.cache, &|_| ())?);
+        let libraries = adapter::class_path(Request::of_kit(FOLDER).jars(&kit.cache, tell)?);
+        let _task = Task::announced("building the Maven artifact for applications, once", tell);
         let mut shell = Command::new("sh");
         shell.current_dir(place).arg("pack.sh").arg(&kit.jdk).arg(libraries).arg(&version);
         tool::run(&mut shell, "a shell", || "the kit for applications cannot be packed".to_owned())

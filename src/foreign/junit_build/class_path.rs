@@ -11,6 +11,7 @@ use crate::foreign::kafka_build::{layout, test_jars};
 use crate::foreign::name::{self, Origin};
 use crate::foreign::{cache, tool};
 use crate::plain;
+use crate::progress::Task;
 
 /// Folders and jars, by their absolute paths.
 pub(super) struct ClassPath {
@@ -93,7 +94,7 @@ fn of_maven(cache: &Path, tell: &dyn Fn(&str)) -> Result<Vec<PathBuf>, String> {
     let stamp = || cache::stamp(&Vec::from_iter(inputs.iter().filter(|part| part.exists()))).ok();
     let last = cache.join(format!(".maven-project-{}", cache::hash([module.as_os_str().as_encoded_bytes()])));
     if top != module || stamp().is_none_or(|now| fs::read_to_string(&last).ok() != Some(now)) {
-        tell("compiling the tests with Maven");
+        let _task = Task::announced("compiling the tests with Maven", tell);
         let mut maven = Command::new(Some(top.join("mvnw")).filter(|it| it.is_file()).unwrap_or("mvn".into()));
         maven.current_dir(top).args(["--batch-mode", "--quiet", "process-test-classes", maven::GOAL]);
         maven.arg(format!("-Dmdep.outputFile={LIST}"));

@@ -24,6 +24,7 @@ use crate::foreign::shipped::Shipped;
 use crate::foreign::{cache, tool};
 use crate::outcome::coverage::Coverage;
 use crate::plain;
+use crate::progress::Task;
 
 /// Tests that are ready to run.
 pub(crate) struct Program {
@@ -40,8 +41,8 @@ impl Program {
         let patch = subject.patch.as_deref().map(Patch::read).transpose()?;
         let root = cache::root(tell)?;
         let mut class_path = ClassPath::find(&subject.source, &root, tell)?;
-        let kit = Kit::find(&root)?;
-        let adapter = compile_adapter(&kit, &class_path, &root)?;
+        let kit = Kit::find(&root, tell)?;
+        let adapter = compile_adapter(&kit, &class_path, &root, tell)?;
         let patch = patch.map(|patch| patch.find_or_build(&class_path.entries, &root, tell)).transpose()?;
         let counters = coverage.map(|asked| count(subject, &class_path, patch.clone(), asked, tell)).transpose()?;
         let names = class_path.entries.iter().map(|entry| entry.as_os_str().as_bytes());
@@ -77,10 +78,10 @@ impl Program {
 }
 
 /// The folder of the adapter's classes.
-fn compile_adapter(kit: &Kit, class_path: &ClassPath, root: &Path) -> Result<PathBuf, String> {
+fn compile_adapter(kit: &Kit, class_path: &ClassPath, root: &Path, tell: &dyn Fn(&str)) -> Result<PathBuf, String> {
     let mut files = ["junit", "native-libraries"].map(sources).concat();
     files.retain(|(path, _)| OPTIONAL.iter().all(|(file, jar)| !path.ends_with(file) || class_path.jar(jar).is_some()));
-    compile(kit, &files, class_path, root, "kraftbed needs JUnit 5.5 or later, and Mockito 2.25 or later")
+    compile(kit, &files, class_path, root, "kraftbed needs JUnit 5.5 or later, and Mockito 2.25 or later", tell)
 }
 
 /// Compiles the Java sources among these files against the user's jars, once, and returns the folder of the classes.
@@ -90,6 +91,7 @@ pub(super) fn compile(
     class_path: &ClassPath,
     root: &Path,
     failure: &str,
+    tell: &dyn Fn(&str),
 ) -> Result<PathBuf, String> {
     let files = Vec::from_iter(files.iter().filter(|(path, _)| path.ends_with(".java")));
     let jars = Vec::from_iter(class_path.entries.iter().filter(|entry| entry.is_file()).cloned());
@@ -97,6 +99,7 @@ pub(super) fn compile(
     let recipe =
         format!("junit-adapter-{}", cache::hash(files.iter().map(|it| it.1).chain(names).chain([&*kit.built])));
     let compile = |place: &Path| {
+        let _task = Task::announced("building the adapter for these libraries, once", tell);
         files.iter().try_for_each(|(path, text)| tool::write(&place.join(path), text))?;
         let mut javac = kit.javac(&jars);
         javac.current_dir(place).args(["-d", "classes"]).args(files.iter().map(|(path, _)| path));
@@ -145,7 +148,7 @@ impl Rewrite {
         if fs::read_to_string(folder.join(STAMP)).is_ok_and(|last| last == stamp) {
             return Ok(());
         }
-        tell("rewriting the classes for the simulator");
+        let _task = Task::announced("rewriting the classes for the simulator", tell);
         let mut build = kit.rewrite(self.main, &self.entries, folder);
         build.args(["--packages", self.packages, "--tests"]).arg(adapter::class_path(self.own));
         tool::write(&folder.join(STAMP), "")?;

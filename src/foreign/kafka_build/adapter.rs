@@ -18,6 +18,7 @@ use crate::foreign::library::order;
 use crate::foreign::name::{Kafka, KafkaPart, Origin};
 use crate::foreign::{cache, tool};
 use crate::plain;
+use crate::progress::Task;
 
 /// A Kafka in the cache.
 pub(crate) struct Built {
@@ -39,7 +40,7 @@ pub(crate) fn build(kafka: Kafka<'_>, tell: &dyn Fn(&str)) -> Result<Built, Stri
     }
     let patch = kafka.patch.map(Patch::read).transpose()?;
     let root = cache::root(tell)?;
-    let kit = (kafka.part == KafkaPart::Server).then(|| Kit::find(&root)).transpose()?;
+    let kit = (kafka.part == KafkaPart::Server).then(|| Kit::find(&root, tell)).transpose()?;
     let request = |version| Request::kafka(kafka.part, version);
     let libraries = match kafka.origin {
         Origin::Version(version) => request(version).jars(&root, tell)?.into_iter().map(Library::jar).collect(),
@@ -138,7 +139,7 @@ fn find_or_build(
     if let Some(found) = cache::whole_folders(root, &recipe).find_map(with_copies) {
         return Ok(found);
     }
-    tell(&format!("building the adapter for this Kafka in {}, once", root.display()));
+    let _task = Task::announced(&format!("building the adapter for this Kafka in {}, once", root.display()), tell);
     let copies = libraries.iter().map(|library| copy(library, root)).collect::<Result<Vec<_>, _>>()?;
     let folder = cache::add(root, &recipe, |place| {
         for (path, text) in &sources {

@@ -18,6 +18,7 @@ use crate::foreign::kafka_build::{adapter, jar, layout};
 use crate::foreign::name::{self, Kafka, Origin};
 use crate::foreign::{cache, tool};
 use crate::plain;
+use crate::progress::Task;
 
 /// Classes with counters.
 pub(crate) struct Instrumented {
@@ -67,7 +68,7 @@ impl Instrumented {
         let code = Code { libraries: &built.libraries, origin: kafka.origin, patch: kafka.patch.zip(built.patch) };
         let counted = Instrumented::count(code, selection, folder, tell)?;
         let (command, options) = if let Some((kit, class_path)) = built.rewritten {
-            tell("rewriting Kafka's classes with counters for the JVM kit");
+            let _task = Task::announced("rewriting Kafka's classes with counters for the JVM kit", tell);
             let class_path = [vec![counted.counting.clone()], class_path].concat();
             (kit.write_core(&class_path, &folder.join("core"))?, counted.options_of_kit()?)
         } else {

@@ -12,6 +12,7 @@ use std::process::Command;
 use crate::foreign::built_in::sources;
 use crate::foreign::name::KafkaPart;
 use crate::foreign::{cache, tool};
+use crate::progress::Task;
 
 /// One request to Maven.
 pub(in crate::foreign) struct Request {
@@ -97,7 +98,7 @@ impl Request {
             return Ok(jars);
         }
         let when = if is_snapshot { "anew, because a snapshot can change" } else { "once" };
-        tell(&format!("fetching {} with Maven, {when}", self.what));
+        let _task = Task::announced(&format!("fetching {} with Maven, {when}", self.what), tell);
         listed(&cache::add(root, &recipe, |place| self.ask(place))?)
     }
 

@@ -10,6 +10,7 @@ use crate::foreign::kafka_build::maven::Request;
 use crate::foreign::kafka_build::{adapter, jar, layout};
 use crate::foreign::{cache, name, tool};
 use crate::plain;
+use crate::progress::Task;
 use crate::sort::Sort;
 
 /// The files of a patch.
@@ -79,7 +80,7 @@ impl Patch {
         let [java, scala] = ["java", "scala"].map(|it| Vec::from_iter(self.with_extension(it).map(argument)));
         let class_path = [&[classes.to_owned()], libraries].concat();
         let compile = |compiler: &mut Command| {
-            tell(&format!("compiling the patch {}", self.name));
+            let _task = Task::announced(&format!("compiling the patch {}", self.name), tell);
             tool::run(compiler, adapter::NEEDS, || format!("the patch {} does not compile", self.name))
         };
         if !scala.is_empty() {

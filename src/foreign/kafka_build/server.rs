@@ -9,6 +9,7 @@ use crate::foreign::jvm_kit::JvmKit;
 use crate::foreign::kafka_build::adapter;
 use crate::foreign::{cache, tool};
 use crate::plain;
+use crate::progress::Task;
 
 /// The kit, built for this machine's JDK.
 pub(in crate::foreign) struct Kit {
@@ -19,9 +20,9 @@ pub(in crate::foreign) struct Kit {
 
 impl Kit {
     /// Builds the kit if necessary.
-    pub fn find(root: &Path) -> Result<Kit, String> {
+    pub fn find(root: &Path, tell: &dyn Fn(&str)) -> Result<Kit, String> {
         let sources = JvmKit::find(root)?;
-        let built = tool::output(sources.build().arg("kit"), "a shell", || "the JVM kit cannot be built".to_owned())?;
+        let built = sources.find_or_build("kit", "the JVM kit", tell)?;
         Ok(Kit { sources, built })
     }
 
@@ -30,7 +31,7 @@ impl Kit {
         let entries = class_path.iter().map(|entry| entry.as_os_str().as_bytes());
         let recipe = format!("kafka-server-core-{}", cache::hash(entries.chain([self.built.as_bytes()])));
         let add = || {
-            tell("rewriting Kafka's classes for the JVM kit, once");
+            let _task = Task::announced("rewriting Kafka's classes for the JVM kit, once", tell);
             cache::add(&self.sources.cache, &recipe, |place| self.write_core(class_path, place).map(drop))
         };
         Ok(command(&cache::whole_folders(&self.sources.cache, &recipe).next().map_or_else(add, Ok)?))

@@ -92,6 +92,8 @@ cached() {
     mkdir -p -m 700 "$cache"
     built=$(cd "$cache" && pwd -P)/$1
     [ ! -d "$built" ] || return 0
+    # kraftbed asks in this way first, so that it can announce the build.
+    [ -z "${KRAFTBED_ONLY_CACHED:-}" ] || exit 3
     new=$(mktemp -d "$built.building-XXXXXX")
     trap 'rm -rf "$new"' EXIT
     "$2"

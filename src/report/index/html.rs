@@ -13,6 +13,7 @@ use crate::report::html::{escaped_text, filled, hash};
 use crate::report::index::baseline::Comparison;
 use crate::report::index::json::Additions;
 use crate::report::index::numbers::{digits, grouped};
+use crate::report::index::scenarios_run::ScenariosRun;
 use crate::report::index::{FailureGroup, Index, Run, SweepOrigin, heat, property_tables, table};
 use crate::report::schema::baseline::ComparedFailure;
 use crate::report::schema::mildest::{MildestKey, MildestLine};
@@ -45,6 +46,7 @@ pub(crate) fn render(index: &Index, additions: &Additions, comparison: Option<&C
         ("facts", facts(index, additions)),
         ("properties", property_tables::section(index)),
         ("ways", failures(index, &additions.mildest, comparison)),
+        ("unrun", not_run(index)),
         ("heat", heat::map(index)),
         ("pairs", table::pairs(index)),
         ("marks", table::marks(index)),
@@ -60,12 +62,8 @@ fn badge(exit: Exit) -> String {
 
 fn sentence(index: &Index) -> String {
     let failed = digits(index.failed());
-    let mut text = format!(
-        "{} of {}: {} passed, {failed} failed",
-        grouped(index.runs.len() as u64, "run"),
-        grouped(index.scenarios.len() as u64, "scenario"),
-        digits(index.count(Exit::Passed))
-    );
+    let (runs, passed) = (grouped(index.runs.len() as u64, "run"), digits(index.count(Exit::Passed)));
+    let mut text = format!("{runs}: {passed} passed, {failed} failed");
     match index.ways().iter().filter(|way| !way.is_as_expected).count() {
         0 => {}
         1 => text.push_str(" in one way"),
@@ -78,7 +76,17 @@ fn sentence(index: &Index) -> String {
     if index.is_partial() {
         text.push_str("; cut short");
     }
-    text
+    text + &ScenariosRun::of(index).clause()
+}
+
+/// The scenarios without a run, folded; empty if there are none.
+fn not_run(index: &Index) -> String {
+    let paths = Vec::from_iter(ScenariosRun::of(index).scenarios_not_run.into_iter().map(escaped_text));
+    let count = grouped(paths.len() as u64, "scenario");
+    match paths.join(", ") {
+        paths if paths.is_empty() => paths,
+        paths => format!("<details id=\"unrun\"><summary>{count} had no run</summary>{paths}</details>\n"),
+    }
 }
 
 /// Version, commit and program, as far as they are known.
@@ -190,17 +198,17 @@ fn mildest_row(line: &MildestLine, replay: &str) -> String {
     if line.replay != replay {
         let (link, replay) = (line.folder.as_deref().map(link).unwrap_or_default(), escaped_text(&line.replay));
         write!(row, ", first seed {}{link}<br><code>{replay}</code>", line.seed).expect(WRITES);
-        row.push_str(&causes(&line.causes));
+        row.push_str(&causes(&line.causes, ""));
     }
     row + "</dd>\n"
 }
 
-/// The story of a failure, folded; empty if its run was not recorded.
-fn causes(text: &str) -> String {
+/// The story of a failure, with these attributes of its fold; empty if its run was not recorded.
+fn causes(text: &str, attributes: &str) -> String {
     match text {
         "" => String::new(),
         _ => format!(
-            "<details><summary>the events that led to it</summary><pre>{}</pre></details>\n",
+            "<details{attributes}><summary>the events that led to it</summary><pre>{}</pre></details>\n",
             escaped_lines(text)
         ),
     }
@@ -247,7 +255,8 @@ fn way_to_fail(
         escaped_text(&trouble.replay)
     )
     .expect(WRITES);
-    text.extend(details.map(|failure| causes(&failure.causes)));
+    let attributes = if number == 0 && !way.is_as_expected { " open" } else { "" };
+    text.extend(details.map(|failure| causes(&failure.causes, attributes)));
     text.push_str("</article>\n");
     text
 }

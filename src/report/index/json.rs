@@ -18,6 +18,7 @@ use crate::outcome::Exit;
 use crate::outcome::core_build::{CoreBuild, StoredBuilds};
 use crate::report::index::baseline::Comparison;
 use crate::report::index::kept::KeptKey;
+use crate::report::index::scenarios_run::ScenariosRun;
 use crate::report::index::{
     Failure, FailureGroup, Index, Nondeterminism, Run, RunFailure, Shard, SweepOrigin, Swept, Totals,
 };
@@ -54,7 +55,7 @@ pub(crate) fn file_text(index: &Index, additions: &Additions, comparison: Option
     let file =
         Joined { file: file_of(index), keys: StoredBuilds { core_builds: additions.builds.clone(), cannot_apply } };
     let file = Joined { file, keys: Joined { file: &additions.warnings, keys: &additions.kept } };
-    let file = Joined { file, keys: &additions.mildest };
+    let file = Joined { file, keys: Joined { file: &additions.mildest, keys: ScenariosRun::of(index) } };
     let file = Joined { file, keys: BaselineKey { baseline: comparison.map(|comparison| &comparison.report) } };
     file.serialize(&mut serializer).expect("invariant: names are keys, and a vector takes all bytes");
     out.push(b'\n');

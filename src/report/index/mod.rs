@@ -23,6 +23,7 @@ pub(crate) mod properties;
 mod property_tables;
 pub(crate) mod release;
 pub(crate) mod run_text;
+pub(crate) mod scenarios_run;
 mod table;
 
 pub use index::{count_pairs, digest_of, not_caught};

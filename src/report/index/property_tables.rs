@@ -1,6 +1,6 @@
-//! The first section of a sweep's page: the violated properties, then those that held, then those that were not judged.
+//! A section of a sweep's page: the violated properties, then those that held, then those that were not judged.
 //!
-//! A violated property has a row of its own. The others are compact, so that the failures below them stay in sight.
+//! A violated property has a row of its own. The others are compact.
 
 use std::collections::BTreeMap;
 

@@ -7,6 +7,9 @@ use serde::Serialize;
 pub(crate) struct ListEntry {
     /// Its description, in a sentence.
     pub about: String,
+    /// Of a fault: the family by which `swarm` turns it on; absent if `swarm` must name the fault itself.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub family: Option<&'static str>,
     /// The word by which commands and scenarios name it. kraftbed's own core has none, and is listed as `(default)`.
     pub name: String,
     /// Of a core: the programs that must be installed; absent if it needs none.

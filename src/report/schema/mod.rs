@@ -17,6 +17,7 @@
 //! core. `cannot_apply` lists the unchecked properties that are about other kinds of core.
 //! The key `warnings` has each kind of warning, with its `message`, `property`, `replay`, `runs` and `seed`.
 //! `src/report/schema/mildest.rs` describes the key `mildest` of a sweep that has failed.
+//! `src/report/index/scenarios_run.rs` describes the keys `scenarios_run`, `scenarios_selected` and `scenarios_not_run` of a sweep.
 //! `src/report/schema/run.rs` describes the keys `causes` and `folder` of `run`.
 //! `src/report/schema/searches.rs` describes the output of `shrink` and `keep`.
 //! `src/outcome/coverage.rs` describes the key `coverage` of `sweep --coverage`.

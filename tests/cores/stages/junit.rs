@@ -32,8 +32,8 @@ fn each_test_gets_its_verdict_also_in_shares() {
     assert!(!tests.to_string().contains("other_digest"));
     let [report, page] =
         ["report.xml", "sim-results/junit/index.html"].map(|it| fs::read_to_string(folder.join(it)).expect(it));
-    assert!(report.contains(r#"tests="16" failures="6" errors="2" skipped="1""#), "{report}");
-    roxmltree::Document::parse(&report).expect("XML");
+    assert!(report.contains(r#"tests="16" failures="6" errors="2""#) && report.contains(r#"skipped="1""#), "{report}");
+    crate::junit_schema::assert_valid(&report);
     assert!(page.contains("&lt;b&gt;items") && page.contains("stays blocked"), "{page}");
 
     printed(&folder, "junit #hasATightTimeout --seeds 60", 3);

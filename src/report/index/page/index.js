@@ -1,15 +1,4 @@
 'use strict';
-// The lists of properties are folded, the longest first, while they push the first failure out of the window.
-(() => {
-  const failure = document.querySelector('#failures article');
-  const lists = Array.from(document.querySelectorAll('#properties > details'));
-  const isHidden = () => failure.getBoundingClientRect().top + scrollY + Math.min(failure.offsetHeight, 120) > innerHeight;
-  lists.sort((one, other) => other.offsetHeight - one.offsetHeight);
-  for (const list of lists) {
-    if (failure && isHidden()) list.open = false;
-  }
-})();
-
 // The map: one cell can be tabbed to, the arrow keys go on from there.
 (() => {
   const heat = document.getElementById('heat');

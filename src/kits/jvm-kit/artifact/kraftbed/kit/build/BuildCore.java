@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
@@ -19,6 +20,8 @@ import java.util.zip.ZipInputStream;
  * {@code --class-path PATH} if the server's class path is not that of this program.
  */
 public final class BuildCore {
+    private static final int PAUSE_SECONDS = 20;
+
     private BuildCore() { }
 
     /** Unpacks the kit's sources from this jar, and runs their build. */
@@ -36,12 +39,22 @@ public final class BuildCore {
                     Files.copy(zip, file);
                 }
             }
-            code = new ProcessBuilder(command).inheritIO().start().waitFor();
+            code = await(new ProcessBuilder(command).inheritIO().start());
         } finally {
             try (Stream<Path> files = Files.walk(sources)) {
                 files.sorted(Comparator.reverseOrder()).forEach(file -> file.toFile().delete());
             }
         }
         System.exit(code);
+    }
+
+    /** Shows progress in the form that kraftbed has for it. */
+    private static int await(Process build) throws InterruptedException {
+        String what = "building the core; the first build also builds the JVM kit";
+        System.err.println("kraftbed: " + what);
+        for (int seconds = PAUSE_SECONDS; !build.waitFor(PAUSE_SECONDS, TimeUnit.SECONDS); seconds += PAUSE_SECONDS) {
+            System.err.printf("kraftbed: [%d:%02d] %s%n", seconds / 60, seconds % 60, what);
+        }
+        return build.exitValue();
     }
 }
