@@ -2,6 +2,7 @@
 
 use std::borrow::Cow;
 
+use crate::history::format::clock::FileClock;
 use crate::history::format::edn::Cursor;
 use crate::history::format::names::{Form, Values};
 use crate::history::format::number::natural as natural_of;
@@ -71,10 +72,11 @@ impl<'b> Line<'b> {
     pub(in crate::history::format) fn read(
         cursor: &mut Cursor<'b>,
         values: &mut Values,
+        clock: &mut FileClock,
         passed: &mut Skipped,
     ) -> Result<Line<'b>, Bad> {
         let mut line = Line::default();
-        let mut seen = 0u32;
+        let (mut seen, mut unknown) = (0u32, Vec::new());
         cursor.pass();
         while let Some(next) = cursor.peek()?.filter(|&next| next != b'}') {
             if next != b'"' {
@@ -86,7 +88,8 @@ impl<'b> Line<'b> {
                 return Err(cursor.wrong("`:` and a value"));
             }
             cursor.pass();
-            let place = line.read_value(&key, cursor, values)?;
+            let value_at = cursor.at();
+            let place = line.read_value(&key, cursor, values, clock)?;
             if seen & 1 << place != 0 && place != UNKNOWN {
                 return Err(Bad {
                     at,
@@ -94,8 +97,17 @@ impl<'b> Line<'b> {
                 });
             }
             seen |= 1 << place;
-            if place == UNKNOWN && line.version.is_none() && !line.is_of_workload() {
-                passed.add(at, SkippedKind::Key, key.as_bytes());
+            if place == UNKNOWN && !line.is_of_workload() {
+                cursor.allow(values.kept_bytes() + unknown.len() * size_of::<(usize, Cow<'_, str>, usize)>())?;
+                unknown.push((at, key, value_at));
+            }
+        }
+        // Any key of the line may make it a header.
+        for (at, key, value_at) in unknown {
+            match line.version {
+                Some(_) if key == "clock" => clock.set(Cursor::new_at(cursor, value_at), passed)?,
+                Some(_) => passed.note_once(at, format!("passed over the key {key} of the header")),
+                None => passed.add(at, SkippedKind::Key, key.as_bytes()),
             }
         }
         if cursor.peek()?.is_none() {
@@ -106,12 +118,18 @@ impl<'b> Line<'b> {
     }
 
     /// Reads what comes after a key; the answer is the number of that key.
-    fn read_value(&mut self, key: &str, cursor: &mut Cursor<'b>, values: &mut Values) -> Result<u32, Bad> {
+    fn read_value(
+        &mut self,
+        key: &str,
+        cursor: &mut Cursor<'b>,
+        values: &mut Values,
+        clock: &mut FileClock,
+    ) -> Result<u32, Bad> {
         let of = |place: u32, done: Result<(), Bad>| done.map(|()| place);
         match key {
             "client" => of(0, client(cursor).map(|client| self.client = client)),
-            "invoked" => of(1, natural(cursor).map(|at| self.invoked = at)),
-            "returned" => of(2, natural(cursor).map(|at| self.returned = at)),
+            "invoked" => of(1, clock.time(cursor).map(|at| self.invoked = at)),
+            "returned" => of(2, clock.time(cursor).map(|at| self.returned = at)),
             "f" => of(3, string(cursor).map(|f| self.f = Some(f))),
             "outcome" => of(4, End::read(cursor).map(|end| self.end_of = Some(end))),
             "key" => of(5, cursor.form(values).map(|form| self.key = Some(form))),

@@ -10,8 +10,8 @@
 //! ```
 //!
 //! The first line may be missing. With `"producers":true` in it, the log is judged as model `producer` unless another is asked for.
-//! `invoked` and `returned` are nanoseconds of one clock; `returned` is `null` for an operation that
-//! was never answered. `outcome`:
+//! `invoked` and `returned` are times of one clock, in the header's unit or else in nanoseconds; `returned` is `null` for an
+//! operation that was never answered. `outcome`:
 //!
 //! | | |
 //! |---|---|
@@ -41,6 +41,7 @@ use hashbrown::HashTable;
 
 use crate::history::format::allowance::Allowance;
 use crate::history::format::body::{Body, pass_colon};
+use crate::history::format::clock::FileClock;
 use crate::history::format::edn::{Cursor, Syntax};
 use crate::history::format::intervals::{BYTES_PER_INTERVAL, Interval, place};
 use crate::history::format::keys;
@@ -164,6 +165,17 @@ pub fn read<'b>(
     allowance: &'b Allowance<'b>,
     passed: &mut Skipped,
 ) -> Result<(Subject, u64), Bad> {
+    let lines = FileClock::read(passed, |clock, passed| read_lines(bytes, allowance, clock, passed))?;
+    let count = lines.count;
+    Ok((lines.subject(model, dialect, passed)?, count))
+}
+
+fn read_lines<'b>(
+    bytes: &'b [u8],
+    allowance: &'b Allowance<'b>,
+    clock: &mut FileClock,
+    passed: &mut Skipped,
+) -> Result<Lines, Bad> {
     const EXPECTED: &str = "an operation such as {\"client\":3,\"invoked\":10,\"returned\":20,\"f\":\"tail\",…}";
     let body = Body::find(bytes, Syntax::Json, allowance, passed)?;
     let mut cursor = Cursor::new(&bytes[..body.end], body.start, Syntax::Json, allowance);
@@ -173,7 +185,7 @@ pub fn read<'b>(
         match next {
             b'{' => {
                 let at = cursor.at();
-                let line = Line::read(&mut cursor, &mut lines.values, passed)?;
+                let line = Line::read(&mut cursor, &mut lines.values, clock, passed)?;
                 match line.is_of_workload() {
                     true if std::mem::replace(&mut has_workload, true) => {}
                     true => passed.note(at, "passed over the operations of a server's own workload".to_owned()),
@@ -199,8 +211,7 @@ pub fn read<'b>(
     if is_within {
         return Err(cursor.wrong("the end of the array of operations"));
     }
-    let count = lines.count;
-    Ok((lines.subject(model, dialect, passed)?, count))
+    Ok(lines)
 }
 
 /// The operations read so far.

@@ -26,6 +26,7 @@
 mod alike;
 pub mod allowance;
 mod body;
+mod clock;
 pub mod columns;
 mod deletes;
 pub mod edn;

@@ -53,6 +53,14 @@ impl Skipped {
         self.notes.push(Bad { at, wrong: ParseErrorKind::Note { text } });
     }
 
+    /// The same for a note that many lines may cause.
+    pub(super) fn note_once(&mut self, at: usize, text: String) {
+        let wrong = ParseErrorKind::Note { text };
+        if self.notes.len() < PARTS_MAX && self.notes.iter().all(|note| note.wrong != wrong) {
+            self.notes.push(Bad { at, wrong });
+        }
+    }
+
     /// Whether nothing was passed over.
     pub fn is_empty(&self) -> bool {
         self.parts.is_empty()
