@@ -1,27 +1,26 @@
 //! `check`: histories from files, each decided in its parts, on several threads, under a budget.
-#![expect(clippy::disallowed_types, reason = "files are read and budgets are in real time")]
 
 use std::fmt;
 use std::path::Path;
 use std::sync::atomic::AtomicBool;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use serde_json::Value;
 
 use crate::check::Details;
 use crate::history::engine::decide::Verdict as Decided;
-use crate::history::engine::decide::{Decision, Part, Refutation, by_search, conflict_of, earliest, parts};
+use crate::history::engine::decide::{Refutation, by_search, parts};
 use crate::history::engine::{Budget, Exhausted, finished, log};
-use crate::history::explain::explanation::{Explanation, explain};
-use crate::history::explain::{orders, told, words};
-use crate::history::format::nemesis::Fault;
+use crate::history::explain::{told, words};
 use crate::history::format::{Allowance, Dialect, Format, Hints, ParseError, Subject, format_of, import_with_refusals};
 use crate::history::model::Start;
-use crate::history::name::NIL;
-use crate::history::objects::{Entry, ObjectHistory};
+use crate::history::objects::ObjectHistory;
 use crate::history::{Completion, Invocation, Model, Operation, Outcome, operation as live};
 use crate::recorded::conflict::{CoreOperation, of_log, of_object};
-use crate::recorded::decisions::{Limits, decide_all};
+use crate::recorded::decisions::Goal;
+use crate::recorded::files::CheckedFile;
+use crate::recorded::keys::{KeyVerdicts, ViolatedKey};
+use crate::recorded::objects::{self, CORE_STEPS};
 use crate::recorded::reading::{LoadError, Loaded, Watch, load};
 use crate::report::schema::history::HistoryVerdict;
 use crate::report::schema::{facts_of, kind_of};
@@ -180,8 +179,8 @@ pub fn facts(checked: &Checked) -> Value {
 /// Checks one history. `hear` is called with the number of its parts that are decided, and the number of all.
 pub fn check(bytes: &[u8], options: &Options, hear: &(dyn Fn(usize, usize) + Sync)) -> Result<Checked, Unreadable> {
     let (watch, cpu) = (Watch::new(options.time_max, None), cpu_time());
-    let (_, checked, _) = read_and_decide(bytes, options, &[], &watch, hear, None).map_err(Unreadable::Parse)?;
-    Ok(checked.measured(&watch, cpu))
+    let read = read_and_decide(bytes, Purpose::Verdict, options, &[], &watch, hear).map_err(Unreadable::Parse)?;
+    Ok(read.checked.measured(&watch, cpu))
 }
 
 /// Checks the history of a simulated run. Its clients know that what failed did not happen, so no failed operation is offered as an
@@ -193,9 +192,9 @@ pub fn check_simulated(bytes: &[u8], options: &Options) -> Result<Checked, Unrea
 /// The same with the operations of which the bytes were written. A conflict has their indexes, also if the subject's log lacks them.
 pub(crate) fn check_run(bytes: &[u8], run: &[live::Operation], options: &Options) -> Result<Checked, Unreadable> {
     let (watch, cpu) = (Watch::new(options.time_max, None), cpu_time());
-    let (_, checked, _) =
-        read_and_decide(bytes, options, &[], &watch, &|_, _| (), Some(run)).map_err(Unreadable::Parse)?;
-    Ok(checked.measured(&watch, cpu))
+    let read =
+        read_and_decide(bytes, Purpose::Run(run), options, &[], &watch, &|_, _| ()).map_err(Unreadable::Parse)?;
+    Ok(read.checked.measured(&watch, cpu))
 }
 
 /// Reads a file and checks what is in it, until a signal comes; also what was read.
@@ -207,37 +206,51 @@ pub fn check_file(
 ) -> Result<(Subject, Checked), Unreadable> {
     let (watch, cpu) = (Watch::new(options.time_max, interrupted), cpu_time());
     let loaded = load(file, options.bytes_max, &watch).map_err(Unreadable::Load)?;
-    let (subject, checked, _) = decide_loaded(loaded, options, &[], &watch, hear)?;
+    let CheckedFile { subject, checked, .. } = decide_loaded(loaded, Purpose::Verdict, options, &[], &watch, hear)?;
     Ok((subject, checked.measured(&watch, cpu)))
 }
 
-/// Decides the bytes of a file, unless they are only a part of it. Also returns the faults.
+/// The use of a check.
+#[derive(Clone, Copy)]
+pub(super) enum Purpose<'r> {
+    /// One violated key is enough.
+    Verdict,
+    /// The same for the history of a simulated run, which has these operations.
+    Run(&'r [live::Operation]),
+    /// The user also learns the verdict on each key.
+    EveryKey,
+}
+
+/// Decides the bytes of a file, unless they are only a part of it.
 pub(super) fn decide_loaded(
     loaded: Loaded,
+    purpose: Purpose<'_>,
     options: &Options,
     refusals: &[String],
     watch: &Watch<'_>,
     hear: &(dyn Fn(usize, usize) + Sync),
-) -> Result<(Subject, Checked, Vec<Fault>), Unreadable> {
+) -> Result<CheckedFile, Unreadable> {
     match loaded {
-        Loaded::Whole(bytes) => read_and_decide(bytes, options, refusals, watch, hear, None).map_err(Unreadable::Parse),
+        Loaded::Whole(bytes) => {
+            read_and_decide(bytes, purpose, options, refusals, watch, hear).map_err(Unreadable::Parse)
+        }
         Loaded::Part { bytes, why } => {
             let reached = format!("after {} bytes", bytes.len());
             let format = options.hints.format.or_else(|| format_of(&bytes));
-            Ok((Subject::default(), Checked::unread(format, why, &reached), Vec::new()))
+            Ok(Checked::unread(format, why, &reached).into())
         }
     }
 }
 
-/// Reads a history and decides it. `run` is `None` unless a simulated run has written it.
+/// Reads a history and decides it.
 fn read_and_decide(
     bytes: impl AsRef<[u8]>,
+    purpose: Purpose<'_>,
     options: &Options,
     refusals: &[String],
     watch: &Watch<'_>,
     hear: &(dyn Fn(usize, usize) + Sync),
-    run: Option<&[live::Operation]>,
-) -> Result<(Subject, Checked, Vec<Fault>), ParseError> {
+) -> Result<CheckedFile, ParseError> {
     let is_over = || watch.is_over();
     let allowance = Allowance::new(options.bytes_max, &is_over);
     let (mut imported, faults) = match import_with_refusals(bytes.as_ref(), &options.hints, refusals, &allowance) {
@@ -246,14 +259,15 @@ fn read_and_decide(
             let why = error.exhausted().ok_or(error.clone())?;
             let reached = format!("at line {}", error.line);
             let format = options.hints.format.or_else(|| format_of(bytes.as_ref()));
-            return Ok((Subject::default(), Checked::unread(format, why, &reached), Vec::new()));
+            return Ok(Checked::unread(format, why, &reached).into());
         }
     };
     // Searches may need the memory of the text.
     drop(bytes);
     let left = Options { bytes_max: options.bytes_max.saturating_sub(imported.kept_bytes), ..options.clone() };
-    imported.subject.objects.iter_mut().filter(|_| run.is_some()).for_each(|history| history.failed.clear());
-    let (verdict, conflict) = verdict(&imported.subject, run.unwrap_or_default(), &left, watch, hear);
+    let is_of_run = matches!(purpose, Purpose::Run(_));
+    imported.subject.objects.iter_mut().filter(|_| is_of_run).for_each(|history| history.failed.clear());
+    let (verdict, conflict, keys) = verdict(&imported.subject, purpose, &left, watch, hear);
     let details = conflict.map(|conflict| conflict.details(&verdict));
     let checked = Checked {
         models: imported.models(),
@@ -265,7 +279,7 @@ fn read_and_decide(
         details,
         ..Checked::blank(Some(imported.format))
     };
-    Ok((imported.subject, checked, faults))
+    Ok(CheckedFile { checked, subject: imported.subject, faults, kafka: None, keys })
 }
 
 /// The longest order of the operations in the refuted part: a sentence about it, and its last operations. `None` if the
@@ -325,32 +339,53 @@ impl Conflict {
     }
 }
 
-/// Decides the log first, because that is quick. If it is violated, the operations on keys need not be decided.
+/// Decides the log first, because that is quick. A violation of the log is the verdict, whatever the keys have.
 fn verdict(
     subject: &Subject,
-    run: &[live::Operation],
+    purpose: Purpose<'_>,
     options: &Options,
     watch: &Watch<'_>,
     hear: &(dyn Fn(usize, usize) + Sync),
-) -> (Verdict, Option<Conflict>) {
-    let of_log = match subject.log_model {
+) -> (Verdict, Option<Conflict>, KeyVerdicts) {
+    let (of_log, log_conflict) = match subject.log_model {
         Some(model) => log_within(&subject.log, model, options, watch),
         None => (Verdict::Linearizable, None),
     };
-    let Some(history) = subject.objects.as_ref().filter(|_| of_log.1.is_none()) else {
-        return of_log;
+    let (goal, run) = match purpose {
+        Purpose::Verdict => (Goal::FirstViolation, &[][..]),
+        Purpose::Run(run) => (Goal::FirstViolation, run),
+        Purpose::EveryKey => (Goal::EveryPart { patience: options.time_max.is_none().then_some(PATIENCE) }, &[][..]),
     };
-    let (verdict, conflict) = objects(history, options, watch, hear);
-    match verdict {
-        Verdict::NotLinearizable { message, mut core, orders } if !(run.is_empty() && subject.log.is_empty()) => {
-            let log = if run.is_empty() { &live::Operation::all_stored(&subject.log) } else { run };
-            let places = places_in_log(log, history);
-            core.iter_mut().for_each(|of| of.index = of.index.and_then(|index| places.get(index).copied()));
-            (Verdict::NotLinearizable { message, core, orders }, conflict)
-        }
-        Verdict::Linearizable => of_log,
-        verdict => (verdict, conflict),
+    let Some(history) = subject.objects.as_ref().filter(|_| log_conflict.is_none() || goal != Goal::FirstViolation)
+    else {
+        return (of_log, log_conflict, KeyVerdicts::default());
+    };
+    let log = subject.log_model.map(|_| of_log.clone());
+    let mut keys = KeyVerdicts { log, ..objects::decide(history, goal, options, watch, hear) };
+    let undecided = keys.undecided.first().map(|(key, why)| {
+        let name = key.name.as_ref().map_or(String::new(), |name| format!(" of key {name}"));
+        let others = match keys.undecided.len() - 1 {
+            0 => String::new(),
+            others => format!(", and of {others} other keys"),
+        };
+        Verdict::Undecided { why: format!("{why} on {} operations{name}{others}", key.operations.len()) }
+    });
+    if undecided.is_some() || !keys.violated.is_empty() {
+        let places = Places::new(subject, run);
+        keys.renumber(|index| places.of(index));
     }
+    let (verdict, conflict) = match keys.violated.first() {
+        _ if log_conflict.is_some() => (of_log, log_conflict),
+        Some(ViolatedKey { key, conflict: Some(found) }) => {
+            let (message, core, orders) = (found.message.clone(), found.core.clone(), found.orders.clone());
+            (
+                Verdict::NotLinearizable { message, core, orders },
+                Some(Conflict { kind: found.kind, key: key.name.clone() }),
+            )
+        }
+        _ => (undecided.unwrap_or(of_log), None),
+    };
+    (verdict, conflict, keys)
 }
 
 /// The verdict on a log. Without enough memory and time for the whole log it is undecided, because a log has no parts.
@@ -375,6 +410,23 @@ fn log_within(
         },
     };
     (Verdict::Undecided { why: format!("{} exhausted on {} operations", why.name(), history.len()) }, None)
+}
+
+/// The indexes that results and pages give to the entries of a history by key. `None` keeps their own.
+pub(super) struct Places(Option<Vec<usize>>);
+
+impl Places {
+    /// `run` is empty unless a simulated run has written the history.
+    pub(super) fn new(subject: &Subject, run: &[live::Operation]) -> Places {
+        Places(subject.objects.as_ref().filter(|_| !(run.is_empty() && subject.log.is_empty())).map(|history| {
+            let log = if run.is_empty() { &live::Operation::all_stored(&subject.log) } else { run };
+            places_in_log(log, history)
+        }))
+    }
+
+    pub(super) fn of(&self, index: usize) -> Option<usize> {
+        self.0.as_ref().map_or(Some(index), |places| places.get(index).copied())
+    }
 }
 
 /// The index in the log of each entry of the history by key. Both come from the same lines, but the history is sorted by the
@@ -415,96 +467,14 @@ fn log_told(history: &[Operation], judged: Result<(), log::Violation>) -> (Verdi
     }
 }
 
-fn objects(
-    history: &ObjectHistory,
-    options: &Options,
-    watch: &Watch<'_>,
-    hear: &(dyn Fn(usize, usize) + Sync),
-) -> (Verdict, Option<Conflict>) {
-    let parts = parts(history);
-    let is_over = || watch.is_over();
-    let threads = if history.entries.len() < ALONE_MAX { 1 } else { options.jobs };
-    let (steps_max, bytes_max) = (options.steps_max, options.bytes_max);
-    let limits = Limits { steps_max, bytes_max, threads, is_over: &is_over, hear };
-    let decisions = decide_all(history, &parts, &limits);
-    if let Some(Decision { verdict: Decided::NotLinearizable(refutation), .. }) = decisions.last() {
-        let (verdict, conflict) = refute(history, &parts, (decisions.len() - 1, refutation), options, watch);
-        return (verdict, Some(conflict));
-    }
-    let undecided = decisions.iter().zip(&parts).filter_map(|(decision, part)| match decision.verdict {
-        Decided::Undecided(why) => Some((part, why.name())),
-        _ => None,
-    });
-    let undecided: Vec<(&Part, &str)> = undecided.collect();
-    let verdict = match undecided.first() {
-        None => Verdict::Linearizable,
-        Some((part, why)) => {
-            let key = match part.key.0 {
-                NIL => String::new(),
-                key => format!(" of key {}", history.keys.text(key)),
-            };
-            let others = match undecided.len() - 1 {
-                0 => String::new(),
-                others => format!(", and of {others} other keys"),
-            };
-            let count = part.entries.len();
-            Verdict::Undecided { why: format!("{why} exhausted on {count} operations{key}{others}") }
-        }
-    };
-    (verdict, None)
-}
-
-/// Looks for the first unexplained answer and the smallest conflict, with a budget of its own, because the verdict is certain.
-fn refute(
-    history: &ObjectHistory,
-    parts: &[Part],
-    known: (usize, &Refutation),
-    options: &Options,
-    watch: &Watch<'_>,
-) -> (Verdict, Conflict) {
-    let start = Instant::now();
-    let time_max = options.time_max.unwrap_or(CORE_WITHIN).min(CORE_WITHIN);
-    let is_over = || start.elapsed() >= time_max || watch.is_interrupted();
-    let budget = Budget { steps_max: CORE_STEPS, bytes_max: options.bytes_max, is_over: &is_over };
-    let (first, refutation) = earliest(history, parts, known, &budget);
-    let core = conflict_of(history, &refutation, &budget);
-    let Explanation { sentence: mut message, operations, elements } = explain(history, &parts[first].entries, &core);
-    if !core.is_minimal {
-        message += ". Fewer operations may conflict: the budget ended before all were tried";
-    }
-    let ends = orders::dead_ends(history, &core);
-    let mut orders: Vec<String> = ends.iter().take(ORDERS_SHOWN).map(|end| words::dead_end(history, end)).collect();
-    if ends.len() > ORDERS_SHOWN {
-        orders.push(format!("and {} orders more", ends.len() - ORDERS_SHOWN));
-    }
-    let shown = |entry: &Entry| {
-        let shown = of_object(history, entry);
-        CoreOperation { told: words::long_answer(history, entry, &elements).unwrap_or(shown.told), ..shown }
-    };
-    let key = parts[first].key.0;
-    let key = (key != NIL).then(|| history.keys.text(key).to_owned());
-    let conflict = Conflict { kind: core.kind(), key };
-    let core = operations.iter().map(shown).collect();
-    (Verdict::NotLinearizable { message, core, orders }, conflict)
-}
-
-/// Histories with fewer operations are decided on one thread.
-const ALONE_MAX: usize = 5_000;
-
-/// The steps of each search on the way to a conflict.
-const CORE_STEPS: u64 = 1_000_000;
-
-/// The number of orders of a conflict that are explained: those that get furthest.
-const ORDERS_SHOWN: usize = 8;
-
 /// The number of operations that are shown of the longest order: its last ones.
 const PREFIX_SHOWN: usize = 3;
 
 /// How long the search for the longest order may take.
 const REACHED_WITHIN: Duration = Duration::from_secs(2);
 
-/// How long shrinking may take.
-const CORE_WITHIN: Duration = Duration::from_secs(10);
+/// How long the search of hard keys goes on after a violation, if the check has no time limit.
+const PATIENCE: Duration = Duration::from_secs(10);
 
 /// Bytes that the deciders of logs keep for an operation, by measurement.
 const BYTES_PER_OPERATION: usize = 128;
@@ -520,8 +490,8 @@ mod tests {
         let hints = Hints { model: Some(model), ..Hints::default() };
         let options = Options { hints, time_max: None, bytes_max: 1 << 20, steps_max: 1_000, jobs: 1 };
         let (text, watch) = (lines.join("\n"), Watch::new(None, None));
-        let (subject, checked, _) =
-            read_and_decide(text.as_bytes(), &options, &[], &watch, &|_, _| (), None).expect("a history");
+        let CheckedFile { subject, checked, .. } =
+            read_and_decide(text.as_bytes(), Purpose::Verdict, &options, &[], &watch, &|_, _| ()).expect("a history");
         match checked.verdict {
             Verdict::NotLinearizable { core, .. } => (subject.log, core),
             other => panic!("{other:?}"),

@@ -6,13 +6,17 @@
 //! part ends the search. Of the parts that it refuted, the first in the file counts: parts behind it are
 //! skipped as soon as it is known, and parts before it are decided with the steps of that round.
 //!
+//! If the goal is every part, a refuted part ends nothing, but the further rounds may get a time limit.
+//!
 //! Memory is shared. A part that has no room beside the others is decided alone, when they are done.
 
 use std::sync::atomic::{AtomicUsize, Ordering};
+use std::time::Duration;
 
 use crate::history::engine::decide::{Decision, Part, Verdict, decide};
 use crate::history::engine::{Budget, Exhausted};
 use crate::history::objects::ObjectHistory;
+use crate::recorded::reading::Watch;
 use crate::sort::Sort;
 
 /// The limits of a decision about one history.
@@ -28,23 +32,41 @@ pub struct Limits<'l> {
     pub hear: &'l (dyn Fn(usize, usize) + Sync),
 }
 
+/// The parts that get a decision.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Goal {
+    FirstViolation,
+    /// `patience` limits the rounds that follow the first refutation.
+    EveryPart {
+        patience: Option<Duration>,
+    },
+}
+
 /// Decides the parts, up to the first one that is refuted; the decisions are in the order of the parts.
 pub fn decide_all(history: &ObjectHistory, parts: &[Part], limits: &Limits<'_>) -> Vec<Decision> {
+    decide_parts(history, parts, limits, Goal::FirstViolation)
+}
+
+/// The same for any goal.
+pub(super) fn decide_parts(history: &ObjectHistory, parts: &[Part], limits: &Limits<'_>, goal: Goal) -> Vec<Decision> {
     let mut decisions: Vec<Option<Decision>> = vec![None; parts.len()];
     let mut pending: Vec<usize> = (0..parts.len()).collect();
     pending.sort_stable_by_key(|&index| std::cmp::Reverse(parts[index].entries.len()));
     let mut steps_max = if parts.len() == 1 { u64::MAX } else { STEPS_FIRST };
+    let mut since_refuted: Option<Watch<'_>> = None;
     loop {
-        let round = Round { history, parts, limits, steps_max: steps_max.min(limits.steps_max) };
-        let refuted = round.decide(&pending, &mut decisions);
-        if refuted < parts.len() {
-            decisions.truncate(refuted + 1);
-            break;
+        let is_over = move || (limits.is_over)() || since_refuted.is_some_and(|watch| watch.is_over());
+        let limits = &Limits { is_over: &is_over, ..*limits };
+        let round = Round { history, parts, limits, goal, steps_max: steps_max.min(limits.steps_max) };
+        match (round.decide(&pending, &mut decisions), goal) {
+            (usize::MAX, _) => {}
+            (_, Goal::EveryPart { patience }) => _ = since_refuted.get_or_insert_with(|| Watch::new(patience, None)),
+            (refuted, Goal::FirstViolation) => {
+                decisions.truncate(refuted + 1);
+                break;
+            }
         }
-        let needs_steps = |decision: &Option<Decision>| {
-            matches!(decision, Some(Decision { verdict: Verdict::Undecided(Exhausted::Steps), .. }))
-        };
-        pending.retain(|&index| needs_steps(&decisions[index]));
+        pending.retain(|&index| decisions[index].as_ref().is_some_and(needs_steps));
         if pending.is_empty() || steps_max >= limits.steps_max || (limits.is_over)() {
             break;
         }
@@ -53,11 +75,16 @@ pub fn decide_all(history: &ObjectHistory, parts: &[Part], limits: &Limits<'_>) 
     decisions.into_iter().map(|decision| decision.expect("invariant: all up to the refuted one are decided")).collect()
 }
 
+fn needs_steps(decision: &Decision) -> bool {
+    decision.verdict == Verdict::Undecided(Exhausted::Steps)
+}
+
 /// One round, in which each part that is not decided yet gets `steps_max` steps.
 struct Round<'r> {
     history: &'r ObjectHistory,
     parts: &'r [Part],
     limits: &'r Limits<'r>,
+    goal: Goal,
     steps_max: u64,
 }
 
@@ -71,8 +98,10 @@ impl Round<'_> {
         let work = || {
             let mut decided = Vec::new();
             while let Some(&index) = pending.get(next.fetch_add(1, Ordering::Relaxed)) {
-                decided.extend(self.one(index, bytes_max, &refuted).map(|decision| (index, decision)));
-                (self.limits.hear)(done.fetch_add(1, Ordering::Relaxed) + 1, self.parts.len());
+                let decision = self.one(index, bytes_max, &refuted);
+                let finished = usize::from(!decision.as_ref().is_some_and(needs_steps));
+                decided.extend(decision.map(|decision| (index, decision)));
+                (self.limits.hear)(done.fetch_add(finished, Ordering::Relaxed) + finished, self.parts.len());
             }
             decided
         };
@@ -98,9 +127,9 @@ impl Round<'_> {
         refuted.into_inner()
     }
 
-    /// Decides one part, unless one before it is refuted.
+    /// Decides one part, unless the goal is met by one before it.
     fn one(&self, index: usize, bytes_max: u64, refuted: &AtomicUsize) -> Option<Decision> {
-        let is_moot = || refuted.load(Ordering::Relaxed) < index;
+        let is_moot = || self.goal == Goal::FirstViolation && refuted.load(Ordering::Relaxed) < index;
         if is_moot() {
             return None;
         }

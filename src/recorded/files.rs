@@ -1,15 +1,16 @@
-//! Checks a file of any kind that `check` and `report` take.
+//! Checks a file or folder of any kind that `check` and `report` take.
 
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::sync::atomic::AtomicBool;
 
-use crate::history::format::Subject;
 use crate::history::format::kafka::KafkaFile;
 use crate::history::format::nemesis::Fault;
+use crate::history::format::{ParseError, ParseErrorKind, Subject};
 use crate::history::objects::Clock;
-use crate::recorded::check::{Checked, Options, Unreadable, decide_loaded};
+use crate::recorded::check::{Checked, Options, Purpose, Unreadable, decide_loaded};
+use crate::recorded::keys::KeyVerdicts;
 use crate::recorded::reading::{Loaded, Watch, load};
-use crate::recorded::{initial_value, kafka};
+use crate::recorded::{folders, initial_value, kafka};
 use crate::usage::cpu_time;
 
 /// A file with its verdict. It has operations either in `subject` or in `kafka`.
@@ -19,12 +20,34 @@ pub(crate) struct CheckedFile {
     pub subject: Subject,
     pub faults: Vec<Fault>,
     pub kafka: Option<KafkaFile>,
+    pub keys: KeyVerdicts,
+}
+
+impl From<Checked> for CheckedFile {
+    /// A file without operations.
+    fn from(checked: Checked) -> CheckedFile {
+        CheckedFile {
+            checked,
+            subject: Subject::default(),
+            faults: Vec::new(),
+            kafka: None,
+            keys: KeyVerdicts::default(),
+        }
+    }
 }
 
 impl CheckedFile {
     /// The model, in a word.
     pub fn model(&self) -> String {
         if self.kafka.is_some() { kafka::MODEL.to_owned() } else { self.checked.model() }
+    }
+
+    /// The notes, except for the anomalies of a Kafka workload that are listed with their keys.
+    pub fn notes(&self) -> impl Iterator<Item = &ParseError> {
+        self.checked.notes.iter().filter(|note| match &note.wrong {
+            ParseErrorKind::Note { text } => self.keys.further().all(|conflict| conflict.message != *text),
+            _ => true,
+        })
     }
 
     /// The unit of a core's stamps: always time for a log.
@@ -37,9 +60,31 @@ impl CheckedFile {
     }
 }
 
-/// Reads and checks a file, until a signal comes. `refusals` are further errors by which a failed compare-and-set says that it
-/// found another value.
+/// Reads and checks a file, or the history in a folder, until a signal comes. Also returns the file that was read. `refusals` are
+/// further errors by which a failed compare-and-set says that it found another value.
 pub(crate) fn check(
+    path: &Path,
+    options: &Options,
+    refusals: &[String],
+    interrupted: &AtomicBool,
+    hear: &(dyn Fn(usize, usize) + Sync),
+) -> (PathBuf, Result<CheckedFile, Unreadable>) {
+    let checked = |file: PathBuf| {
+        let read = check_file(&file, options, refusals, interrupted, hear);
+        (file, read)
+    };
+    if path.as_os_str() == "-" || !path.is_dir() {
+        return checked(path.to_owned());
+    }
+    let Some(file) = folders::history_in(path) else {
+        return (path.to_owned(), Err(Unreadable::Load(folders::no_history(path))));
+    };
+    let (file, read) = checked(file);
+    let lacks_polls = read.iter().flat_map(|read| &read.kafka).any(|kafka| kafka.history.first_blank_poll().is_some());
+    folders::text_in(path).filter(|text| lacks_polls && *text != file).map_or((file, read), checked)
+}
+
+fn check_file(
     file: &Path,
     options: &Options,
     refusals: &[String],
@@ -51,13 +96,12 @@ pub(crate) fn check(
     if let Loaded::Whole(bytes) = &loaded
         && let Some(decided) = kafka::read_and_decide(bytes, options, &watch)
     {
-        let (kafka, checked) = decided.map_err(Unreadable::Parse)?;
-        let checked = checked.measured(&watch, cpu);
-        return Ok(CheckedFile { checked, subject: Subject::default(), faults: Vec::new(), kafka });
+        let read = decided.map_err(Unreadable::Parse)?;
+        return Ok(CheckedFile { checked: read.checked.measured(&watch, cpu), ..read });
     }
-    let (subject, checked, faults) = decide_loaded(loaded, options, refusals, &watch, hear)?;
-    let mut checked = checked.measured(&watch, cpu);
-    let hint = initial_value::hint(&subject, &checked, &options.hints);
+    let read = decide_loaded(loaded, Purpose::EveryKey, options, refusals, &watch, hear)?;
+    let mut checked = read.checked.measured(&watch, cpu);
+    let hint = initial_value::hint(&read.subject, &checked, &options.hints);
     checked.notes.extend(hint);
-    Ok(CheckedFile { checked, subject, faults, kafka: None })
+    Ok(CheckedFile { checked, ..read })
 }

@@ -12,34 +12,40 @@ use crate::history::topics::{Anomaly, AnomalyKind, Ending};
 use crate::plain::counted;
 use crate::recorded::check::{Checked, Options, Verdict};
 use crate::recorded::conflict::CoreOperation;
+use crate::recorded::files::CheckedFile;
+use crate::recorded::keys::{Key, KeyConflict, KeyVerdicts, ViolatedKey};
 use crate::recorded::reading::Watch;
+use crate::sort::Sort;
 
 /// The name of the model in verdicts.
 pub(crate) const MODEL: &str = "kafka";
 
-/// Returns `None` if the bytes are no such history. The file is `None` if the budget ended its reading.
+/// Returns `None` if the bytes are no such history. The result has no operations if the budget ended its reading.
 pub(super) fn read_and_decide(
     bytes: &[u8],
     options: &Options,
     watch: &Watch<'_>,
-) -> Option<Result<(Option<KafkaFile>, Checked), ParseError>> {
+) -> Option<Result<CheckedFile, ParseError>> {
     let is_over = || watch.is_over();
     Some(match kafka::read(bytes, &options.hints, &Allowance::new(options.bytes_max, &is_over))? {
         Ok(file) => {
-            let checked = decide(&file, file.history.judge(&is_over));
-            Ok((Some(file), checked))
+            let findings = file.history.judge(&is_over);
+            let checked = decide(&file, findings.as_ref());
+            let is_violated = matches!(checked.verdict, Verdict::NotLinearizable { .. });
+            let keys = findings.filter(|it| is_violated || it.anomalies.is_empty()).map(|it| keys_of(&file, &it));
+            Ok(CheckedFile { keys: keys.unwrap_or_default(), kafka: Some(file), ..CheckedFile::from(checked) })
         }
         Err(error) => match error.exhausted() {
-            Some(why) => Ok((None, Checked::unread(format_of(bytes), why, &format!("at line {}", error.line)))),
+            Some(why) => Ok(Checked::unread(format_of(bytes), why, &format!("at line {}", error.line)).into()),
             None => Err(error),
         },
     })
 }
 
-fn decide(file: &KafkaFile, findings: Option<Findings>) -> Checked {
+fn decide(file: &KafkaFile, findings: Option<&Findings>) -> Checked {
     let (operations, answers) = (file.history.operations.len() as u64, file.history.answers() as u64);
     let mut checked = Checked { operations, answers, notes: file.notes.clone(), ..Checked::blank(Some(file.format)) };
-    let Some(Findings { anomalies, unpolled }) = findings else {
+    let Some(Findings { anomalies, unpolled, .. }) = findings else {
         let why = format!("{} exhausted on {operations} operations", Exhausted::Time.name());
         return Checked { verdict: Verdict::Undecided { why }, ..checked };
     };
@@ -56,11 +62,39 @@ fn decide(file: &KafkaFile, findings: Option<Findings>) -> Checked {
         checked.details = Some(Details::of_conflict(first.kind.word(), None, first.operations.clone()));
         checked.notes.extend(others.iter().map(|other| note(&file.history, other)));
     } else if let Some((count, first)) = unpolled {
-        let records = counted(count as u64, "acknowledged record");
+        let records = counted(*count as u64, "acknowledged record");
         let why = format!("no poll has reached {records}, first {first}, so the history cannot tell a loss from a lag");
         checked.verdict = Verdict::Undecided { why };
     }
     checked
+}
+
+/// The keys with an anomaly, first that of the verdict, and the keys whose records may be lost or only not polled yet.
+fn keys_of(file: &KafkaFile, Findings { anomalies, by_key, unpolled_keys, .. }: &Findings) -> KeyVerdicts {
+    let operations = file.history.operations_by_key();
+    let key_of = |key: &Name| Key {
+        name: Some(file.history.keys.text(*key).to_owned()),
+        element: None,
+        operations: operations.get(key).cloned().unwrap_or_default(),
+    };
+    let has_blank_poll = file.history.first_blank_poll().is_some();
+    let (doubtful, mut certain): (Vec<_>, Vec<_>) =
+        by_key.iter().partition(|(_, anomaly)| has_blank_poll && anomaly.kind == AnomalyKind::LostRecord);
+    certain.sort_stable_by_key(|(_, anomaly)| anomalies.first() != Some(*anomaly));
+    let violated = |(key, anomaly): (&Name, &Anomaly)| {
+        let core = anomaly.operations.iter().map(|&index| core_operation(file, index)).collect();
+        let conflict =
+            KeyConflict { kind: anomaly.kind.word(), message: anomaly.message.clone(), core, orders: Vec::new() };
+        ViolatedKey { key: key_of(key), conflict: Some(conflict) }
+    };
+    let unpolled = unpolled_keys.iter().filter(|key| !by_key.contains_key(*key));
+    let undecided = unpolled.chain(doubtful.into_iter().map(|(key, _)| key));
+    KeyVerdicts {
+        count: operations.len(),
+        violated: certain.into_iter().map(violated).collect(),
+        undecided: undecided.map(|key| (key_of(key), "no poll has some acknowledged records".to_owned())).collect(),
+        log: None,
+    }
 }
 
 /// A further anomaly, at the line of its last operation.

@@ -46,6 +46,23 @@ pub(crate) struct Extras<'a> {
     pub stamps: &'a [u64],
     /// The faults of a history without events.
     pub faults: &'a [nemesis::Fault],
+    /// The sentences below the heading, each with the event to look at where there is one.
+    pub leads: Vec<(String, Option<usize>)>,
+    /// The meaning of the names in the story.
+    pub names: Option<String>,
+    pub keys: KeyMarks,
+    /// The operations of a linearizable history in an order that explains them, each with the state after it.
+    pub order: Vec<(usize, String)>,
+}
+
+/// The keys of a history that are violated or undecided. The numbers are those of [`Report::operations`].
+#[derive(Serialize)]
+pub(crate) struct KeyMarks {
+    /// The conflicts beside that of the finding: a sentence, and its operations.
+    pub further: Vec<(String, Vec<usize>)>,
+    /// All operations of such keys.
+    pub violated: Vec<usize>,
+    pub undecided: Vec<usize>,
 }
 
 impl Extras<'_> {
@@ -57,6 +74,10 @@ impl Extras<'_> {
         waits: Vec::new(),
         stamps: &[],
         faults: &[],
+        leads: Vec::new(),
+        names: None,
+        keys: KeyMarks { further: Vec::new(), violated: Vec::new(), undecided: Vec::new() },
+        order: Vec::new(),
     };
 }
 
@@ -122,6 +143,11 @@ struct PageData<'a> {
     brokers: Option<BrokersData<'a>>,
     /// The nodes and clients of a run without progress, each with sentences about its state and requests.
     waits: &'a [Waiter],
+    /// These four are those of [`Extras`].
+    leads: &'a [(String, Option<usize>)],
+    names: Option<&'a str>,
+    keys: &'a KeyMarks,
+    order: &'a [(usize, String)],
 }
 
 /// An integer that is written as a text if JavaScript would round it.
@@ -405,6 +431,10 @@ impl Table {
             },
             brokers: self.brokers(report.events, extras),
             waits: &extras.waits,
+            leads: &extras.leads,
+            names: extras.names.as_deref(),
+            keys: &extras.keys,
+            order: &extras.order,
         })
     }
 

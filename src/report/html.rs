@@ -112,17 +112,20 @@ const PAGE: &str = include_str!("page/page.html");
 const STYLE: &str = include_str!("page/page.css");
 
 /// In the order in which they use each other.
-const SCRIPTS: [&str; 15] = [
+const SCRIPTS: [&str; 18] = [
     include_str!("page/run.js"),
     include_str!("page/story.js"),
     include_str!("page/view.js"),
     include_str!("page/labels.js"),
     include_str!("page/lanes.js"),
     include_str!("page/density.js"),
+    include_str!("page/captions.js"),
     include_str!("page/steps.js"),
     include_str!("page/draw.js"),
     include_str!("page/overview.js"),
     include_str!("page/finding.js"),
+    include_str!("page/keys.js"),
+    include_str!("page/order.js"),
     include_str!("page/partitions.js"),
     include_str!("page/inspector.js"),
     include_str!("page/logs.js"),

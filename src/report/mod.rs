@@ -7,7 +7,7 @@
 //!  a history ──▶ recorded ──┘                     └─ page/    the page's own code: plain files, embedded as they are
 //! ```
 //!
-//! **The order of a page.** First the violation in a sentence, with the rule that was broken; then the few operations or
+//! **The order of a page.** First the violation in a sentence, with its likely cause and the rule; then the few operations or
 //! events that show it, and the last moment without it; then the whole run, to explore. Nothing is left out: a
 //! page has a row for every event of the trace, and where there are too many to draw, it draws how many there are.
 //!

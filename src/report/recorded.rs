@@ -4,7 +4,6 @@ use crate::history::explain::headline::capitalized;
 use crate::history::explain::{labels, told};
 use crate::history::format::Subject;
 use crate::history::format::kafka::KafkaFile;
-use crate::history::format::nemesis::Fault;
 use crate::history::objects::{Clock, Dropped, OPEN, ObjectHistory};
 use crate::history::{Invocation, topics};
 use crate::plain::counted;
@@ -40,22 +39,22 @@ pub struct Judged<'a> {
 
 /// The page.
 pub fn page_of(judged: Judged<'_>) -> String {
-    page_with_faults(judged, &[])
+    page_with_extras(judged, Extras::NONE)
 }
 
-/// The page with the events of the nemesis.
-pub(crate) fn page_with_faults(judged: Judged<'_>, faults: &[Fault]) -> String {
+/// The same with further parts.
+pub(crate) fn page_with_extras(judged: Judged<'_>, extras: Extras<'_>) -> String {
     let Subject { objects, log, .. } = judged.subject;
     // In the history of a run, the log also has the operations by key.
     let (operations, clock, stamps) = match objects {
         Some(history) if log.is_empty() => (of_objects(history), history.clock, &history.stamps[..]),
         _ => (finding::operations(log), Clock::Nanoseconds, &[][..]),
     };
-    page(judged, operations, clock, &Extras { stamps, faults, ..Extras::NONE })
+    page(judged, operations, clock, &Extras { stamps, ..extras })
 }
 
 /// The page of a history of Jepsen's Kafka workload. `judged` has an empty subject.
-pub(crate) fn page_of_kafka(mut judged: Judged<'_>, file: &KafkaFile) -> String {
+pub(crate) fn page_of_kafka(mut judged: Judged<'_>, file: &KafkaFile, extras: Extras<'_>) -> String {
     let history = &file.history;
     if judged.verdict == "passed" {
         judged.message =
@@ -81,7 +80,7 @@ pub(crate) fn page_of_kafka(mut judged: Judged<'_>, file: &KafkaFile) -> String 
             places: (call, ret.unwrap_or(OPEN)),
         }
     });
-    page(judged, operations.collect(), file.clock, &Extras { stamps: &stamps, faults: &file.faults, ..Extras::NONE })
+    page(judged, operations.collect(), file.clock, &Extras { stamps: &stamps, faults: &file.faults, ..extras })
 }
 
 fn page(judged: Judged<'_>, operations: Vec<Operation>, clock: Clock, extras: &Extras<'_>) -> String {

@@ -6,6 +6,7 @@ use serde::Deserialize;
 use serde_json::{Map, Value};
 
 use crate::check::Details;
+use crate::history::explain::headline::capitalized;
 use crate::history::objects::Clock;
 use crate::history::operation::Operation;
 use crate::outcome::core_build::{CoreBuild, StoredBuilds};
@@ -16,6 +17,7 @@ use crate::report::schema::read::Misfit;
 use crate::report::schema::run::{CuredRun, RunVerdict};
 use crate::report::schema::sweep::KnownViolation;
 use crate::report::story::brokers::Focus;
+use crate::report::story::causes::{self, DefectLookup};
 use crate::report::story::past::Past;
 use crate::report::story::{Story, logs, waits};
 use crate::report::{Report, finding, html, schema};
@@ -152,7 +154,7 @@ impl Core {
 /// The page of a run, from its `verdict.json`, the core in its `linearizability.json`, and its trace. `replay` is the
 /// command that repeats the run, for a verdict without one.
 pub fn page_of(verdict: &str, core: Option<&Core>, events: &[Event], replay: &str) -> Result<String, ReadError> {
-    page_of_run(verdict, core, (events, NodeStates::NONE), &[], replay)
+    page_of_run(verdict, core, (events, NodeStates::NONE), &[], replay, &|_| None)
 }
 
 /// The same, with the states of the nodes and the log lines of the run's cores.
@@ -162,6 +164,7 @@ pub(crate) fn page_of_run(
     (events, states): (&[Event], &NodeStates),
     log: &[LogLine],
     replay: &str,
+    about: DefectLookup<'_>,
 ) -> Result<String, ReadError> {
     let mut summary = Summary::parse(verdict)?;
     summary.replay.get_or_insert_with(|| replay.to_owned());
@@ -172,8 +175,12 @@ pub(crate) fn page_of_run(
     let end = story.as_ref().and_then(|story| story.moments.last()).map_or(0, |last| last.row);
     let contested = past.as_ref().and_then(|(past, details)| logs::contested(details, &logs::at(past, end)));
     let focus = past.as_ref().map(|(past, details)| Focus::of(past, details));
+    let told = past.as_ref().zip(story.as_ref());
+    let found = told.map_or(Vec::new(), |((past, details), story)| causes::all(past, story, details, about));
+    let leads = found.into_iter().map(|(sentence, row)| (capitalized(&sentence), Some(row))).collect();
+    let names = told.and_then(|((past, _), story)| causes::names(past, story));
     let waits = past.map_or(Vec::new(), |(past, _)| waits::of(&past));
-    let extras = Extras { log, states, contested, focus, waits, ..Extras::NONE };
+    let extras = Extras { log, states, contested, focus, waits, leads, names, ..Extras::NONE };
     let finding = finding::with_story(&summary, core, events, &history, story);
     let Summary { title, facts, .. } = summary;
     let operations = finding::shown(&history);

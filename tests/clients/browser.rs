@@ -21,6 +21,9 @@ pub fn tests() -> Vec<Test> {
         ("page_of_a_failure_can_be_walked_through", walks),
         ("page_of_a_history_shows_what_conflicts", shows_a_conflict),
         ("page_of_a_history_shows_faults_and_active_clients", shows_faults),
+        ("page_of_a_history_shows_every_violated_key", shows_keys),
+        ("page_of_a_linearizable_history_draws_an_order", shows_an_order),
+        ("page_of_kafka_has_its_cause_first_and_is_readable_in_any_window", shows_a_cause),
         ("page_of_kafka_shows_a_partition_at_the_chosen_step", shows_a_partition),
         ("page_shows_large_numbers_exactly", shows_large_numbers),
         ("page_shows_hostile_text_as_text", shows_hostile_text),
@@ -96,6 +99,35 @@ fn shows_large_numbers() -> Result<(), Failed> {
         {:process 4294967295, :type :invoke, :f :read, :value nil, :time 1800000000003000409}
         {:process 4294967295, :type :ok, :f :read, :value 9007199254740993, :time 1900000000005000611}";
     drive_history("numbers", history)
+}
+
+/// The keys `apple` and `pear` are violated.
+fn shows_keys() -> Result<(), Failed> {
+    let history = r#"{"client":1,"invoked":1000000,"returned":2000000,"f":"put","key":"apple","value":1,"outcome":"ok"}
+        {"client":2,"invoked":3000000,"returned":4000000,"f":"get","key":"apple","value":null,"outcome":"ok"}
+        {"client":2,"invoked":5000000,"returned":6000000,"f":"put","key":"fig","value":1,"outcome":"ok"}
+        {"client":3,"invoked":7000000,"returned":8000000,"f":"put","key":"pear","value":1,"outcome":"ok"}
+        {"client":3,"invoked":9000000,"returned":10000000,"f":"get","key":"pear","value":null,"outcome":"ok"}"#;
+    drive_history("keys", history)
+}
+
+/// The write of 2 is called first, but takes effect after the write of 1 and its read. Many further writes follow.
+fn shows_an_order() -> Result<(), Failed> {
+    let events = [
+        "2 :invoke :write 2\n1 :invoke :write 1\n1 :ok :write 1\n3 :invoke :read nil\n3 :ok :read 1\n2 :ok :write 2\n",
+        "3 :invoke :read nil\n3 :ok :read 2\n",
+        &"1 :invoke :write 3\n1 :ok :write 3\n".repeat(150),
+    ];
+    drive_history("order", &events.concat())
+}
+
+/// A stored result of whole Kafka, whose broker has 14 steps of the story.
+fn shows_a_cause() -> Result<(), Failed> {
+    let desk = desk("browser-cause")?;
+    let result = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/released/results/fb8a05ca/kafka/kafka_duplicates/1");
+    let page = desk.join("report.html");
+    Command::new(env!("CARGO_BIN_EXE_kraftbed")).arg("report").arg(result).arg("-o").arg(&page).output()?;
+    drive("cause", &page, &desk)
 }
 
 fn shows_a_partition() -> Result<(), Failed> {

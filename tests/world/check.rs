@@ -1,6 +1,10 @@
 //! `kraftbed check` from outside: exit codes, its one JSON object, standard input, and that it reads what other commands write.
 #![expect(clippy::disallowed_methods, reason = "tests write what the program reads")]
 
+mod inputs;
+mod keys;
+mod orders;
+
 use std::io::Write;
 use std::process::Stdio;
 
@@ -10,6 +14,15 @@ use crate::program::{Answer, Desk, ROOT};
 
 fn fixture(name: &str) -> String {
     format!("{ROOT}/tests/histories/{name}")
+}
+
+/// The data of the page that `report` makes of a history.
+fn page_data(desk: &Desk, file: &str, flags: &[&str]) -> Value {
+    let made = desk.call(&[&["report", file, "-o", "page.html"], flags].concat());
+    assert_eq!(made.code, 0, "{}", made.stderr);
+    let page = desk.read("page.html");
+    let (_, rest) = page.split_once("id=\"data\">").expect("data");
+    serde_json::from_str(rest.split("</script>").next().expect("an end")).expect("JSON")
 }
 
 /// A history that a search with one step cannot decide.

@@ -47,6 +47,7 @@ fn the_story_follows_only_the_lost_record_and_names_the_defect_on_its_path() {
         "meets a defect",
         "truncates; this replica has LOST the batch at offset 3",
         "has read all of t-0",
+        "is a machine that runs clients",
     ];
     assert!(steps.map(|step| told.find(step).unwrap_or_else(|| panic!("{step}: {told}"))).is_sorted(), "{told}");
     assert_eq!(told.matches("appends value").count(), 1, "{told}");

@@ -12,9 +12,8 @@ use crate::outcome::Verdict;
 use crate::plain;
 use crate::recorded::check::Verdict as Checked;
 use crate::recorded::conflict::CoreOperation;
-use crate::report::story::brokers::{self, Defect};
 use crate::report::story::past::Past;
-use crate::report::story::{self, Story};
+use crate::report::story::{self, Story, causes};
 use crate::scenario::drawn::Plan;
 use crate::sim::Finished;
 use crate::time::Instant;
@@ -35,7 +34,9 @@ pub(crate) fn of_failure(plan: &Plan, finished: &Finished, states: &NodeStates) 
     let story = details.zip(Past::with_states(trace, states));
     let story = story.map(|(details, past)| {
         let story = Story::of_past(&past, details);
-        known_defects(plan, &brokers::defects(&past, &story.moments)) + &story::text::with_logs(&story, &past, details)
+        let defects = causes::of_defects(&past, &story, &|name| about_defect(plan.all_cores(), name));
+        String::from_iter(defects.into_iter().map(|(sentence, _)| plain::line(sentence) + "\n\n"))
+            + &story::text::with_logs(&story, &past, details)
     });
     let told = details.and_then(panics::line).unwrap_or_default()
         + &at_stake
@@ -55,15 +56,9 @@ pub(crate) fn of_failure(plan: &Plan, finished: &Finished, states: &NodeStates) 
     plain::folded(&(stack(finished) + &told))
 }
 
-/// A line for each known defect whose cause has occurred without its workaround.
-fn known_defects(plan: &Plan, defects: &[Defect<'_>]) -> String {
-    let line = |Defect { name, is_in_story, .. }: &Defect<'_>| {
-        let known = FindingList::choose(None, plan.all_cores()).unwrap_or_default().findings;
-        let about = known.iter().find(|it| it.name == *name).map_or(String::new(), |it| format!(": {}", it.about));
-        let heading = if *is_in_story { "a likely cause is" } else { "a possible cause is" };
-        plain::line(format!("{heading} the known defect {name}{about}")) + "\n\n"
-    };
-    defects.iter().map(line).collect()
+/// The description of a known defect in the lists of these cores.
+pub(crate) fn about_defect<'a>(cores: impl IntoIterator<Item = &'a str>, name: &str) -> Option<String> {
+    FindingList::choose(None, cores).ok()?.findings.into_iter().find(|it| it.name == name).map(|it| it.about)
 }
 
 /// The rest of an exception whose first line is in the message of the violation; empty for other violations.

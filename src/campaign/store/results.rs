@@ -121,7 +121,9 @@ pub(crate) fn fill(
     if let Verdict::Violated(_) = outcome.verdict {
         let core = Core::parse(&linearizability);
         let log = core_log::parse(&finished.core_log);
-        let page = report::result::page_of_run(&verdict, core.as_ref(), (&outcome.trace, states), &log, &replay);
+        let about = |name: &str| evidence::about_defect(plan.all_cores(), name);
+        let page =
+            report::result::page_of_run(&verdict, core.as_ref(), (&outcome.trace, states), &log, &replay, &about);
         put(&folder.join(PAGE), page.expect("invariant: what was just written is read").as_bytes())?;
     }
     Ok(folder)

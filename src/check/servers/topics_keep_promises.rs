@@ -33,7 +33,9 @@ impl BuiltIn for TopicsKeepPromises {
     fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
         let ObservedEvent::Server { event, .. } = seen.observation.what else { return Ok(()) };
         self.reads += u64::from(matches!(event, ServerEvent::TopicRead));
-        let ServerEvent::TopicAnomaly(Anomaly { kind, message, operations, excuse }) = *event else { return Ok(()) };
+        let ServerEvent::TopicAnomaly(Anomaly { kind, message, operations, excuse, .. }) = *event else {
+            return Ok(());
+        };
         let found = |message, details| {
             let violation =
                 Violation { property: Self::DESCRIPTION.name, message, at: seen.observation.at, node: None };
@@ -64,7 +66,11 @@ mod tests {
         let mut stage = Stage::of(TopicsKeepPromises::default(), 3);
         let mut show = |excuse| {
             let (kind, message) = (AnomalyKind::LostRecord, "lost record: value 7".to_owned());
-            stage.serve(0, ServerEvent::TopicAnomaly(&Anomaly { kind, message, operations: vec![], excuse }), &[])
+            stage.serve(
+                0,
+                ServerEvent::TopicAnomaly(&Anomaly { kind, partition: None, message, operations: vec![], excuse }),
+                &[],
+            )
         };
         show(Some("acks is 1".to_owned())).unwrap();
         assert_eq!(show(None).unwrap_err(), "lost record: value 7");

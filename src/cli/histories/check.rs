@@ -2,11 +2,8 @@
 #![expect(clippy::disallowed_types, reason = "how long it takes is told")]
 
 use std::error::Error;
-use std::io::IsTerminal;
 use std::path::PathBuf;
 use std::time::{Duration, Instant};
-
-use indicatif::{ProgressBar, ProgressStyle};
 
 use crate::campaign::store::evidence;
 use crate::cli::histories::deciding::Flags;
@@ -16,17 +13,18 @@ use crate::cli::simulate::show;
 use crate::history::format::{ParseError, ParseErrorKind};
 use crate::outcome::Exit;
 use crate::plain;
+use crate::progress::Task;
 use crate::recorded::check::{Checked, Unreadable, Verdict, verdict_of};
-use crate::recorded::files::{self, CheckedFile};
-use crate::report::schema;
-use crate::report::schema::history::{CheckOutput, CheckTotal, HistoryVerdict, UnreadableFile};
+use crate::recorded::files::CheckedFile;
+use crate::report::schema::history::{CheckOutputWithKeys, CheckTotal, HistoryVerdict, KeyVerdicts, UnreadableFile};
+use crate::report::schema::{self, Joined};
 use crate::usage::peak_rss_bytes;
 
 /// Arguments of `check`.
 #[derive(Debug, clap::Args)]
 #[command(after_help = AFTER_HELP)]
 pub struct Arguments {
-    /// Files, gzipped or not; `-` is standard input.
+    /// Files, gzipped or not, or the folders of runs or Jepsen tests; `-` is standard input.
     #[arg(required = true, value_name = "HISTORY")]
     files: Vec<PathBuf>,
     #[command(flatten)]
@@ -64,45 +62,36 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     let options = arguments.flags.options(u64::MAX);
     let interrupted = Interrupted::catch()?;
     let as_json = arguments.output == "json";
-    let (start, bar) = (Instant::now(), progress(arguments.files.len()));
+    let (start, task) = (Instant::now(), Task::begin("checking"));
     let (mut total, mut histories, mut unsaid) = (Total::default(), Vec::new(), None);
     for (number, file) in arguments.files.iter().enumerate() {
         if interrupted.exit().is_some() {
             total.unread = arguments.files.len() - number;
             break;
         }
+        task.count(number as u64, Some(arguments.files.len() as u64), "file");
+        let (file, read) = arguments.flags.check(file, &options, &interrupted);
         let name = file.display().to_string();
-        let shown = plain::line(&name);
-        bar.set_message(shown.clone());
-        let hear = |done: usize, parts: usize| {
-            if parts > 1 {
-                bar.set_message(format!("{shown}: {done} of {parts} keys"));
-            }
-        };
-        let read = files::check(file, &options, arguments.flags.refusals(), interrupted.flag(), &hear);
-        bar.inc(1);
         match read {
             Ok(read) => {
                 total.count(&read);
                 if as_json {
                     histories.push(history_output(name, &read));
                 } else {
-                    let text = text_of(&shown, &read);
-                    unsaid = unsaid.or(bar.suspend(|| say_lines(text)).err());
+                    unsaid = unsaid.or(say_lines(text_of(&plain::line(&name), &read)).err());
                 }
             }
             Err(error) => {
-                bar.suspend(|| complain(format_args!("kraftbed: {name}:{error}")));
+                complain(format_args!("kraftbed: {name}:{error}"));
                 total.unreadable.push((name, error));
             }
         }
     }
-    bar.finish_and_clear();
     total.interrupted = interrupted.exit();
     let exit = total.exit();
     let took = start.elapsed();
     let said = match as_json {
-        true => say_lines(schema::pretty(&CheckOutput { histories, total: total.output(took) })),
+        true => say_lines(schema::pretty(&CheckOutputWithKeys { histories, total: total.output(took) })),
         false => total.say(took),
     };
     if exit == Exit::NothingSelected {
@@ -225,11 +214,13 @@ fn text_of(name: &str, file: &CheckedFile) -> String {
     // Only the message about a violation names values.
     let is_violated = matches!(checked.verdict, Verdict::NotLinearizable { .. });
     let is_needed = |note: &&ParseError| is_violated || !matches!(note.wrong, ParseErrorKind::Renamed { .. });
-    let notes = checked.notes.iter().filter(is_needed).map(|note| format!("\n  note: {name}:{}", plain::line(note)));
+    let notes = file.notes().filter(is_needed).map(|note| format!("\n  note: {name}:{}", plain::line(note)));
     let mut parts = [notes.collect(), String::new()];
     if let Verdict::NotLinearizable { message, core, orders } = &checked.verdict {
         parts[1] = format!("\n  {}\n{}", plain::line(message), evidence::of_core(core, orders, file.clock()));
     }
+    let further = file.keys.further().take(FURTHER_MAX).map(|conflict| format!("also {}", conflict.message));
+    parts[1].extend(further.chain(file.keys.sentences()).map(|line| format!("\n  {}", plain::line(line))));
     // There the notes have the further anomalies.
     if is_of_kafka {
         parts.reverse();
@@ -237,26 +228,17 @@ fn text_of(name: &str, file: &CheckedFile) -> String {
     plain::line(head) + &parts.concat()
 }
 
-fn history_output(file: String, read: &CheckedFile) -> HistoryVerdict {
+fn history_output(file: String, read: &CheckedFile) -> Joined<HistoryVerdict, KeyVerdicts> {
     let checked = &read.checked;
-    HistoryVerdict {
+    let file = HistoryVerdict {
         cpu_seconds: Some(checked.cpu.as_secs_f64()),
         file: Some(file),
         model: read.model(),
         peak_rss_bytes: Some(checked.peak_rss_bytes),
         seconds: Some(checked.took.as_secs_f64()),
         ..verdict_of(checked)
-    }
-}
-
-fn progress(files: usize) -> ProgressBar {
-    if !std::io::stderr().is_terminal() {
-        return ProgressBar::hidden();
-    }
-    let style = ProgressStyle::with_template("{bar:30} {pos}/{len} {msg}  {elapsed}");
-    let bar = ProgressBar::new(files as u64).with_style(style.expect("invariant: the template is constant"));
-    bar.enable_steady_tick(TICK);
-    bar
+    };
+    Joined { file, keys: read.keys.written() }
 }
 
 const AFTER_HELP: &str = "\
@@ -264,6 +246,10 @@ Reads Jepsen's and Knossos' EDN and the same in JSON, lines of a Jepsen log and 
 maps, JSON lines as kraftbed writes them, and histories in eight columns. tests/histories/FORMATS.md has examples. A
 note counts what was skipped in a file, and names the first line and column. A file without any operation cannot be
 read.
+
+Every key is checked. One violation is explained in full, and the other violated or undecided keys are named or
+counted; with --output-format json, all are named. After a violation, keys that need a long search get 10 s more, or
+the rest of --time-limit.
 
 A history of Jepsen's or Maelstrom's Kafka workload is checked for anomalies, such as a lost record. For exit codes
 and in JSON, one without an anomaly counts as linearizable.
@@ -279,5 +265,5 @@ element counts; of a map, its :type; of a text, the part before a colon or a num
 Exit codes: 0 all are linearizable, 1 one is not, 2 one cannot be read, 3 one is undecided, 4 none had anything to
 check, 130 interrupted, with the verdicts so far.";
 
-/// How often a progress bar moves.
-const TICK: Duration = Duration::from_millis(200);
+/// The further violated keys that get a line of their own.
+const FURTHER_MAX: usize = 9;

@@ -1,13 +1,17 @@
 //! How histories are read and decided: the flags that `check` and `report` share.
 
+use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use crate::cli::shared::numbers;
+use crate::cli::shared::signals::Interrupted;
 use crate::cli::simulate::show;
 use crate::history::Model;
 use crate::history::format::{FailedCas, Format, Hints, NilRead, Order, is_value};
 use crate::plain;
-use crate::recorded::check::Options;
+use crate::progress::Task;
+use crate::recorded::check::{Options, Unreadable};
+use crate::recorded::files::{self, CheckedFile};
 
 /// The meaning of a history's words, and the limits of the decision.
 #[derive(Debug, clap::Args)]
@@ -77,8 +81,16 @@ impl Flags {
             .collect()
     }
 
-    pub(crate) fn refusals(&self) -> &[String] {
-        &self.refusals
+    /// Checks a file or a folder, and shows the progress. Also returns the file that was read.
+    pub(crate) fn check(
+        &self,
+        path: &Path,
+        options: &Options,
+        interrupted: &Interrupted,
+    ) -> (PathBuf, Result<CheckedFile, Unreadable>) {
+        let task = Task::begin(format_args!("checking {}", path.display())).within(self.timeout);
+        let hear = |done: usize, keys: usize| task.note(format!("{done} of {} decided", plain::counted(keys, "key")));
+        files::check(path, options, &self.refusals, interrupted.flag(), &hear)
     }
 
     /// As options; a search may try so many operations unless told otherwise.

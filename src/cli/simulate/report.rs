@@ -5,17 +5,23 @@ use std::error::Error;
 use std::os::unix::ffi::OsStrExt;
 use std::path::{Path, PathBuf};
 
-use crate::campaign::store::{files, index, results};
+use crate::campaign::store::{evidence, files, index, results};
 use crate::cli::histories::deciding::Flags;
 use crate::cli::shared::paths::warn_of_format;
 use crate::cli::shared::signals::Interrupted;
 use crate::cli::shared::stdout::{complain, say};
 use crate::cli::simulate::show;
+use crate::history::explain::headline::capitalized;
 use crate::outcome::Exit;
 use crate::plain;
+use crate::progress::Task;
 use crate::recorded::check::{Verdict, reached};
 use crate::recorded::conflict::CoreOperation;
-use crate::recorded::files::{self as recorded_files, CheckedFile};
+use crate::recorded::files::CheckedFile;
+use crate::recorded::keys::KeyVerdicts;
+use crate::recorded::reading::Watch;
+use crate::recorded::{folders, order};
+use crate::report::columns::{Extras, KeyMarks};
 use crate::report::recorded::Judged;
 use crate::report::{recorded, result};
 use crate::trace::codec;
@@ -23,7 +29,7 @@ use crate::trace::codec;
 /// Arguments of `report`.
 #[derive(Debug, clap::Args)]
 pub struct Arguments {
-    /// A folder that `run` or `sweep` left, such as sim-results/standard/11; or a history, as `check` reads it.
+    /// A folder that `run` or `sweep` left, such as sim-results/standard/11; or a history or a Jepsen test, as `check` reads them.
     #[arg(value_name = "RESULT|HISTORY")]
     result: PathBuf,
     /// Where the page goes. [default: RESULT/report.html, or HISTORY.html]
@@ -45,9 +51,14 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
         return Err(format!("{}: found nothing, {expected}", result.display()).into());
     }
     let interrupted = Interrupted::catch()?;
-    let (page, place, read) = match result.is_dir() {
+    let _task = Task::begin(format_args!("making the page of {}", result.display()));
+    let is_run = result.is_dir() && (result.join(files::VERDICT).exists() || folders::history_in(result).is_none());
+    let (page, place, read) = match is_run {
         true => (of_run(result)?, result.join(files::PAGE), FILES_READ.map(|file| result.join(file)).to_vec()),
-        false => (of_history(result, &arguments.flags, &interrupted)?, with_html(result), vec![result.clone()]),
+        false => {
+            let (page, file) = of_history(result, &arguments.flags, &interrupted)?;
+            (page, with_html(&file), vec![file])
+        }
     };
     let output = arguments.output.clone().unwrap_or(place);
     files::put_apart(&output, page.as_bytes(), &read)?;
@@ -67,7 +78,9 @@ fn of_run(folder: &Path) -> Result<String, String> {
     let core = std::fs::read_to_string(folder.join(files::LINEARIZABILITY)).ok();
     let core = core.and_then(|text| result::Core::parse(&text));
     let (log, replay) = (results::log_of(folder), results::replay_of(folder));
-    result::page_of_run(&verdict, core.as_ref(), (&events, &states), &log, &replay)
+    let builds = files::builds_in(&verdict_file);
+    let about = |name: &str| evidence::about_defect(builds.iter().map(|build| build.core.as_str()), name);
+    result::page_of_run(&verdict, core.as_ref(), (&events, &states), &log, &replay, &about)
         .map_err(|error| wrong(&verdict_file, error))
 }
 
@@ -83,12 +96,12 @@ fn what_it_is(folder: &Path) -> String {
     }
 }
 
-/// Decides a history as `check` does, and shows it.
-fn of_history(file: &Path, flags: &Flags, interrupted: &Interrupted) -> Result<String, String> {
+/// Decides a history as `check` does, and shows it. Also returns the file that was read.
+fn of_history(path: &Path, flags: &Flags, interrupted: &Interrupted) -> Result<(String, PathBuf), String> {
     let options = flags.options(STEPS_MAX);
-    let read = recorded_files::check(file, &options, flags.refusals(), interrupted.flag(), &|_, _| ());
+    let (file, read) = flags.check(path, &options, interrupted);
     let read = read.map_err(|error| format!("{}:{error}", file.display()))?;
-    let CheckedFile { checked, subject, faults, kafka } = &read;
+    let CheckedFile { checked, subject, faults, kafka, keys } = &read;
     let (verdict, message, core, orders) = match &checked.verdict {
         Verdict::Linearizable if checked.answers == 0 => ("nothing_to_check", None, &[][..], &[][..]),
         Verdict::Linearizable => ("passed", None, &[][..], &[][..]),
@@ -99,6 +112,12 @@ fn of_history(file: &Path, flags: &Flags, interrupted: &Interrupted) -> Result<S
     };
     let reached =
         (!core.is_empty() && kafka.is_none()).then(|| reached(subject, core, &options, interrupted.flag())).flatten();
+    let mut notes: Vec<String> = read.notes().map(ToString::to_string).collect();
+    let watch = Watch::new(options.time_max, Some(interrupted.flag()));
+    let order = (verdict == "passed" && kafka.is_none()).then(|| order::of(subject, &options, &watch));
+    notes.extend(
+        matches!(order, Some(None)).then(|| "No order is drawn: the search for it reached a limit.".to_owned()),
+    );
     let mut facts = vec![("model".to_owned(), read.model()), ("format".to_owned(), checked.format().to_owned())];
     facts.extend(checked.dialect.as_ref().map(|dialect| ("read as".to_owned(), dialect.to_string())));
     if interrupted.exit().is_some() {
@@ -115,13 +134,25 @@ fn of_history(file: &Path, flags: &Flags, interrupted: &Interrupted) -> Result<S
         orders: orders.to_vec(),
         prefix: reached.map(|(sentence, order)| (sentence, places(&order))),
         facts,
-        notes: checked.notes.iter().map(ToString::to_string).collect(),
+        notes,
         replay: format!("{} check {}{}", show::program(), plain::path_word(file.as_os_str().as_bytes()), flags.words()),
     };
-    Ok(match kafka {
-        Some(file) => recorded::page_of_kafka(judged, file),
-        None => recorded::page_with_faults(judged, faults),
-    })
+    let leads = keys.sentences().iter().map(|sentence| (capitalized(sentence), None)).collect();
+    let extras =
+        Extras { faults, leads, keys: marks(keys), order: order.flatten().unwrap_or_default(), ..Extras::NONE };
+    let page = match kafka {
+        Some(file) => recorded::page_of_kafka(judged, file, extras),
+        None => recorded::page_with_extras(judged, extras),
+    };
+    Ok((page, file))
+}
+
+fn marks(keys: &KeyVerdicts) -> KeyMarks {
+    KeyMarks {
+        further: keys.further().map(|conflict| (capitalized(&conflict.message), places(&conflict.core))).collect(),
+        violated: keys.violated.iter().flat_map(|violated| &violated.key.operations).copied().collect(),
+        undecided: keys.undecided.iter().flat_map(|(key, _)| &key.operations).copied().collect(),
+    }
 }
 
 /// Which operations of the page these are.

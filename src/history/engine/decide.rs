@@ -286,6 +286,27 @@ fn counted_conflict(history: &ObjectHistory, conflict: &[Entry], start: Start) -
 
 /// Decides by search alone.
 pub fn by_search(history: &ObjectHistory, entries: &[Entry], start: Start, budget: &Budget<'_>) -> Decision {
+    let (found, effort) = searched(history, entries, start, budget);
+    let entry = |index: u32| entries[index as usize];
+    let verdict = match found {
+        Found::Order(_) => Verdict::Linearizable,
+        Found::Undecided(exhausted) => Verdict::Undecided(exhausted),
+        Found::Blocked { op, prefix } => Verdict::NotLinearizable(Refutation {
+            conflict: conflict::until(entries, entry(op).ret),
+            blocked: Some(entry(op)),
+            prefix: prefix.into_iter().map(entry).collect(),
+        }),
+    };
+    Decision { verdict, engine: Engine::Search, effort }
+}
+
+/// The result of the search, with the indexes of the entries.
+pub(super) fn searched(
+    history: &ObjectHistory,
+    entries: &[Entry],
+    start: Start,
+    budget: &Budget<'_>,
+) -> (Found, SearchCost) {
     let initial = match start {
         Start::Holds(name) => name,
         Start::Unknown => history.initial,
@@ -294,14 +315,14 @@ pub fn by_search(history: &ObjectHistory, entries: &[Entry], start: Start, budge
     if is_collection(history) && !is_element {
         let kind = if history.model == Model::Queue { Kind::Queue } else { Kind::Set };
         let (object, ops, which) = Collection::new(kind, entries, &history.lists);
-        return searched(object, &ops, &which, entries, budget);
+        return proven(object, &ops, &which, budget);
     }
     if needs_text(history, entries) {
         let (object, ops, which) = Text::new(entries, initial, &history.values);
-        return searched(object, &ops, &which, entries, budget);
+        return proven(object, &ops, &which, budget);
     }
     let (object, ops, which) = Register::new(entries, if is_element { Start::Holds(ABSENT) } else { start });
-    searched(object, &ops, &which, entries, budget)
+    proven(object, &ops, &which, budget)
 }
 
 /// Decides about a register from a witnessed order of its changes: entries by number, each once. The result is an order of all
@@ -318,22 +339,18 @@ pub fn by_witness(history: &ObjectHistory, entries: &[Entry], changes: &[u32]) -
     }
 }
 
-fn searched(mut object: impl Object, ops: &[Op], which: &[u32], entries: &[Entry], budget: &Budget<'_>) -> Decision {
+fn proven(mut object: impl Object, ops: &[Op], which: &[u32], budget: &Budget<'_>) -> (Found, SearchCost) {
     let (found, effort) = search(&mut object, ops, budget);
-    let entry = |op: u32| entries[which[op as usize] as usize];
-    let verdict = match found {
+    let entries = |ops: Vec<u32>| ops.into_iter().map(|op| which[op as usize]).collect();
+    let found = match found {
         Found::Order(order) => {
             assert!(proof::holds(&mut object, ops, &order), "invariant: an order that was found explains the history");
-            Verdict::Linearizable
+            Found::Order(entries(order))
         }
-        Found::Undecided(exhausted) => Verdict::Undecided(exhausted),
-        Found::Blocked { op, prefix } => Verdict::NotLinearizable(Refutation {
-            conflict: conflict::until(entries, entry(op).ret),
-            blocked: Some(entry(op)),
-            prefix: prefix.into_iter().map(entry).collect(),
-        }),
+        Found::Blocked { op, prefix } => Found::Blocked { op: which[op as usize], prefix: entries(prefix) },
+        undecided @ Found::Undecided(_) => undecided,
     };
-    Decision { verdict, engine: Engine::Search, effort }
+    (found, effort)
 }
 
 /// Replays the order of blocks.
@@ -356,7 +373,7 @@ fn is_collection(history: &ObjectHistory) -> bool {
 }
 
 /// Whether operations of a set are about one element of it.
-fn is_element(entries: &[Entry]) -> bool {
+pub(super) fn is_element(entries: &[Entry]) -> bool {
     entries.iter().all(|entry| entry.action != Action::Elements && entry.a == entries[0].a)
 }
 

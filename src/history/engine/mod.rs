@@ -18,6 +18,7 @@
 //!
 //! No verdict leaves without proof: an order is replayed ([`proof`]), and a history without one is reduced to the few operations
 //! that already have none (`conflict.rs`). [`orders`] explains why each order of these fails.
+//! `order` and `log_order` give the order of a linearizable history to its page.
 
 pub mod bits;
 pub(crate) mod conflict;
@@ -27,6 +28,8 @@ pub mod gaps;
 pub mod locks;
 pub mod log;
 pub(crate) mod log_conflict;
+pub(crate) mod log_order;
+pub(crate) mod order;
 pub mod producer;
 pub mod proof;
 pub mod queue;

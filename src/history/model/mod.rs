@@ -12,6 +12,7 @@
 
 pub mod collection;
 pub mod register;
+pub(crate) mod state;
 pub mod text;
 
 use std::fmt;

@@ -35,7 +35,13 @@ impl TopicChecker {
         let read = WholeRead { consumer, moved, at, offsets, records };
         if !self.judge_whole_read(partition, &read) && start > 0 && !self.partitions[partition].deletes {
             let text = format!("the log of {name} starts at offset {start}, although it has no retention");
-            self.report(AnomalyKind::LostRecord, &text, &[Some(at)], self.excuse(partition, At(0), None));
+            self.report(
+                AnomalyKind::LostRecord,
+                Some(partition),
+                &text,
+                &[Some(at)],
+                self.excuse(partition, At(0), None),
+            );
         }
         self.partitions[partition].whole_reads.push(read);
         Ok(())
@@ -70,7 +76,7 @@ impl TopicChecker {
         let mut unpolled = None;
         for number in 0..self.records.len() {
             let record = &self.records[number];
-            if record.read.is_some() || record.is_missed || !self.is_committed(record) {
+            if !self.is_unpolled(record) {
                 continue;
             }
             match (record.place, highest[record.partition]) {
@@ -85,6 +91,15 @@ impl TopicChecker {
             }
         }
         unpolled
+    }
+
+    /// After `finish_with_all_polls`: the partition of each record that it has counted.
+    pub(super) fn unpolled_partitions(&self) -> impl Iterator<Item = usize> {
+        self.records.iter().filter(|record| self.is_unpolled(record)).map(|record| record.partition)
+    }
+
+    fn is_unpolled(&self, record: &Record) -> bool {
+        record.read.is_none() && !record.is_missed && self.is_committed(record)
     }
 
     /// Judges the earlier gaps over a record that a poll has just got.
@@ -124,7 +139,7 @@ impl TopicChecker {
         let (value, excuse) = (self.name(record), of_gap.or_else(|| self.excuse_of_record(record)));
         let text = format!("consumer {consumer} went from offset {from} to {to} of {name}, but {value} is at {offset}");
         self.records[record].is_missed = true;
-        self.report(AnomalyKind::PollSkips, &text, &events, excuse);
+        self.report(AnomalyKind::PollSkips, Some(partition), &text, &events, excuse);
     }
 
     /// Returns whether the read lacks a record.
@@ -165,14 +180,20 @@ impl TopicChecker {
         let seen = transaction.and_then(|transaction| Some((transaction, self.transactions[transaction].seen?)));
         let Some((transaction, (part, at))) = seen.filter(|_| read_committed.is_none()) else {
             let text = format!("{value} was {verb} {place}, but {how}");
-            return self.report(AnomalyKind::LostRecord, &text, &events, self.excuse_of_record(record));
+            return self.report(
+                AnomalyKind::LostRecord,
+                Some(partition),
+                &text,
+                &events,
+                self.excuse_of_record(record),
+            );
         };
         let text = format!("{}, and its {value} was {verb} {place}, but {how}", self.seen_words(transaction, part));
         // Unless the commit is known, the visible part may be the wrong one: its partition may have lost the abort marker.
         let excuse =
             if ended.is_some() { self.excuse_of_record(record) } else { self.excuse_of_transaction(transaction) };
         events.push(Some(at));
-        self.report(AnomalyKind::TornTransaction, &text, &events, excuse);
+        self.report(AnomalyKind::TornTransaction, Some(partition), &text, &events, excuse);
     }
 
     /// Whether the record is in the log for certain, and outside a transaction or in a committed one.

@@ -4,6 +4,8 @@
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Anomaly {
     pub kind: AnomalyKind,
+    /// The number of the partition that shows it; `None` for the offsets of a group.
+    pub partition: Option<usize>,
     /// One sentence that begins with the name of the kind.
     pub message: String,
     /// The operations that show it, ascending.

@@ -186,9 +186,16 @@ impl TopicChecker {
         self.value_name(self.records[record].value)
     }
 
-    pub(super) fn report(&mut self, kind: AnomalyKind, text: &str, events: &[Option<At>], excuse: Option<String>) {
+    pub(super) fn report(
+        &mut self,
+        kind: AnomalyKind,
+        partition: Option<usize>,
+        text: &str,
+        events: &[Option<At>],
+        excuse: Option<String>,
+    ) {
         let operations = events.iter().flatten().map(|at| self.operations[at.0 as usize] as usize);
         let operations = BTreeSet::from_iter(operations).into_iter().collect();
-        self.found.push(Anomaly { kind, message: format!("{}: {text}", kind.name()), operations, excuse });
+        self.found.push(Anomaly { kind, partition, message: format!("{}: {text}", kind.name()), operations, excuse });
     }
 }

@@ -238,7 +238,7 @@ impl TopicChecker {
         let text =
             format!("a fetch for {} got offset {offset}, but {truth}", self.commits.registers[answer.register].name);
         let events = [write.map(|write| write.began), write.and_then(|write| self.failure(write)), Some(answer.at)];
-        self.report(AnomalyKind::UncommittedOffset, &text, &events, excuse);
+        self.report(AnomalyKind::UncommittedOffset, None, &text, &events, excuse);
     }
 
     fn report_lost(&mut self, answer: Answer, lost: Write, replaced: Option<Write>) {
@@ -249,14 +249,14 @@ impl TopicChecker {
             vec![replaced.map(|write| write.began), Some(lost.began), self.certain(commit), Some(answer.at)];
         let seen = commit.transaction.and_then(|transaction| Some((transaction, self.transactions[transaction].seen?)));
         let Some((transaction, (part @ Part::Record(_), at))) = seen else {
-            return self.report(AnomalyKind::LostCommit, &text, &events, self.excuse_of_commit(lost.commit));
+            return self.report(AnomalyKind::LostCommit, None, &text, &events, self.excuse_of_commit(lost.commit));
         };
         let is_known = self.transactions[transaction].ended.ok().is_some();
         let excuse =
             if is_known { self.excuse_of_commit(lost.commit) } else { self.excuse_of_transaction(transaction) };
         events.push(Some(at));
         let text = format!("{}, and its {text}", self.seen_words(transaction, part));
-        self.report(AnomalyKind::TornTransaction, &text, &events, excuse);
+        self.report(AnomalyKind::TornTransaction, None, &text, &events, excuse);
     }
 }
 

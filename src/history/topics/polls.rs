@@ -35,7 +35,13 @@ impl TopicChecker {
                     format!("it was sent to {}", self.partitions[sent.partition].name)
                 });
                 let text = format!("consumer {consumer} got {value} at offset {offset} of {name}, but {truth}");
-                self.report(AnomalyKind::UnsentRecord, &text, &[sent.map(|sent| sent.sending), Some(now)], None);
+                self.report(
+                    AnomalyKind::UnsentRecord,
+                    Some(partition),
+                    &text,
+                    &[sent.map(|sent| sent.sending), Some(now)],
+                    None,
+                );
             }
         }
         let cursor = self.partitions[partition].cursors.entry(consumer).or_default();
@@ -51,7 +57,7 @@ impl TopicChecker {
                     "consumer {consumer} was at offset {from} of {name}, and got offset {offset} without a seek or a rebalance"
                 );
                 let excuse = self.excuse(partition, since, Some(from));
-                self.report(AnomalyKind::PollGoesBack, &text, &[Some(since), Some(now)], excuse);
+                self.report(AnomalyKind::PollGoesBack, Some(partition), &text, &[Some(since), Some(now)], excuse);
             }
             _ => {}
         }

@@ -47,9 +47,9 @@ impl ReadFrom {
         found
     }
 
-    /// The first cycle of reads, as an anomaly.
-    pub fn uncommitted_read(&self, history: &KafkaHistory) -> Option<Anomaly> {
-        let (cycle, kind) = (self.cycle()?, AnomalyKind::UncommittedRead);
+    /// The first cycle of reads that avoids these keys, as an anomaly. Its partition is a key.
+    pub fn uncommitted_read(&self, history: &KafkaHistory, avoided: &BTreeSet<Name>) -> Option<Anomaly> {
+        let (cycle, kind) = (self.cycle(avoided)?, AnomalyKind::UncommittedRead);
         let (reader, writer) = (cycle[0], cycle[1 % cycle.len()]);
         let (key, value) = self.writers[reader][&writer];
         let read = format!(
@@ -62,21 +62,30 @@ impl ReadFrom {
             count => format!(" from transaction {writer}, in a cycle of {count} transactions that each poll the next"),
         };
         let operations = BTreeSet::from_iter(cycle).into_iter().collect();
-        Some(Anomaly { kind, message: format!("{}: {read}{why}", kind.name()), operations, excuse: None })
+        Some(Anomaly {
+            kind,
+            partition: Some(key as usize),
+            message: format!("{}: {read}{why}", kind.name()),
+            operations,
+            excuse: None,
+        })
     }
 
     /// A search in depth. Its path can be as long as the history, so it does not recurse.
-    fn cycle(&self) -> Option<Vec<usize>> {
+    fn cycle(&self, avoided: &BTreeSet<Name>) -> Option<Vec<usize>> {
         let mut visits = vec![Visit::New; self.writers.len()];
+        let writers_of = |reader: usize| {
+            self.writers[reader].iter().filter(move |(_, (key, _))| !avoided.contains(key)).map(|(writer, _)| writer)
+        };
         for first in 0..visits.len() {
-            let mut path = vec![(first, self.writers[first].keys())];
+            let mut path = vec![(first, writers_of(first))];
             while let Some((reader, writers)) = path.last_mut() {
                 visits[*reader] = Visit::OnPath;
                 match writers.find(|writer| visits[**writer] != Visit::Done) {
                     Some(&writer) if visits[writer] == Visit::OnPath => {
                         return Some(path.iter().map(|(it, _)| *it).skip_while(|it| *it != writer).collect());
                     }
-                    Some(&writer) => path.push((writer, self.writers[writer].keys())),
+                    Some(&writer) => path.push((writer, writers_of(writer))),
                     None => {
                         visits[*reader] = Visit::Done;
                         path.pop();

@@ -72,6 +72,10 @@ pub(crate) struct Findings {
     pub anomalies: Vec<Anomaly>,
     /// The number of acknowledged records behind the last polled offset of their keys, and the first one in words.
     pub unpolled: Option<(usize, String)>,
+    /// For each key, the first anomaly of the kind that stands first.
+    pub by_key: BTreeMap<Name, Anomaly>,
+    /// The keys of the records that `unpolled` counts.
+    pub unpolled_keys: BTreeSet<Name>,
 }
 
 impl KafkaHistory {
@@ -87,9 +91,25 @@ impl KafkaHistory {
             reads: if has_transactions { ReadFrom::of(self) } else { ReadFrom::default() },
             consumers: BTreeMap::new(),
         };
-        let mut first = BTreeMap::<AnomalyKind, Anomaly>::new();
-        let mut keep = |found: Vec<Anomaly>| found.into_iter().for_each(|it| _ = first.entry(it.kind).or_insert(it));
-        keep(Vec::from_iter(translation.reads.uncommitted_read(self)));
+        // Each partition gets the number of its key.
+        for name in &translation.partitions {
+            translation.checker.partition(name);
+        }
+        let (mut first, mut by_key) = (BTreeMap::<AnomalyKind, Anomaly>::new(), BTreeMap::<Name, Anomaly>::new());
+        let mut keep = |found: Vec<Anomaly>| {
+            for anomaly in found {
+                let is_first = |key: &Name| by_key.get(key).is_none_or(|known| anomaly.kind < known.kind);
+                if let Some(key) = anomaly.partition.map(|key| key as Name).filter(is_first) {
+                    by_key.insert(key, anomaly.clone());
+                }
+                first.entry(anomaly.kind).or_insert(anomaly);
+            }
+        };
+        let mut cyclic = BTreeSet::new();
+        while let Some(anomaly) = translation.reads.uncommitted_read(self, &cyclic).filter(|_| !is_over()) {
+            cyclic.extend(anomaly.partition.map(|key| key as Name));
+            keep(vec![anomaly]);
+        }
         // An operation that never completes has an unknown outcome.
         let open = (0..).zip(&self.operations).filter(|(_, it)| it.completed.is_none()).map(|(index, _)| index);
         for (event, index) in self.events.iter().copied().chain(open).enumerate() {
@@ -105,7 +125,22 @@ impl KafkaHistory {
         }
         let unpolled = translation.checker.finish_with_all_polls();
         keep(translation.checker.take_anomalies());
-        Some(Findings { anomalies: first.into_values().collect(), unpolled })
+        let unpolled_keys = translation.checker.unpolled_partitions().map(|key| key as Name).collect();
+        Some(Findings { anomalies: first.into_values().collect(), unpolled, by_key, unpolled_keys })
+    }
+
+    /// For each key, the operations that send or poll its records.
+    pub fn operations_by_key(&self) -> BTreeMap<Name, Vec<usize>> {
+        let mut all = BTreeMap::<Name, Vec<usize>>::new();
+        for (index, operation) in self.operations.iter().enumerate() {
+            let keys = BTreeSet::from_iter(operation.steps.iter().flat_map(|step| match step {
+                Step::Send { key, .. } => vec![*key],
+                Step::Poll(polled) => polled.iter().map(|(key, _)| *key).collect(),
+                Step::BlankPoll => Vec::new(),
+            }));
+            keys.into_iter().for_each(|key| all.entry(key).or_default().push(index));
+        }
+        all
     }
 
     /// The number of polls that have returned records, and of sends that have returned an offset.

@@ -145,6 +145,7 @@ impl TopicChecker {
             let text = format!("offset {offset} of {name} has {one}, and later {another}");
             self.report(
                 AnomalyKind::TwoRecordsAtOneOffset,
+                Some(partition),
                 &text,
                 &[Some(other_at), Some(now)],
                 self.excuse(partition, self.records[record.min(other)].sending, Some(offset)),
@@ -156,7 +157,7 @@ impl TopicChecker {
             let (name, value) = (&self.partitions[partition].name, self.name(record));
             let text = format!("{value} was sent once, and is at the offsets {first} and {offset} of {name}");
             let events = [sending, first_at, now].map(Some);
-            self.report(AnomalyKind::DuplicatedRecord, &text, &events, self.excuse_of_place(record));
+            self.report(AnomalyKind::DuplicatedRecord, Some(partition), &text, &events, self.excuse_of_place(record));
         }
     }
 
@@ -182,7 +183,13 @@ impl TopicChecker {
         );
         let events = [first.0, second.0].map(|record| &self.records[record]);
         let events = events.map(|record| [Some(record.sending), record.place.map(|(_, at)| at)]);
-        self.report(AnomalyKind::ReorderedRecords, &text, events.as_flattened(), self.excuse_of_place(first.0));
+        self.report(
+            AnomalyKind::ReorderedRecords,
+            Some(partition),
+            &text,
+            events.as_flattened(),
+            self.excuse_of_place(first.0),
+        );
     }
 
     /// A loss of data cannot bring a refused record into the log, so this anomaly has no excuse.
@@ -191,7 +198,7 @@ impl TopicChecker {
         let (Some(_), Some(_), Some((offset, _))) = (sent.failed(), read, place) else { return };
         let (value, name) = (self.name(record), &self.partitions[partition].name);
         let text = format!("the send of {value} has failed for certain, but it was read at offset {offset} of {name}");
-        self.report(AnomalyKind::FailedSendRead, &text, &[Some(sending), sent.at, read], None);
+        self.report(AnomalyKind::FailedSendRead, Some(partition), &text, &[Some(sending), sent.at, read], None);
     }
 
     pub(super) fn judge_aborted_read(&mut self, record: usize) {
@@ -204,7 +211,7 @@ impl TopicChecker {
                 "transaction {id} was aborted, but a read_committed consumer got its {value} at offset {offset} of {name}"
             );
             let events = [Some(sending), ended.at, read_committed];
-            self.report(AnomalyKind::AbortedRead, &text, &events, self.excuse_of_record(record));
+            self.report(AnomalyKind::AbortedRead, Some(partition), &text, &events, self.excuse_of_record(record));
         }
     }
 
@@ -242,7 +249,13 @@ impl TopicChecker {
         let (input, one, other) = (self.value_name(source), self.name(first), self.name(record));
         let text = format!("{one} and {other} were both made from {input}, and both are committed");
         let events = both.map(|output| [Some(output.sending), output.visible]);
-        self.report(AnomalyKind::ProcessedTwice, &text, events.as_flattened(), excuse);
+        self.report(
+            AnomalyKind::ProcessedTwice,
+            Some(self.records[record].partition),
+            &text,
+            events.as_flattened(),
+            excuse,
+        );
     }
 
     /// Notes that a client has just seen a part of a transaction as committed.

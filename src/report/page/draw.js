@@ -35,7 +35,8 @@ const Draw = (() => {
       for (const row of Run.violations) if (row >= from && row < to) drawEvent(row)
     }
     drawSelection()
-    Steps.draw()
+    Steps.draw(c)
+    Order.draw(c)
     Labels.write(c, GUTTER, width)
     c.clearRect(0, 0, GUTTER, Lanes.height())
     hint.hidden = isFew || View.isFolded
@@ -184,7 +185,7 @@ const Draw = (() => {
     c.globalAlpha = 1
   }
 
-  const conflict = new Set(Run.finding.conflict.map(([index]) => index))
+  const conflict = new Set(Run.conflicts.flat())
   // The operations in the order in which they begin; where they begin, and how far those up to each of them reach.
   const inOrder = [...Run.operations.keys()].sort((a, b) => Run.operations[a].begin - Run.operations[b].begin)
   const begins = Int32Array.from(inOrder, index => Run.operations[index].begin)
@@ -216,10 +217,11 @@ const Draw = (() => {
   function drawOperation(operation, begin, end, isInConflict) {
     const top = Lanes.barTop(operation)
     const breadth = Math.max(end - begin - 1, 1.5)
-    c.fillStyle = [colours.follower, colours.unattached, colours.follower][operation.ending]
+    const tint = { violated: colours.badground, undecided: colours.raised }[operation.keyVerdict] ?? colours.follower
+    c.fillStyle = operation.ending === 1 ? colours.unattached : tint
     if (operation.ending === 2) {
       const fading = c.createLinearGradient(begin, 0, begin + Math.max(breadth, 40), 0)
-      fading.addColorStop(0, colours.follower)
+      fading.addColorStop(0, tint)
       fading.addColorStop(1, colours.ground)
       c.fillStyle = fading
     }
@@ -228,6 +230,13 @@ const Draw = (() => {
       c.strokeStyle = colours.bad
       c.lineWidth = 2.5
       c.strokeRect(begin - 1, top - 1, breadth + 2, 15)
+    } else if (operation.keyVerdict !== undefined) {
+      const isViolated = operation.keyVerdict === 'violated'
+      c.strokeStyle = isViolated ? colours.bad : colours.unsure
+      c.lineWidth = 0.75
+      c.setLineDash(isViolated ? [] : [3, 2])
+      c.strokeRect(begin, top, breadth, 13)
+      c.setLineDash([])
     }
     // The caption of a step has the words of its operation.
     if (View.isFolded && Story.stepAt.has(operation.end)) return
@@ -497,6 +506,7 @@ const Draw = (() => {
   function eventAt(x, y) {
     const lane = Lanes.laneAt(y)
     if (lane === null || Steps.at(x, y) >= 0) return Steps.at(x, y)
+    if (Order.at(x, y) >= 0) return Order.at(x, y)
     const near = View.rowAt(Lanes.fromX(x))
     const reach = 14 / Lanes.scale()
     let best = -1

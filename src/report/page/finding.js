@@ -44,6 +44,11 @@ const Finding = (() => {
     badge.textContent = `${mark} ${finding.verdict.replaceAll('_', ' ').toUpperCase()}`
     badge.className = kind
     byId('finding').classList.add(kind)
+    for (const [sentence, row] of Run.leads) {
+      const lead = element('p', '', `${sentence} `)
+      if (Story.stepAt.has(row)) lead.append(jump(row, `step ${Story.stepAt.get(row).number}`))
+      byId('leads').append(lead)
+    }
     if (finding.rule !== null) {
       const [name, statement] = finding.rule
       byId('rule').append(element('span', '', 'the rule '), element('b', 'mono', name), element('span', '', `: ${statement}`))
@@ -79,6 +84,8 @@ const Finding = (() => {
     // A conflict of answers is found when the run ends. The events are then those during the operations, without the
     // violation.
     if (finding.words.length === 0 && finding.causes.every(row => Run.kind[row] !== Run.K.violated)) byId('led').textContent = 'Events during these operations'
+    byId('names').textContent = Run.names
+    byId('names').hidden = Run.names === null
     byId('chain').hidden = finding.causes.length === 0
     if (finding.causes.length === 0) return
     document.querySelector('main').classList.add('told')
@@ -159,7 +166,7 @@ const Finding = (() => {
     const core = finding.conflict.slice(-SHOWN).map(([index]) => index)
     const before = core.length === finding.conflict.length ? (finding.prefix?.order ?? []).filter(index => !core.includes(index)) : []
     const drawn = [...before, ...core].map(index => ({ isBefore: before.includes(index), ...Run.operations[index] }))
-    byId('figure').replaceChildren(figure(drawn, Math.max(byId('figure').clientWidth, 480)), element('p', 'caption', caption(before.length, core.length)))
+    byId('figure').replaceChildren(figure(drawn, Math.max(byId('figure').clientWidth, 300)), element('p', 'caption', caption(before.length, core.length)))
   }
 
   function caption(before, core) {
@@ -260,12 +267,14 @@ const Finding = (() => {
 
   // Marks the steps that are the selected event.
   function mark() {
-    for (const button of document.querySelectorAll('.step')) button.classList.toggle('on', Number(button.dataset.row) === View.row)
+    for (const button of document.querySelectorAll('.step[data-row]')) button.classList.toggle('on', Number(button.dataset.row) === View.row)
   }
 
   function build() {
     head()
     core()
+    Keys.build()
+    Order.build()
     waits()
     chain()
     besides()
@@ -273,5 +282,5 @@ const Finding = (() => {
     facts()
   }
 
-  return { build, fitSentence, draw, mark, element, jump }
+  return { build, fitSentence, draw, mark, element, jump, operationStep }
 })()

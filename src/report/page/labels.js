@@ -6,6 +6,7 @@ const Labels = (() => {
   // The order in which labels get their room.
   const RANK = { number: 0, caption: 1, axis: 2, band: 3, operation: 4, change: 5, fault: 6, message: 7 }
   const STRIP = 32
+  const WORDS_MAX = 100
   const pen = /** @type {CanvasRenderingContext2D} */ (document.createElement('canvas').getContext('2d'))
   let wanted = []
   // The boxes that are taken, by the horizontal strips of the canvas that they touch.
@@ -18,46 +19,55 @@ const Labels = (() => {
     return pen.measureText(text).width
   }
 
-  // As much of a text as fits, with an ellipsis in place of the rest.
-  function cut(text, inFont, room) {
-    if (breadth(text, inFont) <= room) return text
+  // The length of the longest beginning of a text that fits together with `end`.
+  function fittingLetters(text, end, inFont, room) {
     let [low, high] = [0, Math.min(text.length, Math.ceil(room))]
     while (low < high) {
       const middle = Math.ceil((low + high) / 2)
-      if (breadth(`${text.slice(0, middle)}…`, inFont) <= room) low = middle
+      if (breadth(text.slice(0, middle) + end, inFont) <= room) low = middle
       else high = middle - 1
     }
-    return low === 0 ? '' : `${text.slice(0, low).trimEnd()}…`
+    return low
   }
 
-  // A text in one line if it fits, else in two: broken after a comma or a colon, or into similar lengths. If no two lines hold
-  // it, the first one is filled.
-  function wrapped(text, inFont, room) {
-    const words = text.split(/ +/, 60)
-    if (words.length === 1 || breadth(text, inFont) <= room) return [text]
-    const splits = words.slice(1).map((_, index) => [words.slice(0, index + 1).join(' '), words.slice(index + 1).join(' ')])
-    const widest = lines => Math.max(...lines.map(line => breadth(line, inFont)))
-    const atPause = splits.find(lines => /[,:]$/.test(lines[0]) && !/\([^)]*$/.test(lines[0]) && widest(lines) <= room)
-    const even = atPause ?? splits.reduce((one, other) => (widest(other) < widest(one) ? other : one))
-    return widest(even) <= room ? even : splits.filter(([first]) => breadth(first, inFont) <= room).pop() ?? even
+  // As much of a text as fits, with an ellipsis in place of the rest.
+  function cut(text, inFont, room) {
+    if (breadth(text, inFont) <= room) return text
+    const length = fittingLetters(text, '…', inFont, room)
+    return length === 0 ? '' : `${text.slice(0, length).trimEnd()}…`
   }
 
-  // A label has `rank`, `text`, `colour` and `spots`; optionally `size`, `weight`, `back` (a colour behind it) and `disc` (the
+  const longestWord = (text, inFont) => Math.max(...text.split(/\s+/, WORDS_MAX).map(word => breadth(word, inFont)))
+
+  // A text in lines of this width. Only a word that is longer than a line is broken. The last line may end in an ellipsis.
+  function wrapped(text, inFont, room, linesMax) {
+    const lines = []
+    let rest = text.replace(/\s+/g, ' ').trim()
+    while (lines.length < linesMax - 1 && breadth(rest, inFont) > room) {
+      const fitting = Math.max(fittingLetters(rest, '', inFont, room), 1)
+      const space = rest.lastIndexOf(' ', fitting)
+      lines.push(rest.slice(0, space > 0 ? space : fitting))
+      rest = rest.slice(space > 0 ? space + 1 : fitting)
+    }
+    return [...lines, cut(rest, inFont, room)]
+  }
+
+  // A label has `rank`, `text` or `lines`, `colour` and `spots`; optionally `size`, `weight`, `back` (a colour behind it) and `disc` (the
   // colour of a circle behind it). It stands at the first of its spots where all of it is free, or is left out.
   // A spot has `x` and `y`. Its `side` and `rise` are the shares of the text that lie left of and above this point. `room` limits
-  // its width; `wraps` allows a second line, and `mayCut` an ellipsis. With `slides`, it moves to stay within the canvas.
+  // its width, and `mayCut` allows an ellipsis. With `slides`, it moves to stay within the canvas.
   const add = label => wanted.push(label)
 
   function boxAt(label, spot, left, right) {
     const { room = Infinity, side = 0, rise = 0.5 } = spot
-    const whole = spot.wraps ? wrapped(label.text, label.font, room) : [label.text]
+    const whole = label.lines ?? [label.text]
     const lines = spot.mayCut ? whole.map(line => cut(line, label.font, room)) : whole
     const width = Math.max(label.disc ? 20 : 0, ...lines.map(line => breadth(line, label.font)))
     const height = label.disc ? 20 : lines.length * label.line
     let x = spot.x - side * width
     if (spot.slides) x = Math.max(left + 3, Math.min(x, right - width - 3))
     const fits = width > 0 && width <= room && x >= left && x + width <= right
-    return fits ? { x, y: spot.y - rise * height, width, height, lines, side } : null
+    return fits ? { x, y: spot.y - rise * height, width, height, lines, side, gap: label.disc ? 0 : 6 } : null
   }
 
   function strips({ y, height }) {
@@ -69,7 +79,7 @@ const Labels = (() => {
     return found
   }
 
-  const touches = (one, other) => one.x < other.x + other.width + 6 && other.x < one.x + one.width + 6
+  const touches = (one, other) => one.x < other.x + other.width + one.gap && other.x < one.x + one.width + one.gap
     && one.y < other.y + other.height && other.y < one.y + one.height
 
   function paint(c, label, { x, y, width, height, lines, side }) {
@@ -104,5 +114,5 @@ const Labels = (() => {
     taken = new Map()
   }
 
-  return { RANK, font, breadth, cut, add, write }
+  return { RANK, font, breadth, cut, longestWord, wrapped, add, write }
 })()

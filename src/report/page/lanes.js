@@ -3,15 +3,16 @@
 
 const Lanes = (() => {
   const AXIS = 22
-  // The height of a lane and the distance of its line from the bottom. A lane with steps of the story has room for captions.
+  // The height of a lane and the distance of its line from the bottom. A lane with steps of the story also has room for its
+  // captions. The states of an order stand below the line.
   const SIZES = {
-    world: { plain: [34, 17], told: [112, 42] },
-    client: { plain: [14, 6], told: [86, 42] },
-    node: { plain: [70, 26], told: [102, 42] },
+    world: { plain: [34, 17], told: [58, 14] },
+    client: { plain: Run.order.length > 0 ? [30, 22] : [14, 6], told: [30, 15] },
+    node: { plain: [70, 26], told: [50, 16] },
   }
   // In a folded diagram, the band of a node and the first operation of a client lie on the line.
-  const ON_LINE = { plain: [40, 20], told: [82, 41] }
-  const FOLDED_SIZES = { world: { plain: [34, 17], told: [90, 14] }, client: ON_LINE, node: ON_LINE }
+  const ON_LINE = { plain: [40, 20], told: [36, 18] }
+  const FOLDED_SIZES = { world: SIZES.world, client: ON_LINE, node: ON_LINE }
   // Browsers draw no canvas above a certain height.
   const CLIENTS_MAX = 100
   // Operations of one client that are under way at once stand above each other, so many at most.
@@ -48,11 +49,13 @@ const Lanes = (() => {
     depths[operation.place] = taken.length
   }
 
-  // How many rows each client is away from the conflict, or from the end of a run without one.
+  // How many rows each client is away from the conflict, or else from the beginning of an order or the end of a run.
   const conflict = Run.finding.conflict.map(([index]) => Run.operations[index])
-  const focus = conflict.length > 0 ? Math.max(...conflict.map(operation => operation.end)) : Run.n
+  const focus = conflict.length > 0 ? Math.max(...conflict.map(operation => operation.end)) : Run.order.length > 0 ? 0 : Run.n
   const distance = new Array(Run.places.length).fill(Run.n)
   for (const { place, begin } of Run.operations) distance[place] = Math.min(distance[place], Math.abs(focus - begin) + 1)
+  const accused = new Set(Run.conflicts.flat().map(index => Run.operations[index].place))
+  for (const place of accused) distance[place] = Math.min(distance[place], 1)
   for (const { place } of conflict) distance[place] = 0
 
   // Clients come before nodes if their answers conflict. Of too many clients, only the nearest have a lane.
@@ -69,7 +72,7 @@ const Lanes = (() => {
     if ((!isUsed[place] && kind !== 'node') || left.has(place)) continue
     const label = document.createElement('div')
     label.textContent = name !== 'world' ? name : Run.brokers === undefined ? 'faults' : 'cluster'
-    label.className = conflict.some(operation => operation.place === place) ? 'bad' : ''
+    label.className = accused.has(place) ? 'bad' : ''
     labels.append(label)
     lanes.push({ place, name, kind, label, top: 0, height: 0, middle: 0, band: 0 })
   }
@@ -112,6 +115,7 @@ const Lanes = (() => {
 
   let height = 0
   function arrange() {
+    Captions.arrange()
     let top = AXIS
     for (const lane of lanes) {
       const { place, kind } = lane
@@ -119,7 +123,8 @@ const Lanes = (() => {
       const [own, below] = (View.isFolded ? FOLDED_SIZES : SIZES)[kind][told.has(place) ? 'told' : 'plain']
       const levels = View.isFolded ? Math.max(storyDepths[place].length - 1, 0) : Math.max(depths[place], 1)
       const bars = kind === 'client' ? levels * BAR : 0
-      Object.assign(lane, { top, height: isAway ? 0 : own + bars, middle: top + own + bars - below })
+      const [over, under] = [-1, 1].map(way => (told.has(place) ? Captions.room(place, way) : 0))
+      Object.assign(lane, { top, height: isAway ? 0 : own + bars + over + under, middle: top + own + bars + over - below })
       lane.band = View.isFolded ? lane.middle - 9.5 : top
       of[place] = isAway ? null : lane
       lane.label.hidden = isAway
@@ -138,7 +143,7 @@ const Lanes = (() => {
   function readColours() {
     const style = getComputedStyle(document.documentElement)
     for (const name of ['ground', 'raised', 'line', 'text', 'dim', 'accent', 'bad', 'badground', 'leader', 'candidate', 'follower',
-      'unattached', 'down', 'resigned', 'vote', 'fetch', 'epoch', 'client', 'other', 'note', 'disk', 'fault', 'select', 'hw', 'end']) {
+      'unattached', 'down', 'resigned', 'vote', 'fetch', 'epoch', 'client', 'other', 'note', 'disk', 'fault', 'select', 'hw', 'end', 'unsure']) {
       colours[name] = style.getPropertyValue(`--${name}`).trim()
     }
   }

@@ -1,5 +1,6 @@
 'use strict'
-// All shown events, a line each, with the log lines of cores among them. Only the lines in sight exist; the scroll bar stands for all of them.
+// All shown events, with the log lines of cores among them. Only the entries in sight exist; the scroll bar stands for all of them.
+// A long entry wraps, so the scroll bar chooses the first entry in sight, and the others follow it.
 
 const List = (() => {
   const { element } = Finding
@@ -11,6 +12,8 @@ const List = (() => {
   // The row of an event, or `Run.n` plus the index of a log line.
   let all = new Uint32Array(0)
   let first = 0
+  // The first entry in sight at the end of the list.
+  let firstMax = 0
   // Where `reveal` has scrolled to; -1 after the reader has scrolled.
   let revealed = -1
 
@@ -24,7 +27,8 @@ const List = (() => {
       if (View.shown[row]) all[index++] = row
       while (next < lines.length && Run.log[lines[next]].after <= row) all[index++] = Run.n + lines[next++]
     }
-    document.getElementById('height').style.height = `${Math.min(all.length * LINE, HEIGHT_MAX)}px`
+    firstMax = firstUpTo(all.length - 1)
+    document.getElementById('height').style.height = `${Math.min(firstMax * LINE, HEIGHT_MAX) + list.clientHeight}px`
     const part = (some, of) => (some === of ? `all ${of.toLocaleString('en')}` : `${some.toLocaleString('en')} of ${of.toLocaleString('en')}`)
     document.getElementById('count').textContent = part(events, Run.n) + (Run.log.length > 0 ? `, and ${part(lines.length, Run.log.length)} log lines` : '')
     document.getElementById('matches').textContent = View.query === '' ? '' : `${all.length.toLocaleString('en')} found`
@@ -56,27 +60,33 @@ const List = (() => {
     View.select(...partsOf(all[(next + all.length) % all.length]))
   }
 
+  // The first entry of those that fit into the list together, up to this one. It measures them in the list itself.
+  function firstUpTo(index) {
+    const last = Math.min(index, all.length - 1)
+    rows.replaceChildren(...Array.from(all.subarray(Math.max(last + 1 - visible(), 0), last + 1), line))
+    const end = rows.lastChild?.getBoundingClientRect().bottom
+    const fitting = [...rows.children].filter(row => end - row.getBoundingClientRect().top <= list.clientHeight)
+    return Math.max(last + 1 - Math.max(fitting.length, 1), 0)
+  }
+
   // Scrolls so that the selection is in sight.
   function reveal() {
     const index = selected()
-    if (index < first + 1 || index > first + visible() - 3) first = Math.max(0, index - Math.floor(visible() / 2))
-    first = Math.min(first, Math.max(0, all.length - visible() + 1))
-    list.scrollTop = all.length * LINE <= HEIGHT_MAX ? first * LINE : (first / Math.max(1, all.length - visible() + 1)) * scrollMax()
+    if (index <= first || firstUpTo(index + 1) > first) first = Math.min(firstUpTo(index + (visible() >> 1)), index)
+    first = Math.min(first, firstMax)
+    list.scrollTop = (first / Math.max(firstMax, 1)) * scrollMax()
     revealed = list.scrollTop
     fill()
   }
 
   function fill() {
-    const lines = []
-    for (let index = first; index < Math.min(all.length, first + visible() + 1); index++) lines.push(line(all[index], index - first))
     rows.style.top = `${list.scrollTop}px`
-    rows.replaceChildren(...lines)
+    rows.replaceChildren(...Array.from(all.subarray(first, first + visible() + 1), line))
   }
 
-  function line(entry, index) {
+  function line(entry) {
     const [kind, number, at, place, text] = entry < Run.n ? ofEvent(entry) : ofLog(Run.log[entry - Run.n])
     const made = element('div', `row${kind}${isSelected(entry) ? ' on' : ''}`)
-    made.style.top = `${index * LINE}px`
     made.dataset.row = entry
     const words = element('span', '', text)
     words.title = text
@@ -94,8 +104,7 @@ const List = (() => {
   list.addEventListener('scroll', () => {
     if (list.scrollTop === revealed) return
     revealed = -1
-    const share = list.scrollTop / scrollMax()
-    first = all.length * LINE <= HEIGHT_MAX ? Math.floor(list.scrollTop / LINE) : Math.round(share * Math.max(0, all.length - visible() + 1))
+    first = Math.round((list.scrollTop / scrollMax()) * firstMax)
     fill()
   })
   rows.addEventListener('click', event => {

@@ -19,7 +19,9 @@ const Main = (() => {
     [['e', 'ArrowDown'], 'effect', 'what it caused', () => to(Run.effects(View.row)[0] ?? -1)],
     [['f'], 'fault', 'next fault', () => to(View.find(1, isFault))],
     [['F'], null, 'previous fault', () => to(View.find(-1, isFault))],
-    [['v'], 'violation', 'the violation', () => to(nextViolation())],
+    [['v'], 'violation', 'the next violation', () => to(nextViolation())],
+    [['o'], null, 'next step of the order that explains a history', () => Order.walk(1)],
+    [['O'], null, 'previous step of that order', () => Order.walk(-1)],
     [['Home'], null, 'first event', () => to(0)],
     [['End'], null, 'last event', () => to(Run.n - 1)],
     [['+', '='], 'in', 'zoom in', () => View.zoom(0.5)],
@@ -35,9 +37,7 @@ const Main = (() => {
     [['?'], 'help', 'this help', () => byId('keys').showModal()],
   ]
 
-  // A recorded history has no event for its violation. The last answer of the conflicting operations takes its place.
-  const conflictRow = Run.finding.conflict.map(([index]) => Math.max(Run.operations[index].end, Run.operations[index].invoke)).pop()
-  const violations = Run.violations.length > 0 || conflictRow === undefined ? Run.violations : [conflictRow]
+  const violations = Run.violationRows
   const nextViolation = () => violations.find(row => row > View.row) ?? violations[0] ?? -1
 
   function buttons() {
@@ -117,7 +117,7 @@ const Main = (() => {
     const shown = byId('tip')
     shown.hidden = row < 0
     if (row < 0) return
-    shown.textContent = `${Run.timeOf(row)}  ${Run.places[Run.place[row]]}  ${Run.words(row)}`
+    shown.textContent = `${Run.timeOf(row)}  ${Run.places[Run.place[row]]}  ${Run.words(row)}${Order.words(row)}`
     shown.style.left = `${Math.max(70, Math.min(event.offsetX + 14, canvas.clientWidth - 300))}px`
     shown.style.top = `${event.offsetY + 16}px`
   }
@@ -142,15 +142,18 @@ const Main = (() => {
     if (document.activeElement !== byId('query')) byId('query').value = View.query
   }
 
-  // Shows the story; without one, the operations that conflict; without them, the whole run.
+  // Shows the story; without one, the operations that conflict; without them, the first steps of an order, or the whole run.
   function begin() {
     const { causes, conflict } = Run.finding
     const rows = conflict.flatMap(([index]) => [Run.operations[index].invoke, Run.operations[index].end]).filter(row => row >= 0)
     const core = [...rows, ...causes].sort((a, b) => a - b)
     View.filter()
     View.row = core.length > 0 ? core[core.length - 1] : firstLed()
+    const first = Order.steps.slice(0, Math.ceil(canvas.clientWidth / 90)).flatMap(({ operation }) => [operation.invoke, operation.end]).filter(row => row >= 0)
+    if (first.length > 0) View.row = first[0]
     if (causes.length > 0) View.story()
     else if (core.length > 0) View.show(core)
+    else if (first.length > 0) View.show(first.sort((a, b) => a - b))
     else View.all()
     View.changed('row')
   }
@@ -171,14 +174,14 @@ const Main = (() => {
     mouse()
     document.addEventListener('keydown', keys)
     View.onChange(['size'], Lanes.measure)
-    View.onChange(['window', 'fold'], Lanes.arrange)
+    View.onChange(['window', 'fold', 'size'], Lanes.arrange)
     View.onChange(['shown', 'scale', 'size'], Overview.forget)
     View.onChange(['shown', 'scale'], Density.forget)
     View.onChange(['window', 'row', 'shown', 'fold', 'size'], Draw.draw)
     View.onChange(['size'], () => { Finding.fitSentence(); Finding.draw() })
     View.onChange(['window', 'shown', 'size'], Overview.draw)
-    View.onChange(['row'], () => { Inspector.show(); Logs.show(); Partitions.show(); Finding.mark(); List.reveal() })
-    View.onChange(['shown'], List.gather)
+    View.onChange(['row'], () => { Inspector.show(); Logs.show(); Partitions.show(); Finding.mark(); Order.show(); List.reveal() })
+    View.onChange(['shown', 'size'], List.gather)
     View.onChange(['window', 'shown', 'fold'], reflect)
     if (!View.readAddress()) begin()
     addEventListener('hashchange', View.readAddress)

@@ -39,7 +39,7 @@ const Overview = (() => {
     c.fillStyle = Lanes.colours.fault
     for (const row of Run.faults) c.fillRect(toX(scale().x(row), width), HEIGHT - 24, 1, 4)
     c.fillStyle = Lanes.colours.bad
-    for (const row of Run.violations) {
+    for (const row of Run.violationRows) {
       c.fillRect(toX(scale().x(row), width) - 1.5, 0, 3, HEIGHT)
     }
   }

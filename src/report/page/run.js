@@ -118,7 +118,14 @@ const Run = (() => {
   const operations = data.operations.map(([of, said, ending, invoke, end]) => ({ place: of, text: said, ending, invoke, end }))
   // The lines of a core's own log are no events, so they have no rows. Each follows the row `after`.
   const log = (data.log ?? []).map(([after, time, of, said, warns]) => ({ after, at: BigInt(time), place: of, text: said, warns }))
+  // The operations of each conflict: that of the finding, then those of further keys.
+  const conflicts = [data.finding.conflict.map(([index]) => index), ...data.keys.further.map(([, indexes]) => indexes)].filter(indexes => indexes.length > 0)
+  // A recorded history has no events for its violations. The last answer of each conflict takes the place of one.
+  const lastRow = indexes => Math.max(operations[indexes.at(-1)].end, operations[indexes.at(-1)].invoke)
+  const violationRows = violations.length > 0 ? violations : conflicts.map(lastRow).sort((a, b) => a - b)
+  for (const verdict of ['undecided', 'violated']) for (const index of data.keys[verdict]) operations[index].keyVerdict = verdict
   return {
+    conflicts, violationRows, keys: data.keys, order: data.order, leads: data.leads, names: data.names,
     log, n, at, place, kind, subkind, text, peer, cause, arrives, isRepeated, isLost, effects, slow, violations, faults, operations,
     places, kinds, texts, roles, K, S, words, label, shortLabel, time, timeOf, exact, lowerBound, byName, isRoutineDisk,
     isRecorded, isUntimed, title: data.title, finding: data.finding, facts: data.facts, tracks: data.tracks, logs: data.logs, waits: data.waits,

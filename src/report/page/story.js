@@ -7,6 +7,7 @@ const Story = (() => {
   const UNIT = 1e9
   // Before the first step and after the last one, so many events take the room of one step.
   const ROWS_OUTSIDE = 24
+  const STEP_PIXELS = 21
 
   const steps = finding.causes.map((row, index) => {
     const times = finding.times[index] > 1 ? `, ${finding.times[index]} times in a row` : ''
@@ -93,8 +94,10 @@ const Story = (() => {
   const x = row => convert(row, marks, values, outside)
   const rowAt = value => convert(value, values, marks, 1 / outside)
   const margin = Math.max(0.6 * UNIT, (values[values.length - 1] - values[0]) / 14)
-  const frame = { from: values[0] - margin, to: values[values.length - 1] + margin }
-  const last = steps.length > 0 ? Math.max(x(Run.n), frame.to) : 1
+  const whole = { from: values[0] - margin, to: values[values.length - 1] + margin }
+  // The story in a diagram of this width. A narrow one has only the last steps, so that their numbers keep apart.
+  const frame = width => ({ from: Math.max(whole.from, whole.to - (width / STEP_PIXELS) * UNIT), to: whole.to })
+  const last = steps.length > 0 ? Math.max(x(Run.n), whole.to) : 1
 
   // The time of a step, in milliseconds if the story is long enough for that.
   const digits = lasts === 0 || lasts > 5e6 ? 3 : 6

@@ -78,7 +78,8 @@ const View = (() => {
     if (Story.steps.length === 0) return
     use('story')
     fold(true)
-    look(Story.frame.from, Story.frame.to)
+    const { from, to } = Story.frame(Lanes.canvas.clientWidth - Lanes.GUTTER - 8)
+    look(from, to)
     if (!Story.stepAt.has(view.row)) select(Story.steps[Story.steps.length - 1].row)
   }
 

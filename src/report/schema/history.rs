@@ -4,6 +4,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
 use crate::check::Facts;
+use crate::report::schema::Joined;
 
 /// `linearizability.json`, and one history of `check --output-format json`. A reader takes absent fields for empty ones: the results of
 /// commit 50809fa lack `facts`, `kind` and `notes`, and an [`UnreadableHistory`] lacks more.
@@ -86,6 +87,52 @@ pub struct CoreOperation {
     pub told: String,
     /// The value as the history has it.
     pub value: Value,
+}
+
+/// The further keys of a history in `check --output-format json`. A key that is in neither list has no violation.
+#[derive(Debug, Serialize)]
+pub(crate) struct KeyVerdicts {
+    /// The number of all keys; 0 for a log, and if the check did not get to them.
+    pub keys: usize,
+    pub undecided_keys: Vec<UndecidedKey>,
+    /// The reason why the log beside the keys is undecided.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub undecided_log: Option<String>,
+    pub violated_keys: Vec<ViolatedKey>,
+}
+
+#[derive(Debug, Serialize)]
+pub(crate) struct KeyName {
+    /// The element of a set whose elements are checked separately.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub element: Option<String>,
+    /// Null if the history has only one object.
+    pub key: Option<String>,
+}
+
+/// The fields are those of [`HistoryVerdict`]. They are empty if the key is only named.
+#[derive(Debug, Serialize)]
+pub(crate) struct ViolatedKey {
+    pub core: Vec<CoreOperation>,
+    #[serde(flatten)]
+    pub name: KeyName,
+    pub kind: Option<&'static str>,
+    pub message: Option<String>,
+}
+
+#[derive(Debug, Serialize)]
+pub(crate) struct UndecidedKey {
+    #[serde(flatten)]
+    pub name: KeyName,
+    /// The reason.
+    pub message: String,
+}
+
+/// [`CheckOutput`], with the verdicts on the keys.
+#[derive(Serialize)]
+pub(crate) struct CheckOutputWithKeys {
+    pub histories: Vec<Joined<HistoryVerdict, KeyVerdicts>>,
+    pub total: CheckTotal,
 }
 
 /// `check --output-format json`.

@@ -18,11 +18,12 @@
 //!
 //! A failure of whole Kafka has a story of its own kind: see `brokers`.
 //!
-//! Beside the story stand the `picture` of the logs and, for a failure of progress, the `waits` of the nodes.
+//! Beside the story stand its likely `causes`, the `picture` of the logs and, for a failure of progress, the `waits` of the nodes.
 
 mod authored;
 pub mod beliefs;
 pub(crate) mod brokers;
+pub(crate) mod causes;
 pub mod chapters;
 pub mod clients;
 pub mod elections;

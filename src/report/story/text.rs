@@ -4,8 +4,7 @@ use crate::check::Details;
 use crate::plain;
 use crate::report::story::beliefs::Belief;
 use crate::report::story::past::Past;
-use crate::report::story::tail::KeptTail;
-use crate::report::story::{Story, logs, picture, voters, waits};
+use crate::report::story::{Story, causes, logs, picture, voters, waits};
 use crate::trace::typed::{Kind, TypedEvent};
 use crate::trace::{Event, Place, words};
 
@@ -32,11 +31,11 @@ pub(crate) fn with_logs(story: &Story, past: &Past<'_>, details: &Details) -> St
         false => format!("who waits for whom:\n\n{waiters}\n{moments}"),
     };
     let picture = picture::lines(&logs, logs::contested(details, &logs));
-    let cause =
-        |tail: KeptTail| plain::folded(&format!("the likely cause: node {} {}\n", tail.node, tail.moment().what));
-    let tail = KeptTail::of_accused(past).filter(|_| details.kind != "tail_kept_behind_snapshot");
-    let cause = tail.map_or(String::new(), cause);
-    format!("{cause}{told}{}{picture}{}", if picture.is_empty() { "" } else { "\n" }, remedy(story))
+    let line = |sentence: String| plain::folded(&(plain::line(sentence) + "\n"));
+    let cause = causes::of_tail(past, details).map_or(String::new(), |(sentence, _)| line(sentence));
+    let names =
+        causes::names(past, story).map_or(String::new(), |names| format!("\n{}", line(format!("names: {names}"))));
+    format!("{cause}{told}{names}{}{picture}{}", if picture.is_empty() { "" } else { "\n" }, remedy(story))
 }
 
 fn moments(story: &Story, events: &[TypedEvent<'_>]) -> String {

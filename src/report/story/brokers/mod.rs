@@ -10,5 +10,4 @@ mod path;
 mod story;
 
 pub(crate) use focus::Focus;
-pub(crate) use story::{Defect, defects};
-pub(super) use story::{defect_moments, moments};
+pub(super) use story::{Defect, defect_moments, defects, moments};

@@ -42,7 +42,7 @@ pub(crate) struct Defect<'p> {
     pub name: &'p str,
     /// Whether the cause occurs at the time and place of another moment of the story.
     pub is_in_story: bool,
-    row: usize,
+    pub row: usize,
 }
 
 /// The defects in the story, or else those nearest to it. Many causes occur without any harm.

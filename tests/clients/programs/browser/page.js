@@ -97,7 +97,7 @@ async function opensOnStory(page) {
     await resize(page, width)
     const shown = (await texts(page)).sort((a, b) => a.left - b.left).map(({ text }) => text)
     assert.deepEqual(shown.filter(text => numbers.includes(text)), numbers, `at ${width} pixels`)
-    assert.ok(shown.some(text => text.startsWith('VIOLATED')) && shown.some(text => text.startsWith('starts again')), shown.join('\n'))
+    assert.ok(shown.some(text => /^\d+\. VIOLATED/.test(text)) && shown.some(text => /^\d+\. starts again/.test(text)), shown.join('\n'))
     assert.deepEqual(shown.filter(text => /Fetch@|^disk /.test(text)), [])
   }
   const [list, diagram] = [await page.locator('#causes').boundingBox(), await page.locator('#lanes').boundingBox()]
@@ -158,7 +158,8 @@ async function walk(file, folder) {
   await settled(page)
   assert.match(await event(page), /starts again/)
   const down = await page.evaluate(() => {
-    const row = Run.kind.lastIndexOf(Run.K.down)
+    // The number of a step would cover an event of its time.
+    const row = Run.kind.findLastIndex((kind, row) => kind === Run.K.down && Story.steps.every(step => Run.at[step.row] !== Run.at[row]))
     View.all()
     View.show([row])
     Lanes.arrange()
@@ -370,8 +371,89 @@ async function partition(file, folder) {
   await close()
 }
 
+async function keys(file, folder) {
+  const { context, complaints, close } = await open(folder, 'light')
+  const page = await visit(context, pathToFileURL(file).href)
+  assert.match(await page.locator('header').innerText(), /key apple[^]*2 of 3 keys are violated: apple, pear/)
+  assert.match(await page.locator('#further').innerText(), /Stale read on key pear[^]*pear: put 1[^]*pear: get nil/)
+  await press(page, 'v')
+  assert.match(await event(page), /pear: get nil/)
+  await press(page, '0')
+  // The colour at the upper edge of each bar.
+  const edges = await page.evaluate(() => {
+    const { width, height } = Lanes.canvas
+    const { data } = Lanes.canvas.getContext('2d').getImageData(0, 0, width, height)
+    return Run.operations.map(operation => {
+      const x = Math.round(Lanes.toX((View.x(operation.invoke) + View.x(operation.end)) / 2))
+      const [red, , blue] = data.subarray(4 * ((Lanes.barTop(operation) - 1) * width + x))
+      return red > blue + 50 ? 'red' : 'plain'
+    })
+  })
+  assert.deepEqual(edges, ['red', 'red', 'plain', 'red', 'red'])
+  await wrapsEvents(page)
+  assert.deepEqual(complaints, [])
+  await close()
+}
+
+// In a narrow window, no event is cut, the selected one is in sight, and the list scrolls to its end.
+async function wrapsEvents(page) {
+  await resize(page, 390)
+  const isInSight = line => line.getBoundingClientRect().bottom <= document.getElementById('list').getBoundingClientRect().bottom
+  await page.locator('#lanes').focus()
+  for (const key of ['Home', 'ArrowRight', 'End']) {
+    await press(page, key)
+    assert.ok(await page.locator('#rows .row.on').evaluate(isInSight), key)
+    const isWhole = cell => cell.scrollWidth <= cell.clientWidth && cell.scrollHeight <= cell.clientHeight
+    assert.ok(await page.locator('#rows .row.on span:last-child').evaluate(isWhole), key)
+  }
+  await press(page, 'Home')
+  await page.locator('#list').evaluate(list => { list.scrollTop = list.scrollHeight })
+  await settled(page)
+  assert.ok(await page.locator(`#rows .row[data-row="${await page.evaluate(() => Run.n - 1)}"]`).evaluate(isInSight))
+  assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 390)
+}
+
+async function order(file, folder) {
+  const { context, complaints, close } = await open(folder, 'light')
+  const page = await visit(context, pathToFileURL(file).href)
+  const listed = async () => (await page.locator('#turns li').allInnerTexts()).map(text => text.replace(/\s+/g, ' '))
+  assert.deepEqual((await listed()).slice(0, 4), ['1 c1 write 1 value = 1', '2 c3 read 1 value = 1', '3 c2 write 2 value = 2', '4 c3 read 2 value = 2'])
+  const states = (await texts(page)).filter(({ text }) => /^\d+\. /.test(text)).sort((a, b) => a.left - b.left)
+  assert.deepEqual(states.slice(0, 4).map(({ text }) => text), ['1. value = 1', '2. value = 1', '3. value = 2', '4. value = 2'])
+  await press(page, 'o')
+  await press(page, 'o')
+  assert.match(await event(page), /write 2[^]*step 3 of the order; after it: value = 2/)
+  await page.screenshot({ path: path.join(folder, 'order.png'), fullPage: true })
+  await page.locator('#turns .jump', { hasText: '54 later steps' }).click()
+  await settled(page)
+  assert.deepEqual((await listed()).slice(0, 2), ['100 earlier steps', '101 c1 write 3 value = 3'])
+  assert.ok((await texts(page)).some(({ text }) => text === '101. value = 3'))
+  assert.deepEqual(complaints, [])
+  await close()
+}
+
+async function cause(file, folder) {
+  const { context, complaints, close } = await open(folder, 'light')
+  const page = await visit(context, pathToFileURL(file).href)
+  assert.match(await page.locator('h1 ~ #leads').innerText(), /^A likely cause is the known defect retry_after_restart_is_duplicated: A restarted broker/)
+  assert.match(await page.locator('#names').innerText(), /^c0 is a machine.*"producer id"/)
+  // Each step in the window has its caption, and no caption is cut.
+  for (const [width, least] of [[1400, 22], [1200, 22], [800, 22], [390, 8]]) {
+    await resize(page, width)
+    await press(page, 's')
+    const shown = (await texts(page)).map(({ text }) => text)
+    const numbers = await page.evaluate(() => Steps.inView().map(step => step.number))
+    assert.ok(numbers.length >= least, `${numbers} at ${width} pixels`)
+    assert.deepEqual(numbers.filter(number => !shown.includes(`${number}`) || !shown.some(text => text.startsWith(`${number}.`))), [], `at ${width} pixels`)
+    assert.deepEqual(shown.filter(text => text.endsWith('…')), [])
+  }
+  await wrapsEvents(page)
+  assert.deepEqual(complaints, [])
+  await close()
+}
+
 const [what, file, folder] = process.argv.slice(2)
-const run = { walk, conflict, faults, numbers, hostile, partition }[what]
+const run = { walk, conflict, faults, numbers, hostile, partition, keys, order, cause }[what]
 run(file, folder).then(() => process.exit(0), error => {
   console.error(error)
   process.exit(1)
