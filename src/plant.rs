@@ -142,7 +142,6 @@ also_quirks {
     RefusedFetchRepeated "refused_fetch_repeated": "a replica repeats its fetch without a pause when the other node does not lead",
     WaitingLoadsForgotten "waiting_loads_forgotten": "a leader that resigns does not answer the requests that wait for its disk",
     RecoveryPointStays "recovery_point_stays": "a node does not advance its recovery point while it appends",
-    RecoveryPointWaitsForBytes "recovery_point_waits_for_bytes": "a node advances its recovery point only after enough bytes, however long that takes",
     // Timers and waits.
     VoteKeepsTimer "vote_keeps_timer": "a voter that grants its vote does not restart its election timer",
     LaterEpochRestartsTimer "later_epoch_restarts_timer": "each later epoch restarts the election timer of a voter without a leader",
@@ -216,6 +215,7 @@ only_plants {
     DamageKeepsIndex "damage_keeps_index": "a node finds damage in an old segment, and leaves the index by which recovery skips it",
     OutdatedJoinSent "outdated_join_sent": "a request to join waits for its connection, and leaves although the node has joined meanwhile",
     ShortMembershipMissed "short_membership_missed": "a node that learns of its addition and its removal at once joins again",
+    RecoveryPointWaitsForBytes "recovery_point_waits_for_bytes": "a node advances its recovery point only after enough bytes, however long that takes",
 }
 }
 
