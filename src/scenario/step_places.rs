@@ -2,9 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use crate::scenario::scenario::read;
 use crate::scenario::draw::Draws;
 use crate::scenario::reader::{Node, Reader};
+use crate::scenario::scenario::read;
 use crate::scenario::{Scenario, idle_steps, repeats};
 
 impl Scenario {
@@ -19,14 +19,17 @@ impl Scenario {
         let most = read(&Reader { file: &self.file, draws: Draws::Most, properties: &properties }, &self.root);
         let plan = self.overridden(most.expect("invariant: both ends of its ranges were read"));
         let places = self.places(Draws::Most);
-        let warning = |(step, why): (usize, &str)| format!("{}: this step can never act as written: {why}", places[step]);
+        let warning =
+            |(step, why): (usize, &str)| format!("{}: this step can never act as written: {why}", places[step]);
         idle_steps::all(&plan).into_iter().map(warning).collect()
     }
 
     fn places(&self, draws: Draws) -> Vec<String> {
-        let (reader, root) = (Reader { file: &self.file, draws, properties: &[] }, Node { path: String::new(), value: &self.root });
+        let (reader, root) =
+            (Reader { file: &self.file, draws, properties: &[] }, Node { path: String::new(), value: &self.root });
         let list = reader.open_object(&root).ok().and_then(|scenario| scenario.get("steps"));
-        let steps = list.map(|list| repeats::unroll(&reader, &list).expect("invariant: both ends of its ranges were read"));
+        let steps =
+            list.map(|list| repeats::unroll(&reader, &list).expect("invariant: both ends of its ranges were read"));
         let place = |step: Node<'_>| format!("{}:{}:{}", self.file, step.value.at.line, step.value.at.column);
         steps.into_iter().flatten().map(place).collect()
     }

@@ -302,7 +302,7 @@ fn the_steps_of_kafkas_raft_readme_work_as_the_page_shows_them() {
         let line = page.lines().find_map(|line| line.strip_prefix(&format!("$ kraftbed {name} "))).expect("a command");
         let mut command = Command::new(env!("CARGO_BIN_EXE_kraftbed"));
         let line = line.replace("localhost:9092", &quorum.bootstrap());
-        command.arg(name).args(line.split(' ')).args(more).arg("--producer.config").arg(&config);
+        command.arg(name).args(line.split(' ')).args(more).arg("--command-config").arg(&config);
         last_line(&run(command))
     };
     let summary: Value = serde_json::from_str(&step("verifiable-producer", &["--max-messages", "3"])).expect("JSON");

@@ -50,7 +50,14 @@ fn the_tables_of_bench_fit_100_columns() {
             break;
         }
     }
-    let head = Vec::from_iter(told.lines().nth(1).unwrap_or_default().split("  ").filter(|it| !it.is_empty()));
+    let head = Vec::from_iter(
+        told.lines()
+            .find(|line| line.starts_with("nodes"))
+            .unwrap_or_default()
+            .split("  ")
+            .map(str::trim)
+            .filter(|it| !it.is_empty()),
+    );
     assert!(head.starts_with(&["nodes", "bytes", "in flight", "clients", "records/s"]), "{told}");
     assert!(told.lines().all(|line| line.len() <= 100 || line.starts_with("kraftbed: [")), "{told}");
 }

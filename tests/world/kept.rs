@@ -49,7 +49,7 @@ fn a_kept_failure_fails_for_new_seeds_and_passes_without_its_bug() {
     let worth = format!("-2.json: 0 of {runs} runs fail; {failed} of {tried} did when this was kept\n");
     assert!(call(&desk, "sweep tests", 0).stdout.contains(&worth));
     let told = call(&desk, &format!("sweep tests --seed-base 500 --jobs 1 {PLANT}"), 1).stdout;
-    assert!(told.contains(" 2 failed in one way, 0 undecided\n"), "each file stops at its first failure: {told}");
+    assert!(told.contains(" 2 failed in one way, 0 undecided;"), "each file stops at its first failure: {told}");
 }
 
 /// The application kit makes these calls.

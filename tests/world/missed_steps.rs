@@ -50,19 +50,28 @@ fn a_run_names_each_step_that_missed_and_a_sweep_counts_it() {
         (r#"{ "do": [{ "pause": 1, "lasting": "10ms" }, { "shutdown": 1 }] }"#, "n1 does not stop: it is paused"),
     ];
     let desk = with_steps("missed", r#""voters": 3"#, &steps.map(|(step, _)| step));
-    let (run, sweep) = (desk.call(&["run", "a.json", "--seed", "1"]), desk.json(&["sweep", "a.json", "--seeds", "3"], 0));
-    assert!(run.stdout.contains("a.json:3:1: the step did not act as written in 1 run; with seed 1, the step finds no leader"));
+    let (run, sweep) =
+        (desk.call(&["run", "a.json", "--seed", "1"]), desk.json(&["sweep", "a.json", "--seeds", "3"], 0));
+    assert!(
+        run.stdout
+            .contains("a.json:3:1: the step did not act as written in 1 run; with seed 1, the step finds no leader")
+    );
     for (line, (step, why)) in (3..).zip(steps) {
         let missed = &sweep["missed_steps"][format!("a.json:{line}:1")];
         assert!(missed["runs"] == 3 && missed["why"].as_str().is_some_and(|it| it.contains(why)), "{step}: {missed}");
     }
-    assert!(desk.read("sim-results/sweep/index.html").contains("a.json:9:1: the step did not act as written in 3 runs"));
+    assert!(
+        desk.read("sim-results/sweep/index.html").contains("a.json:9:1: the step did not act as written in 3 runs")
+    );
 }
 
 #[test]
 fn a_crash_that_meets_its_moment_has_not_missed() {
     for during in [r#""sync""#, r#"{ "before": "rename" }"#] {
-        trace_of("met", &[&format!(r#"{{ "do": {{ "kill": 0, "during": {during}, "lasting": "1s" }}, "at": "100ms" }}"#)]);
+        trace_of(
+            "met",
+            &[&format!(r#"{{ "do": {{ "kill": 0, "during": {during}, "lasting": "1s" }}, "at": "100ms" }}"#)],
+        );
     }
 }
 

@@ -314,10 +314,10 @@ fn a_step_on_the_leader_before_the_first_election_is_no_fault() {
     assert_eq!(finished.outcome.doses.get(&FaultKind::Cut), None);
 }
 
-/// Such a short run has no recovery point, and the step would pass without a trace.
+/// No record was synced a second before, and the step would pass without a trace.
 #[test]
 fn a_rot_that_does_nothing_says_why() {
-    let finished = run_steps("", r#"{ "at": "3s", "do": [{ "rot": 0 }, { "kill": 1 }, { "rot": 1 }] }"#);
+    let finished = run_steps("", r#"{ "at": "200ms", "do": [{ "rot": 0 }, { "kill": 1 }, { "rot": 1 }] }"#);
     for why in ["n0 keeps its data: no more durable faults", "n1 keeps its data: it is down"] {
         let is_told = |event: &Event| matches!(&event.kind, EventKind::Fault { what, .. } if what.starts_with(why));
         assert!(finished.outcome.trace.iter().any(is_told), "{why}");

@@ -205,7 +205,7 @@ impl Drivers {
     fn begin_drill(&mut self, cluster: &mut Cluster<'_>, leader: HostId) {
         self.ending.settle.forget_quiet();
         let Some(DrillFault { what, effect, probes }) = self.ending.draw_drill(cluster, leader) else { return };
-        cluster.inject(self, Source::LastPhase(what), effect);
+        cluster.inject(self, Source::Drill(what), effect);
         probes.into_iter().for_each(|probes| self.ending.begin_examination(cluster, probes));
     }
 }

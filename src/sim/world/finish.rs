@@ -46,6 +46,9 @@ impl World<'_> {
         if is_sound && self.drivers.settle().is_over() {
             self.drivers.judge_end(&mut self.cluster, &history);
         }
+        if self.cluster.monitor().has_violation() {
+            self.cluster.count_drill();
+        }
         self.cluster.record_end();
         let mut outcome = Outcome { is_stopped: is_sound && !self.drivers.settle().is_over(), ..self.outcome() };
         let (decisions, enacted) = (self.cluster.decider().decisions(), &self.cluster.faults().enacted);

@@ -39,6 +39,8 @@ pub(crate) enum Source {
     /// A phase after the faults, with its own sentence for the trace. Every run has these phases, so no step repeats their
     /// faults.
     LastPhase(String),
+    /// The same for the drill of a quiet cluster. No scenario asks for it, so it counts as a fault only if the run then fails.
+    Drill(String),
 }
 
 /// A fault with its victims, or a step's order to end one. Where there is a `kind` of crash, it is a kill or a power loss.
@@ -136,10 +138,13 @@ pub(crate) struct Stop {
 impl Cluster<'_> {
     /// Counts a fault, records it in the trace, carries it out, and notes the step that repeats it.
     pub(crate) fn inject(&mut self, hooks: &mut impl Hooks, source: Source, effect: Effect) {
-        if let Source::LastPhase(what) = &source {
+        if let Source::LastPhase(what) | Source::Drill(what) = &source {
             match effect.kind() {
                 Some(kind) => {
-                    self.faults.counts.add(kind);
+                    match source {
+                        Source::Drill(_) => self.faults.drill = Some(kind),
+                        _ => self.faults.counts.add(kind),
+                    }
                     self.monitor.record_fault(self.now, Some(kind), || what.clone());
                 }
                 None => self.note(|| what.clone()),
@@ -167,6 +172,11 @@ impl Cluster<'_> {
                 self.faults.enacted.record(at, step);
             }
         }
+    }
+
+    /// Counts the fault of the drill, after a violation.
+    pub(crate) fn count_drill(&mut self) {
+        self.faults.drill.take().into_iter().for_each(|kind| self.faults.counts.add(kind));
     }
 
     /// Does what must stand before the fault in the trace.

@@ -30,6 +30,7 @@ mod moves;
 mod rot;
 pub(crate) mod skipped_damage;
 
+use crate::scenario::Fault;
 use crate::sim::HostId;
 use crate::sim::decide::{Decider, Stream};
 use crate::sim::monitor::recorder::Trace;
@@ -54,6 +55,8 @@ pub(crate) struct Faults {
     pub healed_at: Option<Instant>,
     /// The node that an outage keeps away.
     pub absent: Option<HostId>,
+    /// The fault of the drill, which is not counted yet.
+    drill: Option<Fault>,
     pub enacted: enacted::Enacted,
     pub counts: fault_counts::FaultCounts,
 }
@@ -68,6 +71,7 @@ impl Faults {
             lost_answers: decider.stream("answers"),
             slow_reads_until: Instant::ZERO,
             reads_slowly: false,
+            drill: None,
             healed_at: None,
             absent: None,
             enacted: enacted::Enacted::new(trace),
