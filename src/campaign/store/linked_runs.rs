@@ -1,7 +1,6 @@
 //! The results to which the page of a sweep links, as copies in the page's own folder.
 //!
 //! That folder is often all that leaves the machine of a shard. The copies go to `runs/<scenario>/<seed>` in it.
-#![expect(clippy::disallowed_methods, reason = "results are files")]
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};

@@ -2,6 +2,7 @@
 //!
 //! **Invariants**
 //! - After the first error the thread carries out nothing more (R9).
+#![expect(clippy::disallowed_types, reason = "three threads share the queue")]
 
 use std::sync::{Condvar, Mutex, MutexGuard, PoisonError};
 

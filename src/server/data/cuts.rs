@@ -3,8 +3,6 @@
 //! Recovery takes damage above the recovery point for an unfinished write. If that was wrong, the copy is all that this
 //! node has of the records behind the damage.
 
-#![expect(clippy::disallowed_methods, reason = "files for which a node has no names")]
-
 use std::fs::{self, File};
 use std::io::Write;
 use std::path::Path;
