@@ -8,7 +8,7 @@ use crate::program::{Desk, ROOT};
 fn with_steps(name: &str, keys: &str, steps: &[&str]) -> Desk {
     let desk = Desk::new(&format!("missed-steps/{name}"));
     let head = format!(r#"{{ "about": "Steps.", "version": 1, "duration": "4s", {keys},"#);
-    desk.write("a.json", &format!("{head}\n\"steps\": [\n{}\n] }}", steps.join(",\n")));
+    desk.write("a.json", format!("{head}\n\"steps\": [\n{}\n] }}", steps.join(",\n")));
     desk
 }
 
