@@ -5,6 +5,7 @@
 #![expect(clippy::disallowed_types, reason = "three threads share the queue")]
 
 use std::sync::{Condvar, Mutex, MutexGuard, PoisonError};
+use std::time::Duration;
 
 use mio::Waker;
 
@@ -23,6 +24,8 @@ pub(super) struct Background {
 struct State {
     queue: BackgroundQueue,
     is_working: bool,
+    /// Whether an operation of the ordinary queue waits for the raises.
+    is_awaited: bool,
     is_closed: bool,
     error: Option<FileError>,
 }
@@ -40,6 +43,10 @@ impl Background {
                 let _ = waker.wake();
             }
             self.changed.notify_all();
+            // The sync of the directory is the last operation of a raise.
+            if matches!(operation, FileOp::SyncDirectory(_)) {
+                drop(self.changed.wait_timeout_while(state, PAUSE, |state| !state.is_awaited && !state.is_closed));
+            }
         }
     }
 
@@ -54,7 +61,10 @@ impl Background {
         if !BackgroundQueue::must_finish_before(operation) {
             return Ok(());
         }
+        self.lock().is_awaited = true;
+        self.changed.notify_all();
         let mut state = self.wait_while(|state| state.is_working || !(state.queue.is_empty() || state.is_closed));
+        state.is_awaited = false;
         state.error.take().map_or(Ok(()), Err)
     }
 
@@ -83,3 +93,6 @@ impl Background {
         self.state.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
+
+/// The least time between two raises. They share the disk with the appends, and a busy node asks for a hundred in a second.
+const PAUSE: Duration = Duration::from_millis(100);
