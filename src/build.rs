@@ -28,9 +28,8 @@ fn main() {
     let bundle = checkout::bundle(&root).unwrap_or_else(|why| panic!("{why}"));
     fs::write(out.join("bundle.rs"), format!("&{bundle:?}")).expect("the folder can be written");
     let folders = checkout::FOLDERS.map(|folder| root.join(folder));
-    if !is_release() {
-        println!("cargo::rustc-env=KRAFTBED_DEVELOPED_IN={}", root.display());
-    }
+    // Always set, because `cargo test` and `cargo run` pass the variable on to a build that they start.
+    println!("cargo::rustc-env=KRAFTBED_DEVELOPED_IN={}", if is_release() { Path::new("") } else { &root }.display());
     // The paths are absolute, so cargo also runs the script when this `target` folder has served another copy of the source.
     for path in INPUTS.iter().flat_map(|input| watched(root.join(input), if is_release() { &[] } else { &folders })) {
         println!("cargo::rerun-if-changed={}", path.display());

@@ -51,8 +51,8 @@ fn read_checkout() -> Result<Option<Files>, String> {
         return checkout::bundle(&PathBuf::from(named)).map(Some).map_err(expected);
     }
     // A development build can outlive its checkout, or be run by a user who cannot enter the checkout.
-    let own = option_env!("KRAFTBED_DEVELOPED_IN").map(PathBuf::from).filter(|root| root.join("Cargo.toml").exists());
-    own.map(|root| checkout::bundle(&root)).transpose()
+    let own = PathBuf::from(env!("KRAFTBED_DEVELOPED_IN"));
+    (own.is_absolute() && own.join("Cargo.toml").exists()).then(|| checkout::bundle(&own)).transpose()
 }
 
 type Files = Vec<(String, String)>;
