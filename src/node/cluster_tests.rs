@@ -265,9 +265,11 @@ fn cleanup(name: Option<&str>) -> Cleanup {
 
 /// A file of the partition, whose name may lack its leading zeros: `4.log`, `7-1.checkpoint`, `quorum-state`.
 fn file(args: &mut ArgumentConsumer<'_>) -> Outcome<FileName> {
-    let Some((stem, suffix)) = args.next_pos().ok_or("which file?")?.split_once('.') else {
-        return Ok(FileName::QuorumState);
+    let name = args.next_pos().ok_or("which file?")?;
+    let name = match name.split_once('.').map(|(stem, suffix)| (stem, stem.split_once('-'), suffix)) {
+        Some((_, Some((end, epoch)), suffix)) => format!("{end:0>20}-{epoch:0>10}.{suffix}"),
+        Some((base, None, suffix)) => format!("{base:0>20}.{suffix}"),
+        None => name.to_owned(),
     };
-    let stem = stem.split_once('-').map_or(format!("{stem:0>20}"), |(end, epoch)| format!("{end:0>20}-{epoch:0>10}"));
-    Ok(FileName::parse(&format!("__cluster_metadata-0/{stem}.{suffix}")).ok_or("no such file")?)
+    Ok(FileName::parse(&format!("__cluster_metadata-0/{name}")).ok_or("no such file")?)
 }

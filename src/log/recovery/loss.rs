@@ -38,7 +38,10 @@ impl Recovery {
 
     /// Decides whether synced data is missing.
     pub(super) fn judge(&mut self) -> Result<(), RecoveryError> {
-        let (start, end) = (self.scan.start(), self.scan.end());
+        // The records after a snapshot are removed if the log differs from the snapshot. An install lowers the recovery point first.
+        let differing =
+            self.newest_snapshot().map(|it| it.id).filter(|&id| id.end <= self.scan.end() && !self.scan.continues(id));
+        let (start, end) = (self.scan.start(), differing.map_or(self.scan.end(), |id| id.end));
         let point = self.texts.recovery_point.unwrap_or(start);
         let is_missing = end < point;
         let first_log_cut = self.cuts.len();
@@ -51,12 +54,13 @@ impl Recovery {
         }
         if is_missing && self.cuts.len() == first_log_cut {
             let last = self.scan.segments.last();
+            let found = differing.map_or(format!("ends at {end}"), |id| format!("differs from snapshot {id}"));
             self.cuts.push(Cut {
                 file: FileName::Segment(last.map_or(start, |segment| segment.base())),
                 at: last.map_or(0, |segment| segment.bytes()),
                 bytes: 0,
                 end,
-                reason: format!("all records below {point} were durable, but the log ends at {end}"),
+                reason: format!("all records below {point} were durable, but the log {found}"),
                 below_recovery_point: true,
             });
         }
