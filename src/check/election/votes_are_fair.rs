@@ -11,6 +11,8 @@
 //!
 //! A voter first moves to the epoch of the request. A candidate that repeats its request gets its vote again, because the first
 //! answer may be lost. The voter's log is that of its files. While a write or truncation waits for the disk, it is not judged.
+//! A voter that enters an epoch while it installs a snapshot decides by its earlier log, and its answers leave after the install.
+//! In that epoch, an answer may follow from either log.
 //!
 //! KIP-996 lets a follower refuse pre-votes once it has fetched from its leader, so another core may do so even after that leader
 //! has resigned. `handover_is_prompt` reports it where it costs the first successor its election. Such a core may also count an
@@ -24,8 +26,9 @@ use crate::check::allowances::Allowance;
 use crate::check::event::{Observation, ObservedEvent, Seen};
 use crate::check::kinds::election::Kind;
 use crate::check::{BuiltIn, Description, Detailed, Evidence, Interests, State};
-use crate::ids::{Epoch, ReplicaKey};
+use crate::ids::{Epoch, Offset, ReplicaKey};
 use crate::raft::message::{ErrorCode, Request, Response, ResponseBody, VoteRequest};
+use crate::raft::note::SnapshotNote;
 use crate::raft::view::RoleKind;
 
 #[derive(Debug, Default)]
@@ -34,7 +37,20 @@ pub struct VotesAreFair {
     resigned: LiteMap<usize, Epoch>,
     /// For each node, the last epoch in which it did not vote because it had lost data. A refusal may leave after the recovery.
     withheld: LiteMap<usize, Epoch>,
+    /// For each node, the last install of its running process.
+    installs: LiteMap<usize, Install>,
     judged: u64,
+}
+
+/// The last epoch and the end of a log, in the order of an election.
+type LogEnd = (Epoch, Offset);
+
+#[derive(Clone, Copy, Debug)]
+struct Install {
+    replaced: LogEnd,
+    /// The node's epochs at the beginning and at the end of the install.
+    began_in: Epoch,
+    ended_in: Epoch,
 }
 
 impl BuiltIn for VotesAreFair {
@@ -55,7 +71,7 @@ impl BuiltIn for VotesAreFair {
     };
 
     fn interests(&self) -> Interests {
-        Interests::ELECTION_MESSAGE | Interests::ELECTION | Interests::STARTED
+        Interests::ELECTION_MESSAGE | Interests::ELECTION | Interests::STARTED | Interests::SNAPSHOT_NOTED
     }
 
     fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
@@ -64,7 +80,11 @@ impl BuiltIn for VotesAreFair {
             self.withheld.insert(node, state.epoch);
         }
         match seen.observation.what {
-            ObservedEvent::Started { .. } => self.resigned.retain(|&of, _| of != node),
+            ObservedEvent::Started { .. } => {
+                self.resigned.remove(&node);
+                self.installs.remove(&node);
+            }
+            ObservedEvent::SnapshotNoted(note) => self.follow_install(seen, note),
             ObservedEvent::Answered { response, .. } if response.error != ErrorCode::None => {}
             ObservedEvent::Answered { request: Request::EndQuorumEpoch(end), .. }
                 if !seen.allows(Allowance::RefusalAfterResignation) =>
@@ -85,10 +105,23 @@ impl BuiltIn for VotesAreFair {
 }
 
 impl VotesAreFair {
+    fn follow_install(&mut self, seen: &Seen<'_>, note: &SnapshotNote) {
+        let (node, Some(State { epoch, .. })) = (seen.observation.node, seen.state()) else { return };
+        match (note, self.installs.get_mut(&node), log_end(seen)) {
+            (SnapshotNote::Installing { .. }, _, Some(replaced)) => {
+                self.installs.insert(node, Install { replaced, began_in: epoch, ended_in: epoch });
+            }
+            (SnapshotNote::Installed { .. }, Some(install), _) => install.ended_in = epoch,
+            _ => {}
+        }
+    }
+
     fn judge(&mut self, seen: &Seen<'_>, asked: &VoteRequest, response: &Response) -> Option<Kind> {
-        let Observation { node, disks, .. } = *seen.observation;
+        let node = seen.observation.node;
         let (state, candidate_node, epoch) = (seen.state()?, asked.candidate?.id, asked.epoch);
-        let own = disks.of(node)?.log.last().map(|mark| (mark.epoch, mark.end)).unwrap_or_default();
+        let own = log_end(seen)?;
+        let install = self.installs.get(&node).filter(|it| it.began_in < epoch && epoch <= it.ended_in);
+        let earlier = install.map_or(own, |install| install.replaced);
         let theirs = (asked.last_epoch?, asked.last_offset?);
         if response.epoch < epoch {
             return Some(Kind::CandidateEpochIgnored { epoch, candidate_node, own_epoch: response.epoch });
@@ -100,13 +133,13 @@ impl VotesAreFair {
         if response.body == (ResponseBody::Vote { granted: true }) {
             let (end_offsets, last_epochs) = ([theirs.1, own.1], [theirs.0, own.0]);
             let kind = Kind::PreVoteForShorterLog { epoch, candidate_node, end_offsets, last_epochs };
-            return (asked.pre_vote && theirs < own).then_some(kind);
+            return (asked.pre_vote && theirs < own.min(earlier)).then_some(kind);
         }
         let has_reason = match asked.pre_vote {
             true => response.leader.is_some() && self.resigned.get(&node) != Some(&epoch),
             false => response.leader.is_some() || !is_free_for(seen, &state, asked),
         };
-        let own = (seen.ledger.node(node)?.empty_epochs_at(own.1).fold(own.0, Epoch::max), own.1);
+        let own = (seen.ledger.node(node)?.empty_epochs_at(own.1).fold(own.0, Epoch::max), own.1).max(earlier);
         let what = if asked.pre_vote { "pre-vote" } else { "vote" };
         let mirror = seen.ledger.node(node)?;
         let is_static = asked.voter.is_none_or(|voter| voter.directory.is_none());
@@ -114,6 +147,11 @@ impl VotesAreFair {
         let is_unfair = !has_reason && !is_stranger && theirs >= own && self.withheld.get(&node) < Some(&epoch);
         is_unfair.then_some(Kind::VoteRefusedWithoutReason { epoch, candidate_node, what })
     }
+}
+
+fn log_end(seen: &Seen<'_>) -> Option<LogEnd> {
+    let Observation { node, disks, .. } = *seen.observation;
+    Some(disks.of(node)?.log.last().map(|mark| (mark.epoch, mark.end)).unwrap_or_default())
 }
 
 /// Whether the voter can still vote for this candidate. Its answer may have waited for its disk, and left in a later state.
@@ -186,6 +224,25 @@ mod tests {
         stage.node(1).flushed = Some(crate::ids::Offset::ZERO);
         stage.step(1).unwrap();
         refuse(&mut stage, &vote(2, 4, (2, 3)), None).unwrap();
+    }
+
+    /// Seed 700158 of `dense_disks`: the grant waited for the disk, behind the install.
+    #[test]
+    fn a_pre_vote_during_an_install_is_judged_by_either_log() {
+        let grant = |began_in: u32, log| {
+            let mut stage = Stage::of(VotesAreFair::default(), 3);
+            stage.node(1).persist(began_in, None, None).write(&[mark(0, 3, 2)]).sync();
+            stage.is(1, RoleKind::Unattached, began_in).unwrap();
+            let id = crate::log::SnapshotId { end: Offset(9), epoch: Epoch(3) };
+            stage.see(1, ObservedEvent::SnapshotNoted(&SnapshotNote::Installing { id })).unwrap();
+            stage.node(1).persist(4, None, None).write(&[mark(3, 9, 3)]).sync();
+            stage.is(1, RoleKind::Unattached, 4).unwrap();
+            stage.see(1, ObservedEvent::SnapshotNoted(&SnapshotNote::Installed { id, bytes: 1 })).unwrap();
+            stage.answer(1, &pre_vote(log), &answer(4, None, ResponseBody::Vote { granted: true }))
+        };
+        grant(3, (5, 2)).unwrap();
+        grant(3, (2, 2)).expect_err("the other log is behind both");
+        grant(4, (5, 2)).expect_err("no answer has waited for a new epoch");
     }
 
     #[test]

@@ -146,7 +146,8 @@ impl Cluster<'_> {
         let state = &mut self.hosts[host];
         state.marks.reread(&state.disk, self.monitor.ledger().committed());
         self.show_recovered(host, shown.start, &discarded);
-        self.hosts[host].marks.has_rot = false;
+        let state = &mut self.hosts[host];
+        state.marks.on_recovered(&state.disk);
         self.monitor.on_started(view_of!(self), host, shown.end.0, || phrase::start(shown.end));
         self.monitor.read_initial_voters(view_of!(self), host);
         self.monitor.read_queued_voters(view_of!(self), host, &self.outputs);

@@ -49,6 +49,8 @@ pub struct Marks {
     pub(crate) keeps_log: bool,
     /// Whether a fault has damaged files since the last complete recovery. A snapshot may have made up for it.
     pub(crate) has_rot: bool,
+    /// The files that a recovery has removed after such damage, and that a power loss could still bring back then.
+    removed_after_rot: Vec<FileName>,
     /// The log of a core that shows its entries, which takes the place of all the above but the damage.
     pub(crate) shown: Option<Box<ShownLog>>,
 }
@@ -229,6 +231,18 @@ impl Marks {
     pub(crate) fn rot_harmlessly(&mut self, disk: &Disk, rotten: Option<DamagePoint>, committed: &MarkLog) {
         (self.rotten, self.has_rot) = (rotten, true);
         self.reread(disk, committed);
+    }
+
+    /// Whether a fault explains that a recovery finds this file damaged.
+    pub(crate) fn explains_damage(&self, file: FileName) -> bool {
+        self.damage != Damage::None || self.has_rot || self.removed_after_rot.contains(&file)
+    }
+
+    /// A recovery is complete. The removals of an earlier recovery that was killed may not be durable yet.
+    pub(crate) fn on_recovered(&mut self, disk: &Disk) {
+        let removed = disk.durable_names.keys().copied().filter(|file| !disk.names.contains_key(file));
+        self.removed_after_rot = removed.filter(|&file| self.explains_damage(file)).collect();
+        self.has_rot = false;
     }
 
     /// The place of a batch: its segment, its first byte and the byte after its last.
@@ -467,6 +481,20 @@ mod tests {
         fn offsets(&self) -> Vec<u64> {
             self.marks.view().log.iter().map(|mark| mark.base.0).collect()
         }
+    }
+
+    /// Seed 703369 of `dense_disks`: a recovery was killed before it synced a removal, and the next one had nothing to do.
+    #[test]
+    fn a_damaged_file_may_return_until_its_removal_is_durable() {
+        let mut followed = Followed::of(&[(0, 2), (2, 4)]);
+        let [kept, file] = [0, 2].map(|base| FileName::Segment(Offset(base)));
+        followed.marks.has_rot = true;
+        followed.carry_out(&FileOp::Remove { file });
+        followed.marks.on_recovered(&followed.disk);
+        assert!(followed.marks.explains_damage(file) && !followed.marks.explains_damage(kept));
+        followed.carry_out(&FileOp::SyncDirectory(Directory::Partition));
+        followed.marks.on_recovered(&followed.disk);
+        assert!(!followed.marks.explains_damage(file));
     }
 
     /// A kill shows the judge the marks as they are. Batches that went only at the next start would look like a truncation.

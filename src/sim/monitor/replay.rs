@@ -120,8 +120,8 @@ impl Monitor {
         discarded: &[Discarded],
     ) {
         let marks = &cluster.hosts[host].marks;
-        let is_sound = marks.damage == Damage::None && !marks.has_rot;
-        let damaged = discarded.iter().find(|discarded| discarded.is_damaged && is_sound).map(ObservedEvent::Discarded);
+        let is_unexplained = |discarded: &&Discarded| discarded.is_damaged && !marks.explains_damage(discarded.file);
+        let damaged = discarded.iter().find(is_unexplained).map(ObservedEvent::Discarded);
         let start = (start > Offset::ZERO).then(|| ObservedEvent::LogStart { start, covered: marks.covered() });
         for what in damaged.into_iter().chain(start) {
             self.show(cluster, Some(host), what);
