@@ -2,7 +2,6 @@
 
 use std::error::Error;
 use std::ffi::OsString;
-use std::io::{IsTerminal, stderr};
 use std::process::ExitCode;
 
 use clap::error::{ContextKind, ContextValue};
@@ -161,13 +160,12 @@ fn with_tip_for_seed(mut error: clap::Error) -> clap::Error {
     error
 }
 
-/// The commands for real nodes have logs of their own, and `check` has a bar of its own.
+/// The commands for real nodes have logs of their own.
 fn shows_progress(command: &Command) -> bool {
     match command {
         Command::Run(_) | Command::Sweep(_) | Command::Junit(_) | Command::Keep(_) | Command::Shrink(_) => true,
         Command::Merge(_) | Command::Export(_) | Command::Report(_) => true,
-        Command::Hunt(_) | Command::Core(_) | Command::Bench(_) => true,
-        Command::Check(_) => !stderr().is_terminal(),
+        Command::Hunt(_) | Command::Core(_) | Command::Bench(_) | Command::Check(_) => true,
         _ => false,
     }
 }
