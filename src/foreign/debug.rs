@@ -1,13 +1,17 @@
-//! Lets a debugger follow one run: no core has a time limit, and the process of one Kafka waits for the debugger.
+//! Lets a debugger follow one run: no core has a time limit, and one JVM waits for the debugger.
 //!
 //! The setting holds for the whole program, from [`begin`] to [`end`]. Other cores have debuggers of their own, which
 //! need only the process id.
 #![expect(clippy::disallowed_types, reason = "all threads start their processes with one setting")]
+#![expect(clippy::disallowed_methods, reason = "the script of a core says whether it starts a JVM")]
 
-use std::net::{Ipv4Addr, TcpListener};
+use std::fs::File;
+use std::io::Read;
+use std::path::Path;
 use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
 
+use crate::foreign::jdwp::Port;
 use crate::foreign::kafka_build::adapter;
 use crate::foreign::name::Kafka;
 use crate::foreign::{Process, pool};
@@ -17,12 +21,25 @@ use crate::sim::foreign::core::split_settings;
 /// The user's choices.
 #[derive(Debug)]
 pub(crate) struct Debugging {
-    /// The loopback port for Kafka; 0 for any free one.
+    /// The loopback port for the JVM; 0 for any free one.
     pub port: u16,
-    /// The Kafka that waits, where a run has several. Without it, the first that starts.
+    /// The first words of the core that waits, where a run has several JVMs. Without it, the first that starts.
     pub core: Option<String>,
     /// Called with each line for the user.
     pub tell: fn(&str),
+}
+
+impl Debugging {
+    fn is_for(&self, core: &str) -> bool {
+        let begins = |chosen| format!("{core} ").starts_with(&format!("{} ", split_settings(chosen).0));
+        is_jvm(core) && self.core.as_deref().is_none_or(begins)
+    }
+}
+
+/// Whether a process of this core can wait for the debugger by itself.
+pub(crate) fn is_for(core: &str) -> bool {
+    let state = DEBUGGING.lock().unwrap_or_else(PoisonError::into_inner);
+    state.as_ref().is_some_and(|(debugging, _)| debugging.is_for(core))
 }
 
 /// Applies to the processes that start from here on.
@@ -40,8 +57,7 @@ pub(crate) fn end() {
 pub(super) fn start(core: &str, command: &str) -> Option<Result<Process, CoreError>> {
     let mut state = DEBUGGING.lock().unwrap_or_else(PoisonError::into_inner);
     let (debugging, is_port_taken) = state.as_mut()?;
-    let is_chosen = debugging.core.as_deref().is_none_or(|chosen| split_settings(chosen).0 == core);
-    if Kafka::parse(core).is_some() && is_chosen && !std::mem::replace(is_port_taken, true) {
+    if debugging.is_for(core) && !std::mem::replace(is_port_taken, true) {
         return Some(start_waiting(core, command, debugging));
     }
     let tell_id =
@@ -56,14 +72,23 @@ fn start_waiting(core: &str, command: &str, debugging: &Debugging) -> Result<Pro
     Ok(process)
 }
 
-/// The option that lets a JVM wait for a debugger, and the predicate of a sentence that tells the user so.
+/// Opens the port. Returns the option that lets a JVM wait there, and the predicate of a sentence that tells the user so.
 pub(crate) fn agent(port: u16) -> Result<(String, String), CoreError> {
-    let free = TcpListener::bind((Ipv4Addr::LOCALHOST, port)).and_then(|listener| listener.local_addr());
     let taken = |error| format!("port {port} cannot be used for the debugger: {error}; --debug=0 takes a free one");
-    let address = free.map_err(|error| CoreError::Silent(taken(error)))?;
-    // Without `quiet`, the agent writes to standard output, which belongs to the protocol.
-    let agent = format!("-agentlib:jdwp=transport=dt_socket,server=y,suspend=y,quiet=y,address={address}");
+    let Port { address, agent } = Port::open(port).map_err(|error| CoreError::Silent(taken(error)))?;
     Ok((agent, format!("waits for a debugger; attach your IDE, or run: jdb -attach {address}")))
+}
+
+/// Whether the core is a Kafka, or its command names a script that the JVM kit has written.
+pub(crate) fn is_jvm(core: &str) -> bool {
+    let is_script = |path: &str| {
+        let mut start = String::new();
+        Path::new(path).is_file()
+            && File::open(path).and_then(|file| file.take(64).read_to_string(&mut start)).is_ok()
+            && start.contains("# Written by the JVM kit")
+    };
+    // A path with a blank stands in quotes.
+    Kafka::parse(core).is_some() || core.split_whitespace().chain(core.split(['\'', '"'])).any(is_script)
 }
 
 /// The setting, and whether a process has taken the port.

@@ -10,7 +10,7 @@
 //!
 //! `shipped` is the table of the cores that come with kraftbed, and `name` reads their names. [`built_in`] builds them, and
 //! `cache` keeps them. `builds` remembers which build of each core has played. [`check`] tries an adapter, rule by rule.
-//! `coverage` measures which code of a core a sweep reaches.
+//! `coverage` measures which code of a core a sweep reaches. `debug` lets a debugger follow a run, through the port in `jdwp`.
 //!
 //! The adapters are in `src/cores`, and the kits with their examples in `src/kits`; `kit_copy` updates a user's copy, and
 //! `jvm_kit` writes the JVM kit's Maven artifact. `junit_build` makes a program of a project's tests.
@@ -24,6 +24,7 @@ pub(crate) mod coverage;
 pub(crate) mod debug;
 mod group;
 pub mod hub;
+mod jdwp;
 pub(crate) mod junit_build;
 pub(crate) mod jvm_kit;
 pub(crate) mod kafka_build;

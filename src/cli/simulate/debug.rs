@@ -8,18 +8,21 @@ use crate::cli::shared::progress;
 use crate::cli::shared::stdout::complain;
 use crate::cli::simulate::core_name;
 use crate::foreign::debug::{self, Debugging};
-use crate::foreign::name::Kafka;
 use crate::outcome::{Outcome, Verdict};
 
 /// Whether a debugger follows the run.
 #[derive(Debug, clap::Args)]
 #[group(skip)]
 pub(crate) struct Arguments {
-    /// Wait for a debugger, and give the core no time limit. Kafka listens on this loopback port: 5005 unless given, any
-    /// free one for 0. Of another core, the process id is printed, and at a terminal the run waits for Enter.
+    /// Wait for a debugger, and give the core no time limit. Kafka, or a core of the JVM kit, listens on this loopback
+    /// port: 5005 unless given, any free one for 0. Of another core, the process id is printed, and at a terminal the run
+    /// waits for Enter.
     #[arg(long, value_name = "PORT", num_args = 0..=1, require_equals = true, default_missing_value = "5005")]
     #[arg(value_parser = numbers::whole(0..=u16::MAX))]
     debug: Option<u16>,
+    /// Of several JVMs, debug the core with this name or script. The default is that of --core, or else the first.
+    #[arg(long, value_name = "CORE", requires = "debug")]
+    debug_core: Option<String>,
 }
 
 impl Arguments {
@@ -27,14 +30,15 @@ impl Arguments {
     pub fn begin(&self, core: &core_name::Arguments) {
         let Some(port) = self.debug else { return };
         progress::stop();
-        let core = core.core.as_deref().filter(|name| Kafka::parse(name).is_some()).map(|name| core.patch.on(name));
+        let given = || core.core.as_deref().filter(|name| debug::is_jvm(name)).map(|name| core.patch.on(name));
+        let core = self.debug_core.clone().or_else(given);
         debug::begin(Debugging { port, core, tell: |line| complain(format_args!("kraftbed: {line}")) });
     }
 
     /// Gives the user time to attach to a process that does not wait by itself.
     #[expect(clippy::disallowed_methods, reason = "a debugger needs the id of the process")]
     pub fn wait(&self, named: &Named) {
-        if self.debug.is_none() || named.scenario.cores().any(|core| Kafka::parse(core).is_some()) {
+        if self.debug.is_none() || named.scenario.cores().any(debug::is_for) {
             return;
         }
         if named.scenario.cores().next().is_none() {

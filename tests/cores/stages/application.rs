@@ -4,6 +4,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
+use crate::support::debugger::follow;
 use crate::support::program::{folder, printed, shell};
 use crate::{ROOT, tested};
 
@@ -43,6 +44,17 @@ fn the_mistake_of_the_guide_replays_and_shrinks_and_is_kept() {
     let smaller = told.split_whitespace().find(|word| word.ends_with("smaller.json'")).expect("a replay");
     fails_with(&project, test, &[&smaller.replace('\'', "")], &["has no result", smaller]);
     fails_with(&project, test, &[ONE_JVM], &["-Dkraftbed.scenario='src/test/kraftbed/"]);
+}
+
+#[test]
+fn a_debugger_steps_over_a_send_that_waits_for_the_brokers() {
+    let mut maven = Command::new("mvn");
+    maven.args("--batch-mode --quiet test -Dtest=ShopTest#eachOrderGetsAnInvoice -Dkraftbed.seed=1".split(' '));
+    maven.arg("-Dkraftbed.debug=0").env("KRAFTBED", tested::program());
+    maven.current_dir(project("application-debugger", "shop"));
+    let (lines, told) = follow(&mut maven, &["at shop.Invoices 39", "call order toString", "over"]);
+    assert!(lines[1].contains("topic = orders") && lines[2] == "main main:40", "{lines:#?}");
+    assert!(told.contains("eachOrderGetsAnInvoice passes"), "{told}");
 }
 
 /// That jar reads kraftbed's sentences. If this test fails, do not edit the project: restore the sentence.

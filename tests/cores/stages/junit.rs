@@ -1,17 +1,15 @@
 //! `kraftbed junit` on a Maven project with a test for each verdict, and on tests of Kafka.
 
 use std::fs;
-use std::io::{BufRead, BufReader, Read, Write};
-use std::net::TcpStream;
 use std::path::{Path, PathBuf};
-use std::process::{Command, Stdio};
-use std::time::Duration;
+use std::process::Command;
 
 use serde_json::Value;
 
+use crate::ROOT;
+use crate::support::debugger::follow_same_run;
 use crate::support::patches::patch;
 use crate::support::program::{folder, printed, read_json, succeed};
-use crate::{ROOT, tested};
 
 #[test]
 fn each_test_gets_its_verdict_also_in_shares() {
@@ -65,7 +63,7 @@ fn a_failure_replays_at_any_log_level_and_shrinks_to_its_line_and_its_fix_passes
         assert!(printed(&folder, &format!("{replay} {options}"), 1).contains(digest), "{options}");
     }
     assert!(fs::read_to_string(folder.join(files).join("run.log")).expect("a log").contains("DEBUG Stock: adds to 0"));
-    assert!(under_debugger(&folder, &replay).contains(digest));
+    assert_eq!(follow_same_run(&folder, &replay, &["at shop.Stock 20", "call this toString", "over"]).len(), 3);
 
     let story = printed(&folder, &format!("shrink {files}"), 0);
     assert!(
@@ -78,6 +76,36 @@ fn a_failure_replays_at_any_log_level_and_shrinks_to_its_line_and_its_fix_passes
     let fixed = fs::read_to_string(&stock).expect("a source").replace("void add()", "synchronized void add()");
     fs::write(stock, fixed).expect("the copy can be written");
     printed(&folder, "junit #losesAnUpdate --seeds 60 --jobs 1", 0);
+}
+
+#[test]
+fn a_debugger_steps_across_waits_and_evaluates_in_the_same_run() {
+    let folder = project("junit-debugger");
+    fs::copy(format!("{ROOT}/tests/cores/debugger/SteppedTest.java"), folder.join("src/test/java/SteppedTest.java"))
+        .expect("a copy");
+    let session = [
+        ("at stepped.SteppedTest 24", "main waits:24"),
+        ("over", "main waits:25"),
+        ("into", "main pause:49"),
+        ("out", "main waits:26"),
+        ("frames holder", "holder pause:49"),
+        ("call this toString", "\"count 0\""),
+        ("call shared toString", "throws java.lang.IllegalStateException"),
+        ("call latch await", "throws kraftbed.jvm.threads.Fiber$NeedsNode"),
+        ("into", "main waits:27"),
+        ("over", "main waits:28"),
+        ("over", "main waits:29"),
+        ("call shared toString", "\"[count 1]\""),
+        ("over", "main waits:30"),
+        ("into", "main waits:31"),
+        ("at stepped.SteppedTest 43", " add:43"),
+        ("over", "virtual add:44"),
+        ("over", "virtual add:45"),
+    ];
+    for seed in [0, 3] {
+        let lines = follow_same_run(&folder, &format!("junit SteppedTest --seed {seed}"), &session.map(|it| it.0));
+        assert!(seed != 0 || lines == session.map(|it| it.1), "{lines:#?}");
+    }
 }
 
 #[test]
@@ -138,19 +166,4 @@ fn results(folder: &Path, name: &str) -> Value {
 
 fn digests(test: &Value) -> Vec<&Value> {
     test["runs"].as_object().expect("the runs").values().map(|run| &run["digest"]).collect()
-}
-
-/// The output of a command whose JVM waits for a debugger, which attaches and leaves at once.
-fn under_debugger(folder: &Path, line: &str) -> String {
-    let mut command = Command::new(tested::program());
-    command.args(line.split(' ')).arg("--debug=0").current_dir(folder).stdout(Stdio::piped()).stderr(Stdio::piped());
-    let mut child = command.spawn().expect("the program starts");
-    let mut lines = BufReader::new(child.stderr.take().expect("a pipe")).lines().map_while(Result::ok);
-    let address = lines.find_map(|line| Some(line.split_once("-attach ")?.1.to_owned())).expect("an address");
-    let connect = |_| TcpStream::connect(&address).inspect_err(|_| std::thread::sleep(Duration::from_millis(100))).ok();
-    let mut socket = (0..1000).find_map(connect).expect("the JVM listens");
-    // The handshake is echoed, and the event of the JVM's start follows.
-    socket.write_all(b"JDWP-Handshake").and_then(|()| socket.read_exact(&mut [0; 25])).expect("the JVM answers");
-    drop(socket);
-    String::from_utf8(child.wait_with_output().expect("the program ends").stdout).expect("UTF-8")
 }

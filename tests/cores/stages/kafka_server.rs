@@ -5,6 +5,7 @@ use std::ops::RangeInclusive;
 use std::path::Path;
 
 use crate::seeds;
+use crate::support::debugger::follow_same_run;
 use crate::support::findings::{keeps_digests, meets, recognises_causes};
 use crate::support::patches::{make_checkout, patch};
 use crate::support::program::{call, call_line, folder, printed, read_json};
@@ -31,6 +32,14 @@ fn a_run_after_another_replays_in_a_fresh_jvm_with_requests_leaders_and_log_line
     ] {
         assert!(trace.contains(words), "the trace lacks {words}");
     }
+}
+
+#[test]
+fn a_debugger_steps_in_a_broker_in_the_same_run() {
+    let run = "run kafka_partition_leader --core kafka-server:4.3.1 --seed 2";
+    let session = ["in kafka.server.KafkaApis handleProduceRequest", "over", "into", "out", "out"];
+    let lines = follow_same_run(&folder("kafka-server-debugger"), run, &session);
+    assert!(lines[3].contains(" handleProduceRequest:") && lines[4].contains(" handle:"), "{lines:#?}");
 }
 
 #[test]

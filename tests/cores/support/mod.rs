@@ -2,6 +2,7 @@
 
 pub mod adapters;
 pub mod coverage;
+pub mod debugger;
 pub mod findings;
 pub mod injected;
 pub mod jvm_probe;

@@ -4,6 +4,7 @@ use std::fs;
 
 use serde_json::json;
 
+use crate::support::debugger::digest;
 use crate::support::jvm_probe::{CORE, Probe, build_script, jdk, printed, stop};
 use crate::support::program::{call, call_line, shell, succeed};
 use crate::support::projects::{maven_test, new_java_server};
@@ -111,6 +112,17 @@ fn a_deadlock_fails_the_run_with_the_stacks_of_both_threads() {
     assert_eq!(code, 1, "{told}");
     for words in ["deadlock: ", "at probe.Probe.takeMonitorThenLock(", "at probe.Probe.takeLockThenMonitor("] {
         assert!(told.contains(words), "{words}: {told}");
+    }
+}
+
+#[test]
+fn the_real_threads_for_a_debugger_make_the_same_run() {
+    let probe = Probe::new("jvm real threads", 2, stop("kill"));
+    let agent = "-agentlib:jdwp=transport=dt_socket,server=y,suspend=n,quiet=y,address=127.0.0.1:0";
+    for flags in ["+sequences +seeds=10", "+ordinary +race +spin +two_nodes", "+deadlock", "+datagram"] {
+        let [plain, debugged] = ["", agent].map(|option| probe.run(&format!("{option} {flags}"), 1));
+        assert_eq!((debugged.0, printed(&debugged.1)), (plain.0, printed(&plain.1)), "{flags}");
+        assert_eq!(digest(&debugged.1), digest(&plain.1), "{flags}");
     }
 }
 

@@ -7,6 +7,7 @@ use std::process::Command;
 use serde_json::json;
 
 use crate::ROOT;
+use crate::support::debugger::follow_same_run;
 use crate::support::jvm_probe::{Probe, equals_a_plain_jvm, printed};
 use crate::support::program::{call, folder, shell, succeed};
 use crate::support::projects::{
@@ -37,6 +38,15 @@ fn the_workload_of_the_java_server_finds_a_split_write() {
         .expect("a file");
     let (has_passed, told) = maven_test(&example, 100);
     assert!(!has_passed && told.contains("\"both keys of a pair have one value\" is broken"), "{told}");
+}
+
+#[test]
+fn a_debugger_steps_in_a_java_server_whose_nodes_are_killed_in_the_same_run() {
+    let example = new_java_server("java-server under a debugger");
+    shell(&example, "mvn --batch-mode --quiet process-classes");
+    let run = "run server_restarts --seed 1 --core target/kraftbed/core";
+    let lines = follow_same_run(&example, run, &["in example.Adapter put", "into", "out", "over"]);
+    assert!(lines[1].contains(" <init>:") && lines[2..].iter().all(|line| line.contains(" put:")), "{lines:#?}");
 }
 
 #[test]

@@ -56,9 +56,8 @@ final class Runs {
     }
 
     private String core() {
-        String agent = " -agentlib:jdwp=transport=dt_socket,server=y,suspend=y,quiet=y,address=127.0.0.1:5005";
         return BUILD.resolve("core") + " -Dkraftbed.test=" + name.replaceAll("[^\\w.]", "\\\\$0")
-            + parameter("jvm").map(options -> " " + options).orElse("") + (isOn("debug") ? agent : "");
+            + parameter("jvm").map(options -> " " + options).orElse("");
     }
 
     private void sweep(Path scenario, String... arguments) throws Exception {
@@ -76,8 +75,8 @@ final class Runs {
         List<String> words = new ArrayList<>(List.of("run", scenario.toString(), AS_JSON));
         seed.ifPresent(number -> words.add("--seed=" + number));
         if (isOn("debug")) {
-            System.out.println("kraftbed: the application waits for a debugger on port 5005");
-            words.add("--core-timeout=24h");
+            words.add("--debug" + parameter("debug").filter(it -> it.matches("\\d+")).map("="::concat).orElse(""));
+            words.add("--debug-core=" + BUILD.resolve("core"));
         }
         Program.Result result = simulate(words, parameter("options").orElse("").replaceAll(ONLY_FOR_SWEEPS, ""));
         Optional<Report> report = result.json().map(Report::ofRun);

@@ -33,6 +33,16 @@ public final class Carrier {
         }
     }
 
+    /** Null if the thread has no frames. */
+    public static StackTraceElement[] stackOf(Thread thread) {
+        return thread.asyncGetStackTrace();
+    }
+
+    /** The arguments are fields of a {@code Throwable}. */
+    public static StackTraceElement[] framesOf(Object backtrace, int depth) {
+        return StackTraceElement.of(backtrace, depth);
+    }
+
     public static Class<?> define(ClassLoader loader, String name, byte[] bytes, ProtectionDomain domain) {
         return loader.defineClass(name, bytes, 0, bytes.length, domain);
     }

@@ -118,7 +118,10 @@ public final class Build {
         }
     }
 
-    /** The class path has the original entries, for their resources and manifests. */
+    /**
+     * The class path has the original entries, for their resources and manifests. {@code kraftbed run --debug} knows
+     * the script by its second line.
+     */
     private static String script(Path kit, List<Path> classPath, String main) throws IOException {
         String originals = classPath.stream().map(Path::toString).collect(Collectors.joining(":"));
         Path java = Path.of(System.getProperty("java.home"), "bin/java");

@@ -112,7 +112,7 @@ final class ClassRewrite {
     private boolean changes(MethodModel method) {
         return method.code().orElse(null) instanceof CodeModel code && (statics != null && statics.changes(method)
             || Bytecode.has(method, ClassFile.ACC_SYNCHRONIZED) || !code.exceptionHandlers().isEmpty()
-            || runsOnce(method)
+            || runsOnce(method) || ThreadEntry.isPossible(method)
             || Bytecode.hasInstruction(method, it -> isPoint(it) || replacement(method, it) != null));
     }
 
@@ -122,6 +122,7 @@ final class ClassRewrite {
 
     private void addMethod(ClassBuilder copy, MethodModel method) {
         MethodCopy changed = new MethodCopy(method, (code, element) -> instruction(method, code, element));
+        ThreadEntry.adapt(method, changed);
         if (statics != null) {
             statics.adapt(method, changed);
         }

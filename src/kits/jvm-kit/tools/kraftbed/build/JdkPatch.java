@@ -155,7 +155,7 @@ final class JdkPatch {
                 return natives.isWrapped(method);
             }
             return hooks.of(method) != null || runsOnce(method) || BufferWrites.CLASSES.contains(name)
-                || statics != null && statics.changes(method) || hasSimulatedMonitors
+                || ThreadEntry.isPossible(method) || statics != null && statics.changes(method) || hasSimulatedMonitors
                 && (Bytecode.has(method, ClassFile.ACC_SYNCHRONIZED)
                     || !method.code().orElseThrow().exceptionHandlers().isEmpty());
         }
@@ -188,6 +188,7 @@ final class JdkPatch {
                 }
                 Objects.requireNonNullElse(replacement(method, element), it -> it.with(element)).accept(code);
             });
+            ThreadEntry.adapt(method, copy);
             if (hook != null) {
                 copy.before(code -> hook.atEntry(code, method));
             }

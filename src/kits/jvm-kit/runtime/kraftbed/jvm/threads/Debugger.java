@@ -1,35 +1,47 @@
 package kraftbed.jvm.threads;
 
 import jdk.internal.misc.VM;
-import kraftbed.jvm.jdk.Memory;
 
-/** Shows a debugger the running simulated thread. The debugger's agent aborts at a thread without native state. */
+/**
+ * Whether a debugger can attach, and its evaluation of expressions. With a debugger, each {@link Fiber} has a
+ * {@link RealThread}.
+ *
+ * <p>kraftbed passes on the debugger's commands. Around each call that the debugger makes in a stopped thread, kraftbed
+ * calls {@link #beginEvaluation} and {@link #endEvaluation} in that thread, by their names.
+ */
 final class Debugger {
     static final boolean IS_PRESENT = hasAgent();
 
-    private static final long NATIVE_THREAD = Memory.field(Thread.class, "eetop");
-    /** HotSpot adds this hidden field after the last declared field of the type long. */
-    private static final long AGENT_STATE = Memory.field(Thread.class, "threadLocalRandomSeed") + Long.BYTES;
+    /** The process of the thread in which the debugger evaluates an expression, or null. */
+    private static NodeProcess stopped;
 
     private Debugger() { }
 
-    /** Lends the native state of the calling thread to the simulated thread that runs next. */
-    static void show(Thread thread) {
-        if (IS_PRESENT) {
-            Memory.UNSAFE.putLong(thread, NATIVE_THREAD, Memory.UNSAFE.getLong(Thread.currentThread(), NATIVE_THREAD));
-            Memory.UNSAFE.putLong(thread, AGENT_STATE, Memory.UNSAFE.getLong(Thread.currentThread(), AGENT_STATE));
+    /** As in {@link Sim#inspect}, the expression has no scheduling points, and a wait throws an error. */
+    static void beginEvaluation() {
+        if (Sim.isOn()) {
+            stopped = Sim.process;
+            Sim.fiber.beginDetour(null, StaticFields.current());
         }
     }
 
-    static void hide(Thread thread) {
-        if (IS_PRESENT) {
-            Memory.UNSAFE.putLong(thread, NATIVE_THREAD, 0);
+    static void endEvaluation() {
+        if (Sim.isOn()) {
+            Sim.fiber.endDetour();
+            stopped = null;
+        }
+    }
+
+    /** The owner may also hold a real monitor, for which an expression would wait for ever. */
+    static void beforeMonitor(Object object) {
+        if (stopped != null && stopped.monitors.ownerOf(object) instanceof Fiber owner) {
+            throw new IllegalStateException("the expression needs a lock of the thread " + owner.thread.getName());
         }
     }
 
     private static boolean hasAgent() {
         for (String option : VM.getRuntimeArguments()) {
-            if (option.startsWith("-agentlib:jdwp")) {
+            if (option.startsWith("-agentlib:jdwp") || option.startsWith("-Xrunjdwp")) {
                 return true;
             }
         }

@@ -7,7 +7,7 @@ import kraftbed.jvm.jdk.Mark;
 /** A simulated thread. It runs only when its {@link Scheduler} picks it, until it waits or gives way. */
 public final class Fiber {
     public static final long NEVER = Long.MAX_VALUE;
-    private static final ContinuationScope SCOPE = new ContinuationScope("kraftbed");
+    static final ContinuationScope SCOPE = new ContinuationScope("kraftbed");
     private static final Mark<Fiber> OF_THREAD = Mark.of(Thread.class);
 
     final Thread thread;
@@ -25,6 +25,8 @@ public final class Fiber {
     int lastPlace;
     /** Null unless its process is a {@link LoneProcess}. */
     LoneProcess.Strand strand;
+    /** Null without a debugger. */
+    RealThread real;
     private Continuation code;
     /** Whether it is suspended only to find out that it can be. */
     private boolean isProbing;
@@ -56,7 +58,8 @@ public final class Fiber {
 
     void start() {
         OF_THREAD.set(thread, this);
-        code = new Continuation(SCOPE, this::runToEnd) {
+        real = Debugger.IS_PRESENT ? new RealThread(thread, this::runToEnd) : null;
+        code = new Continuation(SCOPE, real == null ? this::runToEnd : real::standIn) {
             @Override
             protected void onPinned(Pinned reason) { }
         };
@@ -85,10 +88,9 @@ public final class Fiber {
         if (process.lone != null) {
             process.lone.onTurn(this);
         }
-        Debugger.show(thread);
         try {
             do {
-                Carrier.run(thread, code);
+                Carrier.run(real == null ? thread : Thread.currentThread(), code);
             } while (isProbing);
         } catch (RuntimeException | Error e) {
             // The JVM ignores what a handler of uncaught exceptions throws.
@@ -96,7 +98,6 @@ public final class Fiber {
                 throw e;
             }
         } finally {
-            Debugger.hide(thread);
             Sim.run(null);
         }
     }
@@ -149,7 +150,7 @@ public final class Fiber {
     boolean trySuspend() {
         ThreadSteps.onSwitch(this);
         process.monitors.lend(this);
-        boolean wasSuspended = Continuation.yield(SCOPE);
+        boolean wasSuspended = real == null ? Continuation.yield(SCOPE) : real.suspend();
         process.monitors.takeBack(this);
         return wasSuspended;
     }
@@ -157,7 +158,7 @@ public final class Fiber {
     /** A pause that only the kit wants must ask this first. */
     boolean canWait() {
         isProbing = true;
-        boolean wasSuspended = Continuation.yield(SCOPE);
+        boolean wasSuspended = real == null ? Continuation.yield(SCOPE) : real.suspend();
         isProbing = false;
         return wasSuspended;
     }
@@ -201,11 +202,15 @@ public final class Fiber {
     }
 
     public StackTraceElement[] stack() {
-        return this == Sim.fiber ? new Throwable().getStackTrace() : code.getStackTrace();
+        return this == Sim.fiber ? new Throwable().getStackTrace() : real == null ? code.getStackTrace() : real.stack();
     }
 
     /** Its process is gone. An object of the adapter may still refer to its thread. */
     void discard() {
+        if (real != null) {
+            real.discard();
+        }
+        real = null;
         code = null;
         isBlocked = false;
     }

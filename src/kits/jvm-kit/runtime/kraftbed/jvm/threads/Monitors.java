@@ -42,6 +42,9 @@ public final class Monitors {
         if (!Sim.isOn()) {
             return;
         }
+        if (Debugger.IS_PRESENT) {
+            Debugger.beforeMonitor(object);
+        }
         if (Sim.process.monitors.ownerOf(object) != null) {
             Sim.process.monitors.contend(Sim.fiber, object);
         }

@@ -69,6 +69,11 @@ public final class Sim {
         }
     }
 
+    /** The {@code run} of a thread begins with this call, and returns at once if a {@link RealThread} has ended. */
+    public static boolean takesOver() {
+        return isOn() && fiber.real != null && fiber.real.takeOver();
+    }
+
     /** Computing takes little time, so a loop that waits for the clock must be made to sleep. */
     public static void readsClock() {
         if (isOn()) {
