@@ -118,7 +118,10 @@ fn without_logs(line: &[u8]) -> Option<(String, bool)> {
     let mut answers: Vec<Value> = serde_json::from_slice(line).ok()?;
     let mut has_logs = false;
     for answer in answers.iter_mut().filter_map(Value::as_object_mut) {
-        thread_steps::FIELDS.into_iter().for_each(|field| has_logs |= answer.remove(field).is_some());
+        thread_steps::FIELDS
+            .into_iter()
+            .chain(["thread_dumps"])
+            .for_each(|field| has_logs |= answer.remove(field).is_some());
         let Some(Value::Array(outputs)) = answer.get_mut("outputs") else { continue };
         has_logs |= outputs.iter().any(|output| output["type"] == "log");
         outputs.retain(|output| output["type"] != "log" && output["type"] != "describe");

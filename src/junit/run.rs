@@ -2,6 +2,8 @@
 
 use serde::{Deserialize, Serialize};
 
+use crate::trace::threads::ThreadDump;
+
 /// A test method, or one invocation of a parameterized method.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub(crate) struct Test {
@@ -39,6 +41,9 @@ pub(crate) struct Run {
     /// The exceptions that have ended other threads, which JUnit ignores.
     pub uncaught: Vec<String>,
     pub delays: Vec<Delay>,
+    /// The threads of a recorded run at its timeout, at its deadlock, or when it stays blocked.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub threads: Option<ThreadDump>,
     #[serde(skip_serializing)]
     pub log: Vec<String>,
 }

@@ -13,6 +13,7 @@ use crate::junit::results::VERSION;
 use crate::junit::run::{Run, Size, Test};
 use crate::junit::story;
 use crate::report::schema;
+use crate::report::story::threads;
 
 /// A recorded run.
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -45,10 +46,13 @@ impl Saved {
         root.join(&name[start.unwrap_or_default()..]).join(self.seed.to_string())
     }
 
-    /// Writes this file, and beside it the story and the log.
+    /// Writes this file, and beside it the story, the log and the threads.
     pub fn write(&self, file: &Path) -> Result<(), WriteError> {
         files::put(&file.with_extension("txt"), (story::of(&self.run) + "\n").as_bytes())?;
         files::put(&file.with_extension("log"), (self.run.log.join("\n") + "\n").as_bytes())?;
+        if let Some(dump) = &self.run.threads {
+            files::put(&file.with_extension(threads::FILE), threads::whole_of_test(dump).as_bytes())?;
+        }
         files::put(file, schema::compact(self).as_bytes())
     }
 }

@@ -6,6 +6,7 @@ use crate::junit::results::{TestResult, Trouble};
 use crate::junit::run::{CALM, Delay, DelayKind, Outcome, Run};
 use crate::outcome::Exit;
 use crate::plain::{self, counted};
+use crate::report::story::threads;
 use crate::sort::Sort;
 
 /// The lines about one run.
@@ -23,11 +24,12 @@ pub(crate) fn of(run: &Run) -> String {
         Outcome::Skipped => format!("{name} is skipped:"),
         Outcome::TimedOut => format!("at {at_ms} ms, {name} times out, soon after delays:"),
         Outcome::Failed => format!("at {at_ms} ms, {name} fails:"),
-        Outcome::Blocked => format!("at {at_ms} ms, after all delays, {name} stays blocked, with:"),
+        Outcome::Blocked => format!("at {at_ms} ms, after all delays, {name} stays blocked"),
         Outcome::NotSimulated => format!("at {at_ms} ms, {name} is stopped:"),
         Outcome::NoResult => "there is no result:".to_owned(),
     });
     lines.extend((!run.message.is_empty()).then(|| indented(&run.message)));
+    lines.extend(run.threads.iter().map(|dump| plain::folded(&threads::of_test(dump).join("\n  "))));
     lines.join("\n")
 }
 

@@ -168,7 +168,7 @@ impl Sweep<'_> {
         let name = request.test.name();
         let is_new =
             self.state().results.tests.get(&name).is_none_or(|it| it.is_new(request.seed, run.outcome, &run.place));
-        if run.outcome.is_failure() && is_new {
+        if (run.outcome.is_failure() || run.outcome == Outcome::TimedOut) && is_new {
             request.log_level = Some(self.settings.log_level);
             let confirmed = Some(Jvm::new(&jvm.command).run(request)).filter(|run| !is_stopped(run))?;
             self.state().results.tests.entry(name).or_default().add(request.seed, result_of(&run, wall_ms));

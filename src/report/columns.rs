@@ -23,6 +23,7 @@ use crate::ids::Offset;
 use crate::report::appearance::{self, Subkind};
 use crate::report::story::brokers::Focus;
 use crate::report::story::text::beside_node;
+use crate::report::story::threads;
 use crate::report::story::waits::Waiter;
 use crate::report::tracks::{self, Field, STATES, Track, voter_track};
 use crate::report::{Operation, Report, finding, schema};
@@ -143,6 +144,9 @@ struct PageData<'a> {
     brokers: Option<BrokersData<'a>>,
     /// The nodes and clients of a run without progress, each with sentences about its state and requests.
     waits: &'a [Waiter],
+    /// All threads of the run's dumps, as text.
+    #[serde(skip_serializing_if = "String::is_empty")]
+    threads: String,
     /// These four are those of [`Extras`].
     leads: &'a [(String, Option<usize>)],
     names: Option<&'a str>,
@@ -431,6 +435,7 @@ impl Table {
             },
             brokers: self.brokers(report.events, extras),
             waits: &extras.waits,
+            threads: threads::whole_of_run(&extras.states.dumps),
             leads: &extras.leads,
             names: extras.names.as_deref(),
             keys: &extras.keys,

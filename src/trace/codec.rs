@@ -9,12 +9,14 @@
 //! a text is its length and UTF-8. In version 2, the `states` of the nodes follow the events. A run
 //! with later `operations` has version 3, in which those follow the states. A failed run with lasting faults has version 4, with
 //! their `courses` behind the operations. A run of whole Kafka has version 5, with the events of its `brokers` last.
+//! A run with dumps of `threads` has version 7, with those behind all other parts.
 //! The decoder trusts nothing: no length makes it allocate, nothing makes it panic.
 
 mod brokers;
 mod courses;
 mod operations;
 pub(crate) mod states;
+mod threads;
 
 use std::borrow::Borrow;
 use std::collections::BTreeSet;
@@ -36,6 +38,7 @@ const VERSION_WITH_STATES: u8 = 2;
 const VERSION_WITH_OPERATIONS: u8 = 3;
 const VERSION_WITH_COURSES: u8 = 4;
 const VERSION_WITH_BROKERS: u8 = 5;
+const VERSION_WITH_THREADS: u8 = 7;
 /// Distinct fixed words (property names and reasons) that one trace may hold, and the length of each. They are leaked,
 /// because events hold them as `&'static str`; this bounds the leak of one decoding to 64 KiB.
 const WORDS_MAX: usize = 256;
@@ -77,6 +80,7 @@ pub(crate) fn write(
     let mut writer = Writer { bytes: MAGIC.to_vec() };
     let version = match states {
         None => VERSION,
+        Some(states) if !states.dumps.is_empty() => VERSION_WITH_THREADS,
         Some(states) if !states.brokers.is_empty() => VERSION_WITH_BROKERS,
         Some(states) if !states.courses.is_empty() => VERSION_WITH_COURSES,
         Some(states) if !states.operations.0.is_empty() => VERSION_WITH_OPERATIONS,
@@ -100,6 +104,7 @@ pub(crate) fn write(
     since(VERSION_WITH_OPERATIONS).for_each(|states| writer.later_operations(&states.operations));
     since(VERSION_WITH_COURSES).for_each(|states| writer.courses(&states.courses));
     since(VERSION_WITH_BROKERS).for_each(|states| writer.broker_events(&states.brokers));
+    since(VERSION_WITH_THREADS).for_each(|states| writer.thread_dumps(&states.dumps));
     out.write_all(&writer.bytes)
 }
 
@@ -115,7 +120,7 @@ pub(crate) fn decode_with_states(bytes: &[u8]) -> Result<(Vec<Event>, NodeStates
         return Err(DecodeError { at: 0, what: "magic", found: "other bytes than KBED".into() });
     }
     let version = reader.byte("version")?;
-    if !(VERSION..=VERSION_WITH_BROKERS).contains(&version) {
+    if !(VERSION..=VERSION_WITH_THREADS).contains(&version) {
         return Err(DecodeError { at: MAGIC.len(), what: "version", found: version.to_string() });
     }
     let count = reader.number("count of events")?;
@@ -141,6 +146,9 @@ pub(crate) fn decode_with_states(bytes: &[u8]) -> Result<(Vec<Event>, NodeStates
     }
     if version >= VERSION_WITH_BROKERS {
         states.brokers = reader.broker_events()?;
+    }
+    if version >= VERSION_WITH_THREADS {
+        states.dumps = reader.thread_dumps()?;
     }
     match reader.bytes.len() - reader.at {
         0 => Ok((events, states)),

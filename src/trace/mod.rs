@@ -12,6 +12,7 @@ pub(crate) mod operations;
 pub(crate) mod packed;
 pub(crate) mod phrase;
 pub(crate) mod states;
+pub(crate) mod threads;
 pub mod timeline;
 pub(crate) mod typed;
 pub mod words;

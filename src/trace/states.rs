@@ -11,6 +11,7 @@ use crate::time::Instant;
 use crate::trace::brokers::PlacedBrokerEvent;
 use crate::trace::codec::states::PackedChanges;
 use crate::trace::operations::LaterOperations;
+use crate::trace::threads::PlacedDump;
 use crate::trace::{EventId, Place};
 
 /// The part of a trace that is no event.
@@ -23,6 +24,8 @@ pub(crate) struct NodeStates {
     /// Empty unless the run ends in a violation.
     pub courses: Vec<Course>,
     pub brokers: Vec<PlacedBrokerEvent>,
+    /// Empty unless the run ends in a hang, an overrun or a deadlock.
+    pub dumps: Vec<PlacedDump>,
 }
 
 /// The time in which a lasting fault is in force at a node: a cut, a pause, an impairment, or an error that its process has got
@@ -143,6 +146,7 @@ impl NodeStates {
         operations: LaterOperations(Vec::new()),
         courses: Vec::new(),
         brokers: Vec::new(),
+        dumps: Vec::new(),
     };
 }
 

@@ -53,7 +53,7 @@ pub const MODULES: &[(&str, &str)] = &[
         "time prng plant raft history client check scenario trace outcome report sim bundle foreign usage progress \
          recorded",
     ),
-    ("junit", "outcome report foreign progress campaign::store"),
+    ("junit", "outcome trace::threads report foreign progress campaign::store"),
     (
         "lab",
         "time prng plant record log protocol raft machine node history client outcome report server recorded campaign::store",
@@ -98,7 +98,7 @@ pub const CRATES: &[(&str, &str)] = &[
     (
         "serde",
         "compat/known compat/sim/answers report trace/brokers trace/timeline outcome check/facts recorded campaign cli/servers/verifiable_producer sim/foreign \
-         junit foreign/junit_build/subject",
+         trace/threads junit foreign/junit_build/subject",
     ),
     ("serde_path_to_error", "report/schema/read"),
     // The bytes in those messages.

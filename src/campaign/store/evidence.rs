@@ -18,6 +18,7 @@ use crate::scenario::drawn::Plan;
 use crate::sim::Finished;
 use crate::time::Instant;
 use crate::trace::states::NodeStates;
+use crate::trace::threads::Reason;
 use crate::trace::{core_log, timeline};
 
 /// The evidence of a recorded run; empty without a violation.
@@ -53,7 +54,7 @@ pub(crate) fn of_failure(plan: &Plan, finished: &Finished, states: &NodeStates) 
         Some(log) => format!("{}\n\n{log}", told.trim_end()),
         None => told,
     };
-    plain::folded(&(stack(finished) + &told))
+    plain::folded(&(stack(finished, states) + &told))
 }
 
 /// The description of a known defect in the lists of these cores.
@@ -62,8 +63,10 @@ pub(crate) fn about_defect<'a>(cores: impl IntoIterator<Item = &'a str>, name: &
 }
 
 /// The rest of an exception whose first line is in the message of the violation; empty for other violations.
-fn stack(finished: &Finished) -> String {
-    let Some(details) = &finished.outcome.details else { return String::new() };
+fn stack(finished: &Finished, states: &NodeStates) -> String {
+    // The story has the stacks of a deadlock.
+    let is_told = states.dumps.iter().any(|it| it.dump.reason == Reason::Deadlock);
+    let Some(details) = finished.outcome.details.as_ref().filter(|_| !is_told) else { return String::new() };
     let lines = |text: &'_ str| Vec::from_iter(text.lines().filter(|line| !line.trim().is_empty()).map(str::to_owned));
     let (heading, lines) = match details.facts.get("panic").and_then(Fact::text).map(lines) {
         Some(lines) if lines.len() > 1 => ("the exception", lines),

@@ -10,6 +10,7 @@
 //! smaller.json     the smallest scenario that fails in the same way, if `shrink` made one
 //! summary.txt      the drawn parameters and the verdict, for people
 //! core.log         the log lines of another core, and its standard error
+//! threads.txt      of a hang or an overrun: the threads of a core, and what each waits for
 //! nodes/<id>/      each node's files at the end, in Kafka's layout
 //! report.html      of a failure: all of it as one page
 //! ```
@@ -38,6 +39,7 @@ use crate::report::result::Core;
 use crate::report::schema::disks::{Disks, OrderedRun};
 use crate::report::schema::run::{CuredRun, RunVerdict};
 use crate::report::schema::{self, Hexadecimal, Joined};
+use crate::report::story::threads;
 use crate::scenario::core_settings::{CoreSetting, settings_of};
 use crate::scenario::drawn::Plan;
 use crate::sim::Finished;
@@ -112,6 +114,9 @@ pub(crate) fn fill(
     put(&folder.join("summary.txt"), summary(plan, finished, states).as_bytes())?;
     if !finished.core_log.is_empty() {
         put(&folder.join(CORE_LOG), finished.core_log.as_bytes())?;
+    }
+    if !states.dumps.is_empty() {
+        put(&folder.join(threads::FILE), threads::whole_of_run(&states.dumps).as_bytes())?;
     }
     for (node, files) in finished.disks.iter().enumerate() {
         for (path, bytes) in files {

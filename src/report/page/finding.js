@@ -100,7 +100,9 @@ const Finding = (() => {
       line.append(element('th', '', name), cell)
       byId('waiters').append(line)
     }
-    byId('waits').hidden = Run.waits.length === 0
+    byId('threads').lastElementChild.textContent = Run.threads
+    byId('threads').hidden = Run.threads === ''
+    byId('waits').hidden = Run.waits.length === 0 && Run.threads === ''
   }
 
   function besides() {

@@ -129,7 +129,7 @@ const Run = (() => {
     log, n, at, place, kind, subkind, text, peer, cause, arrives, isRepeated, isLost, effects, slow, violations, faults, operations,
     places, kinds, texts, roles, K, S, words, label, shortLabel, time, timeOf, exact, lowerBound, byName, isRoutineDisk,
     isRecorded, isUntimed, title: data.title, finding: data.finding, facts: data.facts, tracks: data.tracks, logs: data.logs, waits: data.waits,
-    end, origin, brokers: data.brokers, roleName,
+    threads: data.threads ?? '', end, origin, brokers: data.brokers, roleName,
   }
 })()
 

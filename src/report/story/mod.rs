@@ -18,7 +18,8 @@
 //!
 //! A failure of whole Kafka has a story of its own kind: see `brokers`.
 //!
-//! Beside the story stand its likely `causes`, the `picture` of the logs and, for a failure of progress, the `waits` of the nodes.
+//! Beside the story stand its likely `causes`, the `picture` of the logs and, for a failure of progress, the `waits` of the nodes
+//! and of their `threads`.
 
 mod authored;
 pub mod beliefs;
@@ -44,6 +45,7 @@ mod tail;
 #[cfg(test)]
 mod tests;
 pub mod text;
+pub(crate) mod threads;
 mod topics;
 mod voters;
 pub(crate) mod waits;

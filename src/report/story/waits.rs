@@ -6,6 +6,7 @@ use crate::raft::view::RoleKind;
 use crate::report::story::beliefs::{self, Belief};
 use crate::report::story::logs::{self, NodeLog};
 use crate::report::story::past::Past;
+use crate::report::story::threads;
 use crate::sort::Sort;
 use crate::trace::states::{Purpose, Wait};
 use crate::trace::{Place, words};
@@ -13,8 +14,13 @@ use crate::trace::{Place, words};
 /// A node or a client, with sentences that follow its name.
 pub(crate) type Waiter = (String, Vec<String>);
 
-/// Every node, and the first and the last client that wait. Empty unless a property about progress is violated.
+/// The nodes and clients that wait, and then their threads.
 pub(crate) fn of(past: &Past<'_>) -> Vec<Waiter> {
+    [of_nodes(past), threads::of_run(&past.states.dumps, past.trace[past.last()].place)].concat()
+}
+
+/// Every node, and the first and the last client that wait. Empty unless a property about progress is violated.
+fn of_nodes(past: &Past<'_>) -> Vec<Waiter> {
     let logs = logs::at(past, past.last());
     let shows_raft = !logs.is_empty() && past.states.brokers.is_empty();
     let has_blocked = past.states.waits.iter().any(|wait| wait.purpose == Purpose::BlockedTasks);

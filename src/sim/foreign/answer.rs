@@ -13,6 +13,7 @@ use crate::sim::foreign::members::Members;
 use crate::sim::foreign::messages::Facts;
 use crate::sim::foreign::topics::ToldTopicEvent;
 use crate::trace::brokers::BrokerEvent;
+use crate::trace::threads::ThreadDump;
 
 /// The answer to one message.
 #[derive(Clone, Debug, Default, Deserialize)]
@@ -35,6 +36,9 @@ pub(crate) struct Answer {
     /// Answers `list_blocked`.
     #[serde(default)]
     pub blocked: Vec<String>,
+    /// A run is the same with and without these, too.
+    #[serde(default)]
+    pub thread_dumps: Vec<ThreadDump>,
 }
 
 /// A violation that a reporting cure has prevented.

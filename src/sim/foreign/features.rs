@@ -125,6 +125,8 @@ pub(crate) enum Feature {
     FlowControl,
     /// Answers list the steps of threads, if the `settings` of `start` ask for them.
     ThreadSteps,
+    /// Answers of a recorded run have the field of this name, and clients get `list_blocked`, too.
+    ThreadDumps,
 }
 
 impl Feature {
@@ -179,6 +181,7 @@ impl Feature {
         Feature::Topics,
         Feature::FlowControl,
         Feature::ThreadSteps,
+        Feature::ThreadDumps,
     ];
 
     /// Its name in `features`.
@@ -234,6 +237,7 @@ impl Feature {
             Feature::Topics => "topics",
             Feature::FlowControl => "flow_control",
             Feature::ThreadSteps => "thread_steps",
+            Feature::ThreadDumps => "thread_dumps",
         }
     }
 

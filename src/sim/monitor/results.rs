@@ -3,12 +3,13 @@
 use std::collections::BTreeMap;
 
 use crate::check::counter::Counter;
-use crate::check::{Detailed, Details};
+use crate::check::{self, Detailed, Details};
 use crate::outcome::Verdict;
 use crate::sim::hosts::Host;
 use crate::sim::monitor::recorder::Recorder;
 use crate::sim::monitor::{ClusterView, Monitor};
 use crate::trace::states::Wait;
+use crate::trace::threads::PlacedDump;
 use crate::trace::{EventKind, Place};
 
 /// The fields of an [`Outcome`](crate::outcome::Outcome) that come from the judge, the digest and the marks.
@@ -26,14 +27,23 @@ impl Monitor {
         self.run_judge.give_up(why);
     }
 
+    /// Records the threads of a node or a client, unless the run has too many dumps already.
+    pub(crate) fn record_thread_dump(&mut self, dump: PlacedDump) {
+        if self.recorder.is_on() && self.recorder.states.dumps.len() < DUMPS_MAX {
+            self.recorder.states.dumps.push(dump);
+        }
+    }
+
     /// Counts what the running nodes have reached, and records the last changes of the logs. After a violation, it also records
     /// that and the requests that wait.
     pub(crate) fn record_end(&mut self, cluster: &ClusterView<'_>, blocked_tasks: Vec<Wait>) {
         cluster.hosts.iter().filter_map(Host::node).for_each(|node| self.coverage.ended(node));
         self.record_logs(cluster);
         let Some(violation) = self.run_judge.violation() else {
+            self.recorder.states.dumps.clear();
             return self.recorder.states.courses.clear();
         };
+        self.recorder.states.dumps.retain(|it| it.dump.is_blamed || check::is_liveness(violation.property));
         let place = violation.node.map_or(Place::World, |node| Place::Node(node as u32));
         let (property, message) = (violation.property, violation.message.clone());
         self.recorder.states.waits = self.waits(cluster);
@@ -78,3 +88,6 @@ impl Monitor {
         }
     }
 }
+
+/// A node or a client has at most two dumps at the end of a run.
+const DUMPS_MAX: usize = 256;

@@ -25,7 +25,8 @@ fn each_mistake_fails_with_its_story() {
         ("processesOneKeyInParallel", ["in the order of its key", "calls send with"]),
         ("commitsOffsetsOutsideItsTransaction", ["reaches out only once", "commits its transaction"]),
         ("insertsRowsWithNewIds", ["reaches payments only once", "after a rebalance"]),
-        ("livesOnWithoutItsConsumerThread", ["is broken", "its thread \"main\" dies of"]),
+        ("livesOnWithoutItsConsumerThread", ["\"main\" has ended", "its thread \"main\" dies of"]),
+        ("awaitsATaskOfItsOwnFullPool", ["in FutureTask.get for \"worker\"", "\"worker\" waits since"]),
         ("countsInStreamsWithoutTransactions", ["but was: <{customer", "after a rebalance"]),
     ] {
         fails_with(&project, &format!("MistakesTest#{test}"), &[ONE_JVM], &words);

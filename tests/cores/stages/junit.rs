@@ -33,6 +33,20 @@ fn each_test_gets_its_verdict_also_in_shares() {
     assert!(report.contains(r#"tests="16" failures="6" errors="2""#) && report.contains(r#"skipped="1""#), "{report}");
     crate::junit_schema::assert_valid(&report);
     assert!(page.contains("&lt;b&gt;items") && page.contains("stays blocked"), "{page}");
+    for (name, words) in [
+        ("FlakyTest#deadlocks", ["for a lock (Stock) that \"clerk\" holds", "in Stock.addSafely:"]),
+        ("FlakyTest#missesItsSignal", ["in Object.wait, without a timeout", "woken by \"main\", has ended"]),
+        (
+            "FlakyTest#missesItsSignalUntilTheTimeout",
+            ["when the test becomes overdue", "in FlakyTest.missesItsSignal:"],
+        ),
+        ("OtherVerdictsTest#hasATightTimeout", ["in CountDownLatch.await, at most until", "held up by the simulator"]),
+    ] {
+        let trouble = &tests[format!("shop.{name}")]["troubles"][0];
+        let [story, files] = ["story", "folder"].map(|key| trouble[key].as_str().expect(key));
+        assert!(words.iter().all(|it| story.contains(it)), "{story}");
+        assert!(folder.join(files).join("run.threads.txt").is_file(), "{name}");
+    }
 
     printed(&folder, "junit #hasATightTimeout --seeds 60", 3);
     for share in [1, 2] {

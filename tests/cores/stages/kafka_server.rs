@@ -79,6 +79,17 @@ fn a_leader_that_waits_for_no_replica_is_caught_and_the_failure_is_kept() {
 }
 
 #[test]
+fn a_send_that_never_expires_shows_the_thread_of_its_producer_when_it_becomes_overdue() {
+    let folder = folder("kafka-server-overdue");
+    patch(&folder, "ProducerBatch", ("return deliveryTimeoutMs <=", "return false && deliveryTimeoutMs <="));
+    let sweep = "sweep kafka_long_outage --core kafka-server --core-patch my-patch";
+    let (_, told) = failure_of_sweep(&folder, sweep, 1..=20, &["ends within its timeout, in Producer."]);
+    for words in ["becomes overdue:", "\"kafka-producer-network-thread | ", "Sender.runOnce:"] {
+        assert!(told.contains(words), "{words}: {told}");
+    }
+}
+
+#[test]
 fn a_patch_in_scala_whose_transactions_never_time_out_is_caught_and_coverage_names_the_code_of_brokers() {
     let folder = folder("kafka-server-scala");
     patch(&folder, "TransactionStateManager", ("txnMetadata.txnTimeoutMs < now", "txnMetadata.txnTimeoutMs < 0"));

@@ -237,10 +237,13 @@ impl Cluster<'_> {
     fn on_answer(&mut self, hooks: &mut impl Hooks, question: Question, answer: Result<Answer, CoreError>) {
         let Question { host, incarnation, kind, now, .. } = question;
         let pace = self.pace(host);
-        let answer = match answer {
+        let mut answer = match answer {
             Ok(answer) => answer,
             Err(error) => return self.accuse_core_of(host, error),
         };
+        if !answer.thread_dumps.is_empty() {
+            self.record_thread_dumps(host, now, std::mem::take(&mut answer.thread_dumps));
+        }
         self.monitor.on_core_answer(self.now, host, answer.checksum());
         if self.is_client_machine(host) {
             return self.on_client_answer(hooks, &question, answer);

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.Future;
@@ -71,6 +72,15 @@ class MistakesTest {
                 loop.sendAndWait(records);
                 loop.consumer().commitSync();
             });
+        });
+        bed.atLeastOnce(Loop.input(bed), bed.topic("out", 3));
+    }
+
+    @KraftbedTest
+    void awaitsATaskOfItsOwnFullPool(Testbed bed) {
+        bed.application("Copier", () -> {
+            ExecutorService pool = Executors.newSingleThreadExecutor(task -> new Thread(task, "worker"));
+            Loop.run(Map.of(), (loop, records) -> pool.submit(() -> pool.submit(() -> { }).get()).get());
         });
         bed.atLeastOnce(Loop.input(bed), bed.topic("out", 3));
     }

@@ -40,6 +40,7 @@ public final class Probe implements Server {
         Map.entry("sequences", node -> Sequence.runAll(Files.createTempDirectory(""), (int) node.number("seeds"))),
         Map.entry("statics", node -> Counters.countAndPrint()),
         Map.entry("deadlock", node -> new Probe().deadlock()),
+        Map.entry("hanging_start", node -> Hangs.readUnderLock()),
         Map.entry("race", node -> race()),
         Map.entry("spin", node -> new Probe().spin()),
         Map.entry("datagram", node -> new DatagramSocket(0, InetAddress.getLoopbackAddress()).close()),
@@ -81,12 +82,12 @@ public final class Probe implements Server {
     private Probe() { }
 
     public static void main(String[] arguments) {
-        Core core = new Core("jvm-probe", "1").number("seeds", 1, 1).option("force");
+        Core core = new Core("jvm-probe", "1").number("seeds", 1, 1).option("force").option("hanging_check");
         addCasesWithObjectsOfMain();
         CASES.keySet().forEach(core::option);
         // A run without an answered call is undecided.
         Workload.Part<Node> nothing = (machine, call) -> { };
-        core.workload(new Workload<>(machine -> machine).operation("nothing", 1, nothing).check(nothing));
+        core.workload(new Workload<>(machine -> machine).operation("nothing", 1, nothing).check(Hangs::check));
         core.serve(Probe.class, node -> {
             for (Map.Entry<String, Case> entry : CASES.entrySet()) {
                 if (node.isOn(entry.getKey())) {

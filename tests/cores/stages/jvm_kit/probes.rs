@@ -1,6 +1,7 @@
 //! Faults, limits and builds of the JVM kit. Each test starts JVMs of its own.
 
 use std::fs;
+use std::process::Command;
 
 use serde_json::json;
 
@@ -8,7 +9,7 @@ use crate::support::debugger::digest;
 use crate::support::jvm_probe::{CORE, Probe, build_script, jdk, printed, stop};
 use crate::support::program::{call, call_line, shell, succeed};
 use crate::support::projects::{maven_test, new_java_server};
-use crate::{ROOT, seeds};
+use crate::{ROOT, seeds, tested};
 
 #[test]
 fn a_write_waits_for_a_reader_on_another_node_which_can_reset_the_connection() {
@@ -110,9 +111,55 @@ fn a_deadlock_fails_the_run_with_the_stacks_of_both_threads() {
     let probe = Probe::new("jvm deadlock", 1, json!([]));
     let (code, told) = probe.run("+deadlock", 1);
     assert_eq!(code, 1, "{told}");
-    for words in ["deadlock: ", "at probe.Probe.takeMonitorThenLock(", "at probe.Probe.takeLockThenMonitor("] {
+    let monitor = "for a lock (Probe) that \"main\" holds";
+    for words in ["deadlock: ", "in Probe.takeMonitorThenLock:", "in Probe.takeLockThenMonitor:", monitor] {
         assert!(told.contains(words), "{words}: {told}");
     }
+    assert!(told.contains("for a lock (ReentrantLock) that") && !told.contains("the exception:"), "{told}");
+}
+
+#[test]
+fn a_start_that_hangs_shows_the_owner_of_its_lock_and_the_request_of_that_owner() {
+    let probe = Probe::new("jvm hanging start", 1, json!([]));
+    let (_, told) = probe.run("+hanging_start", 1);
+    let files = probe.folder.join(told.lines().find_map(|line| line.strip_prefix("files: ")).expect(&told));
+    let [page, threads] = ["report.html", "threads.txt"].map(|name| fs::read_to_string(files.join(name)).expect(name));
+    for words in [
+        "when the start, begun at 0.000s, has not ended",
+        "for a lock (Hangs.class) that",
+        "a message to localhost:7000",
+    ] {
+        assert!([&told, &page, &threads].iter().all(|text| text.contains(words)), "{words}: {told}");
+    }
+    assert!(told.contains("in Hangs.ask:") && threads.contains("at probe.Hangs.ask(Hangs.java:"), "{told}");
+    succeed(Command::new(tested::program()).arg("report").arg(&files));
+    assert_eq!(fs::read_to_string(files.join("report.html")).expect("a page"), page);
+}
+
+/// The check goes on to another wait when it is interrupted, and ends there.
+#[test]
+fn an_overdue_call_shows_its_stack_at_its_deadline_and_the_thread_that_runs_its_task() {
+    let (_, told) = Probe::new("jvm hanging check", 1, json!([])).run("+hanging_check", 1);
+    for words in [
+        "becomes overdue",
+        "in FutureTask.get for \"worker\"",
+        "in Hangs.check:",
+        "in Semaphore.acquireUninterruptibly",
+    ] {
+        assert!(told.contains(words), "{words}: {told}");
+    }
+}
+
+#[test]
+fn a_call_that_is_never_answered_and_a_shutdown_that_never_ends_show_their_waits() {
+    let probe = Probe::new("jvm hanging store", 1, json!([{ "at": "1s", "do": { "shutdown": 0 } }]));
+    let classes = ["--main", "probe.Hangs", "--class-path", "../jvm-probe/classes", "--output", "."];
+    succeed(build_script().args(classes).current_dir(&probe.folder));
+    let (_, told) = call_line(&probe.folder, "run probe.json --seed 1 --core ./core");
+    for words in ["when the call put, begun at", "in CompletableFuture.join, without a timeout", "in Hangs.put:"] {
+        assert!(told.contains(words), "{words}: {told}");
+    }
+    assert!(told.contains("\"shutdown\" waits since 1.000s") && told.contains("in Hangs.shutdown:"), "{told}");
 }
 
 #[test]

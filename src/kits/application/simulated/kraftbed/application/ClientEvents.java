@@ -44,6 +44,7 @@ public final class ClientEvents {
             return call.proceed();
         }
         instance.openPolls++;
+        instance.pollLoops.onPoll();
         try {
             return call.proceed();
         } finally {

@@ -57,6 +57,7 @@ final class Driver {
             }
             // An instance that is added later may have partitions of its own.
             if (Collections.disjoint(run.fetched, partitionsOf(topic))) {
+                run.instances.values().forEach(instance -> instance.pollLoops.blameStart(instance.main));
                 new Failure("the application reads " + topic.name,
                     "no instance fetches that topic, even without faults",
                     Story.ofInstances()).report();

@@ -55,6 +55,7 @@ final class FinalCheck {
                 || !failure.details().equals(former.details()) ? now : changedAt;
             if (failure != null && (now - changedAt > bed.patience.toMillis()
                 || now - began > bed.patience.toMillis() * EXTENSIONS)) {
+                run.instances.values().forEach(instance -> instance.pollLoops.blameStuck(bed.patience.dividedBy(2)));
                 failure.report();
                 return;
             }

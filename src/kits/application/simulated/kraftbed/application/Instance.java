@@ -39,6 +39,8 @@ public final class Instance implements Server {
     /** The polls that are under way, and the end of the last one. */
     int openPolls;
     long polledAt;
+    final PollLoops pollLoops = new PollLoops(Sim.process());
+    final Thread main;
     private final Node node;
     private final NodeProcess process = Sim.process();
     private boolean isExiting;
@@ -62,7 +64,8 @@ public final class Instance implements Server {
         if (Run.current().phase.compareTo(Run.Phase.FAULTS) <= 0 && AimedFaults.draw(2) == 0) {
             process.scheduler().pauses().begin(1 + AimedFaults.draw(Integer.MAX_VALUE), THREAD_PAUSE_MS_MAX);
         }
-        new Thread(this::runMain, "main").start();
+        main = new Thread(this::runMain, "main");
+        main.start();
     }
 
     /** Null in the driver, and while the simulator only inspects a process. */

@@ -41,14 +41,17 @@ public final class TestRun implements LoneProcess.Driver, TestExecutionListener 
     /** With several results, the latest of these counts. */
     private enum Outcome { ABSENT, SKIPPED, PASSED, TIMED_OUT, FAILED, BLOCKED, NO_RESULT, NOT_SIMULATED }
 
-    /** The moment at which the test's method has thrown. */
-    private record Thrown(long atMs, long expiredWaitMs) { }
+    /** The moment at which the test's method has thrown. Only a recorded run has {@code threads}. */
+    private record Thrown(long atMs, long expiredWaitMs, Map<String, Object> threads) { }
 
     TestRun(Message request) {
         this.request = request;
         process = new LoneProcess(request.number("seed"), this);
         log = new Log(process, request.text("log_level"));
         delays = new Delays(process, Plan.of(request), request.isOn("is_recorded") ? new Story(process, log) : null);
+        if (request.isOn("is_recorded")) {
+            process.recordWaits();
+        }
     }
 
     /** Null outside a run. */
@@ -77,7 +80,7 @@ public final class TestRun implements LoneProcess.Driver, TestExecutionListener 
         try {
             return call.proceed();
         } catch (Throwable e) {
-            run.noteThrow();
+            run.noteThrow(e);
             throw e;
         } finally {
             run.delays.end();
@@ -93,6 +96,9 @@ public final class TestRun implements LoneProcess.Driver, TestExecutionListener 
             case CRASHED -> conclude(Outcome.FAILED, ending.text(), first);
             case BLOCKED -> conclude(outcome == Outcome.FAILED ? outcome : Outcome.BLOCKED, ending.text(), "");
             case NOT_SIMULATED -> conclude(Outcome.NOT_SIMULATED, ending.text(), first);
+        }
+        if (outcome == Outcome.BLOCKED || ending.reason() == LoneProcess.Reason.CRASHED) {
+            result.putIfAbsent("threads", process.dumpOfEnding());
         }
         result.putAll(Map.of("outcome", outcome.name().toLowerCase(Locale.ROOT), "digest",
             "0x%016x".formatted(process.digest()), "virtual_ms", process.now(), "size", delays.size(), "delays",
@@ -158,15 +164,16 @@ public final class TestRun implements LoneProcess.Driver, TestExecutionListener 
         log.print(bytes, from, length);
     }
 
-    private void noteThrow() {
-        thrown = thrown == null ? new Thrown(process.now(), process.expiredWaitMs()) : thrown;
+    private void noteThrow(Throwable e) {
+        thrown = thrown == null ? new Thrown(process.now(), process.expiredWaitMs(), process.dumpOfTimeout(e)) : thrown;
     }
 
     private void fail(Throwable cause) {
-        noteThrow();
+        noteThrow(cause);
         Failure failure = Failure.of(cause, method);
-        boolean isExcused = (failure.namesTimeout() || thrown.expiredWaitMs > 0)
-            && delays.explainTimeout(thrown.atMs, thrown.expiredWaitMs);
+        boolean isTimeout = failure.namesTimeout() || thrown.expiredWaitMs > 0;
+        boolean isExcused = isTimeout && delays.explainTimeout(thrown.atMs, thrown.expiredWaitMs);
+        result.putIfAbsent("threads", isTimeout ? thrown.threads : null);
         result.putIfAbsent("failed_at_ms", thrown.atMs);
         List<Throwable> causes = Failure.causesOf(cause);
         if (causes.getLast() instanceof ClassNotFoundException missing

@@ -15,4 +15,9 @@ public interface Describer {
     }
 
     default void received(ByteBuffer bytes) { }
+
+    /** A distinct name for each request that this end has sent, and that awaits its response. A hang shows them. */
+    default List<String> unanswered() {
+        return List.of();
+    }
 }

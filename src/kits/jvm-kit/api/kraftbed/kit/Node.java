@@ -3,6 +3,7 @@ package kraftbed.kit;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** The machine of a server or of a workload's client, from one start on. It has its own disk, which begins empty. */
@@ -58,6 +59,15 @@ public interface Node {
 
     /** Like {@link #log}, for other outputs that only a trace has. Each output has its {@code type} as a field. */
     default void trace(Supplier<List<Map<String, Object>>> outputs) { }
+
+    /**
+     * A call begins that is overdue after this time.
+     *
+     * @param isWaiter picks the threads of this machine that work on the call. It must change nothing
+     */
+    default Deadline deadline(String call, Duration time, Predicate<Thread> isWaiter) {
+        return Deadline.NONE;
+    }
 
     /** Gives the simulator an output of a {@link Core#feature}. The fields need a fixed order. */
     void output(String type, Map<String, ?> fields);

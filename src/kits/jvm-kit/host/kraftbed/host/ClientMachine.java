@@ -38,6 +38,7 @@ final class ClientMachine<C> extends Machine {
         };
         running = call;
         Thread thread = process.spawn(name, () -> run(part, call));
+        deadline("the workload's " + name, call.timeout(), it -> it == thread);
         process.spawn("timeout", () -> interruptAfter(call.timeout(), thread));
     }
 

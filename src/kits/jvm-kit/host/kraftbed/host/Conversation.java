@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import kraftbed.jvm.json.Answer;
-import kraftbed.jvm.threads.Deadlocks;
 import kraftbed.kit.Core;
 import kraftbed.protocol.Message;
 import kraftbed.protocol.MessageReader;
@@ -73,8 +72,9 @@ final class Conversation {
         }
         Machine machine = world.machines.get(node);
         if (type.equals("list_blocked")) {
-            answer.name("blocked")
-                .value(machine == null ? List.of() : Deadlocks.blocked(machine.process, machine.starter));
+            if (machine != null) {
+                machine.dumpThreads(message.number("now"));
+            }
         } else if (machine == null || !TYPES.contains(type)) {
             answer.text("type", "error").number("code", 10).text("text", "node " + node + " does not expect " + type);
         } else {

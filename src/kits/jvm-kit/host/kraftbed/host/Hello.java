@@ -15,7 +15,7 @@ import kraftbed.kit.Workload;
 /** The answer to {@code hello}. The optional methods that a server overrides decide its features. */
 final class Hello {
     private static final List<String> FEATURES = List.of("log", "settings", "cures", "streams", "wall_clock",
-        "directories", "background_syncs", "disk_errors", "task_stalls", "rare_pauses", "blocked_tasks", "assertions",
+        "directories", "background_syncs", "disk_errors", "task_stalls", "rare_pauses", "thread_dumps", "assertions",
         "fresh_replays", "flow_control", "thread_steps");
     private static final List<String> FAULTS = List.of("cut", "cut_one_way", "isolate", "reset", "stall", "jitter",
         "pause", "kill", "slow_sync", "drift", "offset", "jump", "power", "torn", "lost_sectors", "lost_entries",

@@ -3,6 +3,7 @@ package kraftbed.host;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -12,16 +13,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import kraftbed.jvm.files.Disk;
 import kraftbed.jvm.json.Answer;
 import kraftbed.jvm.network.Network;
 import kraftbed.jvm.threads.MissingLibrary;
 import kraftbed.jvm.threads.NodeProcess;
+import kraftbed.jvm.threads.Overruns;
 import kraftbed.jvm.threads.Sim;
 import kraftbed.jvm.threads.Stacks;
 import kraftbed.jvm.threads.ThreadSteps;
 import kraftbed.kit.Core;
+import kraftbed.kit.Deadline;
 import kraftbed.kit.Describer;
 import kraftbed.kit.Node;
 import kraftbed.protocol.Message;
@@ -35,8 +40,6 @@ abstract class Machine implements Node, NodeProcess.Owner {
     final Core.Description core;
     final NodeProcess process;
     final Disk disk;
-    /** The thread that starts a server; null on the machine of a client. */
-    Thread starter;
     private final Conversation.World world;
     private final Network network;
     private final Answer answer;
@@ -75,6 +78,9 @@ abstract class Machine implements Node, NodeProcess.Owner {
         network = Network.of(process);
         network.tapWith(this::tap);
         steps = settings.isOn("thread_steps") ? process.recordSteps() : null;
+        if (isRecorded) {
+            process.recordOverruns();
+        }
     }
 
     /** Null outside the nodes' threads, and in the neutral process. */
@@ -117,6 +123,29 @@ abstract class Machine implements Node, NodeProcess.Owner {
         if (!findings.isEmpty()) {
             answer.name("cured").value(findings);
             findings.clear();
+        }
+        sendDumps();
+    }
+
+    /** The run ends at this time. */
+    final void dumpThreads(long now) {
+        if (isRecorded) {
+            process.overruns().onEnd(now);
+            sendDumps();
+        }
+    }
+
+    private void sendDumps() {
+        if (isRecorded && process.overruns().takeDumps() instanceof List<?> dumps && !dumps.isEmpty()) {
+            answer.name("thread_dumps").value(dumps);
+        }
+    }
+
+    /** Starts the thread of a work without a time limit. A run without progress shows whether that work has ended. */
+    final void spawn(String name, String work, Runnable code) {
+        Thread thread = process.spawn(name, code);
+        if (isRecorded) {
+            process.overruns().expectEnd(work, thread);
         }
     }
 
@@ -233,13 +262,26 @@ abstract class Machine implements Node, NodeProcess.Owner {
         }
         Describer describer = Sim.quietly(() -> core.describers().apply(isOpener));
         return new Network.Tap() {
+            private final Map<String, Long> sentAt = new LinkedHashMap<>();
+
             @Override
             public String sent(ByteBuffer bytes) {
                 String text = Sim.quietly(() -> describer.sent(bytes));
                 if (text != null) {
                     Sim.quietly(describer::traced).forEach(answer::value);
                 }
+                unanswered();
                 return text;
+            }
+
+            /** A describer has no clock, so a request gets its time when its name first appears. */
+            @Override
+            public Map<String, Long> unanswered() {
+                if (Sim.quietly(describer::unanswered) instanceof List<String> names) {
+                    sentAt.keySet().retainAll(names);
+                    names.forEach(name -> sentAt.putIfAbsent(name, process.now()));
+                }
+                return sentAt;
             }
 
             @Override
@@ -317,6 +359,25 @@ abstract class Machine implements Node, NodeProcess.Owner {
         } catch (RuntimeException e) {
             return "a log line cannot be made: " + e;
         }
+    }
+
+    @Override
+    public final Deadline deadline(String call, Duration time, Predicate<Thread> isWaiter) {
+        if (!isRecorded) {
+            return Deadline.NONE;
+        }
+        Overruns.Call watched = process.overruns().begin(call, TimeUnit.MILLISECONDS.convert(time), isWaiter);
+        return new Deadline() {
+            @Override
+            public void end() {
+                watched.end();
+            }
+
+            @Override
+            public void blame() {
+                watched.blame();
+            }
+        };
     }
 
     @Override

@@ -28,7 +28,7 @@ final class ServerMachine extends Machine {
 
     @Override
     void start() {
-        starter = process.spawn("main", () -> {
+        spawn("main", "the start", () -> {
             try {
                 server = core.starter().start(this);
             } catch (Exception e) {
@@ -57,10 +57,13 @@ final class ServerMachine extends Machine {
             case "shutdown" -> {
                 if (!isStopping) {
                     isStopping = true;
-                    process.spawn("shutdown", this::shutDown);
+                    spawn("shutdown", "the shutdown", this::shutDown);
                 }
             }
-            default -> process.spawn("call", () -> call(message));
+            default -> {
+                Thread thread = process.spawn("call", () -> call(message));
+                deadline("the call " + message.text("type"), requestTimeout(), it -> it == thread);
+            }
         }
     }
 

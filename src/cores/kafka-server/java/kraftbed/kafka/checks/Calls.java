@@ -24,6 +24,7 @@ import kraftbed.kafka.findings.KnownExceptions;
 import kraftbed.kafka.findings.Thrown;
 import kraftbed.kafka.settings.Part;
 import kraftbed.kit.Checklist;
+import kraftbed.kit.Deadline;
 import kraftbed.kit.Node;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.Consumer;
@@ -48,7 +49,8 @@ public final class Calls implements InvocationHandler {
     private final Map<String, Object> settings;
     private final Map<Long, Open> open;
 
-    private record Open(String method, Object client, long beganMs, long timeoutMs, long slackMs, long blockedMs) { }
+    private record Open(String method, Object client, long beganMs, long timeoutMs, long slackMs, long blockedMs,
+        Deadline deadline) { }
 
     /** The open calls of each machine, by their numbers. */
     private static final class OfRun {
@@ -93,10 +95,10 @@ public final class Calls implements InvocationHandler {
         Object[] arguments = given == null ? new Object[0] : given;
         checklist(type).use(method.getName());
         long timeout = timeoutMs(method.getName(), arguments);
-        Ending returned = begin(method, timeout);
+        Ending returned = begin(method, timeout, Thread.currentThread());
         Ending calledBack = null;
         if (arguments.length == 2 && arguments[1] instanceof Callback callback) {
-            Ending ending = calledBack = begin(method, timeout + setting("delivery.timeout.ms"));
+            Ending ending = calledBack = begin(method, timeout + setting("delivery.timeout.ms"), null);
             arguments[1] = (Callback) (at, error) -> {
                 ending.accept(null, error);
                 callback.onCompletion(at, error);
@@ -105,7 +107,7 @@ public final class Calls implements InvocationHandler {
         try {
             Object result = Internals.invoke(method, client, arguments);
             returned.accept(result, null);
-            futuresOf(result).forEach(future -> future.whenComplete(begin(method, timeout)));
+            futuresOf(result).forEach(future -> future.whenComplete(begin(method, timeout, null)));
             return result;
         } catch (RuntimeException e) {
             Stream.of(returned, calledBack).filter(Objects::nonNull).forEach(ending -> ending.accept(null, e));
@@ -125,16 +127,21 @@ public final class Calls implements InvocationHandler {
 
     private interface Ending extends KafkaFuture.BiConsumer<Object, Throwable> { }
 
-    private Ending begin(Method method, long timeoutMs) {
+    /** {@code caller} is null for a call that goes on in the client's own threads, whose names end with its id. */
+    private Ending begin(Method method, long timeoutMs, Thread caller) {
         long number = machine.shared(OfRun.class, OfRun::new).count++;
         // A client notices the time only between two requests, and the simulated timers are late by up to an eighth.
         long slackMs = 2 * setting("request.timeout.ms") + setting("retry.backoff.max.ms") + timeoutMs / 4;
         Object id = settings.get("client.id");
-        Open call = new Open(type.getSimpleName() + "." + method.getName(), id, nowMs(), timeoutMs, slackMs,
-            OfClients.blockedMs(id));
+        String name = type.getSimpleName() + "." + method.getName();
+        long beganMs = nowMs();
+        Deadline deadline = machine.deadline(name + " of " + id, Duration.ofMillis(timeoutMs).plusMillis(slackMs),
+            thread -> caller == null ? thread.getName().endsWith(" " + id) : thread == caller);
+        Open call = new Open(name, id, beganMs, timeoutMs, slackMs, OfClients.blockedMs(id), deadline);
         open.put(number, call);
         return (result, error) -> {
             open.remove(number);
+            deadline.end();
             checkTime(call);
             Throwable cause = error == null ? null : Thrown.innermost(error);
             boolean isAllowed = cause == null || AllowedErrors.has(call.method, cause) || KnownExceptions.has(cause);
@@ -169,6 +176,7 @@ public final class Calls implements InvocationHandler {
         if (isInTime) {
             ENDS_IN_TIME.holds();
         } else {
+            call.deadline.blame();
             ENDS_IN_TIME.breaksIn(call.method, "%s has a timeout of %d ms, and has taken %d ms", call.client,
                 call.timeoutMs, took);
         }

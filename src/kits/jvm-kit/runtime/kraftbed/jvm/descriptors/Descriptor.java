@@ -2,12 +2,14 @@ package kraftbed.jvm.descriptors;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import kraftbed.jvm.threads.Fiber;
 import kraftbed.jvm.threads.Sim;
 import kraftbed.jvm.threads.ThreadHooks;
+import kraftbed.jvm.threads.Wait;
 
 /** What a file descriptor stands for, and the threads and selectors that wait for it. */
-public abstract class Descriptor {
+public abstract class Descriptor implements Wait.Sockets {
     /** The bits of {@code poll} and {@code epoll}. */
     public static final int IN = 1;
     public static final int OUT = 4;
@@ -26,6 +28,11 @@ public abstract class Descriptor {
 
     protected void close() { }
 
+    @Override
+    public List<Map<String, Object>> connections() {
+        return List.of();
+    }
+
     /** Its readiness may have changed. */
     public final void changed() {
         waiters.forEach(Fiber::wake);
@@ -41,6 +48,7 @@ public abstract class Descriptor {
     public final int await(int events, long deadline) {
         Fiber fiber = Sim.fiber();
         int signalsBefore = signals;
+        fiber.expect(Wait.Kind.SOCKETS, this);
         while ((readiness() & (events | ERROR)) == 0 && Sim.process().now() < deadline && signals == signalsBefore) {
             waiters.add(fiber);
             fiber.await(deadline);
@@ -54,7 +62,8 @@ public abstract class Descriptor {
         if ((readiness() & (events | ERROR)) == 0) {
             Fiber fiber = Sim.fiber();
             waiters.add(fiber);
-            ThreadHooks.park(null, false, nanos);
+            fiber.expect(Wait.Kind.SOCKETS, this);
+            ThreadHooks.awaitPermit(false, nanos);
             waiters.remove(fiber);
         }
     }

@@ -3,6 +3,7 @@ package kraftbed.jvm.descriptors;
 import java.io.FileDescriptor;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BooleanSupplier;
 import kraftbed.jvm.jdk.Hook;
 import kraftbed.jvm.jdk.Memory;
@@ -35,6 +36,11 @@ public final class SelectorHooks {
                 }
             }
             return 0;
+        }
+
+        @Override
+        public List<Map<String, Object>> connections() {
+            return interests.stream().flatMap(interest -> interest.descriptor.connections().stream()).toList();
         }
     }
 

@@ -15,6 +15,7 @@ import kraftbed.jvm.threads.ProcessLocal;
 import kraftbed.jvm.threads.Sim;
 import kraftbed.jvm.threads.ThreadSteps;
 import kraftbed.jvm.threads.Unsupported;
+import kraftbed.jvm.threads.Wait;
 import sun.nio.fs.Errno;
 
 /**
@@ -280,6 +281,7 @@ public final class Disk {
         Sync sync = new Sync();
         syncs.put(id, sync);
         change("begin_sync", inode.path()).number("id", id).flag("metadata", withMetadata).end();
+        sync.waiter.expect(Wait.Kind.DISK, inode.path());
         while (syncs.containsKey(id)) {
             sync.waiter.block(Fiber.NEVER);
         }

@@ -52,6 +52,9 @@ public final class Network {
         String sent(ByteBuffer bytes);
 
         void received(ByteBuffer bytes);
+
+        /** The names of the sent requests without a response, each with the time of its sending. */
+        Map<String, Long> unanswered();
     }
 
     private Network(NodeProcess process) {
@@ -143,6 +146,7 @@ public final class Network {
         socket.local = new InetSocketAddress(from, socket.local.getPort() == 0 ? freePort() : socket.local.getPort());
         socket.remote = new InetSocketAddress(address, port);
         socket.state = State.CONNECTING;
+        socket.connectedAt = process.now();
         if (isLocal) {
             onLoopback(socket, () -> connectLocally(socket));
             return;
@@ -156,6 +160,7 @@ public final class Network {
 
     void send(TcpSocket socket, byte[] bytes) {
         ThreadSteps.onWrite(bytes);
+        socket.unansweredSince = socket.unansweredSince < 0 ? process.now() : socket.unansweredSince;
         if (process.lone() != null) {
             process.lone().note(Arrays.hashCode(bytes));
         }

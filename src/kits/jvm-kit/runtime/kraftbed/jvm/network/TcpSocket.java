@@ -6,6 +6,9 @@ import java.net.SocketException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import kraftbed.jvm.descriptors.Descriptor;
 import kraftbed.jvm.jdk.Memory;
 import kraftbed.jvm.threads.Draws;
@@ -36,6 +39,10 @@ final class TcpSocket extends Descriptor {
     TcpSocket localPeer;
     long lastArrival;
     Network.Tap tap;
+    /** When this end has begun to connect, or -1 if it was accepted. */
+    long connectedAt = -1;
+    /** The time of the first write since the last arrival of bytes, or -1. */
+    long unansweredSince = -1;
     final ArrayDeque<TcpSocket> backlog = new ArrayDeque<>(0);
     final SocketOptions options = new SocketOptions();
     private final Network network;
@@ -69,6 +76,27 @@ final class TcpSocket extends Descriptor {
         };
     }
 
+    @Override
+    public List<Map<String, Object>> connections() {
+        if (remote == null) {
+            return List.of();
+        }
+        int node = Addresses.nodeOf(remote.getAddress());
+        Map<String, Object> fields = new TreeMap<>(Map.of("peer", (node < 0 ? "localhost" : "n" + node) + ":"
+            + remote.getPort(), "is_full", state == State.CONNECTED && room() == 0, "requests", requests()));
+        fields.put("connecting_since", state == State.CONNECTING ? connectedAt : null);
+        return List.of(fields);
+    }
+
+    /** Without names from the tap, the bytes of the end that has connected count as one request. */
+    private List<Map<String, Object>> requests() {
+        Map<String, Long> named = tap == null ? Map.of() : tap.unanswered();
+        boolean hasUnnamed = named.isEmpty() && connectedAt >= 0 && unansweredSince >= 0;
+        return (hasUnnamed ? Map.of("a message", unansweredSince) : named).entrySet().stream()
+            .<Map<String, Object>>map(it -> new TreeMap<>(Map.of("name", it.getKey(), "since", it.getValue())))
+            .toList();
+    }
+
     void onConnected(boolean withFlowControl) {
         hasFlowControl = withFlowControl;
         state = state == State.CLOSED ? state : State.CONNECTED;
@@ -82,6 +110,7 @@ final class TcpSocket extends Descriptor {
         } else if (!hasInputEnded) {
             received.add(ByteBuffer.wrap(bytes));
             receivedBytes += bytes.length;
+            unansweredSince = -1;
             moveWindow();
         }
         changed();

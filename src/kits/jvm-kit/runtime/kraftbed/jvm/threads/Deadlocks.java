@@ -1,43 +1,16 @@
 package kraftbed.jvm.threads;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.locks.AbstractOwnableSynchronizer;
 import java.util.concurrent.locks.LockSupport;
 import kraftbed.jvm.jdk.Memory;
 
-/** Finds threads that wait for each other's monitors or exclusive locks, and describes those that wait otherwise. */
+/** Finds threads that wait for each other's monitors or exclusive locks. */
 public final class Deadlocks {
     private static final long OWNER = Memory.field(AbstractOwnableSynchronizer.class, "exclusiveOwnerThread");
 
-    private static final String AWAITS_RESULT = "java.base/.*((Future|FutureTask)\\.(get|join)|Thread\\.join)\\(.*";
-    /** With a timeout, this is how a background thread sleeps until its shutdown. */
-    private static final String AWAITS_LATCH = "java.base/.*CountDownLatch\\.await\\(.*";
-
     private Deadlocks() { }
-
-    /** For the protocol's {@code list_blocked}: the threads that wait for a lock, then the others of note. */
-    public static List<String> blocked(NodeProcess process, Thread starter) {
-        List<String> texts = new ArrayList<>();
-        int atLocks = 0;
-        for (Fiber fiber : process.scheduler.fibers) {
-            Fiber owner = awaitedOwner(fiber);
-            String text = "the thread " + fiber.thread.getName() + " waiting in " + Stacks.inWords(fiber.stack());
-            if (owner != null) {
-                texts.add(atLocks++, text + " for a lock of " + owner.thread.getName() + ", which is in "
-                    + Stacks.inWords(owner.stack()));
-            } else if (fiber.thread == starter || isIn(fiber, AWAITS_RESULT)
-                || fiber.deadline == Fiber.NEVER && isIn(fiber, AWAITS_LATCH)) {
-                texts.add(text);
-            }
-        }
-        return texts;
-    }
-
-    private static boolean isIn(Fiber fiber, String pattern) {
-        return Arrays.stream(fiber.stack()).anyMatch(frame -> frame.toString().matches(pattern));
-    }
 
     /** Ends the process if the running thread, which is about to wait without a timeout, closes a cycle. */
     static void check(Fiber first) {
@@ -48,11 +21,21 @@ public final class Deadlocks {
         if (next != first) {
             return;
         }
-        StringBuilder text = new StringBuilder("deadlock: each of these threads waits for a lock of the next");
+        List<Fiber> cycle = new ArrayList<>();
         do {
-            text.append("\nthread ").append(next.thread.getName()).append(Stacks.inLines(next.stack()));
+            cycle.add(next);
             next = awaitedOwner(next);
         } while (next != first);
+        if (first.process.overruns != null) {
+            first.process.overruns.onDeadlock(cycle);
+        }
+        StringBuilder text = new StringBuilder("deadlock: each of these threads waits for a lock of the next");
+        // The text of a server's crash is a part of the run's digest, also if the run is not recorded.
+        if (first.process.lone == null) {
+            for (Fiber fiber : cycle) {
+                text.append("\nthread ").append(fiber.thread.getName()).append(Stacks.inLines(fiber.stack()));
+            }
+        }
         first.process.crash(text.toString());
     }
 
@@ -67,7 +50,7 @@ public final class Deadlocks {
         return awaitedOwner(Fiber.of(thread)) instanceof Fiber owner ? owner.thread : null;
     }
 
-    private static Fiber awaitedOwner(Fiber fiber) {
+    static Fiber awaitedOwner(Fiber fiber) {
         Object monitor = fiber.monitors.wanted;
         if (monitor != null) {
             Fiber owner = fiber.process.monitors.ownerOf(monitor);

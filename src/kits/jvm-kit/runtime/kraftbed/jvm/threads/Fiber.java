@@ -14,6 +14,9 @@ public final class Fiber {
     public final NodeProcess process;
     final Effort effort = new Effort();
     final Monitors.Held monitors = new Monitors.Held();
+    final Wait waiting = new Wait();
+    /** Null if it has run since the last {@link ThreadDump}. */
+    ThreadDump.Position position = ThreadDump.Position.NONE;
     /** When it continues by itself; {@link #NEVER} unless it is blocked. */
     long deadline = NEVER;
     long priority;
@@ -80,11 +83,13 @@ public final class Fiber {
             Monitors.exit(thread);
             ThreadSteps.onSwitch(this);
             process.scheduler.remove(this);
+            waiting.lastWoken = null;
         }
     }
 
     void resume() {
         Sim.run(this);
+        position = null;
         if (process.lone != null) {
             process.lone.onTurn(this);
         }
@@ -100,6 +105,11 @@ public final class Fiber {
         } finally {
             Sim.run(null);
         }
+    }
+
+    /** Names the thing that the following calls of {@link #await} or {@link #block} wait for. */
+    public void expect(Wait.Kind kind, Object awaited) {
+        waiting.begin(kind, awaited, process.now());
     }
 
     /** Waits for {@link #wake} or the deadline. The caller checks its condition again afterwards. */
@@ -122,8 +132,22 @@ public final class Fiber {
 
     /** Lets time pass, whatever other threads do: as if the processor were busy. */
     public void stall(long millis) {
+        stall(millis, Wait.Kind.PAUSE);
+    }
+
+    private void stall(long millis, Wait.Kind reason) {
         for (long until = process.now() + millis; process.now() < until;) {
+            holdUp(until, reason);
+        }
+    }
+
+    /** Blocks for a reason of the kit, and not of the program. */
+    void holdUp(long until, Wait.Kind reason) {
+        waiting.holdUp = reason;
+        try {
             block(until);
+        } finally {
+            waiting.holdUp = null;
         }
     }
 
@@ -139,7 +163,13 @@ public final class Fiber {
     }
 
     public void wake() {
+        if (Sim.fiber != null && Sim.fiber != this) {
+            Sim.fiber.waiting.lastWoken = this;
+        }
         if (isBlocked) {
+            if (waiting.holdUp == null) {
+                waiting.wasWokenInVain = Sim.fiber == null && process.now() < deadline;
+            }
             isBlocked = false;
             deadline = NEVER;
             process.scheduler.makeReady(this);
@@ -166,7 +196,8 @@ public final class Fiber {
     public void spend(int amount) {
         int millis = countsEffort() ? effort.add(amount) : 0;
         if (millis > 0 && canWait()) {
-            stall(process.lone == null ? millis : effort.sleepOnly(process.lone.untilNextChange(millis)));
+            stall(process.lone == null ? millis : effort.sleepOnly(process.lone.untilNextChange(millis)),
+                Wait.Kind.SPIN);
         }
     }
 
@@ -212,6 +243,7 @@ public final class Fiber {
         }
         real = null;
         code = null;
+        position = ThreadDump.Position.NONE;
         isBlocked = false;
     }
 }

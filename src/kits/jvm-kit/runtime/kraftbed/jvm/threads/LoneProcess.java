@@ -1,6 +1,7 @@
 package kraftbed.jvm.threads;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import kraftbed.jvm.json.Answer;
@@ -23,6 +24,8 @@ public final class LoneProcess implements NodeProcess.Owner {
     private long digest;
     private int nanos;
     private Ending ending;
+    /** Null unless the run is recorded. */
+    private Timeouts timeouts;
 
     /** The kinds of moment at which a thread can be delayed. {@code WAKE} includes the start of a thread. */
     public enum Site { POINT, WAKE, PACKET, SYNC }
@@ -69,6 +72,22 @@ public final class LoneProcess implements NodeProcess.Owner {
         return process.recordSteps();
     }
 
+    /** Lets a failure show the waits of the threads. Call it before {@link #run}. */
+    public void recordWaits() {
+        process.recordOverruns();
+    }
+
+    /** The thread dump for an exception that the running thread has caught, if that is a timeout. May be null. */
+    public Map<String, Object> dumpOfTimeout(Throwable thrown) {
+        return timeouts != null && timeouts.before(thrown) instanceof ThreadDump dump ? dump.fields() : null;
+    }
+
+    /** The thread dump of a recorded run that has ended in a deadlock or stays blocked, and otherwise null. */
+    public Map<String, Object> dumpOfEnding() {
+        List<Map<String, Object>> dumps = process.overruns == null ? List.of() : process.overruns.takeDumps();
+        return dumps.isEmpty() ? null : dumps.getLast();
+    }
+
     /**
      * Runs the code in the thread "main" until it returns, or for at most so much virtual time.
      *
@@ -81,9 +100,14 @@ public final class LoneProcess implements NodeProcess.Owner {
             code.run();
             end(Reason.FINISHED, "");
         });
+        timeouts = process.overruns == null ? null : new Timeouts(process, Fiber.of(main));
         for (long next = process.finish(); ending == null; next = process.finish()) {
             if (next < 0 || next > millisMax) {
-                ending = new Ending(Reason.BLOCKED, String.join("\n", Deadlocks.blocked(process, main)));
+                ending = new Ending(Reason.BLOCKED, "");
+                if (process.overruns != null) {
+                    process.overruns.blameAtEnd("the test", null, List.of(main));
+                    process.overruns.onEnd(now());
+                }
                 break;
             }
             process.answer().clear();
@@ -97,6 +121,9 @@ public final class LoneProcess implements NodeProcess.Owner {
     public void advance(long millis) {
         nanos = 0;
         process.begin(now() + millis, 0);
+        if (timeouts != null) {
+            timeouts.onTime();
+        }
     }
 
     public void pause(long millis) {
@@ -211,6 +238,12 @@ public final class LoneProcess implements NodeProcess.Owner {
     void afterWait(long expiredMs) {
         Sim.fiber.strand.expiredWaitMs = expiredMs;
         at(Site.WAKE);
+    }
+
+    void onInterrupt(Fiber fiber) {
+        if (timeouts != null) {
+            timeouts.onInterrupt(fiber);
+        }
     }
 
     void afterSleep() {

@@ -101,6 +101,7 @@ public final class Monitors {
             exit(object);
         }
         fiber.monitors.awaited = object;
+        fiber.expect(Wait.Kind.SIGNAL, object);
         process.monitors.waiting.add(fiber);
         long end = millis == 0 ? Fiber.NEVER : process.scheduler.deadline(millis);
         boolean isNotified;
@@ -154,6 +155,7 @@ public final class Monitors {
 
     private void contend(Fiber fiber, Object object) {
         fiber.monitors.wanted = object;
+        fiber.expect(Wait.Kind.LOCK, object);
         entering.add(fiber);
         while (ownerOf(object) != null) {
             Deadlocks.check(fiber);

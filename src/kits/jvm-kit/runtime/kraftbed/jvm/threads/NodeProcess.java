@@ -26,6 +26,8 @@ public final class NodeProcess {
     Draws random;
     /** Null unless the run is compared with another. */
     ThreadSteps steps;
+    /** Null unless the run is recorded. */
+    Overruns overruns;
     /** The last refusal of {@link MissingLibrary}, or null. */
     Error refusedLibrary;
     private final Map<Class<?>, Object> attachments = new HashMap<>();
@@ -67,6 +69,9 @@ public final class NodeProcess {
 
     /** Begins a step at this time of the node's clock. */
     public void begin(long millis, long wallOffsetMillis) {
+        if (overruns != null) {
+            overruns.onTime(millis);
+        }
         now = millis;
         wallOffset = wallOffsetMillis;
         if (startedAt < 0) {
@@ -80,6 +85,16 @@ public final class NodeProcess {
     public ThreadSteps recordSteps() {
         steps = new ThreadSteps(this);
         return steps;
+    }
+
+    /** Call it before the first step. */
+    public void recordOverruns() {
+        overruns = new Overruns(this);
+    }
+
+    /** Null unless the run is recorded. */
+    public Overruns overruns() {
+        return overruns;
     }
 
     /** Runs the threads until all wait. Returns when the next step is due, or -1. */

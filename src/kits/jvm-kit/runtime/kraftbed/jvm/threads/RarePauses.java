@@ -86,7 +86,7 @@ public final class RarePauses {
     private void pause(Fiber fiber, int millis) {
         process.output("paused").number("ms", millis).text("text", Stacks.inWords(fiber.stack())).end();
         for (long end = process.now() + millis; factor != 0 && process.now() < end;) {
-            fiber.block(end);
+            fiber.holdUp(end, Wait.Kind.PAUSE);
         }
     }
 

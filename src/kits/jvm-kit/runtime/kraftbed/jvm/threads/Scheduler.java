@@ -66,6 +66,9 @@ public final class Scheduler {
         Fiber fiber = new Fiber(process, thread);
         fiber.start();
         fibers.add(fiber);
+        if (Sim.fiber != null) {
+            Sim.fiber.waiting.lastWoken = fiber;
+        }
         if (process.lone == null) {
             fiber.priority = draws.next();
         } else {
@@ -161,7 +164,7 @@ public final class Scheduler {
         fiber.spend(passed * Effort.POINT);
         if (stallOneIn > 0 && draws.below(stallOneIn * POINTS_PER_STALL_CHANCE) < passed && fiber.canWait()) {
             for (long end = process.now() + 1 + draws.below(stallMsMax); stallOneIn > 0 && process.now() < end;) {
-                fiber.block(end);
+                fiber.holdUp(end, Wait.Kind.PAUSE);
             }
         } else if (draws.below(pointsPerMilli) < passed && fiber.canWait()) {
             fiber.stall(1);

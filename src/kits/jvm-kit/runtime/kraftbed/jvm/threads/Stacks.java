@@ -1,7 +1,9 @@
 package kraftbed.jvm.threads;
 
 import java.lang.invoke.AddedMethods;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -10,6 +12,9 @@ import java.util.stream.Stream;
 public final class Stacks {
     private static final Pattern HIDDEN =
         Pattern.compile("kraftbed\\.(host|junit|natives|kit\\.Invocation)|org\\.(junit|mockito)\\.");
+    private static final String INVOCATION = "kraftbed.kit.Invocation";
+    /** It calls an application's {@code main}, and waits for the end of that application. */
+    private static final String SUPERVISOR = "kraftbed.application.Instance";
     /** The kit calls the code of each simulated thread in this method. */
     private static final String FIBER = Fiber.class.getName();
     private static final String OUTERMOST = "runToEnd";
@@ -45,6 +50,32 @@ public final class Stacks {
         return last.getClassName() + "." + last.getMethodName();
     }
 
+    /** The same in short; null if the program has called the kit, or the stack has no frame of the program. */
+    static String callOfJdk(StackTraceElement[] stack) {
+        List<StackTraceElement> frames = ofThread(stack).toList();
+        int count = (int) frames.stream().takeWhile(frame -> frame.getModuleName() != null).count();
+        if (count == 0 || count == frames.size() || frames.get(count - 1).getClassName().startsWith("kraftbed.")) {
+            return null;
+        }
+        return nameOf(frames.get(count - 1));
+    }
+
+    /** The frames of the program, without those that an {@code Around} puts between a method and its caller. */
+    static Stream<StackTraceElement> withoutWrappers(StackTraceElement[] stack) {
+        List<StackTraceElement> kept = new ArrayList<>();
+        for (int i = 0; i < stack.length; i++) {
+            if (!stack[i].getClassName().equals(INVOCATION)) {
+                kept.add(stack[i]);
+                continue;
+            }
+            // The wrapper has no line.
+            while (i < stack.length && (stack[i].getLineNumber() >= 0 || stack[i].getModuleName() != null)) {
+                i++;
+            }
+        }
+        return own(kept.toArray(StackTraceElement[]::new)).filter(it -> !it.getClassName().equals(SUPERVISOR));
+    }
+
     /** Whether the innermost frames of the program are in one class. */
     static boolean shareClass(StackTraceElement[] left, StackTraceElement[] right) {
         return own(left).findFirst().map(StackTraceElement::getClassName)
@@ -59,7 +90,10 @@ public final class Stacks {
     }
 
     private static String brief(StackTraceElement frame) {
-        String type = frame.getClassName().substring(frame.getClassName().lastIndexOf('.') + 1);
-        return type + "." + frame.getMethodName() + ":" + frame.getLineNumber();
+        return nameOf(frame) + ":" + frame.getLineNumber();
+    }
+
+    private static String nameOf(StackTraceElement frame) {
+        return frame.getClassName().substring(frame.getClassName().lastIndexOf('.') + 1) + "." + frame.getMethodName();
     }
 }

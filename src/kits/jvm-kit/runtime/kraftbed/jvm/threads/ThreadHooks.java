@@ -2,6 +2,7 @@ package kraftbed.jvm.threads;
 
 import java.util.Arrays;
 import java.util.concurrent.Executor;
+import java.util.concurrent.locks.LockSupport;
 import jdk.internal.misc.InnocuousThread;
 import kraftbed.jvm.jdk.Hook;
 
@@ -72,7 +73,11 @@ public final class ThreadHooks {
 
     @Hook(value = "java/lang/Thread.interrupt0", when = "isOfProgram")
     public static void interrupt(Thread thread) {
-        reach(thread).wake();
+        Fiber fiber = reach(thread);
+        if (fiber.process.lone != null) {
+            fiber.process.lone.onInterrupt(fiber);
+        }
+        fiber.wake();
     }
 
     @Hook({"java/lang/Thread.yield0", "java/lang/Thread.onSpinWait"})
@@ -106,6 +111,7 @@ public final class ThreadHooks {
         if (nanos == 0) {
             giveWay();
         }
+        Sim.fiber.expect(Wait.Kind.TIMER, null);
         for (long end = Sim.process.scheduler.deadlineOfNanos(nanos); Sim.process.now() < end;) {
             Sim.fiber.await(end);
             checkInterrupt();
@@ -117,6 +123,12 @@ public final class ThreadHooks {
 
     @Hook("jdk/internal/misc/Unsafe.park")
     public static void park(Object unsafe, boolean isAbsolute, long time) {
+        Sim.fiber.expect(Wait.Kind.SIGNAL, LockSupport.getBlocker(Sim.fiber.thread));
+        awaitPermit(isAbsolute, time);
+    }
+
+    /** The caller has named the awaited thing. */
+    public static void awaitPermit(boolean isAbsolute, long time) {
         Fiber fiber = Sim.fiber;
         Scheduler scheduler = Sim.process.scheduler;
         long end = isAbsolute ? scheduler.deadline(Math.max(0, time - Sim.process.wallClock()))

@@ -22,6 +22,7 @@ public final class Requests implements Describer {
     private final Frames outgoing = new Frames();
     private final Frames incoming = new Frames();
     private final Queue<Message> unanswered = new ArrayDeque<>();
+    private final OpenRequests open = new OpenRequests();
     /** The messages that the last sent bytes have completed. */
     private List<Message> messages = List.of();
 
@@ -65,7 +66,7 @@ public final class Requests implements Describer {
         if (!bytes.hasRemaining()) {
             return null;
         }
-        messages = outgoing.add(bytes).stream().map(it -> isClient ? Message.parseRequest(it) : response(it)).toList();
+        messages = outgoing.add(bytes).stream().map(it -> isClient ? request(it) : response(it)).toList();
         return messages.isEmpty() ? "a part of a " + direction() : messages.stream()
             .map(this::words).collect(Collectors.joining("; "));
     }
@@ -82,7 +83,19 @@ public final class Requests implements Describer {
     public void received(ByteBuffer bytes) {
         if (!isClient) {
             incoming.add(bytes).forEach(frame -> unanswered.add(Message.parseRequest(frame)));
+        } else if (!open.names().isEmpty()) {
+            incoming.add(bytes).forEach(open::onResponse);
         }
+    }
+
+    @Override
+    public List<String> unanswered() {
+        return open.names();
+    }
+
+    private Message request(ByteBuffer frame) {
+        open.onRequest(frame);
+        return Message.parseRequest(frame);
     }
 
     private Message response(ByteBuffer frame) {
