@@ -10,6 +10,7 @@ use serde_json::{Value, json};
 
 use crate::foreign::Process;
 use crate::foreign::limits::{self, Limits};
+use crate::junit::explanation::Explanation;
 use crate::junit::run::{CALM, Delay, Run, Size, Test};
 use crate::junit::selection::Selection;
 
@@ -32,16 +33,18 @@ pub(crate) struct Request<'a> {
     pub delays: Option<&'a [Delay]>,
     /// With a level, the run records its delays and its log.
     pub log_level: Option<&'a str>,
+    /// The moment whose sequel a run lists, or whose delay an explanation leaves out.
+    pub followed: Option<u64>,
 }
 
 impl Request<'_> {
     /// The run without delays.
     pub fn calm(test: &Test) -> Request<'_> {
-        Request { test, seed: CALM, calm: Size::default(), delays: None, log_level: None }
+        Request { test, seed: CALM, calm: Size::default(), delays: None, log_level: None, followed: None }
     }
 
     fn message(self, kind: &str) -> Value {
-        let Request { test, seed, calm, delays, log_level } = self;
+        let Request { test, seed, calm, delays, log_level, followed } = self;
         let invocation = test.invocation.map_or(String::new(), |it| format!("/[test-template-invocation:#{it}]"));
         let listed =
             delays.into_iter().flatten().map(|it| json!({"moment": it.moment, "kind": it.kind, "amount": it.amount}));
@@ -54,6 +57,7 @@ impl Request<'_> {
             "limit_ms": VIRTUAL_MS_MAX + 4 * calm.ms * u64::from(seed != CALM),
             "is_recorded": log_level.is_some(),
             "log_level": log_level,
+            "followed": followed,
         })
     }
 }
@@ -148,6 +152,11 @@ impl Jvm {
     /// Makes the run twice, and returns the first step of a thread that differs, in both runs.
     pub fn compare(&mut self, request: Request<'_>) -> Option<[String; 2]> {
         self.ask(&request.message("compare")).ok()
+    }
+
+    /// Makes the run with probes, and also the run without the followed delay. Ask such a JVM for nothing else.
+    pub fn explain(&mut self, request: Request<'_>) -> Result<Explanation, String> {
+        self.ask(&Request { log_level: None, ..request }.message("explain"))
     }
 
     fn ask<Answer: DeserializeOwned>(&mut self, message: &Value) -> Result<Answer, String> {

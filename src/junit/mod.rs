@@ -5,13 +5,15 @@
 //!
 //! [`selection`] reads the user's patterns, [`jvm`] asks for runs, and [`sweep`] decides which runs to make. [`results`]
 //! judges each test, and [`story`] and [`reports`] present the judgement. A [`saved`] run has its delays, from which
-//! [`shrinker`] removes those that the failure does not need.
+//! [`shrinker`] removes those that the failure does not need. [`search`] makes its runs, and gets the [`explanation`].
 
+pub(crate) mod explanation;
 pub(crate) mod jvm;
 pub(crate) mod reports;
 pub(crate) mod results;
 pub(crate) mod run;
 pub(crate) mod saved;
+pub(crate) mod search;
 pub(crate) mod selection;
 pub(crate) mod shrinker;
 pub(crate) mod story;

@@ -55,6 +55,9 @@ pub(crate) struct Trouble {
     pub place: String,
     pub story: String,
     pub replay: String,
+    /// If `replay` is that of a smaller run, the command for the whole seed, which needs no file.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub replay_of_seed: Option<String>,
     pub folder: Option<PathBuf>,
 }
 

@@ -2,6 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
+use crate::junit::explanation::Explanation;
 use crate::trace::threads::ThreadDump;
 
 /// A test method, or one invocation of a parameterized method.
@@ -46,6 +47,12 @@ pub(crate) struct Run {
     pub threads: Option<ThreadDump>,
     #[serde(skip_serializing)]
     pub log: Vec<String>,
+    /// The moments of one thread after the moment that the request follows.
+    #[serde(skip_serializing)]
+    pub sequel: Vec<u64>,
+    /// Further runs in another JVM give it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub explanation: Option<Explanation>,
 }
 
 /// How a run has ended.

@@ -35,7 +35,7 @@ impl Saved {
 
     /// The request that repeats it from its list of delays.
     pub fn request(&self) -> Request<'_> {
-        Request { test: &self.test, seed: self.seed, calm: self.calm, delays: Some(&self.run.delays), log_level: None }
+        Request { seed: self.seed, calm: self.calm, delays: Some(&self.run.delays), ..Request::calm(&self.test) }
     }
 
     /// Its usual folder below that of all tests.
@@ -48,11 +48,16 @@ impl Saved {
 
     /// Writes this file, and beside it the story, the log and the threads.
     pub fn write(&self, file: &Path) -> Result<(), WriteError> {
-        files::put(&file.with_extension("txt"), (story::of(&self.run) + "\n").as_bytes())?;
         files::put(&file.with_extension("log"), (self.run.log.join("\n") + "\n").as_bytes())?;
         if let Some(dump) = &self.run.threads {
             files::put(&file.with_extension(threads::FILE), threads::whole_of_test(dump).as_bytes())?;
         }
+        self.write_without_log(file)
+    }
+
+    /// For a run that was read from its file, which does not have the log.
+    pub fn write_without_log(&self, file: &Path) -> Result<(), WriteError> {
+        files::put(&file.with_extension("txt"), (story::of(&self.run) + "\n").as_bytes())?;
         files::put(file, schema::compact(self).as_bytes())
     }
 }

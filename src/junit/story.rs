@@ -1,4 +1,6 @@
 //! A run in words: how it has ended, and each delay with its thread, its source line, and the code that ran meanwhile.
+//!
+//! The race of an explanation takes the place of that code.
 
 use std::cmp::Reverse;
 
@@ -16,8 +18,8 @@ pub(crate) fn of(run: &Run) -> String {
         .as_deref()
         .map_or("the test".to_owned(), |name| format!("\"{}\"", plain::line(name.trim_matches('"'))));
     let at_ms = run.failed_at_ms.unwrap_or(run.virtual_ms);
-    let mut lines = if run.outcome.is_trouble() { delays(&run.delays) } else { Vec::new() };
-    lines.extend(run.uncaught.iter().take(SHOWN_MAX).map(|text| indented(text).trim_start().to_owned()));
+    let uncaught = run.uncaught.iter().take(SHOWN_MAX);
+    let mut lines = Vec::from_iter(uncaught.map(|text| indented(text).trim_start().to_owned()));
     lines.push(match run.outcome {
         Outcome::Passed => format!("at {at_ms} ms, {name} passes"),
         Outcome::Absent => "the test has no invocation of this number".to_owned(),
@@ -30,7 +32,10 @@ pub(crate) fn of(run: &Run) -> String {
     });
     lines.extend((!run.message.is_empty()).then(|| indented(&run.message)));
     lines.extend(run.threads.iter().map(|dump| plain::folded(&threads::of_test(dump).join("\n  "))));
-    lines.join("\n")
+    let mut beginning = if run.outcome.is_trouble() { delays(run) } else { Vec::new() };
+    let room = LINES.saturating_sub(beginning.len() + lines.iter().map(|it| it.lines().count()).sum::<usize>());
+    beginning.extend(run.explanation.iter().flat_map(|it| it.lines(&run.delays, room)));
+    [beginning, lines].concat().join("\n")
 }
 
 /// The lines about a seed that does not replay, with the first step that differs if that is known.
@@ -46,10 +51,12 @@ pub(crate) fn of_difference(steps: Option<[String; 2]>) -> String {
 
 /// The lines about all troubles of a test.
 pub(crate) fn of_test(test: &TestResult) -> String {
-    let of = |Trouble { seed, story, replay, folder, .. }: &Trouble| {
+    let of = |Trouble { seed, story, replay, replay_of_seed, folder, .. }: &Trouble| {
         let head = if *seed == CALM { "without delays".to_owned() } else { format!("with seed {seed}") };
         let files = folder.iter().map(|folder| format!("\nfiles: {}", plain::line(folder.display())));
-        format!("{head}:\n{}{}\nreplay: {}", indented(story), files.collect::<String>(), plain::line(replay))
+        let whole = replay_of_seed.iter().map(|replay| format!("\nwhole seed: {}", plain::line(replay)));
+        let further: String = files.chain(whole).collect();
+        format!("{head}:\n{}{further}\nreplay: {}", indented(story), plain::line(replay))
     };
     Vec::from_iter(test.troubles.iter().map(of)).join("\n")
 }
@@ -59,15 +66,18 @@ pub(crate) fn word(exit: Exit) -> String {
     if exit == Exit::Violated { "FAILED".to_owned() } else { exit.word().replace('_', " ").to_uppercase() }
 }
 
-fn delays(all: &[Delay]) -> Vec<String> {
+fn delays(run: &Run) -> Vec<String> {
+    let (all, compared) = (&run.delays, run.explanation.as_ref().and_then(|it| it.compared));
     if all.len() <= TOLD_MAX {
+        let has_details = all.len() <= DETAILED_MAX && run.explanation.as_ref().is_none_or(|it| it.race.is_none());
+        let details = |delay| if has_details { details(delay) } else { Vec::new() };
         return all.iter().flat_map(|delay| [vec![sentence(delay)], details(delay)].concat()).collect();
     }
-    let mut longest = Vec::from_iter(all.iter().filter(|delay| delay.millis() > 1));
-    longest.sort_stable_by_key(|delay| Reverse(delay.millis()));
+    let mut longest = Vec::from_iter(all.iter().filter(|delay| delay.millis() > 1 || Some(delay.moment) == compared));
+    longest.sort_stable_by_key(|delay| (Some(delay.moment) != compared, Reverse(delay.millis())));
     longest.truncate(SHOWN_MAX);
     longest.sort_stable_by_key(|delay| delay.at_ms);
-    let more = if longest.is_empty() { "" } else { ". The longest:" };
+    let more = if longest.is_empty() { "" } else { ". Among them:" };
     let head = format!("the run has {} delays; `shrink` finds those that matter{more}", all.len());
     [head].into_iter().chain(longest.into_iter().map(sentence)).collect()
 }
@@ -87,11 +97,11 @@ fn sentence(delay: &Delay) -> String {
 }
 
 fn details(delay: &Delay) -> Vec<String> {
-    let callers = delay.stack.iter().skip(1).map(|frame| format!("called by {frame}"));
+    let callers = delay.stack.get(1..).filter(|it| !it.is_empty()).map(|it| format!("called by {}", it.join(", ")));
     let (shown, others) = delay.meanwhile.split_at(delay.meanwhile.len().min(SHOWN_MAX));
     let shown = shown.iter().map(|it| format!("meanwhile, \"{}\" runs {}", it.thread, it.lines.join(", ")));
     let others = (!others.is_empty()).then(|| format!("and {}", counted(others.len(), "further thread")));
-    callers.chain(shown).chain(others).map(|line| format!("  {}", plain::line(line))).collect()
+    callers.into_iter().chain(shown).chain(others).map(|line| format!("  {}", plain::line(line))).collect()
 }
 
 /// No line of a test's text begins like a line of kraftbed.
@@ -99,8 +109,14 @@ fn indented(text: &str) -> String {
     Vec::from_iter(text.lines().map(|line| format!("  {}", plain::line(line.replace('\t', "  "))))).join("\n")
 }
 
-/// A story with more delays names only the longest.
-const TOLD_MAX: usize = 12;
+/// The length at which a story leaves out the less important parts of its explanation.
+const LINES: usize = 38;
+
+/// A story with more delays names only the longest, and the one that its explanation compares.
+const TOLD_MAX: usize = 8;
+
+/// A story with more delays has one line for each.
+const DETAILED_MAX: usize = 3;
 
 /// The length of each list that is cut.
 const SHOWN_MAX: usize = 4;

@@ -189,7 +189,8 @@ impl Sweep<'_> {
         }
         let story = story::of_difference(Jvm::new(&jvm.command).compare(request));
         let replay = (self.settings.replay)(&name, seed);
-        let trouble = Trouble { seed, outcome, place: String::new(), story, replay, folder: None };
+        let trouble =
+            Trouble { seed, outcome, place: String::new(), story, replay, replay_of_seed: None, folder: None };
         self.state().results.tests.entry(name).or_default().add_trouble(trouble);
     }
 
@@ -209,7 +210,15 @@ impl Sweep<'_> {
                 (*unwritten, folder) = (Some(error), None);
             }
             let (story, replay) = (story::of(run), (self.settings.replay)(&name, seed));
-            Trouble { seed, outcome: run.outcome, place: run.place.clone(), story, replay, folder }
+            Trouble {
+                seed,
+                outcome: run.outcome,
+                place: run.place.clone(),
+                story,
+                replay,
+                replay_of_seed: None,
+                folder,
+            }
         });
         *runs += 1;
         let is_news = run.outcome.is_failure() && test.is_new(u64::MAX, run.outcome, &run.place);

@@ -76,9 +76,12 @@ pub(crate) struct Arguments {
     #[arg(long, value_name = "LEVEL", value_parser = ["debug", "info", "warn", "error"], ignore_case = true)]
     #[arg(default_value = LOG_LEVEL)]
     pub log_level: String,
-    /// Reduce each failure to the delays that it needs.
+    /// Search for up to 10 minutes for the delays that each failure needs. Without it, the search is short.
     #[arg(long, conflicts_with = "replay")]
     pub shrink: bool,
+    /// Make no further runs to shrink or to explain a failure.
+    #[arg(long, conflicts_with = "shrink")]
+    pub no_shrink: bool,
     /// Measure with JaCoCo which code the runs reach. With values, only the files count whose paths contain one of them.
     #[arg(long, value_name = "PATH", num_args = 0..=1, require_equals = true, value_delimiter = ',')]
     pub coverage: Option<Vec<String>>,
@@ -114,7 +117,7 @@ const OF_SWEEP: [&str; 5] = ["seeds", "seed_base", "partition", "coverage", "jun
 const EXAMPLES: &str = "\
 Examples:
   kraftbed junit                                      all tests of the Maven project in this folder
-  kraftbed junit QueueTest --seeds 500 --shrink       one class, and the few delays behind each failure
+  kraftbed junit QueueTest --seeds 500                one class, and the race behind each failure
   kraftbed junit 'QueueTest#drains' --seed 7 --debug  one run, under a debugger
   kraftbed junit --kafka 4.3.1 TransactionsTest       tests of Kafka
 

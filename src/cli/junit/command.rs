@@ -3,7 +3,7 @@
 
 use std::error::Error;
 use std::path::Path;
-use std::time::Instant;
+use std::time::{Duration, Instant};
 
 use crate::campaign::store::files;
 use crate::cli::junit::arguments::Arguments;
@@ -21,6 +21,7 @@ use crate::junit::jvm::{Found, Jvm, Request};
 use crate::junit::results::{self, Results};
 use crate::junit::run::{CALM, Outcome, Run, Test};
 use crate::junit::saved::{self, Saved};
+use crate::junit::search::Jvms;
 use crate::junit::selection::Selection;
 use crate::junit::story;
 use crate::junit::sweep::{self, Progress, Settings};
@@ -38,7 +39,7 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     let program = build(&arguments.subject(), arguments.coverage.as_deref())?;
     let mut jvm = Jvm::new(&program.command);
     if let Some(saved) = saved {
-        return replay(arguments, jvm, saved.request(), "replay.json");
+        return replay(arguments, jvm, saved.request(), Some(&saved.run));
     }
     let search = Task::begin("looking for tests");
     let found = jvm.find(&program.roots, &selection, &arguments.tag)?;
@@ -56,7 +57,7 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
             let test = Test { invocation: test.invocation.or(test.is_parameterized.then_some(1)), ..test.clone() };
             let _task = Task::begin(format_args!("running {} without delays", test.name()));
             let calm = if seed == CALM { Run::default() } else { jvm.run(Request::calm(&test)) };
-            replay(arguments, jvm, Request { seed, calm: calm.size, ..Request::calm(&test) }, saved::RUN)
+            replay(arguments, jvm, Request { seed, calm: calm.size, ..Request::calm(&test) }, None)
         }
         (Some(_), tests) => Err(format!("the patterns select {} tests; --seed replays one", tests.len()).into()),
         (None, _) => sweep_and_report(arguments, &program, found, jvm),
@@ -73,7 +74,13 @@ pub(super) fn replay_line(subject: &Subject, words: &str) -> String {
     format!("{} junit {words}{}{}", show::program(), subject.options(), core_limits::replay_options())
 }
 
-fn replay(arguments: &Arguments, mut jvm: Jvm, request: Request<'_>, file: &str) -> Result<Exit, Box<dyn Error>> {
+/// `stored` is the run of a file with delays.
+fn replay(
+    arguments: &Arguments,
+    mut jvm: Jvm,
+    request: Request<'_>,
+    stored: Option<&Run>,
+) -> Result<Exit, Box<dyn Error>> {
     if let Some(port) = arguments.debug {
         progress::stop();
         let (agent, advice) = debug::agent(port)?;
@@ -82,7 +89,12 @@ fn replay(arguments: &Arguments, mut jvm: Jvm, request: Request<'_>, file: &str)
         remark(format_args!("the test {advice}"));
     }
     let _task = Task::begin(format_args!("running {} with seed {}", request.test.name(), request.seed));
-    let run = jvm.run(Request { log_level: Some(&arguments.log_level), ..request });
+    let mut run = jvm.run(Request { log_level: Some(&arguments.log_level), ..request });
+    run.explanation = stored.filter(|it| it.digest == run.digest).and_then(|it| it.explanation.clone());
+    let is_calm_failure = run.outcome.is_failure() && run.delays.is_empty();
+    if is_calm_failure && run.explanation.is_none() && arguments.debug.is_none() && !arguments.no_shrink {
+        shrink::explain(&mut Jvms::new(&jvm.command), request, &mut run);
+    }
     let saved = Saved::new(&arguments.subject(), request, run);
     let exit = match saved.run.outcome {
         Outcome::Passed => Exit::Passed,
@@ -95,7 +107,7 @@ fn replay(arguments: &Arguments, mut jvm: Jvm, request: Request<'_>, file: &str)
             "some delays of the file did not occur, so the code has changed; only a sweep shows whether it is fixed",
         );
     }
-    let file = saved.folder(&arguments.folder()).join(file);
+    let file = saved.folder(&arguments.folder()).join(if stored.is_some() { "replay.json" } else { saved::RUN });
     let unwritten = saved.write(&file).err();
     say_lines(story::of(&saved.run))?;
     say(format_args!("log: {}", file.with_extension("log").display()))?;
@@ -107,7 +119,9 @@ fn sweep_and_report(arguments: &Arguments, program: &Program, found: Found, jvm:
     let (interrupted, folder) = (Interrupted::catch()?, arguments.folder());
     // `merge` must not take an earlier result for that of a job which was killed.
     let _ = std::fs::remove_file(folder.join(results::JSON));
-    let (mut results, mut unwritten) = sweep(arguments, found, jvm, &interrupted)?;
+    let time_limit = environment::TIME_LIMIT.or_flag(arguments.time_limit, numbers::duration)?;
+    let deadline = time_limit.and_then(|limit| Instant::now().checked_add(limit));
+    let (mut results, mut unwritten) = sweep(arguments, found, jvm, time_limit.zip(deadline), &interrupted)?;
     let exit = match results.exit() {
         Exit::Passed if arguments.complete && results.is_partial => Exit::Missed,
         exit => interrupted.exit().unwrap_or(exit),
@@ -115,8 +129,8 @@ fn sweep_and_report(arguments: &Arguments, program: &Program, found: Found, jvm:
     let write = |results: &Results| summary::write(results, exit, &folder, arguments.junit.as_deref()).err();
     unwritten = write(&results).or(unwritten);
     let unmeasured = say_coverage(program, &folder.join("coverage")).err();
-    if arguments.shrink && unwritten.is_none() {
-        shrink::all(&mut results, program, &interrupted);
+    if !arguments.no_shrink && unwritten.is_none() {
+        shrink::all(arguments, &mut results, program, deadline, &interrupted);
         unwritten = write(&results);
     }
     summary::say_all(&results, exit, unwritten.is_none().then_some(&folder))?;
@@ -127,12 +141,13 @@ fn sweep(
     arguments: &Arguments,
     found: Found,
     mut jvm: Jvm,
+    time_limit: Option<(Duration, Instant)>,
     interrupted: &Interrupted,
 ) -> Result<(Results, Option<files::WriteError>), Box<dyn Error>> {
     let seeds = environment::SEEDS.or_flag(arguments.seeds, parse_seeds)?.unwrap_or(20);
     let first = environment::SEED.or_flag(arguments.seed_base, show::parse_seed)?.unwrap_or_default().max(CALM + 1);
     let jobs = environment::JOBS.or_flag(arguments.jobs, show::parse_jobs)?.unwrap_or_else(show::default_jobs);
-    let time_limit = environment::TIME_LIMIT.or_flag(arguments.time_limit, numbers::duration)?;
+    let (time_limit, deadline) = time_limit.unzip();
     let runs = seeds.saturating_add(1).saturating_mul(found.tests.len() as u64) / arguments.partition.share.1;
     if runs / jobs.max(1) as u64 > QUICK_RUNS_MAX {
         jvm = jvm.optimizing();
@@ -157,7 +172,7 @@ fn sweep(
         seeds: first..first.saturating_add(seeds),
         jobs,
         share: arguments.partition.share,
-        deadline: time_limit.and_then(|limit| Instant::now().checked_add(limit)),
+        deadline,
         failures_max: arguments.max_fail,
         repeated: environment::CHECK_DETERMINISM.or_flag(arguments.check_determinism, parse_ratio)?.unwrap_or((5, 100)),
         log_level: &arguments.log_level,

@@ -1,4 +1,4 @@
-//! `kraftbed shrink` for the failure of a JUnit test, and `kraftbed junit --shrink`.
+//! `kraftbed shrink` for the failure of a JUnit test, and the search that follows a sweep of `kraftbed junit`.
 #![expect(clippy::disallowed_types, reason = "a time limit needs a clock")]
 
 use std::error::Error;
@@ -6,18 +6,19 @@ use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
 
 use crate::campaign::store::files;
-use crate::cli::junit::arguments::LOG_LEVEL;
+use crate::cli::junit::arguments::{Arguments, LOG_LEVEL};
 use crate::cli::junit::command::{build, replay_line};
 use crate::cli::shared::signals::Interrupted;
 use crate::cli::shared::stdout::{remark, say, say_lines};
 use crate::cli::simulate::consent;
 use crate::cli::simulate::shrink::USUAL_TIME_LIMIT;
 use crate::foreign::junit_build::program::Program;
-use crate::junit::jvm::{Jvm, Request};
-use crate::junit::results::Results;
+use crate::junit::jvm::Request;
+use crate::junit::results::{Results, Trouble};
 use crate::junit::run::{CALM, Run};
 use crate::junit::saved::{self, Saved};
-use crate::junit::{shrinker, story};
+use crate::junit::search::{self, Jvms, Settings, Smaller, Stage};
+use crate::junit::story;
 use crate::outcome::Exit;
 use crate::plain::{self, counted};
 use crate::progress::Task;
@@ -45,7 +46,8 @@ impl Search<'_> {
             let options = saved.subject.options();
             consent.allow_named(&format!("{} names the code to test:{options}", file.display()), &options)?;
         }
-        let (smaller, replay) = self.shrink(&mut Jvm::new(&build(&saved.subject, None)?.command), &saved)?;
+        let mut jvms = Jvms::new(&build(&saved.subject, None)?.command);
+        let (smaller, replay) = self.shrink(&mut jvms, &saved, u64::MAX, LOG_LEVEL)?;
         say_lines(story::of(&smaller))?;
         say(format_args!("log: {}", self.file().with_extension("log").display()))?;
         say(format_args!("replay: {replay}"))?;
@@ -56,56 +58,98 @@ impl Search<'_> {
         self.file.clone().unwrap_or_else(|| self.folder.join(files::SMALLER))
     }
 
-    /// Returns the smaller run, which a fresh JVM has confirmed, and the command that replays it.
-    fn shrink(&self, jvm: &mut Jvm, saved: &Saved) -> Result<(Run, String), Box<dyn Error>> {
-        let (original, name) = (&saved.run, saved.test.name());
-        let task = Task::begin(format_args!("shrinking {name}")).within(Some(self.time_limit));
-        let is_same =
-            |run: &Run| run.place == original.place && (run.outcome == original.outcome || run.outcome.is_failure());
-        if !is_same(&jvm.run(saved.request())) {
-            return Err(
-                format!("{name} no longer fails in this way; after a change of the code, sweep it again").into()
-            );
-        }
-        let began = Instant::now();
-        let (mut delays, mut left, mut runs) = (original.delays.clone(), original.delays.len(), 0);
-        let ended = shrinker::shrink(&mut delays, &mut |tried| {
-            (began.elapsed() < self.time_limit && self.interrupted.exit().is_none()).then(|| {
-                let fails = is_same(&jvm.run(Request { delays: Some(tried), ..saved.request() }));
-                (runs, left) = (runs + 1, if fails { tried.len() } else { left });
-                task.count(runs, None, "run");
-                task.note(format!("{} so far", counted(left, "delay")));
-                fails
-            })
-        });
-        let request = Request { delays: Some(&delays), log_level: Some(LOG_LEVEL), ..saved.request() };
-        let run = match self.interrupted.exit() {
-            Some(_) => Run { delays: delays.clone(), ..original.clone() },
-            None => Jvm::new(&jvm.command).run(request),
+    /// Returns the smaller run, and the command that replays it.
+    fn shrink(
+        &self,
+        jvms: &mut Jvms,
+        saved: &Saved,
+        runs_max: u64,
+        log_level: &str,
+    ) -> Result<(Run, String), Box<dyn Error>> {
+        let (name, began) = (saved.test.name(), Instant::now());
+        let task = Task::begin(format_args!("shrinking {name}"));
+        let task = task.within((runs_max == u64::MAX).then_some(self.time_limit));
+        let is_wanted = |stage| {
+            self.interrupted.exit().is_none()
+                && match stage {
+                    // The comparison gets the last fifth of the time.
+                    Stage::Removing => began.elapsed() < self.time_limit / 5 * 4,
+                    Stage::Comparing => began.elapsed() < self.time_limit,
+                    Stage::Confirming => true,
+                }
         };
-        if !is_same(&run) {
-            return Err(format!("{name} does not replay: a fresh JVM does not confirm the smaller failure").into());
-        }
-        let smaller = Saved::new(&saved.subject, request, run);
-        let file = self.file();
+        let on_run = |runs, left| {
+            task.count(runs, None, "run");
+            task.note(format!("{} so far", counted(left, "delay")));
+        };
+        let settings = Settings { runs_max, log_level, is_wanted: &is_wanted, on_run: &on_run };
+        let Smaller { run, runs, is_cut_short } = jvms.search(saved, &settings, &|why| unexplained(&name, &why))?;
+        let (smaller, file) = (Saved::new(&saved.subject, saved.request(), run), self.file());
         smaller.write(&file)?;
-        let (left, all) = (smaller.run.delays.len(), counted(original.delays.len(), "delay"));
-        let cut = if ended.is_none() { "; the search was cut short" } else { "" };
+        let (left, all) = (smaller.run.delays.len(), counted(saved.run.delays.len(), "delay"));
+        let cut = match is_cut_short {
+            true if runs_max < u64::MAX => "; --shrink searches longer",
+            true => "; the search was cut short",
+            false => "",
+        };
         remark(format_args!("{name} fails with {left} of its {all}, after {}{cut}", counted(runs, "run")));
         let words = format!("--delays {}", plain::path_word(file.as_os_str().as_encoded_bytes()));
         Ok((smaller.run, replay_line(&saved.subject, &words)))
     }
 }
 
-/// Gives each failure of a seed the story and the replay of its smaller run.
-pub(super) fn all(results: &mut Results, program: &Program, interrupted: &Interrupted) {
-    let mut jvm = Jvm::new(&program.command);
-    for trouble in results.tests.values_mut().flat_map(|test| &mut test.troubles).filter(|it| it.seed != CALM) {
-        let Some(folder) = trouble.folder.as_deref().filter(|_| interrupted.exit().is_none()) else { continue };
-        let search = Search { folder, file: None, time_limit: USUAL_TIME_LIMIT, interrupted };
-        match saved::read(&folder.join(saved::RUN)).map_err(Box::from).and_then(|it| search.shrink(&mut jvm, &it)) {
-            Ok((run, replay)) => (trouble.story, trouble.replay) = (story::of(&run), replay),
-            Err(why) => remark(why),
+/// Gives each failure its explanation, and each failure of a seed its smaller run. A short search ends at the deadline.
+pub(super) fn all(
+    arguments: &Arguments,
+    results: &mut Results,
+    program: &Program,
+    deadline: Option<Instant>,
+    interrupted: &Interrupted,
+) {
+    let mut jvms = Jvms::new(&program.command);
+    let troubles = results.tests.values_mut().flat_map(|test| &mut test.troubles);
+    for trouble in troubles.filter(|it| it.outcome.is_failure() || arguments.shrink && it.seed != CALM) {
+        let Some(folder) = trouble.folder.clone().filter(|_| interrupted.exit().is_none()) else { continue };
+        let time_left = deadline.map_or(Duration::MAX, |it| it.saturating_duration_since(Instant::now()));
+        let time_limit = if arguments.shrink { USUAL_TIME_LIMIT } else { time_left };
+        if time_limit.is_zero() {
+            return remark(
+                "the time limit leaves no time to explain the failures; `shrink` explains a failure's folder",
+            );
         }
+        let search = Search { folder: &folder, file: None, time_limit, interrupted };
+        retell(arguments, trouble, &search, &mut jvms).unwrap_or_else(remark);
     }
+}
+
+fn retell(
+    arguments: &Arguments,
+    trouble: &mut Trouble,
+    search: &Search<'_>,
+    jvms: &mut Jvms,
+) -> Result<(), Box<dyn Error>> {
+    let file = search.folder.join(saved::RUN);
+    let mut saved: Saved = saved::read(&file)?;
+    if trouble.seed == CALM {
+        explain(jvms, Request::calm(&saved.test), &mut saved.run);
+        trouble.story = story::of(&saved.run);
+        return Ok(saved.write_without_log(&file)?);
+    }
+    let runs_max = if arguments.shrink { u64::MAX } else { search::short_runs_max(saved.calm) };
+    let (run, replay) = search.shrink(jvms, &saved, runs_max, &arguments.log_level)?;
+    let undelayed = if run.delays.is_empty() { "the failure needs none of this seed's delays\n" } else { "" };
+    trouble.story = format!("{undelayed}{}", story::of(&run));
+    trouble.replay_of_seed = Some(std::mem::replace(&mut trouble.replay, replay));
+    Ok(())
+}
+
+/// Gives the failed run of this request its explanation, without a search.
+pub(super) fn explain(jvms: &mut Jvms, request: Request<'_>, run: &mut Run) {
+    let name = request.test.name();
+    let _task = Task::begin(format_args!("observing {name}"));
+    jvms.explain(request, run).unwrap_or_else(|why| unexplained(&name, &why));
+}
+
+fn unexplained(name: &str, why: &str) {
+    remark(format_args!("the operations of {name} cannot be told: {why}"));
 }

@@ -47,6 +47,15 @@ fn each_test_gets_its_verdict_also_in_shares() {
         assert!(words.iter().all(|it| story.contains(it)), "{story}");
         assert!(folder.join(files).join("run.threads.txt").is_file(), "{name}");
     }
+    for (method, race) in [
+        ("losesAnUpdate", "race on the field Stock.items"),
+        ("sleepsInPlaceOfWaiting", "does not get to its operation in time"),
+        ("deadlocks", "race on the monitor of a Stock"),
+        ("missesItsSignal", "calls notifyAll()"),
+    ] {
+        let story = story(&tests, &format!("FlakyTest#{method}"));
+        assert!([story, &report, &page].iter().all(|it| it.contains(race)), "{story}");
+    }
 
     printed(&folder, "junit #hasATightTimeout --seeds 60", 3);
     for share in [1, 2] {
@@ -63,8 +72,8 @@ fn each_test_gets_its_verdict_also_in_shares() {
 #[test]
 fn a_failure_replays_at_any_log_level_and_shrinks_to_its_line_and_its_fix_passes() {
     let folder = project("junit-failure");
-    let told = printed(&folder, "junit FlakyTest.losesAnUpdate --seeds 60 --jobs 1 --coverage", 1);
-    assert!(told.contains("Stock.addSafely  shop/Stock.java"), "{told}");
+    let told = printed(&folder, "junit FlakyTest.losesAnUpdate --seeds 60 --jobs 1 --coverage --no-shrink", 1);
+    assert!(told.contains("Stock.addSafely  shop/Stock.java") && !told.contains("threads race"), "{told}");
     let test = &results(&folder, "junit")["shop.FlakyTest#losesAnUpdate"];
     let (seed, files) =
         (test["troubles"][0]["seed"].to_string(), test["troubles"][0]["folder"].as_str().expect("a path"));
@@ -81,10 +90,12 @@ fn a_failure_replays_at_any_log_level_and_shrinks_to_its_line_and_its_fix_passes
 
     let story = printed(&folder, &format!("shrink {files}"), 0);
     assert!(
-        ["fails with 1 of its", "in add(Stock.java:20)", "meanwhile, \""].iter().all(|it| story.contains(it)),
+        ["fails with 1 of its", "in add(Stock.java:20)", "race on the field Stock.items"]
+            .iter()
+            .all(|it| story.contains(it)),
         "{story}"
     );
-    printed(&folder, &format!("junit --delays {files}/smaller.json"), 1);
+    assert!(printed(&folder, &format!("junit --delays {files}/smaller.json"), 1).contains("race on the field"));
 
     let stock = folder.join("src/main/java/shop/Stock.java");
     let fixed = fs::read_to_string(&stock).expect("a source").replace("void add()", "synchronized void add()");
@@ -120,6 +131,42 @@ fn a_debugger_steps_across_waits_and_evaluates_in_the_same_run() {
         let lines = follow_same_run(&folder, &format!("junit SteppedTest --seed {seed}"), &session.map(|it| it.0));
         assert!(seed != 0 || lines == session.map(|it| it.1), "{lines:#?}");
     }
+}
+
+#[test]
+fn a_story_names_the_race_or_the_last_reads() {
+    let folder = project("junit-races");
+    fs::copy(
+        format!("{ROOT}/tests/cores/junit_races/RacesTest.java"),
+        folder.join("src/test/java/shop/RacesTest.java"),
+    )
+    .expect("a file");
+    let told = printed(&folder, "junit RacesTest --jobs 1 --check-determinism 0", 1);
+    let tests = results(&folder, "junit");
+    let expected: [(&str, &[&str]); 8] = [
+        ("addsToAStaticField", &["race on the field RacesTest.total", "reads 0", "writes 1", "(RacesTest.java:32)"]),
+        ("claimsWithAnUpdater", &["race on the field RacesTest.owner", "compareAndSet(0, 1), which returns false"]),
+        ("iterates", &["race on the ArrayList in RacesTest.orders", "\"clerk\" calls add(\"<milk>\")"]),
+        ("checksAndThenActs", &["race on a ConcurrentHashMap", "containsKey(\"tea\"), which returns false"]),
+        ("failsInATask", &["race on the field RacesTest.name", "A: at 0 ms, \"pool-1-thread-1\" reads null"]),
+        ("verifiesTooEarly", &["race on", "\"clerk\" calls add(", "verifiesTooEarly(RacesTest.java:80)"]),
+        ("racesOnlyWithTheClock", &["the test passes, but no two operations were found"]),
+        (
+            "failsWithoutDelays",
+            &[
+                "last read of the RacesTest$Counter in RacesTest.made",
+                "\"clerk\" calls set(7)",
+                "\"main\" calls get(), which returns 7",
+                "\"manager\" is started, but has not run yet",
+            ],
+        ),
+    ];
+    for (method, parts) in expected {
+        let story = story(&tests, &format!("RacesTest#{method}"));
+        assert!(parts.iter().all(|part| story.contains(part)) && story.lines().count() <= 40, "{method}:\n{told}");
+        assert!(story.lines().all(|line| told.contains(line)), "{told}");
+    }
+    assert!(printed(&folder, "junit #failsWithoutDelays --seed 0", 1).contains("\"clerk\" calls set(7)"));
 }
 
 #[test]
@@ -176,6 +223,10 @@ fn project(name: &str) -> PathBuf {
 
 fn results(folder: &Path, name: &str) -> Value {
     read_json(&folder.join("sim-results").join(name).join("tests.json"))["tests"].take()
+}
+
+fn story<'a>(tests: &'a Value, name: &str) -> &'a str {
+    tests[format!("shop.{name}")]["troubles"][0]["story"].as_str().expect(name)
 }
 
 fn digests(test: &Value) -> Vec<&Value> {

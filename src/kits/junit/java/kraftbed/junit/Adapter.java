@@ -22,14 +22,16 @@ public final class Adapter {
         NativeLibraries.callIfPresent(FORGET_MOCKS);
         List<Disk.Found> files = ProjectFiles.below(System.getProperty("kraftbed.project"));
         Answer answer = new Answer();
-        Launcher.answerMessages(answer, request -> answer.value(answerTo(request, files)));
+        Observer observer = new Observer(run -> play(run, files));
+        Launcher.answerMessages(answer, request -> answer.value(answerTo(request, files, observer)));
     }
 
-    private static Object answerTo(Message request, List<Disk.Found> files) {
+    private static Object answerTo(Message request, List<Disk.Found> files, Observer observer) {
         return switch (request.text("type")) {
             case "classes" -> Discovery.classesIn(request.texts("roots"));
             case "methods" -> Discovery.methodsOf(request.texts("classes"), request.texts("tags"));
             case "compare" -> stepsOf(request, files).firstDifference(stepsOf(request, files));
+            case "explain" -> observer.explain(request);
             default -> play(new TestRun(request), files);
         };
     }

@@ -16,6 +16,8 @@ final class Delays {
     private final Plan plan;
     /** Null unless the run is recorded. */
     private final Story story;
+    /** Null unless the request names a moment to follow. */
+    private final Sequel sequel;
     /** The milliseconds in which a delay was under way. */
     private final BitSet delayed = new BitSet();
     private boolean isOn;
@@ -25,10 +27,11 @@ final class Delays {
     private double weight;
     private int count;
 
-    Delays(LoneProcess process, Plan plan, Story story) {
+    Delays(LoneProcess process, Plan plan, Story story, Sequel sequel) {
         this.process = process;
         this.plan = plan;
         this.story = story;
+        this.sequel = sequel;
     }
 
     void begin() {
@@ -75,6 +78,9 @@ final class Delays {
     }
 
     private int at(Thread thread, Plan.Moment moment) {
+        if (sequel != null) {
+            sequel.onMoment(moment);
+        }
         points++;
         weight += 1.0 / moment.visit();
         Delay delay = count < COUNT_MAX ? plan.at(moment) : null;

@@ -16,6 +16,8 @@ final class Log {
     private final LoneProcess process;
     /** Null if the run keeps no lines. */
     private final Level lowest;
+    /** If there is one, it gets the lines of SLF4J in place of this log. */
+    private final Recorder recorder;
     private final ArrayDeque<String> lines = new ArrayDeque<>();
     private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
     private long letters;
@@ -23,13 +25,17 @@ final class Log {
 
     enum Level { DEBUG, INFO, WARN, ERROR }
 
-    Log(LoneProcess process, String level) {
+    Log(LoneProcess process, String level, Recorder recorder) {
         this.process = process;
+        this.recorder = recorder;
         lowest = level == null ? null : Level.valueOf(level.toUpperCase(Locale.ROOT));
     }
 
     void add(Level level, Supplier<String> text) {
-        if (lowest != null && level.compareTo(lowest) >= 0 && Sim.inspect(Sim.process(), text) instanceof String line) {
+        if (recorder != null) {
+            recorder.onLog(text);
+        } else if (lowest != null && level.compareTo(lowest) >= 0
+            && Sim.inspect(Sim.process(), text) instanceof String line) {
             add(level + " " + line);
         }
     }

@@ -4,9 +4,7 @@ import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassHierarchyResolver;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.ClassTransform;
-import java.lang.classfile.CodeElement;
 import java.lang.classfile.CodeTransform;
-import java.lang.classfile.instruction.BranchInstruction;
 import java.lang.constant.ConstantDescs;
 import java.lang.reflect.Field;
 import java.util.List;
@@ -69,14 +67,7 @@ public final class Mocks {
         ClassFile files = ClassFile.of(
             ClassFile.ClassHierarchyResolverOption.of(classes), ClassFile.StackMapsOption.GENERATE_STACK_MAPS);
         ClassModel type = files.parse(changed);
-        type.methods().forEach(method -> method.code().ifPresent(code -> code.forEach(Mocks::findTargets)));
+        Probes.findTargets(type);
         return files.transformClass(type, ClassTransform.transformingMethodBodies(CodeTransform.ACCEPT_ALL));
-    }
-
-    /** Without stack maps, the JDK's parser has no label at the target of a jump until it is asked for that target. */
-    private static void findTargets(CodeElement element) {
-        if (element instanceof BranchInstruction jump) {
-            jump.target();
-        }
     }
 }

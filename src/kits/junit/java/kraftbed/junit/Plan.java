@@ -38,6 +38,11 @@ interface Plan {
         return listed.isEmpty() ? _ -> null : moment -> listed.get(moment.id());
     }
 
+    /** The same plan without the delay at the moment with this id. */
+    default Plan without(long id) {
+        return moment -> moment.id() == id ? null : at(moment);
+    }
+
     static long mix(long value) {
         return new Draws(value).next();
     }

@@ -28,7 +28,12 @@ import org.junit.platform.launcher.core.LauncherFactory;
 public final class TestRun implements LoneProcess.Driver, TestExecutionListener {
     final Log log;
     final LoneProcess process;
+    /** Null unless the run is observed. */
+    final Recorder recorder;
+    /** The first exception that has failed the test, or null. */
+    Throwable exception;
     private final Message request;
+    private final Sequel sequel;
     private final Delays delays;
     private final List<String> uncaught = new ArrayList<>();
     private final Map<String, Object> result = new TreeMap<>();
@@ -45,10 +50,17 @@ public final class TestRun implements LoneProcess.Driver, TestExecutionListener 
     private record Thrown(long atMs, long expiredWaitMs, Map<String, Object> threads) { }
 
     TestRun(Message request) {
+        this(request, Plan.of(request), null);
+    }
+
+    TestRun(Message request, Plan plan, Recorder recorder) {
         this.request = request;
+        this.recorder = recorder;
+        sequel = request.fields().get("followed") instanceof Long moment ? new Sequel(moment, recorder) : null;
         process = new LoneProcess(request.number("seed"), this);
-        log = new Log(process, request.text("log_level"));
-        delays = new Delays(process, Plan.of(request), request.isOn("is_recorded") ? new Story(process, log) : null);
+        log = new Log(process, request.text("log_level"), recorder);
+        Story story = request.isOn("is_recorded") ? new Story(process, log) : null;
+        delays = new Delays(process, plan, story, sequel);
         if (request.isOn("is_recorded")) {
             process.recordWaits();
         }
@@ -102,7 +114,8 @@ public final class TestRun implements LoneProcess.Driver, TestExecutionListener 
         }
         result.putAll(Map.of("outcome", outcome.name().toLowerCase(Locale.ROOT), "digest",
             "0x%016x".formatted(process.digest()), "virtual_ms", process.now(), "size", delays.size(), "delays",
-            delays.told(), "uncaught", uncaught, "log", log.lines()));
+            delays.told(), "uncaught", uncaught, "log", log.lines(), "sequel",
+            sequel == null ? List.of() : sequel.moments));
         return result;
     }
 
@@ -156,6 +169,9 @@ public final class TestRun implements LoneProcess.Driver, TestExecutionListener 
 
     @Override
     public LoneProcess.Delayer delayerOf(Thread thread, long id) {
+        if (recorder != null) {
+            recorder.onStart(thread, id);
+        }
         return delays.of(thread, id);
     }
 
@@ -170,6 +186,7 @@ public final class TestRun implements LoneProcess.Driver, TestExecutionListener 
 
     private void fail(Throwable cause) {
         noteThrow(cause);
+        exception = exception == null ? cause : exception;
         Failure failure = Failure.of(cause, method);
         boolean isTimeout = failure.namesTimeout() || thrown.expiredWaitMs > 0;
         boolean isExcused = isTimeout && delays.explainTimeout(thrown.atMs, thrown.expiredWaitMs);

@@ -1,5 +1,6 @@
 package kraftbed.jvm.classes;
 
+import java.io.ByteArrayInputStream;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -8,6 +9,7 @@ import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.jar.JarFile;
 import java.util.jar.Manifest;
 import java.util.zip.ZipEntry;
@@ -26,6 +28,8 @@ public final class ProgramClasses {
     private static ZipFile jar;
     private static Object classPath;
     private static List<Origin> origins;
+    /** Null unless this JVM observes its runs. */
+    private static UnaryOperator<byte[]> editor;
 
     private record Origin(URL url, Manifest manifest) { }
 
@@ -48,11 +52,31 @@ public final class ProgramClasses {
 
     /** A list that the build has written. */
     public static List<String> list(String name) {
-        try (InputStream list = jar.getInputStream(jar.getEntry(name))) {
-            return new String(list.readAllBytes(), StandardCharsets.UTF_8).lines().toList();
+        return new String(read(name), StandardCharsets.UTF_8).lines().toList();
+    }
+
+    /** Null if there is no such file. */
+    public static byte[] read(String name) {
+        ZipEntry entry = jar.getEntry(name);
+        try (InputStream bytes = entry == null ? null : jar.getInputStream(entry)) {
+            return bytes == null ? null : bytes.readAllBytes();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** The jar or folder that has this class file, or null. */
+    public static URL originOf(String name) {
+        return jar.getEntry(name) instanceof ZipEntry entry ? originOf(entry).url : null;
+    }
+
+    private static Origin originOf(ZipEntry entry) {
+        return origins.get(Integer.parseInt(entry.getComment()));
+    }
+
+    /** The function changes each class that is loaded from now on. */
+    public static void editWith(UnaryOperator<byte[]> function) {
+        editor = function;
     }
 
     public static boolean isRewritten(Object path, Object name) {
@@ -61,8 +85,9 @@ public final class ProgramClasses {
 
     @Hook(value = "jdk/internal/loader/URLClassPath.getResource", when = "isRewritten", always = true)
     public static Object find(Object path, String name) {
-        ZipEntry entry = jar.getEntry(name);
-        Origin origin = origins.get(Integer.parseInt(entry.getComment()));
+        Origin origin = originOf(jar.getEntry(name));
+        // The editor itself consists of such classes.
+        byte[] bytes = editor == null || name.startsWith("kraftbed/") ? read(name) : editor.apply(read(name));
         return new Resource() {
             @Override
             public String getName() {
@@ -85,13 +110,13 @@ public final class ProgramClasses {
             }
 
             @Override
-            public InputStream getInputStream() throws IOException {
-                return jar.getInputStream(entry);
+            public InputStream getInputStream() {
+                return new ByteArrayInputStream(bytes);
             }
 
             @Override
             public int getContentLength() {
-                return (int) entry.getSize();
+                return bytes.length;
             }
         };
     }

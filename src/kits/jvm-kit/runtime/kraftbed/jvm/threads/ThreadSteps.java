@@ -19,7 +19,7 @@ import kraftbed.jvm.json.Answer;
  */
 public final class ThreadSteps {
     private static final long BACKTRACE = Memory.field(Throwable.class, "backtrace");
-    /** By a hash of the JVM's own form of a stack, which costs a fraction of its text. */
+    /** By {@link #hashOfStack}. */
     private static final Map<Long, String> STACKS = new HashMap<>();
 
     private final NodeProcess process;
@@ -52,6 +52,11 @@ public final class ThreadSteps {
         return List.of();
     }
 
+    /** A hash of the JVM's own form of the stack, which costs a fraction of the stack's text. */
+    public static long hashOfStack(Throwable thrown) {
+        return hashOf(Memory.UNSAFE.getReference(thrown, BACKTRACE));
+    }
+
     void atPoint(Fiber fiber, int place) {
         checksum = 31 * checksum + place;
         if (edges.add((long) fiber.lastPlace << Integer.SIZE ^ 31L * place)) {
@@ -76,8 +81,7 @@ public final class ThreadSteps {
 
     private void add(String action) {
         Throwable here = new Throwable();
-        String stack = STACKS.computeIfAbsent(
-            hashOf(Memory.UNSAFE.getReference(here, BACKTRACE)), _ -> Stacks.inLines(here.getStackTrace()));
+        String stack = STACKS.computeIfAbsent(hashOfStack(here), _ -> Stacks.inLines(here.getStackTrace()));
         String thread = Sim.thread.getName();
         int id = 31 * (31 * thread.hashCode() + action.hashCode()) + stack.hashCode();
         if (described.add(id)) {
