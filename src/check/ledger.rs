@@ -405,7 +405,7 @@ impl Mirror {
     pub fn may_send_since(&self) -> Option<Instant> {
         let is_written = |state: &State| (state.epoch, state.leader) == (self.election.epoch, self.election.leader);
         match self.state.as_ref().is_some_and(|state| state.role == RoleKind::Leader && is_written(state)) {
-            true => Some(self.time.election_written_at),
+            true => (!self.time.is_election_unconfirmed()).then_some(self.time.election_written_at),
             false => self.time.disk_idle_since,
         }
     }

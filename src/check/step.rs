@@ -245,7 +245,12 @@ impl NodeTime {
                 *self =
                     NodeTime { settings, running_since: now, disk_done_at: now, is_known: true, ..NodeTime::default() };
             }
-            StepInput::DiskDone => self.disk_done_at = now,
+            StepInput::DiskDone => {
+                if self.is_election_unconfirmed() {
+                    self.election_written_at = now;
+                }
+                self.disk_done_at = now;
+            }
             _ => {}
         }
         if step.was_paused {
@@ -253,6 +258,12 @@ impl NodeTime {
         }
         self.now = step.now;
         self.disk_idle_since = (!step.is_writing).then_some(self.disk_done_at);
+    }
+
+    /// Whether the quorum-state is durable, and the node still waits for its own sync. With metadata in order, a sync of the
+    /// recovery point makes the quorum-state durable, too.
+    pub(super) fn is_election_unconfirmed(&self) -> bool {
+        self.disk_idle_since.is_none() && self.disk_done_at < self.election_written_at
     }
 
     /// How long ago something was due, if the node has missed that moment while it ran.

@@ -370,7 +370,7 @@ mod tests {
 
     use super::*;
     use crate::check::fixture::{BelowStart, Stage, batch, fetch, mark, step};
-    use crate::check::step::ResponseFrame;
+    use crate::check::step::{ResponseFrame, Step};
     use crate::check::{ClientResponse, Violation};
     use crate::ids::{Epoch, Offset, ReplicaId};
     use crate::record::{BatchBuilder, ProducerStamp};
@@ -535,6 +535,25 @@ mod tests {
         assert!(names(0, 3, Some(0)).unwrap_err().message.ends_with("that are on its disk"));
         assert!(names(0, 2, None).unwrap_err().message.contains("LEADER_NOT_AVAILABLE"));
         assert!(names(0, 1, Some(1)).unwrap_err().message.ends_with("that it knows"));
+    }
+
+    /// Seed 709417 of `dense_disks`: a sync of the recovery point has made the new quorum-state durable, too.
+    #[test]
+    fn a_leader_names_itself_only_after_its_own_sync() {
+        let names_no_leader = |input| {
+            let mut stage = asked(&[]).unwrap();
+            let busy = |millis, input| Step { is_writing: true, ..step(millis, input) };
+            stage.see(0, ObservedEvent::Step(&busy(7, StepInput::Tick))).unwrap();
+            stage.node(0).persist(3, Some(0), None);
+            stage.leads(0, 3).unwrap();
+            stage.see(0, ObservedEvent::Step(&busy(8, input))).unwrap();
+            let asks = StepInput::ClientRequest { connection: 1, request: Some(ClientRequest::Metadata) };
+            stage.see(0, ObservedEvent::Step(&busy(10, asks))).unwrap();
+            let response = ClientResponse { error: 5, leader: Some((Epoch(3), None)), high_watermark: None };
+            stage.see(0, ObservedEvent::Inbound { connection: 1, what: Inbound::Responded(&response) })
+        };
+        names_no_leader(StepInput::Tick).unwrap();
+        assert!(names_no_leader(StepInput::DiskDone).unwrap_err().message.ends_with("that it knows"));
     }
 
     #[test]
