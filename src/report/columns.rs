@@ -22,6 +22,7 @@ use crate::history::objects::Clock;
 use crate::ids::Offset;
 use crate::report::appearance::{self, Subkind};
 use crate::report::story::brokers::Focus;
+use crate::report::story::mentions::Mentions;
 use crate::report::story::text::beside_node;
 use crate::report::story::threads;
 use crate::report::story::waits::Waiter;
@@ -51,6 +52,10 @@ pub(crate) struct Extras<'a> {
     pub leads: Vec<(String, Option<usize>)>,
     /// The meaning of the names in the story.
     pub names: Option<String>,
+    /// The log lines beside the story: the index of each in `log`, and its short text.
+    pub logged: Vec<(usize, String)>,
+    /// The kind, the events and log lines, and the name of each subject of the violation.
+    pub subjects: Vec<(&'static str, Mentions, String)>,
     pub keys: KeyMarks,
     /// The operations of a linearizable history in an order that explains them, each with the state after it.
     pub order: Vec<(usize, String)>,
@@ -77,6 +82,8 @@ impl Extras<'_> {
         faults: &[],
         leads: Vec::new(),
         names: None,
+        logged: Vec::new(),
+        subjects: Vec::new(),
         keys: KeyMarks { further: Vec::new(), violated: Vec::new(), undecided: Vec::new() },
         order: Vec::new(),
     };
@@ -136,9 +143,9 @@ struct PageData<'a> {
     /// Rows whose time in the file is earlier than that of the row before, each with this time.
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
     early: &'a [(usize, Exact)],
-    /// The log lines of cores: the row that each follows, its time, its place, its text, and whether it warns.
+    /// The log lines of cores: the row that each follows, its time, its place, its text, whether it warns, and its index in the run's log.
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    log: Vec<(usize, Exact, usize, &'a str, bool)>,
+    log: Vec<LogData<'a>>,
     logs: LogsData,
     #[serde(skip_serializing_if = "Option::is_none")]
     brokers: Option<BrokersData<'a>>,
@@ -147,12 +154,16 @@ struct PageData<'a> {
     /// All threads of the run's dumps, as text.
     #[serde(skip_serializing_if = "String::is_empty")]
     threads: String,
-    /// These four are those of [`Extras`].
+    /// These six are those of [`Extras`].
     leads: &'a [(String, Option<usize>)],
     names: Option<&'a str>,
+    logged: &'a [(usize, String)],
+    subjects: &'a [(&'static str, Mentions, String)],
     keys: &'a KeyMarks,
     order: &'a [(usize, String)],
 }
+
+type LogData<'a> = (usize, Exact, usize, &'a str, bool, usize);
 
 /// An integer that is written as a text if JavaScript would round it.
 struct Exact(i128);
@@ -428,7 +439,7 @@ impl Table {
             text: self.rows.iter().map(|row| row.text).collect(),
             cause: self.rows.iter().enumerate().map(back).collect(),
             peer: self.rows.iter().map(|row| row.peer.map_or(0, |peer| peer + 1)).collect(),
-            log: extras.log.iter().filter_map(|line| self.log_line(report.events, line)).collect(),
+            log: extras.log.iter().enumerate().filter_map(|line| self.log_line(report.events, line)).collect(),
             logs: LogsData {
                 contested: extras.contested.map(|offset| offset.0),
                 changes: extras.states.changes.iter().filter_map(|change| self.change(report.events, change)).collect(),
@@ -438,6 +449,8 @@ impl Table {
             threads: threads::whole_of_run(&extras.states.dumps),
             leads: &extras.leads,
             names: extras.names.as_deref(),
+            logged: &extras.logged,
+            subjects: &extras.subjects,
             keys: &extras.keys,
             order: &extras.order,
         })
@@ -453,7 +466,7 @@ impl Table {
             |what: &BrokerEvent| what.partition().is_some() || matches!(what.kind, BrokerEventKind::Roles { .. });
         let (events, others): (Vec<_>, Vec<_>) = all.partition(|(.., what)| is_state(what));
         (!events.is_empty()).then(|| BrokersData {
-            partitions: focus.iter().flat_map(|focus| &focus.partitions).collect(),
+            partitions: focus.iter().flat_map(Focus::partitions).collect(),
             data: focus.iter().flat_map(|focus| &focus.data).collect(),
             events,
             carriers: others
@@ -484,7 +497,7 @@ impl Table {
     }
 
     /// `None` for a line that is of another run.
-    fn log_line<'l>(&self, events: &[Event], line: &'l LogLine) -> Option<(usize, Exact, usize, &'l str, bool)> {
+    fn log_line<'l>(&self, events: &[Event], (index, line): (usize, &'l LogLine)) -> Option<LogData<'l>> {
         let row = events.binary_search_by_key(&line.after, |event| event.id).ok()?;
         Some((
             row,
@@ -492,6 +505,7 @@ impl Table {
             *self.place_numbers.get(&words::place(line.place))?,
             &line.text,
             line.is_warning(),
+            index,
         ))
     }
 

@@ -112,7 +112,7 @@ const PAGE: &str = include_str!("page/page.html");
 const STYLE: &str = include_str!("page/page.css");
 
 /// In the order in which they use each other.
-const SCRIPTS: [&str; 18] = [
+const SCRIPTS: [&str; 19] = [
     include_str!("page/run.js"),
     include_str!("page/story.js"),
     include_str!("page/view.js"),
@@ -126,6 +126,7 @@ const SCRIPTS: [&str; 18] = [
     include_str!("page/finding.js"),
     include_str!("page/keys.js"),
     include_str!("page/order.js"),
+    include_str!("page/subjects.js"),
     include_str!("page/partitions.js"),
     include_str!("page/inspector.js"),
     include_str!("page/logs.js"),

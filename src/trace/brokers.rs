@@ -1,6 +1,6 @@
 //! The events of Kafka's brokers as data: the content of messages, the logs of replicas, and the metadata of partitions.
 //!
-//! They stand beside the events of a trace. The protocol's output `broker_event`, a trace of version 5 and the page of a run all
+//! They stand beside the events of a trace. The protocol's output `broker_event`, a trace of version 5 or 6 and the page of a run all
 //! have them in the same JSON. No property reads them, and a run is the same with and without them.
 
 use serde::{Deserialize, Serialize};
@@ -65,15 +65,17 @@ pub(crate) enum BrokerEventKind {
         replicas: Vec<u32>,
         in_sync: Vec<u32>,
     },
-    /// A sentence about a group or a partition.
+    /// A sentence about some subjects. Without a sentence of its own, it names the subjects of the event before it.
     Remark,
+    /// The subjects of an assertion that is broken, or of a request that the cluster has not served.
+    Subjects,
     /// The cause of a known finding occurs, and its workaround is off.
     Defect {
         name: String,
     },
     /// The simulator adds this and the next kind to topic events. A client reports a send, a commit or a transaction.
     Written,
-    /// A client reports a poll.
+    /// A client reports a poll, its position, or a group's offset.
     Read,
 }
 
@@ -104,9 +106,27 @@ pub(crate) enum About {
     Producer(i64),
     Partition(String),
     Group(String),
+    /// A member of a group or another client, by its `client.id`.
+    Client(String),
+    /// The processes on the node with this number.
+    Instance(u32),
+    /// The key or the id of a record, or the key of a row.
+    Key(String),
 }
 
 impl About {
+    /// The kind and the name by which a sentence or a log line calls it; `None` for the subjects of a record's path.
+    pub fn named(&self) -> Option<(&'static str, String)> {
+        Some(match self {
+            About::Partition(name) => ("partition", name.clone()),
+            About::Group(name) => ("group", name.clone()),
+            About::Client(name) => ("client", name.clone()),
+            About::Instance(node) => ("instance", format!("n{node}")),
+            About::Key(name) => ("key", name.clone()),
+            About::Value(_) | About::Commit { .. } | About::Transaction(_) | About::Producer(_) => return None,
+        })
+    }
+
     /// Whether a client writes it.
     pub fn is_data(&self) -> bool {
         matches!(self, About::Value(_) | About::Commit { .. })
@@ -130,11 +150,22 @@ impl BrokerEvent {
                 let index = partition.rsplit('-').next()?.parse().ok()?;
                 (Written, vec![About::Commit { group: group.to_owned(), index, offset: offset as i64 }], transaction)
             }
-            TopicEvent::Polled { records, .. } => (Read, records.iter().map(|it| About::Value(it.1)).collect(), None),
+            TopicEvent::Polled { records, partition, .. } => {
+                (Read, records.iter().map(|it| About::Value(it.1)).chain([within(partition)]).collect(), None)
+            }
+            TopicEvent::Moved { partition, .. } | TopicEvent::ReadAll { partition, .. } => {
+                (Read, vec![within(partition)], None)
+            }
+            TopicEvent::Fetched { group, .. } => (Read, vec![About::Group(group.to_owned())], None),
             _ => return None,
         };
         about.extend(transaction.map(About::Transaction));
         Some(BrokerEvent { kind, about })
+    }
+
+    /// Whether the event names this subject, or changes it.
+    pub fn is_about(&self, subject: &About) -> bool {
+        self.about.contains(subject) || matches!(subject, About::Partition(name) if self.partition() == Some(name))
     }
 
     /// The partition whose log or metadata the event changes.

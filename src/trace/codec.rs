@@ -8,8 +8,8 @@
 //! A place is a tag and, but for the world, a number; a kind is a tag and its fields in the order of their declaration;
 //! a text is its length and UTF-8. In version 2, the `states` of the nodes follow the events. A run
 //! with later `operations` has version 3, in which those follow the states. A failed run with lasting faults has version 4, with
-//! their `courses` behind the operations. A run of whole Kafka has version 5, with the events of its `brokers` last.
-//! A run with dumps of `threads` has version 7, with those behind all other parts.
+//! their `courses` behind the operations. In version 5, the events of Kafka's `brokers` follow.
+//! Version 6 replaces version 5: it has further kinds of broker event, and the dumps of `threads` behind all other parts.
 //! The decoder trusts nothing: no length makes it allocate, nothing makes it panic.
 
 mod brokers;
@@ -38,7 +38,7 @@ const VERSION_WITH_STATES: u8 = 2;
 const VERSION_WITH_OPERATIONS: u8 = 3;
 const VERSION_WITH_COURSES: u8 = 4;
 const VERSION_WITH_BROKERS: u8 = 5;
-const VERSION_WITH_THREADS: u8 = 7;
+const VERSION_WITH_THREADS: u8 = 6;
 /// Distinct fixed words (property names and reasons) that one trace may hold, and the length of each. They are leaked,
 /// because events hold them as `&'static str`; this bounds the leak of one decoding to 64 KiB.
 const WORDS_MAX: usize = 256;
@@ -80,8 +80,7 @@ pub(crate) fn write(
     let mut writer = Writer { bytes: MAGIC.to_vec() };
     let version = match states {
         None => VERSION,
-        Some(states) if !states.dumps.is_empty() => VERSION_WITH_THREADS,
-        Some(states) if !states.brokers.is_empty() => VERSION_WITH_BROKERS,
+        Some(states) if !states.dumps.is_empty() || !states.brokers.is_empty() => VERSION_WITH_THREADS,
         Some(states) if !states.courses.is_empty() => VERSION_WITH_COURSES,
         Some(states) if !states.operations.0.is_empty() => VERSION_WITH_OPERATIONS,
         Some(_) => VERSION_WITH_STATES,

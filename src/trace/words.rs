@@ -18,7 +18,7 @@ pub fn place(place: Place) -> String {
 }
 
 /// The node or client with this name.
-pub(super) fn parse_place(name: &str) -> Option<Place> {
+pub(crate) fn parse_place(name: &str) -> Option<Place> {
     match name.split_at_checked(1)? {
         ("n", node) => node.parse().ok().map(Place::Node),
         ("c", client) => client.parse().ok().map(Place::Client),

@@ -10,7 +10,7 @@ use kraftbed::sim::recorder::Trace;
 use kraftbed::trace::{Event, codec, timeline};
 
 use crate::plants::{play, shipped};
-use crate::program::ROOT;
+use crate::program::{Desk, ROOT};
 use crate::{golden, seeds};
 
 #[test]
@@ -26,6 +26,17 @@ fn stories_are_told_as_written_down_and_new_runs_have_them_too() {
         format!("\n{stored}")
     });
     seeds::all(searches);
+}
+
+#[test]
+fn a_wrong_answer_stands_in_its_story_with_its_request() {
+    let desk = Desk::new("stories/answer");
+    let workload = r#"[{"clients": 1, "kind": "append", "rate": "5/s"}]"#;
+    let scenario = format!(r#"{{"about": "x", "version": 1, "voters": 3, "duration": "3s", "workload": {workload}}}"#);
+    desk.write("early.json", &scenario);
+    let told = desk.call(&["run", "early.json", "--plant", "acks_when_flushed"]).stdout;
+    let steps = ["are acknowledged", "requests append c0-0", "append c0-0 ⇒ at 1 (by n", "VIOLATED"];
+    assert!(steps.map(|step| told.find(step).unwrap_or_else(|| panic!("{step}: {told}"))).is_sorted(), "{told}");
 }
 
 /// A story parses the texts of events. If the simulator changes these, new runs lose words that the story adds.

@@ -12,7 +12,8 @@ Json = dict[str, Any]
 HELLO: Json = {
     **{"type": "hello_ok", "protocol": 1, "name": "topics", "version": "1", "wire": "opaque", "files": "opaque"},
     **{"disk": "blocking", "operations": [], "reads": "linearizable", "view": [], "faults": ["kill"]},
-    "features": ["server", "workload"] + ["topics"] * ("lacks_feature" not in sys.argv),
+    "features": ["server", "workload", "log", "assertions"] + ["topics"] * ("lacks_feature" not in sys.argv),
+    "assertions": {},
     "workload": {"operations": {"produce": 1}, "check": True},
 }
 LOGS: dict[int, list[list[int]]] = defaultdict(list)
@@ -26,6 +27,17 @@ def of_broker(name: str, text: str, /, **fields: Any) -> list[Json]:
     return [{**event(name, text=text, **fields), "type": "broker_event"}] * ("traces" in sys.argv)
 
 
+def remarks() -> list[Json]:
+    """Events and log lines about t-0, and about a partition with a similar name."""
+    own = [{"partition": "t-0"}]
+    events = of_broker("metadata", "t-0: leader n0 → n1", leader=1, epoch=1, replicas=[0, 1], in_sync=[1])
+    events += of_broker("remark", "polls while paused", about=own) * 7
+    events += of_broker("remark", "seeks elsewhere", about=[{"partition": "t-01"}])
+    texts = [f"[main] INFO org.example.Log - flushed t-0 up to {end}" for end in range(40)]
+    texts += ["WARN dropped <b>t-0</b>", "WARN dropped t-01", "WARN key k7 is stale"]
+    return events + [{"type": "log", "text": text} for text in texts if "traces" in sys.argv]
+
+
 def produce(log: list[list[int]], call: int) -> list[Json]:
     value = call + 1000 * ("other_values" in sys.argv)
     log.append([len(log), value])
@@ -37,11 +49,14 @@ def produce(log: list[list[int]], call: int) -> list[Json]:
     stored = of_broker("appended", f"appends value {value}", **batch)
     if offset == 3:
         stored += of_broker("defect", "meets a defect", name="cuts_log") + of_broker("log_ends", "truncates", offset=3)
+        stored += remarks()
     return [sent] if "omits_sending" in sys.argv else [sending, *stored, sent]
 
 
 def check(log: list[list[int]], consumer: int) -> list[Json]:
     records = log[:3] + log[4:] if "loses" in sys.argv else log
+    if "breaks" in sys.argv:
+        return [{"type": "broken", "name": "keys are fresh", "about": [{"key": "k7"}, {"partition": "t-0"}]}]
     own = {"consumer": consumer}
     events = [event("moved", offset=0, **own), event("polled", records=records, **own)]
     return events + [event("read_all", start=0, end=len(log), **own)] * ("stops_early" not in sys.argv)

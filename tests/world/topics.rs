@@ -54,6 +54,40 @@ fn the_story_follows_only_the_lost_record_and_names_the_defect_on_its_path() {
 }
 
 #[test]
+fn a_story_has_the_history_of_its_subjects_and_counts_the_log_lines_that_name_them() {
+    for mistake in ["loses traces", "breaks traces"] {
+        let told = told(&desk("history"), mistake);
+        for words in [
+            "t-0: leader n0 → n1",
+            "polls while paused (7 times, until ",
+            "c0 flushed t-0 up to 0 (×40)",
+            "WARN dropped <b>t-0</b>",
+            "subjects: partition t-0",
+            " report sim-results/busy/1 --subject t-0 ",
+        ] {
+            assert!(told.replace("c1", "c0").contains(words), "{words}: {told}");
+        }
+        assert!(!told.contains("elsewhere") && !told.contains("t-01"), "{told}");
+        assert_eq!(told.contains("key k7 is stale"), mistake == "breaks traces", "{told}");
+    }
+}
+
+#[test]
+fn report_prints_all_about_one_subject() {
+    let desk = desk("subject");
+    violates("topics_keep_promises", run(&desk, "loses traces"));
+    let report = |name| desk.call(&["report", "sim-results/busy/1", "--subject", name]);
+    let all = report("t-0").stdout;
+    let steps = ["t-0 is created", "sends value 3", "polls while paused", "log: [main]", "has read all of t-0"];
+    assert!(steps.map(|step| all.find(step).unwrap_or_else(|| panic!("{step}: {all}"))).is_sorted(), "{all}");
+    assert_eq!([all.matches("polls while").count(), all.matches("flushed").count()], [7, 40]);
+    assert!(!all.contains("elsewhere") && !all.contains("t-01"), "{all}");
+    assert!(report("n1").stdout.lines().all(|line| line.contains(" n1 ")));
+    let unknown = report("t-9");
+    assert!(unknown.code == 2 && unknown.stderr.contains("no event and no log line has the name \"t-9\""));
+}
+
+#[test]
 fn a_story_counts_failed_starts_in_one_line() {
     let told = told(&desk("starts"), "never_starts");
     assert!(

@@ -1,7 +1,8 @@
 //! The evidence of a failure as text: for terminals, `summary.txt`, build servers and the page of a sweep.
 //!
 //! The evidence is the story of the violation, with the logs of the nodes. An exception stands before it. If answers to clients contradict each other,
-//! the operations that conflict come first, as `check` shows them. The last log lines of the accused node follow, if its core has any.
+//! the operations that conflict come first, as `check` shows them. The log lines about the violation's subjects follow, or else the last
+//! log lines of the accused node.
 
 use crate::campaign::FindingList;
 use crate::campaign::store::history::check_history;
@@ -12,8 +13,9 @@ use crate::outcome::Verdict;
 use crate::plain;
 use crate::recorded::check::Verdict as Checked;
 use crate::recorded::conflict::CoreOperation;
+use crate::report::story::brokers::Focus;
 use crate::report::story::past::Past;
-use crate::report::story::{self, Story, causes};
+use crate::report::story::{self, Story, causes, logged};
 use crate::scenario::drawn::Plan;
 use crate::sim::Finished;
 use crate::time::Instant;
@@ -32,12 +34,16 @@ pub(crate) fn of_failure(plan: &Plan, finished: &Finished, states: &NodeStates) 
     let details = finished.outcome.details.as_ref();
     let at_stake = details.and_then(|details| story::at_stake(details, trace));
     let at_stake = at_stake.map_or(String::new(), |sentence| format!("what is at stake: {}\n", plain::line(sentence)));
+    let (log, mut is_logged) = (core_log::parse(&finished.core_log), false);
     let story = details.zip(Past::with_states(trace, states));
     let story = story.map(|(details, past)| {
-        let story = Story::of_past(&past, details);
+        let (story, focus) = (Story::of_past(&past, details), Focus::of(&past, details));
+        let logged = logged::lines(&past, &story, &focus, &log);
+        is_logged = !logged.is_empty();
         let defects = causes::of_defects(&past, &story, &|name| about_defect(plan.all_cores(), name));
         String::from_iter(defects.into_iter().map(|(sentence, _)| plain::line(sentence) + "\n\n"))
             + &story::text::with_logs(&story, &past, details)
+            + &story::text::of_subjects(&logged, &log, &focus)
     });
     let told = details.and_then(panics::line).unwrap_or_default()
         + &at_stake
@@ -49,12 +55,18 @@ pub(crate) fn of_failure(plan: &Plan, finished: &Finished, states: &NodeStates) 
                 format!("the last events that led to it:\n\n{causes}")
             }
         };
-    let log = violation.node.map(|node| core_log::last_of(node as u32, &core_log::parse(&finished.core_log)));
+    let log = violation.node.filter(|_| !is_logged).map(|node| core_log::last_of(node as u32, &log));
     let told = match log.filter(|log| !log.is_empty()) {
         Some(log) => format!("{}\n\n{log}", told.trim_end()),
         None => told,
     };
     plain::folded(&(stack(finished, states) + &told))
+}
+
+/// The name of the first subject of a recorded run's violation.
+pub(crate) fn subject(finished: &Finished, states: &NodeStates) -> Option<String> {
+    let past = Past::with_states(&finished.outcome.trace, Some(states).filter(|states| !states.brokers.is_empty())?)?;
+    Focus::of(&past, finished.outcome.details.as_ref()?).named().next().map(|(_, name)| name)
 }
 
 /// The description of a known defect in the lists of these cores.

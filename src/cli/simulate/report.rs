@@ -1,4 +1,4 @@
-//! `kraftbed report RESULT|HISTORY`: a run that was kept, or a recorded history, as one page.
+//! `kraftbed report RESULT|HISTORY`: a run that was kept, or a recorded history, as one page; or all about one subject of a run.
 #![expect(clippy::disallowed_methods, reason = "results are files")]
 
 use std::error::Error;
@@ -23,8 +23,10 @@ use crate::recorded::reading::Watch;
 use crate::recorded::{folders, order};
 use crate::report::columns::{Extras, KeyMarks};
 use crate::report::recorded::Judged;
+use crate::report::story::mentions::Mentions;
 use crate::report::{recorded, result};
 use crate::trace::codec;
+use crate::trace::typed::TypedEvent;
 
 /// Arguments of `report`.
 #[derive(Debug, clap::Args)]
@@ -35,6 +37,10 @@ pub struct Arguments {
     /// Where the page goes. [default: RESULT/report.html, or HISTORY.html]
     #[arg(long = "out", short = 'o', visible_alias = "output", value_name = "FILE")]
     output: Option<PathBuf>,
+    /// Make no page, and print all events and log lines of one subject of a run, in their order: a partition, a group, a client, a
+    /// key, a node such as n3, or any other words.
+    #[arg(long, value_name = "NAME", conflicts_with = "output")]
+    subject: Option<String>,
     #[command(flatten, next_help_heading = "Of a history, as `check` takes them")]
     flags: Flags,
 }
@@ -49,6 +55,10 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     if result.as_os_str() != "-" && !result.exists() {
         let expected = "expected a folder that `run` left, or a history";
         return Err(format!("{}: found nothing, {expected}", result.display()).into());
+    }
+    if let Some(name) = &arguments.subject {
+        of_subject(result, name)?.into_iter().try_for_each(say)?;
+        return Ok(Exit::Passed);
     }
     let interrupted = Interrupted::catch()?;
     let _task = Task::begin(format_args!("making the page of {}", result.display()));
@@ -82,6 +92,16 @@ fn of_run(folder: &Path) -> Result<String, String> {
     let about = |name: &str| evidence::about_defect(builds.iter().map(|build| build.core.as_str()), name);
     result::page_of_run(&verdict, core.as_ref(), (&events, &states), &log, &replay, &about)
         .map_err(|error| wrong(&verdict_file, error))
+}
+
+fn of_subject(folder: &Path, name: &str) -> Result<Vec<String>, String> {
+    let [_, trace_file] = FILES_READ.map(|file| folder.join(file));
+    let (events, states) = codec::decode_with_states(&read(&trace_file)?).map_err(|error| wrong(&trace_file, error))?;
+    let (trace, log) = (TypedEvent::all_with(&events, &states.operations), results::log_of(folder));
+    let lines = Mentions::of(name, &trace, &states, &log).in_words(&trace, &log);
+    let expected = "expected a name from the line `subjects:` of its summary.txt, or words of its story";
+    let found_none = || wrong(folder, format!("no event and no log line has the name {name:?}; {expected}"));
+    Some(lines).filter(|lines| !lines.is_empty()).ok_or_else(found_none)
 }
 
 /// A description of a folder that holds no result.

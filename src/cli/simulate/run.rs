@@ -33,6 +33,7 @@ use crate::sim::{Finished, RunOptions};
 use crate::time::Instant;
 use crate::trace::core_log;
 use crate::trace::packed::PackedEvents;
+use crate::trace::states::NodeStates;
 
 /// Arguments of `run`.
 #[derive(Debug, clap::Args)]
@@ -89,8 +90,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     results::silence_panics();
     arguments.junit.iter().for_each(|file| files::void_junit(file));
     let Some((named, known)) = prepare(arguments)? else { return Ok(Exit::NothingSelected) };
-    let named = &named;
-    let seed = seed_of(arguments, named)?;
+    let (named, seed) = (&named, seed_of(arguments, &named)?);
     let quirks = arguments.plant.iter().copied().fold(Plants::NONE, Plants::and);
     let plan = plan_for(named, seed, quirks);
     let as_json = arguments.output == "json";
@@ -116,8 +116,8 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     let (replay, mut warnings) = (replay_of(named), warnings::of_run(named, seed, warnings, replay_of));
     warnings.join(warnings::of_steps(named, seed, missed_steps));
     let ordered = ordered::compare(&plan, &finished.outcome, options);
-    let evidence =
-        shared_state::before(evidence::of_failure(&plan, finished, states), &plan, &finished.outcome, options);
+    let evidence = evidence::of_failure(&plan, finished, states);
+    let evidence = shared_state::before(evidence, &plan, &finished.outcome, options);
     let run = JudgedRun {
         named,
         plan: &plan,
@@ -127,6 +127,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
         replay,
         warnings,
         evidence,
+        states,
         ordered,
         detail,
     };
@@ -167,6 +168,7 @@ struct JudgedRun<'a> {
     replay: String,
     warnings: WarningsKey,
     evidence: String,
+    states: &'a NodeStates,
     /// The same run with metadata in order.
     ordered: Option<OrderedRun>,
     detail: Detail,
@@ -259,7 +261,9 @@ impl JudgedRun<'_> {
         let is_expected = self.finished.outcome.as_expected(&self.plan.expect) == Some(true);
         let word = self.again.map_or(show::word_of(is_expected), known::Again::heading);
         let evidence = show::evidence(self.named, self.plan, &self.evidence, self.ordered.as_ref(), self.detail);
-        show::failure(&self.finished.outcome, word, &evidence, &self.replay, folder)
+        let stored =
+            folder.map(|folder| show::Stored { folder, subject: evidence::subject(self.finished, self.states) });
+        show::failure(&self.finished.outcome, word, &evidence, &self.replay, stored)
     }
 }
 

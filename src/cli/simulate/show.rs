@@ -172,8 +172,20 @@ pub(crate) fn voters(exercised: &BTreeMap<String, u64>) -> Option<String> {
     })
 }
 
+/// The folder of a failure, and the name of its first subject.
+pub(crate) struct Stored<'a> {
+    pub folder: &'a Path,
+    pub subject: Option<String>,
+}
+
 /// A violation for people: the word, the property, the message, the rule, the events that led to it, the files, the replay line.
-pub fn failure(outcome: &Outcome, word: &str, evidence: &str, replay: &str, folder: Option<&Path>) -> String {
+pub(crate) fn failure(
+    outcome: &Outcome,
+    word: &str,
+    evidence: &str,
+    replay: &str,
+    stored: Option<Stored<'_>>,
+) -> String {
     let Verdict::Violated(violation) = &outcome.verdict else { return String::new() };
     let property = violation.property;
     let mut text = format!(
@@ -187,9 +199,13 @@ pub fn failure(outcome: &Outcome, word: &str, evidence: &str, replay: &str, fold
         text.push('\n');
     }
     text = plain::folded(&format!("{text}faults before it: {}\n", faults(outcome)));
-    if let Some(folder) = folder {
+    if let Some(Stored { folder, subject }) = stored {
         text.push_str(&format!("files: {}\n", plain::line(folder.display())));
         text.push_str(&format!("page: {}\n", plain::line(folder.join(files::PAGE).display())));
+        if let Some(subject) = subject {
+            let [folder, subject] = [folder.as_os_str().as_bytes(), subject.as_bytes()].map(plain::path_word);
+            text.push_str(&format!("all about a subject: {} report {folder} --subject {subject}\n", program()));
+        }
     }
     text.push_str(&format!("replay: {replay}\n"));
     text

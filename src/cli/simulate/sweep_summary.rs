@@ -219,7 +219,7 @@ fn failure_text(shown: &ShownFailure<'_>, index: &Index, options: &SweepSettings
                 show::word_of(failure.is_as_expected),
                 &show::evidence(&failure.named, &plan, &evidence, kept.ordered.as_ref(), detail),
                 &replay,
-                folder,
+                folder.map(|folder| show::Stored { folder, subject: evidence::subject(finished, kept.states) }),
             )
         }
         None => {

@@ -279,6 +279,7 @@ const Finding = (() => {
     Order.build()
     waits()
     chain()
+    Subjects.build()
     besides()
     byId('finding').hidden = [...byId('finding').children].every(part => part.hidden)
     facts()

@@ -117,7 +117,9 @@ const Run = (() => {
   const effects = row => caused.subarray(first[row], first[row + 1])
   const operations = data.operations.map(([of, said, ending, invoke, end]) => ({ place: of, text: said, ending, invoke, end }))
   // The lines of a core's own log are no events, so they have no rows. Each follows the row `after`.
-  const log = (data.log ?? []).map(([after, time, of, said, warns]) => ({ after, at: BigInt(time), place: of, text: said, warns }))
+  const log = (data.log ?? []).map(([after, time, of, said, warns, index]) => ({ after, at: BigInt(time), place: of, text: said, warns, index }))
+  // The search for a subject's `query` finds exactly its events and log lines.
+  const subjects = data.subjects.map(([of, { rows, lines }, name]) => ({ query: `${of}: ${name}`, rows: new Set(rows), lines: new Set(lines) }))
   // The operations of each conflict: that of the finding, then those of further keys.
   const conflicts = [data.finding.conflict.map(([index]) => index), ...data.keys.further.map(([, indexes]) => indexes)].filter(indexes => indexes.length > 0)
   // A recorded history has no events for its violations. The last answer of each conflict takes the place of one.
@@ -129,7 +131,7 @@ const Run = (() => {
     log, n, at, place, kind, subkind, text, peer, cause, arrives, isRepeated, isLost, effects, slow, violations, faults, operations,
     places, kinds, texts, roles, K, S, words, label, shortLabel, time, timeOf, exact, lowerBound, byName, isRoutineDisk,
     isRecorded, isUntimed, title: data.title, finding: data.finding, facts: data.facts, tracks: data.tracks, logs: data.logs, waits: data.waits,
-    threads: data.threads ?? '', end, origin, brokers: data.brokers, roleName,
+    threads: data.threads ?? '', end, origin, brokers: data.brokers, roleName, subjects, logged: data.logged,
   }
 })()
 

@@ -121,7 +121,8 @@ const View = (() => {
 
   // Which rows are shown: those of groups that are not hidden, in which every word of the query is found.
   function filter() {
-    const terms = view.query.toLowerCase().split(/\s+/).filter(term => term !== '' && !isPlaceInTime(term))
+    const subject = Run.subjects.find(({ query }) => query === view.query)
+    const terms = (subject === undefined ? view.query : '').toLowerCase().split(/\s+/).filter(term => term !== '' && !isPlaceInTime(term))
     const lower = terms.length > 0 ? Run.texts.map(text => text.toLowerCase()) : []
     const tests = terms.map(term => ({
       place: Run.places.map(name => (name.toLowerCase() === term ? 1 : 0)),
@@ -132,7 +133,7 @@ const View = (() => {
     const group = groupOf.map(name => (view.hidden.has(name) ? 0 : 1))
     shownCount = 0
     for (let row = 0; row < Run.n; row++) {
-      let isShown = group[Run.kind[row]]
+      let isShown = subject?.rows.has(row) === false ? 0 : group[Run.kind[row]]
       for (const test of tests) {
         isShown &= test.text[Run.text[row]] | test.place[Run.place[row]] | test.kind[Run.kind[row]]
           | (Run.peer[row] >= 0 && test.place[Run.peer[row]])
@@ -141,7 +142,7 @@ const View = (() => {
       shown[row] = isShown
       shownCount += isShown
     }
-    const isFound = line => terms.every((term, index) => term === 'log' || tests[index].place[line.place] || line.text.toLowerCase().includes(term))
+    const isFound = line => subject?.lines.has(line.index) ?? terms.every((term, index) => term === 'log' || tests[index].place[line.place] || line.text.toLowerCase().includes(term))
     view.shownLog = view.hidden.has('log') ? [] : [...Run.log.keys()].filter(index => isFound(Run.log[index]))
     changed('shown')
   }

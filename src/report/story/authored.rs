@@ -1,8 +1,9 @@
-//! The story of a broken assertion that names its own events, with the faults among these events.
+//! The story of a broken assertion that names its own events, with the history of its subjects and the faults among these events.
 
 use crate::check::Details;
+use crate::report::story::brokers::{Focus, history};
 use crate::report::story::past::Past;
-use crate::report::story::{Moment, Weight, faults};
+use crate::report::story::{Moment, Weight, excerpt, faults};
 use crate::sort::Sort;
 use crate::trace::typed::{Kind, State};
 use crate::trace::{Place, words};
@@ -12,7 +13,7 @@ pub(super) fn moments(past: &Past<'_>, details: &Details) -> Vec<Moment> {
     let named = details.facts.numbers("story");
     let event = |row: usize| match &past.trace[row].kind {
         Kind::State { state: State::StoryEvent { number }, text } if named.contains(number) => {
-            Some(Moment::essential(row, text.without_number().to_owned()))
+            Some(Moment::essential(row, excerpt::brief(text.without_number())))
         }
         _ => None,
     };
@@ -31,6 +32,7 @@ pub(super) fn moments(past: &Past<'_>, details: &Details) -> Vec<Moment> {
     near.truncate(NEAR_FAULTS_MAX);
     far.truncate(FAR_FAULTS_MAX);
     let mut all = [faults::in_force(past, &events[..1]), events, near, far].concat();
+    all.extend(history::moments(past, &Focus::of(past, details), &all));
     all.sort_stable_by_key(|moment| moment.row);
     all
 }

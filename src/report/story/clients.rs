@@ -79,6 +79,23 @@ pub fn answer(past: &Past<'_>, operation: u64) -> Vec<Moment> {
     told
 }
 
+/// The request and the answer of a client, if the judge has found the violation when that answer arrived.
+pub(super) fn judged_answer(past: &Past<'_>) -> Vec<Moment> {
+    let step = (0..past.last()).rev().take_while(|&row| past.trace[row].cause == past.trace[past.last()].cause);
+    let returned = step.filter_map(|row| match &past.trace[row].kind {
+        Kind::Operation { index, operation } if operation.returned.is_some() => Some(*index),
+        _ => None,
+    });
+    let Some(returned) = returned.last().filter(|_| past.cause(past.last()).is_some()) else { return Vec::new() };
+    let request = past.trace.iter().enumerate().find_map(|(row, event)| match &event.kind {
+        Kind::Operation { index, operation } if *index == returned => {
+            Some(Moment::new(Weight::Helpful, row, format!("requests {}", words::of_operation(operation))))
+        }
+        _ => None,
+    });
+    request.into_iter().chain(answer(past, returned as u64)).collect()
+}
+
 /// The appends that were acknowledged at one offset, the last partitions, and the voters and the last truncation of each node that
 /// answered.
 pub(super) fn acknowledged_twice(past: &Past<'_>, details: &Details) -> Vec<Moment> {

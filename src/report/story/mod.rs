@@ -16,7 +16,8 @@
 //! The story of a violation without a subject is the last events of its node. A result of commit 50809fa has no facts, so its
 //! readers get the chain of causes ([`crate::trace::timeline`]).
 //!
-//! A failure of whole Kafka has a story of its own kind: see `brokers`.
+//! A failure of whole Kafka has a story of its own kind: see `brokers`. Its subjects have names, and so have those of an application.
+//! Such a story has an `excerpt` of their history and of the lines `logged` about them; `mentions` finds all of both.
 //!
 //! Beside the story stand its likely `causes`, the `picture` of the logs and, for a failure of progress, the `waits` of the nodes
 //! and of their `threads`.
@@ -28,8 +29,11 @@ pub(crate) mod causes;
 pub mod chapters;
 pub mod clients;
 pub mod elections;
+mod excerpt;
 mod faults;
+pub(crate) mod logged;
 pub(crate) mod logs;
+pub(crate) mod mentions;
 mod moment;
 pub mod past;
 mod picture;

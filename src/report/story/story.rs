@@ -86,6 +86,7 @@ fn of_subjects(past: &Past<'_>, details: &Details) -> Vec<Moment> {
     let mut moments: Vec<Moment> =
         subjects::of(details).iter().flat_map(|subject| chapters::of(past, subject)).collect();
     moments.extend(clients::acknowledged_twice(past, details));
+    moments.extend(clients::judged_answer(past));
     moments.extend(topics::events(past, details));
     moments.extend(servers::unanswered(past, details));
     moments.extend(servers::stops(past, details));

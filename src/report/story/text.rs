@@ -3,8 +3,10 @@
 use crate::check::Details;
 use crate::plain;
 use crate::report::story::beliefs::Belief;
+use crate::report::story::brokers::Focus;
 use crate::report::story::past::Past;
 use crate::report::story::{Story, causes, logs, picture, voters, waits};
+use crate::trace::core_log::LogLine;
 use crate::trace::typed::{Kind, TypedEvent};
 use crate::trace::{Event, Place, words};
 
@@ -36,6 +38,16 @@ pub(crate) fn with_logs(story: &Story, past: &Past<'_>, details: &Details) -> St
     let names =
         causes::names(past, story).map_or(String::new(), |names| format!("\n{}", line(format!("names: {names}"))));
     format!("{cause}{told}{names}{}{picture}{}", if picture.is_empty() { "" } else { "\n" }, remedy(story))
+}
+
+/// The log lines about the subjects, and the names of the subjects; empty without subjects.
+pub(crate) fn of_subjects(logged: &[(usize, String)], log: &[LogLine], focus: &Focus) -> String {
+    let row =
+        |(index, text): &(usize, String)| [log[*index].at.rounded(), words::place(log[*index].place), text.clone()];
+    let lines = table(logged.iter().map(row).collect());
+    let names = Vec::from_iter(focus.named().map(|(kind, name)| format!("{kind} {name}"))).join(", ");
+    let lines = if lines.is_empty() { lines } else { format!("\nwhat the code logged about the subjects:\n\n{lines}") };
+    if names.is_empty() { names } else { format!("{lines}\n{}\n", plain::line(format!("subjects: {names}"))) }
 }
 
 fn moments(story: &Story, events: &[TypedEvent<'_>]) -> String {

@@ -6,6 +6,8 @@ use std::collections::BTreeMap;
 
 use serde::Deserialize;
 
+use crate::trace::brokers::About;
+
 /// The field `assertions` of `hello_ok`: the names that a sweep reports if no run has reached them.
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(default)]
@@ -28,4 +30,6 @@ pub(crate) struct Broken {
     /// The numbers of the story events that explain it.
     #[serde(default)]
     pub story: Vec<usize>,
+    #[serde(default)]
+    pub about: Vec<About>,
 }

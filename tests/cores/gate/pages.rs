@@ -24,6 +24,9 @@ fn the_readme_and_the_guide_show_what_their_command_for_a_finding_prints() {
     {
         assert!(story.contains(step), "the story lacks {step}:\n{told}");
     }
+    for history in ["numbers-0: leader n1 → ", "; by ", "what the code logged", "subjects: partition numbers-0"] {
+        assert!(wording(&told).contains(&wording(history)), "the story lacks {history}:\n{told}");
+    }
     assert_eq!(story.matches(" n1 appends ").count(), 2, "{told}");
 }
 

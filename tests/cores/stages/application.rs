@@ -23,7 +23,7 @@ fn each_mistake_fails_with_its_story() {
         ("commitsBeforeItProcesses", ["has no result", "commits offset"]),
         ("commitsAutomaticallyWhileWorkersProcess", ["has no result", "commits offset"]),
         ("processesOneKeyInParallel", ["in the order of its key", "calls send with"]),
-        ("commitsOffsetsOutsideItsTransaction", ["reaches out only once", "commits its transaction"]),
+        ("commitsOffsetsOutsideItsTransaction", ["reaches out only once", "with records for out and NO offsets"]),
         ("insertsRowsWithNewIds", ["reaches payments only once", "after a rebalance"]),
         ("livesOnWithoutItsConsumerThread", ["\"main\" has ended", "its thread \"main\" dies of"]),
         ("awaitsATaskOfItsOwnFullPool", ["in FutureTask.get for \"worker\"", "\"worker\" waits since"]),
@@ -37,7 +37,8 @@ fn each_mistake_fails_with_its_story() {
 fn the_mistake_of_the_guide_replays_and_shrinks_and_is_kept() {
     let (project, test) = (project("application-guide", "shop"), "ShopTest#eachOrderGetsAnInvoice");
     shell(&project, FORGETS_ITS_SEND);
-    let told = fails_with(&project, test, &[ONE_JVM], &["has no result", "calls send with", "killed"]);
+    let words = ["has no result", "calls send with", "killed", "callback onPartitionsAssigned(", ", key order "];
+    let told = fails_with(&project, test, &[ONE_JVM], &words);
     let seed = told.split_whitespace().find(|word| word.starts_with("-Dkraftbed.seed=")).expect("a replay");
     let headline = told.lines().find(|line| line.starts_with("the assertion")).expect("a message");
     let options = [seed, ONE_JVM, "-Dkraftbed.shrink", "-Dkraftbed.keep", "-Dkraftbed.time=2m"];

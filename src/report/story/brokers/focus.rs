@@ -1,9 +1,10 @@
-//! The records, transactions, partitions and groups that a violation is about.
+//! The records and the other subjects that a violation is about.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::check::{self, Details};
 use crate::history::topics::AnomalyKind;
+use crate::report::story::mentions::has_word;
 use crate::report::story::past::Past;
 use crate::report::story::topics;
 use crate::trace::brokers::{About, BrokerEvent, BrokerEventKind as Of};
@@ -21,9 +22,8 @@ pub(super) struct Row<'p> {
 pub(crate) struct Focus {
     /// Values and commits.
     pub data: BTreeSet<About>,
-    /// The partitions of that data, or else the partitions that the violation names.
-    pub partitions: BTreeSet<String>,
-    pub(super) groups: BTreeSet<About>,
+    /// The partitions of that data, and the subjects of the violation that have names.
+    pub subjects: BTreeSet<About>,
 }
 
 impl Focus {
@@ -32,21 +32,36 @@ impl Focus {
         let (all, named) = (rows(past), topics::events(past, details));
         let is_contested = details.kind == AnomalyKind::TwoRecordsAtOneOffset.word();
         let rivals = if is_contested { rivals(&all) } else { BTreeSet::new() };
+        let named = Vec::from_iter(all.iter().filter(|it| named.iter().any(|moment| moment.row == it.row)));
         let mut focus = Focus::default();
-        for Row { what, .. } in all.iter().filter(|it| named.iter().any(|moment| moment.row == it.row)) {
+        for Row { what, .. } in &named {
             // A poll has many records, and most of them are right.
             let is_subject = |about: &&About| about.is_data() && (what.kind == Of::Written || rivals.contains(about));
             focus.data.extend(what.about.iter().filter(is_subject).cloned());
         }
-        if focus.data.is_empty() {
-            focus.add_named(past, &all);
+        let carried = named.into_iter().chain(carried(past, &all, details)).flat_map(|it| &it.what.about);
+        focus.subjects.extend(carried.filter(|about| about.named().is_some()).cloned());
+        if focus.data.is_empty() && !focus.subjects.iter().any(is_stored) {
+            focus.add_mentioned(past, &all);
+        }
+        if focus.data.is_empty() && check::is_liveness(past.violation().property) {
+            focus.data.extend(focus.oldest_open(&all).cloned());
         }
         for Row { what, .. } in all.iter().filter(|it| it.what.about.iter().any(|about| focus.data.contains(about))) {
-            let sent_to =
-                what.about.iter().filter_map(|it| if let About::Partition(name) = it { Some(&**name) } else { None });
-            focus.partitions.extend(sent_to.chain(what.partition()).map(str::to_owned));
+            let sent_to = what.about.iter().filter(|about| matches!(about, About::Partition(_))).cloned();
+            focus.subjects.extend(sent_to.chain(what.partition().map(|name| About::Partition(name.to_owned()))));
         }
         focus
+    }
+
+    /// The kind and the name of each subject.
+    pub fn named(&self) -> impl Iterator<Item = (&'static str, String)> {
+        self.subjects.iter().filter_map(About::named)
+    }
+
+    /// The names of the subjects that are partitions.
+    pub fn partitions(&self) -> impl Iterator<Item = &String> {
+        self.subjects.iter().filter_map(|about| if let About::Partition(name) = about { Some(name) } else { None })
     }
 
     /// Whether the event carries one of the values or commits.
@@ -54,25 +69,20 @@ impl Focus {
         event.about.iter().any(|about| self.data.contains(about))
     }
 
-    /// Whether the event changes one of the partitions, or is a remark about one.
-    pub(super) fn has_partition(&self, event: &BrokerEvent) -> bool {
-        let is_named = |about: &About| matches!(about, About::Partition(name) if self.partitions.contains(name));
-        event.partition().is_some_and(|name| self.partitions.contains(name)) || event.about.iter().any(is_named)
+    /// Whether the event changes one of the subjects, or names one.
+    pub(super) fn has_subject(&self, event: &BrokerEvent) -> bool {
+        self.subjects.iter().any(|subject| event.is_about(subject))
     }
 
-    /// The message may be that of any exception in Kafka, so only its words can tell its subjects.
-    fn add_named(&mut self, past: &Past<'_>, all: &[Row<'_>]) {
+    /// The message may be that of any exception in Kafka, and then only its words tell its partitions and groups.
+    fn add_mentioned(&mut self, past: &Past<'_>, all: &[Row<'_>]) {
         let message = words::what(&past.trace[past.last()]);
-        let words = Vec::from_iter(message.split(|letter: char| !letter.is_alphanumeric() && !"_-".contains(letter)));
         let partitions = BTreeSet::from_iter(all.iter().filter_map(|it| it.what.partition()));
-        let named = words.iter().filter(|word| partitions.contains(*word));
-        self.partitions.extend(named.take(PARTITIONS_MAX).map(|word| (*word).to_owned()));
+        let partitions = partitions.into_iter().filter(|name| has_word(&message, name)).take(PARTITIONS_MAX);
+        self.subjects.extend(partitions.map(|name| About::Partition(name.to_owned())));
         let of_members = all.iter().filter(|it| matches!(it.place, Place::Client(_))).flat_map(|it| &it.what.about);
-        let is_named = |about: &&About| matches!(about, About::Group(name) if words.contains(&name.as_str()));
-        self.groups.extend(of_members.filter(is_named).cloned());
-        if check::is_liveness(past.violation().property) {
-            self.data.extend(self.oldest_open(all).cloned());
-        }
+        let is_named = |about: &&About| matches!(about, About::Group(name) if has_word(&message, name));
+        self.subjects.extend(of_members.filter(is_named).cloned());
     }
 
     /// The first record of a transaction that has no marker in the partitions, or in the offsets of the groups.
@@ -86,12 +96,27 @@ impl Focus {
                 None => _ = open.remove(&(partition, producer)),
             }
         }
+        let has_group = self.subjects.iter().any(|about| matches!(about, About::Group(_)));
         open.retain(|(partition, _), (_, data)| match data {
-            About::Commit { group, .. } => self.groups.contains(&About::Group(group.clone())),
-            _ => self.groups.is_empty() && self.partitions.contains(*partition),
+            About::Commit { group, .. } => self.subjects.contains(&About::Group(group.clone())),
+            _ => !has_group && self.partitions().any(|name| name == *partition),
         });
         open.into_values().min().map(|(_, data)| data)
     }
+}
+
+/// The event with the subjects of the violation. A cluster that does not serve is accused some time after the last attempt.
+fn carried<'a, 'p>(past: &Past<'_>, all: &'a [Row<'p>], details: &Details) -> Option<&'a Row<'p>> {
+    let mut events = all.iter().filter(|it| it.what.kind == Of::Subjects);
+    match details.kind.as_str() {
+        "not_served" => events.next_back(),
+        _ => events.find(|it| past.trace[it.row].at == past.trace[past.last()].at),
+    }
+}
+
+/// Whether the brokers keep its state.
+fn is_stored(subject: &About) -> bool {
+    matches!(subject, About::Partition(_) | About::Group(_))
 }
 
 /// The broker events before the violation.

@@ -20,15 +20,25 @@ struct Transaction<'p> {
     rows: RangeInclusive<usize>,
 }
 
+/// The moments of a path.
+#[derive(Default)]
+pub(super) struct Path {
+    /// The steps of the records, and the other steps of their transactions.
+    pub of_records: Vec<Moment>,
+    pub of_transactions: Vec<Moment>,
+    /// The truncations and deletions that have removed a batch of the focus.
+    pub losses: Vec<Moment>,
+}
+
 /// `named` has the clients' events that show the violation.
-pub(super) fn moments(past: &Past<'_>, all: &[Row<'_>], focus: &Focus, named: &[Moment]) -> Vec<Moment> {
+pub(super) fn of(past: &Past<'_>, all: &[Row<'_>], focus: &Focus, named: &[Moment]) -> Path {
     let transactions = Vec::from_iter(focus.data.iter().filter_map(|data| Transaction::of(all, data)));
     let is_followed = |it: &Row<'_>, row| focus.has_data(it.what) || transactions.iter().any(|own| own.has(it, row));
     let is_arrival = |row: &usize| matches!(past.trace[*row].kind, Kind::Received { .. });
     let arrivals = (0..past.last()).filter(is_arrival).filter_map(|row| Some((past.cause(row)?, row)));
     let arrivals = BTreeMap::from_iter(arrivals);
     let fetches = Vec::from_iter(named.iter().filter_map(|poll| last_fetch(past, all, focus, poll.row)));
-    let mut moments = appends(past, all, focus, |it| is_followed(it, it.row));
+    let mut path = appends(past, all, focus, |it| is_followed(it, it.row));
     for it in all {
         let arrival = arrivals.get(&it.row).copied();
         let is_shown = match it.what.kind {
@@ -39,9 +49,15 @@ pub(super) fn moments(past: &Past<'_>, all: &[Row<'_>], focus: &Focus, named: &[
             }
             _ => false,
         };
-        moments.extend(is_shown.then(|| message(past, it, arrival)).flatten());
+        path.add(focus, it, is_shown.then(|| message(past, it, arrival)).flatten());
     }
-    moments
+    path
+}
+
+impl Path {
+    fn add(&mut self, focus: &Focus, it: &Row<'_>, step: Option<Moment>) {
+        if focus.has_data(it.what) { &mut self.of_records } else { &mut self.of_transactions }.extend(step);
+    }
 }
 
 impl<'p> Transaction<'p> {
@@ -73,8 +89,8 @@ impl<'p> Transaction<'p> {
 }
 
 /// The appends that the story follows, their copies on other replicas, and the truncations and deletions that remove one.
-fn appends(past: &Past<'_>, all: &[Row<'_>], focus: &Focus, is_followed: impl Fn(&Row<'_>) -> bool) -> Vec<Moment> {
-    let (mut batches, mut moments) = (BTreeMap::new(), Vec::new());
+fn appends(past: &Past<'_>, all: &[Row<'_>], focus: &Focus, is_followed: impl Fn(&Row<'_>) -> bool) -> Path {
+    let (mut batches, mut path) = (BTreeMap::new(), Path::default());
     let mut held = BTreeMap::<(Place, &String), BTreeSet<u64>>::new();
     for it in all {
         let sentence = || words::what(&past.trace[it.row]);
@@ -87,15 +103,15 @@ fn appends(past: &Past<'_>, all: &[Row<'_>], focus: &Focus, is_followed: impl Fn
                 }
                 held.entry((it.place, partition)).or_default().insert(*offset);
                 if first == it.row {
-                    let weight = if focus.has_partition(it.what) { Weight::Essential } else { Weight::Helpful };
-                    moments.push(Moment::new(weight, it.row, sentence()));
-                } else if focus.has_partition(it.what) {
+                    let weight = if focus.has_subject(it.what) { Weight::Essential } else { Weight::Helpful };
+                    path.add(focus, it, Some(Moment::new(weight, it.row, sentence())));
+                } else if focus.has_subject(it.what) {
                     let what = format!("copies the batch at offset {offset} of {partition} from its leader");
-                    moments.push(Moment::new(Weight::Helpful, it.row, what));
+                    path.add(focus, it, Some(Moment::new(Weight::Helpful, it.row, what)));
                 }
             }
             // Retention of the transaction's other partitions is routine.
-            Of::LogStarts { .. } if !focus.has_partition(it.what) => {}
+            Of::LogStarts { .. } if !focus.has_subject(it.what) => {}
             Of::LogEnds { partition, offset } | Of::LogStarts { partition, offset } => {
                 let own = held.entry((it.place, partition)).or_default();
                 let mut lost = own.split_off(offset);
@@ -103,12 +119,12 @@ fn appends(past: &Past<'_>, all: &[Row<'_>], focus: &Focus, is_followed: impl Fn
                     std::mem::swap(own, &mut lost);
                 }
                 let loss = |offset| format!("{}; this replica has LOST the batch at offset {offset}", sentence());
-                moments.extend(lost.first().map(|offset| Moment::essential(it.row, loss(offset))));
+                path.losses.extend(lost.first().map(|offset| Moment::essential(it.row, loss(offset))));
             }
             _ => {}
         }
     }
-    moments
+    path
 }
 
 /// The Fetch response that has brought the records of this poll.

@@ -1,10 +1,11 @@
-//! Puts the path and the background together, and shortens each part.
+//! Puts the path, the history and the faults together, and shortens each part.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::check::Details;
 use crate::report::story::brokers::focus::{self, Focus};
-use crate::report::story::brokers::{background, path};
+use crate::report::story::brokers::path::Path;
+use crate::report::story::brokers::{background, history, path};
 use crate::report::story::past::Past;
 use crate::report::story::{Moment, Weight, chapters, faults, servers, topics};
 use crate::sort::Sort;
@@ -14,21 +15,21 @@ use crate::trace::words;
 /// Empty if the trace has no broker events about the subjects of the violation.
 pub(crate) fn moments(past: &Past<'_>, details: &Details) -> Vec<Moment> {
     let (all, focus, named) = (focus::rows(past), Focus::of(past, details), topics::events(past, details));
-    if focus.partitions.is_empty() && focus.groups.is_empty() {
+    if !all.iter().any(|it| it.what.kind != Of::Subjects && focus.has_subject(it.what)) {
         return Vec::new();
     }
-    let end = [chapters::violation(past)];
-    let mut told = nearest(past, path::moments(past, &all, &focus, &named), &named, PATH_MAX);
-    let first = told.iter().map(|moment| moment.row).min().unwrap_or(0);
+    let Path { of_records, of_transactions, losses } = path::of(past, &all, &focus, &named);
+    let mut told = nearest(past, losses, &named, LOSSES_MAX);
+    let kept_for_transactions = of_transactions.len().min(TRANSACTIONS_MIN);
+    told.extend(nearest(past, of_records, &named, PATH_MAX - told.len() - kept_for_transactions));
+    told.extend(nearest(past, of_transactions, &named, PATH_MAX - told.len()));
     told.extend(named);
-    told.extend(nearest(past, background::of_groups(past, &all, &focus), &end, GROUP_CHANGES_MAX));
-    let (anchors, most) = if told.is_empty() { (&end[..], 2 * CHANGES_MAX) } else { (&told[..], CHANGES_MAX) };
-    let changes = nearest(past, background::of_partitions(past, &all, &focus, first), anchors, most);
+    let changes = history::moments(past, &focus, &told);
     let mut faults = background::faults(past, if told.is_empty() { &changes } else { &told });
     servers::fold_failed_starts(past, &mut faults);
     told.extend(changes);
     told.extend(nearest(past, faults, &told, FAULTS_MAX));
-    told.extend(end);
+    told.push(chapters::violation(past));
     told.sort_stable_by_key(|moment| moment.row);
     told.extend(faults::in_force(past, &told));
     told.extend(defect_moments(past, &told));
@@ -90,8 +91,8 @@ fn without_repeats(past: &Past<'_>, mut moments: Vec<Moment>) -> Vec<Moment> {
     alike.into_values().flatten().collect()
 }
 
-const PATH_MAX: usize = 26;
-const GROUP_CHANGES_MAX: usize = 14;
-const CHANGES_MAX: usize = 6;
-const FAULTS_MAX: usize = 6;
+const PATH_MAX: usize = 16;
+const LOSSES_MAX: usize = 3;
+const TRANSACTIONS_MIN: usize = 6;
+const FAULTS_MAX: usize = 4;
 const DEFECTS_MAX: usize = 3;

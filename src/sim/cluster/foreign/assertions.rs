@@ -7,11 +7,13 @@ use crate::check::server_event::ServerEvent;
 use crate::plain;
 use crate::sim::HostId;
 use crate::sim::cluster::Cluster;
+use crate::sim::cluster::cluster::view_of;
 use crate::sim::foreign::Rule;
 use crate::sim::foreign::answer::Output;
 use crate::sim::foreign::assertions::{Broken, DeclaredAssertions};
 use crate::sim::foreign::features::Feature;
 use crate::sim::foreign::host::{Breach, CRASH_CHARS_MAX};
+use crate::trace::brokers::{BrokerEvent, BrokerEventKind};
 use crate::trace::phrase;
 
 impl Cluster<'_> {
@@ -58,7 +60,8 @@ impl Cluster<'_> {
         Ok(())
     }
 
-    fn on_broken(&mut self, host: HostId, Broken { name, details, operations, story }: &Broken) -> Result<(), Breach> {
+    fn on_broken(&mut self, host: HostId, broken: &Broken) -> Result<(), Breach> {
+        let Broken { name, details, operations, story, about } = broken;
         if let Some(unknown) = operations.iter().find(|&&index| index >= self.history().operations().len()) {
             return Err((
                 Rule::ReferencesExist,
@@ -68,6 +71,10 @@ impl Cluster<'_> {
         let client = self.is_client_machine(host).then(|| self.clients.number(host));
         let details = &String::from_iter(details.chars().take(CRASH_CHARS_MAX));
         let node = Some(host).filter(|_| client.is_none());
+        if !about.is_empty() {
+            let subjects = BrokerEvent { kind: BrokerEventKind::Subjects, about: about.clone() };
+            self.monitor.record_broker_event(view_of!(self), host, None, subjects);
+        }
         self.show_server(node, ServerEvent::AssertionBroken { name, details, client, operations, story });
         Ok(())
     }

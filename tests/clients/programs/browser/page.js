@@ -367,6 +367,10 @@ async function partition(file, folder) {
   await page.locator('#causes .step').first().click()
   await settled(page)
   assert.equal(await page.locator('#replicas .record').count(), 2)
+  assert.match(await page.textContent('#saidlines'), /flushed t-0 up to 0 \(×40\).*dropped <b>t-0<\/b>/)
+  await page.getByRole('button', { name: 'partition: t-0' }).click()
+  await settled(page)
+  assert.match(await page.textContent('#count'), /, and 41 of 43 log lines/)
   assert.deepEqual(complaints, [])
   await close()
 }

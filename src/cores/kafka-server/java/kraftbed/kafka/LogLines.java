@@ -3,7 +3,6 @@ package kraftbed.kafka;
 import java.util.function.Supplier;
 import kraftbed.kafka.checks.Exceptions;
 import kraftbed.kafka.clients.Resends;
-import kraftbed.kafka.common.story.Remarks;
 import kraftbed.kafka.findings.OfGroups;
 import kraftbed.kafka.findings.Thrown;
 import kraftbed.kit.Node;
@@ -156,7 +155,6 @@ public final class LogLines extends MarkerIgnoringBase {
         }
         Supplier<FormattingTuple> line = () -> MessageFormatter.arrayFormat(format, arguments);
         node.log(level, () -> name.substring(name.lastIndexOf('.') + 1) + ": " + withCause(line.get()));
-        Remarks.onLogLine(name, level, () -> withCause(line.get()));
         if (level.equals("ERROR")) {
             node.explainExit(() -> withCause(line.get()));
         }

@@ -127,7 +127,8 @@ final class Runs {
     }
 
     private static String logOf(Report.Problem run) {
-        return "log: " + run.folder().resolve("core.log") + "\n";
+        return "log: " + run.folder().resolve("core.log") + "\nall about a subject: kraftbed report " + run.folder()
+            + " --subject NAME\n";
     }
 
     private String replayOf(Path scenario) {

@@ -12,9 +12,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import kraftbed.kafka.common.story.BrokerEvent;
+import kraftbed.kafka.common.story.ClientCalls;
+import kraftbed.kafka.common.story.Remarks;
 import kraftbed.kit.Around;
 import kraftbed.kit.Invocation;
+import kraftbed.kit.Subject;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.internals.SubscriptionState;
@@ -32,6 +38,7 @@ import org.apache.kafka.common.requests.TxnOffsetCommitRequest;
 /** Turns the work of the application's Kafka clients into {@link Event}s. It fits the releases from 3.0 on. */
 public final class ClientEvents {
     private static final String CLIENTS = "org.apache.kafka.clients.";
+    private static final int ID_CHARS_MAX = 100;
     /** The numbers of the events that each open batch or request of this process stands for. */
     private static final Map<Object, List<Integer>> OPEN = new IdentityHashMap<>();
 
@@ -46,7 +53,12 @@ public final class ClientEvents {
         instance.openPolls++;
         instance.pollLoops.onPoll();
         try {
-            return call.proceed();
+            Object records = call.proceed();
+            ClientCalls.onPolled(call.receiver(), null);
+            return records;
+        } catch (RuntimeException e) {
+            ClientCalls.onPolled(call.receiver(), e);
+            throw e;
         } finally {
             instance.openPolls--;
             instance.polledAt = System.currentTimeMillis();
@@ -85,16 +97,28 @@ public final class ClientEvents {
     public static Object onSend(Invocation call) throws Throwable {
         Object future = call.proceed();
         var partition = (TopicPartition) valueOf(call.receiver(), "topicPartition");
-        if (future != null && Instance.current() instanceof Instance instance
-            && instance.bed.topics.containsKey(partition.topic())) {
-            Object[] parts = call.arguments();
-            var record = new ConsumerRecord<>(partition.topic(), partition.partition(), -1, (long) parts[0],
-                TimestampType.CREATE_TIME, -1, -1, (byte[]) parts[1], (byte[]) parts[2],
-                new RecordHeaders((Header[]) parts[3]), Optional.empty());
-            String words = Output.pair(readable(record.key()), readable(record.value()));
-            open(call.receiver(), new Event.Send(record), "calls send with " + words + " for " + partition);
+        if (future == null || !(Instance.current() instanceof Instance instance)) {
+            return future;
+        }
+        Object[] parts = call.arguments();
+        var record = new ConsumerRecord<>(partition.topic(), partition.partition(), -1, (long) parts[0],
+            TimestampType.CREATE_TIME, -1, -1, (byte[]) parts[1], (byte[]) parts[2],
+            new RecordHeaders((Header[]) parts[3]), Optional.empty());
+        Supplier<String> sentence = () ->
+            "calls send with " + Output.pair(readable(record.key()), readable(record.value())) + " for " + partition;
+        if (instance.bed.topics.containsKey(partition.topic())) {
+            open(call.receiver(), new Event.Send(record), sentence.get());
+        } else {
+            Remarks.add(() -> new BrokerEvent("remark").about(subjectsOf(record).toList()).text(sentence.get()));
         }
         return future;
+    }
+
+    /** The id of a record may be its key or its value. */
+    static Stream<Subject> subjectsOf(ConsumerRecord<byte[], byte[]> record) {
+        return Stream.concat(Stream.of(Subject.partition(new TopicPartition(record.topic(), record.partition()))),
+            Stream.of(readable(record.key()), readable(record.value()))
+                .filter(it -> it instanceof String text && text.length() <= ID_CHARS_MAX).map(Subject::key));
     }
 
     @Around(CLIENTS + "producer.internals.ProducerBatch.completeFutureAndFireCallbacks")

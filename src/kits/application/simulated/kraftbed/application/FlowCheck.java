@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import kraftbed.kit.Subject;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 
@@ -41,7 +42,8 @@ final class FlowCheck<K, V, R> {
                 + ", so check matchedBy"
             : lost.size() > 1 ? "; in all, " + lost.size() + " records have none" : "";
         return lost.stream().min(Comparator.comparing(ConsumerRecord::timestamp)).map(input ->
-            new Failure(promise, flow.input.inWords(input) + " has no result" + others, storyOf(input).ofLoss()));
+            new Failure(promise, flow.input.inWords(input) + " has no result" + others,
+                about(input, idOf(input), storyOf(input).ofLoss())));
     }
 
     Optional<Failure> wrongResult() {
@@ -63,17 +65,25 @@ final class FlowCheck<K, V, R> {
             if (own.size() > 1 && flow.delivery == Flow.Delivery.EXACTLY_ONCE) {
                 return Optional.of(new Failure(promise + " only once", flow.input.inWords(input) + " has two results: "
                     + flow.output.inWords(own.get(0)) + " and " + flow.output.inWords(own.get(1)),
-                    storyOf(input).told()));
+                    about(input, idOf(input), storyOf(input).told())));
             }
             var lane = Arrays.asList(comparable(input.key()), input.partition(), flow.output.partitionOf(own.get(0)));
             ConsumerRecord<K, V> before = latest.put(lane, input);
             if (flow.isOrdered && input.key() != null && before != null && before.offset() > input.offset()) {
                 return Optional.of(new Failure(promise + " in the order of its key", "the result of "
                     + flow.input.inWords(before) + " comes before that of " + flow.input.inWords(input),
-                    Stream.of(input, before).flatMap(record -> storyOf(record).told().stream()).toList()));
+                    about(input, input.key(),
+                        Stream.of(input, before).flatMap(record -> storyOf(record).told().stream()).toList())));
             }
         }
         return Optional.empty();
+    }
+
+    /** Other objects than texts and numbers may print their addresses. */
+    private static Story about(ConsumerRecord<?, ?> input, Object key, List<Event> events) {
+        Subject partition = Subject.partition(new TopicPartition(input.topic(), input.partition()));
+        boolean hasName = key instanceof String || key instanceof Number;
+        return new Story(events, hasName ? List.of(partition, Subject.key(key)) : List.of(partition));
     }
 
     private RecordStory storyOf(ConsumerRecord<K, V> input) {

@@ -18,6 +18,7 @@ import kraftbed.jvm.threads.NodeProcess;
 import kraftbed.jvm.threads.Sim;
 import kraftbed.kit.Node;
 import kraftbed.kit.Server;
+import kraftbed.kit.Subject;
 
 /** One process of an application, from its start to its exit. The simulator then starts the next one. */
 public final class Instance implements Server {
@@ -76,6 +77,10 @@ public final class Instance implements Server {
     @Override
     public void shutdown() {
         exit(SIGTERM_CODE);
+    }
+
+    Subject subject() {
+        return Subject.instance(node.id());
     }
 
     boolean isOnNodeOf(Instance other) {

@@ -8,7 +8,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
+import kraftbed.kafka.common.story.BrokerEvent;
+import kraftbed.kafka.common.story.Remarks;
 import kraftbed.kit.Node;
+import kraftbed.kit.Subject;
 import org.apache.kafka.common.TopicPartition;
 
 /** The memory that the instances and the driver of one run share. No thread switches inside the adapter's code. */
@@ -35,6 +39,22 @@ final class Run {
         Event event = new Event(events.size(), Instance.current(), System.currentTimeMillis(), fact);
         events.add(event);
         Node.current().output("story_event", new TreeMap<>(Map.of("number", event.number(), "text", sentence)));
+        Remarks.add(() -> new BrokerEvent("remark").about(subjectsOf(event).toList()));
         return event;
+    }
+
+    private Stream<Subject> subjectsOf(Event event) {
+        return switch (event.fact()) {
+            case Event.Input input -> Stream.of(Subject.partition(input.partition()));
+            case Event.Read read -> Stream.of(Subject.partition(read.partition()));
+            case Event.Commit(var group, var offsets) ->
+                Stream.concat(offsets.keySet().stream().map(Subject::partition), Stream.of(Subject.group(group)));
+            case Event.Assignment(var partitions) -> partitions.stream().map(Subject::partition);
+            case Event.Send(var record) -> ClientEvents.subjectsOf(record);
+            case Event.Write write -> write.rows().stream().map(row -> Subject.key(row.key()));
+            case Event.Response(var requests) -> requests.stream().map(events::get).flatMap(this::subjectsOf);
+            case Event.TransactionEnd _ -> Stream.of();
+            case Event.Start _, Event.Trouble _ -> Stream.ofNullable(event.process()).map(Instance::subject);
+        };
     }
 }

@@ -2,15 +2,21 @@ package kraftbed.application;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import kraftbed.kit.Subject;
 import org.apache.kafka.common.TopicPartition;
 
-/** Picks the events for a failure that is about no single record. The simulator adds its faults. */
-final class Story {
+/** The events that show a failure, and its subjects. The simulator adds its faults, and the subjects' history. */
+record Story(List<Event> events, List<Subject> subjects) {
     private static final int EVENTS_MAX = 16;
 
-    private Story() { }
+    /** The subjects, and the instances of the events. */
+    Stream<Subject> withInstances() {
+        return Stream.concat(subjects.stream(),
+            events.stream().map(Event::process).filter(Objects::nonNull).map(Instance::subject)).distinct();
+    }
 
     static boolean isAboutInstance(Event event) {
         return event.fact() instanceof Event.Start || event.fact() instanceof Event.Trouble
@@ -23,7 +29,7 @@ final class Story {
     }
 
     /** The last read and commit of a partition, and the last events of each present process. */
-    static List<Event> ofPartition(TopicPartition partition) {
+    static Story ofPartition(TopicPartition partition) {
         List<Event> story = new ArrayList<>();
         latest(it -> it.fact() instanceof Event.Read read && read.partition().equals(partition)).limit(1)
             .forEach(story::add);
@@ -33,7 +39,7 @@ final class Story {
         for (Instance process : Run.current().instances.values()) {
             latest(it -> it.process() == process && isAboutInstance(it)).limit(2).forEach(story::add);
         }
-        return story;
+        return new Story(story, List.of(Subject.partition(partition)));
     }
 
     static List<Event> ofProcess(Instance process) {

@@ -10,7 +10,10 @@ public final class Always {
         Simulator.get().declare("always", name);
     }
 
-    /** The details are as for {@link String#format}. The story of a failure has each {@link Call} among them. */
+    /**
+     * The details are as for {@link String#format}. The story of a failure has each {@link Call} and each
+     * {@link Subject} among the arguments, even if the details do not use it.
+     */
     public void check(boolean holds, String details, Object... arguments) {
         if (holds) {
             Simulator.get().count("held", name);

@@ -27,6 +27,7 @@ import kraftbed.kit.Call;
 import kraftbed.kit.Core;
 import kraftbed.kit.Node;
 import kraftbed.kit.Simulator;
+import kraftbed.kit.Subject;
 import kraftbed.protocol.Message;
 
 /** The main class of every core. It prepares the JVM, calls the adapter's {@code main}, and serves its calls. */
@@ -149,14 +150,17 @@ public final class Launcher extends Simulator {
     @Override
     protected void fail(String assertion, String details, Object[] arguments) {
         List<Long> calls = new ArrayList<>();
+        List<Object> subjects = new ArrayList<>();
         for (Object argument : arguments) {
             if (argument instanceof Call call) {
                 calls.add(call.number());
+            } else if (argument instanceof Subject subject) {
+                subjects.add(subject.asMap());
             }
         }
         if (Machine.current() instanceof Machine machine) {
             machine.process.output("broken").text("name", assertion).text("details", details).name("operations")
-                .value(calls).end();
+                .value(calls).name("about").value(subjects).end();
         }
     }
 }

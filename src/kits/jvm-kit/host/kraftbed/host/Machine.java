@@ -346,7 +346,7 @@ abstract class Machine implements Node, NodeProcess.Owner {
             if (isRecorded && Sim.inspect(process, outputs) instanceof List<?> made) {
                 made.forEach(answer::value);
             }
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | LinkageError e) {
             // An exception here would end only the recorded run.
             log("WARN", () -> "an output for the trace cannot be made: " + e);
         }

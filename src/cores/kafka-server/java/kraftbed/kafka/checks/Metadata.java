@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
-import kraftbed.kafka.events.Partitions;
+import kraftbed.kafka.events.Decisions;
 import kraftbed.kit.Always;
 import kraftbed.kit.Node;
 import kraftbed.kit.Sometimes;
@@ -56,7 +56,7 @@ public final class Metadata implements MetadataPublisher {
     public void onMetadataUpdate(MetadataDelta delta, MetadataImage image, LoaderManifest manifest) {
         Durability.of(node).onImage(node, image);
         if (image.offset() > loaded.newest.offset()) {
-            Partitions.onImage(loaded.newest, image);
+            Decisions.onImage(loaded.newest, image);
             findFencedBrokers(image);
         }
         WallClocks.of(node).read();

@@ -6,6 +6,7 @@ import java.util.function.ObjLongConsumer;
 import kraftbed.kit.Always;
 import kraftbed.kit.Faults;
 import kraftbed.kit.Node;
+import kraftbed.kit.Subject;
 
 /**
  * Checks that a replica finds all records after a restart that it had synced before, also in the log of the metadata.
@@ -54,7 +55,8 @@ public final class SyncedRecords {
     static void onLoaded(String folder, long end) {
         Synced synced = ownLogs().computeIfAbsent(folder, it -> new Synced());
         KEEPS.check(end >= synced.end || Faults.hasDamagedFile(),
-            "%s was synced up to offset %d, and ends at offset %d after the restart", folder, synced.end, end);
+            "%s was synced up to offset %d, and ends at offset %d after the restart", folder, synced.end, end,
+            Subject.partition(folder.substring(folder.lastIndexOf('/') + 1)));
     }
 
     private static Map<String, Synced> ownLogs() {

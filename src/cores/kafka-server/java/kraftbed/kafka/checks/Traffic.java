@@ -15,6 +15,7 @@ import kraftbed.kit.Checklist;
 import kraftbed.kit.Faults;
 import kraftbed.kit.Intercepts;
 import kraftbed.kit.Node;
+import kraftbed.kit.Subject;
 import org.apache.kafka.common.message.ApiMessageType;
 import org.apache.kafka.common.network.Send;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -96,7 +97,8 @@ public final class Traffic {
 
     void onFenced(int broker) {
         STAYS.check(!isHealthy(heartbeats.get(new Sender("" + broker, ApiKeys.BROKER_HEARTBEAT.name))),
-            "the controller fences broker %d, whose heartbeats it has accepted since the faults", broker);
+            "the controller fences broker %d, whose heartbeats it has accepted since the faults", broker,
+            Subject.instance(broker));
     }
 
     public boolean has(Read read) {
@@ -150,7 +152,7 @@ public final class Traffic {
         if (before != null && before.server == now.server && now.correlation - before.correlation > 0) {
             STAYS.check(!isHealthy(before) || errors.stream().noneMatch(it -> REFUSAL.matcher(it.name()).matches()),
                 "the %s of the client %s gets %s, after %d accepted ones since the faults", sender.request,
-                sender.client, errors, before.accepted);
+                Subject.client(sender.client), errors, before.accepted);
             heartbeats.put(sender, new Heartbeats(now.server, now.correlation, now.accepted * (before.accepted + 1)));
         }
     }

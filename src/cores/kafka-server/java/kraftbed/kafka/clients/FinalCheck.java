@@ -14,11 +14,13 @@ import java.util.stream.Stream;
 import kraftbed.kafka.checks.Durability;
 import kraftbed.kafka.checks.Traffic;
 import kraftbed.kafka.checks.WallClocks;
+import kraftbed.kafka.common.story.Remarks;
 import kraftbed.kafka.events.Event;
 import kraftbed.kafka.findings.Thrown;
 import kraftbed.kafka.settings.Configuration;
 import kraftbed.kafka.settings.Times;
 import kraftbed.kit.Node;
+import kraftbed.kit.Subject;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsOptions;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsSpec;
@@ -97,6 +99,7 @@ final class FinalCheck {
 
     /** The function returns what is still wrong, or null. */
     private void await(Callable<String> problem) throws Exception {
+        run.suspects = List.of();
         for (String found = attempt(problem); found != null; found = attempt(problem)) {
             String reason = found;
             machine.log("INFO", () -> "the final check waits: " + reason);
@@ -118,6 +121,7 @@ final class FinalCheck {
 
     private void giveUpIfLate(String reason) throws TimeoutException {
         if (System.nanoTime() - deadline > 0) {
+            Remarks.onUnserved(run.suspects);
             throw new TimeoutException(reason);
         }
     }
@@ -129,7 +133,8 @@ final class FinalCheck {
         behind.addAll(machine.observers());
         behind.removeAll(Stream.concat(quorum.voters().stream(), quorum.observers().stream())
             .filter(it -> it.logEndOffset() >= metadataEnd).map(QuorumInfo.ReplicaState::replicaId).toList());
-        return behind.isEmpty() ? null : "the metadata of the nodes " + behind + " end before " + metadataEnd;
+        return behind.isEmpty() ? null : run.about("the metadata of the nodes " + behind + " end before " + metadataEnd,
+            Subject.instance(behind.get(0)));
     }
 
     private String unhealthyPartition() throws ExecutionException, InterruptedException {
@@ -140,15 +145,16 @@ final class FinalCheck {
             for (TopicPartitionInfo partition : topic.partitions()) {
                 String name = topic.name() + "-" + partition.partition();
                 if (partition.leader() == null || partition.leader().isEmpty()) {
-                    return name + " has no leader";
+                    return run.about(name + " has no leader", Subject.partition(name));
                 } else if (partition.isr().size() < partition.replicas().size()) {
-                    return "of the replicas " + ids(partition.replicas()) + " of " + name + ", only "
-                        + ids(partition.isr()) + " are in sync";
+                    return run.about("of the replicas " + ids(partition.replicas()) + " of " + name + ", only "
+                        + ids(partition.isr()) + " are in sync", Subject.partition(name));
                 }
             }
         }
         Set<TopicPartition> moving = admin.listPartitionReassignments().reassignments().get().keySet();
-        return moving.isEmpty() ? null : "the reassignment of " + moving + " does not end";
+        return moving.isEmpty() ? null : run.about("the reassignment of " + moving + " does not end",
+            Subject.partition(moving.iterator().next()));
     }
 
     private String unsettledGroup() throws ExecutionException, InterruptedException {
@@ -161,7 +167,8 @@ final class FinalCheck {
             if (!wrong.isEmpty()) {
                 // A late request may have added a partition, which this call notes for the next attempt.
                 unhealthyPartition();
-                return "the group " + group.getKey() + " does not settle: " + String.join(", ", wrong);
+                return run.about("the group " + group.getKey() + " does not settle: " + String.join(", ", wrong),
+                    Subject.group(group.getKey()));
             }
         }
         return null;
@@ -175,7 +182,8 @@ final class FinalCheck {
             newcomer.start();
         }
         return newcomer == null || newcomer.hasPartition() || members.size() > run.topics.get(Run.NUMBERS) ? null
-            : "a new member of the group " + Member.READERS + " gets no partition: its consumers have " + members;
+            : run.about("a new member of the group " + Member.READERS + " gets no partition: its consumers have "
+                + members, Subject.group(Member.READERS));
     }
 
     /** Whether a transaction may stay open in this partition, because its marker or its state may be lost. */
@@ -199,7 +207,8 @@ final class FinalCheck {
                 if (!found.containsKey(partition) && reads.isHangExcused(partitionOf(group))) {
                     continue;
                 } else if (!found.containsKey(partition)) {
-                    return "the offset of " + partition + " in " + group + " is not stable: a transaction may hang";
+                    return run.about("the offset of " + partition + " in " + group
+                        + " is not stable: a transaction may hang", Subject.group(group), Subject.partition(partition));
                 }
                 OffsetAndMetadata offset = found.get(partition);
                 if (offset == null && mayHaveExpired(new Run.Register(group, partition))) {
@@ -222,7 +231,8 @@ final class FinalCheck {
     private String unsharedRecord() {
         return reads.numbers.stream()
             .filter(it -> !run.shared.contains(it) && !Sharer.mayHaveLost(machine, it.partition()))
-            .findFirst().map(place -> "the share group does not get " + place).orElse(null);
+            .map(place -> run.about("the share group does not get " + place, Subject.partition(place.partition())))
+            .findFirst().orElse(null);
     }
 
     private TopicPartition partitionOf(String group) {

@@ -13,6 +13,7 @@ import kraftbed.kafka.checks.Traffic;
 import kraftbed.kafka.events.Event;
 import kraftbed.kafka.settings.Configuration;
 import kraftbed.kit.Node;
+import kraftbed.kit.Subject;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.TopicPartition;
@@ -76,9 +77,9 @@ final class FinalReads {
         for (var end : ends.entrySet()) {
             TopicPartition partition = end.getKey();
             while (reader.consumer.position(partition) < end.getValue() && !isHangExcused(partition)) {
-                deadline.giveUpIfLate("a read_committed consumer stays at offset " + reader.consumer.position(partition)
-                    + " of "
-                    + partition + ", which ends at " + end.getValue() + ": a transaction may hang");
+                deadline.giveUpIfLate(run.about("a read_committed consumer stays at offset "
+                    + reader.consumer.position(partition) + " of " + partition + ", which ends at " + end.getValue()
+                    + ": a transaction may hang", Subject.partition(partition)));
                 reader.poll(machine.electionTimeout().dividedBy(4)).records(Run.NUMBERS)
                     .forEach(record -> numbers.add(Run.Place.of(record)));
             }
@@ -103,7 +104,8 @@ final class FinalReads {
                 String reader = readers.get(Configuration.brokers(machine).indexOf(broker)).name;
                 if (!Traffic.of(machine).has(new Traffic.Read(reader, broker, partition.toString()))
                     && !FinalCheck.mayHang(machine, partition)) {
-                    return "broker " + broker + " does not serve " + partition + " to a consumer in its rack";
+                    return run.about("broker " + broker + " does not serve " + partition + " to a consumer in its rack",
+                        Subject.partition(partition), Subject.instance(broker));
                 }
             }
         }

@@ -8,7 +8,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import kraftbed.kafka.checks.Traffic;
-import kraftbed.kafka.common.story.Remarks;
 import kraftbed.kafka.settings.Draws;
 import kraftbed.kit.Node;
 import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
@@ -60,10 +59,7 @@ class Member extends Actor {
             Traffic.of(machine).watch(reader.name);
         }
         ConsumerRecords<String, String> records = reader.poll(machine.electionTimeout());
-        Set<TopicPartition> assigned = reader.consumer.assignment();
-        if (!assigned.equals(run.assignments.get(group).put(reader.id, assigned))) {
-            Remarks.ofGroup(group, () -> "consumer " + reader.id + " now has the partitions " + assigned);
-        }
+        run.assignments.get(group).put(reader.id, reader.consumer.assignment());
         run.progress.computeIfAbsent(group, it -> new Progress(run)).add(records);
         if (!records.isEmpty() && !run.isEnding) {
             Map<TopicPartition, OffsetAndMetadata> offsets = new TreeMap<>(RecordReader.BY_NAME);
@@ -110,7 +106,6 @@ class Member extends Actor {
         RecordReader joining = RecordReader.inGroup(machine, group, instance);
         reader = joining;
         run.assignments.computeIfAbsent(group, it -> new TreeMap<>()).put(reader.id, Set.of());
-        Remarks.ofGroup(group, () -> "consumer " + joining.id + " joins the group " + group);
         ConsumerRebalanceListener listener = new ConsumerRebalanceListener() {
             @Override
             public void onPartitionsRevoked(Collection<TopicPartition> partitions) { }
@@ -131,8 +126,6 @@ class Member extends Actor {
         RecordReader leaving = reader;
         reader = null;
         run.assignments.get(group).remove(leaving.id);
-        Remarks.ofGroup(group,
-            () -> "consumer " + leaving.id + " closes, with a timeout of " + timeout.toMillis() + " ms");
         leaving.close(timeout);
     }
 }

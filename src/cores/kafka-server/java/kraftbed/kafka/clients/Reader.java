@@ -8,6 +8,7 @@ import java.util.Set;
 import kraftbed.kafka.checks.Durability;
 import kraftbed.kafka.settings.Configuration;
 import kraftbed.kit.Node;
+import kraftbed.kit.Subject;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
 import org.apache.kafka.common.TopicPartition;
@@ -62,8 +63,8 @@ final class Reader {
         if (found != null) {
             Client.FINDS_BY_TIME.check(found.offset() <= record.offset()
                 || Durability.of(machine).mayHaveLost(partition),
-                "offset %d of %s has the time %d, for which Kafka finds offset %d", record.offset(), partition,
-                record.timestamp(), found.offset());
+                "offset %d of %s has the time %d, for which Kafka finds offset %d", record.offset(),
+                Subject.partition(partition), record.timestamp(), found.offset());
             reader.seek(partition, found.offset());
         }
     }

@@ -17,6 +17,7 @@ import kraftbed.kafka.settings.Part;
 import kraftbed.kafka.settings.Settings;
 import kraftbed.kafka.settings.Times;
 import kraftbed.kit.Node;
+import kraftbed.kit.Subject;
 import org.apache.kafka.clients.consumer.ConsumerGroupMetadata;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -139,8 +140,8 @@ final class RecordWriter {
     void flush() {
         List<Long> before = List.copyOf(open.keySet());
         producer.flush();
-        Client.FLUSH_WAITS.check(before.stream().noneMatch(open::containsKey), "%s has the open records %s", name,
-            open);
+        Client.FLUSH_WAITS.check(before.stream().noneMatch(open::containsKey), "%s has the open records %s",
+            Subject.client(name), open);
     }
 
     void commit() {

@@ -11,6 +11,7 @@ import java.util.TreeSet;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.IntStream;
 import kraftbed.kit.Node;
+import kraftbed.kit.Subject;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 
@@ -43,6 +44,8 @@ final class Run {
     /** Whether the faults are over, and whether the final check has passed. */
     boolean isEnding;
     boolean isChecked;
+    /** The subjects of the problem that the final check waits for. */
+    List<Subject> suspects = List.of();
     /** The HMAC of the last delegation token. */
     byte[] token = {0};
     private long ids;
@@ -62,6 +65,12 @@ final class Run {
 
     static Run of(Node machine) {
         return machine.shared(Run.class, Run::new);
+    }
+
+    /** Notes the subjects of a problem of the final check, and returns the problem. */
+    String about(String problem, Subject... subjects) {
+        suspects = List.of(subjects);
+        return problem;
     }
 
     /** For records, clients, transactions and commits. */

@@ -12,6 +12,7 @@ import kraftbed.kafka.settings.Draws;
 import kraftbed.kafka.settings.Part;
 import kraftbed.kafka.settings.Settings;
 import kraftbed.kit.Node;
+import kraftbed.kit.Subject;
 import org.apache.kafka.clients.consumer.AcknowledgeType;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaShareConsumer;
@@ -99,7 +100,8 @@ final class Sharer extends Actor {
         long confirmed = run.finishedShares.getOrDefault(Run.Place.of(record), Long.MAX_VALUE);
         long since = confirmedPolls.getOrDefault(partition, List.of()).stream().filter(it -> it > confirmed).count();
         Client.SHARES_ONCE.check(since < POLLS_AHEAD || mayHaveLost(machine, partition),
-            "consumer %d gets offset %d of %s, whose acknowledgement was confirmed", id, record.offset(), partition);
+            "consumer %d gets offset %d of %s, whose acknowledgement was confirmed", id, record.offset(),
+            Subject.partition(partition));
         return run.shared.add(Run.Place.of(record));
     }
 

@@ -2,28 +2,21 @@ package kraftbed.kafka.events;
 
 import static kraftbed.kafka.common.release.Internals.valueOf;
 
-import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
-import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftbed.kafka.common.release.Release;
 import kraftbed.kafka.common.story.Batch;
 import kraftbed.kafka.common.story.BrokerEvent;
-import kraftbed.kafka.common.story.Subject;
+import kraftbed.kafka.common.story.Remarks;
 import kraftbed.kit.Around;
 import kraftbed.kit.Invocation;
+import kraftbed.kit.Subject;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.internals.Topic;
-import org.apache.kafka.image.MetadataImage;
-import org.apache.kafka.image.TopicImage;
-import org.apache.kafka.metadata.PartitionRegistration;
-import org.apache.kafka.metadata.Replicas;
 import org.apache.kafka.storage.internals.log.ProducerStateManager;
 
-/** Reports the changes of each replica's log, and of each partition's metadata. */
+/** Reports the changes of each replica's log. */
 public final class Partitions {
     private Partitions() { }
 
@@ -49,8 +42,8 @@ public final class Partitions {
         "kafka.log.UnifiedLog.replaceSegments"})
     public static Object compact(Invocation call) throws Throwable {
         Object partition = valueOf(call.receiver(), "localLog", "topicPartition");
-        BrokerEvent.report(() -> Stream.of(new BrokerEvent("remark").about(List.of(Subject.partition(partition)))
-            .text("compacts its log of " + partition)));
+        Remarks.add(() -> new BrokerEvent("remark").about(List.of(Subject.partition(partition)))
+            .text("compacts its log of " + partition));
         return call.proceed();
     }
 
@@ -67,42 +60,6 @@ public final class Partitions {
         report(log, Release.isAtLeast(4, 0) ? "dir" : "_dir", partition -> before == end ? Stream.of()
             : Stream.of(at("log_ends", partition, end)
                 .text("truncates its log of " + partition + ": the end moves from offset " + before + " to " + end)));
-    }
-
-    /** Only the first server that loads an image calls this method. */
-    public static void onImage(MetadataImage before, MetadataImage now) {
-        BrokerEvent.report(() -> now.topics().topicsByName().values().stream()
-            .sorted(Comparator.comparing(TopicImage::name))
-            .flatMap(topic -> new TreeMap<>(topic.partitions()).entrySet().stream().flatMap(it ->
-                changed(topic.name() + "-" + it.getKey(), before.topics().getPartition(topic.id(), it.getKey()),
-                    it.getValue()))));
-    }
-
-    private static Stream<BrokerEvent> changed(String partition, PartitionRegistration before,
-        PartitionRegistration now) {
-        if (before != null && words(before).equals(words(now))) {
-            return Stream.of();
-        }
-        return Stream.of(new BrokerEvent("metadata").with("partition", partition)
-            .with("leader", now.hasLeader() ? now.leader : null).with("epoch", now.leaderEpoch)
-            .with("replicas", Replicas.toList(now.replicas)).with("in_sync", Replicas.toList(now.isr))
-            .text(partition + (before == null ? " is created with " : " now has ") + words(now)));
-    }
-
-    /** The whole state, because a story may leave out earlier changes. */
-    private static String words(PartitionRegistration state) {
-        return (state.hasLeader() ? "leader n" + state.leader : "no leader") + " in epoch " + state.leaderEpoch
-            + ", in-sync replicas " + nodes(state.isr) + " of " + nodes(state.replicas)
-            + ifAny("eligible leaders", state.elr) + ifAny("adding", state.addingReplicas)
-            + ifAny("removing", state.removingReplicas);
-    }
-
-    private static String ifAny(String name, int[] ids) {
-        return ids.length == 0 ? "" : ", " + name + " " + nodes(ids);
-    }
-
-    private static String nodes(int[] ids) {
-        return Arrays.stream(ids).mapToObj(id -> "n" + id).collect(Collectors.joining(" ", "[", "]"));
     }
 
     private static BrokerEvent appended(TopicPartition partition, Batch batch) {

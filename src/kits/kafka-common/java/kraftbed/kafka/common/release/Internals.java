@@ -24,6 +24,15 @@ public final class Internals {
         return value;
     }
 
+    /** Null if this release lacks the field. */
+    public static Object valueOrNull(Object object, String name) {
+        try {
+            return valueOf(object, name);
+        } catch (NoSuchFieldError e) {
+            return null;
+        }
+    }
+
     public static void set(Object object, String name, Object value) {
         try {
             field(object.getClass(), name).set(object, value);

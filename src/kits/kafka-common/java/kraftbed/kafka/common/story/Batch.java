@@ -5,8 +5,10 @@ import static kraftbed.kafka.common.release.Internals.call;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import kraftbed.kit.Subject;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.utils.Utils;
@@ -40,6 +42,15 @@ public record Batch(long offset, int leaderEpoch, String producer, List<Item> it
             : shown + " and " + (items.size() - ITEMS_SHOWN) + " more";
     }
 
+    static Subject commit(String group, int partition, long offset) {
+        return new Subject("commit", Map.of("group", group, "index", partition, "offset", offset));
+    }
+
+    /** Only transactional producers are followed. */
+    static Subject transactional(long producer) {
+        return new Subject("producer", producer);
+    }
+
     static String producerInWords(long id, short epoch) {
         return "producer id " + id + ", epoch " + epoch;
     }
@@ -55,7 +66,7 @@ public record Batch(long offset, int leaderEpoch, String producer, List<Item> it
         List<Subject> subjects = new ArrayList<>(items.stream().map(Item::subject).filter(Objects::nonNull).toList());
         long id = (long) call(batch, "producerId");
         if ((boolean) call(batch, "isTransactional")) {
-            subjects.add(Subject.producer(id));
+            subjects.add(transactional(id));
         }
         String sequence = isMarker ? "" : ", sequence " + call(batch, "baseSequence");
         String producer = " (" + producerInWords(id, (short) call(batch, "producerEpoch")) + sequence + ")";
@@ -84,12 +95,13 @@ public record Batch(long offset, int leaderEpoch, String producer, List<Item> it
             String partition = name + "-" + index;
             long committed = value.slice().getLong(Short.BYTES);
             return new Item(offset, partition + ":" + committed, commitInWords(group, partition, committed),
-                Subject.commit(group, index, committed));
+                commit(group, index, committed));
         }
         // The workload puts the number of a tombstone into its only header.
         var headers = (Header[]) call(record, "headers");
         String text = value != null ? Utils.utf8(value) : headers.length == 1 ? Utils.utf8(headers[0].value()) : "";
-        return text.matches("\\d{1,18}") ? new Item(offset, text, "value " + text, Subject.value(Long.parseLong(text)))
+        return text.matches("\\d{1,18}")
+            ? new Item(offset, text, "value " + text, new Subject("value", Long.valueOf(text)))
             : new Item(offset, "", "a record", null);
     }
 
@@ -100,7 +112,7 @@ public record Batch(long offset, int leaderEpoch, String producer, List<Item> it
         String producer = producerInWords(id, value.getShort());
         value.getInt();
         String state = STATES.get(value.get());
-        return new Item(offset, state, "the state " + state + " (" + producer + ")", Subject.producer(id));
+        return new Item(offset, state, "the state " + state + " (" + producer + ")", transactional(id));
     }
 
     private static String string(ByteBuffer from) {

@@ -2,14 +2,19 @@ package kraftbed.kafka.common.story;
 
 import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import kraftbed.kit.Node;
+import kraftbed.kit.Subject;
 
 /** The protocol's output {@code broker_event}, from which the simulator makes the story and the page of a failure. */
 public final class BrokerEvent {
     final Map<String, Object> fields = new LinkedHashMap<>();
+    private final Set<Map<String, Object>> about = new LinkedHashSet<>();
 
     public BrokerEvent(String name) {
         with("type", "broker_event").with("event", name);
@@ -26,7 +31,8 @@ public final class BrokerEvent {
     }
 
     public BrokerEvent about(Collection<Subject> subjects) {
-        return with("about", subjects.stream().distinct().map(it -> Map.of(it.kind(), it.name())).toList());
+        subjects.forEach(subject -> about.add(subject.asMap()));
+        return with("about", List.copyOf(about));
     }
 
     public BrokerEvent text(String sentence) {

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import kraftbed.kit.Subject;
 import org.apache.kafka.common.message.EndTxnRequestData;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
@@ -47,7 +48,7 @@ record Content(Object key, String words, List<Subject> subjects) {
         } else if (request instanceof TxnOffsetCommitRequestData commit) {
             commit.topics().forEach(topic -> topic.partitions().forEach(it ->
                 parts.add(commit(commit.groupId(), topic.name(), it.partitionIndex(), it.committedOffset()))));
-            parts.forEach(part -> part.subjects.add(Subject.producer(commit.producerId())));
+            parts.forEach(part -> part.subjects.add(Batch.transactional(commit.producerId())));
         }
         return parts;
     }
@@ -88,13 +89,13 @@ record Content(Object key, String words, List<Subject> subjects) {
 
     private static Content end(String result, long producer, short epoch) {
         String words = result + " (" + Batch.producerInWords(producer, epoch) + ")";
-        return new Content(null, words, List.of(Subject.producer(producer)));
+        return new Content(null, words, List.of(Batch.transactional(producer)));
     }
 
     /** Newer requests have only the id of the topic. */
     private static Content commit(String group, String topic, int index, long offset) {
         String words = Batch.commitInWords(group, (topic.isEmpty() ? "partition " : topic + "-") + index, offset);
-        return new Content(null, words, new ArrayList<>(List.of(Subject.commit(group, index, offset))));
+        return new Content(null, words, new ArrayList<>(List.of(Batch.commit(group, index, offset))));
     }
 
     private static Object keyOf(Object topic, int index) {

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import kraftbed.kit.Subject;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.Serdes;
@@ -94,7 +95,8 @@ class FlowCheckTest {
         write(invoices, "b");
         Event written = tell(new Event.Input(ORDERS, 0));
         tell(new Event.Input(ORDERS, 1));
-        assertEquals(List.of(written), missing(atLeastOnce).story());
+        assertEquals(new Story(List.of(written), List.of(Subject.partition(ORDERS), Subject.key("a"))),
+            missing(atLeastOnce).story());
     }
 
     private Event tell(Event.Fact fact) {

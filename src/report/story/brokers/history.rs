@@ -1,0 +1,66 @@
+//! The history of a violation's subjects: the changes of their states, and the calls and callbacks of their clients.
+
+use std::collections::BTreeMap;
+
+use crate::report::story::brokers::focus::{self, Focus};
+use crate::report::story::excerpt::{self, Entry, Room, Window};
+use crate::report::story::past::Past;
+use crate::report::story::{Moment, Weight, mentions};
+use crate::trace::brokers::BrokerEventKind as Of;
+use crate::trace::{Place, words};
+
+/// Equal events of one place, between which the subjects have no other event there.
+struct Repeats {
+    first: usize,
+    last: usize,
+    count: usize,
+    sentence: String,
+    is_decision: bool,
+}
+
+/// The moments of the history that a story with these moments has room for.
+pub(in crate::report::story) fn moments(past: &Past<'_>, focus: &Focus, told: &[Moment]) -> Vec<Moment> {
+    let mut all = repeats(past, focus);
+    all.retain(|it| told.iter().all(|moment| moment.row != it.first));
+    let window = Window::around(past, told);
+    let entries = all.iter().map(|it| {
+        let (at, place) = (past.trace[it.first].at, past.trace[it.first].place);
+        let format = format!("{} {}", words::place(place), excerpt::format_of(&it.sentence).join(" "));
+        Entry { at, format, is_notable: it.is_decision, lines: excerpt::lines_of(&it.sentence) }
+    });
+    let left = LINES_MAX.saturating_sub(told.iter().map(|moment| excerpt::lines_of(&moment.what)).sum());
+    let (entries, room) = (Vec::from_iter(entries), Room { lines: left.max(LINES_MIN), notable_lines: DECISION_LINES });
+    let picked = excerpt::fitting(window.rank(&entries), &entries, room);
+    let moment = |Repeats { first, last, count, sentence, .. }: &Repeats| {
+        let until = format!(" ({count} times, until {})", past.trace[*last].at.rounded());
+        Moment::new(Weight::Helpful, *first, format!("{sentence}{}", if *count > 1 { &until } else { "" }))
+    };
+    picked.into_iter().map(|picked| moment(&all[picked.index])).collect()
+}
+
+fn repeats(past: &Past<'_>, focus: &Focus) -> Vec<Repeats> {
+    let (mut all, mut last_of) = (Vec::<Repeats>::new(), BTreeMap::<Place, usize>::new());
+    for it in focus::rows(past).into_iter().filter(|it| focus.has_subject(it.what)) {
+        let is_decision = match it.what.kind {
+            Of::Metadata { .. } => true,
+            Of::LogEnds { .. } | Of::Remark => false,
+            _ => continue,
+        };
+        let sentence = excerpt::brief(&mentions::sentence(&past.trace[it.row]));
+        match last_of.get(&it.place).map(|&index| &mut all[index]).filter(|last| last.sentence == sentence) {
+            Some(last) => (last.last, last.count) = (it.row, last.count + 1),
+            None => {
+                last_of.insert(it.place, all.len());
+                all.push(Repeats { first: it.row, last: it.row, count: 1, sentence, is_decision });
+            }
+        }
+    }
+    all
+}
+
+/// The history fills a story up to so many lines of the terminal, and has at least so many.
+const LINES_MAX: usize = 28;
+const LINES_MIN: usize = 10;
+
+/// The controller's decisions may take so many lines of any story.
+const DECISION_LINES: usize = 14;

@@ -1,0 +1,70 @@
+//! The log lines that name the subjects of a violation, at the places of its story and in its time.
+
+use std::collections::BTreeSet;
+
+use regex_lite::Regex;
+
+use crate::report::story::Story;
+use crate::report::story::brokers::Focus;
+use crate::report::story::excerpt::{self, Entry, Ranked, Room, Window};
+use crate::report::story::mentions::has_word;
+use crate::report::story::past::Past;
+use crate::trace::Place;
+use crate::trace::brokers::About;
+use crate::trace::core_log::LogLine;
+
+/// The lines that fit beside the story: the index of each, and its text in one line of the terminal.
+pub(crate) fn lines(past: &Past<'_>, story: &Story, focus: &Focus, log: &[LogLine]) -> Vec<(usize, String)> {
+    let places = BTreeSet::from_iter(story.moments.iter().map(|moment| past.trace[moment.row].place));
+    let names = focus.subjects.iter().filter(|it| !matches!(it, About::Instance(_))).filter_map(About::named);
+    // A small number stands for many other things in a log.
+    let names =
+        Vec::from_iter(names.map(|(_, name)| name).filter(|it| it.len() > 3 || it.contains(char::is_alphabetic)));
+    // An event of the world is a decision of the cluster, which any node may have made.
+    let is_concerned =
+        |place| places.contains(&place) || matches!(place, Place::Node(_)) && places.contains(&Place::World);
+    let names_subject = |line: &LogLine| names.iter().any(|name| has_word(&cut(&line.text, CHARS_READ), name));
+    let is_own = |line: &LogLine| match line.place {
+        Place::Node(node) if focus.subjects.contains(&About::Instance(node)) && line.is_warning() => true,
+        place => is_concerned(place) && names_subject(line),
+    };
+    let context = Regex::new(CONTEXT).expect("invariant: the pattern is constant");
+    let text_of = |line: &LogLine| excerpt::brief(&context.replace_all(&cut(&line.text, CHARS_READ), ""));
+    let own = log.iter().enumerate().filter(|(_, line)| is_own(line));
+    let own = Vec::from_iter(own.map(|(index, line)| (index, line, text_of(line))));
+    let entries = Vec::from_iter(own.iter().map(|(_, line, text)| {
+        let format = Vec::from_iter(excerpt::format_of(text).into_iter().take(FORMAT_WORDS)).join(" ");
+        Entry { at: line.at, format, is_notable: line.is_warning() && names_subject(line), lines: 1 }
+    }));
+    let told: usize = story.moments.iter().map(|moment| excerpt::lines_of(&moment.what)).sum();
+    let room = Room { lines: STORY_LINES_MAX.saturating_sub(told).clamp(LINES_MIN, LINES_MAX), notable_lines: 0 };
+    let mut ranked = Window::around(past, &story.moments).rank(&entries);
+    ranked.retain(|it| !it.is_repeat);
+    let in_words = |Ranked { index, alike, .. }| {
+        let (index, _, text) = &own[index];
+        let count = if alike > 1 { format!(" (×{alike})") } else { String::new() };
+        (*index, cut(text, excerpt::COLUMNS - count.len()) + &count)
+    };
+    excerpt::fitting(ranked, &entries, room).into_iter().map(in_words).collect()
+}
+
+fn cut(text: &str, chars_max: usize) -> String {
+    match text.char_indices().nth(chars_max) {
+        Some((end, _)) => format!("{}…", text[..end].trim_end()),
+        None => text.to_owned(),
+    }
+}
+
+/// The parts of a line that say little: its time, its thread and context in brackets, and packages and loggers.
+const CONTEXT: &str = r"^[\d:.,TZ +-]{8,}|^\[[^\]]*\] |\[[A-Z]\w*[ :][^\]]*=[^\]]*\]:? |\b([a-z]\w*\.){2,}([A-Z][\w$]* - )?|\bINFO (\w+: )?";
+
+/// The events and the log lines together have about so many lines, and the log lines between so many.
+const STORY_LINES_MAX: usize = 36;
+const LINES_MIN: usize = 4;
+const LINES_MAX: usize = 14;
+
+/// The later words of a line are mostly its arguments.
+const FORMAT_WORDS: usize = 8;
+
+/// A line that names a subject later than this is a dump of a request or of a state.
+const CHARS_READ: usize = 400;
