@@ -1,7 +1,7 @@
 //! Picks the events or log lines of a subject that fit into a story.
 //!
 //! No rule knows what an entry means. Entries that differ only in their numbers have one *format*. Each format gets its entry nearest
-//! to the story's essential moments: first the notable formats, then the rare ones, then the frequent ones, which are routine.
+//! to the story's essential moments: first the notable formats, and then the others, the nearer and the rarer the earlier.
 //! Further entries of rare formats fill the room that is left.
 
 use std::collections::BTreeMap;
@@ -27,8 +27,8 @@ pub(super) struct Ranked {
     /// Whether a nearer entry has its format.
     pub is_repeat: bool,
     is_ordinary: bool,
-    is_routine: bool,
-    distance: u64,
+    /// The distance to the nearest essential moment, times the entries of its format.
+    remoteness: u64,
     pub index: usize,
     /// The entries of its format in the window.
     pub alike: usize,
@@ -77,10 +77,11 @@ impl Window {
             own.sort_stable_by_key(|&nearness| nearness);
             for (rank, (distance, index)) in own.into_iter().take(if is_routine { 1 } else { alike }).enumerate() {
                 let is_ordinary = !entries[index].is_notable;
-                ranked.push(Ranked { is_repeat: rank > 0, is_ordinary, is_routine, distance, index, alike });
+                let remoteness = distance.saturating_add(NEAR.as_nanos() as u64).saturating_mul(alike as u64);
+                ranked.push(Ranked { is_repeat: rank > 0, is_ordinary, remoteness, index, alike });
             }
         }
-        ranked.sort_stable_by_key(|it| (it.is_repeat, it.is_ordinary, it.is_routine, it.distance));
+        ranked.sort_stable_by_key(|it| (it.is_repeat, it.is_ordinary, it.remoteness));
         ranked
     }
 }
@@ -108,8 +109,12 @@ pub(super) fn format_of(text: &str) -> Vec<&str> {
 
 /// The text with single spaces, and without the middle of very long names, such as those of Kafka Streams' internal topics.
 pub(super) fn brief(text: &str) -> String {
+    let is_long = |piece: &str| piece.len() > NAME_BYTES_MAX;
     let name = |piece: &str| match Vec::from_iter(piece.split('-'))[..] {
-        [first, _, .., last_but_one, last] if piece.len() > NAME_BYTES_MAX => format!("{first}…{last_but_one}-{last}"),
+        [first, _, .., kind, number] if is_long(piece) && number.starts_with(char::is_numeric) => {
+            format!("{first}…{kind}-{number}")
+        }
+        [first, _, .., last] if is_long(piece) => format!("{first}…{last}"),
         _ => piece.to_owned(),
     };
     let text = Vec::from_iter(text.split_whitespace()).join(" ");
@@ -132,6 +137,9 @@ const NAME_BYTES_MAX: usize = 48;
 
 const BEFORE: Duration = Duration::from_secs(5);
 const AFTER: Duration = Duration::from_secs(1);
+
+/// Smaller distances hardly differ.
+const NEAR: Duration = Duration::from_millis(200);
 
 /// A format with more entries is routine.
 const RARE_MAX: usize = 4;

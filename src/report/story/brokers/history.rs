@@ -29,7 +29,9 @@ pub(in crate::report::story) fn moments(past: &Past<'_>, focus: &Focus, told: &[
         Entry { at, format, is_notable: it.is_decision, lines: excerpt::lines_of(&it.sentence) }
     });
     let left = LINES_MAX.saturating_sub(told.iter().map(|moment| excerpt::lines_of(&moment.what)).sum());
-    let (entries, room) = (Vec::from_iter(entries), Room { lines: left.max(LINES_MIN), notable_lines: DECISION_LINES });
+    // A story with the path of a record needs little else.
+    let lines = if focus.data.is_empty() { left.max(LINES_MIN) } else { left };
+    let (entries, room) = (Vec::from_iter(entries), Room { lines, notable_lines: DECISION_LINES });
     let picked = excerpt::fitting(window.rank(&entries), &entries, room);
     let moment = |Repeats { first, last, count, sentence, .. }: &Repeats| {
         let until = format!(" ({count} times, until {})", past.trace[*last].at.rounded());

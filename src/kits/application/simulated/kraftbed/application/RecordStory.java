@@ -29,6 +29,7 @@ final class RecordStory {
         picked.addAll(reads);
         for (Event read : reads) {
             pickNext(read, it -> it.process() == read.process() && isCommitted(it));
+            pickNext(read, it -> it.process() == read.process() && it.fact() instanceof Event.TransactionEnd);
         }
         for (Event result : all.stream().filter(it -> isResult.test(it.fact())).limit(REPEATS_MAX).toList()) {
             picked.add(result);

@@ -103,7 +103,7 @@ public final class ClientCalls {
             content[0] = Stream.of("newPartitionsInTransaction", "pendingPartitionsInTransaction",
                 "partitionsInTransaction").map(field -> valueOf(transaction, field)).toList();
             content[1] = OFFSETS.remove(call.receiver());
-            return "calls " + site.method + site.caller + ", with " + forTopics("records", content[0]) + " and "
+            return "calls " + site.method + site.caller + ", with " + forTopics("records", content[0]) + ", and "
                 + forTopics("offsets", content[1]);
         });
         return withException(call);
