@@ -16,7 +16,7 @@ use crate::time::Instant;
 pub(super) struct Entry {
     pub at: Instant,
     pub format: String,
-    /// Whether it is a warning, or a decision of the cluster.
+    /// Whether it is a warning, a decision of the cluster, or an event of a single key.
     pub is_notable: bool,
     /// The lines that it takes in the terminal.
     pub lines: usize,
@@ -101,7 +101,7 @@ pub(super) fn fitting(mut ranked: Vec<Ranked>, entries: &[Entry], room: Room) ->
 
 /// The words of a text, with `#` in place of each word that has a digit, and of each list of such words.
 pub(super) fn format_of(text: &str) -> Vec<&str> {
-    let words = text.split(|letter| !is_in_name(letter)).filter(|word| !word.is_empty());
+    let words = text.split(|letter| !is_in_name(letter) && letter != '…').filter(|word| !word.is_empty());
     let mut masked = Vec::from_iter(words.map(|it| if it.contains(|it: char| it.is_ascii_digit()) { "#" } else { it }));
     masked.dedup();
     masked

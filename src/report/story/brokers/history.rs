@@ -6,8 +6,8 @@ use crate::report::story::brokers::focus::{self, Focus};
 use crate::report::story::excerpt::{self, Entry, Room, Window};
 use crate::report::story::past::Past;
 use crate::report::story::{Moment, Weight, mentions};
-use crate::trace::brokers::BrokerEventKind as Of;
-use crate::trace::{Place, words};
+use crate::trace::Place;
+use crate::trace::brokers::{About, BrokerEventKind as Of};
 
 /// Equal events of one place, between which the subjects have no other event there.
 struct Repeats {
@@ -15,7 +15,7 @@ struct Repeats {
     last: usize,
     count: usize,
     sentence: String,
-    is_decision: bool,
+    is_notable: bool,
 }
 
 /// The moments of the history that a story with these moments has room for.
@@ -24,14 +24,13 @@ pub(in crate::report::story) fn moments(past: &Past<'_>, focus: &Focus, told: &[
     all.retain(|it| told.iter().all(|moment| moment.row != it.first));
     let window = Window::around(past, told);
     let entries = all.iter().map(|it| {
-        let (at, place) = (past.trace[it.first].at, past.trace[it.first].place);
-        let format = format!("{} {}", words::place(place), excerpt::format_of(&it.sentence).join(" "));
-        Entry { at, format, is_notable: it.is_decision, lines: excerpt::lines_of(&it.sentence) }
+        let (at, format) = (past.trace[it.first].at, excerpt::format_of(&it.sentence).join(" "));
+        Entry { at, format, is_notable: it.is_notable, lines: excerpt::lines_of(&it.sentence) }
     });
     let left = LINES_MAX.saturating_sub(told.iter().map(|moment| excerpt::lines_of(&moment.what)).sum());
     // A story with the path of a record needs little else.
     let lines = if focus.data.is_empty() { left.max(LINES_MIN) } else { left };
-    let (entries, room) = (Vec::from_iter(entries), Room { lines, notable_lines: DECISION_LINES });
+    let (entries, room) = (Vec::from_iter(entries), Room { lines, notable_lines: NOTABLE_LINES });
     let picked = excerpt::fitting(window.rank(&entries), &entries, room);
     let moment = |Repeats { first, last, count, sentence, .. }: &Repeats| {
         let until = format!(" ({count} times, until {})", past.trace[*last].at.rounded());
@@ -42,10 +41,11 @@ pub(in crate::report::story) fn moments(past: &Past<'_>, focus: &Focus, told: &[
 
 fn repeats(past: &Past<'_>, focus: &Focus) -> Vec<Repeats> {
     let (mut all, mut last_of) = (Vec::<Repeats>::new(), BTreeMap::<Place, usize>::new());
+    let is_own_key = |about: &About| matches!(about, About::Key(_)) && focus.subjects.contains(about);
     for it in focus::rows(past).into_iter().filter(|it| focus.has_subject(it.what)) {
-        let is_decision = match it.what.kind {
+        let is_notable = match it.what.kind {
             Of::Metadata { .. } => true,
-            Of::LogEnds { .. } | Of::Remark => false,
+            Of::LogEnds { .. } | Of::Remark => it.what.about.iter().any(is_own_key),
             _ => continue,
         };
         let sentence = excerpt::brief(&mentions::sentence(&past.trace[it.row]));
@@ -53,7 +53,7 @@ fn repeats(past: &Past<'_>, focus: &Focus) -> Vec<Repeats> {
             Some(last) => (last.last, last.count) = (it.row, last.count + 1),
             None => {
                 last_of.insert(it.place, all.len());
-                all.push(Repeats { first: it.row, last: it.row, count: 1, sentence, is_decision });
+                all.push(Repeats { first: it.row, last: it.row, count: 1, sentence, is_notable });
             }
         }
     }
@@ -62,7 +62,7 @@ fn repeats(past: &Past<'_>, focus: &Focus) -> Vec<Repeats> {
 
 /// The history fills a story up to so many lines of the terminal, and has at least so many.
 const LINES_MAX: usize = 28;
-const LINES_MIN: usize = 10;
+const LINES_MIN: usize = 12;
 
-/// The controller's decisions may take so many lines of any story.
-const DECISION_LINES: usize = 14;
+/// The controller's decisions and the events of a key may take so many lines of any story.
+const NOTABLE_LINES: usize = 14;
