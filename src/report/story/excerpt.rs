@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use crate::report::story::past::Past;
-use crate::report::story::{Moment, Weight};
+use crate::report::story::{Moment, Weight, waits};
 use crate::sort::Sort;
 use crate::time::Instant;
 
@@ -123,6 +123,12 @@ pub(super) fn brief(text: &str) -> String {
 
 pub(super) fn is_in_name(letter: char) -> bool {
     letter.is_alphanumeric() || "_-".contains(letter)
+}
+
+/// The lines that these moments take, with those that say who waits for whom.
+pub(super) fn lines_used(past: &Past<'_>, told: &[Moment]) -> usize {
+    let waits = waits::of(past).into_iter().flat_map(|(_, sentences)| sentences);
+    waits.map(|sentence| lines_of(&sentence)).chain(told.iter().map(|moment| lines_of(&moment.what))).sum()
 }
 
 /// The lines that a sentence takes beside its time and place.

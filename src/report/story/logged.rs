@@ -36,7 +36,7 @@ pub(crate) fn lines(past: &Past<'_>, story: &Story, focus: &Focus, log: &[LogLin
         let format = Vec::from_iter(excerpt::format_of(text).into_iter().take(FORMAT_WORDS)).join(" ");
         Entry { at: line.at, format, is_notable: line.is_warning() && names_subject(line), lines: 1 }
     }));
-    let told: usize = story.moments.iter().map(|moment| excerpt::lines_of(&moment.what)).sum();
+    let told = excerpt::lines_used(past, &story.moments);
     let room = Room { lines: STORY_LINES_MAX.saturating_sub(told).clamp(LINES_MIN, LINES_MAX), notable_lines: 0 };
     let mut ranked = Window::around(past, &story.moments).rank(&entries);
     ranked.retain(|it| !it.is_repeat);

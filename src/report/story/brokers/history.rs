@@ -27,7 +27,7 @@ pub(in crate::report::story) fn moments(past: &Past<'_>, focus: &Focus, told: &[
         let (at, format) = (past.trace[it.first].at, excerpt::format_of(&it.sentence).join(" "));
         Entry { at, format, is_notable: it.is_notable, lines: excerpt::lines_of(&it.sentence) }
     });
-    let left = LINES_MAX.saturating_sub(told.iter().map(|moment| excerpt::lines_of(&moment.what)).sum());
+    let left = LINES_MAX.saturating_sub(excerpt::lines_used(past, told));
     // A story with the path of a record needs little else.
     let lines = if focus.data.is_empty() { left.max(LINES_MIN) } else { left };
     let (entries, room) = (Vec::from_iter(entries), Room { lines, notable_lines: NOTABLE_LINES });

@@ -26,6 +26,7 @@ import kraftbed.kafka.settings.Part;
 import kraftbed.kit.Checklist;
 import kraftbed.kit.Deadline;
 import kraftbed.kit.Node;
+import kraftbed.kit.Subject;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ShareConsumer;
@@ -148,7 +149,8 @@ public final class Calls implements InvocationHandler {
             if (isAllowed) {
                 THROWS_AS_DOCUMENTED.holds();
             } else {
-                THROWS_AS_DOCUMENTED.breaksIn(call.method, "%s gets %s", call.client, Thrown.withStack(cause));
+                THROWS_AS_DOCUMENTED.breaksIn(call.method, "%s gets %s", Subject.client(call.client),
+                    Thrown.withStack(cause));
             }
         };
     }
@@ -177,8 +179,8 @@ public final class Calls implements InvocationHandler {
             ENDS_IN_TIME.holds();
         } else {
             call.deadline.blame();
-            ENDS_IN_TIME.breaksIn(call.method, "%s has a timeout of %d ms, and has taken %d ms", call.client,
-                call.timeoutMs, took);
+            ENDS_IN_TIME.breaksIn(call.method, "%s has a timeout of %d ms, and has taken %d ms",
+                Subject.client(call.client), call.timeoutMs, took);
         }
     }
 
