@@ -22,7 +22,7 @@ pub(super) struct Row<'p> {
 pub(crate) struct Focus {
     /// Values and commits.
     pub data: BTreeSet<About>,
-    /// The partitions of that data, and the subjects of the violation that have names.
+    /// The partitions of that data, the subjects of the violation that have names, and the groups of its clients.
     pub subjects: BTreeSet<About>,
 }
 
@@ -44,6 +44,10 @@ impl Focus {
         if focus.data.is_empty() && !focus.subjects.iter().any(is_stored) {
             focus.add_mentioned(past, &all);
         }
+        let is_client = |about: &About| matches!(about, About::Client(_)) && focus.subjects.contains(about);
+        let of_clients = all.iter().filter(|it| it.what.about.iter().any(is_client)).flat_map(|it| &it.what.about);
+        let groups = Vec::from_iter(of_clients.filter(|about| matches!(about, About::Group(_))).cloned());
+        focus.subjects.extend(groups);
         if focus.data.is_empty() && check::is_liveness(past.violation().property) {
             focus.data.extend(focus.oldest_open(&all).cloned());
         }

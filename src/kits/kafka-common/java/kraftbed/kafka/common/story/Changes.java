@@ -32,7 +32,7 @@ public final class Changes {
     public static String between(Object before, Object now) {
         Map<String, String> old = before == null ? Map.of() : fieldsOf(before);
         return fieldsOf(now).entrySet().stream()
-            .filter(it -> before == null ? !it.getValue().matches("\\[]|none|")
+            .filter(it -> before == null ? !it.getValue().matches("\\[]|none")
                 : !it.getValue().equals(old.get(it.getKey())))
             .map(it -> it.getKey().equals("directories") ? "other log folders"
                 : it.getKey() + " " + (before == null ? "" : cut(old.get(it.getKey())) + " → ") + cut(it.getValue()))
@@ -54,7 +54,7 @@ public final class Changes {
             return Internals.valueOrNull(message, "memberId") instanceof String member ? brief(member)
                 : String.join(":", fieldsOf(message).values());
         }
-        return value == null ? "none" : RANDOM_ID.matcher(value.toString()).replaceAll("$1");
+        return value == null || value.equals("") ? "none" : RANDOM_ID.matcher(value.toString()).replaceAll("$1");
     }
 
     private static Map<String, String> fieldsOf(Object state) {
