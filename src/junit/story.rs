@@ -31,7 +31,9 @@ pub(crate) fn of(run: &Run) -> String {
         Outcome::NoResult => "there is no result:".to_owned(),
     });
     lines.extend((!run.message.is_empty()).then(|| indented(&run.message)));
-    lines.extend(run.threads.iter().map(|dump| plain::folded(&threads::of_test(dump).join("\n  "))));
+    lines.extend(
+        run.threads.iter().map(threads::of_test).filter(|it| !it.is_empty()).map(|it| plain::folded(&it.join("\n  "))),
+    );
     let mut beginning = if run.outcome.is_trouble() { delays(run) } else { Vec::new() };
     let room = LINES.saturating_sub(beginning.len() + lines.iter().map(|it| it.lines().count()).sum::<usize>());
     beginning.extend(run.explanation.iter().flat_map(|it| it.lines(&run.delays, room)));

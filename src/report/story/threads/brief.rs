@@ -33,8 +33,11 @@ pub(crate) fn of_run(dumps: &[PlacedDump], accused: Place) -> Vec<Waiter> {
     waiters
 }
 
-/// The lines for the dump of a JUnit test.
+/// The lines for the dump of a JUnit test; empty if no thread waits, as between two polls of a condition.
 pub(crate) fn of_test(dump: &ThreadDump) -> Vec<String> {
+    if picks(dump).iter().all(|pick| matches!(dump.threads[pick.index].awaits, Awaited::Nothing | Awaited::Ended)) {
+        return Vec::new();
+    }
     let mut brief = Brief::new(words::in_millis);
     let mut lines = brief.add(dump);
     lines.extend((brief.left_out > 0).then(|| format!("(the run's files have {})", brief.rest())));

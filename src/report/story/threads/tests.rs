@@ -16,6 +16,11 @@ fn stack(methods: &[&str]) -> Value {
 }
 
 #[test]
+fn a_test_without_a_waiting_thread_has_no_lines() {
+    assert!(of_test(&dump(json!([{"name": "main", "awaits": "nothing"}]))).is_empty());
+}
+
+#[test]
 fn a_lock_leads_to_its_owner_and_to_the_request_of_that_owner() {
     let connection = json!({"peer": "n1:9092", "requests": [{"name": "Fetch request 7", "since": 1500}]});
     let told = of_test(&dump(json!([

@@ -52,6 +52,9 @@ final class Run {
             case Event.Assignment(var partitions) -> partitions.stream().map(Subject::partition);
             case Event.Send(var record) -> ClientEvents.subjectsOf(record);
             case Event.Write write -> write.rows().stream().map(row -> Subject.key(row.key()));
+            // Only a failed commit has a response.
+            case Event.Response(var requests) when !(events.get(requests.getFirst()).fact() instanceof Event.Send) ->
+                Stream.of(event.process().subject());
             case Event.Response(var requests) -> requests.stream().map(events::get).flatMap(this::subjectsOf);
             case Event.TransactionEnd _ -> Stream.of();
             case Event.Start _, Event.Trouble _ -> Stream.ofNullable(event.process()).map(Instance::subject);

@@ -78,7 +78,7 @@ public final class ClientCalls {
         try {
             return call.proceed();
         } catch (RuntimeException e) {
-            report(call.receiver(), call.arguments(),
+            report(call.receiver(), new Object[0],
                 site -> "gets " + e.getClass().getSimpleName() + " from " + site.method);
             throw e;
         }
