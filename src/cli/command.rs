@@ -162,12 +162,9 @@ fn with_tip_for_seed(mut error: clap::Error) -> clap::Error {
 
 /// The commands for real nodes have logs of their own.
 fn shows_progress(command: &Command) -> bool {
-    match command {
-        Command::Run(_) | Command::Sweep(_) | Command::Junit(_) | Command::Keep(_) | Command::Shrink(_) => true,
-        Command::Merge(_) | Command::Export(_) | Command::Report(_) => true,
-        Command::Hunt(_) | Command::Core(_) | Command::Bench(_) | Command::Check(_) => true,
-        _ => false,
-    }
+    use Command::{Bench, Check, Core, Export, Hunt, Junit, Keep, Merge, Report, Run, Shrink, Sweep};
+    matches!(command, Run(_) | Sweep(_) | Junit(_) | Keep(_) | Shrink(_) | Merge(_) | Export(_) | Report(_))
+        || matches!(command, Hunt(_) | Core(_) | Bench(_) | Check(_))
 }
 
 fn run(command: Command) -> ExitCode {
