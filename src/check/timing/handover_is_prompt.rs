@@ -48,6 +48,9 @@ struct Owed {
     named: Vec<ReplicaId>,
     /// The number of requests in which it has named them.
     told: usize,
+    /// The node that has sent them, and the time after which it has entered a later epoch, in which it tells no further successor.
+    teller: Option<usize>,
+    told_for: Option<Duration>,
     /// The first node that campaigned.
     campaigner: Option<usize>,
     /// Whether the best successor has answered such a request.
@@ -100,6 +103,8 @@ impl BuiltIn for HandoverIsPrompt {
                 handover,
                 named: Vec::new(),
                 told: 0,
+                teller: None,
+                told_for: None,
                 campaigner: None,
                 has_heard: false,
                 informed: Vec::new(),
@@ -120,7 +125,7 @@ impl BuiltIn for HandoverIsPrompt {
                 return Ok(());
             }
             ObservedEvent::Asked { request } => {
-                owed.hears(request);
+                owed.hears(node, request);
                 return Ok(());
             }
             ObservedEvent::Answered { request, response } => {
@@ -166,11 +171,11 @@ impl BuiltIn for HandoverIsPrompt {
 
 impl Owed {
     /// The leader names its successors.
-    fn hears(&mut self, request: &Request) {
+    fn hears(&mut self, node: usize, request: &Request) {
         match request {
             Request::EndQuorumEpoch(end) if end.epoch == self.handover.epoch => {
                 self.named = end.successors.iter().map(|key| key.id).collect();
-                self.told += 1;
+                (self.told, self.teller) = (self.told + 1, Some(node));
             }
             _ => {}
         }
@@ -197,6 +202,9 @@ impl Owed {
     fn sees(&mut self, at: Instant, node: usize, state: &State) -> Option<Kind> {
         let Handover { epoch, prompt, alone_for, .. } = self.handover;
         let took = at.since(self.since);
+        if self.teller == Some(node) && state.epoch > epoch {
+            self.told_for.get_or_insert(took);
+        }
         if matches!(state.role, RoleKind::Prospective | RoleKind::Candidate) {
             self.candidates.extend(((state.role, state.epoch) == (RoleKind::Candidate, epoch.next())).then_some(node));
             let has_another = !self.named.is_empty() && !self.is_first(node);
@@ -227,7 +235,7 @@ impl Owed {
         let is_prompt = took <= owed && (self.is_contested || state.epoch == first_epoch);
         let (told, successors) = (self.told, self.named.len());
         // A message may have to wait for its connection, but not for long.
-        if told < successors && took > prompt / 6 + self.upkeep {
+        if told < successors && self.told_for.unwrap_or(took) > prompt / 6 + self.upkeep {
             return Some(Kind::SuccessorsNotTold { epoch, told, successors });
         }
         let (leader_node, leader_epoch) = (state.key.id, state.epoch);
@@ -304,6 +312,22 @@ mod tests {
         stage.down(0).unwrap();
         stage.finish(settled()).unwrap();
         assert!(asked(2, Some(0)).down(0).is_err());
+    }
+
+    /// Seed 811202 of `dense_voters`: a vote ended the epoch just before the last connection was ready.
+    #[test]
+    fn a_leader_tells_its_successors_only_until_its_epoch_ends() {
+        let led_after = |waits_in_epoch: usize| {
+            let mut stage = Stage::led(HandoverIsPrompt::default());
+            stage.see(Observation::NO_NODE, ObservedEvent::HandedOver(&handover(30, 99))).unwrap();
+            stage.ask(0, &end(2, &[1, 2])).unwrap();
+            (0..waits_in_epoch).for_each(|_| stage.follows(2, 0, 2).unwrap());
+            stage.is(0, RoleKind::Unattached, 3).unwrap();
+            (waits_in_epoch..9).for_each(|_| stage.follows(2, 0, 2).unwrap());
+            stage.leads(1, 3)
+        };
+        led_after(3).unwrap();
+        assert!(led_after(4).unwrap_err().message.contains("told only 1 of 2"));
     }
 
     #[test]
