@@ -39,6 +39,14 @@ fn a_healed_pair_leaves_the_other_links_of_its_nodes_cut() {
 }
 
 #[test]
+fn a_restart_acts_on_a_node_that_is_still_shutting_down() {
+    let step = r#"{ "when": { "leader": "agreed" }, "let": { "old": "leader" }, "do": [{ "shutdown": "old" }, { "restart": "old" }] }"#;
+    let told = with_steps("stopping", r#""voters": 3"#, &[step]).call(&["run", "a.json", "--trace"]).stdout;
+    let (before, _) = told.split_once("the faults are over").expect("the run has an end");
+    assert!(before.contains("starts again") && !told.contains("did not act"), "{told}");
+}
+
+#[test]
 fn a_run_names_each_step_that_missed_and_a_sweep_counts_it() {
     let steps = [
         (r#"{ "do": { "power": "leader", "lasting": "1s" } }"#, "finds no leader"),

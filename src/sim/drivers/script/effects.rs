@@ -109,7 +109,10 @@ pub(in crate::sim::drivers) fn heal_links(cluster: &Cluster<'_>, groups: [Vec<Ho
 pub(in crate::sim::drivers) fn finds_none(cluster: &Cluster<'_>, action: &Action, hosts: &[HostId]) -> Option<String> {
     let runs = |host: &HostId| cluster.hosts()[*host].is_started() && !cluster.hosts()[*host].is_paused;
     let why = match action {
-        Action::Restart(_) if hosts.iter().all(runs) => "`restart` finds no node that is down or paused",
+        // A node that a step is still shutting down then starts again by itself.
+        Action::Restart(_) if hosts.iter().all(|host| runs(host) && !cluster.hosts()[*host].stays_down) => {
+            "`restart` finds no node that is down or paused"
+        }
         Action::Resign(_) if !cluster.hosts().leader().is_some_and(|it| hosts.contains(&it) && runs(&it)) => {
             "`resign` finds no running leader"
         }
