@@ -105,7 +105,7 @@ impl Race {
         let passing = &self.second_passing;
         lines.extend(match &self.second {
             Some(second) => second.lines("B: "),
-            None => [format!("  B: \"{}\" does not get to its operation in time", passing.thread)]
+            None => [format!("  B: \"{}\" does not get to the following place in time", passing.thread)]
                 .into_iter()
                 .chain(passing.place())
                 .collect(),

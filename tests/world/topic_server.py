@@ -32,6 +32,7 @@ def remarks() -> list[Json]:
     own = [{"partition": "t-0"}]
     events = of_broker("metadata", "t-0: leader n0 → n1", leader=1, epoch=1, replicas=[0, 1], in_sync=[1])
     events += of_broker("remark", "polls while paused", about=own) * 7
+    events += [it for value in range(6) for it in of_broker("remark", f"writes {value}", about=[{"key": "k7"}])]
     events += of_broker("remark", "seeks elsewhere", about=[{"partition": "t-01"}])
     texts = [f"[main] INFO org.example.Log - flushed t-0 up to {end}" for end in range(40)]
     texts += ["WARN dropped <b>t-0</b>", "WARN dropped t-01", "WARN key k7 is stale"]

@@ -263,7 +263,7 @@ impl JudgedRun<'_> {
         let evidence = show::evidence(self.named, self.plan, &self.evidence, self.ordered.as_ref(), self.detail);
         let stored =
             folder.map(|folder| show::Stored { folder, subject: evidence::subject(self.finished, self.states) });
-        show::failure(&self.finished.outcome, word, &evidence, &self.replay, stored)
+        show::stored_failure(&self.finished.outcome, word, &evidence, &self.replay, stored)
     }
 }
 

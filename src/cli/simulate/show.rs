@@ -178,8 +178,13 @@ pub(crate) struct Stored<'a> {
     pub subject: Option<String>,
 }
 
+/// A violation without subjects, for people.
+pub fn failure(outcome: &Outcome, word: &str, evidence: &str, replay: &str, folder: Option<&Path>) -> String {
+    stored_failure(outcome, word, evidence, replay, folder.map(|folder| Stored { folder, subject: None }))
+}
+
 /// A violation for people: the word, the property, the message, the rule, the events that led to it, the files, the replay line.
-pub(crate) fn failure(
+pub(crate) fn stored_failure(
     outcome: &Outcome,
     word: &str,
     evidence: &str,

@@ -214,7 +214,7 @@ fn failure_text(shown: &ShownFailure<'_>, index: &Index, options: &SweepSettings
             let limits = RunOptions { events_max: options.events_max, ..RunOptions::default() };
             let evidence = evidence::of_failure(&plan, finished, kept.states);
             let evidence = shared_state::before(evidence, &plan, &finished.outcome, limits);
-            show::failure(
+            show::stored_failure(
                 &finished.outcome,
                 show::word_of(failure.is_as_expected),
                 &show::evidence(&failure.named, &plan, &evidence, kept.ordered.as_ref(), detail),

@@ -16,7 +16,7 @@ use crate::time::Instant;
 pub(super) struct Entry {
     pub at: Instant,
     pub format: String,
-    /// Whether it is a warning, a decision of the cluster, or an event of a single key.
+    /// Whether it is a warning, a decision of the cluster, or an event of a single key or client.
     pub is_notable: bool,
     /// The lines that it takes in the terminal.
     pub lines: usize,

@@ -7,7 +7,7 @@ use regex_lite::Regex;
 use crate::report::story::Story;
 use crate::report::story::brokers::Focus;
 use crate::report::story::excerpt::{self, Entry, Ranked, Room, Window};
-use crate::report::story::mentions::has_word;
+use crate::report::story::mentions::{has_word, is_distinct};
 use crate::report::story::past::Past;
 use crate::trace::Place;
 use crate::trace::brokers::About;
@@ -16,14 +16,10 @@ use crate::trace::core_log::LogLine;
 /// The lines that fit beside the story: the index of each, and its text in one line of the terminal.
 pub(crate) fn lines(past: &Past<'_>, story: &Story, focus: &Focus, log: &[LogLine]) -> Vec<(usize, String)> {
     let places = BTreeSet::from_iter(story.moments.iter().map(|moment| past.trace[moment.row].place));
-    let names = focus.subjects.iter().filter(|it| !matches!(it, About::Instance(_))).filter_map(About::named);
-    // A small number stands for many other things in a log.
-    let names =
-        Vec::from_iter(names.map(|(_, name)| name).filter(|it| it.len() > 3 || it.contains(char::is_alphabetic)));
     // An event of the world is a decision of the cluster, which any node may have made.
     let is_concerned =
         |place| places.contains(&place) || matches!(place, Place::Node(_)) && places.contains(&Place::World);
-    let names_subject = |line: &LogLine| names.iter().any(|name| has_word(&cut(&line.text, CHARS_READ), name));
+    let names_subject = |line: &LogLine| focus.subjects.iter().any(|subject| names(line, subject, focus));
     let is_own = |line: &LogLine| match line.place {
         Place::Node(node) if focus.subjects.contains(&About::Instance(node)) && line.is_warning() => true,
         place => is_concerned(place) && names_subject(line),
@@ -46,6 +42,16 @@ pub(crate) fn lines(past: &Past<'_>, story: &Story, focus: &Focus, log: &[LogLin
         (*index, cut(text, excerpt::COLUMNS - count.len()) + &count)
     };
     excerpt::fitting(ranked, &entries, room).into_iter().map(in_words).collect()
+}
+
+fn names(line: &LogLine, subject: &About, focus: &Focus) -> bool {
+    let has_client = || focus.subjects.iter().any(|about| matches!(about, About::Client(_)));
+    match (subject, subject.named()) {
+        // Each line of each member names its group.
+        (About::Group(_), _) if matches!(line.place, Place::Client(_)) && has_client() => false,
+        (About::Instance(_), _) | (_, None) => false,
+        (_, Some((_, name))) => is_distinct(&name) && has_word(&cut(&line.text, CHARS_READ), &name),
+    }
 }
 
 fn cut(text: &str, chars_max: usize) -> String {

@@ -71,6 +71,11 @@ pub(super) fn sentence(event: &TypedEvent<'_>) -> String {
     }
 }
 
+/// Whether a search for this name finds little else. A small number stands for many things.
+pub(super) fn is_distinct(name: &str) -> bool {
+    name.contains(char::is_alphabetic) || name.len() > 4
+}
+
 /// Whether the text has this name, other than within a longer name: `t-1` is not in `t-12`, nor in `old-t-1`.
 pub(super) fn has_word(text: &str, name: &str) -> bool {
     let stands_alone =

@@ -49,7 +49,7 @@ fn each_test_gets_its_verdict_also_in_shares() {
     }
     for (method, race) in [
         ("losesAnUpdate", "race on the field Stock.items"),
-        ("sleepsInPlaceOfWaiting", "does not get to its operation in time"),
+        ("sleepsInPlaceOfWaiting", "does not get to the following place in time"),
         ("deadlocks", "race on the monitor of a Stock"),
         ("missesItsSignal", "calls notifyAll()"),
     ] {

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::check::{self, Details};
 use crate::history::topics::AnomalyKind;
-use crate::report::story::mentions::has_word;
+use crate::report::story::mentions::{has_word, is_distinct};
 use crate::report::story::past::Past;
 use crate::report::story::topics;
 use crate::trace::brokers::{About, BrokerEvent, BrokerEventKind as Of};
@@ -78,15 +78,19 @@ impl Focus {
         self.subjects.iter().any(|subject| event.is_about(subject))
     }
 
-    /// The message may be that of any exception in Kafka, and then only its words tell its partitions and groups.
+    /// The message may be that of any exception in Kafka, or of a user's assertion. Then only its words tell its subjects.
     fn add_mentioned(&mut self, past: &Past<'_>, all: &[Row<'_>]) {
         let message = words::what(&past.trace[past.last()]);
         let partitions = BTreeSet::from_iter(all.iter().filter_map(|it| it.what.partition()));
-        let partitions = partitions.into_iter().filter(|name| has_word(&message, name)).take(PARTITIONS_MAX);
+        let partitions = partitions.into_iter().filter(|name| has_word(&message, name)).take(MENTIONED_MAX);
         self.subjects.extend(partitions.map(|name| About::Partition(name.to_owned())));
         let of_members = all.iter().filter(|it| matches!(it.place, Place::Client(_))).flat_map(|it| &it.what.about);
         let is_named = |about: &&About| matches!(about, About::Group(name) if has_word(&message, name));
         self.subjects.extend(of_members.filter(is_named).cloned());
+        let keys = BTreeSet::from_iter(all.iter().flat_map(|it| &it.what.about));
+        let is_named =
+            |about: &&About| matches!(about, About::Key(name) if is_distinct(name) && has_word(&message, name));
+        self.subjects.extend(keys.into_iter().filter(is_named).take(MENTIONED_MAX).cloned());
     }
 
     /// The first record of a transaction that has no marker in the partitions, or in the offsets of the groups.
@@ -149,4 +153,4 @@ fn rivals<'p>(all: &[Row<'p>]) -> BTreeSet<&'p About> {
     rivals
 }
 
-const PARTITIONS_MAX: usize = 2;
+const MENTIONED_MAX: usize = 2;

@@ -16,6 +16,8 @@ struct Repeats {
     count: usize,
     sentence: String,
     is_notable: bool,
+    /// Each event of a key counts, however many are alike.
+    is_of_key: bool,
 }
 
 /// The moments of the history that a story with these moments has room for.
@@ -24,8 +26,13 @@ pub(in crate::report::story) fn moments(past: &Past<'_>, focus: &Focus, told: &[
     all.retain(|it| told.iter().all(|moment| moment.row != it.first));
     let window = Window::around(past, told);
     let entries = all.iter().map(|it| {
-        let (at, format) = (past.trace[it.first].at, excerpt::format_of(&it.sentence).join(" "));
-        Entry { at, format, is_notable: it.is_notable, lines: excerpt::lines_of(&it.sentence) }
+        let [at, until, end] = [it.first, it.last, past.last()].map(|row| past.trace[row].at);
+        // A step that a place repeats up to the violation is the state in which that place is stuck.
+        let lasts = it.count > 2 && end.since(until) < until.since(at) / 4;
+        // The number of its row gives an entry a format of its own.
+        let format =
+            if it.is_of_key || lasts { it.first.to_string() } else { excerpt::format_of(&it.sentence).join(" ") };
+        Entry { at, format, is_notable: it.is_notable || lasts, lines: excerpt::lines_of(&it.sentence) }
     });
     let left = LINES_MAX.saturating_sub(excerpt::lines_used(past, told));
     // A story with the path of a record needs little else.
@@ -41,19 +48,20 @@ pub(in crate::report::story) fn moments(past: &Past<'_>, focus: &Focus, told: &[
 
 fn repeats(past: &Past<'_>, focus: &Focus) -> Vec<Repeats> {
     let (mut all, mut last_of) = (Vec::<Repeats>::new(), BTreeMap::<Place, usize>::new());
-    let is_own_key = |about: &About| matches!(about, About::Key(_)) && focus.subjects.contains(about);
+    let is_narrow = |about: &About| matches!(about, About::Key(_) | About::Client(_)) && focus.subjects.contains(about);
     for it in focus::rows(past).into_iter().filter(|it| focus.has_subject(it.what)) {
         let is_notable = match it.what.kind {
             Of::Metadata { .. } => true,
-            Of::LogEnds { .. } | Of::Remark => it.what.about.iter().any(is_own_key),
+            Of::LogEnds { .. } | Of::Remark => it.what.about.iter().any(is_narrow),
             _ => continue,
         };
+        let is_of_key = it.what.about.iter().any(|about| matches!(about, About::Key(_)) && is_narrow(about));
         let sentence = excerpt::brief(&mentions::sentence(&past.trace[it.row]));
         match last_of.get(&it.place).map(|&index| &mut all[index]).filter(|last| last.sentence == sentence) {
             Some(last) => (last.last, last.count) = (it.row, last.count + 1),
             None => {
                 last_of.insert(it.place, all.len());
-                all.push(Repeats { first: it.row, last: it.row, count: 1, sentence, is_notable });
+                all.push(Repeats { first: it.row, last: it.row, count: 1, sentence, is_notable, is_of_key });
             }
         }
     }
@@ -64,5 +72,5 @@ fn repeats(past: &Past<'_>, focus: &Focus) -> Vec<Repeats> {
 const LINES_MAX: usize = 28;
 const LINES_MIN: usize = 12;
 
-/// The controller's decisions and the events of a key may take so many lines of any story.
+/// The controller's decisions and the events of a key or a client may take so many lines of any story.
 const NOTABLE_LINES: usize = 14;

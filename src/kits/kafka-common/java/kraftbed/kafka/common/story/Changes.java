@@ -34,7 +34,7 @@ public final class Changes {
         return fieldsOf(now).entrySet().stream()
             .filter(it -> before == null ? !it.getValue().matches("\\[]|none")
                 : !it.getValue().equals(old.get(it.getKey())))
-            .map(it -> it.getKey().equals("directories") ? "other log folders"
+            .map(it -> it.getKey().equals("directories") ? "a replica's log folder changes"
                 : it.getKey() + " " + (before == null ? "" : cut(old.get(it.getKey())) + " → ") + cut(it.getValue()))
             .collect(Collectors.joining(", "));
     }
