@@ -547,6 +547,11 @@ impl Network {
         self.links[self.link_index(from, to)].cuts > 0
     }
 
+    /// Whether the link between two hosts is cut or impaired, in either direction.
+    pub(crate) fn has_fault(&self, one: HostId, other: HostId) -> bool {
+        [(one, other), (other, one)].into_iter().any(|link| self.is_cut(link.0, link.1) || self.impaired.has_any(link))
+    }
+
     fn link_index(&self, from: HostId, to: HostId) -> usize {
         from.index() * self.hosts + to.index()
     }

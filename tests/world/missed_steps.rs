@@ -39,6 +39,16 @@ fn a_healed_pair_leaves_the_other_links_of_its_nodes_cut() {
 }
 
 #[test]
+fn a_heal_of_a_sound_link_and_a_second_kill_are_named() {
+    let steps = [r#"{ "do": [{ "cut": [[0, 2]] }, { "kill": 2 }] }"#, r#"{ "do": { "heal": [[0, 1]] } }"#];
+    let desk = with_steps("twice", r#""voters": 3"#, &[steps[0], steps[1], r#"{ "do": { "kill": 2 } }"#]);
+    let missed = desk.json(&["run", "a.json"], 0)["missed_steps"].take();
+    assert_eq!(missed["a.json:4:1"]["why"], "heal between n0 and n1: no such link has a fault");
+    assert_eq!(missed["a.json:5:1"]["why"], "the step finds no running process among n2");
+    assert!(missed["a.json:3:1"].is_null());
+}
+
+#[test]
 fn a_restart_acts_on_a_node_that_is_still_shutting_down() {
     let step = r#"{ "when": { "leader": "agreed" }, "let": { "old": "leader" }, "do": [{ "shutdown": "old" }, { "restart": "old" }] }"#;
     let told = with_steps("stopping", r#""voters": 3"#, &[step]).call(&["run", "a.json", "--trace"]).stdout;

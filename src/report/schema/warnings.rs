@@ -65,7 +65,7 @@ impl WarningsKey {
     /// A sentence for each step that has missed, the most frequent first.
     pub fn missed_in_words(&self) -> Vec<String> {
         let mut steps = Vec::from_iter(&self.missed_steps);
-        steps.sort_stable_by_key(|(_, step)| Reverse(step.runs));
+        steps.sort_stable_by_key(|(place, step)| (Reverse(step.runs), place.len()));
         let sentence = |(place, MissedStepLine { why, runs, seed }): (&String, &MissedStepLine)| {
             format!("{place}: the step did not act as written in {}; with seed {seed}, {why}", counted(*runs, "run"))
         };

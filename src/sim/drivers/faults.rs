@@ -154,7 +154,8 @@ impl Drivers {
 
     fn act_on_each(&mut self, cluster: &mut Cluster<'_>, action: &Action, target: &Target, timing: Timing<'_>) {
         let hosts = self.script.resolve_victims(cluster, target);
-        if let Some(why) = effects::finds_none(cluster, action, &hosts) {
+        // A crash that waits for its moment may hit a later process.
+        if let Some(why) = effects::finds_none(cluster, action, &hosts).filter(|_| timing.during.is_none()) {
             self.script.miss(cluster, why);
         }
         for host in hosts {

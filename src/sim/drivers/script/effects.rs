@@ -98,9 +98,10 @@ pub(in crate::sim::drivers) fn cut_between(cluster: &Cluster<'_>, kind: Fault, g
 
 /// Heals the links between two groups.
 pub(in crate::sim::drivers) fn heal_links(cluster: &Cluster<'_>, groups: [Vec<HostId>; 2]) -> Choice {
-    if pairs(&groups).next().is_none() {
+    if !pairs(&groups).any(|(one, other)| cluster.network().has_fault(one, other)) {
+        let why = if pairs(&groups).next().is_none() { "there is no such link" } else { "no such link has a fault" };
         let [these, those] = groups.map(|group| cluster.hosts().named(&group));
-        return Err(format!("heal between {these} and {those}: there is no such link"));
+        return Err(format!("heal between {these} and {those}: {why}"));
     }
     Ok(Some(Effect::HealLinks { groups }))
 }
@@ -112,6 +113,12 @@ pub(in crate::sim::drivers) fn finds_none(cluster: &Cluster<'_>, action: &Action
         // A node that a step is still shutting down then starts again by itself.
         Action::Restart(_) if hosts.iter().all(|host| runs(host) && !cluster.hosts()[*host].stays_down) => {
             "`restart` finds no node that is down or paused"
+        }
+        Action::Kill(_) | Action::Shutdown { .. } if !hosts.iter().any(|host| cluster.hosts()[*host].is_started()) => {
+            "the step finds no running process"
+        }
+        Action::Crash(_) if hosts.iter().all(|host| matches!(cluster.hosts()[*host].state, State::Dark)) => {
+            "the step finds no machine with power"
         }
         Action::Resign(_) if !cluster.hosts().leader().is_some_and(|it| hosts.contains(&it) && runs(&it)) => {
             "`resign` finds no running leader"
