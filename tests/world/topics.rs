@@ -83,9 +83,11 @@ fn report_prints_all_about_one_subject() {
     assert!(steps.map(|step| all.find(step).unwrap_or_else(|| panic!("{step}: {all}"))).is_sorted(), "{all}");
     assert_eq!([all.matches("polls while").count(), all.matches("flushed").count()], [7, 40]);
     assert!(!all.contains("elsewhere") && !all.contains("t-01"), "{all}");
+    assert!(all.contains("value 3 is acknowledged") && all.contains("meets a defect"), "{all}");
+    assert_eq!(report("partition t-0").stdout, all);
     assert!(report("n1").stdout.lines().all(|line| line.contains(" n1 ")));
     let unknown = report("t-9");
-    assert!(unknown.code == 2 && unknown.stderr.contains("no event and no log line has the name \"t-9\""));
+    assert!(unknown.code == 2 && unknown.stderr.contains("has \"t-9\"; expected a name such as n0, t-0"));
 }
 
 #[test]

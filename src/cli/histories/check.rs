@@ -6,6 +6,7 @@ use std::path::PathBuf;
 use std::time::{Duration, Instant};
 
 use crate::campaign::store::evidence;
+use crate::campaign::store::files;
 use crate::cli::histories::deciding::Flags;
 use crate::cli::shared::signals::Interrupted;
 use crate::cli::shared::stdout::{Unwritten, complain, say, say_lines};
@@ -95,7 +96,11 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
         false => total.say(took),
     };
     if exit == Exit::NothingSelected {
-        complain("kraftbed: nothing was checked: no history has an answered operation that observes a value");
+        let is_run = arguments.files.iter().any(|file| file.join(files::VERDICT).exists());
+        let run = if is_run { "; the run's summary.txt has the verdict of its other checks" } else { "" };
+        complain(format_args!(
+            "kraftbed: nothing was checked: no history has an answered operation that observes a value{run}"
+        ));
     }
     Ok(show::unless_unwritten(exit, unsaid.or(said.err())))
 }

@@ -23,7 +23,7 @@ use crate::recorded::reading::Watch;
 use crate::recorded::{folders, order};
 use crate::report::columns::{Extras, KeyMarks};
 use crate::report::recorded::Judged;
-use crate::report::story::mentions::Mentions;
+use crate::report::story::mentions::{self, Mentions};
 use crate::report::{recorded, result};
 use crate::trace::codec;
 use crate::trace::typed::TypedEvent;
@@ -95,13 +95,18 @@ fn of_run(folder: &Path) -> Result<String, String> {
 }
 
 fn of_subject(folder: &Path, name: &str) -> Result<Vec<String>, String> {
-    let [_, trace_file] = FILES_READ.map(|file| folder.join(file));
+    let [verdict_file, trace_file] = FILES_READ.map(|file| folder.join(file));
+    if !verdict_file.exists() {
+        return Err(wrong(folder, what_it_is(folder)));
+    }
     let (events, states) = codec::decode_with_states(&read(&trace_file)?).map_err(|error| wrong(&trace_file, error))?;
     let (trace, log) = (TypedEvent::all_with(&events, &states.operations), results::log_of(folder));
-    let lines = Mentions::of(name, &trace, &states, &log).in_words(&trace, &log);
-    let expected = "expected a name from the line `subjects:` of its summary.txt, or words of its story";
-    let found_none = || wrong(folder, format!("no event and no log line has the name {name:?}; {expected}"));
-    Some(lines).filter(|lines| !lines.is_empty()).ok_or_else(found_none)
+    let lines = Mentions::of(mentions::without_kind(name, &states), &trace, &states, &log).in_words(&trace, &log);
+    if lines.is_empty() {
+        let names = String::from_iter(mentions::listed(&states).iter().take(NAMES_SHOWN).map(|it| format!(", {it}")));
+        return Err(wrong(folder, format!("no event and no log line has {name:?}; expected a name such as n0{names}")));
+    }
+    Ok(lines)
 }
 
 /// A description of a folder that holds no result.
@@ -196,6 +201,8 @@ fn wrong(path: &Path, error: impl std::fmt::Display) -> String {
 
 /// The files that a page needs.
 const FILES_READ: [&str; 2] = ["verdict.json", "trace.kbed"];
+
+const NAMES_SHOWN: usize = 12;
 
 /// A page is waited for: the search of a history that is not decided by then is left to `check`.
 const STEPS_MAX: u64 = 100_000_000;

@@ -1,6 +1,7 @@
 //! All events and log lines of one subject.
 //!
-//! An event belongs to a subject if its broker event says so, or if its sentence names the subject. Of a log line only the words are
+//! An event belongs to a subject if its broker event says so, or if its sentence names the subject. The faults stand among them.
+//! Of a log line only the words are
 //! known, so a library needs no support from kraftbed.
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -8,13 +9,14 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde::Serialize;
 
 use crate::plain;
+use crate::report::appearance::Subkind;
 use crate::report::story::excerpt::is_in_name;
 use crate::time::Instant;
-use crate::trace::brokers::{About, BrokerEventKind};
+use crate::trace::brokers::{About, BrokerEventKind as Of, PlacedBrokerEvent};
 use crate::trace::core_log::LogLine;
 use crate::trace::states::NodeStates;
 use crate::trace::typed::{Kind, State, TypedEvent};
-use crate::trace::{Place, words};
+use crate::trace::{EventId, Place, words};
 
 /// The indexes of a subject's events and log lines, ascending.
 #[derive(Serialize)]
@@ -26,17 +28,19 @@ pub(crate) struct Mentions {
 impl Mentions {
     /// `name` is that of a subject, of a node or of a client's machine, or any other words.
     pub fn of(name: &str, trace: &[TypedEvent<'_>], states: &NodeStates, log: &[LogLine]) -> Mentions {
-        let has_name = |about: &About| about.named().is_some_and(|(_, own)| own == name);
-        let typed = states.brokers.iter().filter(|it| match it.what.kind {
-            // These have no sentence, and stand at the event before them.
-            BrokerEventKind::HighWatermark { .. } | BrokerEventKind::Subjects => false,
-            _ => it.what.partition() == Some(name) || it.what.about.iter().any(has_name),
-        });
-        let (typed, place) = (BTreeSet::from_iter(typed.map(|it| it.event)), words::parse_place(name));
+        let place = words::parse_place(name);
+        let typed = typed_events(name, place, states);
         let is_own = |event: &TypedEvent<'_>| match (&event.kind, place) {
             (Kind::Tick | Kind::Disk { .. }, _) => false,
-            (Kind::Sent { .. } | Kind::Received { .. }, Some(_)) => false,
+            (Kind::Sent { .. }, Some(place)) => event.place == place && typed.contains(&event.id),
+            (Kind::Received { .. }, _) if event.cause.is_some_and(|sent| typed.contains(&sent)) => {
+                place.is_none_or(|place| event.place == place)
+            }
+            (Kind::Received { .. }, Some(_)) => false,
             (Kind::Fault(fault), Some(place)) => fault.places.contains(&place),
+            (Kind::Fault(fault), None) if fault.kind.is_some() && !typed.is_empty() => {
+                !matches!(Subkind::of(&event.kind), Subkind::FrequentFault)
+            }
             (_, Some(place)) => event.place == place,
             (_, None) => typed.contains(&event.id) || has_word(&words::what(event), name),
         };
@@ -59,6 +63,39 @@ impl Mentions {
             lines.map(|(index, it)| ((it.after, Some(index)), line(it.at, it.place, format!("log: {}", it.text))));
         BTreeMap::from_iter(events.chain(lines)).into_values().collect()
     }
+}
+
+/// The events that the broker events give to a subject: its own, the messages with its records, and the causes of known defects.
+/// For a node, they are all messages with a record.
+fn typed_events(name: &str, place: Option<Place>, states: &NodeStates) -> BTreeSet<EventId> {
+    // These have no sentence, and stand at the event before them.
+    let has_sentence = |it: &&PlacedBrokerEvent| !matches!(it.what.kind, Of::HighWatermark { .. } | Of::Subjects);
+    let all = || states.brokers.iter().filter(has_sentence);
+    let has_name = |about: &About| about.named().is_some_and(|(_, own)| own == name);
+    let is_own = |it: &&PlacedBrokerEvent| {
+        place.is_some() || it.what.partition() == Some(name) || it.what.about.iter().any(has_name)
+    };
+    let records = BTreeSet::from_iter(all().filter(is_own).flat_map(|it| &it.what.about).filter(|it| it.is_data()));
+    let is_known = all().any(|it| is_own(&it));
+    let is_near = |it: &&PlacedBrokerEvent| {
+        is_known && matches!(it.what.kind, Of::Defect { .. }) || it.what.about.iter().any(|it| records.contains(it))
+    };
+    all().filter(|it| is_own(it) || is_near(it)).map(|it| it.event).collect()
+}
+
+/// The names of the groups, and of the partitions of users. Keys and clients are too many to list.
+pub(crate) fn listed(states: &NodeStates) -> BTreeSet<String> {
+    let groups = states.brokers.iter().flat_map(|it| &it.what.about).filter(|it| matches!(it, About::Group(_)));
+    let partitions = states.brokers.iter().filter_map(|it| it.what.partition()).filter(|it| !it.starts_with("__"));
+    groups.filter_map(About::named).map(|(_, name)| name).chain(partitions.map(str::to_owned)).collect()
+}
+
+/// The name in `partition t-0`, as a story has it, or in `partition: t-0`, as a page has it. Other words stay as they are.
+pub(crate) fn without_kind<'w>(words: &'w str, states: &NodeStates) -> &'w str {
+    let Some((kind, name)) = words.split_once(' ') else { return words };
+    let is_meant = |about: &About| about.named().is_some_and(|it| (it.0, &*it.1) == (kind.trim_end_matches(':'), name));
+    let mut all = states.brokers.iter().flat_map(|it| &it.what.about);
+    if all.any(is_meant) { name } else { words }
 }
 
 /// The words of an event, without the number of a topic event or a story event.
