@@ -359,14 +359,15 @@ async function hostile(file, folder) {
 async function partition(file, folder) {
   const { context, complaints, close } = await open(folder, 'light')
   const page = await visit(context, pathToFileURL(file).href)
-  assert.match(await page.textContent('#partitionstate'), /leader n0 in epoch 0, in-sync replicas n0/)
+  assert.match(await page.textContent('#partitionstate'), /leader n1 in epoch 1, in-sync replicas n1/)
   assert.deepEqual(await page.locator('#replicas .record').allTextContents(), ['ABORT7', 'ABORT7', 'ABORT7'])
   assert.deepEqual(await page.locator('#nodes th').allTextContents(), ['node', 'runs as', 'role', ''])
   assert.ok((await page.locator('#facts details:not([open]) summary').allTextContents()).includes('cannot apply'))
-  // The first step is the last node's metadata, which comes before that node's append.
+  // The first step is the creation of the partition, which comes before any append.
   await page.locator('#causes .step').first().click()
   await settled(page)
-  assert.equal(await page.locator('#replicas .record').count(), 2)
+  assert.match(await page.textContent('#partitionstate'), /leader n0 in epoch 0/)
+  assert.equal(await page.locator('#replicas .record').count(), 0)
   assert.match(await page.textContent('#saidlines'), /flushed t-0 up to 0 \(×40\).*dropped <b>t-0<\/b>/)
   await page.getByRole('button', { name: 'partition: t-0' }).click()
   await settled(page)
