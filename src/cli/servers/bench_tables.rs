@@ -42,7 +42,7 @@ fn beside_floor(result: &BenchResult, further: &Further) -> Vec<String> {
         ]
     });
     let title = "The floor replicates and syncs the same bytes without a protocol. A ratio is quorum / floor:";
-    let head = ["floor records/s", "floor p50 us", "writes", "records/s ratio", "p50 ratio"];
+    let head = ["floor records/s", "floor p50 us", "writes", "rate ratio", "p50 ratio"];
     table(title, head, &result.rows, rows)
 }
 
