@@ -50,12 +50,13 @@ pub(super) struct Window {
 }
 
 impl Window {
-    /// From some seconds before the first of these moments to a second after the last one. A story that has only its violation
+    /// From some seconds before the first essential moment to a second after the last moment. A story that has only its violation
     /// may begin at any time.
     pub fn around(past: &Past<'_>, told: &[Moment]) -> Window {
         let (time, end) = (|moment: &Moment| past.trace[moment.row].at, past.trace[past.last()].at);
-        let first = told.iter().filter(|moment| moment.row != past.last()).map(time).min();
-        let mut anchors = Vec::from_iter(told.iter().filter(|it| it.weight == Weight::Essential).map(time));
+        let essential = || told.iter().filter(|moment| moment.weight == Weight::Essential);
+        let first = essential().filter(|moment| moment.row != past.last()).map(time).min();
+        let mut anchors = Vec::from_iter(essential().map(time));
         anchors.extend(anchors.is_empty().then_some(end));
         Window {
             from: Instant(first.map_or(0, |first| first.0.saturating_sub(BEFORE.as_nanos() as u64))),

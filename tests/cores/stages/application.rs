@@ -37,7 +37,8 @@ fn each_mistake_fails_with_its_story() {
 fn the_mistake_of_the_guide_replays_and_shrinks_and_is_kept() {
     let (project, test) = (project("application-guide", "shop"), "ShopTest#eachOrderGetsAnInvoice");
     shell(&project, FORGETS_ITS_SEND);
-    let words = ["has no result", "calls send with", "killed", "callback onPartitionsAssigned(", ", key order "];
+    let words =
+        ["has no result", "calls send with", "killed", "callback onPartitionsAssigned(", ", key invoice for order "];
     let told = fails_with(&project, test, &[ONE_JVM], &words);
     let seed = told.split_whitespace().find(|word| word.starts_with("-Dkraftbed.seed=")).expect("a replay");
     let headline = told.lines().find(|line| line.starts_with("the assertion")).expect("a message");
@@ -135,7 +136,10 @@ fn maven(project: &Path, tests: &str, options: &[&str]) -> Result<String, String
 #[track_caller]
 fn fails_with(project: &Path, test: &str, options: &[&str], texts: &[&str]) -> String {
     let told = maven(project, test, options).expect_err(test);
-    texts.iter().for_each(|text| assert!(told.contains(text), "the failure of {test} lacks {text}"));
+    let unfolded = Vec::from_iter(told.split_whitespace()).join(" ");
+    for text in texts {
+        assert!(told.contains(text) || unfolded.contains(text), "the failure of {test} lacks {text}");
+    }
     told
 }
 
