@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 use crate::junit::run::Delay;
 use crate::plain::{self, counted};
 
-/// What the observed repetitions of a failing run have shown.
+/// The findings from the recorded repetitions of a failing run.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 #[serde(default)]
 pub(crate) struct Explanation {

@@ -126,7 +126,7 @@ pub(super) fn is_in_name(letter: char) -> bool {
     letter.is_alphanumeric() || "_-".contains(letter)
 }
 
-/// The lines that these moments take, with those that say who waits for whom.
+/// The terminal's lines for these moments and for the waiting threads.
 pub(super) fn lines_used(past: &Past<'_>, told: &[Moment]) -> usize {
     let waits = waits::of(past).into_iter().flat_map(|(_, sentences)| sentences);
     waits.map(|sentence| lines_of(&sentence)).chain(told.iter().map(|moment| lines_of(&moment.what))).sum()

@@ -1,4 +1,4 @@
-//! Thread dumps in words: who waits for what, since when, and at which place in the code.
+//! Thread dumps in words: each waiting thread with the object, the beginning and the stack of its wait.
 //!
 //! `brief` picks the few threads and frames for a terminal and for the top of a page. `whole` has all of them, for a file and for the
 //! folded part of a page. Both use the sentences of `words`.
