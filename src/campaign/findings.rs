@@ -123,7 +123,8 @@ fn search_one(
     let seeds = shown_by.seeds;
     let note = |seed: u64| task.note(format!("{} in {core}, run {seed} of at most {seeds}", wanted.name));
     if wanted.violations.is_empty() {
-        return Ok(search_report(wanted, &named.with_cures(wanted.cure.as_deref()), seeds, &note));
+        // `others` lacks this finding, so its cure is on also in a version for which the finding is not listed.
+        return Ok(search_report(wanted, &others.with_cures(named, wanted.cure.as_deref()), seeds, &note));
     }
     let mut undecided = None;
     for seed in 1..=seeds {

@@ -78,6 +78,8 @@ pub(crate) struct ListedFinding {
     pub ticket: Option<String>,
     /// The setting of the adapter that takes it away; `None` if there is none.
     pub cure: Option<String>,
+    /// `None` if the list does not say it.
+    pub cure_effect: Option<cures::CureEffect>,
     /// Its cure for an adapter that declares `cure` neither as reporting nor as unfit, such as a copy from an earlier release.
     pub older_adapters: Option<cures::OlderCure>,
     /// Whether the adapter says that the cure cannot work with this build of the core.
@@ -224,8 +226,12 @@ impl FindingList {
         let list = match asked {
             Some(file) => read(file)?.of_versions(&Vec::from_iter(cores.iter().copied().map(lists::version))),
             None => {
-                let mut lists = BTreeSet::from_iter(cores.iter().copied().filter_map(lists::of_core)).into_iter();
-                lists.try_fold(FindingList::default(), |all, list| shipped(list).map(|it| all.with(&list.path, it)))?
+                let lists = cores.iter().filter_map(|core| Some((lists::of_core(core)?, lists::version(core))));
+                BTreeSet::from_iter(lists).into_iter().try_fold(FindingList::default(), |all, (list, version)| {
+                    let mut own = parse(&list.path, list.text)?.of_versions(&[version]);
+                    own.core = list.core.clone().or(own.core);
+                    Ok::<_, String>(all.with(&list.path, own))
+                })?
             }
         };
         Ok(list.for_older_adapters(&cores))
@@ -245,16 +251,17 @@ impl FindingList {
         self.add_old_symptoms()?;
         let Some(core) = self.include.take() else { return Ok(self) };
         let wrong = || format!("\"include\" is {core:?}, expected a core with a shipped list, such as \"kafka:4.3.1\"");
-        let included = shipped(lists::of_core(&core).ok_or_else(wrong)?)?.findings;
+        let list = lists::of_core(&core).ok_or_else(wrong)?;
+        let included = parse(&list.path, list.text)?.of_core(&core).findings;
         self.findings.extend(included.into_iter().map(|finding| ListedFinding { is_included: true, ..finding }));
         Ok(self)
     }
 
     /// The entries that hold for one of these versions.
     fn of_versions(mut self, versions: &[Option<Version>]) -> FindingList {
-        let holds = |range: Versions| versions.iter().any(|version| range.contain(*version));
-        self.findings.retain(|finding| holds(finding.versions));
-        self.findings.iter_mut().for_each(|finding| finding.violations.retain(|listed| holds(listed.versions)));
+        let holds = |ranges: &Versions| versions.iter().any(|version| ranges.contain(*version));
+        self.findings.retain(|finding| holds(&finding.versions));
+        self.findings.iter_mut().for_each(|finding| finding.violations.retain(|listed| holds(&listed.versions)));
         self
     }
 
@@ -317,7 +324,7 @@ impl FindingList {
         let (mut named, mut found) = (Cow::Borrowed(named), Vec::new());
         let mut suspected: Option<(&ListedFinding, Option<String>)> = None;
         loop {
-            let played = named.with_cures(cures.iter().copied());
+            let played = self.with_cures(&named, cures.iter().copied());
             let Some(made) = run(&played).await? else { return Ok(None) };
             let next = self.finding(&played, made.borrow());
             if let Some((finding, signature)) = suspected.take() {
@@ -356,9 +363,11 @@ impl FindingList {
 
     /// The findings of a run, for its results.
     pub fn violations(&self, found: Vec<impl Into<Found>>) -> Vec<KnownViolation> {
-        let ticket =
-            |name: &str| self.findings.iter().find(|known| known.name == name).and_then(|known| known.ticket.clone());
-        let violation = |Found { name, message, .. }| KnownViolation { ticket: ticket(&name), message, name };
+        let violation = |Found { name, message, .. }| {
+            let listed = self.findings.iter().find(|known| known.name == name);
+            let message = message + listed.map_or("", ListedFinding::effect_note);
+            KnownViolation { ticket: listed.and_then(|known| known.ticket.clone()), message, name }
+        };
         found.into_iter().map(Into::into).map(violation).collect()
     }
 
@@ -409,9 +418,12 @@ impl ListedFinding {
 
     /// Whether a core has it, as far as is known, and not its cure.
     fn is_open(&self, core: &str) -> bool {
+        self.is_in(core) && self.cure.as_ref().is_none_or(|cure| with_setting(core, cure) != core)
+    }
+
+    fn is_in(&self, core: &str) -> bool {
         let is_listed = lists::of_core(core).is_some_and(|list| self.lists.contains(&list.path.as_str()));
-        let is_cured = self.cure.as_ref().is_some_and(|cure| with_setting(core, cure) == core);
-        (self.lists.is_empty() || is_listed) && self.versions.contain(lists::version(core)) && !is_cured
+        (self.lists.is_empty() || is_listed) && self.versions.contain(lists::version(core))
     }
 
     /// Takes it out of a scenario in which a run ended with it: by its cure, or else without the property that it violated.
@@ -528,6 +540,9 @@ fn mistake(finding: &ListedFinding) -> Option<String> {
     if let Some(cure) = finding.cure.as_deref().filter(|cure| !is_switch(cure)) {
         return Some(format!("\"cure\" is {cure:?}, expected the name of a flag: small letters, digits and _"));
     }
+    if finding.cure.is_none() && finding.cure_effect.is_some() {
+        return Some("it has \"cure_effect\", expected a \"cure\" too".to_owned());
+    }
     if let Some(Err(why)) = finding.power_loss.as_deref().map(PowerLoss::parse) {
         return Some(format!("\"power_loss\": {why}"));
     }
@@ -564,6 +579,8 @@ mod tests {
         assert!(parse("list", LIST).is_ok());
         for (of, by, told) in [
             ("a_1", "a-1", r#"list: the finding "one": "cure" is "a-1", expected the name of a flag"#),
+            (r#""a_1""#, r#"null, "cure_effect": "repairs""#, r#"expected a "cure" too"#),
+            (r#""a_1""#, r#""a", "cure_effect": "hides""#, "expected `repairs` or `excuses`"),
             (": 10", ": 0", r#""seeds" is 0, expected"#),
             ("until", "untill", r#"no property is called "untill"; did you mean "until"?"#),
             (r#""A.","#, r#""A.", "old_symptoms_of": "toy","#, r#"list: "old_symptoms_of" is "toy", expected"#),

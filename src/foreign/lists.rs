@@ -26,21 +26,38 @@ pub(crate) struct ShippedList {
     pub core: Option<String>,
 }
 
-/// The major and the minor number of a version.
+/// The version of a core. A snapshot comes before its release.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct Version(u32, u32);
+pub(crate) struct Version {
+    /// The major and the minor number.
+    series: (u32, u32),
+    patch: u32,
+    /// False for `4.5.0-SNAPSHOT`, as a checkout calls itself.
+    is_released: bool,
+}
 
 impl Version {
-    /// 4.5 for `4.5.0-SNAPSHOT`.
+    /// `4.5` stands for 4.5.0.
     pub fn parse(text: &str) -> Option<Version> {
-        let mut numbers = text.split(['.', '-']).map(str::parse);
-        Some(Version(numbers.next()?.ok()?, numbers.next()?.ok()?))
+        let mut numbers = text.split(['.', '-']).map_while(|number| number.parse().ok());
+        let (series, patch) = ((numbers.next()?, numbers.next()?), numbers.next().unwrap_or(0));
+        Some(Version { series, patch, is_released: !text.ends_with("-SNAPSHOT") })
+    }
+
+    /// 4.5.0 for `4.5.0-SNAPSHOT`.
+    pub fn release(self) -> Version {
+        Version { is_released: true, ..self }
+    }
+
+    /// `4.3` for 4.3.1.
+    pub fn series(self) -> String {
+        format!("{}.{}", self.series.0, self.series.1)
     }
 }
 
 impl fmt::Display for Version {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}.{}", self.0, self.1)
+        write!(f, "{}.{}", self.series(), self.patch)
     }
 }
 
@@ -48,7 +65,7 @@ impl fmt::Display for Version {
 /// lists gets the newest.
 pub(crate) fn of_core(core: &str) -> Option<&'static ShippedList> {
     let (name, version) = name_and_version(core);
-    let minor = Version::parse(&version)?.to_string();
+    let minor = Version::parse(&version)?.series();
     let list = |version: &str| of_all_versions(&name).find(|list| version_of(&list.path) == version);
     list(&version).or_else(|| list(&minor)).or_else(|| newest_before(&name, &version))
 }
@@ -104,15 +121,16 @@ pub(crate) fn name_and_version(core: &str) -> (String, String) {
 
 /// The newest list of a core, if it is for an earlier minor version than this one.
 fn newest_before(name: &str, version: &str) -> Option<&'static ShippedList> {
-    let number = |list: &&ShippedList| Version::parse(version_of(&list.path));
-    of_all_versions(name).max_by_key(number).filter(|newest| number(newest) < Version::parse(version))
+    let series = |text: &str| Version::parse(text).map(|version| version.series);
+    let number = |list: &&ShippedList| series(version_of(&list.path));
+    of_all_versions(name).max_by_key(number).filter(|newest| number(newest) < series(version))
 }
 
 /// The lists in a file below `known`. A file that includes another list has none of its own.
 fn lists_in(path: &str, text: &'static str) -> Vec<ShippedList> {
     let part = |core: &str| {
         let (name, version) = (name_and_version(core).0, version(core).expect("invariant: the core names a version"));
-        ShippedList { path: format!("{name}/{KNOWN}{version}.json"), text, core: Some(core.to_owned()) }
+        ShippedList { path: format!("{name}/{KNOWN}{}.json", version.series()), text, core: Some(core.to_owned()) }
     };
     let file: Value = serde_json::from_str(text).expect("invariant: the shipped lists are JSON");
     match file["cores"].as_array() {

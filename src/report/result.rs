@@ -259,10 +259,11 @@ fn facts(verdict: &RunVerdict, builds: &StoredBuilds, disks: &Disks) -> Vec<(Str
 
 /// The known findings of a run, and the verdict of the run that was made again. A finding may have no cure.
 fn known(cured: &CuredRun) -> String {
-    let finding =
-        |found: &KnownViolation| format!("{} ({})", found.name, found.ticket.as_deref().unwrap_or("no ticket"));
+    let finding = |found: &KnownViolation| {
+        format!("{} ({}): {}", found.name, found.ticket.as_deref().unwrap_or("no ticket"), found.message)
+    };
     let findings: Vec<String> = cured.findings.iter().map(finding).collect();
-    format!("{} when made again without {}", cured.verdict, findings.join(", "))
+    format!("{} when made again without {}", cured.verdict, findings.join("; "))
 }
 
 /// The fields of a `verdict.json` that every page needs, and what they should be.

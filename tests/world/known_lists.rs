@@ -82,9 +82,10 @@ fn an_entry_holds_for_the_versions_that_it_names() {
     assert_eq!(lists.into_iter().map(violations).collect::<Vec<_>>(), [None, Some(1)]);
 
     for (head, versions, told) in [
-        ("", r#"{"since": "4.0.1"}"#, r#""since" is "4.0.1", expected a text with two numbers, such as "4.3""#),
-        ("", r#"{"before": 4.1}"#, r#""before" is 4.1, expected a text with two numbers"#),
-        ("", r#"{"since": "4.1", "before": "4.1"}"#, r#""before" is "4.1", expected a version after 4.1 at line "#),
+        ("", r#"{"since": "4.0.x"}"#, r#""since" is "4.0.x", expected a text with two or three numbers, such as"#),
+        ("", "[]", r#""versions" is [], expected an object"#),
+        ("", r#"{"before": 4.1}"#, r#""before" is 4.1, expected a text with two or three numbers"#),
+        ("", r#"{"since": "4.1", "before": "4.1"}"#, r#""before" is "4.1", expected a version after 4.1.0 at line"#),
         ("", r#"{"until": "4.1"}"#, r#""versions" is {"until":"4.1"}, expected an object with "since", "before""#),
         ("", r#"["4.0", "4.1"]"#, r#""versions" is ["4.0","4.1"], expected an object"#),
         (r#""cores": ["4.1"],"#, "{}", r#""cores" has "4.1", expected a core with its version"#),

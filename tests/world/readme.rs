@@ -353,6 +353,7 @@ fn readme_pages_count_the_properties_of_the_program() {
 fn readme_pages_count_the_findings_of_the_program() {
     let refusal = Desk::new("pages/findings").call(&["core", "ticket", "unknown", "ticket"]).stderr;
     let tickets = refusal.split_once("one of ").expect("the error lists the findings").1.split(',').count();
+    let tickets = tickets - read("src/cores/kafka-server/defects/backports.txt").lines().count();
     for page in ["README.md", "src/cores/kafka/FINDINGS.md"] {
         assert_eq!(numbers_before(&read(page), " defects** in Kafka"), [tickets], "{page}");
     }

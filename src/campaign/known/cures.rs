@@ -36,6 +36,27 @@ pub(crate) struct OlderCure {
     cure: Option<String>,
 }
 
+/// What a cure does where the cause of its finding occurs.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub(crate) enum CureEffect {
+    /// The cure changes the behaviour of the core, so that the harm does not occur.
+    Repairs,
+    /// The harm occurs, and the checks accept it.
+    Excuses,
+}
+
+impl ListedFinding {
+    /// The words that follow the finding in any output; empty if the list does not say what the cure does.
+    pub fn effect_note(&self) -> &'static str {
+        match self.cure_effect.filter(|_| !self.is_cure_unfit) {
+            Some(CureEffect::Repairs) => " (repaired)",
+            Some(CureEffect::Excuses) => " (only excused)",
+            None => "",
+        }
+    }
+}
+
 /// A run that knows the reports of its cures.
 pub(crate) trait Attempt: Borrow<Outcome> {
     fn reports(&self) -> &[Prevented];
@@ -64,7 +85,7 @@ impl FindingList {
             match prevented.iter().find(|report| self.reported(named, report).is_none()) {
                 Some(unlisted) => _ = reporting.remove(unlisted.cure.as_str()),
                 None => {
-                    prevented.into_iter().for_each(|report| cured.add_prevented(report));
+                    prevented.into_iter().for_each(|report| cured.add_prevented(self, report));
                     return Some(cured);
                 }
             }
@@ -82,13 +103,33 @@ impl FindingList {
         if reporting.is_empty() || first.made.borrow().exit_expecting(named.scenario.expect()) != Exit::Violated {
             return Ok(Some(first));
         }
-        let with_all = first.named.with_cures(reporting).into_owned();
+        let with_all = self.with_cures(&first.named, reporting).into_owned();
         let Some(last) = self.by_symptoms(&with_all, &BTreeSet::new(), run).await? else { return Ok(None) };
         if last.made.borrow().digest == first.made.borrow().digest {
             return Ok(Some(first));
         }
         let found = [first.found, last.found].concat();
         Ok(Some(LastRun { named: Cow::Owned(last.named.into_owned()), made: last.made, found }))
+    }
+
+    /// The scenario with these switches. A repair is on only in the cores that have its defect. Other cures are on in all
+    /// cores, because the check that accepts a harm can run in another core than the defect.
+    pub fn with_cures<'a, 'c>(&self, named: &'a Named, cures: impl IntoIterator<Item = &'c str>) -> Cow<'a, Named> {
+        let mut named = Cow::Borrowed(named);
+        for cure in cures {
+            let cured = Vec::from_iter(self.findings.iter().filter(|it| it.cure.as_deref() == Some(cure)));
+            // The core of a role inherits its switches from the cluster.
+            let is_local = |it: &&ListedFinding| {
+                it.cure_effect == Some(CureEffect::Repairs)
+                    && !named.scenario.cores_of_roles().any(|core| it.is_in(core))
+            };
+            let is_for_all = cured.is_empty() || !cured.iter().all(is_local);
+            named.to_mut().scenario.change_cores(|core| match is_for_all || cured.iter().any(|it| it.is_in(core)) {
+                true => with_setting(core, cure),
+                false => core.to_owned(),
+            });
+        }
+        named
     }
 
     /// The list with the older cure of each finding whose present one a user's adapter lacks.
@@ -150,20 +191,11 @@ impl FindingList {
     }
 }
 
-impl Named {
-    /// The scenario with these switches on all its cores.
-    pub(crate) fn with_cures<'a>(&self, cures: impl IntoIterator<Item = &'a str>) -> Cow<'_, Named> {
-        let mut named = Cow::Borrowed(self);
-        cures.into_iter().for_each(|cure| named.to_mut().scenario.change_cores(|core| with_setting(core, cure)));
-        named
-    }
-}
-
 impl<T> LastRun<'_, T> {
     /// Counts a finding that a cure has prevented. The scenario gets only the cures that have acted, which give the same run.
-    fn add_prevented(&mut self, Prevented { cure, finding, text }: Prevented) {
+    fn add_prevented(&mut self, known: &FindingList, Prevented { cure, finding, text }: Prevented) {
         if self.found.iter().all(|found| found.name != finding) {
-            self.named.to_mut().scenario.change_cores(|core| with_setting(core, &cure));
+            self.named = Cow::Owned(known.with_cures(&self.named, [cure.as_str()]).into_owned());
             self.found.push(MetFinding {
                 name: finding,
                 cure: Some(cure),
@@ -171,5 +203,37 @@ impl<T> LastRun<'_, T> {
                 recognised: Recognised::ByCause,
             });
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::campaign::known::{Found, parse};
+    use crate::foreign::lists;
+    use crate::scenario::Scenario;
+
+    #[test]
+    fn an_upgrade_has_a_repair_only_in_the_release_with_the_defect() {
+        let cores = ["kafka-server:4.0.0", "kafka-server:4.0.2"];
+        let text = r#"{"about": "An upgrade.", "version": 1, "voters": 3, "core": "kafka-server:4.0.0"}"#;
+        let mut scenario = Scenario::parse("upgrade.json", text, &[]).expect("a scenario");
+        scenario.set_upgrade(cores[1]);
+        let named = Named { name: String::new(), path: String::new(), scenario };
+        let known = FindingList::choose(None, cores).expect("the shipped list");
+        let cured = known.with_cures(&named, ["keep_pending_group", "allow_empty_removal"]);
+        let expected =
+            ["kafka-server:4.0.0 +keep_pending_group +allow_empty_removal", "kafka-server:4.0.2 +allow_empty_removal"];
+        assert_eq!(BTreeSet::from_iter(cured.scenario.cores()), BTreeSet::from(expected));
+    }
+
+    #[test]
+    fn results_say_of_each_finding_of_whole_kafka_whether_it_is_repaired() {
+        let list = lists::of_core("kafka-server:4.3.1").expect("a shipped list");
+        let known = parse(&list.path, list.text).expect("a valid list");
+        assert!(known.findings.iter().all(|finding| finding.cure_effect.is_some()));
+        let found = |name: &str| Found { name: name.to_owned(), cure: None, message: "harm".to_owned() };
+        let told = known.violations(vec![found("commit_overtakes_send"), found("removal_from_empty_group_throws")]);
+        assert_eq!([&told[0].message, &told[1].message], ["harm (repaired)", "harm (only excused)"]);
     }
 }

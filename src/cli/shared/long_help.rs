@@ -88,13 +88,18 @@ A list of known findings is a JSON object:
 A finding:
   name, about    A word for it, and the core's bug in a sentence.
   versions       Optional, also in a violation. {\"since\": \"4.0\", \"before\": \"4.2\"} holds for 4.0.x and 4.1.x;
-                 either end may be left out. A core that names no version gets only the entries without versions.
+                 either end may be left out, or be a patch release such as 4.1.2. A list of such ranges describes a
+                 fix with backports. A -SNAPSHOT of either end is within the range. A core that names no version gets
+                 only the entries without versions.
   ticket         In the core's tracker; null where a search found none.
   violations     How it shows. Each has property, kind, and optional facts that must be equal, all as in verdict.json;
                  a fact that is null must be absent. With circumstances, it matches only if all these words are true.
                  With scenario, it matches only in the scenario of that name. Optional if the workaround reports.
   cure           The workaround: a flag of the adapter that avoids the bug; null if there is none. If it reports
                  when it acts, it is on from the start of each run, and no violation counts as this finding.
+  cure_effect    Optional, and shown in the output. repairs: the workaround changes the core, so that the harm does not
+                 occur; in an upgrade, a repair that reports is on only in the version with the bug. excuses: the harm
+                 occurs, and the checks accept it.
   older_adapters Optional: {\"cure\": ...} replaces cure for an adapter that does not declare it as reporting.
   power_loss     Optional. posix if the finding shows only under that model of a power loss. A run with ordered that
                  fails like it is then a new failure.

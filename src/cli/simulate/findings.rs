@@ -121,7 +121,8 @@ fn row(searched: &FindingSearch, sweeps: &[GeneralSweep]) -> String {
     let cells: Vec<String> = searched.searches.iter().map(cell).chain(sweeps.iter().map(met)).collect();
     let name = plain::line(&finding.name);
     format!(
-        "| `{name}` | {} | `{}` | {} | {} |",
+        "| `{name}`{} | {} | `{}` | {} | {} |",
+        finding.effect_note(),
         plain::line(finding.ticket()),
         finding.shown_by.scenario,
         cells.join(" | "),

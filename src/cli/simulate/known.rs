@@ -85,7 +85,7 @@ pub(crate) fn seen(result: &Sweep, options: &SweepSettings) -> Vec<KnownFinding>
         let (seed, scenario) = seen.smallest.clone();
         let named = options.scenarios.iter().find(|named| named.path == scenario);
         Some(KnownFinding {
-            message: seen.message.clone(),
+            message: seen.message.clone() + finding.effect_note(),
             name: finding.name.clone(),
             replay: named
                 .map_or(String::new(), |named| show::replay(named, seed, &plants, &options.known, options.events_max)),
@@ -109,8 +109,8 @@ pub(crate) fn say_seen(result: &Sweep, options: &SweepSettings, detail: Detail) 
         if detail == Detail::Brief {
             let scenario = Path::new(&scenario).file_stem().unwrap_or_default().display();
             let ticket = ticket.map_or(String::new(), |ticket| format!(", {ticket}"));
-            let runs = counted(runs, "run");
-            say_folded(format_args!("KNOWN {name}: {runs}, first {scenario} seed {seed}{ticket}{window}"))?;
+            let (runs, effect) = (counted(runs, "run"), listed.map_or("", ListedFinding::effect_note));
+            say_folded(format_args!("KNOWN {name}: {runs}{effect}, first {scenario} seed {seed}{ticket}{window}"))?;
             continue;
         }
         let about = listed.map_or(String::new(), ListedFinding::description);

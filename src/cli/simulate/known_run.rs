@@ -56,7 +56,7 @@ pub(crate) fn play(
     let first_digest = first.finished.outcome.digest;
     let (shown, played) = match later.filter(|_| outcome.verdict != Verdict::Passed) {
         Some(later) => (last.clone(), later),
-        None => (named.with_cures(first.prevented.iter().map(|report| report.cure.as_str())), first),
+        None => (known.with_cures(named, first.prevented.iter().map(|report| report.cure.as_str())), first),
     };
     let known = (!text.is_empty()).then(|| {
         let (replay, verdict) = (replay_of(&last), outcome.exit().word().to_owned());
@@ -89,7 +89,7 @@ fn in_words(known: &FindingList, found: &MetFinding, reported: &[String]) -> Str
         Some(cure) => format!("its workaround is +{cure}"),
         None => "it has no workaround, so the property is waived".to_owned(),
     };
-    format!("KNOWN {name}: {about}\nticket: {}; {cure}\n", plain::line(finding.ticket()))
+    format!("KNOWN {name}: {about}{}\nticket: {}; {cure}\n", finding.effect_note(), plain::line(finding.ticket()))
 }
 
 /// The last line, if the first run has ended in a known violation.

@@ -338,8 +338,10 @@ fn index_of(
     kept: &[KeptFailure<'_>],
     log: &SweepLog<'_>,
 ) -> Index {
-    let mut index =
-        index::of(result, states, options, &|named, seed| replay_of(&result.known.played(named, seed), seed, options));
+    let mut index = index::of(result, states, options, &|named, seed| {
+        let cures = result.known.cures.get(&(named.path.clone(), seed)).into_iter().flatten();
+        replay_of(&options.known.with_cures(named, cures.map(String::as_str)), seed, options)
+    });
     // As in the index, unexpected failures replace expected ones with the same signature.
     let folders = kept.iter().rev().filter_map(|it| Some((it.failure.signature.clone(), it.folder.clone()?))).collect();
     index::name_folders(&mut index, &folders, folder);

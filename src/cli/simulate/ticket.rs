@@ -7,7 +7,7 @@ use crate::campaign::FindingList;
 use crate::campaign::known::ListedFinding;
 use crate::cli::shared::stdout::{complain, say};
 use crate::cli::simulate::show;
-use crate::foreign::kafka_build::ticket::{self, FIXED, VERSION};
+use crate::foreign::kafka_build::ticket::{self, FIXED};
 use crate::foreign::name::{self, KafkaPart};
 use crate::outcome::Exit;
 use crate::plain;
@@ -19,7 +19,7 @@ use crate::sim::foreign::CoreError;
 #[group(skip)]
 pub(super) struct Arguments {
     /// The finding's name, as a sweep prints it after KNOWN. `all` gives one folder with every test and fix of the
-    /// Raft client, and `all-server` with those of the brokers, the controller and the clients.
+    /// Raft client, and `all-server` with those of the brokers, the controller and the clients, except backports.
     finding: String,
     /// A new or empty folder.
     folder: String,
@@ -27,7 +27,7 @@ pub(super) struct Arguments {
 
 /// Writes the folder, and says how to use it.
 pub(super) fn run(Arguments { finding, folder }: &Arguments) -> Result<Exit, Box<dyn Error>> {
-    let is_of_server = finding == ALL_OF_SERVER || ticket::names(KafkaPart::Server).contains(&finding.as_str());
+    let is_of_server = finding == ALL_OF_SERVER || with_backports(KafkaPart::Server).contains(&finding.as_str());
     let part = if is_of_server { KafkaPart::Server } else { KafkaPart::RaftClient };
     let core = part.name();
     let findings: Vec<_> = FindingList::lists(None, core)?.into_iter().flat_map(|list| list.findings).collect();
@@ -44,7 +44,8 @@ pub(super) fn run(Arguments { finding, folder }: &Arguments) -> Result<Exit, Box
     say(format_args!("fails:    mvn -q -f {pom} test"))?;
     say(format_args!("passes:   mvn -q -f {pom} test -Pfixed"))?;
     let (program, runs) = (show::program(), defect.map_or("--seeds 100".to_owned(), runs_of_variants));
-    say(format_args!("simulate: {program} sweep {runs} --core {core}:{VERSION} --core-patch {fixed}"))?;
+    let version = ticket::version(&names);
+    say(format_args!("simulate: {program} sweep {runs} --core {core}:{version} --core-patch {fixed}"))?;
     Ok(Exit::Passed)
 }
 
@@ -57,16 +58,15 @@ fn runs_of_variants(defect: &ListedFinding) -> String {
 
 /// The defects that a word stands for. A further symptom stands for its cause.
 fn defects(part: KafkaPart, asked: &str, findings: &[ListedFinding]) -> Result<Vec<&'static str>, String> {
-    let names = ticket::names(part);
     if asked == "all" || asked == ALL_OF_SERVER {
-        return Ok(names);
+        return Ok(ticket::names(part));
     }
     let listed = findings.iter().find(|finding| finding.name == asked);
     let cause = listed.and_then(|finding| finding.same_cause_as.as_deref()).unwrap_or(asked);
-    if let Some(name) = names.iter().find(|name| **name == cause) {
+    if let Some(name) = with_backports(part).into_iter().find(|name| *name == cause) {
         return Ok(vec![name]);
     }
-    let names = [KafkaPart::RaftClient, KafkaPart::Server].map(ticket::names).concat();
+    let names = [KafkaPart::RaftClient, KafkaPart::Server].map(with_backports).concat();
     let (shown, expected) =
         (plain::line(asked), format!("expected all, {ALL_OF_SERVER}, or one of {}", names.join(", ")));
     Err(match (listed, nearest(asked, &names)) {
@@ -75,6 +75,11 @@ fn defects(part: KafkaPart, asked: &str, findings: &[ListedFinding]) -> Result<V
         (None, Some(near)) => format!("no finding in Kafka is called \"{shown}\"; did you mean {near}?"),
         (None, None) => format!("no finding in Kafka is called \"{shown}\"; {expected}"),
     })
+}
+
+fn with_backports(part: KafkaPart) -> Vec<&'static str> {
+    let backports = ticket::backports().filter(|_| part == KafkaPart::Server).map(|(name, _)| name);
+    ticket::names(part).into_iter().chain(backports).collect()
 }
 
 const ALL_OF_SERVER: &str = "all-server";

@@ -46,6 +46,7 @@ fn whole(list: &ShippedList) -> Value {
     let core = all.as_object_mut().and_then(|keys| keys.remove("old_symptoms_of"));
     let symptoms = core.and_then(|core| lists::old_symptoms(core.as_str()?)).map(parse).unwrap_or_default();
     for finding in all["findings"].as_array_mut().into_iter().flatten() {
+        finding.as_object_mut().and_then(|keys| keys.remove("cure_effect"));
         if let Some(old) = finding["name"].as_str().and_then(|name| symptoms.get(name)) {
             finding["violations"] = old.clone();
         }

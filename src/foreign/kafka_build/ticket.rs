@@ -12,9 +12,19 @@ use crate::foreign::name::KafkaPart;
 use crate::foreign::tool;
 use crate::plain;
 
-/// The names of the defects that have a ticket, the gravest first.
+/// The names of the defects of [`VERSION`] that have a ticket, the gravest first.
 pub(crate) fn names(part: KafkaPart) -> Vec<&'static str> {
     stored(part, "gravest_first.txt").lines().collect()
+}
+
+/// The tickets that ask for the backport of a fix in the server, each with the release whose sources its fix changes.
+pub(crate) fn backports() -> impl Iterator<Item = (&'static str, &'static str)> {
+    stored(KafkaPart::Server, "backports.txt").lines().filter_map(|line| line.split_once(' '))
+}
+
+/// The release whose sources the fixes of these defects change. A backport has a folder of its own.
+pub(crate) fn version(names: &[&str]) -> &'static str {
+    backports().find(|(name, _)| names == [*name]).map_or(VERSION, |(_, version)| version)
 }
 
 /// Writes the folder for some of those defects. It must be empty or missing.
@@ -24,20 +34,23 @@ pub(crate) fn write(part: KafkaPart, names: &[&str], folder: &Path, tell: &dyn F
         return Err(format!("{} {found}; expected a new or empty folder", plain::line(folder.display())));
     }
     let mut files = patched_files(part, names, tell)?;
-    files.push(("pom.xml".to_owned(), stored(part, "pom.xml").to_owned()));
+    files.push(("pom.xml".to_owned(), stored(part, "pom.xml").replace(VERSION, version(names))));
     let texts: Vec<&str> = names.iter().map(|name| stored(part, &format!("tickets/{name}.md"))).collect();
-    files.push(("ticket.md".to_owned(), format!("{}\n{REPRODUCE}", texts.join("\n"))));
+    files.push((
+        "ticket.md".to_owned(),
+        format!("{}\n{}", texts.join("\n"), REPRODUCE.replace(VERSION, version(names))),
+    ));
     files.into_iter().try_for_each(|(path, text)| tool::write(&folder.join(path), text))
 }
 
 /// Path and text of the patch, and of each file that it changes or adds, except Kafka's own tests.
 fn patched_files(part: KafkaPart, names: &[&str], tell: &dyn Fn(&str)) -> Result<Vec<(String, String)>, String> {
-    let (mut files, mut patch) = (Vec::new(), String::new());
+    let (mut files, mut patch, version) = (Vec::new(), String::new(), version(names));
     for (path, edits) in edits::parse(names.iter().map(|name| stored(part, &format!("fixes/{name}.edits")))) {
         let Origin { artifact, is_test, class } = Origin::of(path).expect("invariant: a fix changes a module's source");
-        let request = if is_test { test_sources(&artifact) } else { Request::sources(&artifact, VERSION) };
+        let request = if is_test { test_sources(&artifact, version) } else { Request::sources(&artifact, version) };
         let original = source::read(&request, class, tell)?;
-        let original = original.ok_or_else(|| format!("the sources of Kafka {VERSION} lack {path}"))?;
+        let original = original.ok_or_else(|| format!("the sources of Kafka {version} lack {path}"))?;
         let original = String::from_utf8_lossy(&original);
         patch += &edits.diff(path, &original);
         // Kafka's own tests need its test libraries, which neither the folder's POM nor `--core-patch` has.
@@ -47,7 +60,7 @@ fn patched_files(part: KafkaPart, names: &[&str], tell: &dyn Fn(&str)) -> Result
     }
     // Kafka's build demands the same licence header in every Java file.
     let header = files.iter().find_map(|(_, text)| Some(text.split_once("*/\n")?.0.to_owned()));
-    let header = header.ok_or_else(|| format!("the sources of Kafka {VERSION} lack a licence header"))?;
+    let header = header.ok_or_else(|| format!("the sources of Kafka {version} lack a licence header"))?;
     for path in test_files(part, names) {
         let text = format!("{header}*/\n{}", stored(part, &path));
         patch += &edits::diff_of_new_file(&format!("{}/{path}", Tests::of(part).module), &text);
@@ -78,9 +91,9 @@ impl<'a> Origin<'a> {
     }
 }
 
-fn test_sources(artifact: &str) -> Request {
-    let what = format!("the sources of the tests of {artifact} {VERSION}");
-    Request::single_jars(&what, &[["org.apache.kafka", artifact, VERSION, "test-sources"]])
+fn test_sources(artifact: &str, version: &str) -> Request {
+    let what = format!("the sources of the tests of {artifact} {version}");
+    Request::single_jars(&what, &[["org.apache.kafka", artifact, version, "test-sources"]])
 }
 
 /// The paths of the defects' tests, and of the classes that these use.
@@ -124,8 +137,8 @@ fn capitalized(word: &str) -> String {
     word[..1].to_uppercase() + &word[1..]
 }
 
-/// The version whose sources the fixes change.
-pub(crate) const VERSION: &str = "4.3.1";
+/// The version whose sources the fixes change, except backports.
+const VERSION: &str = "4.3.1";
 
 /// The folder of the changed files.
 pub(crate) const FIXED: &str = "fixed";

@@ -103,7 +103,7 @@ final class Runs {
         }
         String known = String.join(", ", report.knownFindings());
         System.out.println("kraftbed: " + (scenario.startsWith(BUILD) ? name : scenario) + " passes " + report.runs()
-            + (known.isEmpty() ? "" : "; workarounds have repaired these defects of Kafka: " + known));
+            + (known.isEmpty() ? "" : "; workarounds have repaired or excused these defects of Kafka: " + known));
     }
 
     /** Does each only if the user asks for it. */
