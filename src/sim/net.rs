@@ -85,6 +85,8 @@ pub(crate) struct Network {
     holds: Option<holds::Holds>,
     /// Links that steps have impaired.
     pub(super) impaired: Impaired<LinkOf>,
+    /// By host: the time of its last reset, or of the arrival of its last delayed packet.
+    disturbed_until: Vec<Option<Instant>>,
     /// Frames handed to their receiver.
     pub delivered: u64,
 }
@@ -161,6 +163,7 @@ impl Network {
             },
             holds: None,
             impaired: Impaired::default(),
+            disturbed_until: vec![None; hosts],
             delivered: 0,
         }
     }
@@ -414,6 +417,7 @@ impl Network {
     }
 
     fn reset(&mut self, world: &mut Context<'_>, number: u32) {
+        self.disturb(self.hosts_of(number, 0), world.now);
         self.connections[number].is_in_backlog = false;
         for lane in 0..2 {
             let lane = &mut self.connections[number].lanes[lane];
@@ -492,7 +496,23 @@ impl Network {
                 late(world.fault_counts, kind, more);
             }
         }
+        if delay > most {
+            self.disturb((from, to), world.now + Duration::from_nanos(delay));
+        }
         Duration::from_nanos(delay)
+    }
+
+    /// A fault between a client and a node counts only for the client.
+    fn disturb(&mut self, (from, to): LinkOf, until: Instant) {
+        let last = from.max(to);
+        for host in if last.index() < self.nodes { [from, to] } else { [last, last] } {
+            self.disturbed_until[host.index()] = self.disturbed_until[host.index()].max(Some(until));
+        }
+    }
+
+    /// Whether a connection of this host was reset, or had a delayed packet, at this time or later.
+    pub(crate) fn is_disturbed_since(&self, host: HostId, since: Instant) -> bool {
+        self.disturbed_until[host.index()] >= Some(since)
     }
 
     fn block(&mut self, world: &mut Context<'_>, number: u32, lane: usize, is_cut: bool) {

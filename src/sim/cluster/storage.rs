@@ -27,6 +27,7 @@ impl Cluster<'_> {
         let Some(next) = state.next_file_op() else { return };
         let takes = self.disk_takes(host, &next.op);
         if is_sync(&next.op) {
+            self.note_delay(host, takes);
             hooks.on_node_event(self, host, NodeEvent::SyncBegins { takes });
         }
         let state = &mut self.hosts[host];

@@ -216,7 +216,7 @@ impl<'c> ForeignNodes<'c> {
         Some(&self.cores.as_ref()?.cores[self.index_of_core(host)?])
     }
 
-    fn index_of_core(&self, host: HostId) -> Option<usize> {
+    pub(crate) fn index_of_core(&self, host: HostId) -> Option<usize> {
         if self.is_upgraded(host) { self.cores.as_ref()?.upgrade } else { self.first_core(host) }
     }
 

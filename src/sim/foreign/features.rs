@@ -127,6 +127,8 @@ pub(crate) enum Feature {
     ThreadSteps,
     /// Answers of a recorded run have the field of this name, and clients get `list_blocked`, too.
     ThreadDumps,
+    /// The messages to a whole server and its clients have `true_now` and `faults`.
+    FaultReports,
 }
 
 impl Feature {
@@ -182,6 +184,7 @@ impl Feature {
         Feature::FlowControl,
         Feature::ThreadSteps,
         Feature::ThreadDumps,
+        Feature::FaultReports,
     ];
 
     /// Its name in `features`.
@@ -238,6 +241,7 @@ impl Feature {
             Feature::FlowControl => "flow_control",
             Feature::ThreadSteps => "thread_steps",
             Feature::ThreadDumps => "thread_dumps",
+            Feature::FaultReports => "fault_reports",
         }
     }
 

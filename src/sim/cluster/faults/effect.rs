@@ -203,6 +203,7 @@ impl Cluster<'_> {
 
     /// Returns the time until the victim starts again, if the step that repeats the fault must name it.
     fn carry_out_fault(&mut self, hooks: &mut impl Hooks, source: &Source, effect: &Effect) -> Option<Duration> {
+        self.note_for_reports(effect);
         match *effect {
             Effect::Crash { host, kind, restart } => return self.crash(hooks, host, kind, restart),
             Effect::Stop(ref stop) => return self.crash(hooks, stop.host, stop.kind, stop.restart),

@@ -216,6 +216,7 @@ impl Cluster<'_> {
         let now = self.pace(host).to_core(self.now.0);
         let to = Some(Address { world: WORLD, node: Some(host.0), now: Some(now) });
         self.foreign_nodes.ask((host, 0), now, &Message { kind, to, fields });
+        self.report_faults(host);
     }
 
     pub(super) fn on_client_answer(&mut self, hooks: &mut impl Hooks, question: &Question, answer: answer::Answer) {

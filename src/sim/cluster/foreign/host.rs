@@ -221,6 +221,7 @@ impl Cluster<'_> {
         let to = Some(Address { world: WORLD, node: Some(host.0), now: Some(now) });
         self.foreign_nodes.ask((host, incarnation), now, &Message { kind, to, fields });
         self.foreign_nodes.add_wall_offset(&self.hosts[host]);
+        self.report_faults(host);
         if let Some(node) = self.hosts[host].foreign_mut() {
             node.is_asked = true;
         }

@@ -10,6 +10,7 @@
 //! | `directories`, `entries`, `snapshots` | files, and their content as a core tells it |
 //! | `voters`, `members` | changes of voters |
 //! | `disk_errors`, `file_damage`, `task_stalls`, `rare_pauses` | the faults that only other cores get |
+//! | `fault_reports` | tells a core which faults are in force |
 //! | `servers`, `server_calls`, `client_machines` | whole servers and their clients |
 //! | `judging`, `steps`, `reports`, `assertions`, `topics`, `blocked_tasks` | passes the facts that a core tells to the monitor |
 
@@ -19,6 +20,7 @@ pub(crate) mod client_machines;
 mod directories;
 mod disk_errors;
 mod entries;
+mod fault_reports;
 mod file_damage;
 mod host;
 mod judging;

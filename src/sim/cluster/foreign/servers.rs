@@ -16,6 +16,7 @@ use crate::scenario::drawn::Plan;
 use crate::sim::HostId;
 use crate::sim::cluster::faults::{Effect, Source};
 use crate::sim::cluster::foreign::client_machines::ClientMachine;
+use crate::sim::cluster::foreign::fault_reports::FaultReports;
 use crate::sim::cluster::foreign::host::Next;
 use crate::sim::cluster::foreign::server_calls::Call;
 use crate::sim::cluster::foreign::traffic::not_open;
@@ -44,6 +45,7 @@ pub(crate) struct Servers {
     /// By client, if the core has a workload.
     pub(super) machines: Vec<ClientMachine>,
     pub(super) topics: TopicChecker,
+    pub(super) reports: FaultReports,
 }
 
 /// One node, across its restarts.
@@ -70,6 +72,7 @@ impl Servers {
             value_bytes: plan.workload.iter().flat_map(|work| vec![work.value_bytes; work.clients as usize]).collect(),
             machines: Vec::new(),
             topics: TopicChecker::default(),
+            reports: FaultReports::default(),
         }
     }
 

@@ -2,6 +2,9 @@ package kraftbed.kit;
 
 /** The faults of the calling thread's process, for checks that some faults excuse. */
 public final class Faults {
+    /** The kinds of {@link Node#hasFault}. The protocol's page describes them, under "Fault reports". */
+    public enum Kind { FIRST_START, STOP, NETWORK, DELAY, DISK, CLOCK_STEP, WRONG_CLOCK }
+
     private Faults() { }
 
     /** Whether a write or a sync has failed since the start of the process. */

@@ -51,6 +51,16 @@ public interface Node {
         return isOn("after_power_loss");
     }
 
+    /** The time since the start of the run, on which all machines agree. Needs the feature {@code fault_reports}. */
+    default long trueTimeMs() {
+        return 0;
+    }
+
+    /** Whether such a fault has touched a machine at this true time or later. Needs the same feature. */
+    default boolean hasFault(Faults.Kind kind, int machine, long sinceMs) {
+        return false;
+    }
+
     /** The one object of this type that all clients of a run share. It outlives the servers' restarts. */
     <T> T shared(Class<T> type, Supplier<T> create);
 

@@ -24,8 +24,8 @@ final class Conversation {
     private final Answer answer;
     private final Map<Long, World> worlds = new HashMap<>();
 
-    /** One run: its machines by their ids, and the memory that its clients share. */
-    record World(Map<Long, Machine> machines, Map<Class<?>, Object> shared) { }
+    /** One run: its machines by their ids, the memory that its clients share, and its faults. */
+    record World(Map<Long, Machine> machines, Map<Class<?>, Object> shared, FaultTimes faults) { }
 
     Conversation(Core.Description core, Hello hello, Answer answer) {
         this.answer = answer;
@@ -57,7 +57,9 @@ final class Conversation {
     }
 
     private void answerForNode(Message message) {
-        World world = worlds.computeIfAbsent(message.number("world"), _ -> new World(new HashMap<>(), new HashMap<>()));
+        World world = worlds.computeIfAbsent(message.number("world"),
+            _ -> new World(new HashMap<>(), new HashMap<>(), new FaultTimes()));
+        world.faults.follow(message);
         String type = message.text("type");
         long node = message.number("node");
         if (type.equals("kill") || type.startsWith("start")) {

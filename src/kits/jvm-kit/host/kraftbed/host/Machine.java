@@ -28,6 +28,7 @@ import kraftbed.jvm.threads.ThreadSteps;
 import kraftbed.kit.Core;
 import kraftbed.kit.Deadline;
 import kraftbed.kit.Describer;
+import kraftbed.kit.Faults;
 import kraftbed.kit.Node;
 import kraftbed.protocol.Message;
 
@@ -322,6 +323,16 @@ abstract class Machine implements Node, NodeProcess.Owner {
     @Override
     public final boolean isOn(String setting) {
         return settings.isOn(setting);
+    }
+
+    @Override
+    public final long trueTimeMs() {
+        return world.faults().nowMs();
+    }
+
+    @Override
+    public final boolean hasFault(Faults.Kind kind, int machine, long sinceMs) {
+        return world.faults().hasTouched(kind, machine, sinceMs);
     }
 
     @Override
