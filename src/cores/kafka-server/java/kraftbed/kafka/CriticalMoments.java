@@ -2,6 +2,7 @@ package kraftbed.kafka;
 
 import static kraftbed.kafka.common.release.Internals.valueOf;
 
+import kraftbed.kafka.findings.OfCoordinatorLoads;
 import kraftbed.kit.Around;
 import kraftbed.kit.Faults;
 import kraftbed.kit.Invocation;
@@ -21,12 +22,17 @@ public final class CriticalMoments {
 
     @Around({"org.apache.kafka.controller.QuorumController.claim",
         "org.apache.kafka.controller.QuorumController.renounce",
-        "org.apache.kafka.coordinator.common.runtime.CoordinatorLoaderImpl.doLoad",
-        "kafka.coordinator.group.CoordinatorLoaderImpl.doLoad",
         "kafka.coordinator.group.GroupMetadataManager.loadGroupsAndOffsets",
         "kafka.coordinator.transaction.TransactionStateManager.validateTransactionTopicPartitionCountIsStable"})
     public static Object ofControllerOrCoordinator(Invocation call) throws Throwable {
         Faults.aimPause();
         return call.proceed();
+    }
+
+    @Around({"org.apache.kafka.coordinator.common.runtime.CoordinatorLoaderImpl.doLoad",
+        "kafka.coordinator.group.CoordinatorLoaderImpl.doLoad"})
+    public static Object ofGroupCoordinator(Invocation call) throws Throwable {
+        Faults.aimPause();
+        return OfCoordinatorLoads.load(call);
     }
 }

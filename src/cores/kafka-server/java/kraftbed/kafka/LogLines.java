@@ -2,8 +2,6 @@ package kraftbed.kafka;
 
 import java.util.function.Supplier;
 import kraftbed.kafka.checks.Exceptions;
-import kraftbed.kafka.clients.Resends;
-import kraftbed.kafka.findings.OfGroups;
 import kraftbed.kafka.findings.Thrown;
 import kraftbed.kit.Node;
 import org.slf4j.helpers.FormattingTuple;
@@ -161,8 +159,6 @@ public final class LogLines extends MarkerIgnoringBase {
         if (arguments != null && arguments.length > 0 && arguments[arguments.length - 1] instanceof Throwable thrown) {
             Exceptions.onLogged(name, format, thrown);
         }
-        Resends.onLogLine(node, String.valueOf(format), arguments);
-        OfGroups.onLogLine(String.valueOf(format));
     }
 
     /** The innermost cause comes first, because it names a failure best. */

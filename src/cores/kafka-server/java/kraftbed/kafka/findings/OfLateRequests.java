@@ -24,6 +24,7 @@ import org.apache.kafka.common.requests.WriteTxnMarkersRequest;
  */
 public final class OfLateRequests {
     private static final int END_TXN_WITH_NEW_EPOCH = 5;
+    private static final int LEVEL_WITH_NEW_EPOCH = 2;
 
     /** The correlation id of the last EndTxn of each producer, and of the last marker for each {@link Marker}. */
     private final Map<Object, Integer> lastEnds = new HashMap<>();
@@ -38,24 +39,21 @@ public final class OfLateRequests {
         RequestHeader header = context.header;
         Node node = Node.current();
         OfLateRequests run = node.shared(OfLateRequests.class, OfLateRequests::new);
-        // After an upgrade, the cluster has the levels of another release.
-        boolean keepsEpoch = FeatureLevels.of(node).atStart("transaction.version") < 2
-            || !Configuration.sharesMemory(node);
+        // After an upgrade, the cluster has the levels of another release. An application may have an old client.
+        boolean mayKeepEpoch = FeatureLevels.of(node).atStart("transaction.version") < LEVEL_WITH_NEW_EPOCH
+            || !Configuration.sharesMemory(node) || Configuration.servesApplications(node);
         String client = context.clientAddress + header.clientId();
-        if (Configuration.servesApplications(node)) {
-            // An application's client may be older than the brokers, and has the same id after a restart.
-            keepsEpoch |= run.lastEnds.containsKey(client)
-                || header.apiKey() == ApiKeys.END_TXN && header.apiVersion() < END_TXN_WITH_NEW_EPOCH;
-            if (header.correlationId() == 0) {
-                run.lastEnds.remove(client);
-            }
+        boolean bumpsEpoch = header.apiKey() == ApiKeys.END_TXN && header.apiVersion() >= END_TXN_WITH_NEW_EPOCH;
+        // An application's client has the same id after a restart.
+        if (bumpsEpoch || Configuration.servesApplications(node) && header.correlationId() == 0) {
+            run.lastEnds.remove(client);
         }
         boolean isFenced = switch (header.apiKey()) {
             case END_TXN, PRODUCE, ADD_PARTITIONS_TO_TXN, ADD_OFFSETS_TO_TXN, TXN_OFFSET_COMMIT ->
-                keepsEpoch && run.isLate(client, header)
+                mayKeepEpoch && !bumpsEpoch && run.isLate(client, header)
                     && LATE_REQUEST_JOINS_NEXT_TRANSACTION.acts(
                         "apply a late request to the producer's next transaction");
-            case WRITE_TXN_MARKERS -> (keepsEpoch || !Release.isAtLeast(4, 2))
+            case WRITE_TXN_MARKERS -> (mayKeepEpoch || !Release.isAtLeast(4, 2))
                 && run.hasLateMarker(header,
                     (WriteTxnMarkersRequest) valueOf(call.arguments()[0], "bodyAndSize", "request"))
                 && LATE_MARKER_ENDS_NEXT_TRANSACTION.acts("write a marker again, after the response to its retry");
@@ -64,9 +62,12 @@ public final class OfLateRequests {
         return isFenced ? null : call.proceed();
     }
 
+    /** From 4.2 on, a marker has the level of its transaction, and the leader must fence a late marker of level 2. */
     private boolean hasLateMarker(RequestHeader header, WriteTxnMarkersRequest request) {
-        return request.markers().stream().anyMatch(marker -> marker.partitions().stream().anyMatch(partition ->
-            isLate(new Marker(header.clientId(), marker.coordinatorEpoch(), marker.producerId(), partition), header)));
+        return request.markers().stream()
+            .filter(it -> !Release.isAtLeast(4, 2) || (short) valueOf(it, "transactionVersion") < LEVEL_WITH_NEW_EPOCH)
+            .anyMatch(it -> it.partitions().stream().anyMatch(partition ->
+                isLate(new Marker(header.clientId(), it.coordinatorEpoch(), it.producerId(), partition), header)));
     }
 
     private boolean isLate(Object sender, RequestHeader request) {

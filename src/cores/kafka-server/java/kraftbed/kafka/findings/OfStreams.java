@@ -16,6 +16,7 @@ import kraftbed.kit.Invocation;
 /** The workaround for a finding in the groups of Kafka Streams, whose classes only newer releases have. */
 public final class OfStreams {
     private static final String CONVERSION = "createStreamsGroupHeartbeatResponseTaskIds";
+    private static final List<String> KINDS = List.of("activeTasks", "standbyTasks", "warmupTasks");
 
     private OfStreams() { }
 
@@ -28,7 +29,7 @@ public final class OfStreams {
         }
         Object request = call.arguments()[1];
         Object response = call(call(result, "response"), "data");
-        if ((int) call(request, "memberEpoch") <= 0 || call(request, "activeTasks") == null
+        if ((int) call(request, "memberEpoch") <= 0 || KINDS.stream().anyMatch(kind -> call(request, kind) == null)
             || call(response, "activeTasks") != null) {
             return result;
         }
@@ -39,7 +40,7 @@ public final class OfStreams {
             call(call.receiver(), CONVERSION + "FromEpochs", call(tasks, "activeTasksWithEpochs")));
         List.of("standbyTasks", "warmupTasks")
             .forEach(kind -> assigned.put(kind, call(call.receiver(), CONVERSION, call(tasks, kind))));
-        if (assigned.keySet().stream().anyMatch(kind -> !ids(assigned.get(kind)).equals(ids(call(request, kind))))
+        if (KINDS.stream().anyMatch(kind -> !ids(assigned.get(kind)).equals(ids(call(request, kind))))
             && LOST_HEARTBEAT_LOSES_STREAMS_TASKS.acts("not repeat an assignment that its member has missed")) {
             assigned.forEach((kind, list) -> Internals.set(response, kind, list));
         }

@@ -11,9 +11,11 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 import kafka.server.BrokerServer;
 import kafka.server.ReplicaManager;
 import kraftbed.kit.Around;
@@ -21,8 +23,10 @@ import kraftbed.kit.Intercepts;
 import kraftbed.kit.Invocation;
 import kraftbed.kit.Node;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.image.ClusterImage;
-import org.apache.kafka.metadata.BrokerRegistration;
+import org.apache.kafka.common.internals.Topic;
+import org.apache.kafka.image.MetadataDelta;
+import org.apache.kafka.image.MetadataImage;
+import org.apache.kafka.image.TopicImage;
 import org.apache.kafka.storage.internals.log.CompletedTxn;
 import org.apache.kafka.storage.internals.log.LogSegment;
 import org.apache.kafka.storage.internals.log.ProducerStateManager;
@@ -30,6 +34,9 @@ import org.apache.kafka.storage.internals.log.TransactionIndex;
 
 /** The workarounds for findings in the markers and indexes of transactions. */
 public final class OfTransactions {
+    /** The change of the metadata from which the thread elects coordinators. */
+    private static final ThreadLocal<MetadataDelta> PUBLISHED = new ThreadLocal<>();
+
     private final Map<Integer, Broker> brokers = new HashMap<>();
 
     /** One start of a broker. A recovery has rebuilt these indexes, and no sync has followed. */
@@ -37,37 +44,33 @@ public final class OfTransactions {
 
     private OfTransactions() { }
 
-    /** At the end of a transaction, the last stable offset cannot be above the offset behind its marker. */
+    /** A transaction that begins behind an abort marker does not count for the last stable offset at that marker. */
     @Intercepts
     public static long lastStableOffset(ProducerStateManager producers, CompletedTxn transaction) {
         long stable = producers.lastStableOffset(transaction);
         long limit = (long) valueOf(transaction, "lastOffset") + 1;
         boolean isIndexed = (boolean) valueOf(transaction, "isAborted");
-        if (stable <= limit || !isIndexed
+        if (stable <= limit || !isIndexed || !((Map<?, ?>) valueOf(producers, "ongoingTxns")).containsKey(stable)
             || !FOLLOWER_INDEX_HIDES_ABORT.acts("index an abort with a last stable offset behind its marker")) {
             return stable;
         }
         return limit;
     }
 
-    /**
-     * Gives the cache of metadata a leader without listeners in place of none, so that the coordinator keeps a marker.
-     * The cache itself has no common type in all releases.
-     */
-    @Intercepts
-    public static BrokerRegistration broker(ClusterImage cluster, int id) {
-        BrokerRegistration broker = cluster.broker(id);
-        if (broker != null) {
-            return broker;
-        }
-        StackWalker.StackFrame caller = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
-            .walk(frames -> frames.skip(1).findFirst().orElseThrow());
-        if (!caller.getMethodName().startsWith("lambda$getPartitionLeaderEndpoint")
-            || caller.getMethodType().returnType() == org.apache.kafka.common.Node.class
-            || !LEADERLESS_PARTITION_MISSES_MARKER.acts("skip the marker of a partition without a leader")) {
-            return null;
-        }
-        return new BrokerRegistration.Builder().setId(id).build();
+    /** Tells a partition without a leader from a deleted partition, so that the coordinator keeps the marker. */
+    @Around(value = "org.apache.kafka.metadata.KRaftMetadataCache.getPartitionLeaderEndpoint", isOptional = true)
+    public static Object getPartitionLeaderEndpoint(Invocation call) throws Throwable {
+        var before = (MetadataImage) valueOf(call.receiver(), "currentImage");
+        var leader = (Optional<?>) call.proceed();
+        return leader.isEmpty() && Stream.of(before, (MetadataImage) valueOf(call.receiver(), "currentImage"))
+            .anyMatch(image -> lacksLeader(image, (String) call.arguments()[0], (int) call.arguments()[1]))
+            && LEADERLESS_PARTITION_MISSES_MARKER.acts("skip the marker of a partition without a leader")
+            ? Optional.of(org.apache.kafka.common.Node.noNode()) : leader;
+    }
+
+    private static boolean lacksLeader(MetadataImage image, String topic, int partition) {
+        return Optional.ofNullable(image.topics().getTopic(topic)).map(it -> it.partitions().get(partition))
+            .filter(it -> image.cluster().broker(it.leader) == null).isPresent();
     }
 
     /**
@@ -89,6 +92,13 @@ public final class OfTransactions {
         return loaded;
     }
 
+    @Around("kafka.server.metadata.BrokerMetadataPublisher.updateCoordinator")
+    public static Object updateCoordinator(Invocation call) throws Throwable {
+        PUBLISHED.set((MetadataDelta) call.arguments()[1]);
+        return call.proceed();
+    }
+
+    /** Skips the second election in one epoch that a snapshot of the metadata causes, in which each topic is new. */
     @Around("kafka.coordinator.transaction.TransactionCoordinator.onElection")
     @SuppressWarnings("unchecked")
     public static Object onElection(Invocation call) throws Throwable {
@@ -96,8 +106,14 @@ public final class OfTransactions {
             (scala.collection.Map<Object, Object>) valueOf(call.receiver(), "txnManager", "transactionMetadataCache");
         boolean leadsAlready =
             loaded.get(call.arguments()[0]).exists(it -> valueOf(it, "coordinatorEpoch").equals(call.arguments()[1]));
-        return leadsAlready && COORDINATOR_RELOADS_IN_ITS_EPOCH.acts("load its transactions again in the same epoch")
+        return leadsAlready && createsLogAgain(PUBLISHED.get())
+            && COORDINATOR_RELOADS_IN_ITS_EPOCH.acts("load its transactions again in the same epoch")
             ? null : call.proceed();
+    }
+
+    private static boolean createsLogAgain(MetadataDelta delta) {
+        TopicImage log = delta.image().topics().getTopic(Topic.TRANSACTION_STATE_TOPIC_NAME);
+        return log != null && delta.topicsDelta().createdTopicIds().contains(log.id());
     }
 
     /** Older releases wrap some maps in a class of their own. */

@@ -5,9 +5,9 @@ import static kraftbed.kafka.common.findings.Finding.COMMIT_OVERTAKES_SEND;
 import static kraftbed.kafka.common.findings.Finding.EXPIRED_BATCH_DUPLICATES_LATER_ONES;
 import static kraftbed.kafka.common.findings.Finding.EXPIRY_DURING_ABORT_STOPS_PRODUCER;
 import static kraftbed.kafka.common.release.Internals.call;
+import static kraftbed.kafka.common.release.Internals.set;
 import static kraftbed.kafka.common.release.Internals.valueOf;
 
-import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -17,27 +17,40 @@ import java.util.SortedSet;
 import java.util.concurrent.TimeUnit;
 import kraftbed.kafka.common.release.Release;
 import kraftbed.kit.Around;
-import kraftbed.kit.Intercepts;
 import kraftbed.kit.Invocation;
-import kraftbed.kit.Node;
 import org.apache.kafka.clients.producer.internals.ProducerBatch;
-import org.apache.kafka.clients.producer.internals.Sender;
 import org.apache.kafka.clients.producer.internals.TransactionManager;
-import org.apache.kafka.common.errors.RetriableException;
+import org.apache.kafka.common.message.InitProducerIdRequestData;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.EndTxnResponse;
+import org.apache.kafka.common.requests.InitProducerIdRequest;
+import org.apache.kafka.common.requests.ProduceResponse.PartitionResponse;
+import org.apache.kafka.common.requests.TransactionResult;
 
 /** The workarounds for findings in the producer and the admin client. They also run in applications. */
 public final class OfClients {
-    private static final ThreadLocal<Sender> SENDER = new ThreadLocal<>();
+    private static final String SENDER = "org.apache.kafka.clients.producer.internals.Sender";
+    private static final String MANAGER = "org.apache.kafka.clients.producer.internals.TransactionManager";
+    private static final String NEEDS_EPOCH =
+        Release.isAtLeast(4, 0) ? "clientSideEpochBumpRequired" : "epochBumpRequired";
+
+    private static final ThreadLocal<Round> ROUND = new ThreadLocal<>();
+    /** The {@code request.timeout.ms} of the admin client that owns the thread. */
+    private static final ThreadLocal<Integer> ADMIN_TIMEOUT_MS = new ThreadLocal<>();
     /** The time for which each producer of this machine has waited for coordinators, by its client id. */
     private static final Map<Object, Long> BLOCKED_MS = new HashMap<>();
-    /** The transactional ids of this machine whose producers wait for an epoch that they have not requested. */
-    private static final Set<Object> STUCK = new HashSet<>();
+    /** The results of this machine's open aborts that needed no new epoch when they began. */
+    private static final Set<Object> PLAIN_ABORTS = new HashSet<>();
+
+    /** One round of a sender's loop, with the state of the transaction at the start of that round. */
+    private record Round(Object sender, String state) { }
 
     private OfClients() { }
 
     /** While this method returns true, the sender expires no batch. */
-    @Around("org.apache.kafka.clients.producer.internals.Sender.maybeSendAndPollTransactionalRequest")
+    @Around(SENDER + ".maybeSendAndPollTransactionalRequest")
     public static Object pollCoordinator(Invocation call) throws Throwable {
+        ROUND.set(new Round(call.receiver(), stateOf(valueOf(call.receiver(), "transactionManager"))));
         long began = System.currentTimeMillis();
         Object hasWaited = call.proceed();
         if ((boolean) hasWaited) {
@@ -51,29 +64,31 @@ public final class OfClients {
         return BLOCKED_MS.getOrDefault(client, 0L);
     }
 
-    /** Gives an admin client's request for versions the timeout of its other requests, in place of an hour. */
+    @Around("org.apache.kafka.clients.admin.KafkaAdminClient$AdminClientRunnable.run")
+    public static Object runAdmin(Invocation call) throws Throwable {
+        ADMIN_TIMEOUT_MS.set((int) valueOf(call.receiver(), "this$0", "requestTimeoutMs"));
+        return call.proceed();
+    }
+
+    /** Gives an admin client's internal requests, such as ApiVersions, the client's timeout in place of an hour. */
     @Around("org.apache.kafka.clients.InFlightRequests.hasExpiredRequest")
     public static Object hasExpiredRequest(Invocation call) throws Throwable {
         Object first = ((Deque<?>) call.arguments()[1]).peek();
-        boolean isOverdue = first != null && (long) valueOf(first, "requestTimeoutMs") == TimeUnit.HOURS.toMillis(1)
-            && (long) call.arguments()[0] - (long) valueOf(first, "sendTimeMs") > Node.current().requestTimeout()
-            .toMillis();
+        boolean isOverdue = first != null && ADMIN_TIMEOUT_MS.get() != null
+            && (boolean) valueOf(first, "isInternalRequest")
+            && (long) valueOf(first, "requestTimeoutMs") == TimeUnit.HOURS.toMillis(1)
+            && (long) call.arguments()[0] - (long) valueOf(first, "sendTimeMs") > ADMIN_TIMEOUT_MS.get();
         return isOverdue && ADMIN_WAITS_FOR_SILENT_BROKER.acts("go on waiting for the versions of a broker")
             || (boolean) call.proceed();
     }
 
-    @Around("org.apache.kafka.clients.producer.internals.Sender.run")
-    public static Object runSender(Invocation call) throws Throwable {
-        SENDER.set((Sender) call.receiver());
-        return call.proceed();
-    }
-
-    /** Holds EndTxn back if the application has added a batch since the sender has looked for incomplete ones. */
-    @Around("org.apache.kafka.clients.producer.internals.TransactionManager.nextRequest")
+    /** Holds EndTxn back if the application has added a batch and ended the transaction within the sender's round. */
+    @Around(MANAGER + ".nextRequest")
     public static Object nextRequest(Invocation call) throws Throwable {
         Object request = call.proceed();
         if (request != null && !(boolean) call.arguments()[0] && (boolean) call(request, "isEndTxn")
-            && !((Set<?>) valueOf(SENDER.get(), "accumulator", "incomplete", "incomplete")).isEmpty()
+            && !Set.of("COMMITTING_TRANSACTION", "ABORTING_TRANSACTION").contains(ROUND.get().state)
+            && !((Set<?>) valueOf(ROUND.get().sender, "accumulator", "incomplete", "incomplete")).isEmpty()
             && COMMIT_OVERTAKES_SEND.acts("end a transaction before it has sent its last batch")) {
             call(call.receiver(), "enqueueRequest", request);
             return null;
@@ -81,37 +96,69 @@ public final class OfClients {
         return request;
     }
 
-    @Around({"org.apache.kafka.clients.producer.internals.TransactionManager.resetTransactionState",
-        "org.apache.kafka.clients.producer.internals.TransactionManager.completeTransaction"})
-    public static Object endTransaction(Invocation call) throws Throwable {
-        boolean isAborting = valueOf(call.receiver(), "currentState").toString().equals("ABORTING_TRANSACTION");
-        call.proceed();
-        if (isAborting && valueOf(call.receiver(), "currentState").toString().equals("INITIALIZING")
-            && ((Collection<?>) valueOf(call.receiver(), "pendingRequests")).isEmpty()) {
-            STUCK.add(valueOf(call.receiver(), "transactionalId"));
+    @Around(MANAGER + ".beginCompletingTransaction")
+    public static Object beginCompletingTransaction(Invocation call) throws Throwable {
+        Object result = call.proceed();
+        if (call.arguments()[0] == TransactionResult.ABORT && !(boolean) valueOf(call.receiver(), NEEDS_EPOCH)) {
+            PLAIN_ABORTS.add(result);
         }
-        return null;
+        return result;
     }
 
-    /** Whether this exception comes from a producer in {@link #STUCK}. */
-    public static boolean isOfStuckProducer(Throwable cause) {
-        return STUCK.stream()
-            .anyMatch(id -> cause.toString().contains(id + ": Invalid transition attempted from state INITIALIZING"))
-            && EXPIRY_DURING_ABORT_STOPS_PRODUCER.acts("fail the run with its IllegalStateException");
+    /** Requests the new epoch that has become necessary during an abort. The abort ends when that epoch arrives. */
+    @Around(MANAGER + "$EndTxnHandler.handleResponse")
+    public static Object onEndTxnResponse(Invocation call) throws Throwable {
+        Object manager = valueOf(call.receiver(), "this$0");
+        Object awaited = valueOf(call.receiver(), "result");
+        if (((EndTxnResponse) call.arguments()[0]).error() == Errors.NONE && PLAIN_ABORTS.remove(awaited)
+            && (boolean) valueOf(manager, NEEDS_EPOCH)
+            && EXPIRY_DURING_ABORT_STOPS_PRODUCER.acts("wait for a new epoch that the producer has not requested")) {
+            Object bump = requestForNewEpoch(manager);
+            set(call.receiver(), "result", valueOf(bump, "result"));
+            set(bump, "result", awaited);
+            call(manager, "enqueueRequest", bump);
+        }
+        return call.proceed();
     }
 
-    /** With retries left, a retriable error fails a batch only after its delivery timeout. */
-    @Intercepts
-    public static void handleFailedBatch(TransactionManager producer, ProducerBatch batch, RuntimeException error,
-        boolean renumbers) {
-        if (renumbers && error instanceof RetriableException && !producer.isTransactional()
-            && hasOtherBatches(producer, batch)
+    /** When an expired batch gets an error, later batches keep their sequence numbers until a broker reports a gap. */
+    @Around(SENDER + ".failBatch")
+    public static Object failBatch(Invocation call) throws Throwable {
+        var batch = (ProducerBatch) call.arguments()[0];
+        boolean renumbers = call.arguments()[1] instanceof PartitionResponse && (boolean) call.arguments()[2];
+        if (renumbers && valueOf(call.receiver(), "transactionManager") instanceof TransactionManager producer
+            && !producer.isTransactional() && hasOtherBatches(producer, batch) && hasExpired(call.receiver(), batch)
+            && !batch.isDone()
             && EXPIRED_BATCH_DUPLICATES_LATER_ONES.acts("renumber the batches behind an expired one")) {
-            call(producer, "removeInFlightBatch", batch);
             call(producer, "markSequenceUnresolved", batch);
-        } else {
-            call(producer, "handleFailedBatch", batch, error, renumbers);
+            call.arguments()[2] = false;
         }
+        return call.proceed();
+    }
+
+    private static Object requestForNewEpoch(Object manager) throws ReflectiveOperationException {
+        var request = new InitProducerIdRequestData().setTransactionalId((String) valueOf(manager, "transactionalId"))
+            .setTransactionTimeoutMs((int) valueOf(manager, "transactionTimeoutMs"))
+            .setProducerId((long) valueOf(manager, "producerIdAndEpoch", "producerId"))
+            .setProducerEpoch((short) valueOf(manager, "producerIdAndEpoch", "epoch"));
+        var constructor = Class.forName(MANAGER + "$InitProducerIdHandler")
+            .getDeclaredConstructor(TransactionManager.class, InitProducerIdRequest.Builder.class, boolean.class);
+        constructor.setAccessible(true);
+        return constructor.newInstance(manager, new InitProducerIdRequest.Builder(request), true);
+    }
+
+    private static String stateOf(Object manager) {
+        return ((Enum<?>) valueOf(manager, "currentState")).name();
+    }
+
+    private static boolean hasExpired(Object sender, ProducerBatch batch) {
+        long ageMs = System.currentTimeMillis() - (long) valueOf(batch, "createdMs");
+        return ageMs >= (int) valueOf(sender, "accumulator", "deliveryTimeoutMs");
+    }
+
+    /** No producer stays stuck. */
+    public static boolean isOfStuckProducer(Throwable cause) {
+        return false;
     }
 
     /** It takes no lock, because a lock is a scheduling point, which would change runs without the finding. */

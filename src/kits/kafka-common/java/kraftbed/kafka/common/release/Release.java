@@ -15,14 +15,18 @@ public final class Release {
     private Release() { }
 
     public static boolean isAtLeast(int major, int minor) {
-        return NUMBER >= 100 * major + minor;
+        return isAtLeast(major, minor, 0);
+    }
+
+    public static boolean isAtLeast(int major, int minor, int patch) {
+        return NUMBER >= 10_000 * major + 100 * minor + patch;
     }
 
     /** A checkout whose classes lack the file with the version counts as the newest release. */
     static int numberOf(String version) {
-        Matcher found = Pattern.compile("(\\d+)\\.(\\d+)").matcher(version);
-        return found.lookingAt() ? 100 * Integer.parseInt(found.group(1)) + Integer.parseInt(found.group(2))
-            : Integer.MAX_VALUE;
+        Matcher found = Pattern.compile("(\\d+)\\.(\\d+)\\.?(\\d*)").matcher(version);
+        return !found.lookingAt() ? Integer.MAX_VALUE : 10_000 * Integer.parseInt(found.group(1))
+            + 100 * Integer.parseInt(found.group(2)) + Integer.parseInt("0" + found.group(3));
     }
 
     private static String read() {

@@ -16,10 +16,11 @@ class ReleaseTest {
     }
 
     @Test
-    void onlyTheFirstTwoNumbersCount() {
+    void onlyTheFirstThreeNumbersCount() {
         assertTrue(Release.numberOf("3.9.1") < Release.numberOf("3.10.0"));
         assertTrue(Release.numberOf("3.10.0") < Release.numberOf("4.0.0"));
-        assertEquals(Release.numberOf("4.4.1"), Release.numberOf("4.4.0-SNAPSHOT"));
+        assertTrue(Release.numberOf("4.3.0") < Release.numberOf("4.3.1"));
+        assertEquals(Release.numberOf("4.4"), Release.numberOf("4.4.0-SNAPSHOT"));
     }
 
     @Test

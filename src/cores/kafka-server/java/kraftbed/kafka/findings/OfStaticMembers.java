@@ -1,0 +1,115 @@
+package kraftbed.kafka.findings;
+
+import static kraftbed.kafka.common.findings.Finding.DOWNGRADE_SKIPS_REBALANCE;
+import static kraftbed.kafka.common.findings.Finding.STATIC_LEADER_MISSES_PARTITION;
+import static kraftbed.kafka.common.findings.Finding.STATIC_MEMBER_ENDS_COOPERATIVE_REBALANCE;
+import static kraftbed.kafka.common.release.Internals.call;
+import static kraftbed.kafka.common.release.Internals.valueOf;
+
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Map;
+import kraftbed.kafka.common.release.Release;
+import kraftbed.kit.Around;
+import kraftbed.kit.Invocation;
+import org.apache.kafka.clients.consumer.internals.ConsumerProtocol;
+import org.apache.kafka.coordinator.group.classic.ClassicGroup;
+import org.apache.kafka.coordinator.group.classic.ClassicGroupState;
+import org.apache.kafka.coordinator.group.modern.consumer.ConsumerGroup;
+import org.apache.kafka.coordinator.group.modern.consumer.ConsumerGroupMember;
+import org.apache.kafka.image.MetadataImage;
+
+/** The coordinator's workarounds for findings in which a static member returns, and a needed rebalance is omitted. */
+public final class OfStaticMembers {
+    private static final String COORDINATOR = "org.apache.kafka.coordinator.group.GroupMetadataManager.";
+    private static final String REASON = "a workaround for the return of a static member";
+
+    private OfStaticMembers() { }
+
+    /**
+     * Adds the rebalance that Kafka omits on purpose when a static member downgrades its group. From 4.3 on, Kafka must
+     * start the rebalance itself if the target assignment is outdated, or if the member's subscription has changed.
+     */
+    @Around(COORDINATOR + "convertToClassicGroup")
+    public static Object convertToClassicGroup(Invocation call) throws Throwable {
+        var group = (ConsumerGroup) call.arguments()[0];
+        boolean isOmitted = call.arguments()[2] instanceof ConsumerGroupMember joining
+            && !Boolean.TRUE.equals(call.arguments()[3]) && (!Release.isAtLeast(4, 3) || keepsTarget(group, joining));
+        Object result = call.proceed();
+        if (isOmitted && OfGroups.groupOf(call.receiver(), group.groupId()) instanceof ClassicGroup classic
+            && classic.isInState(ClassicGroupState.STABLE)
+            && DOWNGRADE_SKIPS_REBALANCE.acts("convert a group to the classic protocol without a rebalance")) {
+            call(call.receiver(), "prepareRebalance", classic, REASON);
+        }
+        return result;
+    }
+
+    /**
+     * Outdates the metadata of a group that a returning member upgrades, if a partition has no owner. The coordinator
+     * keeps the classic group until it replays the records of this request.
+     */
+    @Around(COORDINATOR + "getOrMaybeSubscribeStaticConsumerGroupMember")
+    public static Object joinConsumerGroup(Invocation call) throws Throwable {
+        var group = (ConsumerGroup) call.arguments()[0];
+        if (Release.isAtLeast(4, 0, 1) && OfGroups.groupOf(call.receiver(), group.groupId()) instanceof ClassicGroup
+            && group.staticMember((String) call.arguments()[3]) != null && lacksPartition(call.receiver(), group)
+            && STATIC_LEADER_MISSES_PARTITION.acts("upgrade a group with an assignment that lacks a partition")) {
+            if (Release.isAtLeast(4, 1)) {
+                call(group, "setMetadataHash", 0L);
+            } else {
+                call(group, "setSubscriptionMetadata", Map.of());
+            }
+        }
+        return call.proceed();
+    }
+
+    /** Starts the second round of a cooperative rebalance, if the replaced member had to start that round. */
+    @Around(COORDINATOR + "updateStaticMemberThenRebalanceOrCompleteJoin")
+    public static Object joinClassicGroup(Invocation call) throws Throwable {
+        var group = (ClassicGroup) call.arguments()[2];
+        if (group.isInState(ClassicGroupState.STABLE) && group.usesConsumerGroupProtocol()
+            && needsSecondRound(group.member((String) call.arguments()[3]), group.protocolName().orElseThrow())) {
+            call(call.receiver(), "prepareRebalance", group, REASON);
+        }
+        return call.proceed();
+    }
+
+    /** As {@link #joinClassicGroup}, for the default coordinator before 4.0. */
+    @Around(value = "kafka.coordinator.group.GroupCoordinator.updateStaticMemberAndRebalance", isOptional = true)
+    public static Object joinAtOldCoordinator(Invocation call) throws Throwable {
+        Object group = call.arguments()[0];
+        if (valueOf(group, "state").toString().equals("Stable") && (boolean) call(group, "isConsumerGroup")
+            && needsSecondRound(call(group, "get", call.arguments()[1]),
+                (String) valueOf(group, "protocolName", "value"))) {
+            call(call.receiver(), "prepareRebalance", group, REASON);
+        }
+        return call.proceed();
+    }
+
+    private static boolean needsSecondRound(Object replaced, String assignor) {
+        var subscription = ByteBuffer.wrap((byte[]) call(replaced, "metadata", assignor));
+        List<?> owned = ConsumerProtocol.deserializeSubscription(subscription).ownedPartitions();
+        return !assignmentOf(replaced).containsAll(owned)
+            && STATIC_MEMBER_ENDS_COOPERATIVE_REBALANCE.acts("leave out the second round of a cooperative rebalance");
+    }
+
+    private static boolean keepsTarget(ConsumerGroup group, ConsumerGroupMember joining) {
+        return group.assignmentEpoch() >= group.groupEpoch()
+            && joining.subscribedTopicNames().equals(group.staticMember(joining.instanceId()).subscribedTopicNames());
+    }
+
+    /** Counts the assignments of the classic group, so that a partition which the upgrade drops stays dropped. */
+    private static boolean lacksPartition(Object coordinator, ConsumerGroup upgraded) {
+        Object image = valueOf(coordinator, "metadataImage");
+        var metadata = (MetadataImage) (image instanceof MetadataImage ? image : valueOf(image, "metadataImage"));
+        int existing = upgraded.subscribedTopicNames().keySet().stream().map(metadata.topics()::getTopic)
+            .mapToInt(topic -> topic == null ? 0 : topic.partitions().size()).sum();
+        var classic = (ClassicGroup) OfGroups.groupOf(coordinator, upgraded.groupId());
+        return classic.allMembers().stream().mapToInt(member -> assignmentOf(member).size()).sum() < existing;
+    }
+
+    private static List<?> assignmentOf(Object classicMember) {
+        var bytes = ByteBuffer.wrap((byte[]) call(classicMember, "assignment"));
+        return bytes.hasRemaining() ? ConsumerProtocol.deserializeAssignment(bytes).partitions() : List.of();
+    }
+}
