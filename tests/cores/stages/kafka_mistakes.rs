@@ -25,7 +25,7 @@ struct Mistake {
     caught_by: String,
     next_to: Vec<String>,
     scenario: Option<String>,
-    settings: BTreeMap<String, toml::Value>,
+    settings: BTreeMap<String, serde_json::Value>,
     unit_test: Option<String>,
     #[serde(skip)]
     name: String,
