@@ -7,7 +7,6 @@ import static kraftbed.kafka.common.release.Internals.call;
 import static kraftbed.kafka.common.release.Internals.set;
 import static kraftbed.kafka.common.release.Internals.valueOf;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import kraftbed.kit.Around;
@@ -21,6 +20,7 @@ import org.apache.kafka.image.ConfigurationDelta;
 import org.apache.kafka.image.ConfigurationsDelta;
 import org.apache.kafka.image.ConfigurationsImage;
 import org.apache.kafka.metadata.PartitionRegistration;
+import org.apache.kafka.metadata.Replicas;
 import org.apache.kafka.server.common.ApiMessageAndVersion;
 
 /** The workarounds for findings in the controller and in the images of its metadata. */
@@ -43,17 +43,30 @@ public final class OfController {
         }
     }
 
-    /** Takes the replicas that only the former target adds or removes out of a changed reassignment. */
     @Intercepts
     public static Optional<ApiMessageAndVersion> build(PartitionChangeBuilder change) {
-        var adding = new ArrayList<>((List<?>) valueOf(change, "targetAdding"));
-        var removing = new ArrayList<>((List<?>) valueOf(change, "targetRemoving"));
-        if (newTarget != null && (adding.retainAll(newTarget) | removing.removeAll(newTarget))
-            && CHANGED_REASSIGNMENT_NEVER_ENDS.acts("keep the lists of a reassignment whose target has changed")) {
-            set(change, "targetAdding", adding);
-            set(change, "targetRemoving", removing);
+        if (newTarget != null) {
+            var partition = (PartitionRegistration) valueOf(change, "partition");
+            List<Integer> replicas = Replicas.toList(partition.replicas);
+            List<Integer> wasAdding = Replicas.toList(partition.addingReplicas);
+            List<Integer> added = without(newTarget, replicas);
+            List<Integer> removed = without(replicas, newTarget);
+            // Kafka keeps a list of the former target if the new list is empty, and otherwise forgets the former list.
+            correct(change, "targetAdding", added.isEmpty() ? wasAdding : added,
+                without(newTarget, without(replicas, wasAdding)));
+            if (removed.isEmpty()) {
+                correct(change, "targetRemoving", Replicas.toList(partition.removingReplicas), removed);
+            }
         }
         return change.build();
+    }
+
+    /** Replaces a list of a changed reassignment, if the list has just the value that the defect gives it. */
+    private static void correct(PartitionChangeBuilder change, String list, List<Integer> from, List<Integer> to) {
+        if (valueOf(change, list).equals(from) && !from.equals(to)
+            && CHANGED_REASSIGNMENT_NEVER_ENDS.acts("add or remove wrong replicas after a change of the target")) {
+            set(change, list, to);
+        }
     }
 
     /** Deletes the configs of a deleted topic also if only the same delta has them. */
@@ -68,15 +81,21 @@ public final class OfController {
         }
     }
 
-    /** Takes brokers that are no replicas out of the eligible leader replicas. */
+    /** Takes the replicas that this change removes out of the eligible leader replicas. */
     @Intercepts
+    @SuppressWarnings("unchecked")
     public static void maybePopulateTargetElr(PartitionChangeBuilder change) {
         call(change, "maybePopulateTargetElr");
-        var replicas = (List<?>) valueOf(change, "targetReplicas");
-        var eligible = (List<?>) valueOf(change, "targetElr");
-        if (!replicas.containsAll(eligible)
-            && REMOVED_REPLICA_STAYS_ELIGIBLE.acts("keep an eligible leader that is no replica")) {
-            set(change, "targetElr", eligible.stream().filter(replicas::contains).toList());
+        List<Integer> removed = without(Replicas.toList((int[]) valueOf(change, "partition", "replicas")),
+            (List<?>) valueOf(change, "targetReplicas"));
+        var eligible = (List<Integer>) valueOf(change, "targetElr");
+        if (eligible.stream().anyMatch(removed::contains)
+            && REMOVED_REPLICA_STAYS_ELIGIBLE.acts("keep a removed replica as an eligible leader")) {
+            set(change, "targetElr", without(eligible, removed));
         }
+    }
+
+    private static List<Integer> without(List<Integer> brokers, List<?> others) {
+        return brokers.stream().filter(it -> !others.contains(it)).sorted().toList();
     }
 }

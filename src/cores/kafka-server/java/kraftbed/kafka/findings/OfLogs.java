@@ -2,10 +2,7 @@ package kraftbed.kafka.findings;
 
 import static kraftbed.kafka.common.findings.Finding.DISK_ERROR_IN_RECOVERY_EMPTIES_SEGMENT;
 import static kraftbed.kafka.common.findings.Finding.DUPLICATE_CHECKPOINT_STOPS_CLEANER;
-import static kraftbed.kafka.common.findings.Finding.FETCHED_BATCHES_OVERFILL_INDEX;
-import static kraftbed.kafka.common.findings.Finding.REMOTE_PRODUCER_SNAPSHOT_IS_DELETED;
 import static kraftbed.kafka.common.findings.Finding.RETRY_AFTER_RESTART_IS_DUPLICATED;
-import static kraftbed.kafka.common.findings.Finding.SHORTER_REMOTE_SEGMENT_HIDES_RECORDS;
 import static kraftbed.kafka.common.release.Internals.call;
 import static kraftbed.kafka.common.release.Internals.valueOf;
 
@@ -19,28 +16,34 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.locks.Lock;
 import java.util.stream.Stream;
 import kraftbed.kit.Around;
-import kraftbed.kit.Intercepts;
 import kraftbed.kit.Invocation;
 import kraftbed.kit.Node;
-import org.apache.kafka.storage.internals.log.AbstractIndex;
 import org.apache.kafka.storage.internals.log.BatchMetadata;
 import org.apache.kafka.storage.internals.log.ProducerStateEntry;
 import org.apache.kafka.storage.internals.log.ProducerStateManager;
 
-/** The workarounds for findings in the recovery, indexes and cleaning of logs, and in the state of their producers. */
+/** The workarounds for findings in the recovery and cleaning of logs, and in the state of their producers. */
 public final class OfLogs {
     private static final int BATCHES_RETAINED = 5;
+    /** The batches that this process has loaded from snapshots. */
+    private static final Set<Batch> LOADED = new HashSet<>();
 
     /** What the fix adds to a snapshot: the batch before each retained batch. */
     private final Map<Batch, BatchMetadata> earlier = new HashMap<>();
-    /** The nodes that have loaded a batch from a snapshot, as its producer's only one. */
-    private final Map<Batch, Set<Integer>> loadedBy = new HashMap<>();
 
     private record Batch(long producer, short epoch, BatchMetadata metadata) {
         Batch(ProducerStateEntry entry, BatchMetadata metadata) {
             this(entry.producerId(), entry.producerEpoch(), metadata);
+        }
+    }
+
+    @SuppressWarnings("serial")
+    private static final class DiskError extends UncheckedIOException {
+        DiskError(IOException cause) {
+            super(cause);
         }
     }
 
@@ -60,8 +63,7 @@ public final class OfLogs {
     @Around("org.apache.kafka.storage.internals.log.ProducerStateManager.loadProducerEntry")
     public static Object loadProducerEntry(Invocation call) throws Throwable {
         var entry = (ProducerStateEntry) call.arguments()[0];
-        entry.batchMetadata().forEach(batch ->
-            ofRun().loadedBy.computeIfAbsent(new Batch(entry, batch), it -> new HashSet<>()).add(Node.current().id()));
+        entry.batchMetadata().forEach(batch -> LOADED.add(new Batch(entry, batch)));
         return call.proceed();
     }
 
@@ -72,7 +74,7 @@ public final class OfLogs {
         var entry = (ProducerStateEntry) call.receiver();
         var retained = (Deque<BatchMetadata>) valueOf(entry, "batchMetadata");
         Batch oldest = new Batch(entry, retained.peekFirst());
-        if (ofRun().loadedBy.getOrDefault(oldest, Set.of()).contains(Node.current().id())) {
+        if (LOADED.contains(oldest) && (short) call(call.arguments()[0], "producerEpoch") == oldest.epoch) {
             List<BatchMetadata> dropped = Stream
                 .iterate(ofRun().earlier.get(oldest), Objects::nonNull, it -> ofRun().earlier.get(new Batch(entry, it)))
                 .limit(Math.max(0, BATCHES_RETAINED - retained.size())).toList();
@@ -85,27 +87,6 @@ public final class OfLogs {
         return call.proceed();
     }
 
-    /** The fetched snapshot has replaced the file of an empty one. Kafka would delete that file with the empty one. */
-    @Intercepts
-    public static void truncateFullyAndReloadSnapshots(ProducerStateManager producers) throws IOException {
-        var snapshots = (Map<?, ?>) valueOf(producers, "snapshots");
-        if (snapshots.containsKey(producers.mapEndOffset())
-            && REMOTE_PRODUCER_SNAPSHOT_IS_DELETED.acts("delete the producer snapshot from the remote tier")) {
-            snapshots.remove(producers.mapEndOffset());
-        }
-        producers.truncateFullyAndReloadSnapshots();
-    }
-
-    /** A copy that ends below the highest copied offset adds no record, so that copy stays unreferenced. */
-    @Around("org.apache.kafka.server.log.remote.metadata.storage.RemoteLogLeaderEpochState"
-        + ".handleSegmentWithCopySegmentFinishedState")
-    public static Object finishCopy(Invocation call) throws Throwable {
-        boolean isCovered = valueOf(call.receiver(), "highestLogOffset") instanceof Long highest
-            && (long) call.arguments()[2] < highest;
-        return isCovered && SHORTER_REMOTE_SEGMENT_HIDES_RECORDS.acts("hide a remote segment behind a shorter one")
-            ? null : call.proceed();
-    }
-
     /** Carries a disk error past the handler in {@code recoverLog}, which takes it for a corrupt segment. */
     @Around(value = "org.apache.kafka.storage.internals.log.LogLoader.recoverSegment", isOptional = true)
     public static Object recoverSegment(Invocation call) throws Throwable {
@@ -115,7 +96,7 @@ public final class OfLogs {
             boolean isRecovery =
                 Arrays.stream(e.getStackTrace()).anyMatch(it -> it.getMethodName().equals("recoverLog"));
             throw isRecovery && DISK_ERROR_IN_RECOVERY_EMPTIES_SEGMENT.acts("empty a segment after a disk error")
-                ? new UncheckedIOException(e) : e;
+                ? new DiskError(e) : e;
         }
     }
 
@@ -123,42 +104,38 @@ public final class OfLogs {
     public static Object recoverLog(Invocation call) throws Throwable {
         try {
             return call.proceed();
-        } catch (UncheckedIOException e) {
+        } catch (DiskError e) {
             throw e.getCause();
         }
     }
 
-    /** An index is sparse, so it may lack the entries of the last batches. The next append rolls the segment. */
-    @Around({"org.apache.kafka.storage.internals.log.OffsetIndex.append",
-        "org.apache.kafka.storage.internals.log.TimeIndex.maybeAppend"})
-    public static Object appendToIndex(Invocation call) throws Throwable {
-        try {
-            return call.proceed();
-        } catch (IllegalArgumentException e) {
-            if (((AbstractIndex) call.receiver()).isFull()
-                && FETCHED_BATCHES_OVERFILL_INDEX.acts("fail a partition with a full index")) {
-                return null;
-            }
-            throw e;
-        }
-    }
-
-    /** Takes the lower one of two checkpoints. */
+    /** Of two checkpoints for one partition, takes the one in the folder that has the log. */
     @Around(value = "org.apache.kafka.storage.internals.log.LogCleanerManager.allCleanerCheckpoints", isOptional = true)
     public static Object allCleanerCheckpoints(Invocation call) throws Throwable {
+        // The files must stay as Kafka has read them.
+        var lock = (Lock) valueOf(call.receiver(), "lock");
+        lock.lock();
         try {
             return call.proceed();
         } catch (IllegalStateException e) {
-            if (!e.toString().contains("Duplicate key")
-                || !DUPLICATE_CHECKPOINT_STOPS_CLEANER.acts("lose its cleaner thread")) {
-                throw e;
+            var logs = (Map<?, ?>) valueOf(call.receiver(), "logs");
+            Map<Object, Object> merged = new HashMap<>();
+            boolean hasDuplicate = false;
+            for (var folder : ((Map<?, ?>) valueOf(call.receiver(), "checkpoints")).entrySet()) {
+                for (var checkpoint : ((Map<?, ?>) call(folder.getValue(), "read")).entrySet()) {
+                    hasDuplicate |= merged.putIfAbsent(checkpoint.getKey(), checkpoint.getValue()) != null;
+                    Object log = logs.get(checkpoint.getKey());
+                    if (log != null && call(log, "parentDirFile").equals(folder.getKey())) {
+                        merged.put(checkpoint.getKey(), checkpoint.getValue());
+                    }
+                }
             }
-            Map<Object, Long> merged = new HashMap<>();
-            for (Object file : ((Map<?, ?>) valueOf(call.receiver(), "checkpoints")).values()) {
-                ((Map<?, ?>) call(file, "read"))
-                    .forEach((partition, offset) -> merged.merge(partition, (Long) offset, Math::min));
+            if (hasDuplicate && DUPLICATE_CHECKPOINT_STOPS_CLEANER.acts("lose its cleaner thread")) {
+                return merged;
             }
-            return merged;
+            throw e;
+        } finally {
+            lock.unlock();
         }
     }
 

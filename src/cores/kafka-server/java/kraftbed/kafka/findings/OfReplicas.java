@@ -12,10 +12,11 @@ import kraftbed.kafka.common.release.Release;
 import kraftbed.kit.Around;
 import kraftbed.kit.Intercepts;
 import kraftbed.kit.Invocation;
-import kraftbed.kit.Node;
+import org.apache.kafka.common.DirectoryId;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.KafkaStorageException;
+import org.apache.kafka.image.LocalReplicaChanges;
 import org.apache.kafka.image.MetadataImage;
 import org.apache.kafka.image.TopicDelta;
 import org.apache.kafka.image.TopicsDelta;
@@ -25,38 +26,47 @@ import scala.jdk.javaapi.CollectionConverters;
 
 /** The workarounds for findings in the directories of replicas. */
 public final class OfReplicas {
+    /** While a thread applies metadata to the replicas: the broker's log manager. */
+    private static final ThreadLocal<Object> LOGS = new ThreadLocal<>();
+
     private OfReplicas() { }
 
-    /** Tells the controller the directory of an added replica, if the metadata names one that the broker lacks. */
     @Intercepts
     public static void applyDelta(ReplicaManager replicas, TopicsDelta delta, MetadataImage image) {
-        replicas.applyDelta(delta, image);
-        int broker = Node.current().id();
-        for (TopicDelta topic : delta.changedTopics().values()) {
-            for (var change : topic.partitionChanges().entrySet()) {
-                if (!isAdded(broker, topic.image().partitions().get(change.getKey()), change.getValue())) {
-                    continue;
-                }
-                var partition = new TopicIdPartition(topic.id(), change.getKey(), topic.name());
-                Uuid directory = change.getValue().directory(broker);
-                if (isWrong(replicas, directory)
-                    && !topic.localChanges(broker).directoryIds().containsKey(partition)
-                    && ADDED_REPLICA_HAS_WRONG_DIRECTORY.acts("leave an added replica with a wrong directory")) {
-                    call(replicas, "maybeUpdateTopicAssignment", partition, directory);
-                }
-            }
+        LOGS.set(valueOf(replicas, "logManager"));
+        try {
+            replicas.applyDelta(delta, image);
+        } finally {
+            LOGS.remove();
         }
+    }
+
+    /** Lists the directory of an added replica as changed, so that the broker compares it with the log's directory. */
+    @Intercepts
+    public static LocalReplicaChanges localChanges(TopicDelta topic, int broker) {
+        LocalReplicaChanges changes = topic.localChanges(broker);
+        topic.partitionChanges().forEach((number, after) -> {
+            var partition = new TopicIdPartition(topic.id(), number, topic.name());
+            if (LOGS.get() != null && isAdded(broker, topic.image().partitions().get(number), after)
+                && !changes.directoryIds().containsKey(partition) && mayBeWrong(after.directory(broker))
+                && ADDED_REPLICA_HAS_WRONG_DIRECTORY.acts("leave an added replica with a wrong directory")) {
+                changes.directoryIds().put(partition, after.directory(broker));
+            }
+        });
+        return changes;
     }
 
     /** A moved log has only the epochs of its records. This adds the epoch in which the leader has appended nothing. */
     @Intercepts
     public static boolean maybeReplaceCurrentWithFutureReplica(kafka.cluster.Partition partition) {
+        var former = partition.log();
         boolean isMoved = partition.maybeReplaceCurrentWithFutureReplica();
         var log = partition.leaderLogIfLocal();
-        var last = log.map(it -> it.latestEpoch());
         int epoch = (int) valueOf(partition, "leaderEpoch");
         var start = (scala.Option<?>) valueOf(partition, "leaderEpochStartOffsetOpt");
-        if (isMoved && start.isDefined() && last.exists(it -> it.isEmpty() || (int) it.get() < epoch)
+        if (isMoved && start.isDefined() && log.exists(it -> it.logEndOffset() == (long) start.get())
+            && former.map(it -> it.latestEpoch()).exists(it -> !it.isEmpty() && (int) it.get() == epoch)
+            && log.map(it -> it.latestEpoch()).exists(it -> it.isEmpty() || (int) it.get() < epoch)
             && FOLDER_MOVE_DROPS_LEADER_EPOCH.acts("lead with a log that lacks its epoch")) {
             call(log.get(), Release.isAtLeast(4, 0) ? "assignEpochStartOffset" : "maybeAssignEpochStartOffset", epoch,
                 start.get());
@@ -69,6 +79,7 @@ public final class OfReplicas {
     public static Object createLog(Invocation call) throws Throwable {
         call.proceed();
         if (((scala.Option<?>) valueOf(call.receiver(), "log")).isEmpty()
+            && (boolean) call(valueOf(call.receiver(), "logManager"), "hasOfflineLogDirs")
             && StackWalker.getInstance().walk(all -> all.anyMatch(it -> it.getMethodName().equals("makeLeader")))
             && OFFLINE_LOG_ABORTS_METADATA_UPDATE.acts("skip the other partitions of a metadata update")) {
             throw new KafkaStorageException("the log is in an offline directory");
@@ -81,12 +92,12 @@ public final class OfReplicas {
             && Replicas.contains(after.replicas, broker);
     }
 
-    private static boolean isWrong(ReplicaManager replicas, Uuid directory) {
-        Object ids = valueOf(replicas, "logManager", "directoryIds");
+    private static boolean mayBeWrong(Uuid directory) {
+        Object ids = valueOf(LOGS.get(), "directoryIds");
         // Before 4.4, the map is Scala's.
         Map<?, ?> byPath =
             ids instanceof Map<?, ?> map ? map : CollectionConverters.asJava((scala.collection.Map<?, ?>) ids);
-        // A broker whose last directory has failed is about to exit, and has no directory to report.
-        return !byPath.isEmpty() && !byPath.containsValue(directory);
+        // With an old metadata.version, each directory is MIGRATING, and brokers report none.
+        return !directory.equals(DirectoryId.MIGRATING) && !byPath.values().stream().allMatch(directory::equals);
     }
 }

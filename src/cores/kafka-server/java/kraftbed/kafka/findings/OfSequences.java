@@ -12,6 +12,7 @@ import kraftbed.kit.Invocation;
 import kraftbed.kit.Node;
 import org.apache.kafka.clients.producer.internals.ProducerBatch;
 import org.apache.kafka.clients.producer.internals.RecordAccumulator;
+import org.apache.kafka.clients.producer.internals.TransactionManager;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.NotEnoughReplicasException;
 import org.apache.kafka.storage.internals.log.ProducerStateEntry;
@@ -35,8 +36,8 @@ public final class OfSequences {
     }
 
     /**
-     * Lets a leader that does not know a producer wait for that producer's first open batch. A fix would have to tell
-     * the leader which one that is, or send only that one.
+     * Lets a leader that does not know a producer wait for that producer's first open batch. The fix in {@link
+     * #isMuted} covers neither a transactional producer, nor a leader that has forgotten the producer.
      */
     @Around("org.apache.kafka.storage.internals.log.ProducerAppendInfo.checkSequence")
     public static Object checkSequence(Invocation call) throws Throwable {
@@ -53,17 +54,28 @@ public final class OfSequences {
         return null;
     }
 
-    /** Holds the first batch after an overflow back, until all batches from before the overflow have their results. */
+    /**
+     * Holds a new batch back until the batches in flight have their results: before the partition's first
+     * acknowledgement, and after an overflow of the sequence numbers.
+     */
     @Around("org.apache.kafka.clients.producer.internals.RecordAccumulator.isMuted")
     public static Object isMuted(Invocation call) throws Throwable {
         var partition = (TopicPartition) call.arguments()[0];
-        Object producer = valueOf(call.receiver(), "transactionManager");
+        var producer = (TransactionManager) valueOf(call.receiver(), "transactionManager");
         Object entry = producer == null ? null : OfClients.entryOf(producer, partition);
-        boolean hasOverflowed = entry != null && !OfClients.batchesOf(entry).isEmpty()
-            && (int) valueOf(entry, "nextSequence") < OfClients.batchesOf(entry).last().baseSequence();
-        ProducerBatch next = hasOverflowed ? ((RecordAccumulator) call.receiver()).getDeque(partition).peek() : null;
-        return (boolean) call.proceed() || next != null && !next.hasSequence()
-            && SEQUENCE_OVERFLOW_REORDERS_BATCHES.acts("sort a batch after an overflow before the earlier ones");
+        boolean isMuted = (boolean) call.proceed();
+        if (isMuted || entry == null || OfClients.batchesOf(entry).isEmpty()) {
+            return isMuted;
+        }
+        ProducerBatch last = OfClients.batchesOf(entry).last();
+        boolean overflows = (long) last.baseSequence() + (int) valueOf(last, "recordCount") > Integer.MAX_VALUE;
+        boolean isFirst = !producer.isTransactional() && (long) valueOf(entry, "lastAckedOffset") < 0;
+        ProducerBatch next =
+            overflows || isFirst ? ((RecordAccumulator) call.receiver()).getDeque(partition).peek() : null;
+        return next != null && !next.hasSequence()
+            && (isFirst && FIRST_BATCH_IS_OVERTAKEN.acts("send a batch that can overtake its producer's first one")
+            || overflows
+            && SEQUENCE_OVERFLOW_REORDERS_BATCHES.acts("sort a batch after an overflow before the earlier ones"));
     }
 
     private static OfSequences ofRun() {

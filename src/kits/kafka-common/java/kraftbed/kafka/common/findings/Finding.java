@@ -45,6 +45,7 @@ public enum Finding {
     LOST_HEARTBEAT_LOSES_STREAMS_TASKS("repeat_streams_tasks"),
     OFFLINE_LOG_ABORTS_METADATA_UPDATE("mark_partition_offline"),
     PRODUCE_IS_NOT_ATTEMPTED("allow_unattempted_produce"),
+    REBUILT_INDEX_OVERFLOWS("skip_rebuilt_entries"),
     RECOVERED_INDEX_NOT_SYNCED("sync_recovered_index"),
     REMOTE_METADATA_TASK_POLLS_AFTER_CLOSE("allow_poll_after_close"),
     REMOTE_PRODUCER_SNAPSHOT_IS_DELETED("keep_remote_snapshot"),
