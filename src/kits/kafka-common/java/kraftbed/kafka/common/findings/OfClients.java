@@ -82,18 +82,22 @@ public final class OfClients {
             || (boolean) call.proceed();
     }
 
-    /** Holds EndTxn back if the application has added a batch and ended the transaction within the sender's round. */
-    @Around(MANAGER + ".nextRequest")
-    public static Object nextRequest(Invocation call) throws Throwable {
-        Object request = call.proceed();
-        if (request != null && !(boolean) call.arguments()[0] && (boolean) call(request, "isEndTxn")
+    /**
+     * Holds EndTxn back if the application has added a batch and ended the transaction within the sender's round. The
+     * manager calls this method under its lock, before it sends the request or completes an empty transaction itself.
+     */
+    @Around(MANAGER + ".maybeTerminateRequestWithError")
+    public static Object withholdsRequest(Invocation call) throws Throwable {
+        Object request = call.arguments()[0];
+        boolean hasFailed = (boolean) call.proceed();
+        if (!hasFailed && (boolean) call(request, "isEndTxn")
             && !Set.of("COMMITTING_TRANSACTION", "ABORTING_TRANSACTION").contains(ROUND.get().state)
             && !((Set<?>) valueOf(ROUND.get().sender, "accumulator", "incomplete", "incomplete")).isEmpty()
             && COMMIT_OVERTAKES_SEND.acts("end a transaction before it has sent its last batch")) {
             call(call.receiver(), "enqueueRequest", request);
-            return null;
+            return true;
         }
-        return request;
+        return hasFailed;
     }
 
     @Around(MANAGER + ".beginCompletingTransaction")
