@@ -33,7 +33,7 @@ final class Run {
     /** The partitions of each running member of a group. */
     final Map<String, Map<Long, Set<TopicPartition>>> assignments = new TreeMap<>();
     final Map<String, Progress> progress = new TreeMap<>();
-    /** By the name in their log lines. */
+    /** By their client ids. */
     final Map<String, RecordWriter> writers = new HashMap<>();
     /** The time at which the last acknowledged commit of each offset began. */
     final Map<Register, Long> committedMs = new HashMap<>();
