@@ -152,6 +152,17 @@ fn each_test_of_the_defects_fails_until_the_fixes_are_applied() {
 }
 
 #[test]
+fn the_test_of_a_backport_fails_on_the_newest_4_1_and_4_2_and_passes_with_the_fix() {
+    let folder = folder("kafka-server-backport");
+    let told = printed(&folder, "core ticket directory_assignment_erases_eligible_leaders ticket", 0);
+    assert!(told.contains("--core kafka-server:4.1.2 "), "{told}");
+    let copy = folder.join("ticket");
+    assert_eq!(maven(&copy, "-P!fixed", "4.1.2-released"), (1, 0));
+    assert_eq!(maven(&copy, "-Dkafka=4.2.2", "4.2.2-released"), (1, 0));
+    assert_eq!(maven(&copy, "-Pfixed", "4.1.2-fixed"), (1, 1));
+}
+
+#[test]
 fn workarounds_act_only_at_their_causes() {
     recognises_causes("kafka-server:4.3.1");
     keeps_digests("kafka-server:4.3.1", 32);
