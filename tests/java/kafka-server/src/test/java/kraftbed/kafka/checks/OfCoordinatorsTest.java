@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import kafka.coordinator.group.ListenerAdapter;
 import kraftbed.kafka.findings.OfCoordinatorLoads;
 import kraftbed.kafka.findings.OfStaticMembers;
 import kraftbed.kafka.findings.OfStreams;
@@ -33,6 +34,7 @@ import org.apache.kafka.image.MetadataImage;
 import org.apache.kafka.image.MetadataProvenance;
 import org.apache.kafka.timeline.SnapshotRegistry;
 import org.junit.jupiter.api.Test;
+import scala.Option;
 import scala.jdk.javaapi.CollectionConverters;
 
 /** Each workaround acts under its defect's condition, and not next to that condition. Records stand in for Kafka. */
@@ -89,6 +91,20 @@ class OfCoordinatorsTest {
             OfCoordinatorLoads.replay(of(() -> null, null, 0L, -1L, (short) -1, null));
             return epochAfter(() -> group.updateMember(owner("second", 2)));
         }, null)));
+    }
+
+    @Test
+    void aFixedReleaseMustRetireTheListenerOfAFormerLeaderItself() throws Throwable {
+        record Partition(Option<Integer> leaderReplicaIdOpt) { }
+        run.flags.add("ignore_follower_watermark");
+        var early = new ListenerAdapter((partition, offset) -> { });
+        var late = new ListenerAdapter((partition, offset) -> { });
+        var follower = new Partition(Option.apply(run.id() + 1));
+        OfCoordinatorLoads.addListener(of(() -> true, new Partition(Option.apply(run.id())), early));
+        OfCoordinatorLoads.becomeFollower(of(() -> null, follower));
+        OfCoordinatorLoads.addListener(of(() -> true, follower, late));
+        assertEquals("taken", OfCoordinatorLoads.onHighWatermarkUpdated(of(() -> "taken", early.listener())));
+        assertNull(OfCoordinatorLoads.onHighWatermarkUpdated(of(() -> "taken", late.listener())));
     }
 
     @Test
