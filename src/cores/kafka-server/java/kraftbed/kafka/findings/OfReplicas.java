@@ -1,6 +1,7 @@
 package kraftbed.kafka.findings;
 
 import static kraftbed.kafka.common.findings.Finding.ADDED_REPLICA_HAS_WRONG_DIRECTORY;
+import static kraftbed.kafka.common.findings.Finding.CANCELLED_FOLDER_MOVE_PAUSES_CLEANER;
 import static kraftbed.kafka.common.findings.Finding.FOLDER_MOVE_DROPS_LEADER_EPOCH;
 import static kraftbed.kafka.common.findings.Finding.OFFLINE_LOG_ABORTS_METADATA_UPDATE;
 import static kraftbed.kafka.common.release.Internals.call;
@@ -66,12 +67,24 @@ public final class OfReplicas {
         var start = (scala.Option<?>) valueOf(partition, "leaderEpochStartOffsetOpt");
         if (isMoved && start.isDefined() && log.exists(it -> it.logEndOffset() == (long) start.get())
             && former.map(it -> it.latestEpoch()).exists(it -> !it.isEmpty() && (int) it.get() == epoch)
-            && log.map(it -> it.latestEpoch()).exists(it -> it.isEmpty() || (int) it.get() < epoch)
+            && log.map(it -> it.latestEpoch())
+                .exists(it -> it.isEmpty() ? log.get().size() == 0 : (int) it.get() < epoch)
             && FOLDER_MOVE_DROPS_LEADER_EPOCH.acts("lead with a log that lacks its epoch")) {
             call(log.get(), Release.isAtLeast(4, 0) ? "assignEpochStartOffset" : "maybeAssignEpochStartOffset", epoch,
                 start.get());
         }
         return isMoved;
+    }
+
+    /** Only a cancelled move deletes its log. From 4.2 on, the caller resumes the cleaning. */
+    @Intercepts
+    public static void removeFutureLocalReplica(kafka.cluster.Partition partition, boolean deletesLog) {
+        boolean isCancelled = deletesLog && ((scala.Option<?>) valueOf(partition, "futureLog")).isDefined();
+        partition.removeFutureLocalReplica(deletesLog);
+        if (isCancelled && !Release.isAtLeast(4, 2)
+            && CANCELLED_FOLDER_MOVE_PAUSES_CLEANER.acts("leave the cleaning of a partition paused")) {
+            call(valueOf(partition, "logManager"), "resumeCleaning", partition.topicPartition());
+        }
     }
 
     /** Of the errors of one partition, {@code applyLocalLeadersDelta} handles only a storage error. */

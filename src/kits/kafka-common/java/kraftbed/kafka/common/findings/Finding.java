@@ -13,6 +13,7 @@ import kraftbed.kit.Node;
 public enum Finding {
     ADDED_REPLICA_HAS_WRONG_DIRECTORY("report_directory"),
     ADMIN_WAITS_FOR_SILENT_BROKER("replace_stuck_admin"),
+    CANCELLED_FOLDER_MOVE_PAUSES_CLEANER("resume_cleaning"),
     CHANGED_REASSIGNMENT_NEVER_ENDS("ignore_stuck_moves"),
     CLEANUP_DROPS_PENDING_OFFSETS("keep_pending_group"),
     COMMIT_OVERTAKES_SEND("await_last_batch"),
