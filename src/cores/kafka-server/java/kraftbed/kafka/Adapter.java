@@ -8,6 +8,7 @@ import kraftbed.kafka.checks.Calls;
 import kraftbed.kafka.checks.Durability;
 import kraftbed.kafka.checks.Exceptions;
 import kraftbed.kafka.checks.Metadata;
+import kraftbed.kafka.checks.Responses;
 import kraftbed.kafka.checks.SyncedRecords;
 import kraftbed.kafka.checks.Traffic;
 import kraftbed.kafka.clients.Client;
@@ -34,13 +35,15 @@ public final class Adapter {
         System.setErr(error);
         loadCodecs();
         // Their assertions must be declared before the first run.
-        for (Class<?> check : List.of(Durability.class, Metadata.class, Exceptions.class, SyncedRecords.class)) {
+        for (Class<?> check : List.of(Durability.class, Metadata.class, Exceptions.class, SyncedRecords.class,
+            Responses.class)) {
             Class.forName(check.getName());
         }
         Traffic.declare();
         Calls.declare();
         Catalog catalog = new Catalog();
-        Core core = new Core("kafka-server", Release.VERSION).feature("fixed_observers").feature("topics");
+        Core core = new Core("kafka-server", Release.VERSION).feature("fixed_observers").feature("topics")
+            .feature("fault_reports");
         Configuration.declare(core);
         Finding.declare(core);
         core.fault("wipe").workload(Client.workload(catalog)).describe(Requests::new)

@@ -54,11 +54,10 @@ public final class Counters {
 
     @Around("org.apache.kafka.clients.NetworkClient.nextCorrelationId")
     public static Object ofRequests(Invocation call) throws Throwable {
-        Object id = call.proceed();
-        if ((int) id == 0 && areNearLimits()) {
+        if (areNearLimits() && (int) valueOf(call.receiver(), "correlation") == 0) {
             set(call.receiver(), "correlation", Integer.MAX_VALUE - 10 - below(100));
         }
-        return id;
+        return call.proceed();
     }
 
     private static boolean areNearLimits() {

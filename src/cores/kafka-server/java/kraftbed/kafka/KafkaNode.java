@@ -11,6 +11,7 @@ import kafka.server.SharedServer;
 import kraftbed.kafka.checks.Durability;
 import kraftbed.kafka.checks.Exceptions;
 import kraftbed.kafka.checks.Metadata;
+import kraftbed.kafka.checks.Responses;
 import kraftbed.kafka.checks.SyncedRecords;
 import kraftbed.kafka.checks.Traffic;
 import kraftbed.kafka.common.release.Internals;
@@ -46,6 +47,7 @@ public final class KafkaNode implements Server {
     static KafkaNode start(Node node, Catalog catalog) throws IOException {
         Draws.install(catalog);
         Exceptions.watchThreads();
+        Responses.onStart(node);
         Traffic.of(node).onStart(node.id());
         Durability.of(node).onStart(node, Storage.isEmpty());
         Properties settings = new Properties();

@@ -1,5 +1,6 @@
 package kraftbed.kafka.checks;
 
+import static kraftbed.kafka.common.findings.Finding.GROUP_LEADER_OUTLASTS_POLL_TIMEOUT;
 import static kraftbed.kafka.common.findings.Finding.SEND_OUTLASTS_DELIVERY_TIMEOUT;
 
 import java.lang.reflect.InvocationHandler;
@@ -15,18 +16,20 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import kraftbed.kafka.causes.Fact;
+import kraftbed.kafka.causes.Incident;
+import kraftbed.kafka.causes.Scope;
+import kraftbed.kafka.causes.Timeline;
 import kraftbed.kafka.common.findings.OfClients;
 import kraftbed.kafka.common.release.Internals;
-import kraftbed.kafka.findings.KnownExceptions;
+import kraftbed.kafka.findings.OfGroupLeaders;
 import kraftbed.kafka.findings.Thrown;
 import kraftbed.kafka.settings.Part;
 import kraftbed.kit.Checklist;
 import kraftbed.kit.Deadline;
 import kraftbed.kit.Node;
-import kraftbed.kit.Subject;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ShareConsumer;
@@ -41,13 +44,14 @@ import org.apache.kafka.common.KafkaFuture;
  * <p>The machines of clients have no pauses and no faulty clocks, so no fault excuses a late call.
  */
 public final class Calls implements InvocationHandler {
-    private static final Rule THROWS_AS_DOCUMENTED = new Rule("a client throws only what its documentation allows");
+    private static final Rule HAS_CAUSE = new Rule("each exception of a client has a cause");
     private static final Rule ENDS_IN_TIME = new Rule("a client's call ends within its timeout");
 
     private final Node machine = Node.current();
     private final Class<?> type;
     private final Object client;
     private final Map<String, Object> settings;
+    private final Scope scope;
     private final Map<Long, Open> open;
 
     private record Open(String method, Object client, long beganMs, long timeoutMs, long slackMs, long blockedMs,
@@ -63,6 +67,9 @@ public final class Calls implements InvocationHandler {
         this.type = type;
         this.client = client;
         this.settings = settings;
+        scope = Scope.NONE.withClient(settings.get("client.id")).withGroup(settings.get("group.id"))
+            .withTransactionalId(settings.get("transactional.id"));
+        Timeline.addClient(scope.client());
         open = openCalls(machine);
     }
 
@@ -86,6 +93,12 @@ public final class Calls implements InvocationHandler {
             new Calls(type, client, settings));
     }
 
+    /** Returns this watched client, whose next call has arguments that the cluster may refuse. */
+    public static <T> T atRandom(T client) {
+        Timeline.note(Fact.RANDOM_CALL, ((Calls) Proxy.getInvocationHandler(client)).scope.client());
+        return client;
+    }
+
     /** Fails the run if a call of this machine is overdue. */
     public static void checkOpenCalls(Node machine) {
         openCalls(machine).values().forEach(Calls::checkTime);
@@ -100,8 +113,14 @@ public final class Calls implements InvocationHandler {
         Ending calledBack = null;
         if (arguments.length == 2 && arguments[1] instanceof Callback callback) {
             Ending ending = calledBack = begin(method, timeout + setting("delivery.timeout.ms"), null);
+            Thread caller = Thread.currentThread();
             arguments[1] = (Callback) (at, error) -> {
-                ending.accept(null, error);
+                // A send that gets no metadata within its own short timeout calls back before it returns.
+                boolean isEarly = Thread.currentThread() == caller;
+                if (isEarly) {
+                    returned.accept(null, error);
+                }
+                ending.accept(null, isEarly ? null : error);
                 callback.onCompletion(at, error);
             };
         }
@@ -135,24 +154,31 @@ public final class Calls implements InvocationHandler {
         long slackMs = 2 * setting("request.timeout.ms") + setting("retry.backoff.max.ms") + timeoutMs / 4;
         Object id = settings.get("client.id");
         String name = type.getSimpleName() + "." + method.getName();
-        long beganMs = nowMs();
+        long beganMs = Timeline.nowMs();
         Deadline deadline = machine.deadline(name + " of " + id, Duration.ofMillis(timeoutMs).plusMillis(slackMs),
             thread -> caller == null ? thread.getName().endsWith(" " + id) : thread == caller);
-        Open call = new Open(name, id, beganMs, timeoutMs, slackMs, OfClients.blockedMs(id), deadline);
+        Open call = new Open(name, id, beganMs, timeoutMs, slackMs, blockedMs(id), deadline);
         open.put(number, call);
+        Timeline.note(Fact.CALL, name, scope);
         return (result, error) -> {
             open.remove(number);
             deadline.end();
             checkTime(call);
-            Throwable cause = error == null ? null : Thrown.innermost(error);
-            boolean isAllowed = cause == null || AllowedErrors.has(call.method, cause) || KnownExceptions.has(cause);
-            if (isAllowed) {
-                THROWS_AS_DOCUMENTED.holds();
-            } else {
-                THROWS_AS_DOCUMENTED.breaksIn(call.method, "%s gets %s", Subject.client(call.client),
-                    Thrown.withStack(cause));
+            Timeline.note(Fact.CALL, name, scope);
+            if (error != null) {
+                checkCause(call, Thrown.innermost(error));
             }
         };
+    }
+
+    private void checkCause(Open call, Throwable thrown) {
+        var incident = Incident.ofCall(call.method, thrown, scope, call.beganMs, Duration.ofMillis(call.timeoutMs));
+        if (incident.isAllowed()) {
+            HAS_CAUSE.holds();
+        } else {
+            HAS_CAUSE.breaksIn(call.method, scope,
+                call.client + " gets " + Thrown.withStack(thrown) + "\n" + incident.missingCauses());
+        }
     }
 
     private long timeoutMs(String method, Object[] arguments) {
@@ -170,22 +196,27 @@ public final class Calls implements InvocationHandler {
     }
 
     private static void checkTime(Open call) {
-        long took = nowMs() - call.beganMs;
+        long took = Timeline.nowMs() - call.beganMs;
         long overrun = took - call.timeoutMs - call.slackMs;
-        boolean isInTime = overrun <= 0 || call.method.matches("Producer.(send|flush)")
-            && overrun <= OfClients.blockedMs(call.client) - call.blockedMs
-            && SEND_OUTLASTS_DELIVERY_TIMEOUT.acts("fail the run with a send that outlasts its delivery timeout");
+        boolean isInTime = overrun <= 0 || overrun <= blockedMs(call.client) - call.blockedMs && switch (call.method) {
+            case "Producer.send", "Producer.flush" ->
+                SEND_OUTLASTS_DELIVERY_TIMEOUT.acts("fail the run with a send that outlasts its delivery timeout");
+            case "Consumer.poll" ->
+                GROUP_LEADER_OUTLASTS_POLL_TIMEOUT.acts("fail the run with a poll that outlasts its timeout");
+            default -> false;
+        };
         if (isInTime) {
             ENDS_IN_TIME.holds();
         } else {
             call.deadline.blame();
-            ENDS_IN_TIME.breaksIn(call.method, "%s has a timeout of %d ms, and has taken %d ms",
-                Subject.client(call.client), call.timeoutMs, took);
+            ENDS_IN_TIME.breaksIn(call.method, Scope.NONE.withClient(call.client),
+                call.client + " has a timeout of " + call.timeoutMs + " ms, and has taken " + took + " ms");
         }
     }
 
-    private static long nowMs() {
-        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+    /** The time that this client has spent in the waits of known findings. */
+    private static long blockedMs(Object client) {
+        return OfClients.blockedMs(client) + OfGroupLeaders.waitedMs(client);
     }
 
     private static Map<Long, Open> openCalls(Node machine) {

@@ -1,16 +1,20 @@
 package kraftbed.kafka.checks;
 
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import kraftbed.kafka.causes.Fact;
+import kraftbed.kafka.causes.Timeline;
 import kraftbed.kafka.events.Event;
 import kraftbed.kafka.settings.Configuration;
 import kraftbed.kafka.settings.FeatureLevels;
 import kraftbed.kit.Node;
 import kraftbed.kit.Sometimes;
+import kraftbed.kit.Subject;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.image.MetadataImage;
 import org.apache.kafka.image.TopicImage;
@@ -33,8 +37,8 @@ public final class Durability {
     /** The servers that have started, and not shut down in order since. */
     private final Set<Integer> started = new HashSet<>();
     private final Map<Integer, UncleanStop> uncleanStops = new TreeMap<>();
-    /** The partitions that may have lost data, and those of them that are not protected again yet. */
-    private final Set<TopicPartition> lossy = new HashSet<>();
+    private final Map<TopicPartition, Long> endsBeforeLoss = new HashMap<>();
+    /** The partitions that may have lost data, and are not protected again yet. */
     private final Set<TopicPartition> unprotected = new HashSet<>();
     private MetadataImage newest = MetadataImage.EMPTY;
 
@@ -48,12 +52,9 @@ public final class Durability {
         return node.shared(Durability.class, Durability::new);
     }
 
-    public boolean mayHaveLost(TopicPartition partition) {
-        return lossy.contains(partition);
-    }
-
-    public boolean mayHaveLost(String topic) {
-        return lossy.stream().anyMatch(partition -> partition.topic().equals(topic));
+    /** Whether a lawful loss may have removed an earlier record at this offset. */
+    public boolean mayHaveReused(TopicPartition partition, long offset) {
+        return offset < endsBeforeLoss.getOrDefault(partition, 0L);
     }
 
     public void onStart(Node node, boolean hasEmptyDisk) {
@@ -88,6 +89,7 @@ public final class Durability {
         String name = partition.toString();
         PartitionRegistration before = newest.topics().getPartition(topic.id(), number);
         if (now.isr.length == now.replicas.length && now.hasLeader() && unprotected.remove(partition)) {
+            Timeline.end(Fact.LOSS, Subject.partition(partition));
             new Event("protected").with("partition", name).report();
         }
         if (before != null && now.hasLeader() && !Replicas.contains(before.isr, now.leader)
@@ -123,7 +125,8 @@ public final class Durability {
     }
 
     private void reportLoss(TopicPartition partition, int leader, String condition) {
-        lossy.add(partition);
+        endsBeforeLoss.put(partition, StableOffsets.highestOf(partition.toString()));
+        Timeline.begin(Fact.LOSS, Subject.partition(partition));
         unprotected.add(partition);
         new Event("unprotected").with("partition", partition).with("condition", condition)
             .with("offset", StableOffsets.of(leader, partition.toString())).report();

@@ -1,48 +1,30 @@
 package kraftbed.kafka.checks;
 
-import static kraftbed.kafka.common.findings.Finding.UNREADY_AUTHORIZER_HAS_NO_ERROR_CODE;
-
-import java.io.UncheckedIOException;
-import java.util.Set;
-import java.util.concurrent.CancellationException;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.RejectedExecutionException;
-import kraftbed.kafka.findings.KnownExceptions;
+import kraftbed.kafka.causes.Incident;
+import kraftbed.kafka.causes.Scope;
 import kraftbed.kafka.findings.Thrown;
 import kraftbed.kafka.settings.Configuration;
-import kraftbed.kit.Faults;
 import kraftbed.kit.Intercepts;
 import kraftbed.kit.Node;
-import org.apache.kafka.common.errors.AuthorizerNotReadyException;
 import org.apache.kafka.common.internals.FatalExitError;
 import org.apache.kafka.server.util.ShutdownableThread;
 
 /**
- * Fails a run in which a thread of Kafka dies, or in which Kafka logs an exception that marks a programming error.
- * Only a disk error or a damaged file of the same process excuses either. A line in Kafka's log does not fail the test
- * of an application.
+ * Fails a run in which a thread of Kafka dies, or in which a server logs an exception, without a cause. A client's log
+ * is judged only for programming errors, because {@link Calls} judges the exceptions that reach the application. A line
+ * in Kafka's log does not fail the test of an application.
  */
 public final class Exceptions {
     private static final Rule THREADS_LIVE = new Rule("no thread of Kafka dies");
-    private static final Rule LOGS_NO_BUG = new Rule("Kafka logs no programming error");
-    /** These unchecked exceptions of the JDK wrap another one, or tell a thread that its work has been stopped. */
-    private static final Set<Class<?>> ORDINARY = Set.of(RuntimeException.class, CompletionException.class,
-        UncheckedIOException.class, CancellationException.class, RejectedExecutionException.class);
-
-    private boolean hasServerFailed;
+    private static final Rule HAS_CAUSE = new Rule("each logged exception has a cause");
 
     private Exceptions() { }
-
-    /** Whether a server of the run has logged an excused exception, so that a client may get UNKNOWN_SERVER_ERROR. */
-    static boolean hasServerFailed() {
-        return Node.current().shared(Exceptions.class, Exceptions::new).hasServerFailed;
-    }
 
     /** Call it in each process. */
     public static void watchThreads() {
         Thread.setDefaultUncaughtExceptionHandler((thread, thrown) -> onDeath(thrown));
         THREADS_LIVE.holds();
-        LOGS_NO_BUG.holds();
+        HAS_CAUSE.holds();
     }
 
     /** Kafka's threads that repeat one task catch the exception that ends them. */
@@ -59,37 +41,31 @@ public final class Exceptions {
     }
 
     public static void onLogged(String logger, String format, Throwable thrown) {
-        Throwable bug = programmingError(thrown);
+        Node node = Node.current();
+        Throwable cause = Thrown.innermost(thrown);
+        boolean isServer = node.id() < node.voters().size() + node.observers().size();
         if (logger.endsWith(".KafkaThread")) {
             onDeath(thrown);
-        } else if (bug != null && !Configuration.servesApplications(Node.current()) && !isExcused(bug)) {
-            LOGS_NO_BUG.breaksIn(Thrown.placeOf(bug), "%s\nin the line: %s", Thrown.withStack(bug), format);
-        } else if (bug != null || Faults.hasDiskError() || Faults.hasDamagedFile()
-            || Thrown.innermost(thrown) instanceof AuthorizerNotReadyException
-            && UNREADY_AUTHORIZER_HAS_NO_ERROR_CODE.acts("fail the run with UNKNOWN_SERVER_ERROR")) {
-            Node node = Node.current();
-            boolean isServer = node.id() < node.voters().size() + node.observers().size();
-            node.shared(Exceptions.class, Exceptions::new).hasServerFailed |= isServer;
+        } else if (!Configuration.servesApplications(node) && (isServer || isProgrammingError(cause))) {
+            Incident incident = Incident.ofThread(Incident.Site.LOG, cause);
+            if (!incident.isAllowed()) {
+                HAS_CAUSE.breaksIn(Thrown.placeOf(cause), Scope.NONE,
+                    Thrown.withStack(cause) + "\nin the line: " + format + "\n" + incident.missingCauses());
+            }
         }
     }
 
-    /** The innermost cause if it is an unchecked exception or an error of Java or Scala, or else null. */
-    static Throwable programmingError(Throwable thrown) {
-        Throwable cause = Thrown.innermost(thrown);
-        boolean isUnchecked = cause instanceof RuntimeException || cause instanceof Error;
-        boolean isOfLanguage = cause.getClass().getName().matches("(java|scala)\\..*");
-        return isUnchecked && isOfLanguage && !ORDINARY.contains(cause.getClass()) ? cause : null;
+    /** An unchecked exception or an error of Java. */
+    private static boolean isProgrammingError(Throwable cause) {
+        return (cause instanceof RuntimeException || cause instanceof Error)
+            && cause.getClass().getName().startsWith("java.");
     }
 
     private static void onDeath(Throwable thrown) {
         Throwable cause = Thrown.innermost(thrown);
-        if (!isExcused(cause)) {
-            THREADS_LIVE.breaksIn(Thrown.placeOf(cause), "%s ends with %s", Thread.currentThread().getName(),
-                Thrown.withStack(cause));
+        if (!Incident.ofThread(Incident.Site.DEATH_OF_THREAD, cause).isAllowed()) {
+            THREADS_LIVE.breaksIn(Thrown.placeOf(cause), Scope.NONE,
+                Thread.currentThread().getName() + " ends with " + Thrown.withStack(cause));
         }
-    }
-
-    private static boolean isExcused(Throwable cause) {
-        return Faults.hasDiskError() || Faults.hasDamagedFile() || KnownExceptions.has(cause);
     }
 }

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import kraftbed.kafka.causes.Leaders;
 import kraftbed.kafka.events.Decisions;
 import kraftbed.kit.Always;
 import kraftbed.kit.Node;
@@ -17,6 +18,7 @@ import org.apache.kafka.image.TopicImage;
 import org.apache.kafka.image.loader.LoaderManifest;
 import org.apache.kafka.image.publisher.MetadataPublisher;
 import org.apache.kafka.metadata.BrokerRegistration;
+import org.apache.kafka.raft.LeaderAndEpoch;
 
 /** Gets each image of the metadata that one server loads, and compares it with those of the other servers. */
 @SuppressWarnings("try")
@@ -53,13 +55,19 @@ public final class Metadata implements MetadataPublisher {
     }
 
     @Override
+    public void onControllerChange(LeaderAndEpoch leader) {
+        Leaders.onController(leader);
+    }
+
+    @Override
     public void onMetadataUpdate(MetadataDelta delta, MetadataImage image, LoaderManifest manifest) {
         Durability.of(node).onImage(node, image);
         if (image.offset() > loaded.newest.offset()) {
             Decisions.onImage(loaded.newest, image);
+            Leaders.onImage(image);
             findFencedBrokers(image);
         }
-        WallClocks.of(node).read();
+        WallClocks.read(node);
         Seen other = loaded.first.putIfAbsent(image.offset(), new Seen(node.id(), image));
         if (other != null) {
             List<Function<MetadataImage, Object>> parts = List.of(MetadataImage::features, MetadataImage::cluster,

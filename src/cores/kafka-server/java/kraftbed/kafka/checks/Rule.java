@@ -1,5 +1,7 @@
 package kraftbed.kafka.checks;
 
+import java.util.stream.Stream;
+import kraftbed.kafka.causes.Scope;
 import kraftbed.kit.Always;
 
 /** An assertion that many defects can break. A sweep groups failures by their names, so a name includes the place. */
@@ -16,7 +18,8 @@ final class Rule {
         general.check(true, "");
     }
 
-    void breaksIn(String place, String details, Object... arguments) {
-        new Always(name + ", in " + place).check(false, details, arguments);
+    void breaksIn(String place, Scope scope, String details) {
+        Object[] arguments = Stream.concat(Stream.of(details), scope.ofStory()).toArray();
+        new Always(name + ", in " + place).check(false, "%s", arguments);
     }
 }

@@ -16,6 +16,7 @@ import org.apache.kafka.storage.internals.log.ProducerStateManager;
  */
 public final class StableOffsets {
     private final Map<Replica, Long> offsets = new HashMap<>();
+    private final Map<String, Long> highestWatermarks = new HashMap<>();
     /** The offsets from before a restart count again when their logs are loaded. */
     private final Set<Replica> loaded = new HashSet<>();
 
@@ -27,7 +28,10 @@ public final class StableOffsets {
     public static void onHighWatermarkUpdated(ProducerStateManager producers, long highWatermark) {
         producers.onHighWatermarkUpdated(highWatermark);
         Partitions.onHighWatermark(producers, highWatermark);
-        ofRun().offsets.put(replicaOf(producers), stableBelow(producers, highWatermark));
+        OpenTransactions.onHighWatermark(producers);
+        Replica replica = replicaOf(producers);
+        ofRun().highestWatermarks.merge(replica.partition, highWatermark, Math::max);
+        ofRun().offsets.put(replica, stableBelow(producers, highWatermark));
     }
 
     static void onStart(int node) {
@@ -42,6 +46,11 @@ public final class StableOffsets {
     static long of(int node, String partition) {
         Replica replica = new Replica(node, partition);
         return ofRun().loaded.contains(replica) ? ofRun().offsets.getOrDefault(replica, 0L) : 0;
+    }
+
+    /** The highest high watermark that any replica has had. */
+    static long highestOf(String partition) {
+        return ofRun().highestWatermarks.getOrDefault(partition, 0L);
     }
 
     private static long stableBelow(ProducerStateManager producers, long end) {

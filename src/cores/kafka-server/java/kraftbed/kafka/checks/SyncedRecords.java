@@ -3,8 +3,9 @@ package kraftbed.kafka.checks;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.ObjLongConsumer;
+import kraftbed.kafka.causes.Exemption;
+import kraftbed.kafka.causes.Scope;
 import kraftbed.kit.Always;
-import kraftbed.kit.Faults;
 import kraftbed.kit.Node;
 import kraftbed.kit.Subject;
 
@@ -54,7 +55,7 @@ public final class SyncedRecords {
 
     static void onLoaded(String folder, long end) {
         Synced synced = ownLogs().computeIfAbsent(folder, it -> new Synced());
-        KEEPS.check(end >= synced.end || Faults.hasDamagedFile(),
+        KEEPS.check(end >= synced.end || Exemption.LOST_SYNCED_RECORDS.covers(Scope.NONE),
             "%s was synced up to offset %d, and ends at offset %d after the restart", folder, synced.end, end,
             Subject.partition(folder.substring(folder.lastIndexOf('/') + 1)));
     }

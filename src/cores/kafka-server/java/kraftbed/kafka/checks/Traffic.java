@@ -8,22 +8,21 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import kraftbed.kafka.causes.Exemption;
+import kraftbed.kafka.causes.Scope;
 import kraftbed.kit.Always;
 import kraftbed.kit.Checklist;
-import kraftbed.kit.Faults;
-import kraftbed.kit.Intercepts;
 import kraftbed.kit.Node;
 import kraftbed.kit.Subject;
 import org.apache.kafka.common.message.ApiMessageType;
-import org.apache.kafka.common.network.Send;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.BrokerHeartbeatResponse;
 import org.apache.kafka.common.requests.FetchResponse;
-import org.apache.kafka.common.requests.RequestContext;
 import org.apache.kafka.common.requests.RequestHeader;
 
 /**
@@ -45,8 +44,6 @@ public final class Traffic {
     private final Map<Sender, Heartbeats> heartbeats = new HashMap<>();
     private final Map<Sender, Repeats> repeats = new LinkedHashMap<>();
     private final Set<Read> reads = new HashSet<>();
-    /** The nodes that an operator must still restart. */
-    private final Set<Integer> withDiskError = new HashSet<>();
     private final Set<String> members = new HashSet<>();
     private boolean areFaultsOver;
 
@@ -68,19 +65,6 @@ public final class Traffic {
         return node.shared(Traffic.class, Traffic::new);
     }
 
-    @Intercepts
-    public static Send buildResponseSend(RequestContext request, AbstractResponse response) {
-        REQUESTS.use(request.header.apiKey().name);
-        Node node = Node.current();
-        if (Faults.hasDiskError() || Faults.hasDamagedFile()) {
-            of(node).withDiskError.add(node.id());
-        }
-        if (of(node).areFaultsOver) {
-            of(node).onResponse(node.id(), request.header, response);
-        }
-        return request.buildResponseSend(response);
-    }
-
     public void endFaults() {
         areFaultsOver = true;
     }
@@ -91,12 +75,12 @@ public final class Traffic {
     }
 
     public void onStart(int node) {
-        withDiskError.remove(node);
-        heartbeats.clear();
+        heartbeats.entrySet().removeIf(it -> it.getValue().server == node || it.getKey().client.equals("" + node));
     }
 
     void onFenced(int broker) {
-        STAYS.check(!isHealthy(heartbeats.get(new Sender("" + broker, ApiKeys.BROKER_HEARTBEAT.name))),
+        STAYS.check(!isHealthy(heartbeats.get(new Sender("" + broker, ApiKeys.BROKER_HEARTBEAT.name)))
+            || Exemption.FENCING.covers(Scope.NONE.withClient(broker)),
             "the controller fences broker %d, whose heartbeats it has accepted since the faults", broker,
             Subject.instance(broker));
     }
@@ -125,12 +109,22 @@ public final class Traffic {
         return null;
     }
 
-    private void onResponse(int server, RequestHeader request, AbstractResponse response) {
+    void onResponse(RequestHeader request, AbstractResponse response, Supplier<Scope> scope) {
+        REQUESTS.use(request.apiKey().name);
+        if (!areFaultsOver) {
+            return;
+        }
+        int server = Node.current().id();
         Sender sender = new Sender(request.clientId(), request.apiKey().name);
         List<Errors> errors =
             response.errorCounts().keySet().stream().filter(it -> it != Errors.NONE).sorted().toList();
         // A client may ask for a deleted topic for ever.
         boolean hasFailed = !errors.isEmpty() && request.apiKey() != ApiKeys.METADATA;
+        // A member asks for its offsets again and again while a transaction hangs in them.
+        if (errors.equals(List.of(Errors.UNSTABLE_OFFSET_COMMIT)) && ErrorCodes.of(response.data(), scope.get())
+            .stream().allMatch(it -> OpenTransactions.mayHangIn(String.valueOf(it.scope().group())))) {
+            return;
+        }
         if (hasFailed || !PERIODIC.matcher(request.apiKey().name()).matches()) {
             repeats.compute(sender, (key, it) -> new Repeats(it == null ? 1 : it.count + 1, errors, true));
         }
@@ -138,7 +132,7 @@ public final class Traffic {
             || sender.request.endsWith("Heartbeat") && members.contains(sender.client)) {
             boolean isFenced = response instanceof BrokerHeartbeatResponse broker && broker.data().isFenced();
             onHeartbeat(sender, new Heartbeats(server, request.correlationId(), errors.isEmpty() && !isFenced ? 1 : 0),
-                errors);
+                errors, scope);
         } else if (response instanceof FetchResponse fetch) {
             fetch.data().responses().forEach(topic -> topic.partitions().stream()
                 .filter(it -> FetchResponse.recordsSize(it) > 0)
@@ -146,18 +140,19 @@ public final class Traffic {
         }
     }
 
-    private void onHeartbeat(Sender sender, Heartbeats now, List<Errors> errors) {
+    private void onHeartbeat(Sender sender, Heartbeats now, List<Errors> errors, Supplier<Scope> scope) {
         Heartbeats before = heartbeats.put(sender, now);
         // A late request from the time of the faults has a lower number.
         if (before != null && before.server == now.server && now.correlation - before.correlation > 0) {
-            STAYS.check(!isHealthy(before) || errors.stream().noneMatch(it -> REFUSAL.matcher(it.name()).matches()),
+            STAYS.check(!isHealthy(before) || errors.stream().noneMatch(it -> REFUSAL.matcher(it.name()).matches())
+                || Exemption.FENCING.covers(scope.get()),
                 "the %s of the client %s gets %s, after %d accepted ones since the faults", sender.request,
                 Subject.client(sender.client), errors, before.accepted);
             heartbeats.put(sender, new Heartbeats(now.server, now.correlation, now.accepted * (before.accepted + 1)));
         }
     }
 
-    private boolean isHealthy(Heartbeats sender) {
-        return sender != null && sender.accepted >= HEARTBEATS_OF_HEALTHY && withDiskError.isEmpty();
+    private static boolean isHealthy(Heartbeats sender) {
+        return sender != null && sender.accepted >= HEARTBEATS_OF_HEALTHY;
     }
 }

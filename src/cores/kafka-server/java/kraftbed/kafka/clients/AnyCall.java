@@ -34,7 +34,8 @@ final class AnyCall {
         String name = method.getDeclaringClass().getSimpleName() + "." + method.getName();
         machine.log("INFO", () -> "the workload calls " + name + Arrays.toString(arguments));
         try {
-            if (Internals.invoke(method, client, arguments) instanceof CreateDelegationTokenResult result) {
+            if (Internals.invoke(method, Calls.atRandom(client), arguments)
+                instanceof CreateDelegationTokenResult result) {
                 result.delegationToken().thenApply(token -> Run.of(machine).token = token.hmac());
             }
         } catch (RuntimeException e) {

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import kraftbed.kafka.causes.Names;
 import kraftbed.kafka.settings.Configuration;
 import kraftbed.kafka.settings.Security;
 import kraftbed.kafka.settings.Settings;
@@ -49,7 +50,7 @@ import org.apache.kafka.common.utils.Time;
 
 /**
  * Draws the arguments for any method of Kafka's clients by their types, so a new method needs no new code. A method
- * that changes the cluster gets the topic or the group {@link Run#SPARE}, whose contents no check expects.
+ * that changes the cluster gets the topic or the group {@link Names#SPARE}, whose contents no check expects.
  */
 final class Arguments {
     private static final int NO_BROKER = 99;
@@ -74,7 +75,7 @@ final class Arguments {
         run = Run.of(machine);
         onlyReads = method.getDeclaringClass() == Consumer.class || method.getName().matches("(describe|list).*");
         partition = !assigned.isEmpty() ? Run.draw(assigned)
-            : onlyReads && !Run.oneIn(4) ? Run.draw(run.partitionsOf(Run.NUMBERS)) : new TopicPartition(Run.SPARE, 0);
+            : onlyReads && !Run.oneIn(4) ? Run.draw(run.partitionsOf(Run.NUMBERS)) : new TopicPartition(Names.SPARE, 0);
     }
 
     Object[] draw() throws UnknownType {
@@ -101,7 +102,7 @@ final class Arguments {
             case "Pattern" -> Pattern.compile(partition.topic());
             case "TopicPartition" -> partition;
             case "OffsetAndMetadata" -> new OffsetAndMetadata(Run.below(OFFSET_MAX));
-            case "ProducerRecord" -> new ProducerRecord<>(Run.SPARE, "" + Run.below(OFFSET_MAX), "spare");
+            case "ProducerRecord" -> new ProducerRecord<>(Names.SPARE, "" + Run.below(OFFSET_MAX), "spare");
             case "KafkaMetric" -> new KafkaMetric(new Object(), new MetricName("spare", "application", "", Map.of()),
                 (Measurable) (config, now) -> 1, new MetricConfig(), Time.SYSTEM);
             default -> ofAdmin(raw);
@@ -110,7 +111,7 @@ final class Arguments {
 
     private Object ofAdmin(Class<?> type) throws UnknownType {
         return switch (type.getSimpleName()) {
-            case "NewTopic" -> Topics.create(machine, Run.SPARE, 1, new Settings());
+            case "NewTopic" -> Topics.create(machine, Names.SPARE, 1, new Settings());
             case "NewPartitions" -> NewPartitions.increaseTo(2);
             case "TopicCollection" -> TopicCollection.ofTopicNames(List.of(partition.topic()));
             case "TopicPartitionReplica" ->
@@ -120,12 +121,12 @@ final class Arguments {
             case "OffsetSpec" -> Run.draw(List.of(OffsetSpec.earliest(), OffsetSpec.latest(), OffsetSpec.maxTimestamp(),
                 OffsetSpec.earliestLocal(), OffsetSpec.latestTiered(), OffsetSpec.forTimestamp(0)));
             case "AbortTransactionSpec" -> new AbortTransactionSpec(partition, Integer.MAX_VALUE, (short) 0, 0);
-            case "AclBinding" -> denial(Run.SPARE + Run.below(2));
-            case "AclBindingFilter" -> denial(Run.SPARE + Run.below(2)).toFilter();
+            case "AclBinding" -> denial(Names.SPARE + Run.below(2));
+            case "AclBindingFilter" -> denial(Names.SPARE + Run.below(2)).toFilter();
             case "ClientQuotaFilter" -> ClientQuotaFilter.all();
-            case "ClientQuotaAlteration" -> quota(Run.SPARE, "request_percentage", Run.oneIn(2) ? null : 50.0);
-            case "UserScramCredentialAlteration" -> Run.oneIn(2) ? credential(Run.SPARE)
-                : new UserScramCredentialDeletion(Run.SPARE, ScramMechanism.SCRAM_SHA_256);
+            case "ClientQuotaAlteration" -> quota(Names.SPARE, "request_percentage", Run.oneIn(2) ? null : 50.0);
+            case "UserScramCredentialAlteration" -> Run.oneIn(2) ? credential(Names.SPARE)
+                : new UserScramCredentialDeletion(Names.SPARE, ScramMechanism.SCRAM_SHA_256);
             default -> ofAnyClass(type);
         };
     }
@@ -152,9 +153,9 @@ final class Arguments {
         String subject = hasName ? "" : method.getName();
         hasName = true;
         if (subject.contains("ShareGroup")) {
-            return onlyReads ? Sharer.GROUP : Run.SPARE + "-" + Sharer.GROUP;
+            return onlyReads ? Names.SHARERS : Names.SPARE_SHARERS;
         } else if (subject.contains("Group")) {
-            return onlyReads ? Run.draw(List.of(Member.READERS, Processor.GROUP, Run.SPARE)) : Run.SPARE;
+            return onlyReads ? Run.draw(List.of(Member.READERS, Processor.GROUP, Names.SPARE)) : Names.SPARE;
         } else if (subject.matches(".*(Transaction|Producers).*")) {
             return Transactor.idOf(machine);
         }

@@ -5,6 +5,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import kraftbed.kafka.causes.Names;
 import kraftbed.kafka.checks.Calls;
 import kraftbed.kafka.checks.Exceptions;
 import kraftbed.kafka.checks.Traffic;
@@ -88,7 +89,7 @@ public final class Client {
     }
 
     static boolean hasRetention(Node machine, TopicPartition partition) {
-        return partition.topic().equals(Run.CLEANED) && !machine.isOn("compaction");
+        return partition.topic().equals(Names.CLEANED) && !machine.isOn("compaction");
     }
 
     private void produce(Call call) throws ExecutionException, InterruptedException, TimeoutException {

@@ -10,11 +10,17 @@ import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
-import kraftbed.kafka.checks.WallClocks;
+import kraftbed.kafka.causes.Exemption;
+import kraftbed.kafka.causes.Fact;
+import kraftbed.kafka.causes.Names;
+import kraftbed.kafka.causes.Scope;
+import kraftbed.kafka.causes.Timeline;
+import kraftbed.kafka.checks.OpenTransactions;
 import kraftbed.kafka.settings.Configuration;
 import kraftbed.kafka.settings.Security;
 import kraftbed.kafka.settings.Settings;
 import kraftbed.kit.Node;
+import kraftbed.kit.Subject;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TopicDescription;
@@ -28,9 +34,8 @@ import org.apache.kafka.common.errors.AuthorizationException;
 
 /** After the faults, each feature that the run has must work. A check returns what is still wrong, or null. */
 final class FeatureChecks {
-    private static final TopicPartition CLEANED = new TopicPartition(Run.CLEANED, 0);
+    private static final TopicPartition CLEANED = new TopicPartition(Names.CLEANED, 0);
     private static final TopicPartition NUMBERS = new TopicPartition(Run.NUMBERS, 0);
-    private static final String FORBIDDEN = "forbidden";
 
     private final Node machine;
     private final Run run;
@@ -48,15 +53,14 @@ final class FeatureChecks {
         this.operator = operator;
         this.writer = writer;
         run = Run.of(machine);
-        // The age of a record is the difference of two wall clocks.
-        boolean hasTime = !WallClocks.of(machine).disagree();
-        if (hasTime && !machine.isOn("compaction")) {
-            open.put("retention", () -> logStart(CLEANED, OffsetSpec.earliest()));
-        } else if (hasTime && !FinalCheck.mayHang(machine, CLEANED)) {
-            open.put("compaction", this::compaction);
+        if (machine.isOn("compaction")) {
+            open.put("compaction", () -> mayCleanLate() || OpenTransactions.mayHang(CLEANED) ? null : compaction());
+        } else {
+            open.put("retention", () -> mayCleanLate() ? null : logStart(CLEANED, OffsetSpec.earliest()));
         }
-        if (Configuration.hasTieredStorage(machine) && !FinalCheck.mayHang(machine, NUMBERS)) {
-            open.put("tiered storage", () -> logStart(NUMBERS, OffsetSpec.earliestLocal()));
+        if (Configuration.hasTieredStorage(machine)) {
+            open.put("tiered storage",
+                () -> OpenTransactions.mayHang(NUMBERS) ? null : logStart(NUMBERS, OffsetSpec.earliestLocal()));
         }
         open.put("a transaction", this::transaction);
         open.put("a commit of offsets", this::commit);
@@ -84,6 +88,11 @@ final class FeatureChecks {
             }
         }
         return problems.isEmpty() ? null : String.join("; ", problems);
+    }
+
+    /** The age of a record is the difference of two wall clocks. */
+    private static boolean mayCleanLate() {
+        return Exemption.LATE_CLEANING.covers(Scope.of(CLEANED));
     }
 
     /** Sends a record that lets the active segment roll, and returns its offset. */
@@ -188,7 +197,11 @@ final class FeatureChecks {
     /** Returns the error of a login, or null. */
     private Throwable logIn(Security.Mechanism mechanism, String password)
         throws ExecutionException, InterruptedException {
-        Settings settings = mechanism.logIn(Configuration.ofClient(machine, "admin" + run.nextId()), password);
+        String name = "admin" + run.nextId();
+        if (!password.equals(Security.PASSWORD)) {
+            Timeline.note(Fact.RANDOM_CALL, Subject.client(name));
+        }
+        Settings settings = mechanism.logIn(Configuration.ofClient(machine, name), password);
         Admin admin = Admin.create(new TreeMap<String, Object>(settings.required()));
         try {
             return errorOf(admin.describeCluster().clusterId());
@@ -198,14 +211,14 @@ final class FeatureChecks {
     }
 
     private String authorization() throws ExecutionException, InterruptedException {
-        Throwable error = errorOf(operator.admin.describeTopics(List.of(FORBIDDEN)).allTopicNames());
+        Throwable error = errorOf(operator.admin.describeTopics(List.of(Names.FORBIDDEN)).allTopicNames());
         return error instanceof AuthorizationException ? null : "a request for a forbidden topic gets " + error;
     }
 
     /** Creates the credential and the ACL before the faults, which they must survive. */
     static List<KafkaFuture<Void>> setUpSecurity(Admin admin) {
         return List.of(admin.alterUserScramCredentials(List.of(Arguments.credential(Security.USER))).all(),
-            admin.createAcls(List.of(Arguments.denial(FORBIDDEN))).all());
+            admin.createAcls(List.of(Arguments.denial(Names.FORBIDDEN))).all());
     }
 
     private static Throwable errorOf(Future<?> result) throws InterruptedException {

@@ -11,9 +11,9 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
-import kraftbed.kafka.checks.Durability;
+import kraftbed.kafka.causes.Exemption;
+import kraftbed.kafka.causes.Scope;
 import kraftbed.kafka.checks.Traffic;
-import kraftbed.kafka.checks.WallClocks;
 import kraftbed.kafka.common.story.Remarks;
 import kraftbed.kafka.events.Event;
 import kraftbed.kafka.findings.Thrown;
@@ -71,24 +71,17 @@ final class FinalCheck {
         await(operator::missingChange);
         features = features == null ? new FeatureChecks(machine, operator, writer) : features;
         await(features::brokenFeature);
-        boolean hasTime = !WallClocks.of(machine).disagree();
-        // Only the newer protocols space their assignments by the wall clock.
-        if (hasTime || !machine.isOn("consumer_protocol")) {
-            await(this::unsettledGroup);
-            await(this::idleNewcomer);
-        }
+        await(this::unsettledGroup);
+        await(this::idleNewcomer);
         if (!hasRead) {
             await(() -> reads.unreadReplica(this::giveUpIfLate));
             hasRead = true;
         }
         await(this::unstableOffset);
-        if (hasTime && Configuration.hasShareGroups(machine)) {
+        if (Configuration.hasShareGroups(machine)) {
             await(this::unsharedRecord);
         }
-        // A member asks for its offsets again and again while a transaction hangs in them.
-        if (run.groups.stream().noneMatch(group -> mayHang(machine, partitionOf(group)))) {
-            await(this::repeatedRequest);
-        }
+        await(this::repeatedRequest);
     }
 
     private String repeatedRequest() throws InterruptedException {
@@ -164,7 +157,7 @@ final class FinalCheck {
             List<String> wrong = Stream.concat(expected.stream(), assigned.stream()).distinct()
                 .filter(it -> Collections.frequency(assigned, it) != Collections.frequency(expected, it))
                 .map(it -> it + " has " + Collections.frequency(assigned, it) + " consumers").toList();
-            if (!wrong.isEmpty()) {
+            if (!wrong.isEmpty() && !mayStayUnsettled(group.getKey())) {
                 // A late request may have added a partition, which this call notes for the next attempt.
                 unhealthyPartition();
                 return run.about("the group " + group.getKey() + " does not settle: " + String.join(", ", wrong),
@@ -181,16 +174,14 @@ final class FinalCheck {
             newcomer = new Member(machine, Member.READERS, "newcomer");
             newcomer.start();
         }
-        return newcomer == null || newcomer.hasPartition() || members.size() > run.topics.get(Run.NUMBERS) ? null
+        return newcomer == null || newcomer.hasPartition() || members.size() > run.topics.get(Run.NUMBERS)
+            || mayStayUnsettled(Member.READERS) ? null
             : run.about("a new member of the group " + Member.READERS + " gets no partition: its consumers have "
                 + members, Subject.group(Member.READERS));
     }
 
-    /** Whether a transaction may stay open in this partition, because its marker or its state may be lost. */
-    static boolean mayHang(Node machine, TopicPartition partition) {
-        Durability losses = Durability.of(machine);
-        return losses.mayHaveLost(partition) || losses.mayHaveLost(Topic.TRANSACTION_STATE_TOPIC_NAME)
-            || WallClocks.of(machine).disagree();
+    private static boolean mayStayUnsettled(String group) {
+        return Exemption.UNSETTLED_GROUP.covers(Scope.NONE.withGroup(group));
     }
 
     /** Fetches the offsets of all groups. Only now, because a coordinator that is cut off may answer with old ones. */
@@ -230,7 +221,7 @@ final class FinalCheck {
 
     private String unsharedRecord() {
         return reads.numbers.stream()
-            .filter(it -> !run.shared.contains(it) && !Sharer.mayHaveLost(machine, it.partition()))
+            .filter(it -> !run.shared.contains(it) && !Sharer.mayMiss(machine, it))
             .map(place -> run.about("the share group does not get " + place, Subject.partition(place.partition())))
             .findFirst().orElse(null);
     }

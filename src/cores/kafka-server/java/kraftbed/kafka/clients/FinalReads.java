@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeoutException;
+import kraftbed.kafka.checks.OpenTransactions;
 import kraftbed.kafka.checks.Traffic;
 import kraftbed.kafka.events.Event;
 import kraftbed.kafka.settings.Configuration;
@@ -44,7 +45,7 @@ final class FinalReads {
     String unreadReplica(Deadline deadline) throws ExecutionException, InterruptedException, TimeoutException {
         // Retention would overtake a consumer that waits at a transaction.
         List<TopicPartition> partitions =
-            run.partitions().stream().filter(it -> !FinalCheck.mayHang(machine, it)
+            run.partitions().stream().filter(it -> !OpenTransactions.mayHang(it)
                 || !Client.hasRetention(machine, it)).toList();
         List<RecordReader> readers =
             Configuration.brokers(machine).stream().map(id -> RecordReader.alone(machine, false, id)).toList();
@@ -103,7 +104,7 @@ final class FinalReads {
             for (int broker : FinalCheck.ids(info.replicas())) {
                 String reader = readers.get(Configuration.brokers(machine).indexOf(broker)).name;
                 if (!Traffic.of(machine).has(new Traffic.Read(reader, broker, partition.toString()))
-                    && !FinalCheck.mayHang(machine, partition)) {
+                    && !OpenTransactions.mayHang(partition)) {
                     return run.about("broker " + broker + " does not serve " + partition + " to a consumer in its rack",
                         Subject.partition(partition), Subject.instance(broker));
                 }
@@ -113,7 +114,7 @@ final class FinalReads {
     }
 
     boolean isHangExcused(TopicPartition partition) {
-        return FinalCheck.mayHang(machine, partition)
+        return OpenTransactions.mayHang(partition)
             && System.nanoTime() - began > 5 * machine.requestTimeout().toNanos();
     }
 }

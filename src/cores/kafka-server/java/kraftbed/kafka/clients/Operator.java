@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeoutException;
+import kraftbed.kafka.causes.Names;
 import kraftbed.kafka.checks.Calls;
 import kraftbed.kafka.events.Event;
 import kraftbed.kafka.settings.Configuration;
@@ -105,7 +106,7 @@ final class Operator {
         }
         if (run.topics.isEmpty()) {
             topics.forEach(topic -> run.topics.put(topic.name(), topic.numPartitions()));
-            new Event("partition").with("partition", Run.CLEANED + "-0")
+            new Event("partition").with("partition", Names.CLEANED + "-0")
                 .with("cleanup", machine.isOn("compaction") ? "compact" : "delete").report();
         }
     }
@@ -115,7 +116,7 @@ final class Operator {
         var telemetry = new ConfigResource(ConfigResource.Type.CLIENT_METRICS, "all");
         changes.add(set(telemetry, Map.of("metrics", "org.apache.kafka", "interval.ms", "2000")));
         if (Configuration.hasShareGroups(machine)) {
-            changes.add(set(new ConfigResource(ConfigResource.Type.valueOf("GROUP"), Sharer.GROUP),
+            changes.add(set(new ConfigResource(ConfigResource.Type.valueOf("GROUP"), Names.SHARERS),
                 Map.of("share.auto.offset.reset", "earliest", "share.isolation.level", "read_committed")));
         }
         if (machine.isOn("quotas")) {
@@ -138,7 +139,7 @@ final class Operator {
     /** Does not wait for the results. Many methods need the spare topic, so it is often created, and deleted again. */
     void callAnyMethods(Call call) {
         if (Run.oneIn(4)) {
-            admin.createTopics(List.of(Topics.create(machine, Run.SPARE, 1, new Settings())));
+            admin.createTopics(List.of(Topics.create(machine, Names.SPARE, 1, new Settings())));
         }
         for (int count = 1 + Run.below(CALLS_AT_ONCE); count > 0; count--) {
             call.append(anyCall.on(admin, List.of()));
@@ -151,7 +152,7 @@ final class Operator {
             Run.draw(Configuration.brokers(machine)));
         String folder = Run.draw(Configuration.logFolders(machine));
         call.append("moves " + partition + " of broker " + replica.brokerId() + " to " + folder);
-        Client.await(machine, admin.alterReplicaLogDirs(Map.of(replica, folder)).all());
+        Client.await(machine, Calls.atRandom(admin).alterReplicaLogDirs(Map.of(replica, folder)).all());
     }
 
     /** The scenario decides on the kind of the quorum, and on eligible leader replicas. */
@@ -163,7 +164,7 @@ final class Operator {
         short level = features.supportedFeatures().get(name).maxVersion();
         call.append("raises " + name + " to " + level);
         var update = Map.of(name, new FeatureUpdate(level, FeatureUpdate.UpgradeType.UPGRADE));
-        Client.await(machine, admin.updateFeatures(update, new UpdateFeaturesOptions()).all());
+        Client.await(machine, Calls.atRandom(admin).updateFeatures(update, new UpdateFeaturesOptions()).all());
     }
 
     /** Creates a topic with two replicas, or deletes one if there are enough. */
@@ -197,14 +198,15 @@ final class Operator {
     void addPartition() throws ExecutionException, InterruptedException, TimeoutException {
         int count = (int) machine.number("partitions") + 1;
         if (run.topics.get(Run.NUMBERS) < count) {
-            Client.await(machine, admin.createPartitions(Map.of(Run.NUMBERS, NewPartitions.increaseTo(count))).all()
+            var wanted = Map.of(Run.NUMBERS, NewPartitions.increaseTo(count));
+            Client.await(machine, Calls.atRandom(admin).createPartitions(wanted).all()
                 .thenApply(done -> run.topics.put(Run.NUMBERS, count)));
         }
     }
 
     /** The log may then start within a batch or a transaction. */
     void deleteRecords(Call call) throws ExecutionException, InterruptedException, TimeoutException {
-        TopicPartition partition = new TopicPartition(Run.CLEANED, 0);
+        TopicPartition partition = new TopicPartition(Names.CLEANED, 0);
         if (Client.hasRetention(machine, partition)) {
             var end = admin.listOffsets(Map.of(partition, OffsetSpec.latest())).partitionResult(partition);
             long start = Math.max(0, Client.await(machine, end).offset() - Run.below(RECORDS_KEPT_MAX));
@@ -226,6 +228,7 @@ final class Operator {
             String name = Run.draw(List.copyOf(drawn.keySet()));
             call.append("sets " + name + "=" + drawn.get(name) + " in " + (isOfBrokers ? "all brokers" : topic));
             var resource = isOfBrokers ? new ConfigResource(ConfigResource.Type.BROKER, "") : Topics.resource(topic);
+            Calls.atRandom(admin);
             Future<Void> result = set(resource, Map.of(name, drawn.get(name)));
             if (!isOfBrokers) {
                 run.changes.add(new Setting(topic, new ConfigEntry(name, drawn.get(name)), result));
@@ -245,11 +248,11 @@ final class Operator {
         }
         var target = Optional.of(new NewPartitionReassignment(replicas)).filter(it -> !Run.oneIn(5));
         call.append(target.isEmpty() ? "cancels the move of " + partition : "moves " + partition + " to " + replicas);
-        Client.await(machine, admin.alterPartitionReassignments(Map.of(partition, target)).all());
+        Client.await(machine, Calls.atRandom(admin).alterPartitionReassignments(Map.of(partition, target)).all());
     }
 
     void electLeaders() throws ExecutionException, InterruptedException, TimeoutException {
-        Client.await(machine, admin.electLeaders(ElectionType.PREFERRED, null).partitions());
+        Client.await(machine, Calls.atRandom(admin).electLeaders(ElectionType.PREFERRED, null).partitions());
     }
 
     /** Only the last commit of a group can be checked, so there are several groups without members. */
@@ -273,6 +276,7 @@ final class Operator {
         call.append((missing.isEmpty() ? "removes" : "adds") + " the voter " + id);
         var address =
             new RaftVoterEndpoint(Configuration.CONTROLLER_LISTENER, Node.host(id), Configuration.CONTROLLER_PORT);
+        Calls.atRandom(admin);
         Client.await(machine, missing.isEmpty() ? admin.removeRaftVoter(id, Configuration.directory(id)).all()
             : admin.addRaftVoter(id, Configuration.directory(id), Set.of(address)).all());
     }

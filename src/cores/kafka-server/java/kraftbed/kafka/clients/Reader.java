@@ -2,10 +2,12 @@ package kraftbed.kafka.clients;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import kraftbed.kafka.checks.Durability;
+import kraftbed.kafka.causes.Exemption;
+import kraftbed.kafka.causes.Scope;
 import kraftbed.kafka.settings.Configuration;
 import kraftbed.kit.Node;
 import kraftbed.kit.Subject;
@@ -19,6 +21,8 @@ final class Reader {
     private final RecordReader reader;
     /** The records that it has got of the partitions that it reads. */
     private final List<ConsumerRecord<String, String>> seen = new ArrayList<>();
+    /** The true time at which it first got each offset. */
+    private final Map<Run.Place, Long> seenMs = new HashMap<>();
 
     Reader(Node machine) {
         this.machine = machine;
@@ -35,7 +39,10 @@ final class Reader {
             partitions.stream().filter(it -> !before.contains(it)).forEach(it -> reader.seek(it, 0));
         }
         try {
-            reader.poll(machine.electionTimeout().dividedBy(8)).forEach(seen::add);
+            for (ConsumerRecord<String, String> record : reader.poll(machine.electionTimeout().dividedBy(8))) {
+                seen.add(record);
+                seenMs.putIfAbsent(Run.Place.of(record), machine.trueTimeMs());
+            }
         } catch (OffsetOutOfRangeException e) {
             reader.consumer.seekToBeginning(e.partitions());
             // Any other partition must still have the position, so the model sees the next poll go back.
@@ -62,7 +69,7 @@ final class Reader {
         var found = reader.consumer.offsetsForTimes(Map.of(partition, record.timestamp()), timeout).get(partition);
         if (found != null) {
             Client.FINDS_BY_TIME.check(found.offset() <= record.offset()
-                || Durability.of(machine).mayHaveLost(partition),
+                || Exemption.WRONG_SEARCH_BY_TIME.covers(Scope.of(partition), seenMs.get(Run.Place.of(record))),
                 "offset %d of %s has the time %d, for which Kafka finds offset %d", record.offset(),
                 Subject.partition(partition), record.timestamp(), found.offset());
             reader.seek(partition, found.offset());

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import kraftbed.kafka.causes.Names;
 import kraftbed.kafka.checks.Calls;
 import kraftbed.kafka.events.Event;
 import kraftbed.kafka.settings.Configuration;
@@ -73,7 +74,7 @@ final class RecordReader {
             .require("max.poll.records", 1 + Run.below(8)).require("auto.commit.interval.ms", election.toMillis());
         own.require("enable.auto.commit", !group.equals(Processor.GROUP) && Member.commitsAutomatically(machine));
         own.require("enable.metrics.push", Run.oneIn(16));
-        Times.set(machine, own, "max.poll.interval.ms", election.multipliedBy(12));
+        Times.set(machine, own, "max.poll.interval.ms", Times.ofRebalance(machine));
         if (machine.isOn("static_members")) {
             own.require("group.instance.id", instance);
         }
@@ -94,7 +95,7 @@ final class RecordReader {
     ConsumerRecords<String, String> poll(Duration timeout) {
         ConsumerRecords<String, String> records = consumer.poll(timeout);
         for (TopicPartition partition : records.partitions().stream().sorted(BY_NAME).toList()) {
-            if (!partition.topic().equals(Run.SPARE)) {
+            if (!partition.topic().equals(Names.SPARE)) {
                 polled(id, partition, records.records(partition)).with("uncommitted", readsUncommitted).report();
             }
         }

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Future;
+import kraftbed.kafka.causes.Names;
 import kraftbed.kafka.checks.Calls;
 import kraftbed.kafka.common.findings.Finding;
 import kraftbed.kafka.events.Event;
@@ -78,7 +79,7 @@ final class RecordWriter {
         Times.set(machine, settings, "max.block.ms", patience.dividedBy(transactionalId == null ? 16 : 1));
         if (transactionalId != null) {
             settings.require("transactional.id", transactionalId);
-            Times.set(machine, settings, "transaction.timeout.ms", patience);
+            Times.set(machine, settings, "transaction.timeout.ms", Times.ofTransaction(machine));
         }
         run.writers.put(name, this);
         producer = draws.create(Part.PRODUCER, settings,
@@ -88,7 +89,7 @@ final class RecordWriter {
 
     /** The source may be null. */
     Future<RecordMetadata> send(TopicPartition to, Long source) {
-        return send(to, to.topic().equals(Run.CLEANED) ? (Integer) Run.below(KEYS) : null, source);
+        return send(to, to.topic().equals(Names.CLEANED) ? (Integer) Run.below(KEYS) : null, source);
     }
 
     Future<RecordMetadata> send(TopicPartition to, Integer key, Long source) {

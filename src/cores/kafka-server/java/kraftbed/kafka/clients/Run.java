@@ -19,12 +19,8 @@ import org.apache.kafka.common.TopicPartition;
 final class Run {
     /** Keeps all records. Groups read it. */
     static final String NUMBERS = "numbers";
-    /** Has compaction or a short retention. */
-    static final String CLEANED = "cleaned";
     /** Has one record for each record of {@link #NUMBERS} that was processed. */
     static final String RESULTS = "results";
-    /** The name of a topic and of a group that any call may change, delete and create again. */
-    static final String SPARE = "spare";
 
     /** The number of partitions of each topic that is known to exist, and that no client has asked to delete. */
     final Map<String, Integer> topics = new TreeMap<>();
@@ -37,9 +33,11 @@ final class Run {
     final Map<String, RecordWriter> writers = new HashMap<>();
     /** The time at which the last acknowledged commit of each offset began. */
     final Map<Register, Long> committedMs = new HashMap<>();
-    /** The records that the share group has got, and the time of each confirmed acknowledgement, as an id. */
+    /** The records that the share group has got, and each confirmed acknowledgement. */
     final Set<Place> shared = new HashSet<>();
-    final Map<Place, Long> finishedShares = new HashMap<>();
+    final Map<Place, Moment> finishedShares = new HashMap<>();
+    /** The true time at which the share group last got a record of each partition. */
+    final Map<TopicPartition, Long> sharedMs = new HashMap<>();
     final List<Operator.Change> changes = new ArrayList<>();
     /** Whether the faults are over, and whether the final check has passed. */
     boolean isEnding;
@@ -51,6 +49,9 @@ final class Run {
     private long ids;
 
     record Register(String group, TopicPartition partition) { }
+
+    /** An id of the run, which orders events, and the true time. */
+    record Moment(long id, long ms) { }
 
     record Place(TopicPartition partition, long offset) {
         static Place of(ConsumerRecord<String, String> record) {

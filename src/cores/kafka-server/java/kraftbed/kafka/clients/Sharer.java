@@ -4,6 +4,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import kraftbed.kafka.causes.Exemption;
+import kraftbed.kafka.causes.Names;
+import kraftbed.kafka.causes.Scope;
+import kraftbed.kafka.causes.Timeline;
 import kraftbed.kafka.checks.Calls;
 import kraftbed.kafka.checks.Durability;
 import kraftbed.kafka.checks.Traffic;
@@ -25,8 +29,6 @@ import org.apache.kafka.common.serialization.StringDeserializer;
  * and does not get a record again after Kafka has confirmed its acknowledgement (KIP-932).
  */
 final class Sharer extends Actor {
-    static final String GROUP = "sharers";
-    static final String STATE = "__share_group_state";
     /**
      * A consumer may have fetched a record again before it was acknowledged, and gets that copy within so many polls.
      */
@@ -40,6 +42,8 @@ final class Sharer extends Actor {
     private AnyCall anyCall;
     private long id;
     private boolean isExplicit;
+    /** Whether a fetch gets so few records that the final check could not wait for all. */
+    private boolean isSlow;
 
     Sharer(Node machine) {
         super(machine);
@@ -57,6 +61,9 @@ final class Sharer extends Actor {
 
     @Override
     boolean goOn() {
+        if (run.isEnding && isSlow) {
+            reset();
+        }
         if (consumer == null) {
             join();
         }
@@ -97,16 +104,27 @@ final class Sharer extends Actor {
         TopicPartition partition = RecordReader.partitionOf(record);
         new Event("moved").with("consumer", id).with("partition", partition).report();
         RecordReader.polled(id, partition, List.of(record)).report();
-        long confirmed = run.finishedShares.getOrDefault(Run.Place.of(record), Long.MAX_VALUE);
-        long since = confirmedPolls.getOrDefault(partition, List.of()).stream().filter(it -> it > confirmed).count();
-        Client.SHARES_ONCE.check(since < POLLS_AHEAD || mayHaveLost(machine, partition),
+        Run.Moment confirmed = run.finishedShares.get(Run.Place.of(record));
+        long since = confirmed == null ? 0
+            : confirmedPolls.getOrDefault(partition, List.of()).stream().filter(it -> it > confirmed.id()).count();
+        Client.SHARES_ONCE.check(
+            since < POLLS_AHEAD || Exemption.WRONG_SHARE.covers(scopeOf(partition), confirmed.ms()),
             "consumer %d gets offset %d of %s, whose acknowledgement was confirmed", id, record.offset(),
             Subject.partition(partition));
+        run.sharedMs.put(partition, machine.trueTimeMs());
         return run.shared.add(Run.Place.of(record));
     }
 
-    static boolean mayHaveLost(Node machine, TopicPartition partition) {
-        return Durability.of(machine).mayHaveLost(partition) || Durability.of(machine).mayHaveLost(STATE);
+    /** Whether the group's position may be past this record, or a loss may have stopped the partition's deliveries. */
+    static boolean mayMiss(Node machine, Run.Place place) {
+        long lastMs = Run.of(machine).sharedMs.getOrDefault(place.partition(), 0L);
+        return Durability.of(machine).mayHaveReused(place.partition(), place.offset())
+            || Exemption.WRONG_SHARE.covers(scopeOf(place.partition()), lastMs)
+            || Exemption.IDLE_SHARE_GROUP.covers(Scope.NONE.withGroup(Names.SHARERS));
+    }
+
+    private static Scope scopeOf(TopicPartition partition) {
+        return Scope.of(partition).withGroup(Names.SHARERS);
     }
 
     private void commit(List<ConsumerRecord<String, String>> finished, long began) {
@@ -116,7 +134,7 @@ final class Sharer extends Actor {
             machine.log("INFO", () -> "consumer " + id + " has acknowledged " + own + ", with the error " + error);
             if (error.isEmpty() && !own.isEmpty()) {
                 confirmedPolls.computeIfAbsent(partition.topicPartition(), it -> new ArrayList<>()).add(began);
-                own.forEach(place -> run.finishedShares.putIfAbsent(place, run.nextId()));
+                own.forEach(it -> run.finishedShares.putIfAbsent(it, new Run.Moment(run.nextId(), Timeline.nowMs())));
             }
         });
     }
@@ -125,11 +143,16 @@ final class Sharer extends Actor {
         id = run.nextId();
         isExplicit = Run.oneIn(2);
         anyCall = new AnyCall(machine, ShareConsumer.class, "poll|close|(un)?subscribe|acknowledge");
-        Settings settings = RecordReader.settings(machine, id).require("group.id", GROUP)
+        Settings settings = RecordReader.settings(machine, id).require("group.id", Names.SHARERS)
             .require("share.acknowledgement.mode", isExplicit ? "explicit" : "implicit");
-        consumer = new Draws(machine, "consumer" + id).create(Part.CONSUMER, settings, all -> Calls.watch(
-            ShareConsumer.class, new KafkaShareConsumer<>(all, new StringDeserializer(), new StringDeserializer()),
-            all));
+        if (run.isEnding) {
+            settings.require("share.acquire.mode", "batch_optimized");
+        }
+        consumer = new Draws(machine, "consumer" + id).create(Part.CONSUMER, settings, all -> {
+            isSlow = "record_limit".equals(all.get("share.acquire.mode")) && all.containsKey("max.poll.records");
+            return Calls.watch(ShareConsumer.class,
+                new KafkaShareConsumer<>(all, new StringDeserializer(), new StringDeserializer()), all);
+        });
         consumer.subscribe(List.of(Run.NUMBERS));
     }
 }

@@ -3,6 +3,7 @@ package kraftbed.kafka.clients;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import kraftbed.kafka.causes.Names;
 import kraftbed.kafka.settings.Configuration;
 import kraftbed.kafka.settings.Draws;
 import kraftbed.kafka.settings.Part;
@@ -25,7 +26,7 @@ final class Topics {
         Settings cleaned = !machine.isOn("compaction") ? new Settings().require("retention.ms", 6 * election)
             : new Settings().require("cleanup.policy", "compact").require("min.cleanable.dirty.ratio", 0);
         return List.of(create(machine, Run.NUMBERS, (int) machine.number("partitions"), numbers),
-            create(machine, Run.CLEANED, 1, cleaned), create(machine, Run.RESULTS, 1, new Settings()));
+            create(machine, Names.CLEANED, 1, cleaned), create(machine, Run.RESULTS, 1, new Settings()));
     }
 
     /** Topics that come and go have two replicas. */

@@ -33,6 +33,8 @@ public final class OfCoordinatorLoads {
     private static final ThreadLocal<Load> LOAD = new ThreadLocal<>();
     /** The listeners of this process's coordinators that must get no further high watermark. */
     private static final Set<Object> RETIRED = new HashSet<>();
+    /** The partitions whose coordinator in this process has its high watermark in a gap of the compacted log. */
+    private static final Set<Object> IN_GAP = new HashSet<>();
 
     private static final class Load {
         long replayedRecords;
@@ -65,6 +67,21 @@ public final class OfCoordinatorLoads {
             load.replayedRecords++;
         }
         return call.proceed();
+    }
+
+    @Around(value = RUNTIME + "SnapshottableCoordinator.updateLastCommittedOffset", isOptional = true)
+    public static Object commit(Invocation call) throws Throwable {
+        Object partition = valueOf(call.receiver(), "tp");
+        boolean mayBeInGap = IN_GAP.remove(partition) || LOAD.get() != null && LOAD.get().isCompacted;
+        if (mayBeInGap && !((Map<?, ?>) valueOf(call.receiver(), "snapshotRegistry", "snapshots"))
+            .containsKey(call.arguments()[0])) {
+            IN_GAP.add(partition);
+        }
+        return call.proceed();
+    }
+
+    public static boolean hasWatermarkInGap() {
+        return !IN_GAP.isEmpty();
     }
 
     /** During the load of a compacted log, a partition may have two owners, and is free when both have released it. */

@@ -24,12 +24,13 @@ public final class Thrown {
             .map(frame -> "\n\tat " + frame).collect(Collectors.joining());
     }
 
+    /** The exceptions of error codes have no stack, so their class stands for the place. */
     public static String placeOf(Throwable thrown) {
-        return methodsOf(thrown).stream().findFirst().orElse("a library");
+        return methodsOf(thrown).stream().findFirst().orElse(thrown.getClass().getSimpleName());
     }
 
     /** Kafka's methods on the stack, the innermost first, each as {@code Class.method}. */
-    static List<String> methodsOf(Throwable thrown) {
+    public static List<String> methodsOf(Throwable thrown) {
         return Arrays.stream(thrown.getStackTrace()).filter(Thrown::isOfKafka)
             .map(frame -> frame.getClassName().replaceAll(".*\\.", "") + "." + frame.getMethodName()).toList();
     }

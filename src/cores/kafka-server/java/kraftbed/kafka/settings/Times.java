@@ -16,6 +16,16 @@ public final class Times {
         return node.isOn("default_timeouts");
     }
 
+    /** The producers' {@code transaction.timeout.ms}. */
+    public static Duration ofTransaction(Node node) {
+        return areDefault(node) ? Duration.ofMinutes(1) : node.requestTimeout().multipliedBy(4);
+    }
+
+    /** The members' {@code max.poll.interval.ms}. */
+    public static Duration ofRebalance(Node node) {
+        return areDefault(node) ? Duration.ofMinutes(5) : node.electionTimeout().multipliedBy(12);
+    }
+
     /** Requires a timeout, unless the run keeps the defaults. */
     public static void set(Node node, Settings all, String name, Duration time) {
         if (!areDefault(node)) {

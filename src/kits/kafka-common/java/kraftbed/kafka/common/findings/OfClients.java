@@ -160,11 +160,6 @@ public final class OfClients {
         return ageMs >= (int) valueOf(sender, "accumulator", "deliveryTimeoutMs");
     }
 
-    /** No producer stays stuck. */
-    public static boolean isOfStuckProducer(Throwable cause) {
-        return false;
-    }
-
     /** It takes no lock, because a lock is a scheduling point, which would change runs without the finding. */
     private static boolean hasOtherBatches(TransactionManager producer, ProducerBatch batch) {
         Object entry = entryOf(producer, valueOf(batch, "topicPartition"));

@@ -6,10 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Map;
+import kraftbed.kafka.causes.Exemption;
+import kraftbed.kafka.causes.Leaders;
+import kraftbed.kafka.causes.Scope;
 import kraftbed.kafka.settings.Configuration;
 import kraftbed.kafka.settings.FeatureLevels;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.errors.GroupIdNotFoundException;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.metadata.FeatureLevelRecord;
 import org.apache.kafka.common.metadata.RegisterBrokerRecord;
@@ -47,7 +49,7 @@ class DurabilityTest {
     void aDamagedLeaderIsNoExcuseIfAWholeReplicaWasInSync() {
         load(Images.inSync(TOPIC, 0, 1));
         startWithEmptyDisk(0);
-        assertFalse(durability.mayHaveLost(TOPIC));
+        assertFalse(mayHaveLost(0));
     }
 
     @Test
@@ -56,7 +58,7 @@ class DurabilityTest {
         startWithEmptyDisk(1);
         load(Images.inSync(TOPIC, 0, 1));
         startWithEmptyDisk(0);
-        assertFalse(durability.mayHaveLost(TOPIC));
+        assertFalse(mayHaveLost(0));
     }
 
     @Test
@@ -64,10 +66,10 @@ class DurabilityTest {
         load(Images.inSync(TOPIC, 0));
         run.flags.add("after_power_loss");
         restart(0);
-        assertFalse(durability.mayHaveLost(TOPIC));
+        assertFalse(mayHaveLost(0));
         run.flags.add("without_syncs");
         restart(0);
-        assertTrue(durability.mayHaveLost(TOPIC));
+        assertTrue(mayHaveLost(0));
     }
 
     @Test
@@ -77,7 +79,7 @@ class DurabilityTest {
         durability.onShutdown(run);
         restart(1);
         startWithEmptyDisk(0);
-        assertFalse(durability.mayHaveLost(TOPIC));
+        assertFalse(mayHaveLost(0));
     }
 
     @Test
@@ -85,7 +87,7 @@ class DurabilityTest {
         useEligibleReplicas();
         restart(1);
         startWithEmptyDisk(0);
-        assertTrue(durability.mayHaveLost(TOPIC));
+        assertTrue(mayHaveLost(0));
     }
 
     @Test
@@ -97,18 +99,41 @@ class DurabilityTest {
         }
         load(Images.inSync(TOPIC, 1, 2));
         load(Images.inSync(TOPIC, 2));
-        assertFalse(durability.mayHaveLost(TOPIC));
+        assertFalse(mayHaveLost(0));
         load(Images.inSync(TOPIC, 0));
         assertEquals("unclean.leader.election.enable lets node 0 lead " + PARTITION,
             run.outputs.getFirst().get("condition"));
     }
 
     @Test
-    void aGroupMayVanishOnlyAfterALossOfItsOffsets() {
-        assertFalse(AllowedErrors.has("Consumer.poll", new GroupIdNotFoundException("")));
+    void aLossExemptsOnlyItsPartitionUntilSoonAfterAllReplicasAreInSync() {
         load(Images.inSync(TOPIC, 0));
         startWithEmptyDisk(0);
-        assertTrue(AllowedErrors.has("Consumer.poll", new GroupIdNotFoundException("")));
+        run.passMinute();
+        assertTrue(mayHaveLost(0));
+        assertFalse(mayHaveLost(1));
+        load(Images.inSync(TOPIC, 0, 1, 2));
+        run.passMinute();
+        assertFalse(mayHaveLost(0));
+    }
+
+    @Test
+    void onlyATransactionFromTheTimeOfALossMayHang() {
+        TopicPartition partition = new TopicPartition(TOPIC, 0);
+        load(Images.inSync(TOPIC, 0));
+        startWithEmptyDisk(0);
+        Leaders.onImage(image);
+        OpenTransactions.onReplica(partition, Map.of(5L, 1L));
+        load(Images.inSync(TOPIC, 0, 1, 2));
+        run.passMinute();
+        OpenTransactions.onReplica(partition, Map.of(5L, 1L, 9L, 2L));
+        assertTrue(OpenTransactions.mayHang(partition));
+        OpenTransactions.onReplica(partition, Map.of(9L, 2L));
+        assertFalse(OpenTransactions.mayHang(partition));
+    }
+
+    private static boolean mayHaveLost(int partition) {
+        return Exemption.WRONG_SEARCH_BY_TIME.covers(Scope.of(new TopicPartition(TOPIC, partition)));
     }
 
     /** Only node 0 stays in sync. */

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 import kraftbed.kit.Core;
+import kraftbed.kit.Faults;
 import kraftbed.kit.Node;
 import kraftbed.kit.Simulator;
 
@@ -18,6 +19,8 @@ final class FakeRun extends Simulator implements Node {
     int id;
     boolean hasDiskError;
     long settingsSeed;
+    long nowMs;
+    final List<Integer> observers = new ArrayList<>();
     final Set<String> flags = new HashSet<>();
     final Map<String, List<Integer>> roles = new HashMap<>();
     /** Each broken assertion, as its name, a colon and its details. */
@@ -25,9 +28,30 @@ final class FakeRun extends Simulator implements Node {
     final List<String> findings = new ArrayList<>();
     final List<Map<String, ?>> outputs = new ArrayList<>();
     private final Map<Class<?>, Object> shared = new HashMap<>();
+    private final Map<List<?>, Long> faultsMs = new HashMap<>();
 
     FakeRun() {
         install(this);
+    }
+
+    /** A fault touches this machine now, for a moment. */
+    void touch(Faults.Kind kind, int machine) {
+        faultsMs.put(List.of(kind, machine), nowMs);
+    }
+
+    /** No cause reaches so far. */
+    void passMinute() {
+        nowMs += 60_000;
+    }
+
+    @Override
+    public long trueTimeMs() {
+        return nowMs;
+    }
+
+    @Override
+    public boolean hasFault(Faults.Kind kind, int machine, long sinceMs) {
+        return faultsMs.get(List.of(kind, machine)) instanceof Long time && time >= sinceMs;
     }
 
     @Override
@@ -57,7 +81,7 @@ final class FakeRun extends Simulator implements Node {
 
     @Override
     public List<Integer> observers() {
-        return List.of();
+        return observers;
     }
 
     @Override
@@ -67,7 +91,8 @@ final class FakeRun extends Simulator implements Node {
 
     @Override
     public long number(String setting) {
-        return Map.of("settings_seed", settingsSeed).get(setting);
+        return Map.of("settings_seed", settingsSeed, "partitions", 1L, "weight_change_voters", 0L,
+            "election_timeout_ms", 500L, "request_timeout_ms", 1000L).get(setting);
     }
 
     @Override

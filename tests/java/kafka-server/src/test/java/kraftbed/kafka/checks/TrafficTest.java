@@ -5,6 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import java.util.List;
+import kraftbed.kafka.causes.Scope;
+import kraftbed.kit.Faults;
+import kraftbed.kit.Node;
 import org.apache.kafka.common.message.AddPartitionsToTxnResponseData;
 import org.apache.kafka.common.message.BrokerHeartbeatResponseData;
 import org.apache.kafka.common.message.EndTxnResponseData;
@@ -13,9 +16,6 @@ import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.protocol.MessageUtil;
-import org.apache.kafka.common.requests.AbstractResponse;
-import org.apache.kafka.common.requests.RequestContext;
 import org.apache.kafka.common.requests.RequestHeader;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -69,16 +69,13 @@ class TrafficTest {
     }
 
     @Test
-    void noBrokerIsHealthyUntilANodeWithADiskErrorHasRestarted() {
-        run.hasDiskError = true;
+    void aDiskErrorExemptsOnlyItsOwnBroker() {
         respond("1", brokerHeartbeat(), 3);
-        traffic.onFenced(1);
-        run.hasDiskError = false;
-        traffic.onStart(0);
+        respond("2", brokerHeartbeat(), 3);
+        run.touch(Faults.Kind.DISK, 1);
         traffic.onFenced(1);
         assertEquals(List.of(), run.failures);
-        respond("1", brokerHeartbeat(), 3);
-        traffic.onFenced(1);
+        traffic.onFenced(2);
         assertEquals(1, run.failures.size());
     }
 
@@ -134,8 +131,8 @@ class TrafficTest {
         short version = key.latestVersion();
         for (int i = 0; i < times; i++) {
             RequestHeader header = new RequestHeader(key, version, client, correlation++);
-            Traffic.buildResponseSend(new RequestContext(header, "", null, null, null, null, null, false),
-                AbstractResponse.parseResponse(key, MessageUtil.toByteBufferAccessor(response, version), version));
+            Scope scope = Scope.NONE.withClient(client).withGroup(key == ApiKeys.HEARTBEAT ? "readers" : null);
+            Traffic.of(Node.current()).onResponse(header, Exchanges.parsed(response), () -> scope);
         }
     }
 }
