@@ -1,12 +1,13 @@
 """A mock of a whole server with a workload. Its clients add to a counter at node 0, over the simulated network.
 
-Each argument turns a mistake on.
+Each argument turns a mistake on, except `notes_faults`, which writes the reports of faults to a file.
 """
 
 import json
 import sys
 from base64 import b64decode, b64encode
 from collections import defaultdict
+from pathlib import Path
 from typing import Any
 
 Json = dict[str, Any]
@@ -14,7 +15,7 @@ GROWS = "the counter grows"
 HELLO: Json = {
     **{"type": "hello_ok", "protocol": 1, "name": "counter", "version": "1", "wire": "opaque", "files": "opaque"},
     **{"disk": "blocking", "operations": [], "reads": "linearizable", "view": [], "faults": ["kill", "pause", "cut"]},
-    "features": ["key_values", "log", "workload", "assertions", "rare_pauses", "backlogs"],
+    "features": ["key_values", "log", "workload", "assertions", "rare_pauses", "backlogs", "fault_reports"],
     "workload": {"operations": {"add": 1, "idle": 1}, "set_up": True, "check": True},
     "assertions": {"always": [GROWS, "nothing checks this"], "sometimes": ["a count is even", "pigs fly"]},
 }
@@ -35,6 +36,10 @@ class World:
         self.set_ups = 0
 
     def outputs(self, message: Json) -> list[Json]:
+        if "faults" in message and "notes_faults" in sys.argv:
+            faults = [f"{fault['kind']}:{fault['node']}" for fault in message["faults"]]
+            with Path("faults.txt").open("a") as file:
+                print(message["true_now"] // 500 * 500, *faults, file=file)
         return self.of_node(message) if message["node"] < 3 else self.of_client(message)
 
     def of_node(self, message: Json) -> list[Json]:

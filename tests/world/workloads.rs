@@ -126,3 +126,14 @@ fn a_story_names_the_place_of_a_rare_pause() {
     let answer = run(&desk, "forgets +rare_pauses=7");
     assert!(answer.stdout.contains("a task of n0 is paused for 5s in add (counter.py:7)"), "{}", answer.stdout);
 }
+
+#[test]
+fn a_server_learns_when_a_fault_begins_and_ends_at_each_machine() {
+    let pause = r#"{ "at": "1500ms", "do": { "pause": 1, "lasting": "200ms" } }"#;
+    let cut = r#"{ "at": "2s", "do": { "cut": [[2, { "clients": [1] }]], "lasting": "600ms" } }"#;
+    let desk = desk("reports", &[&KILL.replace(": 0", ": 2"), pause, cut].join(","));
+    passes(run(&desk, "notes_faults"));
+    let reports = desk.read("faults.txt");
+    assert!(reports.starts_with("0 first_start:0 first_start:1 first_start:2\n"), "{reports}");
+    assert!(reports.contains("\n0\n1000 stop:2\n1000\n1500 delay:1\n1500\n2000 network:4\n2500\n"), "{reports}");
+}

@@ -13,6 +13,8 @@ import kraftbed.kafka.causes.Incident;
 import kraftbed.kafka.causes.Leaders;
 import kraftbed.kafka.causes.Scope;
 import kraftbed.kafka.causes.Timeline;
+import kraftbed.kafka.settings.Catalog;
+import kraftbed.kafka.settings.Draws;
 import kraftbed.kit.Faults;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.AuthorizerNotReadyException;
@@ -51,6 +53,7 @@ class ResponsesTest {
 
     @Test
     void withoutACauseNoTypeOfRequestMayGetAnyError() {
+        Draws.install(new Catalog());
         List<String> allowed = new ArrayList<>();
         for (ApiKeys key : ApiKeys.values()) {
             for (Errors error : EnumSet.complementOf(EnumSet.of(Errors.NONE))) {
