@@ -32,6 +32,7 @@ public enum Finding {
     EXPELLED_MEMBER_GETS_FATAL_ERROR("let_member_rejoin"),
     EXPIRED_BATCH_DUPLICATES_LATER_ONES("keep_sequences"),
     EXPIRY_DURING_ABORT_STOPS_PRODUCER("allow_stuck_producer"),
+    FAILOVER_LOSES_NEXT_PRODUCER_ID("persist_producer_ids"),
     FENCING_OVERFLOWS_PRODUCER_EPOCH("rotate_fenced_producer"),
     FETCHED_BATCHES_OVERFILL_INDEX("skip_index_entries"),
     FIRST_BATCH_IS_OVERTAKEN("await_first_batch"),
