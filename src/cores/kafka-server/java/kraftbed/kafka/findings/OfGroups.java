@@ -3,6 +3,7 @@ package kraftbed.kafka.findings;
 import static kraftbed.kafka.common.findings.Finding.CLEANUP_DROPS_PENDING_OFFSETS;
 import static kraftbed.kafka.common.findings.Finding.EXPELLED_MEMBER_GETS_FATAL_ERROR;
 import static kraftbed.kafka.common.findings.Finding.LATE_INITIALIZATION_RESETS_SHARE_STATE;
+import static kraftbed.kafka.common.findings.Finding.TIED_ASSIGNORS_NEVER_SETTLE;
 import static kraftbed.kafka.common.findings.Finding.UPGRADE_BEFORE_FIRST_GENERATION_FAILS;
 import static kraftbed.kafka.common.release.Internals.call;
 import static kraftbed.kafka.common.release.Internals.set;
@@ -51,6 +52,15 @@ public final class OfGroups {
         }
     }
 
+    /** A member that keeps its assignor does not change the choice between two assignors with one member each. */
+    @Around(value = "org.apache.kafka.coordinator.group.GroupMetadataManager.hasPreferredServerAssignorChanged",
+        isOptional = true)
+    public static Object hasPreferredServerAssignorChanged(Invocation call) throws Throwable {
+        return (boolean) call.proceed() && !(haveSame("serverAssignorName", call.arguments()[1], call.arguments()[2])
+            && hasTiedAssignors(call.arguments()[0])
+            && TIED_ASSIGNORS_NEVER_SETTLE.acts("start a rebalance although no member has changed its assignor"));
+    }
+
     /** A request with the stored epoch of a share partition, and without a start offset, changes nothing. */
     @Around(value = "org.apache.kafka.coordinator.share.ShareCoordinatorShard.initializeState", isOptional = true)
     public static Object initializeState(Invocation call) throws Throwable {
@@ -87,6 +97,10 @@ public final class OfGroups {
     /** The group of any type with this id, or null. */
     static Object groupOf(Object coordinator, Object id) {
         return ((Map<?, ?>) valueOf(coordinator, "groups")).get(id);
+    }
+
+    private static boolean hasTiedAssignors(Object group) {
+        return List.copyOf(((Map<?, ?>) valueOf(group, "serverAssignors")).values()).equals(List.of(1, 1));
     }
 
     private static boolean haveSame(String getter, Object left, Object right) {
