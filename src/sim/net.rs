@@ -7,6 +7,7 @@
 //! *Datagram mode* (only between replicas): single frames are lost, duplicated or reordered.
 
 mod datagrams;
+mod disturbances;
 mod holds;
 mod ports;
 
@@ -500,19 +501,6 @@ impl Network {
             self.disturb((from, to), world.now + Duration::from_nanos(delay));
         }
         Duration::from_nanos(delay)
-    }
-
-    /// A fault between a client and a node counts only for the client.
-    fn disturb(&mut self, (from, to): LinkOf, until: Instant) {
-        let last = from.max(to);
-        for host in if last.index() < self.nodes { [from, to] } else { [last, last] } {
-            self.disturbed_until[host.index()] = self.disturbed_until[host.index()].max(Some(until));
-        }
-    }
-
-    /// Whether a connection of this host was reset, or had a delayed packet, at this time or later.
-    pub(crate) fn is_disturbed_since(&self, host: HostId, since: Instant) -> bool {
-        self.disturbed_until[host.index()] >= Some(since)
     }
 
     fn block(&mut self, world: &mut Context<'_>, number: u32, lane: usize, is_cut: bool) {

@@ -29,6 +29,7 @@
 //! - Whole servers do not show their logs. Their clients make `server_calls`, and they may get `file_damage`.
 //! - A server without a TCP of its own uses the simulator's connections as `streams`.
 //! - The author of a server can add a `workload`, `assertions` and `topics`. Its tasks may have `rare_pauses`.
+//!   Its checks may ask for `fault_reports`.
 //! - [`ForeignNodes`] knows which nodes of a world are foreign. Properties that need facts which their cores do not tell are
 //!   not judged.
 
@@ -44,6 +45,7 @@ mod directories;
 pub(crate) mod disk_errors;
 pub(crate) mod entries;
 mod evidence;
+pub(crate) mod fault_reports;
 pub(crate) mod faults;
 pub(crate) mod features;
 pub(crate) mod file_damage;

@@ -1,5 +1,4 @@
-//! The feature `fault_reports`: a core learns which faults touch which machines, so that its own checks can demand a
-//! cause for an error.
+//! Finds the faults in force for [`crate::sim::foreign::fault_reports`].
 //!
 //! Faults end in many places, so the cluster looks at the machines before each message. A fault without a duration,
 //! such as a reset, is in force for one message to each core.
@@ -7,12 +6,11 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use serde::Serialize;
-
 use crate::scenario::Fault;
 use crate::sim::HostId;
 use crate::sim::cluster::Cluster;
 use crate::sim::cluster::faults::Effect;
+use crate::sim::foreign::fault_reports::{Kind, Touch, field_of};
 use crate::sim::foreign::features::Feature;
 use crate::sim::limits::delay_max;
 use crate::time::Instant;
@@ -26,25 +24,6 @@ pub(crate) struct FaultReports {
     wall_offsets_ms: BTreeMap<HostId, i64>,
     /// By core: the time of its last message, and the faults in force then.
     told: BTreeMap<usize, (Instant, Vec<Touch>)>,
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
-struct Touch {
-    node: u32,
-    kind: Kind,
-}
-
-/// The protocol's page describes each kind.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
-#[serde(rename_all = "snake_case")]
-enum Kind {
-    FirstStart,
-    Stop,
-    Network,
-    Delay,
-    Disk,
-    ClockStep,
-    WrongClock,
 }
 
 impl FaultReports {
@@ -89,7 +68,7 @@ impl Cluster<'_> {
         self.roster.nodes().for_each(|node| touches.extend(self.node_faults(node, since)));
         let mut fields = format!(r#","true_now":{}"#, self.pace(to).to_core(self.now.0));
         if touches != before {
-            fields += &format!(r#","faults":{}"#, serde_json::json!(touches));
+            fields += &field_of(&touches);
         }
         self.foreign_nodes.extend_question(fields.as_bytes());
         let now = self.now;
