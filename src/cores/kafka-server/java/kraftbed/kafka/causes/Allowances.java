@@ -52,6 +52,7 @@ import static kraftbed.kafka.causes.Causes.RETENTION;
 import static kraftbed.kafka.causes.Causes.RETRIES;
 import static kraftbed.kafka.causes.Causes.RETRIES_OF_SHARE_STATE;
 import static kraftbed.kafka.causes.Causes.SAME_ANSWER;
+import static kraftbed.kafka.causes.Causes.SECOND_JOIN;
 import static kraftbed.kafka.causes.Causes.SHORT_TIMEOUT;
 import static kraftbed.kafka.causes.Causes.SPARE;
 import static kraftbed.kafka.causes.Causes.THROTTLING;
@@ -207,7 +208,7 @@ final class Allowances {
         server(".*DelegationToken", "DelegationTokenNotFound|DelegationTokenExpired", RANDOM_CALL),
         response(ANY, "TopicAuthorization", FORBIDDEN),
         response("SaslAuthenticate", "SaslAuthentication", RANDOM_CALL),
-        response(".*Telemetry.*", "UnknownSubscriptionId|ThrottlingQuotaExceeded", FAULT, CLOSE));
+        response(".*Telemetry.*", "UnknownSubscriptionId|ThrottlingQuotaExceeded", FAULT, CLOSE, WRONG_CLOCK));
 
     /** Exceptions without an error code. */
     private static final List<Allowance> OF_LOG = List.of(
@@ -226,16 +227,16 @@ final class Allowances {
         logged("NetworkClientUtils.*|BrokerBlockingSender.*", "IO|SocketTimeout|Disconnect", MOVE, DELETED_PARTITION),
         logged(ANY, "UnknownTopicOrPartition|NotLeaderOrFollower|ReplicaNotAvailable",
             calledByAny("Admin.alterReplicaLogDirs")),
-        logged(ANY, "RemoteStorage", setting("tiered_storage")));
+        logged(ANY, "RemoteStorage|RetriableRemoteStorage", setting("tiered_storage")));
 
     private static final List<Allowance> OF_CLIENTS = List.of(
-        client(ALL_BUT_POLL, "Timeout", SHORT_TIMEOUT, FAULT, RETRIES, CLOSE, THROTTLING, FIRST_START, ANY_MOVE,
-            VOTER_CHANGE, FAILED_CALL.and(IN_TRANSACTION)),
+        client(ALL_BUT_POLL, "Timeout|BufferExhausted", SHORT_TIMEOUT, FAULT, RETRIES, CLOSE, THROTTLING, FIRST_START,
+            ANY_MOVE, VOTER_CHANGE, FAILED_CALL.and(IN_TRANSACTION)),
+        // A request to the coordinator waits behind the member's JoinGroup request.
+        client("Consumer.(commit.*|position)", "Timeout", REBALANCE),
         // The kit interrupts an operation of the workload at the operation's timeout.
         client(ANY, "Interrupted|Interrupt", FAULT, RETRIES, THROTTLING),
         client(ALL_BUT_POLL, "Disconnect|Network", FAULT),
-        // An admin client closes the connection of a call whose timeout has passed.
-        client("Admin\\..*", "Disconnect", RETRIES, THROTTLING, FIRST_START, ANY_MOVE, VOTER_CHANGE),
         client(ANY, "UnknownServer", SAME_ANSWER),
         client("Admin\\..*", ANY, SAME_ANSWER),
         client("Admin\\..*", "UnsupportedVersion", RANDOM_CALL),
@@ -243,7 +244,6 @@ final class Allowances {
         // A send ends with a retriable error when its delivery timeout has passed.
         client(TRANSACTION, String.join("|", OF_LEADER, OF_TOPIC, OF_REPLICAS, OF_COORDINATOR, OF_SERVER, OF_SEQUENCE,
             "FencedInstanceId|ConcurrentTransactions|OperationNotAttempted"), SAME_ANSWER),
-        client("Producer.partitionsFor", OF_TOPIC + "|LeaderNotAvailable", SAME_ANSWER),
         client(TRANSACTION, OF_TRANSACTION, answered(OF_TRANSACTION, UNTIL_NOTICED)),
         client(TRANSACTION, "TransactionAborted", called("Producer.abortTransaction|Producer.close", BRIEF)),
         client(TRANSACTION, "CommitFailed", answered(OF_GENERATION + "|" + OF_MEMBER, LONG)),
@@ -253,6 +253,7 @@ final class Allowances {
         client(".*Consumer\\..*", "Kafka", answered(OF_SERVER + "|GroupIdNotFound", UNTIL_NOTICED)),
         client(".*Consumer\\..*", "Wakeup", called("Consumer.wakeup|ShareConsumer.wakeup", UNTIL_NOTICED)),
         client(".*Consumer\\..*", OF_INSTANCE + "|GroupIdNotFound", SAME_ANSWER),
+        client("Consumer.(?!poll).*", String.join("|", OF_LEADER, OF_TOPIC, OF_COORDINATOR), SAME_ANSWER),
         client("Consumer.(poll|position)", "OffsetOutOfRange", SAME_ANSWER),
         client("Consumer.(poll|position)", "LogTruncation", UNNOTICED_LOSS, DELETED_PARTITION),
         client("Consumer.commit.*", "CommitFailed|RebalanceInProgress", REBALANCE, SPARE, FAULT,
@@ -264,7 +265,8 @@ final class Allowances {
 
     private static final List<Allowance> OF_CHECKS = List.of(
         check(Exemption.FENCING, FAULT_OF_SESSION),
-        check(Exemption.UNANSWERED_REQUEST, FAULT, VOTER_CHANGE.and(CLIENT_OF_WORKLOAD), RETRIES_OF_SHARE_STATE),
+        check(Exemption.UNANSWERED_REQUEST, FAULT, VOTER_CHANGE.and(CLIENT_OF_WORKLOAD), RETRIES_OF_SHARE_STATE,
+            SECOND_JOIN),
         // The marker or the coordinator's state may be lost, or the coordinator waits for the time of the beginning.
         check(Exemption.HANGING_TRANSACTION, LOSS, LATE_CLOCK_OF_COORDINATOR),
         check(Exemption.LATE_CLEANING, LATE_CLOCK_OF_LEADER),

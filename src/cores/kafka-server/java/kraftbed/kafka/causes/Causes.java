@@ -96,6 +96,9 @@ final class Causes {
     // Groups and transactions.
     static final Cause FIRST_JOIN = new Cause("a member without an id",
         it -> it.request instanceof JoinGroupRequestData join && join.memberId().isEmpty());
+    static final Cause SECOND_JOIN = new Cause("a later JoinGroup request of the member, which replaces the first",
+        it -> Timeline.has(Fact.JOIN, "", client -> client.equals(it.scope.client()), it.beganMs + 1))
+        .and(new Cause("a request that waits for a rebalance", it -> it.place.matches("(Join|Sync)Group")));
     static final Cause LEAVE = fact("a member that leaves the group", Fact.CALL,
         "Consumer.close|Consumer.unsubscribe|ShareConsumer.close|ShareConsumer.unsubscribe", Causes::isGroup, LONG);
     static final Cause REBALANCE = Cause.anyOf("a change of the group's members or partitions", LEAVE,

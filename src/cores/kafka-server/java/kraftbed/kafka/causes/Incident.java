@@ -54,6 +54,10 @@ public final class Incident {
         return incident;
     }
 
+    public static Incident ofSilence(ApiKeys type, Scope scope, long beganMs) {
+        return new Incident(Site.CHECK, type.name, Exemption.UNANSWERED_REQUEST.name(), scope, beganMs);
+    }
+
     /** The method has the form {@code Producer.send}. */
     public static Incident ofCall(String method, Throwable thrown, Scope scope, long beganMs, Duration timeout) {
         Incident incident = new Incident(Site.CALL, method, nameOf(thrown), scope, beganMs);

@@ -36,6 +36,8 @@ import org.apache.kafka.clients.consumer.ShareConsumer;
 import org.apache.kafka.clients.producer.Callback;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.errors.RetriableException;
+import org.apache.kafka.common.errors.TimeoutException;
 
 /**
  * Stands between the workload and a client of Kafka, and checks the exception and the duration of each call. A call
@@ -166,9 +168,16 @@ public final class Calls implements InvocationHandler {
             checkTime(call);
             Timeline.note(Fact.CALL, name, scope);
             if (error != null) {
-                checkCause(call, Thrown.innermost(error));
+                checkCause(call, decisive(error));
             }
         };
+    }
+
+    /** The innermost exception, unless that is only the last retriable error before a timeout. */
+    private static Throwable decisive(Throwable thrown) {
+        boolean isTimeout =
+            thrown instanceof TimeoutException && Thrown.innermost(thrown) instanceof RetriableException;
+        return isTimeout || thrown.getCause() == null ? thrown : decisive(thrown.getCause());
     }
 
     private void checkCause(Open call, Throwable thrown) {

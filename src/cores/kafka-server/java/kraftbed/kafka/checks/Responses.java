@@ -5,7 +5,6 @@ import static kraftbed.kafka.common.release.Internals.valueOf;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import kraftbed.kafka.causes.Exemption;
 import kraftbed.kafka.causes.Fact;
 import kraftbed.kafka.causes.Incident;
 import kraftbed.kafka.causes.Scope;
@@ -80,6 +79,7 @@ public final class Responses {
         Node node = Node.current();
         if (request instanceof JoinGroupRequestData join) {
             Timeline.note(Fact.JOIN, Subject.group(join.groupId()));
+            Timeline.note(Fact.JOIN, Subject.client(context.header.clientId()));
         }
         if (!(request instanceof ProduceRequestData produce && produce.acks() == 0)) {
             // The request in an envelope is judged at the broker that has forwarded the request.
@@ -131,7 +131,7 @@ public final class Responses {
             if (asked == null || asked.beganMs + waitMs(asked.request) >= lateMs || open.remove(connection) == null) {
                 continue;
             }
-            if (!Exemption.UNANSWERED_REQUEST.covers(asked.scope(), asked.beganMs)) {
+            if (!Incident.ofSilence(asked.header.apiKey(), asked.scope(), asked.beganMs).isAllowed()) {
                 ANSWERS.breaksIn(asked.header.apiKey().name, asked.scope(), "node " + connection.server
                     + " has not answered request " + asked.header.correlationId() + " (" + asked.scope() + ") for "
                     + (node.trueTimeMs() - asked.beganMs) + " ms, without a fault at the machines concerned");
