@@ -17,6 +17,7 @@ import static kraftbed.kafka.causes.Causes.FAILED_CALL;
 import static kraftbed.kafka.causes.Causes.FAULT;
 import static kraftbed.kafka.causes.Causes.FAULT_OF_SESSION;
 import static kraftbed.kafka.causes.Causes.FENCING;
+import static kraftbed.kafka.causes.Causes.FEW_REMOTE_READS;
 import static kraftbed.kafka.causes.Causes.FIRST_JOIN;
 import static kraftbed.kafka.causes.Causes.FIRST_START;
 import static kraftbed.kafka.causes.Causes.FOLDER_MOVE;
@@ -138,6 +139,9 @@ final class Allowances {
         server("Fetch", "OffsetMovedToTieredStorage", setting("tiered_storage")),
         server("Fetch", "FetchSessionIdNotFound|InvalidFetchSessionEpoch", UNNOTICED_FAULT, CLOSE,
             drawn("max.incremental.fetch.session.cache.slots")),
+        // A full queue of remote reads refuses the next read.
+        logged("RemoteLogManager.async.*", "RejectedExecution", FEW_REMOTE_READS),
+        response(".*Fetch|ListOffsets", "UnknownServer", FEW_REMOTE_READS),
         server("Produce", "InvalidTimestamp", WRONG_CLOCK),
         server(ANY, OF_SERVER, DISK),
         server(ANY, "UnknownServer", KNOWN_EXCEPTION));

@@ -69,6 +69,9 @@ final class Causes {
     static final Cause METADATA_LOG = new Cause("the log of the metadata",
         it -> it.scope.topic() == null || it.scope.topic().equals(Topic.CLUSTER_METADATA_TOPIC_NAME));
 
+    // Settings.
+    static final Cause FEW_REMOTE_READS = setting("tiered_storage").and(drawn("remote.log.reader.max.pending.tasks"));
+
     // The calls of the workload.
     static final Cause RANDOM_CALL =
         delayable(reach -> ofClient("a call with random arguments", Fact.RANDOM_CALL, "", reach));

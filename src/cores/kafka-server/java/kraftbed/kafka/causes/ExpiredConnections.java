@@ -23,13 +23,14 @@ public final class ExpiredConnections {
         return expired;
     }
 
-    @Around("org.apache.kafka.clients.InFlightRequests.clearAll")
-    public static Object giveUpRequests(Invocation call) throws Throwable {
-        var requests = (Iterable<?>) call.proceed();
-        if (requests.iterator().hasNext() && (!Configuration.sharesMemory(Node.current())
+    /** A request also fails during the backoff after such a close. */
+    @Around("org.apache.kafka.clients.ClientResponse.wasDisconnected")
+    public static Object wasDisconnected(Invocation call) throws Throwable {
+        boolean isLost = (boolean) call.proceed();
+        if (isLost && (!Configuration.sharesMemory(Node.current())
             || Timeline.has(Fact.EXPIRED_CONNECTION, "", machine -> true, Timeline.nowMs() - Reach.BRIEF.ms()))) {
             Timeline.note(Fact.LOST_REQUEST, Subject.instance(Node.current().id()));
         }
-        return requests;
+        return isLost;
     }
 }

@@ -26,7 +26,7 @@ public enum Fact {
     OPEN_TRANSACTION,
     /** A machine has closed a connection because of the connection's age. */
     EXPIRED_CONNECTION,
-    /** A machine has had a request in flight on such a connection. */
+    /** A machine has lost a request at such a time. */
     LOST_REQUEST,
     NEW_PARTITION,
     DELETED_PARTITION,

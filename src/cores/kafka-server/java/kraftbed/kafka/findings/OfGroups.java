@@ -2,11 +2,9 @@ package kraftbed.kafka.findings;
 
 import static kraftbed.kafka.common.findings.Finding.CLEANUP_DROPS_PENDING_OFFSETS;
 import static kraftbed.kafka.common.findings.Finding.EXPELLED_MEMBER_GETS_FATAL_ERROR;
-import static kraftbed.kafka.common.findings.Finding.LATE_INITIALIZATION_RESETS_SHARE_STATE;
 import static kraftbed.kafka.common.findings.Finding.TIED_ASSIGNORS_NEVER_SETTLE;
 import static kraftbed.kafka.common.findings.Finding.UPGRADE_BEFORE_FIRST_GENERATION_FAILS;
 import static kraftbed.kafka.common.release.Internals.call;
-import static kraftbed.kafka.common.release.Internals.set;
 import static kraftbed.kafka.common.release.Internals.valueOf;
 
 import java.util.List;
@@ -23,8 +21,6 @@ import org.apache.kafka.coordinator.group.classic.ClassicGroupState;
 
 /** The workarounds for findings in groups. */
 public final class OfGroups {
-    private static final long NO_START_OFFSET = -1;
-
     private OfGroups() { }
 
     /** Lets a member with the consumer protocol retry until the classic members have chosen their first assignor. */
@@ -59,25 +55,6 @@ public final class OfGroups {
         return (boolean) call.proceed() && !(haveSame("serverAssignorName", call.arguments()[1], call.arguments()[2])
             && hasTiedAssignors(call.arguments()[0])
             && TIED_ASSIGNORS_NEVER_SETTLE.acts("start a rebalance although no member has changed its assignor"));
-    }
-
-    /** A request with the stored epoch of a share partition, and without a start offset, changes nothing. */
-    @Around(value = "org.apache.kafka.coordinator.share.ShareCoordinatorShard.initializeState", isOptional = true)
-    public static Object initializeState(Invocation call) throws Throwable {
-        Object result = call.proceed();
-        Object request = call.arguments()[0];
-        Object topic = ((List<?>) call(request, "topics")).get(0);
-        Object partition = ((List<?>) call(topic, "partitions")).get(0);
-        boolean isRepeated = ((Map<?, ?>) valueOf(call.receiver(), "shareStateMap")).entrySet().stream()
-            .anyMatch(stored -> haveSame("groupId", stored.getKey(), request)
-                && haveSame("topicId", stored.getKey(), topic) && haveSame("partition", stored.getKey(), partition)
-                && haveSame("stateEpoch", stored.getValue(), partition));
-        if (isRepeated && (long) call(partition, "startOffset") == NO_START_OFFSET
-            && !((List<?>) valueOf(result, "records")).isEmpty()
-            && LATE_INITIALIZATION_RESETS_SHARE_STATE.acts("reset the state of a share partition")) {
-            set(result, "records", List.of());
-        }
-        return result;
     }
 
     /** Keeps a group whose only offsets belong to an open transaction. The result says whether to delete the group. */

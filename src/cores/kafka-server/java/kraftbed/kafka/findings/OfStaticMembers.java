@@ -23,6 +23,8 @@ import org.apache.kafka.image.MetadataImage;
 public final class OfStaticMembers {
     private static final String COORDINATOR = "org.apache.kafka.coordinator.group.GroupMetadataManager.";
     private static final String REASON = "a workaround for the return of a static member";
+    /** During a JoinGroup request. Scala inlines the private methods of this coordinator, so no hook sees them. */
+    private static final ThreadLocal<Object> OLD_COORDINATOR = new ThreadLocal<>();
 
     private OfStaticMembers() { }
 
@@ -74,14 +76,27 @@ public final class OfStaticMembers {
         return call.proceed();
     }
 
-    /** As {@link #joinClassicGroup}, for the default coordinator before 4.0. */
-    @Around(value = "kafka.coordinator.group.GroupCoordinator.updateStaticMemberAndRebalance", isOptional = true)
+    @Around(value = "kafka.coordinator.group.GroupCoordinator.handleJoinGroup", isOptional = true)
     public static Object joinAtOldCoordinator(Invocation call) throws Throwable {
-        Object group = call.arguments()[0];
-        if (valueOf(group, "state").toString().equals("Stable") && (boolean) call(group, "isConsumerGroup")
+        OLD_COORDINATOR.set(call.receiver());
+        try {
+            return call.proceed();
+        } finally {
+            OLD_COORDINATOR.remove();
+        }
+    }
+
+    /** As {@link #joinClassicGroup}, for the default coordinator before 4.0. A second call undoes the first one. */
+    @Around(value = "kafka.coordinator.group.GroupMetadata.replaceStaticMember", isOptional = true)
+    public static Object replaceAtOldCoordinator(Invocation call) throws Throwable {
+        Object group = call.receiver();
+        Object coordinator = OLD_COORDINATOR.get();
+        OLD_COORDINATOR.remove();
+        if (coordinator != null && valueOf(group, "state").toString().equals("Stable")
+            && (boolean) call(group, "isConsumerGroup")
             && needsSecondRound(call(group, "get", call.arguments()[1]),
                 (String) valueOf(group, "protocolName", "value"))) {
-            call(call.receiver(), "prepareRebalance", group, REASON);
+            call(coordinator, "prepareRebalance", group, REASON);
         }
         return call.proceed();
     }

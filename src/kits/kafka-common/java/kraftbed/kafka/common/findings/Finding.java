@@ -64,6 +64,7 @@ public enum Finding {
     REMOVED_VOTER_STOPS_LEADER("drop_acknowledgement"),
     RESPONSE_MEETS_REMOVED_METRICS("allow_removed_metrics"),
     RETRY_AFTER_RESTART_IS_DUPLICATED("allow_resends"),
+    RETRY_IN_NEW_EPOCH_RESETS_SHARE_STATE("skip_second_initialization"),
     SEND_OUTLASTS_DELIVERY_TIMEOUT("allow_blocked_sender"),
     SEQUENCE_OVERFLOW_REORDERS_BATCHES("drain_before_overflow"),
     SHARE_OFFSETS_LACK_THEIR_GROUP("allow_missing_share_group"),
