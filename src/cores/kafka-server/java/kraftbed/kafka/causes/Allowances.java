@@ -132,6 +132,8 @@ final class Allowances {
         server("Produce|WriteTxnMarkers", OF_REPLICAS, LAGGING_REPLICA, MOVE, FAULT),
         server(ANY, "Timeout|Network|BrokerNotAvailable", FAULT, VOTER_CHANGE),
         server(TO_LEADER + "|" + TO_COORDINATOR, "Timeout", MOVE),
+        // The leader waits for the new start of the log in each replica, also in one that is deleted or moves.
+        response("DeleteRecords", "Timeout", DELETED_PARTITION, FOLDER_MOVE),
         server(".*Fetch|DeleteRecords", "OffsetOutOfRange", RETENTION, SPARE, UNNOTICED_LOSS, DELETED_PARTITION,
             UNNOTICED_RANDOM_CALL, OTHER_LEADER.and(FAULT), OTHER_LEADER.and(MOVE)),
         // A consumer reads from a follower that has not got the leader's high watermark yet.
@@ -152,6 +154,8 @@ final class Allowances {
         server(RAFT, "InvalidVoterKey|VoterNotFound|SnapshotNotFound|PositionOutOfRange", FAULT, VOTER_CHANGE),
         // A voter that has lost an election restarts as a candidate of that epoch, whose records its log may have.
         response("Vote", "InvalidRequest", RESTART),
+        // In an upgrade, a node tries the requests of its own release first.
+        response("ApiVersions|UpdateRaftVoter", "UnsupportedVersion", setting("several_cores")),
         server(ANY, "StaleBrokerEpoch|DuplicateBrokerRegistration|BrokerIdNotRegistered", FAULT),
         server("AlterPartition", "InvalidUpdateVersion|IneligibleReplica|NewLeaderElected|InvalidRequest", FAULT, MOVE,
             FIRST_START, NEW_PARTITION, FOLDER_MOVE),
@@ -241,6 +245,7 @@ final class Allowances {
         // The kit interrupts an operation of the workload at the operation's timeout.
         client(ANY, "Interrupted|Interrupt", FAULT, RETRIES, THROTTLING),
         client(ALL_BUT_POLL, "Disconnect|Network", FAULT),
+        client("Admin.deleteRecords", "Timeout|Disconnect", DELETED_PARTITION, FOLDER_MOVE),
         client(ANY, "UnknownServer", SAME_ANSWER),
         client("Admin\\..*", ANY, SAME_ANSWER),
         client("Admin\\..*", "UnsupportedVersion", RANDOM_CALL),

@@ -75,6 +75,7 @@ public enum Finding {
     TRUNCATION_HIDES_VOTER_CHANGES("reread_voters"),
     UNREADY_AUTHORIZER_HAS_NO_ERROR_CODE("allow_unready_authorizer"),
     UNSTARTED_ACCEPTOR_FAILS_TO_CLOSE("allow_unstarted_acceptor"),
+    UNSUBSCRIBED_CONSUMER_JOINS_GROUP("forget_subscription"),
     UPGRADE_BEFORE_FIRST_GENERATION_FAILS("delay_group_upgrade");
 
     private final String workaround;

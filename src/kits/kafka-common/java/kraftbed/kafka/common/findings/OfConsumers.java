@@ -2,6 +2,7 @@ package kraftbed.kafka.common.findings;
 
 import static kraftbed.kafka.common.findings.Finding.LEADER_CHANGE_FAILS_POLL;
 import static kraftbed.kafka.common.findings.Finding.STATIC_LEADER_MISSES_PARTITION;
+import static kraftbed.kafka.common.findings.Finding.UNSUBSCRIBED_CONSUMER_JOINS_GROUP;
 import static kraftbed.kafka.common.release.Internals.call;
 import static kraftbed.kafka.common.release.Internals.set;
 import static kraftbed.kafka.common.release.Internals.valueOf;
@@ -11,6 +12,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import kraftbed.kafka.common.release.Release;
 import kraftbed.kit.Around;
 import kraftbed.kit.Invocation;
 import kraftbed.kit.Node;
@@ -22,11 +25,32 @@ public final class OfConsumers {
     private static final Map<Object, Thread> READERS = new HashMap<>();
     /** The states in {@link #READERS} whose position another thread has invalidated. */
     private static final Set<Object> INVALIDATED = new HashSet<>();
+    /** The members that have unsubscribed since their last poll, before that subscription took effect. */
+    private static final Set<Object> UNSUBSCRIBED = new HashSet<>();
 
     /** The metadata from which a leader has computed its assignment, by group and generation. */
     private final Map<List<Object>, Object> snapshots = new HashMap<>();
 
     private OfConsumers() { }
+
+    @Around(value = INTERNALS + "AbstractMembershipManager.leaveGroup", isOptional = true)
+    public static Object leaveGroup(Invocation call) throws Throwable {
+        if (Release.isAtLeast(4, 0) && pendingJoinOf(call.receiver()).getPlain()) {
+            UNSUBSCRIBED.add(call.receiver());
+        }
+        return call.proceed();
+    }
+
+    /** Keeps a consumer with assigned partitions out of the group that the consumer has unsubscribed from. */
+    @Around(value = INTERNALS + "AbstractMembershipManager.onConsumerPoll", isOptional = true)
+    public static Object onConsumerPoll(Invocation call) throws Throwable {
+        if (UNSUBSCRIBED.remove(call.receiver())
+            && valueOf(call.receiver(), "subscriptions", "subscriptionType").toString().equals("USER_ASSIGNED")
+            && UNSUBSCRIBED_CONSUMER_JOINS_GROUP.acts("let a consumer with assigned partitions join its group")) {
+            pendingJoinOf(call.receiver()).set(false);
+        }
+        return call.proceed();
+    }
 
     /**
      * Gives a returning leader the metadata of the group's assignment, if a topic has grown since. The leader then
@@ -92,5 +116,9 @@ public final class OfConsumers {
 
     private static OfConsumers ofRun() {
         return Node.current().shared(OfConsumers.class, OfConsumers::new);
+    }
+
+    private static AtomicBoolean pendingJoinOf(Object member) {
+        return (AtomicBoolean) valueOf(member, "subscriptionUpdated");
     }
 }
