@@ -12,7 +12,7 @@ use serde::de::DeserializeOwned;
 
 use crate::seeds;
 use crate::support::findings::list_of;
-use crate::support::program::{call, folder, printed, read_json};
+use crate::support::program::{folder, printed, read_json, shell};
 use crate::support::runs::play_shipped;
 
 /// An entry of a table in `tests/cores/mistakes`, whose README describes the fields.
@@ -64,20 +64,19 @@ fn the_judge_catches_each_mistake() {
     let core = cures.fold(format!("{RELEASE} patch:{patch}"), |core, cure| format!("{core} +{cure}"));
     let (mut sweep, mut controls) = (None, BTreeMap::new());
     seeds::all(mistakes.iter().map(|mistake| {
-        let Some(scenario) = &mistake.scenario else {
-            let scenarios = sweep.get_or_insert_with(|| default_sweep(&folder, &patch));
-            let name = format!("kafka-mistakes: {}", mistake.name);
-            return seeds::find(&name, SWEEP_RUNS, |seed| catches(mistake, &scenarios[&seed], &core, seed));
+        let place = mistake.scenario.as_ref().map(|scenario| format!(" in {scenario}"));
+        let runs = if place.is_some() { SHORT_RUNS } else { SWEEP_RUNS };
+        let name = format!("kafka-mistakes: {}{}", mistake.name, place.unwrap_or_default());
+        let mut scenario = |seed: u64| match &mistake.scenario {
+            Some(scenario) => own_or_shipped(scenario),
+            None => sweep.get_or_insert_with(|| default_sweep(&folder))[&seed].clone(),
         };
-        let name = format!("kafka-mistakes: {} in {scenario}", mistake.name);
-        let own = directory().join(format!("scenarios/{scenario}.json"));
-        let scenario = if own.exists() { own.display().to_string() } else { scenario.clone() };
         let core = mistake.settings.iter().fold(core.clone(), |core, (key, value)| format!("{core} +{key}={value}"));
         let (seed, core) = match mistake.allowed_because {
             Some(_) => (1, format!("{core} {}", mistake.flags)),
-            None => (seeds::find(&name, SHORT_RUNS, |seed| catches(mistake, &scenario, &core, seed))?, core),
+            None => (seeds::find(&name, runs, |seed| catches(mistake, &scenario(seed), &core, seed))?, core),
         };
-        let control = controls.entry((scenario, core, seed));
+        let control = controls.entry((scenario(seed), core, seed));
         match control.or_insert_with_key(|(scenario, core, seed)| play_shipped(scenario, core, *seed).outcome.verdict) {
             Verdict::Passed => Ok(seed),
             other => Err(format!("{name}: seed {seed} must pass without the mistake, or with a survivor: {other:?}")),
@@ -98,7 +97,7 @@ fn each_workaround_has_a_mistake_next_to_it() {
     for test in written().into_iter().filter_map(|mistake| mistake.unit_test) {
         let (class, method) = test.split_once('.').expect("a class and a method");
         let search = format!("grep -rq --include {class}.java 'void {method}(' tests/java");
-        crate::support::program::shell(Path::new(crate::ROOT), &search);
+        shell(Path::new(crate::ROOT), &search);
     }
 }
 
@@ -109,11 +108,14 @@ fn catches(mistake: &Mistake, scenario: &str, core: &str, seed: u64) -> Result<u
     if matches!(verdict, Verdict::Violated(_)) && told.contains(&mistake.caught_by) { Ok(seed) } else { Err(told) }
 }
 
-/// The scenario of each seed. The sweep must pass, because all mistakes are off.
-fn default_sweep(folder: &Path, patch: &str) -> BTreeMap<u64, String> {
-    let options = format!("sweep --core kafka-server --seeds {SWEEP_RUNS} --jobs 1 --check-determinism 0 --core-patch");
-    let (code, told) = call(folder, &Vec::from_iter(options.split(' ').chain([patch])));
-    assert_eq!(code, 0, "with all mistakes off: {told}");
+fn own_or_shipped(scenario: &str) -> String {
+    let own = directory().join(format!("scenarios/{scenario}.json"));
+    if own.exists() { own.display().to_string() } else { scenario.to_owned() }
+}
+
+/// The scenario of each seed. With the patch, this sweep would repeat its runs to compare them with the release.
+fn default_sweep(folder: &Path) -> BTreeMap<u64, String> {
+    printed(folder, &format!("sweep --core kafka-server --seeds {SWEEP_RUNS} --jobs 1 --check-determinism 0"), 0);
     let sweep = read_json(&folder.join("sim-results/sweep/sweep.json"));
     let runs = sweep["runs"].as_array().into_iter().flatten().map(|run| {
         let scenario = Path::new(run["scenario"].as_str().expect("a path")).file_stem().expect("a name");
