@@ -55,10 +55,10 @@ fn the_judge_catches_each_mistake() {
     let words = std::env::var("KRAFTBED_MISTAKES").unwrap_or_default();
     let mut mistakes = [written(), generated()].concat();
     mistakes.retain(|it| it.unit_test.is_none());
-    mistakes.retain(|it| words.split(' ').any(|word| it.name.contains(word) || it.file.contains(word)));
-    assert!(!mistakes.is_empty(), "no mistake has one of the words {words}");
     let folder = folder("kafka-server-mistakes");
     let patch = write_patch(&folder, &mistakes);
+    mistakes.retain(|it| words.split(' ').any(|word| it.name.contains(word) || it.file.contains(word)));
+    assert!(!mistakes.is_empty(), "no mistake has one of the words {words}");
     let cures = list_of(RELEASE).findings.into_iter().filter_map(|finding| finding.cure);
     // All runs are played in this process, whose one JVM stays warm.
     let core = cures.fold(format!("{RELEASE} patch:{patch}"), |core, cure| format!("{core} +{cure}"));
@@ -179,7 +179,8 @@ fn write_patch(folder: &Path, mistakes: &[Mistake]) -> String {
         assert!(source.contains(old), "{class} lacks {old}");
         fs::write(file, source.replace(old, &new.replace("$OLD", old))).expect("the source can be changed");
     }
-    fs::copy(directory().join("Mistake.java"), folder.join("patch/Mistake.java")).expect("the folder can be written");
+    fs::copy(directory().join("java/mistakes/Mistake.java"), folder.join("patch/Mistake.java"))
+        .expect("the folder can be written");
     folder.join("patch").display().to_string()
 }
 
