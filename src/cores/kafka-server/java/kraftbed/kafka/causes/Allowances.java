@@ -70,12 +70,14 @@ import static kraftbed.kafka.causes.Causes.answered;
 import static kraftbed.kafka.causes.Causes.called;
 import static kraftbed.kafka.causes.Causes.calledByAny;
 import static kraftbed.kafka.causes.Causes.drawn;
+import static kraftbed.kafka.causes.Causes.repair;
 import static kraftbed.kafka.causes.Causes.setting;
 import static kraftbed.kafka.causes.Reach.BRIEF;
 import static kraftbed.kafka.causes.Reach.LONG;
 import static kraftbed.kafka.causes.Reach.UNTIL_NOTICED;
 import static kraftbed.kafka.common.findings.Finding.COMPACTED_WATERMARK_HAS_NO_SNAPSHOT;
 import static kraftbed.kafka.common.findings.Finding.EXPELLED_MEMBER_FAILS_POLL;
+import static kraftbed.kafka.common.findings.Finding.FIRST_BATCH_IS_OVERTAKEN;
 import static kraftbed.kafka.common.findings.Finding.FOLDER_MOVE_FAILS_REMOTE_COPY;
 import static kraftbed.kafka.common.findings.Finding.FOLDER_MOVE_LOSES_ITS_STATE;
 import static kraftbed.kafka.common.findings.Finding.LISTING_FAILS_AFTER_DISCONNECT;
@@ -87,6 +89,7 @@ import static kraftbed.kafka.common.findings.Finding.RESPONSE_MEETS_REMOVED_METR
 import static kraftbed.kafka.common.findings.Finding.SHARE_OFFSETS_LACK_THEIR_GROUP;
 import static kraftbed.kafka.common.findings.Finding.UNREADY_AUTHORIZER_HAS_NO_ERROR_CODE;
 import static kraftbed.kafka.common.findings.Finding.UNSTARTED_ACCEPTOR_FAILS_TO_CLOSE;
+import static kraftbed.kafka.common.findings.Finding.UPGRADE_BEFORE_FIRST_GENERATION_FAILS;
 
 import java.util.List;
 import java.util.stream.Stream;
@@ -169,12 +172,15 @@ final class Allowances {
         response("InitProducerId|EndTxn", "CoordinatorLoadInProgress", NO_PRODUCER_IDS),
         server(ANY, "ConcurrentTransactions", IN_TRANSACTION),
         // Older clients retry only these errors, so a broker gives them in place of CONCURRENT_TRANSACTIONS.
-        response("Produce", "NotEnoughReplicas", BUSY_TRANSACTION),
+        response("Produce", "NotEnoughReplicas", BUSY_TRANSACTION, IN_TRANSACTION.and(NEW_PARTITION)),
         response("TxnOffsetCommit", OF_COORDINATOR, BUSY_TRANSACTION),
-        server(ANY, OF_TRANSACTION, FENCING, OLD_TRANSACTION, FAULT.and(IN_TRANSACTION), MOVE.and(IN_TRANSACTION),
-            UNNOTICED_LOSS.and(IN_TRANSACTION), WRONG_CLOCK.and(IN_TRANSACTION), FAILED_CALL.and(IN_TRANSACTION)),
-        server("Produce", OF_SEQUENCE + "|InvalidProducerEpoch", RETRIES, FAULT, FAILED_CALL, UNNOTICED_LOSS,
-            DELETED_PARTITION, setting("short_expiry")),
+        server(ANY, OF_TRANSACTION,
+            IN_TRANSACTION.andAnyOf(FENCING, OLD_TRANSACTION, FAULT, MOVE, UNNOTICED_LOSS, WRONG_CLOCK, FAILED_CALL)),
+        // The batches behind a refused one are out of order.
+        server("Produce", OF_SEQUENCE + "|InvalidProducerEpoch", FAULT, FAILED_CALL, UNNOTICED_LOSS, DELETED_PARTITION,
+            MOVE, setting("short_expiry"), answered(String.join("|", OF_LEADER, OF_TOPIC, OF_REPLICAS,
+                "ConcurrentTransactions|OperationNotAttempted|InvalidTxnState|TransactionAbortable"), BRIEF)),
+        server("Produce", OF_SEQUENCE, IN_TRANSACTION.andAnyOf(FENCING, OLD_TRANSACTION)),
         server("WriteTxnMarkers", "InvalidProducerEpoch|TransactionCoordinatorFenced", FAULT, ANY_MOVE, SPARE),
         response("AddPartitionsToTxn", "OperationNotAttempted", UNKNOWN_PARTITION_IN_TRANSACTION),
         response("OffsetFetch", "UnstableOffsetCommit", PENDING_OFFSETS));
@@ -185,10 +191,8 @@ final class Allowances {
         response("JoinGroup", "UnknownMemberId",
             answered("MemberIdRequired", BRIEF).and(drawn("offsets.retention.check.interval.ms"))),
         server(ANY, OF_GENERATION, REBALANCE),
-        server(ANY, OF_GENERATION + "|" + OF_MEMBER, SPARE.and(IN_GROUP), CLOSE, FAULT.and(IN_GROUP),
-            MOVE.and(IN_GROUP), LOSS.and(IN_GROUP)),
-        server(ANY, OF_INSTANCE, LEAVE.and(setting("static_members")), SPARE.and(setting("static_members")),
-            FAULT.and(setting("static_members")), MOVE.and(setting("static_members"))),
+        server(ANY, OF_GENERATION + "|" + OF_MEMBER, IN_GROUP.andAnyOf(SPARE, CLOSE, FAULT, MOVE, LOSS)),
+        server(ANY, OF_INSTANCE, setting("static_members").andAnyOf(LEAVE, SPARE, FAULT, MOVE)),
         server("Share(Fetch|Acknowledge)", "ShareSessionNotFound|InvalidShareSessionEpoch|InvalidRecordState", FAULT,
             ANY_MOVE, LEAVE),
         server(".*Share.*", "FencedStateEpoch", REBALANCE, FAULT, MOVE, SPARE));
@@ -288,8 +292,8 @@ final class Allowances {
 
     /** The errors with which repairs ask for a retry, and the known defects that have no repair. */
     private static final List<Allowance> OF_FINDINGS = List.of(
-        server("Produce", "NotEnoughReplicas", RETRIES.and(setting("await_first_batch"))),
-        server("ConsumerGroupHeartbeat", "CoordinatorLoadInProgress", REBALANCE.and(setting("delay_group_upgrade"))),
+        server("Produce", "NotEnoughReplicas", repair(FIRST_BATCH_IS_OVERTAKEN)),
+        server("ConsumerGroupHeartbeat", "CoordinatorLoadInProgress", repair(UPGRADE_BEFORE_FIRST_GENERATION_FAILS)),
         thrown("Acceptor.\\$anonfun\\$closeAll\\$2", "NullPointer", OWN_START_OR_STOP)
             .knownAs(UNSTARTED_ACCEPTOR_FAILS_TO_CLOSE),
         thrown("TopicBasedRemoteLogMetadataManager.ensureInitializedAndNotClosed", "IllegalState", RECENT_OWN_START)

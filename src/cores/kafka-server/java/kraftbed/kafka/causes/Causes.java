@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import kraftbed.kafka.common.findings.Finding;
 import kraftbed.kafka.findings.OfCoordinatorLoads;
 import kraftbed.kafka.settings.Configuration;
 import kraftbed.kafka.settings.Draws;
@@ -111,19 +112,19 @@ final class Causes {
     static final Cause IN_GROUP =
         new Cause("a group", it -> it.site == Incident.Site.LOG || it.scope.group() != null);
     static final Cause IN_TRANSACTION =
-        new Cause("a transaction", it -> it.site == Incident.Site.LOG || it.scope.transactionalId() != null);
+        new Cause("a transactional id", it -> it.site == Incident.Site.LOG || it.scope.transactionalId() != null);
     static final Cause FENCING = Cause.anyOf("a call that fences the producer",
         fact("", Fact.CALL, "Producer.close", Causes::isTransactionalId, LONG),
-        calledByAny("Admin.fenceProducers|Admin.forceTerminateTransaction")).and(IN_TRANSACTION);
+        calledByAny("Admin.fenceProducers|Admin.forceTerminateTransaction"));
     static final Cause OLD_TRANSACTION = new Cause("a transaction that has outlasted its timeout", it ->
         it.site != Incident.Site.LOG && !Timeline.has(Fact.TRANSACTION_BOUNDARY, "", id -> isTransactionalId(it, id),
-            Timeline.nowMs() - Times.ofTransaction(it.node).toMillis() + BRIEF.ms())).and(IN_TRANSACTION);
+            Timeline.nowMs() - Times.ofTransaction(it.node).toMillis() + BRIEF.ms()));
     static final Cause PENDING_OFFSETS = Cause.anyOf("a transaction with offsets",
         calledByAny("Producer.sendOffsetsToTransaction"), ofPartition("", Fact.OPEN_TRANSACTION, BRIEF));
     static final Cause NO_PRODUCER_IDS = fact("a broker without producer ids", Fact.NO_PRODUCER_IDS, "",
         (it, server) -> server.name().equals(it.node.id()), BRIEF);
 
-    // Earlier errors, each of which has needed its own cause.
+    // Earlier errors, each of which has needed its own cause. No row may let an error be its own cause.
     static final Cause SAME_ANSWER = new Cause("a server has given the client this error",
         it -> answered(it.error, UNTIL_NOTICED).isPresent().test(it));
     static final Cause UNKNOWN_AT_OFFSET_FETCH =
@@ -133,8 +134,8 @@ final class Causes {
     static final Cause RETRIES_OF_SHARE_STATE = fact("a broker that waits for the share coordinator", Fact.ERROR,
         "NotCoordinator|CoordinatorNotAvailable|CoordinatorLoadInProgress|UnknownTopicOrPartition",
         (it, group) -> it.hasShareGroup() && isGroup(it, group), BRIEF);
-    static final Cause BUSY_TRANSACTION = fact("an error of the transaction's coordinator", Fact.ERROR, "",
-        Causes::isTransactionalId, BRIEF);
+    static final Cause BUSY_TRANSACTION = fact("an error of the transaction's coordinator", Fact.REFUSED_REQUEST,
+        "AddPartitionsToTxn", Causes::isTransactionalId, BRIEF);
     static final Cause UNKNOWN_PARTITION_IN_TRANSACTION = fact("an unknown partition in the transaction", Fact.ERROR,
         "UnknownTopicOrPartition", Causes::isTransactionalId, BRIEF);
     static final Cause KNOWN_EXCEPTION = new Cause("a known exception in the server or a controller during the request",
@@ -151,6 +152,12 @@ final class Causes {
     static Cause drawn(String setting) {
         return new Cause("a drawn value of " + setting,
             it -> Draws.ofCluster(it.node).draw(Part.SERVER).containsKey(setting));
+    }
+
+    /** A server logs the repair's exception a moment after the repair, and answers a request that began before. */
+    static Cause repair(Finding finding) {
+        return new Cause("the repair of " + finding.name().toLowerCase() + " in this server",
+            it -> finding.hasActedSince(BRIEF.sinceMs(it)));
     }
 
     static Cause called(String methods, Reach reach) {

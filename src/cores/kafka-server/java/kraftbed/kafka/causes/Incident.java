@@ -91,7 +91,7 @@ public final class Incident {
         List<String> causes = Allowances.of(this).filter(it -> it.finding() == null)
             .flatMap(it -> it.causes().stream()).map(Cause::words).distinct().toList();
         return causes.isEmpty() ? "No cause allows this error here"
-            : "The run has none of this error's causes: " + String.join("; ", causes);
+            : "At this time, the run has none of this error's causes: " + String.join("; ", causes);
     }
 
     /** A logged exception names no subject, so the causes of any subject count. */

@@ -186,7 +186,7 @@ public final class Calls implements InvocationHandler {
             HAS_CAUSE.holds();
         } else {
             HAS_CAUSE.breaksIn(call.method, scope,
-                call.client + " gets " + Thrown.withStack(thrown) + "\n" + incident.missingCauses());
+                call.client + " gets " + Thrown.withStack(thrown, incident.missingCauses()));
         }
     }
 

@@ -50,7 +50,7 @@ public final class Exceptions {
             Incident incident = Incident.ofThread(Incident.Site.LOG, cause);
             if (!incident.isAllowed()) {
                 HAS_CAUSE.breaksIn(Thrown.placeOf(cause), Scope.NONE,
-                    Thrown.withStack(cause) + "\nin the line: " + format + "\n" + incident.missingCauses());
+                    Thrown.withStack(cause, "in the line: " + format, incident.missingCauses()));
             }
         }
     }

@@ -3,6 +3,7 @@ package kraftbed.kafka.findings;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Reads the cause of an exception, and its place in Kafka's code. Both tell one defect from another. */
 public final class Thrown {
@@ -14,8 +15,11 @@ public final class Thrown {
         return thrown.getCause() == null ? thrown : innermost(thrown.getCause());
     }
 
-    public static String withStack(Throwable thrown) {
-        return thrown + framesOf(thrown);
+    /** The remarks stand on lines of their own only below a stack, because only then does a failure show lines. */
+    public static String withStack(Throwable thrown, String... remarks) {
+        String frames = framesOf(thrown);
+        return Stream.concat(Stream.of(thrown + frames), Stream.of(remarks))
+            .collect(Collectors.joining(frames.isEmpty() ? "; " : "\n"));
     }
 
     /** The first frames of Kafka's code, each on a line. */

@@ -1,5 +1,8 @@
 package kraftbed.kafka.common.findings;
 
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import kraftbed.kafka.common.story.Remarks;
 import kraftbed.kit.Core;
 import kraftbed.kit.Node;
@@ -80,6 +83,11 @@ public enum Finding {
 
     private final String workaround;
 
+    /** The true time at which each workaround has last acted on each machine of a run. */
+    private static final class Acts {
+        final Map<List<?>, Long> lastMs = new HashMap<>();
+    }
+
     Finding(String workaround) {
         this.workaround = workaround;
     }
@@ -97,10 +105,20 @@ public enum Finding {
     public boolean acts(String text) {
         boolean isOn = Node.current().isOn(workaround);
         if (isOn) {
+            lastActsMs().put(List.of(workaround, Node.current().id()), Node.current().trueTimeMs());
             Node.current().reportFinding(workaround, name().toLowerCase(), "Kafka would " + text);
         } else {
             Remarks.onDefect(name().toLowerCase(), text);
         }
         return isOn;
+    }
+
+    /** Whether the workaround has acted on the calling machine at this true time or later. */
+    public boolean hasActedSince(long timeMs) {
+        return lastActsMs().getOrDefault(List.of(workaround, Node.current().id()), Long.MIN_VALUE) >= timeMs;
+    }
+
+    private static Map<List<?>, Long> lastActsMs() {
+        return Node.current().shared(Acts.class, Acts::new).lastMs;
     }
 }

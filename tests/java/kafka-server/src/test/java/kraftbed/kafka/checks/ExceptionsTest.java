@@ -31,7 +31,8 @@ class ExceptionsTest {
             each logged exception has a cause, in LogManager.flush: java.lang.NullPointerException: log
             \tat kafka.log.LogManager.flush(Kafka.java:7)
             in the line: Error in {}
-            The run has none of this error's causes: a disk error or a damaged file of the server"""), run.failures);
+            At this time, the run has none of this error's causes: a disk error or a damaged file of the server"""),
+            run.failures);
     }
 
     @Test

@@ -74,8 +74,8 @@ class ResponsesTest {
         produce(null, Errors.KAFKA_STORAGE_ERROR);
         assertEquals(1, run.failures.size());
         assertTrue(run.failures.getFirst().startsWith("each error in a response has a cause, in Produce: the server "
-            + "answers KAFKA_STORAGE_ERROR (client writer, partition numbers-0). The run has none of this error's "
-            + "causes: a disk error at the servers concerned"), run.failures.getFirst());
+            + "answers KAFKA_STORAGE_ERROR (client writer, partition numbers-0). At this time, the run has none of "
+            + "this error's causes: a disk error at the servers concerned"), run.failures.getFirst());
     }
 
     @Test
@@ -88,6 +88,21 @@ class ResponsesTest {
         assertFalse(produce(null, Errors.UNKNOWN_SERVER_ERROR));
         run.passMinute();
         assertFalse(produce(null, Errors.NOT_ENOUGH_REPLICAS));
+    }
+
+    @Test
+    void anErrorIsNoCauseOfItsOwnRepetition() {
+        run.flags.add("await_first_batch");
+        for (Errors error : List.of(Errors.NOT_ENOUGH_REPLICAS, Errors.OUT_OF_ORDER_SEQUENCE_NUMBER)) {
+            run.passMinute();
+            run.touch(Faults.Kind.NETWORK, 0);
+            int allowed = 0;
+            do {
+                Timeline.note(Fact.TRANSACTION_BOUNDARY, Scope.NONE.withTransactionalId("orders").transactionalId());
+                run.nowMs += 100;
+            } while (produce("orders", error) && ++allowed < 200);
+            assertEquals(80, allowed, error + " in the 8 seconds after the fault");
+        }
     }
 
     @Test
