@@ -47,6 +47,7 @@ import static kraftbed.kafka.causes.Causes.OWN_START_OR_STOP;
 import static kraftbed.kafka.causes.Causes.PENDING_OFFSETS;
 import static kraftbed.kafka.causes.Causes.RANDOM_CALL;
 import static kraftbed.kafka.causes.Causes.REBALANCE;
+import static kraftbed.kafka.causes.Causes.RECENT_FIRST_START;
 import static kraftbed.kafka.causes.Causes.RECENT_OWN_START;
 import static kraftbed.kafka.causes.Causes.RESTART;
 import static kraftbed.kafka.causes.Causes.RETENTION;
@@ -308,7 +309,7 @@ final class Allowances {
             calledByAny("Admin.alterShareGroupOffsets")).knownAs(SHARE_OFFSETS_LACK_THEIR_GROUP),
         thrown("ReplicaAlterLogDirsThread.(updateR|r)eassignmentState", "NullPointer", FOLDER_MOVE)
             .knownAs(FOLDER_MOVE_LOSES_ITS_STATE),
-        thrown("AllBrokersStrategy.validateLookupKeys", "IllegalArgument", FAULT)
+        thrown("AllBrokersStrategy.validateLookupKeys", "IllegalArgument", FAULT, RECENT_FIRST_START)
             .knownAs(LISTING_FAILS_AFTER_DISCONNECT),
         thrown("LeaveGroupRequest\\$Builder.<init>", "IllegalArgument",
             called("Admin.removeMembersFromConsumerGroup", LONG))

@@ -28,6 +28,8 @@ final class Causes {
     static final Cause FAULT = disturbance("a fault at the machines concerned", LONG);
     static final Cause UNNOTICED_FAULT = disturbance("a fault that the client has not noticed yet", UNTIL_NOTICED);
     static final Cause FIRST_START = fault("the cluster's start", Incident::machines, BRIEF, Faults.Kind.FIRST_START);
+    static final Cause RECENT_FIRST_START =
+        fault("a client's metadata from the cluster's start", Incident::machines, LONG, Faults.Kind.FIRST_START);
     static final Cause RESTART = fault("a restart", Incident::machines, LONG, Faults.Kind.STOP);
     static final Cause OWN_START_OR_STOP = fault("the server's start or shutdown", Causes::ownNode, BRIEF,
         Faults.Kind.FIRST_START, Faults.Kind.STOP);
