@@ -36,7 +36,7 @@ pub(crate) struct OlderCure {
     cure: Option<String>,
 }
 
-/// What a cure does where the cause of its finding occurs.
+/// The effect of a cure when the cause of its finding occurs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub(crate) enum CureEffect {
