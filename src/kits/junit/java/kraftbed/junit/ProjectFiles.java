@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import kraftbed.jvm.files.Disk;
+import kraftbed.jvm.threads.NodeProcess;
 
 /** The files with which each run begins, because tests read {@code src/test/resources} and write to {@code target}. */
 final class ProjectFiles {
@@ -17,6 +18,14 @@ final class ProjectFiles {
     private static final Pattern SOURCES = Pattern.compile("src/[^/]+/(java|kotlin|scala|groovy)(/.*)?");
 
     private ProjectFiles() { }
+
+    static void mount(NodeProcess process) {
+        try {
+            Disk.of(process).mount(below(System.getProperty("kraftbed.project")));
+        } catch (IOException e) {
+            throw new IllegalStateException(e);
+        }
+    }
 
     /** The project's folder may be null. */
     static List<Disk.Found> below(String project) throws IOException {
