@@ -1,10 +1,11 @@
 package kraftbed.junit;
 
+import java.io.FileDescriptor;
 import java.io.IOException;
-import java.util.List;
 import java.util.Map;
 import kraftbed.host.Launcher;
-import kraftbed.jvm.files.Disk;
+import kraftbed.jvm.classes.ModuleServices;
+import kraftbed.jvm.classes.OriginalMembers;
 import kraftbed.jvm.json.Answer;
 import kraftbed.jvm.threads.ThreadSteps;
 import kraftbed.natives.NativeLibraries;
@@ -18,33 +19,36 @@ public final class Adapter {
 
     public static void main(String[] arguments) throws IOException {
         NativeLibraries.load();
-        // At its first use, Mockito gives the JVM a real file.
-        NativeLibraries.callIfPresent(FORGET_MOCKS);
-        List<Disk.Found> files = ProjectFiles.below(System.getProperty("kraftbed.project"));
+        NativeLibraries.callIfPresent("kraftbed.junit.Mocks.start");
+        OriginalMembers.show();
+        if (Boolean.getBoolean("kraftbed.modules")) {
+            ModuleServices.read();
+        }
         Answer answer = new Answer();
-        Observer observer = new Observer(run -> play(run, files));
-        Launcher.answerMessages(answer, request -> answer.value(answerTo(request, files, observer)));
+        Observer observer = new Observer(Adapter::play);
+        // Standard input is a socket. Options of the JVM and agents may write to standard output.
+        Launcher.answerMessages(FileDescriptor.in, answer, request -> answer.value(answerTo(request, observer)));
     }
 
-    private static Object answerTo(Message request, List<Disk.Found> files, Observer observer) {
+    private static Object answerTo(Message request, Observer observer) {
         return switch (request.text("type")) {
             case "classes" -> Discovery.classesIn(request.texts("roots"));
             case "methods" -> Discovery.methodsOf(request.texts("classes"), request.texts("tags"));
-            case "compare" -> stepsOf(request, files).firstDifference(stepsOf(request, files));
+            case "compare" -> stepsOf(request).firstDifference(stepsOf(request));
             case "explain" -> observer.explain(request);
-            default -> play(new TestRun(request), files);
+            default -> play(new TestRun(request));
         };
     }
 
-    private static ThreadSteps stepsOf(Message request, List<Disk.Found> files) {
+    private static ThreadSteps stepsOf(Message request) {
         TestRun run = new TestRun(request);
         ThreadSteps steps = run.process.recordSteps();
-        play(run, files);
+        play(run);
         return steps;
     }
 
-    private static Map<String, Object> play(TestRun run, List<Disk.Found> files) {
-        Map<String, Object> result = run.play(files);
+    private static Map<String, Object> play(TestRun run) {
+        Map<String, Object> result = run.play();
         NativeLibraries.callIfPresent(FORGET_MOCKS);
         return result;
     }

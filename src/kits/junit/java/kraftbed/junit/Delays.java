@@ -26,6 +26,7 @@ final class Delays {
     private long points;
     private double weight;
     private int count;
+    private int threads;
 
     Delays(LoneProcess process, Plan plan, Story story, Sequel sequel) {
         this.process = process;
@@ -47,13 +48,15 @@ final class Delays {
 
     LoneProcess.Delayer of(Thread thread, long id) {
         Visits visits = new Visits();
+        Visits handovers = new Visits();
+        int elders = threads++;
         return (site, place) -> {
             if (!isOn) {
                 return 0;
             }
             boolean isFirst = visits.isEmpty();
-            int visit = visits.add(place + site.ordinal());
-            return at(thread, new Plan.Moment(site, id, place, visit, isFirst, process.now() - beganMs));
+            int visit = (site == LoneProcess.Site.HANDOVER ? handovers : visits).add(place + site.ordinal());
+            return at(thread, new Plan.Moment(site, id, elders, place, visit, isFirst, process.now() - beganMs));
         };
     }
 
@@ -81,8 +84,10 @@ final class Delays {
         if (sequel != null) {
             sequel.onMoment(moment);
         }
-        points++;
-        weight += 1.0 / moment.visit();
+        if (moment.site() != LoneProcess.Site.HANDOVER) {
+            points++;
+            weight += 1.0 / moment.visit();
+        }
         Delay delay = count < COUNT_MAX ? plan.at(moment) : null;
         int late = 0;
         if (delay != null && process.canWait()) {

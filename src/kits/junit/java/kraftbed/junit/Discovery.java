@@ -11,7 +11,6 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
-import kraftbed.jvm.files.Disk;
 import kraftbed.jvm.threads.LoneProcess;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.engine.support.descriptor.MethodSource;
@@ -41,7 +40,7 @@ final class Discovery implements LoneProcess.Driver {
     static Map<String, Object> methodsOf(List<String> classes, List<String> tags) {
         Discovery found = new Discovery();
         LoneProcess process = new LoneProcess(0, found);
-        LoneProcess.Ending ending = process.run(it -> Disk.of(it).mount(List.of()), MILLIS_MAX, () -> {
+        LoneProcess.Ending ending = process.run(ProjectFiles::mount, MILLIS_MAX, () -> {
             try {
                 found.search(classes, tags);
             } catch (RuntimeException | Error e) {

@@ -1,7 +1,6 @@
 package kraftbed.junit;
 
 import kraftbed.jvm.threads.Draws;
-import kraftbed.jvm.threads.LoneProcess;
 import kraftbed.protocol.Message;
 
 /**
@@ -70,8 +69,7 @@ final class DrawnPlan implements Plan {
     public Delay at(Moment moment) {
         Draws draws = new Draws(salt ^ moment.id());
         Delay lost = moment.elapsedMs() < endMs ? lostTime(moment, draws) : null;
-        boolean isOfThread = moment.site() == LoneProcess.Site.POINT || moment.site() == LoneProcess.Site.WAKE;
-        return lost == null && isOfThread ? reordering(moment, draws) : lost;
+        return lost == null && moment.isOfThread() ? reordering(moment, draws) : lost;
     }
 
     private Delay lostTime(Moment moment, Draws draws) {
@@ -79,6 +77,7 @@ final class DrawnPlan implements Plan {
         boolean isSlow = fraction(Plan.mix(salt + moment.thread())) < slowThreadChance;
         double anyPauseChance = freezeChance + pauseChance + (isSlow ? slowPauseChance : 0);
         return switch (moment.site()) {
+            case HANDOVER -> null;
             case PACKET -> drawn < packetChance ? lasting(Delay.Kind.PACKET, longestMs / 4, draws) : null;
             case SYNC -> drawn < syncChance ? lasting(Delay.Kind.SYNC, longestMs / 4, draws) : null;
             case WAKE -> isSlow && drawn < lateWakeChance ? lasting(Delay.Kind.PAUSE, longestMs, draws) : null;

@@ -1,11 +1,10 @@
 package kraftbed.junit;
 
+import java.lang.reflect.Proxy;
 import kraftbed.jvm.threads.LoneProcess;
 import kraftbed.kit.Intercepts;
 import org.slf4j.Logger;
-import org.slf4j.helpers.FormattingTuple;
 import org.slf4j.helpers.MessageFormatter;
-import org.slf4j.helpers.NOPLogger;
 
 /**
  * Keeps the level of SLF4J's log from changing the schedule. The program sees all levels from DEBUG on as enabled, so
@@ -16,7 +15,7 @@ public final class LogCalls {
 
     @Intercepts
     public static boolean isDebugEnabled(Logger logger) {
-        return isCounted() || logger.isDebugEnabled();
+        return isCounted(logger) || logger.isDebugEnabled();
     }
 
     @Intercepts
@@ -46,7 +45,7 @@ public final class LogCalls {
 
     @Intercepts
     public static boolean isInfoEnabled(Logger logger) {
-        return isCounted() || logger.isInfoEnabled();
+        return isCounted(logger) || logger.isInfoEnabled();
     }
 
     @Intercepts
@@ -76,7 +75,7 @@ public final class LogCalls {
 
     @Intercepts
     public static boolean isWarnEnabled(Logger logger) {
-        return isCounted() || logger.isWarnEnabled();
+        return isCounted(logger) || logger.isWarnEnabled();
     }
 
     @Intercepts
@@ -106,7 +105,7 @@ public final class LogCalls {
 
     @Intercepts
     public static boolean isErrorEnabled(Logger logger) {
-        return isCounted() || logger.isErrorEnabled();
+        return isCounted(logger) || logger.isErrorEnabled();
     }
 
     @Intercepts
@@ -135,7 +134,7 @@ public final class LogCalls {
     }
 
     private static void write(Runnable toProject, Logger logger, Log.Level level, String text, Object... values) {
-        if (isCounted()) {
+        if (isCounted(logger)) {
             TestRun.current().log.add(level, () -> lineOf(logger, MessageFormatter.arrayFormat(text, values)));
             LoneProcess.current().mute(toProject);
         } else {
@@ -143,14 +142,18 @@ public final class LogCalls {
         }
     }
 
-    private static boolean isCounted() {
-        return TestRun.current() != null && !LoneProcess.current().isMuted();
+    /** A test stubs and verifies the calls of a mocked logger, so such a logger gets exactly the program's calls. */
+    private static boolean isCounted(Logger logger) {
+        return TestRun.current() != null && !LoneProcess.current().isMuted() && !(logger instanceof Proxy)
+            && !logger.getClass().getName().contains("Mock");
     }
 
-    private static String lineOf(Logger logger, FormattingTuple line) {
+    /** Before SLF4J 1.6, a formatted line is a string. */
+    private static String lineOf(Logger logger, Object line) {
         // A project without a backend has one logger for all classes.
-        String name = logger instanceof NOPLogger ? Frames.here(1).getFirst().getClassName() : "" + logger.getName();
-        return name.substring(name.lastIndexOf('.') + 1) + ": " + line.getMessage()
-            + (line.getThrowable() == null ? "" : "\n" + Failure.textOf(line.getThrowable()));
+        String name = "NOP".equals(logger.getName()) ? Frames.here(1).getFirst().getClassName() : "" + logger.getName();
+        return name.substring(name.lastIndexOf('.') + 1) + ": "
+            + (line == null || line instanceof String ? line : AnyVersion.ask(line, "getMessage")
+                + (AnyVersion.ask(line, "getThrowable") instanceof Throwable it ? "\n" + Failure.textOf(it) : ""));
     }
 }

@@ -1,5 +1,7 @@
 package kraftbed.junit;
 
+import static kraftbed.junit.AnyVersion.ask;
+
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassHierarchyResolver;
 import java.lang.classfile.ClassModel;
@@ -7,24 +9,42 @@ import java.lang.classfile.ClassTransform;
 import java.lang.classfile.CodeTransform;
 import java.lang.constant.ConstantDescs;
 import java.lang.reflect.Field;
-import java.util.List;
+import java.util.Arrays;
+import kraftbed.jvm.Boot;
 import kraftbed.jvm.threads.Sim;
+import kraftbed.jvm.threads.ThreadHooks;
 import kraftbed.kit.Around;
 import kraftbed.kit.Invocation;
-import org.mockito.Mockito;
-import org.mockito.internal.util.concurrent.WeakConcurrentMap;
-import org.mockito.mock.MockCreationSettings;
 
-/** Mockito generates and changes classes once for the whole JVM. A run must not notice whether it is the first. */
+/**
+ * Mockito generates and changes classes once for the whole JVM. A run must not notice whether it is the first.
+ *
+ * <p>The class path may have any version of Mockito, or none, so this class names no type of Mockito.
+ */
 public final class Mocks {
     private static final String MAKER = "org.mockito.internal.creation.bytebuddy.";
     private static final String GENERATOR = MAKER + "TypeCachingBytecodeGenerator.";
 
     private Mocks() { }
 
-    /** Mockito's table of mocks would keep the whole run alive. The first call also starts Mockito. */
+    /** At its first use, Mockito gives the JVM a real file. */
+    public static void start() {
+        if (ClassLoader.getSystemResource("org/mockito/cglib/core/ReflectUtils.class") != null) {
+            // Mockito 1 calls ClassLoader.defineClass by reflection.
+            Boot.openToClassPath("java.lang");
+        }
+        forget();
+    }
+
+    /** Mockito's table of mocks would keep the whole run alive. */
     public static void forget() {
-        Mockito.framework().clearInlineMocks();
+        try {
+            Class.forName("org.mockito.internal.util.MockUtil");
+            ask(Class.forName("org.mockito.Mockito").getMethod("framework").invoke(null), "clearInlineMocks");
+        } catch (ReflectiveOperationException | IllegalStateException | LinkageError e) {
+            // Mockito is absent, or of version 1. If it cannot start, each test with a mock reports that error.
+            return;
+        }
     }
 
     /** Newer releases only disable their mocks. With equal identity hashes, each entry slows all later runs down. */
@@ -33,8 +53,15 @@ public final class Mocks {
         if (!Sim.isOn()) {
             Field mocks = call.receiver().getClass().getDeclaredField("mocks");
             mocks.setAccessible(true);
-            ((WeakConcurrentMap<?, ?>) mocks.get(call.receiver())).clear();
+            ask(mocks.get(call.receiver()), "clear");
         }
+        return call.proceed();
+    }
+
+    /** Mockito has no scheduling points, but another thread may call the mock just before the test verifies it. */
+    @Around(value = "org.mockito.internal.verification.MockAwareVerificationMode.getMock", isOptional = true)
+    public static Object verify(Invocation call) throws Throwable {
+        ThreadHooks.handOver();
         return call.proceed();
     }
 
@@ -43,16 +70,16 @@ public final class Mocks {
         GENERATOR + "mockClassStatic", GENERATOR + "mockClassConstruction"}, isOptional = true)
     public static Object generate(Invocation call) throws Throwable {
         Object wanted = call.arguments()[0];
-        Class<?> type = wanted instanceof MockCreationSettings<?> mock ? mock.getTypeToMock() : (Class<?>) wanted;
+        Class<?> type = (Class<?>) (wanted instanceof Class ? wanted : ask(wanted, "getTypeToMock"));
         Class.forName(type.getName(), true, type.getClassLoader());
         // The name seeds the random suffix of the generated class.
-        Sim.beginShared("a mock of " + (wanted instanceof MockCreationSettings<?> mock ? List.of(type,
-            mock.getExtraInterfaces(), mock.getSerializableMode(), mock.isStripAnnotations()) : type));
-        try {
-            return call.proceed();
-        } finally {
-            Sim.endShared();
-        }
+        return proceedShared(call, "a mock of " + (wanted == type ? type : Arrays.asList(type,
+            ask(wanted, "getExtraInterfaces"), ask(wanted, "getSerializableMode"), ask(wanted, "isStripAnnotations"))));
+    }
+
+    @Around(value = "org.mockito.cglib.core.AbstractClassGenerator.create", isOptional = true)
+    public static Object generateWithCglib(Invocation call) throws Throwable {
+        return proceedShared(call, "a mock of Mockito 1");
     }
 
     /** The JVM verifies each class that an agent changes, and the kit's classes have no stack maps. */
@@ -69,5 +96,14 @@ public final class Mocks {
         ClassModel type = files.parse(changed);
         Probes.findTargets(type);
         return files.transformClass(type, ClassTransform.transformingMethodBodies(CodeTransform.ACCEPT_ALL));
+    }
+
+    private static Object proceedShared(Invocation call, String name) throws Throwable {
+        Sim.beginShared(name);
+        try {
+            return call.proceed();
+        } finally {
+            Sim.endShared();
+        }
     }
 }

@@ -12,14 +12,20 @@ interface Plan {
     /**
      * A moment at which one thread can be delayed.
      *
+     * @param elders the number of threads that the run has started before this thread
      * @param visit counts the thread's moments at this site and place, from 1
      * @param isFirst whether this is the thread's first moment in the test's method
      * @param elapsedMs since the beginning of the test's method
      */
-    record Moment(LoneProcess.Site site, long thread, int place, int visit, boolean isFirst, long elapsedMs) {
+    record Moment(LoneProcess.Site site, long thread, int elders, int place, int visit, boolean isFirst,
+        long elapsedMs) {
         /** Most moments keep their id when other delays are left out. JavaScript can hold such a number. */
         long id() {
             return mix(mix(thread + site.ordinal()) + ((long) place << Integer.SIZE) + visit) >>> 11;
+        }
+
+        boolean isOfThread() {
+            return site == LoneProcess.Site.POINT || site == LoneProcess.Site.WAKE;
         }
     }
 
@@ -28,7 +34,8 @@ interface Plan {
 
     static Plan of(Message request) {
         if (request.fields().get("calm") instanceof Message calm) {
-            return new DrawnPlan(request.number("seed"), calm);
+            long seed = request.number("seed");
+            return AgePlan.takes(seed) ? new AgePlan(seed) : new DrawnPlan(seed, calm);
         }
         Map<Long, Delay> listed = new HashMap<>();
         for (Message delay : request.messages("delays")) {

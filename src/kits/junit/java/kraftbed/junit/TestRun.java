@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
-import kraftbed.jvm.files.Disk;
 import kraftbed.jvm.threads.LoneProcess;
 import kraftbed.kit.Around;
 import kraftbed.kit.Invocation;
@@ -99,9 +98,8 @@ public final class TestRun implements LoneProcess.Driver, TestExecutionListener 
         }
     }
 
-    Map<String, Object> play(List<Disk.Found> files) {
-        LoneProcess.Ending ending =
-            process.run(it -> Disk.of(it).mount(files), request.number("limit_ms"), this::execute);
+    Map<String, Object> play() {
+        LoneProcess.Ending ending = process.run(ProjectFiles::mount, request.number("limit_ms"), this::execute);
         String first = ending.text().lines().findFirst().orElse("");
         switch (ending.reason()) {
             case FINISHED -> { }
@@ -116,6 +114,7 @@ public final class TestRun implements LoneProcess.Driver, TestExecutionListener 
             "0x%016x".formatted(process.digest()), "virtual_ms", process.now(), "size", delays.size(), "delays",
             delays.told(), "uncaught", uncaught, "log", log.lines(), "sequel",
             sequel == null ? List.of() : sequel.moments));
+        result.put("limits", MetLimits.of(process, exception));
         return result;
     }
 

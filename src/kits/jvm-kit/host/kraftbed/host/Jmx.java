@@ -8,6 +8,7 @@ import java.lang.reflect.Proxy;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import javax.management.InstanceAlreadyExistsException;
 import javax.management.InstanceNotFoundException;
 import javax.management.JMException;
@@ -46,7 +47,7 @@ public final class Jmx implements InvocationHandler {
         }
         ObjectName name = real == null && arguments != null && arguments[arguments.length - 1] instanceof ObjectName it
             && !it.getDomain().startsWith("java.") && !it.getDomain().startsWith("com.sun.") ? it : null;
-        return switch (name == null || arguments[0] instanceof MBeanRegistration ? "" : method.getName()) {
+        return switch (name == null || needsRealServer(arguments[0]) ? "" : method.getName()) {
             case "isRegistered" -> waiting.containsKey(name);
             case "registerMBean" -> {
                 if (waiting.putIfAbsent(name, arguments[0]) != null) {
@@ -69,6 +70,16 @@ public final class Jmx implements InvocationHandler {
                 }
             }
         };
+    }
+
+    /** A test may expect the refusal of an object that is no bean. */
+    private static boolean needsRealServer(Object bean) {
+        return bean instanceof MBeanRegistration || Sim.process().lone() != null && !(bean instanceof ObjectName)
+            && (bean == null || Stream.of(bean.getClass().getInterfaces()).noneMatch(Jmx::isOfBean));
+    }
+
+    private static boolean isOfBean(Class<?> type) {
+        return type.getName().endsWith("MBean") || type.getName().endsWith("MXBean");
     }
 
     /** A registration calls the program's bean, so threads can switch here. */

@@ -89,17 +89,16 @@ public final class Launcher extends Simulator {
         Map<String, Object> declared = new TreeMap<>(assertions);
         declared.put("checklists", checklists);
         Answer answer = new Answer();
-        answerMessages(answer, new Conversation(core, new Hello(core, declared), answer)::answer);
+        answerMessages(FileDescriptor.out, answer, new Conversation(core, new Hello(core, declared), answer)::answer);
     }
 
     /** Ends the adapter's {@code main}. The handler adds one object to the answer for each message. */
-    public static void answerMessages(Answer answer, Consumer<Message> handler) {
+    public static void answerMessages(FileDescriptor to, Answer answer, Consumer<Message> handler) {
         MainValues.end();
         System.setProperty(TEMPORARY, TEMPORARY_OF_NODES);
         Landlock.forbidNetwork();
         try {
-            Conversation.serve(
-                new FileInputStream(FileDescriptor.in), new FileOutputStream(FileDescriptor.out), answer, handler);
+            Conversation.serve(new FileInputStream(FileDescriptor.in), new FileOutputStream(to), answer, handler);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -15,6 +15,11 @@ public final class Boot {
         Disk.boot();
     }
 
+    /** Has the effect of {@code --add-opens} for this package of java.base. */
+    public static void openToClassPath(String name) {
+        Modules.addOpensToAllUnnamed(Object.class.getModule(), name);
+    }
+
     /** The JVM's options reach only the class path and the JDK. A program may define further modules. */
     private static void exportToAllModules() {
         Module base = Object.class.getModule();

@@ -23,6 +23,7 @@ import java.lang.constant.MethodTypeDesc;
 import java.lang.reflect.AccessFlag;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -106,6 +107,9 @@ final class ClassRewrite {
             if (statics != null) {
                 statics.addMembers(copy);
             }
+            if (options.tests != null) {
+                TestCode.addNotes(copy, type);
+            }
         }));
     }
 
@@ -113,11 +117,14 @@ final class ClassRewrite {
         return method.code().orElse(null) instanceof CodeModel code && (statics != null && statics.changes(method)
             || Bytecode.has(method, ClassFile.ACC_SYNCHRONIZED) || !code.exceptionHandlers().isEmpty()
             || runsOnce(method) || ThreadEntry.isPossible(method)
-            || Bytecode.hasInstruction(method, it -> isPoint(it) || replacement(method, it) != null));
+            || Bytecode.hasInstruction(method,
+                it -> isPoint(it) || hasTestCode(method, it) || replacement(method, it) != null));
     }
 
+    /** The constants of a shared class must not get the identity hashes of the first run. */
     private boolean runsOnce(MethodModel method) {
-        return options.tests != null && Bytecode.isInitializer(method) && options.tests.isShared(name);
+        return options.tests != null && Bytecode.isInitializer(method)
+            && (options.tests.isShared(name) || hasPlainPoints && statics == null);
     }
 
     private void addMethod(ClassBuilder copy, MethodModel method) {
@@ -139,11 +146,17 @@ final class ClassRewrite {
         if (isPoint(element)) {
             addPoint(code);
         }
-        if (replacement(method, element) instanceof Consumer<CodeBuilder> other) {
-            other.accept(code);
+        Consumer<CodeBuilder> own = Objects.requireNonNullElse(replacement(method, element), it -> it.with(element));
+        if (hasTestCode(method, element)) {
+            TestCode.write(code, method, (InvokeInstruction) element, () -> own.accept(code));
         } else {
-            code.with(element);
+            own.accept(code);
         }
+    }
+
+    private boolean hasTestCode(MethodModel method, CodeElement element) {
+        return isListed && hasPlainPoints && element instanceof InvokeInstruction call
+            && TestCode.surrounds(method, call);
     }
 
     private void addPoint(CodeBuilder code) {

@@ -50,6 +50,7 @@ final class JdkRules {
     /** The same for the classes of other modules whose statics hold threads, sockets, files or random numbers. */
     private static final Pattern OWN_STATICS = Pattern.compile("java/io/DeleteOnExitHook"
         + "|java/lang/ApplicationShutdownHooks|java/util/SplittableRandom"
+        + "|sun/awt/AppContext|javax/imageio/ImageIO|com/sun/imageio/stream/StreamCloser"
         + "|java/lang/management/ManagementFactory|javax/management/MBeanServer(Factory|Delegate)"
         + "|com/sun/jmx/(mbeanserver/MXBeanLookup|remote/internal/.*)"
         + "|jdk/internal/(random/.*|vm/ThreadContainers\\$RootContainer\\$.*)"
@@ -73,10 +74,11 @@ final class JdkRules {
         + "|Thread|Throwable|VirtualThread|(invoke|ref|reflect)/.*)"
         + "|jdk/internal/((foreign|jimage|loader|perf|reflect|util|vm/vector)/.*|vm/(Continuation|ForeignLinker).*"
         + "|misc/(CDS|PreviewFeatures|ScopedMemoryAccess|Unsafe|VM))"
+        + "|com/sun/imageio/.*|sun/awt/image/.*|sun/java2d/(SurfaceData|(cmm|loops|pipe)/.*)"
         + "|jdk/jfr/.*|sun/instrument/.*|sun/nio/ch/NativeSocketAddress");
     /** These native methods give facts of the platform, as do all that a class initializer calls. */
     private static final Pattern HARMLESS_METHODS = Pattern.compile("fdVal|setfdVal|fdLimit|iovMax|writevMax|getcwd"
-        + "|getHandle|getAppend|allocationGranularity0|get(Lower|Upper)0|(should|can)[A-Z]\\w+|findSignal0"
+        + "|initIDs|getHandle|getAppend|allocationGranularity0|get(Lower|Upper)0|(should|can)[A-Z]\\w+|findSignal0"
         + "|\\w*(Supported|Available)0?|supportPendingSignals0|getMemory(Pools|Managers)0|get(All|Internal)?Flag\\w+");
     /** In a node, the counters of these classes are zero, and their switches have no effect. */
     private static final Pattern COUNTERS = Pattern.compile("sun/management/.*|sun/rmi/transport/GC"

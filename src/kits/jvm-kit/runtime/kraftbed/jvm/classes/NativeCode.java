@@ -32,13 +32,13 @@ public final class NativeCode {
     @Hook(value = {"java/lang/Runtime.load0", "java/lang/Runtime.loadLibrary0"}, when = "isOutsideJdk", from = 1)
     public static void load(Runtime runtime, Class<?> caller, String name) {
         if (!LOADED.contains(name)) {
-            throw MissingLibrary.refusal("a simulated node cannot load " + name);
+            throw MissingLibrary.refusal("load " + name);
         }
     }
 
     @Hook({"jdk/internal/foreign/abi/AbstractLinker.downcallHandle0", "java/lang/foreign/SymbolLookup.libraryLookup"})
     public static Object link() {
-        throw MissingLibrary.refusal("a simulated node cannot link a native function");
+        throw MissingLibrary.refusal("link a native function");
     }
 
     @Hook(value = "java/lang/ClassLoader.loadLibrary", runs = Hook.Runs.AFTER, when = "isOutsideJdk", always = true)

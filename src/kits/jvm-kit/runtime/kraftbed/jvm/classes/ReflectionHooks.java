@@ -46,6 +46,7 @@ public final class ReflectionHooks {
     @Hook(value = {CLASS + "getDeclaredFields0", CLASS + "getDeclaredMethods0", CLASS + "getDeclaredConstructors0"},
         runs = Hook.Runs.AFTER, always = true)
     public static Member[] members(Member[] all) {
+        OriginalMembers.restoreModifiers(all);
         int count = 0;
         for (Member member : all) {
             if (!member.getName().endsWith(AddedMethods.SUFFIX)) {

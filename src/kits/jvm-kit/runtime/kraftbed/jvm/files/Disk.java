@@ -1,5 +1,7 @@
 package kraftbed.jvm.files;
 
+import java.io.File;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -9,6 +11,7 @@ import kraftbed.jvm.files.Inode.Entry;
 import kraftbed.jvm.json.Answer;
 import kraftbed.jvm.system.RandomHooks;
 import kraftbed.jvm.threads.Fiber;
+import kraftbed.jvm.threads.Limit;
 import kraftbed.jvm.threads.LoneProcess;
 import kraftbed.jvm.threads.NodeProcess;
 import kraftbed.jvm.threads.ProcessLocal;
@@ -21,13 +24,14 @@ import sun.nio.fs.Errno;
 /**
  * The files of one process, by the protocol's features {@code directories} and {@code disk_errors}.
  *
- * <p>Each change is an output. Only a sync waits for the simulator. The working directory is the root.
+ * <p>Each change is an output. Only a sync waits for the simulator. The working directory of a node is the root.
  */
 public final class Disk {
     static final long ROOT = 1;
     static final int NAME_LETTERS_MAX = 255;
     /** The simulator's limit. */
     private static final long FILE_BYTES_MAX = 128 << 20;
+    private static final int LINKS_MAX = 40;
     private static final int UMASK = 022;
     private static final ProcessLocal<Disk> OF_PROCESS = new ProcessLocal<>() {
         @Override
@@ -40,6 +44,9 @@ public final class Disk {
     private final NodeProcess process;
     private final Inode root = new Inode(ROOT, true);
     private final Map<Long, Sync> syncs = new HashMap<>();
+    /** Empty, or with a slash at its end. */
+    private String workingFolder = "";
+    private int linksFollowed;
     private long inodes = ROOT;
     private long syncsBegun;
     private int fullOneIn;
@@ -77,8 +84,18 @@ public final class Disk {
         return OF_PROCESS.get();
     }
 
+    /** The disk of a test begins with real files, and with these folders. Changes stay in the process. */
+    public void mount(RealFile real, Path working, List<Path> folders) {
+        root.real = real;
+        workingFolder = working + "/";
+        mount(List.of());
+        folders.forEach(folder -> createFolders(working.resolve(folder)));
+    }
+
     public void mount(List<Found> tree) {
         root.devices = newInode(true);
+        // A project may lie in /dev/shm.
+        root.devices.real = root.children().remove("dev") instanceof Inode real ? real.real : null;
         root.devices.links.add(new Entry(root, "dev"));
         for (Inode.Device device : Inode.Device.values()) {
             Inode inode = device == Inode.Device.FOLDER ? root.devices : newInode(false);
@@ -97,7 +114,7 @@ public final class Disk {
         } catch (Errno e) {
             throw new IllegalArgumentException("the field `tree` names a file before its directory", e);
         }
-        if (!root.children.containsKey("tmp")) {
+        if (!root.children().containsKey("tmp")) {
             new Entry(root, "tmp").link(newInode(true));
             process.output("make_directory").text("file", "tmp").flag("durable", true).end();
         }
@@ -124,27 +141,30 @@ public final class Disk {
         failsNextWrite = fails;
     }
 
-    /** Follows a path up to its last name. */
+    /** Follows a path up to its last name, which may be a symbolic link. */
     Entry entry(String path) throws Errno {
-        Entry entry = new Entry(root, ".");
-        for (int from = 0, to; from < path.length(); from = to + 1) {
-            to = path.indexOf('/', from);
-            to = to < 0 ? path.length() : to;
-            if (to > from) {
-                Inode directory = entry.inode();
-                check(directory != null, Errno.ENOENT);
-                check(directory.isDirectory(), Errno.ENOTDIR);
-                check(to - from <= NAME_LETTERS_MAX, Errno.ENAMETOOLONG);
-                entry = new Entry(directory, path.substring(from, to));
-            }
-        }
-        return entry;
+        linksFollowed = 0;
+        return walk(root, path.startsWith("/") ? path : workingFolder + path);
+    }
+
+    /** Also follows a link at the end of the path. */
+    Entry target(String path) throws Errno {
+        return follow(entry(path));
     }
 
     Inode find(String path) throws Errno {
-        Inode inode = entry(path).inode();
-        check(inode != null, Errno.ENOENT);
-        return inode;
+        return existing(target(path));
+    }
+
+    /** The link itself, if the path ends with one. */
+    Inode findLink(String path) throws Errno {
+        return existing(entry(path));
+    }
+
+    String realPath(String path) throws Errno {
+        Entry entry = target(path);
+        Inode inode = existing(entry);
+        return inode == root ? "/" : "/" + (inode.isDirectory() ? inode.path() : entry.path());
     }
 
     Inode create(String path, boolean isDirectory, int permissions) throws Errno {
@@ -162,7 +182,7 @@ public final class Disk {
     }
 
     void link(String from, String to) throws Errno {
-        Inode inode = find(from);
+        Inode inode = findLink(from);
         Entry entry = freeEntry(to);
         check(!inode.isDirectory() && inode.device == null, Errno.EPERM);
         change("link", inode.path()).text("to", entry.path()).end();
@@ -170,8 +190,8 @@ public final class Disk {
     }
 
     void remove(String path) throws Errno {
-        Inode inode = find(path);
-        check(!inode.isDirectory() || inode.children.isEmpty(), Errno.ENOTEMPTY);
+        Inode inode = findLink(path);
+        check(!inode.isDirectory() || inode.children().isEmpty(), Errno.ENOTEMPTY);
         Entry entry = namedEntry(path);
         change("remove", entry.path()).end();
         entry.unlink();
@@ -180,7 +200,7 @@ public final class Disk {
     void rename(String from, String to) throws Errno {
         Entry source = namedEntry(from);
         Entry target = namedEntry(to);
-        Inode inode = find(from);
+        Inode inode = findLink(from);
         Inode replaced = target.inode();
         if (inode == replaced) {
             return;
@@ -189,19 +209,20 @@ public final class Disk {
         if (replaced != null) {
             check(!replaced.contains(source.directory()), Errno.ENOTEMPTY);
             check(inode.isDirectory() == replaced.isDirectory(), inode.isDirectory() ? Errno.ENOTDIR : Errno.EISDIR);
-            check(!replaced.isDirectory() || replaced.children.isEmpty(), Errno.ENOTEMPTY);
+            check(!replaced.isDirectory() || replaced.children().isEmpty(), Errno.ENOTEMPTY);
         }
         change("rename", source.path()).text("to", target.path()).end();
         source.unlink();
         target.link(inode);
     }
 
-    /** In any order, as on a real disk. */
+    /** In any order, as on a real disk. A real folder has one order, because tests take their cases from it. */
     String[] list(String path) throws Errno {
         Inode directory = find(path);
         check(directory.isDirectory(), Errno.ENOTDIR);
-        String[] names = directory.children.keySet().toArray(new String[0]);
-        for (int i = 1; i < names.length; i++) {
+        directory.onAccess(Inode.READ);
+        String[] names = directory.children().keySet().toArray(new String[0]);
+        for (int i = 1; directory.real == null && i < names.length; i++) {
             int other = process.random().below(i + 1);
             String name = names[i];
             names[i] = names[other];
@@ -242,9 +263,7 @@ public final class Disk {
 
     /** A write that cannot fail. */
     void store(Inode file, long at, byte[] bytes) {
-        if (at + bytes.length > FILE_BYTES_MAX) {
-            throw Unsupported.call("a file of more than 128 MiB");
-        }
+        checkSize(at + bytes.length);
         file.write(at, bytes);
         file.modifiedMs = process.wallClock();
         mappings.show(file, at, bytes);
@@ -294,6 +313,55 @@ public final class Disk {
         }
     }
 
+    static void checkSize(long bytes) {
+        if (bytes > FILE_BYTES_MAX) {
+            throw Unsupported.call("a file of more than 128 MiB");
+        }
+    }
+
+    private Entry walk(Inode start, String path) throws Errno {
+        Entry entry = new Entry(start, ".");
+        for (int from = 0, to; from < path.length(); from = to + 1) {
+            to = path.indexOf('/', from);
+            to = to < 0 ? path.length() : to;
+            if (to > from) {
+                Inode directory = existing(follow(entry));
+                check(directory.isDirectory(), Errno.ENOTDIR);
+                check(to - from <= NAME_LETTERS_MAX, Errno.ENAMETOOLONG);
+                entry = new Entry(directory, path.substring(from, to));
+                if (directory.real != null && directory.real.isPartial && entry.inode() == null) {
+                    Limit.OUTSIDE_FILES.meet(new File(directory.real.path.toString(), path.substring(from)).getPath());
+                }
+            }
+        }
+        return entry;
+    }
+
+    private Entry follow(Entry entry) throws Errno {
+        if (process.lone() == null || !(entry.inode() instanceof Inode link) || link.target == null) {
+            return entry;
+        }
+        check(++linksFollowed <= LINKS_MAX, Errno.ELOOP);
+        return follow(walk(link.target.startsWith("/") ? root : entry.directory(), link.target));
+    }
+
+    private static Inode existing(Entry entry) throws Errno {
+        Inode inode = entry.inode();
+        check(inode != null, Errno.ENOENT);
+        return inode;
+    }
+
+    private void createFolders(Path folder) {
+        for (int i = 1; i <= folder.getNameCount(); i++) {
+            try {
+                create("/" + folder.subpath(0, i), true, 0777);
+            } catch (Errno e) {
+                // The folder exists, or a file is in its way, as on the real disk.
+                continue;
+            }
+        }
+    }
+
     private Answer change(String type, String path) {
         if (Sim.isOn()) {
             Sim.fiber().worked();
@@ -313,6 +381,7 @@ public final class Disk {
         Entry entry = entry(path);
         check(entry.inode() == null, Errno.EEXIST);
         check(entry.directory() != root.devices, Errno.EACCES);
+        entry.directory().onAccess(Inode.WRITE);
         return entry;
     }
 
@@ -320,14 +389,13 @@ public final class Disk {
         Entry entry = entry(path);
         check(!entry.name().equals(".") && !entry.name().equals(".."), Errno.EINVAL);
         check(entry.directory() != root.devices && entry.inode() != root.devices, Errno.EACCES);
+        entry.directory().onAccess(Inode.WRITE);
         return entry;
     }
 
     private Inode newInode(boolean isDirectory) {
         Inode inode = new Inode(++inodes, isDirectory);
-        inode.createdMs = process.wallClock();
-        inode.modifiedMs = inode.createdMs;
-        inode.accessedMs = inode.createdMs;
+        inode.setTimes(process.wallClock());
         return inode;
     }
 }

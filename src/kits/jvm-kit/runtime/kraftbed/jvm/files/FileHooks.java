@@ -13,7 +13,6 @@ public final class FileHooks {
     /** The JDK's bits for a name that exists, and for its kind. */
     private static final int REGULAR = 0b011;
     private static final int DIRECTORY = 0b101;
-    private static final int WRITE = 2;
 
     private interface Change {
         void of(Disk disk) throws Errno;
@@ -27,7 +26,13 @@ public final class FileHooks {
 
     @Hook(value = CALLS + "canonicalize0", when = "isSimulated", from = 1)
     public static String canonicalize(Object system, String path) {
-        return Path.of(path).toAbsolutePath().normalize().toString();
+        try {
+            return Disk.current().realPath(path);
+        } catch (Errno e) {
+            Path missing = Path.of(path).toAbsolutePath();
+            String parent = canonicalize(system, missing.getParent().toString());
+            return Path.of(parent).resolve(missing.getFileName()).normalize().toString();
+        }
     }
 
     @Hook(value = CALLS + "getBooleanAttributes0", when = "isSimulated", from = 1)
@@ -104,7 +109,7 @@ public final class FileHooks {
 
     @Hook(CALLS + "setReadOnly0")
     public static boolean setReadOnly(Object system, File file) {
-        return setPermission(system, file, WRITE, false, false);
+        return setPermission(system, file, Inode.WRITE, false, false);
     }
 
     @Hook(CALLS + "setPermission0")
@@ -129,7 +134,7 @@ public final class FileHooks {
 
     private static Inode find(File file) {
         try {
-            return Disk.current().entry(file.getPath()).inode();
+            return Disk.current().target(file.getPath()).inode();
         } catch (Errno e) {
             return null;
         }

@@ -4,15 +4,20 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.TreeMap;
+import kraftbed.jvm.threads.Draws;
+import kraftbed.jvm.threads.Limit;
 import kraftbed.jvm.threads.Sim;
 
 /** The process's copy of a file or directory, which answers reads. It writes no output. */
 final class Inode {
     static final int BLOCK_BYTES = 4096;
+    /** The bits of {@code access}. */
+    static final int READ = 4;
+    static final int WRITE = 2;
+    /** The real times of files differ between checkouts, so all real files seem a day old at the start. */
+    private static final long AGE_OF_REAL_MS = 86_400_000;
 
     final long number;
-    /** Null for a file. */
-    final TreeMap<String, Inode> children;
     /** The root has none, and neither has a removed file. */
     final List<Entry> links = new ArrayList<>(1);
     /** The simulator keeps none of these four, so a restart resets them. */
@@ -28,6 +33,13 @@ final class Inode {
     Inode devices;
     long size;
     boolean wasMapped;
+    /** Null unless the inode is a symbolic link. */
+    String target;
+    /** The real folder with which a directory begins, or the real file until the first change; otherwise null. */
+    RealFile real;
+    /** Null for a file. */
+    private final TreeMap<String, Inode> children;
+    private boolean hasRealChildren;
     /** Zeros follow, up to the size. */
     private byte[] data = new byte[0];
 
@@ -39,8 +51,8 @@ final class Inode {
             return switch (name) {
                 case "." -> directory;
                 case ".." -> directory.links.isEmpty() ? directory : directory.links.getFirst().directory;
-                case "dev" -> directory.children.getOrDefault(name, directory.devices);
-                default -> directory.children.get(name);
+                case "dev" -> directory.children().getOrDefault(name, directory.devices);
+                default -> directory.children().get(name);
             };
         }
 
@@ -50,13 +62,13 @@ final class Inode {
 
         void link(Inode inode) {
             unlink();
-            directory.children.put(name, inode);
+            directory.children().put(name, inode);
             directory.modifiedMs = Sim.process().wallClock();
             inode.links.add(this);
         }
 
         void unlink() {
-            if (directory.children.remove(name) instanceof Inode inode) {
+            if (directory.children().remove(name) instanceof Inode inode) {
                 directory.modifiedMs = Sim.process().wallClock();
                 inode.links.remove(this);
             }
@@ -70,8 +82,45 @@ final class Inode {
         size = isDirectory ? BLOCK_BYTES : 0;
     }
 
+    /** The number does not depend on the files that the run, or a cache of the JDK, has read before. */
+    private Inode(RealFile real) {
+        this(real.path.toString().chars().asLongStream().reduce(0, (hash, it) -> new Draws(hash + it).next()) >>> 1,
+            real.isDirectory);
+        this.real = real;
+        target = real.target;
+        permissions = real.permissions;
+        size = real.isDirectory ? size : real.size;
+        setTimes(Sim.process().startTime() - AGE_OF_REAL_MS);
+    }
+
+    void setTimes(long millis) {
+        createdMs = millis;
+        modifiedMs = millis;
+        accessedMs = millis;
+    }
+
+    TreeMap<String, Inode> children() {
+        if (real != null && !hasRealChildren) {
+            hasRealChildren = true;
+            real.children().forEach((name, file) -> {
+                Inode child = new Inode(file);
+                child.links.add(new Entry(this, name));
+                children.put(name, child);
+            });
+        }
+        return children;
+    }
+
+    /** A test may expect that this access is denied, as it is for an owner other than root. */
+    void onAccess(int access) {
+        if ((access & (READ | WRITE) & ~(permissions >> 6)) != 0) {
+            Limit.FILE_PERMISSIONS.meet("");
+        }
+    }
+
     /** The user root may do anything, except to execute a file that no user may execute. */
     boolean allows(int access) {
+        onAccess(access);
         return (access & 1) == 0 || isDirectory() || (permissions & 0111) != 0;
     }
 
@@ -96,13 +145,16 @@ final class Inode {
     /** Fewer bytes at the end of the file. */
     byte[] read(long at, long length) {
         byte[] bytes = new byte[(int) Math.max(0, Math.min(length, size - at))];
-        if (at < data.length) {
+        if (real != null && bytes.length > 0) {
+            real.read(at, bytes);
+        } else if (at < data.length) {
             System.arraycopy(data, (int) at, bytes, 0, Math.min(bytes.length, data.length - (int) at));
         }
         return bytes;
     }
 
     void write(long at, byte[] bytes) {
+        copyReal(size);
         int end = Math.toIntExact(at + bytes.length);
         if (end > data.length) {
             data = Arrays.copyOf(data, Math.max(end, 2 * data.length));
@@ -112,6 +164,7 @@ final class Inode {
     }
 
     void resize(long length) {
+        copyReal(Math.min(size, length));
         if (length < data.length) {
             data = Arrays.copyOf(data, (int) length);
         }
@@ -119,10 +172,18 @@ final class Inode {
     }
 
     long zerosFrom() {
-        return data.length;
+        return real == null ? data.length : size;
     }
 
     boolean needsBlock(long end) {
         return Math.ceilDiv(end, BLOCK_BYTES) > Math.ceilDiv(size, BLOCK_BYTES);
+    }
+
+    private void copyReal(long length) {
+        if (real != null) {
+            Disk.checkSize(length);
+            data = read(0, length);
+            real = null;
+        }
     }
 }

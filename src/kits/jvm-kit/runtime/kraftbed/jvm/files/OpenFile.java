@@ -29,8 +29,12 @@ final class OpenFile extends Descriptor {
 
     static OpenFile open(String path, int flags, int permissions) throws Errno {
         Disk disk = Disk.current();
-        boolean isNew = (flags & CREATE) != 0 && ((flags & EXCLUSIVE) != 0 || disk.entry(path).inode() == null);
-        Inode inode = isNew ? disk.create(path, false, permissions) : disk.find(path);
+        Inode.Entry entry = (flags & (EXCLUSIVE | Errno.O_NOFOLLOW)) == 0 ? disk.target(path) : disk.entry(path);
+        boolean isNew = (flags & CREATE) != 0 && ((flags & EXCLUSIVE) != 0 || entry.inode() == null);
+        Inode inode = isNew ? disk.create("/" + entry.path(), false, permissions) : entry.inode();
+        Disk.check(inode != null, Errno.ENOENT);
+        Disk.check(inode.target == null, Errno.ELOOP);
+        inode.onAccess(isNew ? 0 : (flags & (WRITE_ONLY | READ_WRITE)) == 0 ? Inode.READ : Inode.WRITE);
         Disk.check(!inode.isDirectory() || (flags & (WRITE_ONLY | READ_WRITE | CREATE)) == 0, Errno.EISDIR);
         if ((flags & TRUNCATE) != 0) {
             disk.resize(inode, 0);
@@ -52,8 +56,8 @@ final class OpenFile extends Descriptor {
     byte[] readAt(long at, long length) throws Errno {
         Disk.check((flags & WRITE_ONLY) == 0, Errno.EBADF);
         byte[] bytes = disk.read(inode, at, length);
-        // A thread that reads the same bytes again and again is spinning.
-        if (at + bytes.length > inode.readEnd) {
+        // A thread that reads the same bytes again and again is spinning. The JDK reads some real files only once.
+        if (inode.real == null && at + bytes.length > inode.readEnd) {
             inode.readEnd = at + bytes.length;
             Sim.fiber().worked();
         }

@@ -6,10 +6,13 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Iterator;
+import java.util.List;
 import kraftbed.jvm.descriptors.Descriptor;
 import kraftbed.jvm.descriptors.Descriptors;
 import kraftbed.jvm.jdk.Hook;
 import kraftbed.jvm.jdk.Memory;
+import kraftbed.jvm.threads.Sim;
+import kraftbed.jvm.threads.Unsupported;
 import sun.nio.fs.Errno;
 
 /** The system calls behind {@code java.nio.file}. A path is the address of its text. */
@@ -19,6 +22,7 @@ public final class PathHooks {
     private static final String CALLS = "sun/nio/fs/UnixNativeDispatcher.";
     private static final int REGULAR = 0100000;
     private static final int DIRECTORY = 040000;
+    private static final int LINK = 0120000;
     private static final int DEVICE = 020000;
     private static final int CHANGES = OpenFile.WRITE_ONLY | OpenFile.READ_WRITE | OpenFile.CREATE | OpenFile.TRUNCATE;
 
@@ -63,7 +67,7 @@ public final class PathHooks {
     @Hook(value = CALLS + "stat0", when = "isSimulated")
     public static int stat(long path, Object attributes) {
         try {
-            statOrFail(path, attributes);
+            describe(find(path), attributes);
             return 0;
         } catch (Errno e) {
             return e.number();
@@ -71,8 +75,8 @@ public final class PathHooks {
     }
 
     @Hook(value = CALLS + "lstat0", when = "isSimulated")
-    public static void statOrFail(long path, Object attributes) throws Errno {
-        describe(find(path), attributes);
+    public static void statLink(long path, Object attributes) throws Errno {
+        describe(findLink(path), attributes);
     }
 
     @Hook(value = CALLS + "fstat0", when = "isSimulatedNumber")
@@ -91,15 +95,26 @@ public final class PathHooks {
 
     @Hook(value = CALLS + "realpath0", when = "isSimulated")
     public static byte[] realPath(long path) throws Errno {
-        Inode inode = find(path);
-        Inode.Entry entry = Disk.current().entry(Memory.text(path));
-        return bytes(inode.number == Disk.ROOT ? "/" : "/" + (inode.isDirectory() ? inode.path() : entry.path()));
+        return bytes(Disk.current().realPath(Memory.text(path)));
     }
 
     @Hook(value = CALLS + "readlink0", when = "isSimulated")
     public static byte[] readLink(long path) throws Errno {
-        find(path);
-        throw new Errno(Errno.EINVAL);
+        String target = findLink(path).target;
+        Disk.check(target != null, Errno.EINVAL);
+        return bytes(target);
+    }
+
+    /** The simulator's disks have no symbolic links, so only a test can make one. */
+    @Hook(CALLS + "symlink0")
+    public static void makeLink(long target, long path) throws Errno {
+        if (Sim.process().lone() == null) {
+            Unsupported.ifSimulated("sun.nio.fs.UnixNativeDispatcher.symlink0");
+        }
+        Inode link = Disk.current().create(Memory.text(path), false, 0);
+        link.target = Memory.text(target);
+        link.permissions = 0777;
+        link.size = bytes(link.target).length;
     }
 
     @Hook(CALLS + "mkdir0")
@@ -109,13 +124,13 @@ public final class PathHooks {
 
     @Hook(CALLS + "rmdir0")
     public static void removeDirectory(long path) throws Errno {
-        Disk.check(find(path).isDirectory(), Errno.ENOTDIR);
+        Disk.check(findLink(path).isDirectory(), Errno.ENOTDIR);
         Disk.current().remove(Memory.text(path));
     }
 
     @Hook(CALLS + "unlink0")
     public static void unlink(long path) throws Errno {
-        Disk.check(!find(path).isDirectory(), Errno.EISDIR);
+        Disk.check(!findLink(path).isDirectory(), Errno.EISDIR);
         Disk.current().remove(Memory.text(path));
     }
 
@@ -172,9 +187,10 @@ public final class PathHooks {
     }
 
     @Hook(CALLS + "utimensat0")
-    public static void setTimes(int folder, long path, long accessedNanos, long modifiedNanos) throws Errno {
-        find(path).accessedMs = accessedNanos / 1_000_000;
-        find(path).modifiedMs = modifiedNanos / 1_000_000;
+    public static void setTimes(int folder, long path, long accessedNanos, long modifiedNanos, int flags) throws Errno {
+        Inode inode = flags == 0 ? find(path) : findLink(path);
+        inode.accessedMs = accessedNanos / 1_000_000;
+        inode.modifiedMs = modifiedNanos / 1_000_000;
     }
 
     @Hook(CALLS + "futimens0")
@@ -224,6 +240,11 @@ public final class PathHooks {
         return entry;
     }
 
+    @Hook("sun/nio/fs/LinuxFileSystem.getMountEntries")
+    public static List<Object> mountEntries() throws ReflectiveOperationException {
+        return List.of(mountEntry(null));
+    }
+
     @Hook(CALLS + "statvfs0")
     public static void statDisk(long path, Object attributes) {
         Memory.setLong(attributes, "f_frsize", Inode.BLOCK_BYTES);
@@ -233,7 +254,7 @@ public final class PathHooks {
     }
 
     private static void describe(Inode inode, Object attributes) {
-        int kind = inode.isDirectory() ? DIRECTORY : inode.device == null ? REGULAR : DEVICE;
+        int kind = inode.isDirectory() ? DIRECTORY : inode.target != null ? LINK : inode.device == null ? REGULAR : DEVICE;
         Memory.setInt(attributes, "st_mode", inode.permissions | kind);
         Memory.setInt(attributes, "st_nlink", inode.links.size());
         Memory.setLong(attributes, "st_ino", inode.number);
@@ -252,6 +273,10 @@ public final class PathHooks {
 
     private static Inode find(long path) throws Errno {
         return Disk.current().find(Memory.text(path));
+    }
+
+    private static Inode findLink(long path) throws Errno {
+        return Disk.current().findLink(Memory.text(path));
     }
 
     private static OpenFile fileOf(int number) {

@@ -4,6 +4,7 @@ import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.UnknownHostException;
 import kraftbed.jvm.jdk.Hook;
+import kraftbed.jvm.threads.Limit;
 import kraftbed.jvm.threads.Sim;
 import kraftbed.jvm.threads.Unsupported;
 
@@ -21,6 +22,8 @@ public final class Addresses {
     public static boolean isReachable(InetAddress address, NetworkInterface from) {
         if (!isOwn(address, Sim.process().id()) && nodeOf(address) >= 0) {
             throw Unsupported.call("InetAddress.isReachable for another node");
+        } else if (!isOwn(address, Sim.process().id())) {
+            Limit.REAL_NETWORK.meet(address.getHostAddress());
         }
         return isOwn(address, Sim.process().id());
     }
@@ -31,6 +34,7 @@ public final class Addresses {
             return new InetAddress[] {InetAddress.getLoopbackAddress()};
         }
         if (!name.matches(PREFIX + "\\d{1,3}")) {
+            Limit.REAL_NETWORK.meet(name);
             throw new UnknownHostException(name + ": Name or service not known");
         }
         return new InetAddress[] {address(name, FIRST + Integer.parseInt(name.substring(PREFIX.length())))};

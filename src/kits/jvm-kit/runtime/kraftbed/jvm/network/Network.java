@@ -16,6 +16,7 @@ import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 import kraftbed.jvm.network.TcpSocket.State;
+import kraftbed.jvm.threads.Limit;
 import kraftbed.jvm.threads.LoneProcess;
 import kraftbed.jvm.threads.NodeProcess;
 import kraftbed.jvm.threads.ProcessLocal;
@@ -137,6 +138,7 @@ public final class Network {
     void connect(TcpSocket socket, InetAddress address, int port) throws IOException {
         boolean isLocal = Addresses.isOwn(address, process.id());
         if (!isLocal && (process.lone() != null || Addresses.nodeOf(address) < 0)) {
+            Limit.REAL_NETWORK.meet(address.getHostAddress());
             throw new SocketException("Network is unreachable");
         }
         if (process.isNeutral()) {

@@ -2,32 +2,29 @@ package kraftbed.jvm.system;
 
 import java.lang.ref.Cleaner;
 import java.lang.ref.PhantomReference;
+import java.lang.ref.Reference;
 import java.lang.ref.ReferenceQueue;
-import java.util.ArrayList;
-import java.util.List;
+import jdk.internal.ref.CleanerFactory;
 import kraftbed.jvm.jdk.Hook;
+import kraftbed.jvm.threads.Limit;
 import kraftbed.jvm.threads.Monitors;
-import kraftbed.jvm.threads.NodeProcess;
-import kraftbed.jvm.threads.ProcessLocal;
 import kraftbed.jvm.threads.Sim;
 
 /**
  * To a node, the garbage collector seems never to run, because its times do not replay. No weak, soft or phantom
  * reference is cleared while its process lives, and the action of a {@code Cleaner} runs only if the node calls it.
+ * Only a test can ask for a collection of its {@link Referents}.
  */
 public final class GarbageHooks {
-    /** The targets of the weak references of a process. */
-    private static final ProcessLocal<List<Object>> REFERENTS = new ProcessLocal<>() {
-        @Override
-        protected List<Object> create(NodeProcess process) {
-            return new ArrayList<>();
-        }
-    };
-
     private GarbageHooks() { }
 
     @Hook("java/lang/Runtime.gc")
-    public static void collect() { }
+    public static void collect() {
+        if (Sim.process().lone() != null) {
+            Limit.GARBAGE_COLLECTION.meet("");
+            Referents.current().collect();
+        }
+    }
 
     /** The JDK's own cleaners free native memory, which no node can notice. */
     @Hook(value = "java/lang/ref/Reference.<init>", runs = Hook.Runs.AFTER)
@@ -35,7 +32,7 @@ public final class GarbageHooks {
         if (!Sim.process().isNeutral()
             && !(reference instanceof PhantomReference && reference.getClass().getClassLoader() == null
                 && reference.getClass() != PhantomReference.class)) {
-            REFERENTS.get().add(referent);
+            Referents.current().keep((Reference<?>) reference, referent);
         }
     }
 
@@ -66,7 +63,7 @@ public final class GarbageHooks {
         Monitors.exit(queue);
     }
 
-    @Hook("jdk/internal/ref/CleanerImpl.start")
+    @Hook({"jdk/internal/ref/CleanerImpl.start", "sun/java2d/Disposer.add"})
     public static void startCleaner() { }
 
     /** The JDK also uses a cleaner to stop the threads of a lost executor or timer, and to close sockets. */
@@ -78,7 +75,11 @@ public final class GarbageHooks {
 
     @Hook(value = "java/lang/ref/Cleaner.register", when = "isNoticeable", from = 2)
     public static Cleaner.Cleanable register(Cleaner cleaner, Object object, Runnable action) {
-        return new ByCall(action);
+        Cleaner.Cleanable cleanable = new ByCall(action);
+        if (Sim.process().lone() != null && cleaner != CleanerFactory.cleaner()) {
+            Referents.current().cleanAfter(object, cleanable);
+        }
+        return cleanable;
     }
 
     private static final class ByCall implements Cleaner.Cleanable {

@@ -2,11 +2,43 @@ package kraftbed.jvm.system;
 
 import java.lang.reflect.Proxy;
 import jdk.internal.misc.VM;
+import jdk.internal.vm.annotation.DontInline;
 import kraftbed.jvm.jdk.Hook;
+import kraftbed.jvm.jdk.Memory;
+import kraftbed.jvm.threads.Limit;
+import kraftbed.jvm.threads.LoneProcess;
 
-/** All identity hashes are equal, so that they replay. Classes and enums hash their names, which keeps tables fast. */
+/**
+ * The JVM gives all objects the identity hash 1, so that hashes replay. Classes and enums hash their names, which keeps
+ * tables fast. In a test, the objects that the project's own code constructs get their hashes from the seed.
+ */
 public final class Hashes {
+    /** The bits of the identity hash and of the lock in the first word of an object; see HotSpot's markWord.hpp. */
+    private static final long HASH = 0x7FFF_FFFFL << 11;
+    private static final long LOCK = 0b11;
+    private static final long UNLOCKED = 0b01;
+
     private Hashes() { }
+
+    /** The build puts this call behind a constructor. A later moment could not tell whether runs share the object. */
+    @DontInline
+    public static void assign(Object created) {
+        if (LoneProcess.current() instanceof LoneProcess lone && !lone.isMuted()) {
+            long header = Memory.UNSAFE.getLongVolatile(created, 0);
+            if ((header & (HASH | LOCK)) == UNLOCKED) {
+                Memory.UNSAFE.getAndBitwiseOrLong(created, 0, lone.nextHash() & HASH);
+            }
+        }
+    }
+
+    /** The build puts this call behind the project's own calls for a hash. Returns that hash. */
+    @DontInline
+    public static int afterRead(Object object, int hash) {
+        if (hash == 1 && (Memory.UNSAFE.getLongVolatile(object, 0) & HASH) == Long.lowestOneBit(HASH)) {
+            Limit.IDENTITY_HASHES.meet("");
+        }
+        return hash;
+    }
 
     /** The number in the name of a hidden class or a proxy depends on earlier runs. */
     public static int ofClass(Class<?> type) {

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import kraftbed.jvm.jdk.Hook;
 import kraftbed.jvm.jdk.Memory;
+import kraftbed.jvm.threads.Limit;
 import kraftbed.jvm.threads.Sim;
 
 /** Clocks, and the facts of a process. The JVM calls some hooks while it boots. */
@@ -97,6 +98,14 @@ public final class SystemHooks {
     @Hook("jdk/internal/misc/Signal.handle0")
     public static long handleSignal() {
         return 0;
+    }
+
+    /** These methods work in the older JDK of many builds, and only throw in this one. */
+    @Hook(value = {"java/lang/System.setSecurityManager", "java/lang/Thread.stop", "java/security/Policy.setPolicy",
+        "javax/security/auth/Subject.getSubject", "java/security/AccessController.checkPermission"},
+        runs = Hook.Runs.BEFORE)
+    public static void beforeRemovedMethod() {
+        Limit.REMOVED_APIS.meet("");
     }
 
     @Hook("java/util/TimeZone.getSystemTimeZoneID")

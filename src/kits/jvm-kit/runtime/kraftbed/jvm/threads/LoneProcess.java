@@ -1,9 +1,12 @@
 package kraftbed.jvm.threads;
 
+import java.time.Instant;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import kraftbed.jvm.json.Answer;
 
 /**
@@ -21,14 +24,19 @@ public final class LoneProcess implements NodeProcess.Owner {
     private final Driver driver;
     private final long seed;
     private final Map<String, Integer> threadsByName = new HashMap<>();
+    private final Map<Limit, Map<String, Throwable>> meetings = new HashMap<>();
+    private final long wallOffsetMs;
     private long digest;
     private int nanos;
     private Ending ending;
     /** Null unless the run is recorded. */
     private Timeouts timeouts;
 
-    /** The kinds of moment at which a thread can be delayed. {@code WAKE} includes the start of a thread. */
-    public enum Site { POINT, WAKE, PACKET, SYNC }
+    /**
+     * The kinds of moment at which a thread can be delayed. {@code WAKE} includes the start of a thread. At a {@code
+     * HANDOVER}, the thread has just given work to another thread.
+     */
+    public enum Site { POINT, WAKE, PACKET, SYNC, HANDOVER }
 
     public enum Reason { FINISHED, CRASHED, BLOCKED, NOT_SIMULATED }
 
@@ -51,6 +59,8 @@ public final class LoneProcess implements NodeProcess.Owner {
     static final class Strand {
         private Delayer delayer;
         private Draws random;
+        private Draws hashes;
+        private long clockReadAt = -1;
         private long id;
         private int muted;
         private long expiredWaitMs;
@@ -59,6 +69,8 @@ public final class LoneProcess implements NodeProcess.Owner {
     public LoneProcess(long seed, Driver driver) {
         this.seed = seed;
         this.driver = driver;
+        wallOffsetMs = System.getProperty("kraftbed.date") instanceof String date
+            ? Instant.parse(date).toEpochMilli() - NodeProcess.EPOCH_MS : 0;
         process = new NodeProcess(0, seed, new Answer(), this);
     }
 
@@ -94,7 +106,7 @@ public final class LoneProcess implements NodeProcess.Owner {
      * @param prepare gets the process before its first thread, for example to mount files
      */
     public Ending run(Consumer<NodeProcess> prepare, long millisMax, Runnable code) {
-        process.begin(0, 0);
+        process.begin(0, wallOffsetMs);
         prepare.accept(process);
         Thread main = process.spawn("main", () -> {
             code.run();
@@ -120,7 +132,7 @@ public final class LoneProcess implements NodeProcess.Owner {
     /** Lets time pass in which no thread runs. */
     public void advance(long millis) {
         nanos = 0;
-        process.begin(now() + millis, 0);
+        process.begin(now() + millis, wallOffsetMs);
         if (timeouts != null) {
             timeouts.onTime();
         }
@@ -154,6 +166,11 @@ public final class LoneProcess implements NodeProcess.Owner {
         }
     }
 
+    /** Runs code that reads the objects of the run, as {@link Sim#inspect} does. */
+    public <T> T inspect(Supplier<T> code) {
+        return Sim.inspect(process, code);
+    }
+
     public boolean isMuted() {
         return Sim.fiber != null && Sim.fiber.strand.muted > 0;
     }
@@ -175,6 +192,16 @@ public final class LoneProcess implements NodeProcess.Owner {
     /** A hash of the turns of all threads, their scheduling points, and their packets. */
     public long digest() {
         return digest;
+    }
+
+    /** The stacks with which the run has met this limit, by their subjects, the earliest first. */
+    public Map<String, Throwable> meetingsOf(Limit limit) {
+        return meetings.computeIfAbsent(limit, _ -> new LinkedHashMap<>());
+    }
+
+    /** A random number for an identity hash, which does not shift the thread's other random numbers. */
+    public long nextHash() {
+        return Sim.fiber.strand.hashes.next();
     }
 
     public Driver driver() {
@@ -209,6 +236,7 @@ public final class LoneProcess implements NodeProcess.Owner {
         long name = (long) thread.getName().hashCode() << Integer.SIZE;
         strand.id = new Draws(name + threadsByName.merge(thread.getName(), 1, Integer::sum)).next();
         strand.random = new Draws(new Draws(seed).next() ^ strand.id);
+        strand.hashes = new Draws(~strand.random.peek());
         strand.delayer = driver.delayerOf(thread, strand.id);
         return strand;
     }
@@ -244,6 +272,12 @@ public final class LoneProcess implements NodeProcess.Owner {
         if (timeouts != null) {
             timeouts.onInterrupt(fiber);
         }
+    }
+
+    boolean readsSameTimeAgain() {
+        long before = Sim.fiber.strand.clockReadAt;
+        Sim.fiber.strand.clockReadAt = now();
+        return before == now();
     }
 
     void afterSleep() {

@@ -148,6 +148,7 @@ public final class Monitors {
             if (owners[i] == fiber) {
                 lent[i] = lent[--lentCount];
                 owners[i] = owners[lentCount];
+                lent[lentCount] = null;
                 left--;
             }
         }

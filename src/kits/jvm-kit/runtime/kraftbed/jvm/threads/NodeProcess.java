@@ -13,7 +13,7 @@ import kraftbed.jvm.json.Answer;
 /** One start of a node, or the machine of a client. After {@link #discard}, none of its threads runs again. */
 public final class NodeProcess {
     /** The wall clock at the time 0, as in the simulator. */
-    private static final long EPOCH_MS = 1_700_000_000_000L;
+    static final long EPOCH_MS = 1_700_000_000_000L;
 
     final int id;
     final LoneProcess lone;

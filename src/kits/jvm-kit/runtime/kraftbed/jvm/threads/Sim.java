@@ -125,6 +125,17 @@ public final class Sim {
         }
     }
 
+    /** Runs code without the hooks, so that its calls reach the real machine. The code must not wait. */
+    public static <T> T unhooked(Supplier<T> code) {
+        Thread running = thread;
+        thread = null;
+        try {
+            return code.get();
+        } finally {
+            thread = running;
+        }
+    }
+
     /** Sets the running thread, or with null none. */
     static void run(Fiber next) {
         fiber = next;

@@ -10,8 +10,8 @@ import java.util.stream.Stream;
 
 /** Stack traces for messages, without the frames of the JDK, the kit, JUnit and Mockito. */
 public final class Stacks {
-    private static final Pattern HIDDEN =
-        Pattern.compile("kraftbed\\.(host|junit|natives|kit\\.Invocation)|org\\.(junit|mockito)\\.");
+    private static final Pattern HIDDEN = Pattern.compile("kraftbed\\.(host|junit|natives|kit\\.Invocation)"
+        + "|(org\\.(junit|mockito|testng|hamcrest|spockframework)|junit\\.(framework|extensions)|net\\.jqwik)\\.");
     private static final String INVOCATION = "kraftbed.kit.Invocation";
     /** It calls an application's {@code main}, and waits for the end of that application. */
     private static final String SUPERVISOR = "kraftbed.application.Instance";

@@ -8,6 +8,9 @@ import kraftbed.jvm.jdk.Hook;
 
 /** Threads as fibers. The JDK's locks, queues and executors all rest on {@code park}, so they need no hooks. */
 public final class ThreadHooks {
+    /** The thread of this class only waits for the garbage collector, so images work without that thread. */
+    private static final String DISPOSER = "sun.java2d.Disposer";
+
     private ThreadHooks() { }
 
     public static boolean isSimulated(Object thread) {
@@ -21,9 +24,21 @@ public final class ThreadHooks {
         }
         if (Sim.process != Sim.neutral) {
             Sim.process.scheduler.add(thread);
-        } else if (Sim.fiber.sharedCode() instanceof String name) {
+        } else if (Sim.fiber.sharedCode() instanceof String name && !name.equals(DISPOSER)) {
             throw Unsupported.call("the thread \"" + thread.getName() + "\" of " + name + ", which all nodes share");
         }
+    }
+
+    @Hook(value = "java/lang/Thread.start", runs = Hook.Runs.AFTER)
+    public static void handOver() {
+        if (LoneProcess.current() instanceof LoneProcess lone) {
+            lone.at(LoneProcess.Site.HANDOVER);
+        }
+    }
+
+    @Hook(value = "java/lang/Thread.start", runs = Hook.Runs.AFTER)
+    public static void afterStartInPool(Thread thread, Object pool) {
+        handOver();
     }
 
     /** A virtual thread is simulated like any other. */
@@ -40,7 +55,8 @@ public final class ThreadHooks {
     @Hook(value = "java/lang/Thread.threadState", when = "isSimulated")
     public static Thread.State state(Thread thread) {
         Fiber fiber = Fiber.of(thread);
-        if (!fiber.isBlocked) {
+        // A test that polls until a thread waits must not take a delay for that wait.
+        if (!fiber.isBlocked || fiber.process.lone != null && fiber.waiting.holdUp != null) {
             return fiber.hasEnded ? Thread.State.TERMINATED : Thread.State.RUNNABLE;
         }
         if (fiber.monitors.wanted != null) {
@@ -107,14 +123,14 @@ public final class ThreadHooks {
 
     @Hook("java/lang/Thread.sleepNanos0")
     public static void sleep(long nanos) throws InterruptedException {
-        checkInterrupt();
+        checkInterruptOfSleep();
         if (nanos == 0) {
             giveWay();
         }
         Sim.fiber.expect(Wait.Kind.TIMER, null);
         for (long end = Sim.process.scheduler.deadlineOfNanos(nanos); Sim.process.now() < end;) {
             Sim.fiber.await(end);
-            checkInterrupt();
+            checkInterruptOfSleep();
         }
         if (Sim.process.lone != null) {
             Sim.process.lone.afterSleep();
@@ -156,6 +172,7 @@ public final class ThreadHooks {
         Fiber fiber = reach((Thread) thread);
         fiber.hasPermit = true;
         fiber.wake();
+        handOver();
     }
 
     /** A real thread would do the node's work on the real machine, and a thread of another node on that node. */
@@ -168,6 +185,12 @@ public final class ThreadHooks {
         String starter = fiber == null ? "main" : "another node";
         throw Unsupported.call("the thread \"" + thread.getName() + "\", which " + starter
             + " has started; create the thread and its executor in the node that uses them");
+    }
+
+    private static void checkInterruptOfSleep() throws InterruptedException {
+        if (Thread.interrupted()) {
+            throw new InterruptedException(Sim.process.lone == null ? null : "sleep interrupted");
+        }
     }
 
     static void checkInterrupt() throws InterruptedException {

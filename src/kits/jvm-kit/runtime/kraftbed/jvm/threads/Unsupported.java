@@ -23,7 +23,8 @@ public final class Unsupported {
 
     /** Never returns. The result is for a {@code throw} that tells the compiler so. */
     public static Error call(String name) {
-        return giveUp("the JVM kit does not simulate " + name, new Throwable().getStackTrace());
+        boolean isTest = Sim.fiber != null && Sim.fiber.process.lone != null;
+        return giveUp((isTest ? "kraftbed" : "the JVM kit") + " does not simulate " + name, new Throwable().getStackTrace());
     }
 
     static Error giveUp(String reason, StackTraceElement[] stack) {

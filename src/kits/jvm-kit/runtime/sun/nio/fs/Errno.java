@@ -14,7 +14,10 @@ public final class Errno extends UnixException {
     public static final int ENOSPC = 28;
     public static final int ENAMETOOLONG = 36;
     public static final int ENOTEMPTY = 39;
+    public static final int ELOOP = 40;
     public static final int ENODATA = 61;
+    /** The flag of {@code open} with which a link gives {@link #ELOOP}. Its value depends on the processor. */
+    public static final int O_NOFOLLOW = UnixConstants.O_NOFOLLOW;
     private static final long serialVersionUID = 1;
 
     public Errno(int number) {
@@ -36,6 +39,7 @@ public final class Errno extends UnixException {
             case ENOSPC -> "No space left on device";
             case ENAMETOOLONG -> "File name too long";
             case ENOTEMPTY -> "Directory not empty";
+            case ELOOP -> "Too many levels of symbolic links";
             case ENODATA -> "No data available";
             default -> "Unknown error " + number;
         };

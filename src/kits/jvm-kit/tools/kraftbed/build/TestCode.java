@@ -1,0 +1,82 @@
+package kraftbed.build;
+
+import static java.lang.constant.ConstantDescs.CD_Object;
+import static java.lang.constant.ConstantDescs.CD_String;
+import static java.lang.constant.ConstantDescs.CD_int;
+import static java.lang.constant.ConstantDescs.CD_void;
+import static java.lang.constant.ConstantDescs.MTD_void;
+
+import java.lang.classfile.ClassBuilder;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassModel;
+import java.lang.classfile.CodeBuilder;
+import java.lang.classfile.MethodModel;
+import java.lang.classfile.instruction.InvokeInstruction;
+import java.lang.constant.ClassDesc;
+import java.lang.constant.MethodTypeDesc;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** The added code that hides a limit of the kit from a test, or reports that the test has met the limit. */
+final class TestCode {
+    private static final ClassDesc HASHES = Bytecode.runtime("system.Hashes");
+    private static final ClassDesc LIMIT = Bytecode.runtime("threads.Limit");
+    /** The methods that meet a limit, by the name of the runtime's {@code Limit}. */
+    private static final Map<String, Pattern> LIMITED = Map.of(
+        "COMPUTING_TIME", Pattern.compile("java/lang/System\\.(nanoTime|currentTimeMillis)|java/time/\\w+\\.now"),
+        "COUNTERS", Pattern.compile("java/lang/Runtime\\.(free|total)Memory|(java/lang|com/sun)/management/\\w+\\.get"
+            + "\\w*(Cpu|User|Usage|Used|Collection|Load|Allocated|Open|Total|Peak|Blocked|Waited|Locked|Input)\\w*"),
+        "LOG_LEVELS", Pattern.compile("org/slf4j/Logger\\.is(Debug|Info|Warn|Error)Enabled"),
+        "MODULES", Pattern.compile("java/lang/(Class\\.getModule|ModuleLayer\\.boot)"));
+
+    private TestCode() { }
+
+    /** Whether {@link #write} adds code to this call in a method of the project's own classes. */
+    static boolean surrounds(MethodModel caller, InvokeInstruction call) {
+        return constructs(call) || readsHash(caller, call) || limitOf(call).isPresent();
+    }
+
+    static void write(CodeBuilder code, MethodModel caller, InvokeInstruction call, Runnable writeCall) {
+        limitOf(call).ifPresentOrElse(limit -> code.getstatic(LIMIT, limit, LIMIT)
+            .loadConstant(Bytecode.key(Bytecode.ownerOf(caller), caller))
+            .invokevirtual(LIMIT, "meet", MethodTypeDesc.of(CD_void, CD_String)), code::dup);
+        writeCall.run();
+        if (constructs(call)) {
+            code.invokestatic(HASHES, "assign", Bytecode.TAKES_OBJECT);
+        } else if (readsHash(caller, call)) {
+            code.invokestatic(HASHES, "afterRead", MethodTypeDesc.of(CD_int, CD_Object, CD_int));
+        }
+    }
+
+    /** Adds the methods from which the runtime's {@code OriginalMembers} learns what the build has changed. */
+    static void addNotes(ClassBuilder copy, ClassModel type) {
+        type.methods().stream().filter(it -> Bytecode.has(it, ClassFile.ACC_SYNCHRONIZED))
+            .forEach(it -> addNote(copy, it.methodName() + "$synchronized", it.methodTypeSymbol()));
+        if (OwnStatics.hasState(type) && Bytecode.initializerOf(type).isEmpty()) {
+            addNote(copy, "$noInit", MTD_void);
+        }
+    }
+
+    private static void addNote(ClassBuilder copy, String name, MethodTypeDesc type) {
+        int flags = ClassFile.ACC_PUBLIC | ClassFile.ACC_STATIC | ClassFile.ACC_SYNTHETIC;
+        copy.withMethodBody(name + Bytecode.ADDED, type, flags, code -> code.aconst_null().athrow());
+    }
+
+    /** Only without arguments is the new object on top of the stack. That includes the constructor of Object. */
+    private static boolean constructs(InvokeInstruction call) {
+        return call.name().equalsString("<init>") && call.type().equalsString("()V");
+    }
+
+    /** Equal hashes do no harm as a part of another hash, or of a description. */
+    private static boolean readsHash(MethodModel caller, InvokeInstruction call) {
+        return (call.name().equalsString("hashCode") && call.type().equalsString("()I")
+            || Bytecode.nameOf(call.method()).equals("java/lang/System.identityHashCode"))
+            && !caller.methodName().stringValue().matches("hash(Code)?|toString");
+    }
+
+    private static Optional<String> limitOf(InvokeInstruction call) {
+        String name = Bytecode.nameOf(call.method());
+        return LIMITED.keySet().stream().filter(limit -> LIMITED.get(limit).matcher(name).matches()).findAny();
+    }
+}
