@@ -1,10 +1,7 @@
 //! A JVM that lists tests and runs them, one at a time. It starts at the first request, and again after it has ended.
 
-use std::collections::{BTreeMap, BTreeSet};
-use std::path::PathBuf;
 use std::time::Duration;
 
-use serde::Deserialize;
 use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
 
@@ -12,7 +9,6 @@ use crate::foreign::Process;
 use crate::foreign::limits::{self, Limits};
 use crate::junit::explanation::Explanation;
 use crate::junit::run::{CALM, Delay, Run, Size, Test};
-use crate::junit::selection::Selection;
 
 /// One process of a program of tests.
 pub(crate) struct Jvm {
@@ -62,29 +58,6 @@ impl Request<'_> {
     }
 }
 
-/// The result of a search.
-pub(crate) struct Found {
-    /// Sorted by name.
-    pub tests: Vec<Test>,
-    /// The error of each class of tests that cannot be loaded.
-    pub unreadable: BTreeMap<String, String>,
-}
-
-#[derive(Deserialize)]
-struct Methods {
-    methods: Vec<Method>,
-    unreadable: BTreeMap<String, String>,
-    error: Option<String>,
-}
-
-#[derive(Deserialize, PartialEq, Eq, PartialOrd, Ord)]
-struct Method {
-    class: String,
-    name: String,
-    is_template: bool,
-    id: String,
-}
-
 impl Jvm {
     /// Starts nothing yet.
     pub fn new(command: &str) -> Jvm {
@@ -99,44 +72,6 @@ impl Jvm {
     /// Another JVM, with the compiler that pays off in a long sweep.
     pub fn optimizing(&self) -> Jvm {
         Jvm { compiler: " -XX:TieredStopAtLevel=4", ..self.sibling() }
-    }
-
-    /// The selected tests in these jars and folders that match one of JUnit's expressions of tags, if there are any.
-    pub fn find(&mut self, roots: &[PathBuf], selection: &Selection, tags: &[String]) -> Result<Found, String> {
-        let roots = Vec::from_iter(roots.iter().map(|root| root.to_string_lossy()));
-        let mut classes: Vec<String> = self.ask(&json!({"type": "classes", "roots": roots}))?;
-        classes.retain(|class| selection.may_have(class));
-        let (mut methods, mut unreadable) = (BTreeSet::new(), BTreeMap::new());
-        for classes in classes.chunks(CLASSES_AT_ONCE) {
-            let found: Methods = self.ask(&json!({"type": "methods", "classes": classes, "tags": tags}))?;
-            found.error.map_or(Ok(()), |error| Err(format!("JUnit cannot list the tests: {error}")))?;
-            methods.extend(found.methods);
-            // Other classes may need optional libraries.
-            unreadable.extend(found.unreadable.into_iter().filter(|(class, _)| is_named_as_test(class)));
-        }
-        let (methods, mut names, mut tests) = (Vec::from_iter(methods), Vec::new(), Vec::new());
-        for overloads in
-            methods.chunk_by(|a, b| (&a.class, &a.name, a.is_template) == (&b.class, &b.name, b.is_template))
-        {
-            let Method { class, name, is_template, .. } = &overloads[0];
-            let ids = overloads.iter().map(|method| method.id.clone()).collect();
-            let all = Test {
-                class: class.clone(),
-                method: name.clone(),
-                invocation: None,
-                ids,
-                is_parameterized: *is_template,
-            };
-            names.push(all.name());
-            for invocation in selection.invocations(&all.name()) {
-                tests.push(Test { invocation: invocation.filter(|_| *is_template), ..all.clone() });
-            }
-        }
-        tests.dedup_by_key(|test| (test.name(), test.is_parameterized));
-        match selection.unmatched(&names).filter(|_| unreadable.is_empty()) {
-            Some(pattern) => Err(format!("no test matches \"{pattern}\"; --list without a pattern names all tests")),
-            None => Ok(Found { tests, unreadable }),
-        }
     }
 
     /// If a JVM that has made other runs gives no answer, a new JVM tries again: those runs may have filled the memory.
@@ -159,7 +94,7 @@ impl Jvm {
         self.ask(&Request { log_level: None, ..request }.message("explain"))
     }
 
-    fn ask<Answer: DeserializeOwned>(&mut self, message: &Value) -> Result<Answer, String> {
+    pub(super) fn ask<Answer: DeserializeOwned>(&mut self, message: &Value) -> Result<Answer, String> {
         let started = self
             .process
             .take()
@@ -173,14 +108,5 @@ impl Jvm {
     }
 }
 
-/// The names that Maven takes for tests.
-fn is_named_as_test(class: &str) -> bool {
-    ["Test", "Tests", "TestCase", "IT"].iter().any(|end| class.ends_with(end))
-        || class.contains(".Test") && !class.contains('$')
-}
-
 /// A test that has not ended after 30 minutes of virtual time is blocked.
 const VIRTUAL_MS_MAX: u64 = 30 * 60 * 1000;
-
-/// So many classes load within the time for one answer.
-const CLASSES_AT_ONCE: usize = 200;

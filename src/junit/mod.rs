@@ -7,7 +7,9 @@
 //! judges each test, and [`story`] and [`reports`] present the judgement. A [`saved`] run has its delays, from which
 //! [`shrinker`] removes those that the failure does not need. [`search`] makes its runs, and gets the [`explanation`].
 
+pub(crate) mod discovery;
 pub(crate) mod explanation;
+pub(crate) mod invocations;
 pub(crate) mod jvm;
 pub(crate) mod reports;
 pub(crate) mod results;

@@ -8,6 +8,9 @@ use crate::trace::threads::ThreadDump;
 /// A test method, or one invocation of a parameterized method.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub(crate) struct Test {
+    /// Empty for the current folder.
+    #[serde(default)]
+    pub module: String,
     pub class: String,
     pub method: String,
     /// From 1.
@@ -21,7 +24,8 @@ impl Test {
     /// `com.example.QueueTest#drains[2]`, which is also a pattern.
     pub fn name(&self) -> String {
         let invocation = self.invocation.map_or(String::new(), |number| format!("[{number}]"));
-        format!("{}#{}{invocation}", self.class, self.method)
+        let colon = if self.module.is_empty() { "" } else { ":" };
+        format!("{}{colon}{}#{}{invocation}", self.module, self.class, self.method)
     }
 }
 
@@ -41,6 +45,7 @@ pub(crate) struct Run {
     pub size: Size,
     /// The exceptions that have ended other threads, which JUnit ignores.
     pub uncaught: Vec<String>,
+    pub limits: Vec<Limit>,
     pub delays: Vec<Delay>,
     /// The threads of a recorded run at its timeout, at its deadlock, or when it stays blocked.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -53,6 +58,14 @@ pub(crate) struct Run {
     /// Further runs in another JVM give it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub explanation: Option<Explanation>,
+}
+
+/// A difference between the simulator and a real JVM that a run has met.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Limit {
+    pub name: String,
+    /// The first line of the project that has met the limit.
+    pub place: String,
 }
 
 /// How a run has ended.

@@ -41,6 +41,11 @@ impl Selection {
         }
     }
 
+    /// The modules that the patterns name. Empty if a test of any module may be selected.
+    pub fn modules(&self) -> BTreeSet<String> {
+        BTreeSet::new()
+    }
+
     /// Whether JUnit must look at this class.
     pub fn may_have(&self, class: &str) -> bool {
         (self.wanted.is_empty() || self.wanted.iter().any(|pattern| pattern.classes.is_match(class)))

@@ -6,7 +6,7 @@ use std::time::Duration;
 use crate::cli::shared::numbers;
 use crate::cli::simulate::shards::{self, Share};
 use crate::cli::simulate::{core_limits, show, sweep};
-use crate::foreign::junit_build::subject::{Source, Subject};
+use crate::foreign::junit_build::subject::{Date, Source, Subject};
 
 /// Arguments of `junit`.
 #[derive(Debug, clap::Args)]
@@ -36,6 +36,12 @@ pub(crate) struct Arguments {
     /// Give an option to the JVM, such as -Xmx3g.
     #[arg(long, value_name = "OPTION", allow_hyphen_values = true)]
     jvm_option: Vec<String>,
+    /// Give an argument to Maven or Gradle, such as -Pci.
+    #[arg(long, value_name = "OPTION", allow_hyphen_values = true, conflicts_with_all = ["class_path", "kafka"])]
+    build_option: Vec<String>,
+    /// The clock of each run starts at this date, in UTC: 2027-03-01, or 2027-03-01T23:59:50Z. [default: 2026-12-15]
+    #[arg(long, value_parser = |text: &str| Date::try_from(text.to_owned()))]
+    date: Option<Date>,
     /// The number of runs with delays for each test, after its run without delays. [default: 20]
     #[arg(long, value_name = "RUNS", value_parser = sweep::parse_seeds)]
     pub seeds: Option<u64>,
@@ -99,7 +105,13 @@ impl Arguments {
     pub fn subject(&self) -> Subject {
         let source = self.kafka.clone().map(Source::Kafka).or(self.class_path.clone().map(Source::ClassPath));
         let jvm_options = self.define.iter().map(|it| format!("-D{it}")).chain(self.jvm_option.clone()).collect();
-        Subject { source: source.unwrap_or(Source::Maven), patch: self.core_patch.clone(), jvm_options }
+        Subject {
+            source: source.unwrap_or(Source::Build),
+            patch: self.core_patch.clone(),
+            jvm_options,
+            build_options: self.build_option.clone(),
+            date: self.date.clone(),
+        }
     }
 
     /// The folder of the results.

@@ -16,8 +16,10 @@ use crate::cli::simulate::sweep::{parse_ratio, parse_seeds};
 use crate::cli::simulate::{code_coverage, core_limits, environment, show};
 use crate::foreign::debug;
 use crate::foreign::junit_build::program::Program;
+use crate::foreign::junit_build::project::Project;
 use crate::foreign::junit_build::subject::Subject;
-use crate::junit::jvm::{Found, Jvm, Request};
+use crate::junit::discovery::Found;
+use crate::junit::jvm::{Jvm, Request};
 use crate::junit::results::{self, Results};
 use crate::junit::run::{CALM, Outcome, Run, Test};
 use crate::junit::saved::{self, Saved};
@@ -42,7 +44,12 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
         return replay(arguments, jvm, saved.request(), Some(&saved.run));
     }
     let search = Task::begin("looking for tests");
-    let found = jvm.find(&program.roots, &selection, &arguments.tag)?;
+    let found = jvm.find(
+        &Project::read(&arguments.subject(), &[].into(), &|_| ())?.modules[0],
+        &program.roots,
+        &selection,
+        &arguments.tag,
+    )?;
     drop(search);
     if arguments.list || arguments.seed.is_some() {
         found.unreadable.iter().for_each(|(class, why)| remark(format_args!("{class} cannot be loaded: {why}")));
@@ -66,7 +73,8 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
 
 /// An error may have the lines of a compiler.
 pub(super) fn build(subject: &Subject, coverage: Option<&[String]>) -> Result<Program, CoreError> {
-    Program::build(subject, coverage, &|line| remark(line)).map_err(CoreError::Silent)
+    let project = Project::read(subject, &[].into(), &|line| remark(line)).map_err(CoreError::Silent)?;
+    Program::build(subject, &project.modules[0], coverage, &|line| remark(line)).map_err(CoreError::Silent)
 }
 
 /// The command with these words, for this code.

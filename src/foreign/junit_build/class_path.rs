@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use crate::foreign::junit_build::subject::Source;
-use crate::foreign::kafka_build::maven::{self, Request};
+use crate::foreign::kafka_build::maven;
 use crate::foreign::kafka_build::{layout, test_jars};
 use crate::foreign::name::{self, Origin};
 use crate::foreign::{cache, tool};
@@ -14,6 +14,7 @@ use crate::plain;
 use crate::progress::Task;
 
 /// Folders and jars, by their absolute paths.
+#[derive(Clone)]
 pub(super) struct ClassPath {
     pub entries: Vec<PathBuf>,
     /// The entries in which tests are searched.
@@ -24,13 +25,13 @@ impl ClassPath {
     /// Lets Maven compile its project first.
     pub fn find(source: &Source, cache: &Path, tell: &dyn Fn(&str)) -> Result<ClassPath, String> {
         let entries = match source {
-            Source::Maven => of_maven(cache, tell)?,
+            Source::Build => of_maven(cache, tell)?,
             Source::ClassPath(text) => of_user(text)?,
             Source::Kafka(origin) => test_jars::find(Origin::of(origin), cache, tell)?,
         };
         let is_root = |entry: &&PathBuf| has_tests(entry) || entry.is_dir() && matches!(source, Source::ClassPath(_));
         let roots = match Vec::from_iter(entries.iter().filter(is_root).cloned()) {
-            _ if *source == Source::Maven => entries[..1].to_vec(),
+            _ if *source == Source::Build => entries[..1].to_vec(),
             roots if roots.is_empty() => entries.clone(),
             roots => roots,
         };
@@ -47,27 +48,6 @@ impl ClassPath {
     /// The entries with the project's own classes.
     pub fn folders(&self) -> Vec<PathBuf> {
         self.entries.iter().filter(|entry| entry.is_dir()).cloned().collect()
-    }
-
-    fn complete_junit(&mut self, cache: &Path, tell: &dyn Fn(&str)) -> Result<(), String> {
-        if self.jar("junit-platform-console-standalone").is_some() {
-            return Ok(());
-        }
-        let name = self.jar(COMMONS).map(|jar| layout::file_name(jar)).ok_or(NO_JUNIT)?;
-        let platform = name[COMMONS.len()..].trim_start_matches('-').trim_end_matches(".jar").to_owned();
-        // From JUnit 6 on, all parts have one version.
-        let jupiter = platform.strip_prefix("1.").map_or(platform.clone(), |minor| format!("5.{minor}"));
-        let parts = [
-            ["org.junit.platform", "junit-platform-engine", &platform, ""],
-            ["org.junit.platform", "junit-platform-launcher", &platform, ""],
-            ["org.junit.jupiter", "junit-jupiter-api", &jupiter, ""],
-            ["org.junit.jupiter", "junit-jupiter-engine", &jupiter, ""],
-        ];
-        let missing = Vec::from_iter(parts.into_iter().filter(|[_, artifact, ..]| self.jar(artifact).is_none()));
-        if !missing.is_empty() {
-            self.entries.extend(Request::single_jars("JUnit's launcher", &missing).jars(cache, tell)?);
-        }
-        Ok(())
     }
 }
 
@@ -149,8 +129,3 @@ const CLASSES: &str = "target/classes";
 const TEST_CLASSES: &str = "target/test-classes";
 
 const LIST: &str = "target/kraftbed-class-path.txt";
-
-const COMMONS: &str = "junit-platform-commons";
-
-const NO_JUNIT: &str = "the class path has no jar of junit-platform-commons; expected the tests and JUnit 5 or later. \
-    Tests of JUnit 4 need junit-vintage-engine";

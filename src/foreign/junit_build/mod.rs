@@ -6,5 +6,7 @@
 
 pub(crate) mod application;
 mod class_path;
+mod engines;
 pub(crate) mod program;
+pub(crate) mod project;
 pub(crate) mod subject;

@@ -14,6 +14,7 @@ use crate::foreign::built_in::sources;
 use crate::foreign::coverage::selection::Selection;
 use crate::foreign::coverage::{jacoco, session};
 use crate::foreign::junit_build::class_path::{ClassPath, has_tests};
+use crate::foreign::junit_build::project::Module;
 use crate::foreign::junit_build::subject::{Source, Subject};
 use crate::foreign::kafka_build::instrumented::{Code, Instrumented};
 use crate::foreign::kafka_build::patch::Patch;
@@ -37,10 +38,15 @@ pub(crate) struct Program {
 
 impl Program {
     /// Builds it if necessary. `coverage` has the values of `--coverage`, and `tell` is called before each slow step.
-    pub fn build(subject: &Subject, coverage: Option<&[String]>, tell: &dyn Fn(&str)) -> Result<Program, String> {
+    pub fn build(
+        subject: &Subject,
+        module: &Module,
+        coverage: Option<&[String]>,
+        tell: &dyn Fn(&str),
+    ) -> Result<Program, String> {
         let patch = subject.patch.as_deref().map(Patch::read).transpose()?;
         let root = cache::root(tell)?;
-        let mut class_path = ClassPath::find(&subject.source, &root, tell)?;
+        let mut class_path = module.class_path.clone();
         let kit = Kit::find(&root, tell)?;
         let adapter = compile_adapter(&kit, &class_path, &root, tell)?;
         let patch = patch.map(|patch| patch.find_or_build(&class_path.entries, &root, tell)).transpose()?;
@@ -51,7 +57,7 @@ impl Program {
         let counting = counters.iter().map(|(built, _)| built.counting.clone());
         let (own, packages) = match subject.source {
             Source::Kafka(_) => (Vec::new(), server::PACKAGES),
-            Source::Maven | Source::ClassPath(_) => (class_path.folders(), ""),
+            Source::Build | Source::ClassPath(_) => (class_path.folders(), ""),
         };
         let entries = Vec::from_iter(
             [adapter].into_iter().chain(counting).chain(patch.clone()).chain(class_path.entries.clone()),
@@ -120,7 +126,7 @@ fn count(
     fs::create_dir(temporary.path().join(COUNTERS)).map_err(tool::at(temporary.path()))?;
     let (origin, shipped) = match &subject.source {
         Source::Kafka(origin) => (Origin::of(origin), Shipped::find(KafkaPart::Server.name()).map(|it| &it.measured)),
-        Source::Maven | Source::ClassPath(_) => (Origin::Folder("."), None),
+        Source::Build | Source::ClassPath(_) => (Origin::Folder("."), None),
     };
     let is_measured =
         |entry: &&PathBuf| !has_tests(entry) && (entry.is_dir() || shipped.is_some() || !asked.is_empty());
@@ -165,7 +171,7 @@ fn options(subject: &Subject, class_path: &ClassPath) -> String {
     let project =
         if matches!(subject.source, Source::Kafka(_)) { OF_KAFKA } else { " -Dbasedir=/ -Dkraftbed.project=\"$PWD\"" };
     let given: String = subject.jvm_options.iter().map(|option| format!(" {}", plain::word(option))).collect();
-    format!(" -ea -Xmx2g{agent}{project}{given}")
+    format!(" -ea -Xmx2g -Dkraftbed.date={}{agent}{project}{given}", subject.date())
 }
 
 fn word(path: &Path) -> String {

@@ -1,5 +1,9 @@
 //! `kraftbed junit` on a Maven project with a test for each verdict, and on tests of Kafka.
 
+mod builds;
+mod engines;
+mod limits;
+
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;

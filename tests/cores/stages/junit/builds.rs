@@ -1,0 +1,1 @@
+//! `kraftbed junit` follows the builds of Maven and Gradle.

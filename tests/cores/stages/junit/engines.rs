@@ -1,0 +1,1 @@
+//! Each test that an engine discovers is run, or is listed.

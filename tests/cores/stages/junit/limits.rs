@@ -1,0 +1,1 @@
+//! The limits of the simulator are never the failure of a test.
