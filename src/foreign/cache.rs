@@ -79,6 +79,12 @@ pub(super) fn add(root: &Path, recipe: &str, build: impl Fn(&Path) -> Result<(),
     added
 }
 
+/// Creates a private folder if it is missing. Another process that calls this waits until the result is dropped.
+pub(super) fn lock(folder: &Path) -> io::Result<fs::File> {
+    DirBuilder::new().recursive(true).mode(PRIVATE).create(folder)?;
+    fs::File::open(folder).and_then(|lock| lock.lock().map(|()| lock))
+}
+
 /// The beginning of the SHA-256 of these parts, in hexadecimal digits.
 pub(super) fn hash<Part: AsRef<[u8]>>(parts: impl IntoIterator<Item = Part>) -> String {
     let mut all = Sha256::new();

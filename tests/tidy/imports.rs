@@ -98,7 +98,7 @@ pub const CRATES: &[(&str, &str)] = &[
     (
         "serde",
         "compat/known compat/sim/answers report trace/brokers trace/timeline outcome check/facts recorded campaign cli/servers/verifiable_producer sim/foreign \
-         trace/threads junit foreign/junit_build/subject",
+         trace/threads junit foreign/junit_build",
     ),
     ("serde_path_to_error", "report/schema/read"),
     // The bytes in those messages.
@@ -108,7 +108,7 @@ pub const CRATES: &[(&str, &str)] = &[
     // A page's policy names its code by hash, and browsers compute SHA-2. A built core is named by its content.
     ("sha2", "report foreign/cache"),
     // The pattern of the environment variables that a config provider may read, and patterns of tests.
-    ("regex_lite", "server/providers junit/selection report/story/logged"),
+    ("regex_lite", "server/providers junit/selection report/story/logged foreign/junit_build/jvm_settings"),
     // Latencies of the load tools, at a precision that whole milliseconds lack.
     ("hdrhistogram", "server/load"),
     // Tables whose hash and equality are the caller's: states of a search, texts. What is taken out of one is sorted.
@@ -120,10 +120,10 @@ pub const CRATES: &[(&str, &str)] = &[
     ("signal_hook", "server cli"),
     // The name of an address, which std does not look up.
     ("dns_lookup", "server/net/addresses"),
-    // JaCoCo's report, the changed lines of a patch, and the folder for counters.
-    ("roxmltree", "foreign/coverage/jacoco"),
+    // JaCoCo's report and POMs, the changed lines of a patch, and temporary files.
+    ("roxmltree", "foreign/coverage/jacoco foreign/junit_build/reactor"),
     ("similar", "foreign/coverage/changes"),
-    ("tempfile", "foreign/coverage/session foreign/junit_build/program"),
+    ("tempfile", "foreign/coverage/session foreign/junit_build"),
     ("clap", "cli"),
     // Completions and manual pages, from what clap knows.
     ("clap_complete", "cli"),

@@ -16,7 +16,7 @@ use crate::progress::Task;
 
 /// Writes the script `core` into this folder. The class path is that of the application's tests.
 pub(crate) fn build_core(class_path: &str, folder: &Path, tell: &dyn Fn(&str)) -> Result<(), String> {
-    let class_path = ClassPath { entries: class_path::of_user(class_path)?, roots: Vec::new() };
+    let class_path = ClassPath { entries: class_path::of_user(class_path)? };
     class_path
         .jar("kafka-clients")
         .ok_or("the class path has no jar of kafka-clients; expected version 3.0 or later")?;

@@ -1,13 +1,10 @@
 //! Adds the parts of JUnit that build tools add to a class path.
 
-use std::path::Path;
-
-use crate::foreign::junit_build::class_path::ClassPath;
+use crate::foreign::junit_build::class_path::{ClassPath, Fetch};
 use crate::foreign::kafka_build::layout;
-use crate::foreign::kafka_build::maven::Request;
 
 impl ClassPath {
-    pub fn complete_junit(&mut self, cache: &Path, tell: &dyn Fn(&str)) -> Result<(), String> {
+    pub fn complete_junit(&mut self, fetch: Fetch<'_>) -> Result<(), String> {
         if self.jar("junit-platform-console-standalone").is_some() {
             return Ok(());
         }
@@ -23,7 +20,7 @@ impl ClassPath {
         ];
         let missing = Vec::from_iter(parts.into_iter().filter(|[_, artifact, ..]| self.jar(artifact).is_none()));
         if !missing.is_empty() {
-            self.entries.extend(Request::single_jars("JUnit's launcher", &missing).jars(cache, tell)?);
+            self.entries.extend(fetch("JUnit's launcher", &missing)?);
         }
         Ok(())
     }

@@ -4,11 +4,12 @@
 //! of each class path.
 #![expect(clippy::disallowed_methods, reason = "programs are built from files")]
 
-use std::fs::{self, File};
+use std::collections::BTreeSet;
+use std::fs;
 use std::os::unix::ffi::OsStrExt;
 use std::path::{Path, PathBuf};
 
-use tempfile::TempDir;
+use tempfile::{NamedTempFile, TempDir};
 
 use crate::foreign::built_in::sources;
 use crate::foreign::coverage::selection::Selection;
@@ -17,6 +18,7 @@ use crate::foreign::junit_build::class_path::{ClassPath, has_tests};
 use crate::foreign::junit_build::project::Module;
 use crate::foreign::junit_build::subject::{Source, Subject};
 use crate::foreign::kafka_build::instrumented::{Code, Instrumented};
+use crate::foreign::kafka_build::maven::Request;
 use crate::foreign::kafka_build::patch::Patch;
 use crate::foreign::kafka_build::server::{self, Kit};
 use crate::foreign::kafka_build::{adapter, layout};
@@ -47,10 +49,14 @@ impl Program {
         let patch = subject.patch.as_deref().map(Patch::read).transpose()?;
         let root = cache::root(tell)?;
         let mut class_path = module.class_path.clone();
+        class_path.complete_junit(&|what, jars| match &module.build {
+            Some(build) => build.fetch(what, jars, &root, tell),
+            None => Request::single_jars(what, jars).jars(&root, tell),
+        })?;
         let kit = Kit::find(&root, tell)?;
         let adapter = compile_adapter(&kit, &class_path, &root, tell)?;
         let patch = patch.map(|patch| patch.find_or_build(&class_path.entries, &root, tell)).transpose()?;
-        let counters = coverage.map(|asked| count(subject, &class_path, patch.clone(), asked, tell)).transpose()?;
+        let counters = coverage.map(|asked| count(subject, module, patch.clone(), asked, tell)).transpose()?;
         let names = class_path.entries.iter().map(|entry| entry.as_os_str().as_bytes());
         let name = format!("junit-{}", cache::hash(names.chain(subject.patch.iter().map(String::as_bytes))));
         let folder = counters.as_ref().map_or(root.join(name), |(_, temporary)| temporary.path().join("core"));
@@ -63,13 +69,12 @@ impl Program {
             [adapter].into_iter().chain(counting).chain(patch.clone()).chain(class_path.entries.clone()),
         );
         Rewrite { main: MAIN, entries, own, packages }.write(&kit, &folder, tell)?;
-        let mut command = server::command(&folder) + &options(subject, &class_path);
+        let mut command = format!("exec sh {}", word(&write_script(module, &folder)?)) + &options(subject, &class_path);
         if let Some((built, temporary)) = &counters {
             let file = format!("{}/$$", word(&temporary.path().join(COUNTERS)));
             command = format!("{command} {} {}", built.options_of_kit()?, Instrumented::options_of_file(&file));
         }
-        class_path.roots.extend(patch);
-        Ok(Program { command, roots: class_path.roots, counters })
+        Ok(Program { command, roots: module.roots.iter().cloned().chain(patch).collect(), counters })
     }
 
     /// Writes the reports to this folder, after all JVMs have ended; `None` without `--coverage`.
@@ -83,11 +88,23 @@ impl Program {
     }
 }
 
-/// The folder of the adapter's classes.
+/// Two modules can share the core in this folder, and differ in their settings. Another command may be reading the script.
+fn write_script(module: &Module, folder: &Path) -> Result<PathBuf, String> {
+    let text = module.jvm.script(&folder.join("core"));
+    let script = folder.join(format!("start-{}", cache::hash([&text])));
+    let private = NamedTempFile::new_in(folder).map_err(tool::at(folder))?;
+    tool::write(private.path(), text)?;
+    private.persist(&script).map_err(|it| tool::at(&script)(it.error))?;
+    Ok(script)
+}
+
+/// The folder of the adapter's classes. All modules with the same libraries for tests share it.
 fn compile_adapter(kit: &Kit, class_path: &ClassPath, root: &Path, tell: &dyn Fn(&str)) -> Result<PathBuf, String> {
     let mut files = ["junit", "native-libraries"].map(sources).concat();
-    files.retain(|(path, _)| OPTIONAL.iter().all(|(file, jar)| !path.ends_with(file) || class_path.jar(jar).is_some()));
-    compile(kit, &files, class_path, root, "kraftbed needs JUnit 5.5 or later, and Mockito 2.25 or later", tell)
+    files.retain(|(path, _)| !path.ends_with("/LogCalls.java") || class_path.jar("slf4j-api").is_some());
+    let is_used = |entry: &&PathBuf| OF_ADAPTER.iter().any(|name| layout::file_name(entry).contains(name));
+    let used = ClassPath { entries: class_path.entries.iter().filter(is_used).cloned().collect() };
+    compile(kit, &files, &used, root, "kraftbed needs JUnit 5.5 or later", tell)
 }
 
 /// Compiles the Java sources among these files against the user's jars, once, and returns the folder of the classes.
@@ -101,7 +118,7 @@ pub(super) fn compile(
 ) -> Result<PathBuf, String> {
     let files = Vec::from_iter(files.iter().filter(|(path, _)| path.ends_with(".java")));
     let jars = Vec::from_iter(class_path.entries.iter().filter(|entry| entry.is_file()).cloned());
-    let names = jars.iter().map(|jar| layout::file_name(jar));
+    let names = BTreeSet::from_iter(jars.iter().map(|jar| layout::file_name(jar)));
     let recipe =
         format!("junit-adapter-{}", cache::hash(files.iter().map(|it| it.1).chain(names).chain([&*kit.built])));
     let compile = |place: &Path| {
@@ -117,20 +134,22 @@ pub(super) fn compile(
 
 fn count(
     subject: &Subject,
-    class_path: &ClassPath,
+    module: &Module,
     patch: Option<PathBuf>,
     asked: &[String],
     tell: &dyn Fn(&str),
 ) -> Result<(Instrumented, TempDir), String> {
     let temporary = TempDir::with_prefix("kraftbed-coverage-").map_err(|error| error.to_string())?;
     fs::create_dir(temporary.path().join(COUNTERS)).map_err(tool::at(temporary.path()))?;
+    // The sources are searched in this folder and in the folders directly below it.
+    let sources = module.name.rsplit_once('/').map_or(".", |(parent, _)| parent);
     let (origin, shipped) = match &subject.source {
         Source::Kafka(origin) => (Origin::of(origin), Shipped::find(KafkaPart::Server.name()).map(|it| &it.measured)),
-        Source::Build | Source::ClassPath(_) => (Origin::Folder("."), None),
+        Source::Build | Source::ClassPath(_) => (Origin::Folder(sources), None),
     };
     let is_measured =
         |entry: &&PathBuf| !has_tests(entry) && (entry.is_dir() || shipped.is_some() || !asked.is_empty());
-    let libraries = Vec::from_iter(class_path.entries.iter().filter(is_measured).cloned());
+    let libraries = Vec::from_iter(module.class_path.entries.iter().filter(is_measured).cloned());
     let code = Code { libraries: &libraries, origin, patch: subject.patch.as_deref().zip(patch) };
     Ok((Instrumented::count(code, &Selection { shipped, asked: asked.to_vec() }, temporary.path(), tell)?, temporary))
 }
@@ -148,8 +167,7 @@ pub(super) struct Rewrite {
 impl Rewrite {
     /// Does nothing if the folder has the build of these entries.
     pub fn write(self, kit: &Kit, folder: &Path, tell: &dyn Fn(&str)) -> Result<(), String> {
-        let locked = |()| File::open(folder).and_then(|lock| lock.lock().map(|()| lock));
-        let _lock = fs::create_dir_all(folder).and_then(locked).map_err(tool::at(folder))?;
+        let _lock = cache::lock(folder).map_err(tool::at(folder))?;
         let stamp = cache::stamp(&self.entries).map_err(|error| format!("the class path cannot be read: {error}"))?;
         if fs::read_to_string(folder.join(STAMP)).is_ok_and(|last| last == stamp) {
             return Ok(());
@@ -166,12 +184,10 @@ impl Rewrite {
 /// The options of the JVM, each behind a space. The user's come last, and so override the others.
 fn options(subject: &Subject, class_path: &ClassPath) -> String {
     // Mockito cannot attach its agent by itself here, and its older releases do not know JDK 25.
-    let agent = |jar: &PathBuf| format!(" -javaagent:{} -Dnet.bytebuddy.experimental=true", word(jar));
+    let agent = |jar: &PathBuf| format!(" -javaagent:{}", word(jar));
     let agent = class_path.jar("byte-buddy-agent").map(agent).unwrap_or_default();
-    let project =
-        if matches!(subject.source, Source::Kafka(_)) { OF_KAFKA } else { " -Dbasedir=/ -Dkraftbed.project=\"$PWD\"" };
     let given: String = subject.jvm_options.iter().map(|option| format!(" {}", plain::word(option))).collect();
-    format!(" -ea -Xmx2g -Dkraftbed.date={}{agent}{project}{given}", subject.date())
+    format!(" -Dnet.bytebuddy.experimental=true -Dkraftbed.date={}{agent}{given}", subject.date())
 }
 
 fn word(path: &Path) -> String {
@@ -180,12 +196,8 @@ fn word(path: &Path) -> String {
 
 const MAIN: &str = "kraftbed.junit.Adapter";
 
-/// Kafka's tests reach into these packages by reflection.
-const OF_KAFKA: &str = " --add-opens=java.security.jgss/sun.security.krb5=ALL-UNNAMED \
-    --add-opens=java.base/java.lang=ALL-UNNAMED --add-opens=java.base/java.util=ALL-UNNAMED";
-
-/// The files of the adapter that need a library, each with the library's name.
-const OPTIONAL: [(&str, &str); 2] = [("/Mocks.java", "mockito-core"), ("/LogCalls.java", "slf4j-api")];
+/// Parts of the names of the jars that the adapter is compiled against.
+const OF_ADAPTER: [&str; 4] = ["junit", "opentest4j", "testng", "slf4j-api"];
 
 /// The folder with a file of counters for each JVM.
 const COUNTERS: &str = "counters";

@@ -6,7 +6,7 @@ use std::path::Path;
 use flate2::read::DeflateDecoder;
 
 /// A file in a jar.
-pub(super) struct Entry<'a> {
+pub(in crate::foreign) struct Entry<'a> {
     pub path: &'a str,
     is_deflated: bool,
     stored: &'a [u8],
@@ -24,7 +24,7 @@ impl Entry<'_> {
 }
 
 /// The files of a jar, from the central directory of the ZIP format. `None` if these bytes are no jar.
-pub(super) fn entries(jar: &[u8]) -> Option<Vec<Entry<'_>>> {
+pub(in crate::foreign) fn entries(jar: &[u8]) -> Option<Vec<Entry<'_>>> {
     let number = |at: usize, bytes: usize| {
         Some(jar.get(at..at + bytes)?.iter().rev().fold(0, |number, &byte| number << 8 | usize::from(byte)))
     };

@@ -67,7 +67,7 @@ pub(super) fn libraries(typed: &str) -> Result<Vec<Library>, String> {
 }
 
 /// The files in a folder and below it, sorted, without hidden ones.
-pub(super) fn files_below(folder: &Path) -> Result<Vec<PathBuf>, String> {
+pub(in crate::foreign) fn files_below(folder: &Path) -> Result<Vec<PathBuf>, String> {
     let mut files = Vec::new();
     for entry in fs::read_dir(folder).map_err(tool::at(folder))? {
         match entry.map_err(tool::at(folder))?.path() {

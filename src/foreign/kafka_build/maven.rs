@@ -17,8 +17,8 @@ use crate::progress::Task;
 /// One request to Maven.
 pub(in crate::foreign) struct Request {
     /// The jars in words, for messages.
-    what: String,
-    pom: String,
+    pub what: String,
+    pub pom: String,
     version: String,
     needs: &'static str,
 }
@@ -92,14 +92,29 @@ impl Request {
 
     /// The paths of the jars. `tell` is called before Maven is started.
     pub fn jars(&self, root: &Path, tell: &dyn Fn(&str)) -> Result<Vec<PathBuf>, String> {
+        self.jars_from("Maven", |list| self.ask(list.parent().unwrap_or(root)), root, tell)
+    }
+
+    /// The same with a project's own tool of this name. `ask` writes the paths to the given file, with colons between them.
+    pub fn jars_from(
+        &self,
+        name: &str,
+        ask: impl Fn(&Path) -> Result<(), String>,
+        root: &Path,
+        tell: &dyn Fn(&str),
+    ) -> Result<Vec<PathBuf>, String> {
         let recipe = self.recipe();
         let is_snapshot = self.version.ends_with("-SNAPSHOT");
         if !is_snapshot && let Some(jars) = cache::whole_folders(root, &recipe).find_map(|it| unchanged_jars(&it)) {
             return Ok(jars);
         }
         let when = if is_snapshot { "anew, because a snapshot can change" } else { "once" };
-        let _task = Task::announced(&format!("fetching {} with Maven, {when}", self.what), tell);
-        listed(&cache::add(root, &recipe, |place| self.ask(place))?)
+        let _task = Task::announced(&format!("fetching {} with {name}, {when}", self.what), tell);
+        let fetch = |place: &Path| {
+            ask(&place.join(LIST))?;
+            tool::write(&place.join(STAMP), cache::stamp(&listed(place)?).map_err(tool::at(&place.join(LIST)))?)
+        };
+        listed(&cache::add(root, &recipe, fetch)?)
     }
 
     /// A hash of the request, and of the settings that tell Maven where jars come from.
@@ -123,7 +138,7 @@ impl Request {
             tool::write(&place.join("pom.xml"), without_absent_tests(&self.pom, &error).ok_or(error)?)?;
             fetch()?;
         }
-        tool::write(&place.join(STAMP), cache::stamp(&listed(place)?).map_err(tool::at(&place.join(LIST)))?)
+        Ok(())
     }
 }
 

@@ -10,7 +10,7 @@
 pub(crate) mod adapter;
 mod edits;
 pub(super) mod instrumented;
-mod jar;
+pub(super) mod jar;
 pub(super) mod layout;
 pub(super) mod maven;
 pub(super) mod patch;

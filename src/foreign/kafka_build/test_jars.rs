@@ -25,6 +25,15 @@ pub(in crate::foreign) fn find(origin: Origin<'_>, cache: &Path, tell: &dyn Fn(&
     }
 }
 
+/// A sentence that names the modules whose tests these jars of a release lack.
+pub(in crate::foreign) fn unpublished(origin: Origin<'_>, jars: &[PathBuf]) -> Option<String> {
+    let Origin::Version(version) = origin else { return None };
+    let is_missing = |name: &&str| !jars.iter().any(|jar| jar.ends_with(format!("{name}-{version}-test.jar")));
+    let missing = Vec::from_iter(MODULES.split(' ').filter(is_missing)).join(", ");
+    let advice = "for those tests, pass the folder of a built checkout to --kafka";
+    (!missing.is_empty()).then(|| format!("Kafka {version} publishes no jar with the tests of {missing}; {advice}"))
+}
+
 fn of_checkout(typed: &str) -> Result<Vec<PathBuf>, String> {
     let name = plain::word(typed);
     let checkout =

@@ -1,0 +1,9 @@
+package depot;
+
+final class Shelf {
+    int boxes;
+
+    void add() {
+        boxes++;
+    }
+}

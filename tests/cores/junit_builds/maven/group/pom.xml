@@ -1,0 +1,7 @@
+<project xmlns="http://maven.apache.org/POM/4.0.0">
+  <modelVersion>4.0.0</modelVersion>
+  <parent><groupId>example</groupId><artifactId>depot</artifactId><version>1-SNAPSHOT</version></parent>
+  <artifactId>group</artifactId>
+  <packaging>pom</packaging>
+  <modules><module>../app</module></modules>
+</project>
