@@ -23,6 +23,7 @@ final class MetLimits {
     private static final Map<String, String> SYMPTOMS = new TreeMap<>(Map.of(
         "IPv6", "UnsupportedAddressTypeException|Protocol family unavailable|IPv6 not available",
         "SecureDirectoryStream", "SecureDirectoryStream|InsecureRecursiveDeleteException",
+        "class initializers", "initialize\\$kit(?!\\()",
         "no display", "java\\.awt\\.HeadlessException",
         nameOf(Limit.IDENTITY_HASHES), "(not equal|be different|not to be equal)[^@]*@1\\b",
         nameOf(Limit.REMOVED_APIS), "NoSuch(Method|Field)Error: [^(\\n]*\\b(java|sun|jdk)\\.[\\w.$]+[(']"
@@ -65,6 +66,7 @@ final class MetLimits {
             case GARBAGE_COLLECTION -> "garbage collection";
             case IDENTITY_HASHES -> "identity hashes";
             case LOG_LEVELS -> "log levels";
+            case LOOPBACK -> "loopback takes a millisecond";
             case MODULES -> "named modules";
             case NATIVE_LIBRARIES -> "native libraries";
             case OUTSIDE_FILES -> "files outside the project";
@@ -76,7 +78,7 @@ final class MetLimits {
     private boolean counts(Limit limit, String subject, Throwable stack) {
         return switch (limit) {
             case COUNTERS, FILE_PERMISSIONS, GARBAGE_COLLECTION, IDENTITY_HASHES, REMOVED_APIS -> true;
-            case COMPUTING_TIME, LOG_LEVELS -> isInFailedTest(stack);
+            case COMPUTING_TIME, LOG_LEVELS, LOOPBACK -> isInFailedTest(stack);
             case MODULES -> Boolean.getBoolean("kraftbed.modules");
             case NATIVE_LIBRARIES -> isCalledByProject(stack);
             case OUTSIDE_FILES -> exists(subject) && (isCalledByProject(stack) || text.contains(subject));

@@ -15,15 +15,16 @@ final class ProjectFiles {
         Stream.concat(paths("kraftbed.project", "kraftbed.project.root", "java.home"),
             ProgramClasses.list("class-path").stream().map(Path::of)).toList(),
         // The results grow during a sweep.
-        Stream.concat(paths("kraftbed.results"), Stream.of(Path.of("sim-results"))).toList());
+        "sim-results");
 
     private ProjectFiles() { }
 
     static void mount(NodeProcess process) {
         // The tests of Kafka have no project, and write into the folders of a build.
-        Stream<String> ofBuild = WORKING.getParent() == null ? Stream.of("target", "build") : Stream.empty();
-        Disk.of(process)
-            .mount(ROOT, WORKING, Stream.concat(paths("java.io.tmpdir", "user.home"), ofBuild.map(Path::of)).toList());
+        Stream<String> usual =
+            WORKING.getParent() == null ? Stream.of("/var/tmp", "target", "build") : Stream.of("/var/tmp");
+        Disk.of(process).mount(ROOT, WORKING,
+            Stream.concat(paths("java.io.tmpdir", "user.home"), usual.map(Path::of)).toList());
     }
 
     private static Stream<Path> paths(String... properties) {

@@ -33,6 +33,11 @@ public final class Carrier {
         }
     }
 
+    /** Lets the garbage collector take the thread-local values of a thread that has ended. */
+    public static void clearReferences(Thread thread) {
+        thread.clearReferences();
+    }
+
     /** Null if the thread has no frames. */
     public static StackTraceElement[] stackOf(Thread thread) {
         return thread.asyncGetStackTrace();

@@ -117,6 +117,8 @@ final class ClassRewrite {
         return method.code().orElse(null) instanceof CodeModel code && (statics != null && statics.changes(method)
             || Bytecode.has(method, ClassFile.ACC_SYNCHRONIZED) || !code.exceptionHandlers().isEmpty()
             || runsOnce(method) || ThreadEntry.isPossible(method)
+            // The code for an Around needs the newer version of the class file, too.
+            || method.methodName().stringValue().endsWith(Bytecode.ADDED)
             || Bytecode.hasInstruction(method,
                 it -> isPoint(it) || hasTestCode(method, it) || replacement(method, it) != null));
     }

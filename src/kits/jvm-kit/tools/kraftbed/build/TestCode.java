@@ -28,6 +28,8 @@ final class TestCode {
         "COUNTERS", Pattern.compile("java/lang/Runtime\\.(free|total)Memory|(java/lang|com/sun)/management/\\w+\\.get"
             + "\\w*(Cpu|User|Usage|Used|Collection|Load|Allocated|Open|Total|Peak|Blocked|Waited|Locked|Input)\\w*"),
         "LOG_LEVELS", Pattern.compile("org/slf4j/Logger\\.is(Debug|Info|Warn|Error)Enabled"),
+        "LOOPBACK", Pattern.compile("java/io/\\w+\\.(available|ready)|java/nio/channels/(?!File|Async)[\\w$]+"
+            + "\\.(read|accept|selectNow|finishConnect)"),
         "MODULES", Pattern.compile("java/lang/(Class\\.getModule|ModuleLayer\\.boot)"));
 
     private TestCode() { }

@@ -27,6 +27,9 @@ final class Inode {
     /** The position behind the furthest read. */
     long readEnd;
     long createdMs;
+    /** The exact times that a test has set. Each holds while the time in milliseconds agrees with it. */
+    long modifiedNanos;
+    long accessedNanos;
     /** Null unless the inode is {@code /dev} or a file in it. */
     Device device;
     /** The root has {@code /dev}. Its listing lacks that name, because servers keep their data in the root. */
@@ -97,6 +100,15 @@ final class Inode {
         createdMs = millis;
         modifiedMs = millis;
         accessedMs = millis;
+    }
+
+    void setNanos(long accessed, long modified) {
+        accessedMs = accessed / 1_000_000;
+        modifiedMs = modified / 1_000_000;
+        if (Sim.process().lone() != null) {
+            accessedNanos = accessed;
+            modifiedNanos = modified;
+        }
     }
 
     TreeMap<String, Inode> children() {

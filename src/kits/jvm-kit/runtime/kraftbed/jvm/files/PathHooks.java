@@ -189,14 +189,12 @@ public final class PathHooks {
     @Hook(CALLS + "utimensat0")
     public static void setTimes(int folder, long path, long accessedNanos, long modifiedNanos, int flags) throws Errno {
         Inode inode = flags == 0 ? find(path) : findLink(path);
-        inode.accessedMs = accessedNanos / 1_000_000;
-        inode.modifiedMs = modifiedNanos / 1_000_000;
+        inode.setNanos(accessedNanos, modifiedNanos);
     }
 
     @Hook(CALLS + "futimens0")
     public static void setTimes(int number, long accessedNanos, long modifiedNanos) {
-        fileOf(number).inode.accessedMs = accessedNanos / 1_000_000;
-        fileOf(number).inode.modifiedMs = modifiedNanos / 1_000_000;
+        fileOf(number).inode.setNanos(accessedNanos, modifiedNanos);
     }
 
     @Hook({CALLS + "getpwuid", CALLS + "getgrgid"})
@@ -259,16 +257,17 @@ public final class PathHooks {
         Memory.setInt(attributes, "st_nlink", inode.links.size());
         Memory.setLong(attributes, "st_ino", inode.number);
         Memory.setLong(attributes, "st_size", inode.size);
-        describeTime(attributes, "st_mtime", inode.modifiedMs);
-        describeTime(attributes, "st_ctime", inode.modifiedMs);
-        describeTime(attributes, "st_atime", inode.accessedMs);
-        describeTime(attributes, "st_birthtime", inode.createdMs);
+        describeTime(attributes, "st_mtime", inode.modifiedMs, inode.modifiedNanos);
+        describeTime(attributes, "st_ctime", inode.modifiedMs, 0);
+        describeTime(attributes, "st_atime", inode.accessedMs, inode.accessedNanos);
+        describeTime(attributes, "st_birthtime", inode.createdMs, 0);
         Memory.UNSAFE.putBoolean(attributes, Memory.field(attributes.getClass(), "birthtime_available"), true);
     }
 
-    private static void describeTime(Object attributes, String name, long millis) {
+    private static void describeTime(Object attributes, String name, long millis, long exactNanos) {
+        long rest = exactNanos / 1_000_000 == millis ? exactNanos % 1_000_000 : 0;
         Memory.setLong(attributes, name + "_sec", millis / 1000);
-        Memory.setLong(attributes, name + "_nsec", millis % 1000 * 1_000_000);
+        Memory.setLong(attributes, name + "_nsec", millis % 1000 * 1_000_000 + rest);
     }
 
     private static Inode find(long path) throws Errno {

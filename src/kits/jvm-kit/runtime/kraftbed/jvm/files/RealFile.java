@@ -3,9 +3,10 @@ package kraftbed.jvm.files;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.lang.ref.SoftReference;
-import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.spi.FileSystemProvider;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -32,7 +33,7 @@ public final class RealFile {
     private Map<String, RealFile> children;
     private SoftReference<Block> lastRead;
 
-    private record View(List<Path> shown, List<Path> hidden) {
+    private record View(List<Path> shown, String hidden) {
         boolean shows(Path path) {
             return shown.stream().anyMatch(path::startsWith);
         }
@@ -46,8 +47,8 @@ public final class RealFile {
         isPartial = !view.shows(path);
     }
 
-    /** The folder {@code /}. The shown paths are absolute. A path is left out if it ends with a hidden one. */
-    public static RealFile root(List<Path> shown, List<Path> hidden) {
+    /** The folder {@code /}. The shown paths are absolute. Each folder lacks the hidden name. */
+    public static RealFile root(List<Path> shown, String hidden) {
         return new RealFile(Path.of("/"), new View(shown, hidden));
     }
 
@@ -88,8 +89,7 @@ public final class RealFile {
         Map<String, RealFile> found = new TreeMap<>();
         names.distinct().forEach(name -> {
             RealFile child = new RealFile(path.resolve(name), view);
-            boolean isHidden = view.hidden.stream().anyMatch(child.path::endsWith)
-                && view.shown.stream().noneMatch(it -> it.startsWith(child.path));
+            boolean isHidden = name.equals(view.hidden) && view.shown.stream().noneMatch(it -> it.startsWith(child.path));
             if (child.isPartial || !isHidden && child.tryDescribe()) {
                 found.put(name, child);
             }
@@ -99,13 +99,16 @@ public final class RealFile {
 
     /** False for a pipe, a socket, or a file that is gone. A link that leaves the shown paths stands for its target. */
     private boolean tryDescribe() {
+        // The running test may have mocked the class Files.
+        FileSystemProvider files = path.getFileSystem().provider();
         try {
-            if (Files.isSymbolicLink(path) && Files.readSymbolicLink(path) instanceof Path link
-                && (!Files.exists(path) || view.shows(path.getParent().toRealPath().resolve(link).normalize()))) {
+            if (files.readAttributes(path, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS).isSymbolicLink()
+                && files.readSymbolicLink(path) instanceof Path link
+                && (!files.exists(path) || view.shows(path.getParent().toRealPath().resolve(link).normalize()))) {
                 target = link.toString();
             }
             LinkOption[] options = target == null ? new LinkOption[0] : new LinkOption[] {LinkOption.NOFOLLOW_LINKS};
-            Map<String, Object> found = Files.readAttributes(path, "unix:mode,size,isDirectory,isOther", options);
+            Map<String, Object> found = files.readAttributes(path, "unix:mode,size,isDirectory,isOther", options);
             isDirectory = (Boolean) found.get("isDirectory");
             permissions = (Integer) found.get("mode") & 07777;
             size = (Long) found.get("size");

@@ -4,12 +4,14 @@ import java.lang.ref.Cleaner;
 import java.lang.ref.Reference;
 import java.lang.ref.SoftReference;
 import java.lang.ref.WeakReference;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 import kraftbed.jvm.jdk.Memory;
 import kraftbed.jvm.threads.NodeProcess;
 import kraftbed.jvm.threads.ProcessLocal;
 import kraftbed.jvm.threads.Sim;
+import kraftbed.jvm.threads.Wait;
 
 /**
  * The targets of the weak, soft and phantom references of one process. This class keeps them alive, except during a
@@ -26,16 +28,17 @@ final class Referents {
         }
     };
 
-    private final List<Object> permanent = new ArrayList<>();
-    private final List<Kept> collectable = new ArrayList<>();
-    private final List<Cleanup> cleanups = new ArrayList<>();
+    /** These are no lists of the JDK: once Mockito has mocked such a class, its code creates weak references. */
+    private Kept permanent;
+    private Kept collectable;
+    private Cleanup cleanups;
     private int calls;
 
-    private record Kept(Reference<?> reference, Object referent) { }
+    private record Kept(Reference<?> reference, Object referent, Kept earlier) { }
 
-    private record Watched(WeakReference<Reference<?>> reference, WeakReference<Object> referent) { }
+    private record Watched(WeakReference<Reference<?>> reference, WeakReference<Object> referent, Watched later) { }
 
-    private record Cleanup(WeakReference<Object> object, Cleaner.Cleanable action) { }
+    private record Cleanup(WeakReference<Object> object, Cleaner.Cleanable action, Cleanup earlier) { }
 
     private Referents() { }
 
@@ -45,14 +48,14 @@ final class Referents {
 
     void keep(Reference<?> reference, Object referent) {
         if (Sim.process().lone() == null || reference instanceof SoftReference) {
-            permanent.add(referent);
+            permanent = new Kept(null, referent, permanent);
         } else {
-            collectable.add(new Kept(reference, referent));
+            collectable = new Kept(reference, referent, collectable);
         }
     }
 
     void cleanAfter(Object object, Cleaner.Cleanable action) {
-        cleanups.add(new Cleanup(new WeakReference<>(object), action));
+        cleanups = new Cleanup(new WeakReference<>(object), action, cleanups);
     }
 
     /** Enqueues the references to unreachable objects in the order of their creation, and starts their cleaners. */
@@ -60,41 +63,43 @@ final class Referents {
         if (++calls > COLLECTIONS_IN_A_ROW && Integer.bitCount(calls) > 1) {
             return;
         }
+        // The note of the thread's last wait would keep a future or a lock alive.
+        Sim.fiber().expect(Wait.Kind.TIMER, null);
         Sim.unhooked(this::clearUnreachable).forEach(Reference::enqueue);
-        List<Cleanup> due = cleanups.stream().filter(it -> it.object.refersTo(null)).toList();
-        cleanups.removeIf(it -> it.object.refersTo(null));
+        // An action ignores a second call.
+        List<Cleanup> due = Stream.iterate(cleanups, Objects::nonNull, Cleanup::earlier)
+            .filter(it -> it.object.refersTo(null)).toList();
         if (!due.isEmpty()) {
             Thread.ofPlatform().daemon().name("Cleaner-0").start(() -> due.forEach(it -> it.action.clean()));
         }
     }
 
-    /** The JVM's real thread would enqueue a reference at any time, so the references are empty while it collects. */
+    /**
+     * The JVM's real thread would enqueue a reference at any time, so the references are empty while the JVM collects.
+     * The JDK and Mockito need some of them, so no lambda and no collection may be used until they are filled again.
+     */
     private List<Reference<?>> clearUnreachable() {
-        List<Watched> watched = emptyReferences();
+        Watched first = emptyReferences();
         Runtime.getRuntime().gc();
-        List<Reference<?>> cleared = new ArrayList<>();
-        for (Watched each : watched) {
-            Reference<?> reference = each.reference.get();
-            if (reference != null && each.referent.get() instanceof Object referent) {
-                Memory.UNSAFE.putReference(reference, REFERENT, referent);
-                collectable.add(new Kept(reference, referent));
-            } else if (reference != null) {
-                cleared.add(reference);
+        for (Watched each = first; each != null; each = each.later) {
+            if (each.reference.get() instanceof Reference<?> reference && each.referent.get() instanceof Object alive) {
+                Memory.UNSAFE.putReference(reference, REFERENT, alive);
+                keep(reference, alive);
             }
         }
-        return cleared;
+        return Stream.iterate(first, Objects::nonNull, Watched::later).filter(it -> it.referent.refersTo(null))
+            .<Reference<?>>map(it -> it.reference.get()).filter(Objects::nonNull).toList();
     }
 
-    /** The JDK needs some of these references to link a lambda, so no lambda may run until they are filled again. */
-    private List<Watched> emptyReferences() {
-        List<Watched> watched = new ArrayList<>();
-        for (Kept kept : collectable) {
+    private Watched emptyReferences() {
+        Watched first = null;
+        for (Kept kept = collectable; kept != null; kept = kept.earlier) {
             if (!kept.reference.refersTo(null)) {
-                watched.add(new Watched(new WeakReference<>(kept.reference), new WeakReference<>(kept.referent)));
+                first = new Watched(new WeakReference<>(kept.reference), new WeakReference<>(kept.referent), first);
                 Memory.UNSAFE.putReference(kept.reference, REFERENT, null);
             }
         }
-        collectable.clear();
-        return watched;
+        collectable = null;
+        return first;
     }
 }

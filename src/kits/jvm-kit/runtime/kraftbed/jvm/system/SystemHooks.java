@@ -7,6 +7,7 @@ import kraftbed.jvm.jdk.Hook;
 import kraftbed.jvm.jdk.Memory;
 import kraftbed.jvm.threads.Limit;
 import kraftbed.jvm.threads.Sim;
+import kraftbed.jvm.threads.Unsupported;
 
 /** Clocks, and the facts of a process. The JVM calls some hooks while it boots. */
 public final class SystemHooks {
@@ -19,8 +20,7 @@ public final class SystemHooks {
 
     @Hook("java/lang/System.nanoTime")
     public static long nanoTime() {
-        int nanos = Sim.process().lone() == null ? 0 : Sim.process().lone().readNanos();
-        return (UPTIME_MS + Sim.process().now()) * NANOS_PER_MILLI + nanos;
+        return (UPTIME_MS + Sim.process().now()) * NANOS_PER_MILLI + nanosOfMilli();
     }
 
     @Hook("java/lang/System.currentTimeMillis")
@@ -30,7 +30,7 @@ public final class SystemHooks {
 
     @Hook("jdk/internal/misc/VM.getNanoTimeAdjustment")
     public static long nanosSince(long second) {
-        return (Sim.process().wallClock() - second * 1000) * NANOS_PER_MILLI;
+        return (Sim.process().wallClock() - second * 1000) * NANOS_PER_MILLI + nanosOfMilli();
     }
 
     @Hook({"java/lang/Runtime.freeMemory", "java/lang/Runtime.totalMemory"})
@@ -100,6 +100,12 @@ public final class SystemHooks {
         return 0;
     }
 
+    /** A later refusal would leave a real monitor of the JDK locked for the next run. */
+    @Hook(value = {"sun/font/FontManagerFactory.getInstance", "java/awt/EventQueue.postEvent"}, runs = Hook.Runs.BEFORE)
+    public static void beforeDesktop() {
+        Unsupported.ifSimulated("fonts or the event queue of AWT");
+    }
+
     /** These methods work in the older JDK of many builds, and only throw in this one. */
     @Hook(value = {"java/lang/System.setSecurityManager", "java/lang/Thread.stop", "java/security/Policy.setPolicy",
         "javax/security/auth/Subject.getSubject", "java/security/AccessController.checkPermission"},
@@ -111,5 +117,9 @@ public final class SystemHooks {
     @Hook("java/util/TimeZone.getSystemTimeZoneID")
     public static String timeZone() {
         return "UTC";
+    }
+
+    private static int nanosOfMilli() {
+        return Sim.process().lone() == null ? 0 : Sim.process().lone().readNanos();
     }
 }

@@ -84,6 +84,9 @@ public final class Fiber {
             ThreadSteps.onSwitch(this);
             process.scheduler.remove(this);
             waiting.lastWoken = null;
+            if (process.lone != null) {
+                Carrier.clearReferences(thread);
+            }
         }
     }
 

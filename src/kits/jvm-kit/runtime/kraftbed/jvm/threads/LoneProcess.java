@@ -288,7 +288,7 @@ public final class LoneProcess implements NodeProcess.Owner {
         return Sim.fiber == null || isMuted() ? 0 : Sim.fiber.strand.delayer.at(site, Sim.fiber.lastPlace);
     }
 
-    /** The part of {@code nanoTime} below a millisecond. Tests expect that two reads differ. */
+    /** The part of the time below a millisecond. Tests expect that two reads differ. */
     public int readNanos() {
         nanos = Math.min(NANOS_MAX, nanos + (isMuted() ? 0 : NANOS_PER_READ));
         return nanos;

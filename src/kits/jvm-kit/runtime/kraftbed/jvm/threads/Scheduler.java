@@ -101,6 +101,11 @@ public final class Scheduler {
         delayed.add(new Delayed(time, actions++, action));
     }
 
+    /** Such an action is the arrival of a packet on loopback. */
+    boolean hasDelayedActions() {
+        return !delayed.isEmpty();
+    }
+
     /** Runs all that is due. */
     void run() {
         long now = process.now();

@@ -1,0 +1,28 @@
+package limits;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.lang.ref.WeakReference;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.mockito.Mockito;
+import org.slf4j.LoggerFactory;
+
+/** Each test fails on any JVM, and meets no limit. */
+class WrongTest {
+    @Test
+    void usesOrdinaryThings() throws Exception {
+        Map<Object, Object> map = new HashMap<>(Map.of(Mockito.mock(Unit.class), new WeakReference<>(this)));
+        map.put(ThreadLocal.withInitial(Object::new).get(), Files.createTempFile("some", null));
+        LoggerFactory.getLogger(Unit.class).info("{} at {}", map.hashCode(), System.currentTimeMillis());
+        assertEquals(Map.of(new int[0], 1), map);
+    }
+
+    @Test
+    void readsAMissingFile() throws Exception {
+        Files.readString(Path.of("../../missing.txt"));
+    }
+}
