@@ -41,6 +41,7 @@ pub mod tape;
 mod tool;
 
 pub use process::Process;
+pub(crate) use process::Stop;
 pub(crate) use runner::misfit;
 pub use runner::open;
 pub use tape::Tape;

@@ -41,7 +41,17 @@ pub struct Process {
     has_answered: bool,
     /// The answer to all further lines, which the runs of other threads may still send.
     given_up: Option<CoreError>,
+    pub(crate) stop: Option<Stop>,
     log: Arc<Mutex<Log>>,
+}
+
+/// Why a process has given no answer, for a caller with messages of its own.
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum Stop {
+    Late(Duration),
+    TooLarge,
+    Killed,
+    Ended(ExitStatus),
 }
 
 /// The end of what a process wrote to its standard error.
@@ -66,7 +76,8 @@ impl Process {
         Process::spawn(command, patience).map_err(refused)
     }
 
-    fn spawn(command: &str, patience: Duration) -> std::io::Result<Process> {
+    /// The same with the error of the operating system.
+    pub(crate) fn spawn(command: &str, patience: Duration) -> std::io::Result<Process> {
         let (socket, theirs) = UnixStream::pair()?;
         let input: OwnedFd = theirs.try_clone()?.into();
         let output: OwnedFd = theirs.into();
@@ -87,6 +98,7 @@ impl Process {
             piece: vec![0; PIECE_BYTES],
             has_answered: false,
             given_up: None,
+            stop: None,
             log,
         })
     }
@@ -207,6 +219,7 @@ impl Process {
     /// Kills a core that is late, or has too much memory.
     fn check_limits(&mut self, waited: &mut Waited, asked: &[u8], what: &str) -> Result<(), CoreError> {
         if let Some(within) = waited.exceeds(self.patience) {
+            self.stop = Some(Stop::Late(within));
             // Most languages keep what is written to a pipe until there is much of it.
             let hint = if self.has_answered { "" } else { "; does it flush standard output after each line?" };
             let error = self.give_up(format!("the core {what} within {within:?}; it was asked {}{hint}", shown(asked)));
@@ -218,6 +231,7 @@ impl Process {
             return Err(error);
         }
         if let Some(bytes) = self.group.excess_memory_bytes() {
+            self.stop = Some(Stop::TooLarge);
             let (found, limit) = (bytes.div_ceil(1 << 20), Limits::current().memory_bytes_max >> 20);
             return Err(
                 self.give_up(format!("the core has {found} MiB of memory, and --core-memory allows {limit} MiB"))
@@ -235,7 +249,9 @@ impl Process {
 
     /// Explains how a core has ended that should still run.
     fn explain_end(&mut self, asked: &[u8]) -> CoreError {
-        let end = match self.group.wait() {
+        let status = self.group.wait();
+        self.stop = status.map(|status| if is_killed(status) { Stop::Killed } else { Stop::Ended(status) });
+        let end = match status {
             // A shell ends so if it finds no such command, or may not run it.
             Some(status) if !self.has_answered && matches!(status.code(), Some(126 | 127)) => {
                 let why = self.last_words().unwrap_or_else(|| status.to_string());

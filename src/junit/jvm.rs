@@ -5,10 +5,10 @@ use std::time::Duration;
 use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
 
-use crate::foreign::Process;
 use crate::foreign::limits::{self, Limits};
+use crate::foreign::{Process, Stop};
 use crate::junit::explanation::Explanation;
-use crate::junit::run::{CALM, Delay, Run, Size, Test};
+use crate::junit::run::{CALM, Delay, Outcome, Run, Size, Test};
 
 /// One process of a program of tests.
 pub(crate) struct Jvm {
@@ -41,12 +41,14 @@ impl Request<'_> {
 
     fn message(self, kind: &str) -> Value {
         let Request { test, seed, calm, delays, log_level, followed } = self;
-        let invocation = test.invocation.map_or(String::new(), |it| format!("/[test-template-invocation:#{it}]"));
         let listed =
             delays.into_iter().flatten().map(|it| json!({"moment": it.moment, "kind": it.kind, "amount": it.amount}));
         json!({
             "type": kind,
-            "ids": Vec::from_iter(test.ids.iter().map(|id| format!("{id}{invocation}"))),
+            "class": test.class,
+            "ids": test.numbered_ids(),
+            "predecessors": test.predecessors,
+            "delays_set_up": test.delays_set_up,
             "seed": seed,
             "calm": (seed != CALM && delays.is_none()).then_some(calm),
             "delays": Vec::from_iter(listed),
@@ -74,14 +76,48 @@ impl Jvm {
         Jvm { compiler: " -XX:TieredStopAtLevel=4", ..self.sibling() }
     }
 
+    /// The first run of an invocation. Changes the test to the form that all its runs need.
+    pub fn run_calmly(&mut self, test: &mut Test) -> Run {
+        if test.earlier.is_declared {
+            test.predecessors = test.earlier_ids();
+        }
+        let mut run = self.run(Request::calm(test));
+        // In the build, a test can rely on earlier tests without declaring an order.
+        if run.outcome.is_failure() && test.predecessors.is_empty() && !test.earlier_ids().is_empty() {
+            let later = Test { predecessors: test.earlier_ids(), ..test.clone() };
+            let again = self.run(Request::calm(&later));
+            if again.outcome == Outcome::Passed {
+                (*test, run) = (later, again);
+            }
+        }
+        if run.reach.misses_method && (run.outcome == Outcome::Passed || run.outcome.is_failure()) {
+            test.delays_set_up = true;
+            run = self.run(Request::calm(test));
+        }
+        if run.outcome == Outcome::NoResult && !run.reach.has_ended && run.reach.depth == 0 && test.is_parameterized {
+            run.message += "\nlater invocations of this test run only if a pattern has their numbers";
+        }
+        run
+    }
+
     /// If a JVM that has made other runs gives no answer, a new JVM tries again: those runs may have filled the memory.
     pub fn run(&mut self, request: Request<'_>) -> Run {
+        if request.test.ids.is_empty() {
+            return Run { message: NO_INVOCATION.to_owned(), ..Run::default() };
+        }
         let message = request.message("run");
         let was_warm = self.process.is_some();
         let answer = self
             .ask(&message)
             .or_else(|why| if was_warm && !limits::is_overdue() { self.ask(&message) } else { Err(why) });
-        answer.unwrap_or_else(|message| Run { message, ..Run::default() })
+        let mut run = answer.unwrap_or_else(|message| Run { message, ..Run::default() });
+        if run.outcome == Outcome::Absent {
+            run.outcome = Outcome::NoResult;
+            if request.test.is_parameterized && request.test.numbers().get(run.reach.depth) > Some(&1) {
+                NO_INVOCATION.clone_into(&mut run.message);
+            }
+        }
+        run
     }
 
     /// Makes the run twice, and returns the first step of a thread that differs, in both runs.
@@ -95,18 +131,45 @@ impl Jvm {
     }
 
     pub(super) fn ask<Answer: DeserializeOwned>(&mut self, message: &Value) -> Result<Answer, String> {
-        let started = self
-            .process
-            .take()
-            .map_or_else(|| Process::start(&(self.command.clone() + self.compiler), self.patience), Ok);
-        let mut process = started.map_err(|error| error.to_string())?;
-        let line = process.exchange(format!("[{message}]").as_bytes()).map_err(|error| error.to_string())?;
+        // The adapter answers on the socket of its standard input, because options and agents may print.
+        let start = || Process::spawn(&format!("exec >&2; {}{}", self.command, self.compiler), self.patience);
+        let started = self.process.take().map_or_else(start, Ok);
+        let mut process = started.map_err(|error| format!("the JVM cannot be started: {error}"))?;
+        let work = if message.get("ids").is_some() { "the test" } else { "the search for tests" };
+        let line = process.exchange(format!("[{message}]").as_bytes()).map_err(|_| why_stopped(&mut process, work))?;
         self.process = Some(process);
         let [answer] =
             serde_json::from_slice(&line).map_err(|error| format!("the JVM's answer cannot be read: {error}"))?;
         Ok(answer)
     }
 }
+
+fn why_stopped(process: &mut Process, work: &str) -> String {
+    match process.stop {
+        Some(Stop::Late(within)) => {
+            format!("{work} has computed for more than {within:?} of real time; a larger --core-timeout allows more")
+        }
+        Some(Stop::TooLarge) => format!("{work} needs more memory than --core-memory allows"),
+        Some(Stop::Killed) => "the JVM was killed from outside, as the kernel does when memory runs out".to_owned(),
+        Some(Stop::Ended(status)) => {
+            let log = process.take_log();
+            if log.contains("Terminating due to java.lang.OutOfMemoryError") {
+                return format!(
+                    "{work} has ended with an OutOfMemoryError; --jvm-option=-Xmx sets the size of the heap"
+                );
+            }
+            let lines = Vec::from_iter(log.lines().filter(|it| !it.trim().is_empty() && !it.starts_with('\t')));
+            let last = lines[lines.len().saturating_sub(LAST_LINES)..].join("\n");
+            format!("the JVM has exited during {work} ({status})\n{last}").trim_end().to_owned()
+        }
+        None => format!("the JVM has given no readable result of {work}"),
+    }
+}
+
+/// A JVM that refuses an option names it three lines before the end of its output.
+const LAST_LINES: usize = 5;
+
+const NO_INVOCATION: &str = "the test has no invocation of this number";
 
 /// A test that has not ended after 30 minutes of virtual time is blocked.
 const VIRTUAL_MS_MAX: u64 = 30 * 60 * 1000;

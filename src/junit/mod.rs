@@ -7,10 +7,14 @@
 //! judges each test, and [`story`] and [`reports`] present the judgement. A [`saved`] run has its delays, from which
 //! [`shrinker`] removes those that the failure does not need. [`search`] makes its runs, and gets the [`explanation`].
 
+mod build_filter;
 pub(crate) mod discovery;
 pub(crate) mod explanation;
 pub(crate) mod invocations;
 pub(crate) mod jvm;
+mod leaves;
+mod matcher;
+mod pattern;
 pub(crate) mod reports;
 pub(crate) mod results;
 pub(crate) mod run;

@@ -1,5 +1,8 @@
 //! A test, and one run of it, in the form in which the adapter in `src/kits/junit` reports them.
 
+use std::ops::Range;
+use std::sync::Arc;
+
 use serde::{Deserialize, Serialize};
 
 use crate::junit::explanation::Explanation;
@@ -15,18 +18,42 @@ pub(crate) struct Test {
     pub method: String,
     /// From 1.
     pub invocation: Option<u32>,
+    /// The further numbers of a test in a parameterized class.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub inner_invocations: Vec<u32>,
     /// JUnit's ids of the methods with this name.
     pub ids: Vec<String>,
     pub is_parameterized: bool,
+    /// The ids of the tests that each run executes first, without delays.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub predecessors: Vec<String>,
+    /// Whether the set-up gets delays too, because the adapter does not see where the engine calls the test's method.
+    #[serde(default)]
+    pub delays_set_up: bool,
+    #[serde(skip)]
+    pub earlier: Earlier,
+}
+
+/// The tests that the engine runs before a test of the same class.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Earlier {
+    /// Of the whole class, with `None` for a test that the build leaves out.
+    pub ids: Arc<[Option<String>]>,
+    pub range: Range<usize>,
+    pub is_declared: bool,
 }
 
 impl Test {
-    /// `com.example.QueueTest#drains[2]`, which is also a pattern.
+    /// `app:com.example.QueueTest#drains[2]`, which is also a pattern.
     pub fn name(&self) -> String {
-        let invocation = self.invocation.map_or(String::new(), |number| format!("[{number}]"));
-        let colon = if self.module.is_empty() { "" } else { ":" };
-        format!("{}{colon}{}#{}{invocation}", self.module, self.class, self.method)
+        let numbers: String = self.numbers().iter().map(|number| format!("[{number}]")).collect();
+        in_module(&self.module, &format!("{}#{}{numbers}", self.class, self.method))
     }
+}
+
+/// The name behind its module, if the module has a name.
+pub(super) fn in_module(module: &str, name: &str) -> String {
+    if module.is_empty() { name.to_owned() } else { format!("{module}:{name}") }
 }
 
 /// The result of a test with one seed. Only a recorded run has its delays and its log.
@@ -43,6 +70,8 @@ pub(crate) struct Run {
     pub failed_at_ms: Option<u64>,
     pub virtual_ms: u64,
     pub size: Size,
+    #[serde(skip_serializing)]
+    pub reach: Reach,
     /// The exceptions that have ended other threads, which JUnit ignores.
     pub uncaught: Vec<String>,
     pub limits: Vec<Limit>,
@@ -68,11 +97,22 @@ pub(crate) struct Limit {
     pub place: String,
 }
 
+/// How far the engine has come in a run.
+#[derive(Clone, Copy, Debug, Default, Deserialize)]
+pub(crate) struct Reach {
+    /// How many of the test's numbers have named an invocation.
+    pub depth: usize,
+    /// Whether the engine has returned.
+    pub has_ended: bool,
+    /// Whether the test has begun, and the adapter has not seen the call of its method.
+    pub misses_method: bool,
+}
+
 /// How a run has ended.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub(crate) enum Outcome {
-    /// The method has no invocation of this number.
+    /// The engine has reported no result of the test. Only the adapter and stored results have this outcome.
     Absent,
     Skipped,
     Passed,

@@ -1,145 +1,254 @@
-//! Selects tests by the patterns of Maven's `-Dtest` and Gradle's `--tests`.
+//! Selects tests by the user's patterns, which are those of Maven's `-Dtest` and Gradle's `--tests`.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
-use regex_lite::Regex;
+use crate::junit::matcher::{self, Matcher, with_enclosing, without_package};
+use crate::junit::pattern::{self, Pattern};
 
 /// All patterns of a command. Without a positive pattern, it selects every test that no negative pattern matches.
 #[derive(Debug)]
 pub(crate) struct Selection {
-    wanted: Vec<Pattern>,
-    unwanted: Vec<Pattern>,
+    /// By the [`key`] of the named class, or by an empty key. A command may have thousands of names.
+    wishes: BTreeMap<String, Vec<Wish>>,
 }
 
-#[derive(Debug)]
-struct Pattern {
-    typed: String,
-    /// Matches each class that may have a matching method.
-    classes: Regex,
-    /// Matches `class#method`.
-    tests: Regex,
-    invocation: Option<u32>,
+/// One reading of one of the user's patterns.
+#[derive(Clone, Debug)]
+pub(super) struct Wish {
+    pub typed: String,
+    pub force: Force,
+    /// The numbers in brackets.
+    pub invocation: Vec<u32>,
+    module: Option<String>,
+    pattern: Pattern,
+    /// A further reading, in which `*` spans class and method.
+    in_gradle: Option<String>,
+    /// Whether a test has just this name. The pattern then leaves out equal methods of nested classes.
+    is_whole_name: bool,
+}
+
+/// How far a pattern overrides the build.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Force {
+    /// A negative pattern.
+    LeavesOut,
+    /// No pattern, or only a module.
+    FollowsBuild,
+    ReplacesIncludes,
+    /// A class and a method without wildcards.
+    Always,
 }
 
 impl Selection {
     /// Each word may have several patterns, with commas between them.
     pub fn parse(words: &[String]) -> Result<Selection, String> {
-        let mut selection = Selection { wanted: Vec::new(), unwanted: Vec::new() };
-        for typed in words.iter().flat_map(|word| word.split(',')).map(str::trim).filter(|it| !it.is_empty()) {
-            let (list, typed) = match typed.strip_prefix('!') {
-                Some(typed) => (&mut selection.unwanted, typed),
-                None => (&mut selection.wanted, typed),
-            };
-            let (class, methods) = typed.split_at(typed.find('#').map_or(typed.len(), |at| at + 1));
-            for method in methods.split('+') {
-                list.push(Pattern::parse(&format!("{class}{method}"))?);
-            }
+        let mut wishes = Vec::new();
+        for typed in words.iter().flat_map(|word| pattern::split(word)) {
+            let wish = Wish::parse(&typed)?;
+            wishes.extend(wish.with_method_behind_dot().into_iter().chain([wish]));
         }
-        match selection.unwanted.iter().find(|pattern| pattern.invocation.is_some()) {
-            Some(pattern) => Err(format!("!{} leaves out one invocation; expected a class or a method", pattern.typed)),
-            None => Ok(selection),
+        if wishes.iter().all(|it| it.force == Force::LeavesOut) {
+            wishes.push(Wish::parse("")?);
+        }
+        Ok(Selection::of(wishes))
+    }
+
+    /// The patterns for the module that has this name and these classes.
+    pub(super) fn within(&self, module: &str, classes: &[String]) -> Selection {
+        let mut own = Vec::from_iter(self.all().filter(|it| it.has_module(module)).cloned());
+        for Wish { in_gradle, pattern, force, .. } in &mut own {
+            // As in Maven, `*Test` and `!*Slow*` are about classes.
+            in_gradle.take_if(|text| {
+                !text.trim_matches('*').contains('*')
+                    && (*force == Force::LeavesOut || classes.iter().any(|class| pattern.class.matches(class)))
+            });
+        }
+        Selection::of(own)
+    }
+
+    fn of(all: Vec<Wish>) -> Selection {
+        let mut wishes: BTreeMap<String, Vec<Wish>> = BTreeMap::new();
+        for wish in all {
+            wishes.entry(wish.pattern.class.literal().map_or("", key).to_owned()).or_default().push(wish);
+        }
+        Selection { wishes }
+    }
+
+    /// For their regular expressions.
+    pub(super) fn patterns(&mut self) -> impl Iterator<Item = &mut Pattern> {
+        self.wishes.values_mut().flatten().map(|it| &mut it.pattern)
+    }
+
+    /// Notes that this test exists.
+    pub(super) fn learn_test(&mut self, class: &str, method: &str) {
+        for wish in self.wishes.get_mut(key(class)).into_iter().flatten().filter(|it| it.force == Force::Always) {
+            wish.is_whole_name |= wish.pattern.class.literal() == Some(class) && wish.pattern.has_method(method);
         }
     }
 
     /// The modules that the patterns name. Empty if a test of any module may be selected.
     pub fn modules(&self) -> BTreeSet<String> {
-        BTreeSet::new()
+        let wanted = self.all().filter(|it| it.force != Force::LeavesOut);
+        wanted.map(|it| it.module.clone()).collect::<Option<_>>().unwrap_or_default()
     }
 
-    /// Whether JUnit must look at this class.
-    pub fn may_have(&self, class: &str) -> bool {
-        (self.wanted.is_empty() || self.wanted.iter().any(|pattern| pattern.classes.is_match(class)))
-            && !self.unwanted.iter().any(|pattern| pattern.tests.is_match(&format!("{class}#")))
+    /// The positive patterns that may match a test of this class.
+    pub(super) fn of_class(&self, class: &str) -> Vec<&Wish> {
+        let may_fit = |wish: &Wish| wish.in_gradle.as_ref().is_some_and(|it| matcher::may_fit_in_gradle(it, class));
+        let (unwanted, wanted): (Vec<_>, _) = self
+            .near(class)
+            .filter(|it| it.has_class(class) || may_fit(it))
+            .partition(|it| it.force == Force::LeavesOut);
+        if unwanted.iter().any(|it| it.has_class(class) && it.pattern.has_method("")) { Vec::new() } else { wanted }
     }
 
-    /// The selected invocations of `class#method`, where `None` stands for all.
-    pub fn invocations(&self, test: &str) -> BTreeSet<Option<u32>> {
-        let named =
-            BTreeSet::from_iter(self.wanted.iter().filter(|it| it.tests.is_match(test)).map(|it| it.invocation));
-        match () {
-            () if self.unwanted.iter().any(|pattern| pattern.tests.is_match(test)) => BTreeSet::new(),
-            () if self.wanted.is_empty() || named.contains(&None) => BTreeSet::from([None]),
-            () => named,
-        }
+    /// The patterns that match this test, also negative ones.
+    pub(super) fn of_test(&self, class: &str, method: &str) -> Vec<&Wish> {
+        let fits = |wish: &Wish| wish.in_gradle.as_ref().is_some_and(|it| matcher::fits_in_gradle(it, class, method));
+        self.near(class).filter(|it| it.pattern.has_method(method) && it.has_class(class) || fits(it)).collect()
     }
 
-    /// The first positive pattern that matches none of these tests.
-    pub fn unmatched(&self, tests: &[String]) -> Option<&str> {
-        self.wanted.iter().find(|it| !tests.iter().any(|test| it.tests.is_match(test))).map(|it| &*it.typed)
+    /// A positive pattern that is not among those that have matched a test.
+    pub fn unmatched(&self, matched: &[String]) -> Option<&str> {
+        let matched = BTreeSet::from_iter(matched);
+        let mut typed = self.all().filter(|it| it.force != Force::LeavesOut).map(|it| &it.typed);
+        typed.find(|it| !it.is_empty() && !matched.contains(it)).map(String::as_str)
+    }
+
+    fn near(&self, class: &str) -> impl Iterator<Item = &Wish> {
+        ["", key(class)].map(|key| self.wishes.get(key)).into_iter().flatten().flatten()
+    }
+
+    fn all(&self) -> impl Iterator<Item = &Wish> {
+        self.wishes.values().flatten()
     }
 }
 
-impl Pattern {
-    fn parse(typed: &str) -> Result<Pattern, String> {
+impl Wish {
+    fn parse(typed: &str) -> Result<Wish, String> {
         let wrong = || {
             format!(
                 "\"{typed}\" is no pattern of tests; expected for example QueueTest, 'Queue*#drains' or 'QueueTest.drains[2]'"
             )
         };
-        let (name, invocation) = match typed.strip_suffix(']').and_then(|rest| rest.rsplit_once('[')) {
-            None => (typed, None),
-            Some((name, "*")) => (name, None),
-            Some((name, number)) => (name, Some(number.parse().ok().filter(|it| *it > 0).ok_or_else(wrong)?)),
+        let text = typed.strip_prefix('!').unwrap_or(typed);
+        let (module, mut name) = match text.split_once(':').filter(|(module, _)| !module.contains(['#', '%'])) {
+            Some((module, name)) => (Some(module.trim_start_matches("./").trim_end_matches('/').to_owned()), name),
+            None => (None, text),
         };
-        let name = name.trim_end_matches("()");
-        let (class, methods) = name.split_once('#').map_or((name, None), |(class, methods)| (class, Some(methods)));
-        let class = class.trim_end_matches(".java").trim_end_matches(".class").replace("**/", "*").replace('/', ".");
-        let class = if class.is_empty() { "*" } else { &class };
-        // In Gradle's form, the part behind the last dot may be a method.
-        let readings = match (methods, class.rsplit_once('.')) {
-            (None, Some(with_method)) => vec![(class, "*"), with_method],
-            _ => vec![(class, methods.unwrap_or("*"))],
+        let is_wrapped = (name.starts_with("%regex[") || name.starts_with("%ant[")) && name.ends_with(']');
+        let mut invocation = Vec::new();
+        while !is_wrapped && let Some((rest, number)) = name.strip_suffix(']').and_then(|it| it.rsplit_once('[')) {
+            if number != "*" || !invocation.is_empty() {
+                invocation.insert(0, number.parse().ok().filter(|it| *it > 0).ok_or_else(wrong)?);
+            }
+            name = rest;
+        }
+        if name.starts_with('%') && !is_wrapped {
+            return Err(wrong());
+        }
+        let pattern = Pattern::parse(name.trim_end_matches("()"), |class| Matcher::Class(class.to_owned()));
+        let force = match (text == typed, name) {
+            (false, _) if !invocation.is_empty() => {
+                return Err(format!("{typed} leaves out one invocation; expected a class or a method"));
+            }
+            (false, _) => Force::LeavesOut,
+            (true, "") => Force::FollowsBuild,
+            (true, _) => force_of(&pattern),
         };
-        // A class is named with or without its package, and includes its nested classes.
-        let of_class = |class| format!(r"(^|\.){}(\$[^#]*)?", wildcards(class));
-        let of_test = |(class, methods)| format!("{}#{}", of_class(class), wildcards(methods));
-        let any = |all: Vec<String>| Regex::new(&format!("({})$", all.join("|"))).map_err(|_| wrong());
-        Ok(Pattern {
-            typed: typed.to_owned(),
-            classes: any(readings.iter().map(|(class, _)| of_class(class)).collect())?,
-            tests: any(readings.iter().copied().map(of_test).collect())?,
-            invocation,
-        })
+        let in_gradle = match &pattern {
+            Pattern { class: Matcher::Class(text), method: None } if text.contains('*') => Some(text.clone()),
+            _ => None,
+        };
+        Ok(Wish { typed: typed.to_owned(), force, invocation, module, pattern, in_gradle, is_whole_name: false })
+    }
+
+    /// In Gradle's form, the part behind the last dot may be a method.
+    fn with_method_behind_dot(&self) -> Option<Wish> {
+        let Pattern { class: Matcher::Class(text), method: None } = &self.pattern else { return None };
+        let (class, method) = text.rsplit_once('.')?;
+        let pattern =
+            Pattern { class: Matcher::Class(class.to_owned()), method: Some(Matcher::Text(method.to_owned())) };
+        let force = if self.force == Force::LeavesOut { self.force } else { force_of(&pattern) };
+        Some(Wish { force, pattern, in_gradle: None, ..self.clone() })
+    }
+
+    /// Except in an exact name, a module includes the modules below it, and its further executions.
+    fn has_module(&self, module: &str) -> bool {
+        let is_part = |rest: &str| rest.is_empty() || self.force != Force::Always && rest.starts_with(['/', '@']);
+        self.module.as_ref().is_none_or(|own| module.strip_prefix(own).is_some_and(is_part))
+    }
+
+    /// A class includes its nested classes.
+    fn has_class(&self, class: &str) -> bool {
+        match self.is_whole_name {
+            true => self.pattern.class.literal() == Some(class),
+            false => with_enclosing(class).any(|it| self.pattern.class.matches(it)),
+        }
     }
 }
 
-fn wildcards(pattern: &str) -> String {
-    regex_lite::escape(pattern).replace(r"\*", "[^#]*").replace(r"\?", "[^#]")
+fn force_of(pattern: &Pattern) -> Force {
+    let is_exact = pattern.class.literal().is_some() && pattern.method.as_ref().and_then(Matcher::literal).is_some();
+    if is_exact { Force::Always } else { Force::ReplacesIncludes }
+}
+
+/// The outermost class without its package.
+fn key(class: &str) -> &str {
+    without_package(class).split('$').next().unwrap_or_default()
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    const TESTS: [&str; 4] =
-        ["a.b.QueueTest#adds", "a.b.QueueTest#drains", "a.b.QueueTest$Full#blocks", "a.MyQueueTest#adds"];
+    const TESTS: [(&str, &str); 5] = [
+        ("a.b.QueueTest", "adds"),
+        ("a.b.QueueTest", "drains"),
+        ("a.b.QueueTest$Full", "adds"),
+        ("a.MyQueueTest", "adds"),
+        ("a.ShopIT", "smokeTest"),
+    ];
+
+    fn parsed(pattern: &str) -> Selection {
+        Selection::parse(&[pattern.to_owned()]).expect(pattern)
+    }
 
     fn selected(pattern: &str) -> Vec<usize> {
-        let selection = Selection::parse(&[pattern.to_owned()]).expect(pattern);
-        let has = |test: &str| {
-            selection.may_have(&test[..test.find('#').expect("a method")]) && !selection.invocations(test).is_empty()
+        let mut selection = parsed(pattern).within("app", &TESTS.map(|it| it.0.to_owned()));
+        TESTS.iter().for_each(|(class, method)| selection.learn_test(class, method));
+        let has = |(class, method)| {
+            !selection.of_class(class).is_empty()
+                && selection.of_test(class, method).iter().map(|it| it.force).min() > Some(Force::LeavesOut)
         };
         (0..TESTS.len()).filter(|index| has(TESTS[*index])).collect()
     }
 
     #[test]
     fn patterns_select_as_in_maven_and_gradle() {
-        for pattern in ["QueueTest", "a.b.QueueTest", "a.b.*", "**/b/*Test.java", "Que?e*", "QueueTest.*", "!My*"] {
-            assert_eq!(selected(pattern), [0, 1, 2], "{pattern}");
+        for (patterns, expected) in [
+            ("QueueTest a.b.QueueTest a.b.* **/b/*Test.java Que?e* QueueTest.* !My*,!*IT", &[0, 1, 2][..]),
+            ("%ant[a/*/*] **/Queue*.java app/:QueueTest", &[0, 1, 2]),
+            ("QueueTest#drains a.b.QueueTest.drains *Test.dr* #drains QueueTest#drains() *Queue*ai* *drains", &[1]),
+            ("QueueTest#adds+drains,MyQueueTest *Test", &[0, 1, 2, 3]),
+            ("*QueueTest,!#adds", &[1]),
+            ("a.b.QueueTest#adds", &[0]),
+            ("app: !lib: !*drains", &[0, 1, 2, 3, 4]),
+            ("Queue lib: lib:QueueTest !app:", &[]),
+        ] {
+            patterns.split(' ').for_each(|pattern| assert_eq!(selected(pattern), expected, "{pattern}"));
         }
-        for pattern in ["QueueTest#drains", "a.b.QueueTest.drains", "*Test.dr*", "#drains", "QueueTest#drains()"] {
-            assert_eq!(selected(pattern), [1], "{pattern}");
-        }
-        assert_eq!(selected("QueueTest#adds+blocks, MyQueueTest"), [0, 2, 3]);
-        assert_eq!(selected("*QueueTest,!#adds"), [1, 2]);
-        assert_eq!(selected("Queue"), [0; 0]);
     }
 
     #[test]
-    fn a_number_in_brackets_selects_one_invocation() {
-        let selection = Selection::parse(&["QueueTest#adds[2]+typo".to_owned()]).expect("patterns");
-        assert_eq!(selection.invocations(TESTS[0]), BTreeSet::from([Some(2)]));
-        assert_eq!(selection.unmatched(&TESTS.map(str::to_owned)), Some("QueueTest#typo"));
-        assert!(Selection::parse(&["QueueTest#adds[0]".to_owned()]).is_err());
+    fn numbers_in_brackets_select_one_invocation() {
+        let selection = parsed("app:QueueTest#adds[2][1]+typo");
+        let wish = selection.of_test(TESTS[0].0, "adds")[0];
+        assert_eq!(wish.invocation, [2, 1]);
+        assert_eq!(selection.unmatched(std::slice::from_ref(&wish.typed)), Some("app:QueueTest#typo"));
+        assert_eq!(selection.modules(), ["app".to_owned()].into());
+        for pattern in ["QueueTest#adds[0]", "!QueueTest#adds[1]", "%regex[a"] {
+            assert!(Selection::parse(&[pattern.to_owned()]).is_err(), "{pattern}");
+        }
     }
 }

@@ -33,7 +33,8 @@ public final class Adapter {
     private static Object answerTo(Message request, Observer observer) {
         return switch (request.text("type")) {
             case "classes" -> Discovery.classesIn(request.texts("roots"));
-            case "methods" -> Discovery.methodsOf(request.texts("classes"), request.texts("tags"));
+            case "tests" -> Discovery.testsOf(request);
+            case "matching" -> Discovery.matching(request.text("regex"), request.texts("texts"));
             case "compare" -> stepsOf(request).firstDifference(stepsOf(request));
             case "explain" -> observer.explain(request);
             default -> play(new TestRun(request));

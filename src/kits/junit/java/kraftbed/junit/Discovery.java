@@ -1,34 +1,51 @@
 package kraftbed.junit;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.lang.reflect.Modifier;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.regex.PatternSyntaxException;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import kraftbed.jvm.threads.LoneProcess;
+import kraftbed.protocol.Message;
+import org.junit.platform.engine.ConfigurationParameters;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
+import org.junit.platform.engine.support.descriptor.ClassSource;
 import org.junit.platform.engine.support.descriptor.MethodSource;
 import org.junit.platform.launcher.Launcher;
-import org.junit.platform.launcher.TagFilter;
-import org.junit.platform.launcher.TestIdentifier;
-import org.junit.platform.launcher.TestPlan;
-import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 
-/** Lists classes and their test methods. JUnit may run code of the tests for that, so the search is simulated, too. */
+/** Lists classes and their tests. An engine may run code of the tests for that, so the search is simulated, too. */
 final class Discovery implements LoneProcess.Driver {
     private static final long MILLIS_MAX = 600_000;
+    private static final Pattern MARK_OF_TEST =
+        Pattern.compile("Lorg/(junit|testng)/[\\w/]*(Test|TestFactory|TestTemplate|RunWith|Suite);");
 
-    private final List<Map<String, Object>> methods = new ArrayList<>();
-    private final Map<String, String> unreadable = new TreeMap<>();
-    private String error;
+    private final List<String> names;
+    private final List<String> tags;
+    /** The last one is being searched. The fields are those of {@code Searched} in {@code src/junit/leaves.rs}. */
+    private final List<Map<String, Object>> classes = new ArrayList<>();
+    private final Map<String, Object> answer = new TreeMap<>(Map.of("classes", classes));
+    private Map<String, String> issues;
 
-    private Discovery() { }
+    private Discovery(Message request) {
+        names = request.texts("classes");
+        tags = request.texts("tags");
+    }
+
+    /** Null outside a search. */
+    static Discovery current() {
+        return LoneProcess.current() instanceof LoneProcess lone && lone.driver() instanceof Discovery it ? it : null;
+    }
 
     /** The named classes in these jars and folders. */
     static List<String> classesIn(List<String> roots) {
@@ -37,19 +54,36 @@ final class Discovery implements LoneProcess.Driver {
             .map(file -> file.replaceFirst("\\.class$", "").replace('/', '.')).sorted().distinct().toList();
     }
 
-    static Map<String, Object> methodsOf(List<String> classes, List<String> tags) {
-        Discovery found = new Discovery();
-        LoneProcess process = new LoneProcess(0, found);
-        LoneProcess.Ending ending = process.run(ProjectFiles::mount, MILLIS_MAX, () -> {
-            try {
-                found.search(classes, tags);
-            } catch (RuntimeException | Error e) {
-                found.error = e.toString();
+    /** The texts that a {@code %regex[...]} matches, as a {@code Result} of Rust. */
+    static Map<String, Object> matching(String regex, List<String> texts) {
+        try {
+            return Map.of("Ok", texts.stream().filter(Pattern.compile(regex).asMatchPredicate()).toList());
+        } catch (PatternSyntaxException e) {
+            return Map.of("Err", e.getDescription());
+        }
+    }
+
+    /** If the code of one class ends the simulated process, a new process goes on with the next class. */
+    static Map<String, Object> testsOf(Message request) {
+        Discovery found = new Discovery(request);
+        while (found.classes.size() < found.names.size() && !found.answer.containsKey("error")) {
+            int before = found.classes.size();
+            LoneProcess.Ending ending = new LoneProcess(0, found).run(ProjectFiles::mount, MILLIS_MAX, found::search);
+            if (ending.reason() != LoneProcess.Reason.FINISHED) {
+                (found.classes.size() > before ? found.classes.getLast() : found.answer)
+                    .put("error", ending.text().isEmpty() ? "the search for tests stays blocked" : ending.text());
             }
-        });
-        Map<String, Object> answer = new TreeMap<>(Map.of("methods", found.methods, "unreadable", found.unreadable));
-        answer.put("error", ending.reason() == LoneProcess.Reason.FINISHED ? found.error : ending.text());
-        return answer;
+        }
+        return found.answer;
+    }
+
+    /** An engine says why it ignores a method or a class. */
+    void onIssue(Object source, String message) {
+        if (source instanceof MethodSource method) {
+            issues.put(method.getClassName() + "#" + method.getMethodName(), message);
+        } else if (source instanceof ClassSource type) {
+            issues.put(type.getClassName() + "#*", message);
+        }
     }
 
     @Override
@@ -70,30 +104,54 @@ final class Discovery implements LoneProcess.Driver {
         }
     }
 
-    private void search(List<String> classes, List<String> tags) {
-        Launcher launcher = TestRun.launcher();
-        for (String name : classes) {
-            LauncherDiscoveryRequestBuilder request = LauncherDiscoveryRequestBuilder.request();
-            if (!tags.isEmpty()) {
-                request.filters(TagFilter.includeTags(tags));
+    private void search() {
+        try {
+            Tags.check(tags);
+            answer.put("unfollowed", Platform.unfollowed());
+            Launcher launcher = Platform.launcher();
+            ConfigurationParameters settings = Platform.settings();
+            for (String name : names.subList(classes.size(), names.size())) {
+                search(name, launcher, settings);
             }
-            try {
-                // JUnit would bury the name of a missing class in a long report.
-                Class.forName(name, false, ClassLoader.getSystemClassLoader()).getMethods();
-                TestPlan plan = launcher.discover(request.selectors(DiscoverySelectors.selectClass(name)).build());
-                plan.getRoots().forEach(root -> plan.getDescendants(root).forEach(this::add));
-            } catch (ClassNotFoundException | RuntimeException | LinkageError e) {
-                Throwable cause = Failure.causesOf(e).getLast();
-                unreadable.put(name, cause instanceof ClassNotFoundException
-                    ? "the class path lacks " + cause.getMessage() : cause.toString());
-            }
+        } catch (IOException | RuntimeException | Error e) {
+            answer.put("error", e instanceof IllegalArgumentException ? e.getMessage() : Failure.textOf(e));
         }
     }
 
-    private void add(TestIdentifier test) {
-        if (test.getSource().orElse(null) instanceof MethodSource method) {
-            methods.add(Map.of("class", method.getClassName(), "name", method.getMethodName(), "id", test.getUniqueId(),
-                "is_template", TestRun.typeOf(test).equals("test-template")));
+    private void search(String name, Launcher launcher, ConfigurationParameters settings) throws IOException {
+        issues = new TreeMap<>();
+        Map<String, Object> found = new TreeMap<>(Map.of("name", name, "issues", issues));
+        classes.add(found);
+        Class<?> type = null;
+        try {
+            type = load(name);
+            // The tests of an inner class are found from its enclosing class.
+            if (!type.isMemberClass() || Modifier.isStatic(type.getModifiers())) {
+                Leaves leaves = new Leaves(type, tags, settings);
+                launcher.discover(
+                    Platform.request().selectors(DiscoverySelectors.selectClass(type)).filters(leaves).build());
+                found.put("leaves", leaves.all);
+            }
+        } catch (ClassNotFoundException | RuntimeException | Error e) {
+            Throwable cause = Failure.causesOf(e).getLast();
+            found.put("error", cause instanceof ClassNotFoundException
+                ? "the class path lacks " + cause.getMessage() : cause.toString());
+            found.put("may_be_helper", (type == null || cause instanceof ClassNotFoundException) && !marksTests(name));
+        }
+    }
+
+    /** JUnit would bury the name of a missing class in a long report, and before 5.6 in its log. */
+    private static Class<?> load(String name) throws ClassNotFoundException {
+        Class<?> type = Class.forName(name, false, ClassLoader.getSystemClassLoader());
+        type.getMethods();
+        type.getDeclaredMethods();
+        return type;
+    }
+
+    private static boolean marksTests(String name) throws IOException {
+        try (InputStream file = ClassLoader.getSystemResourceAsStream(name.replace('.', '/') + ".class")) {
+            return file != null
+                && MARK_OF_TEST.matcher(new String(file.readAllBytes(), StandardCharsets.ISO_8859_1)).find();
         }
     }
 }

@@ -1,6 +1,5 @@
 package kraftbed.junit;
 
-import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeoutException;
@@ -8,6 +7,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftbed.jvm.threads.MissingLibrary;
+import org.opentest4j.MultipleFailuresError;
 
 /**
  * The exception that has ended a test.
@@ -21,12 +21,12 @@ record Failure(String text, String place, boolean namesTimeout) {
     private static final Pattern TIMEOUT =
         Pattern.compile("(?i)TimeoutException|timed? out|(within|exceeded) (the )?timeout|within \\d+ ?m?s");
 
-    /** {@code test} is null outside a test's own method. */
-    static Failure of(Throwable thrown, Method test) {
+    /** {@code test} is the name of the test's own method, or null before its call. */
+    static Failure of(Throwable thrown, String test) {
         MissingLibrary.checkFailure(thrown);
         List<Throwable> causes = causesOf(thrown);
         List<StackTraceElement> frames = causes.stream().flatMap(Frames::of).toList();
-        String line = frames.stream().filter(it -> test != null && it.getMethodName().equals(test.getName()))
+        String line = frames.stream().filter(it -> it.getMethodName().equals(test))
             .findFirst().or(() -> frames.stream().findFirst()).map(it -> " at " + Frames.lineOf(it)).orElse("");
         return new Failure(textOf(thrown), thrown.getClass().getSimpleName() + line,
             causes.stream().anyMatch(it -> TIMEOUT.matcher(it.toString()).find()));
@@ -41,8 +41,14 @@ record Failure(String text, String place, boolean namesTimeout) {
         return Stream.iterate(thrown, Objects::nonNull, Failure::causeOf).limit(CAUSES_MAX).toList();
     }
 
-    /** JUnit's own timeout suppresses the interrupt, whose stack shows where the test was blocked. */
+    /**
+     * JUnit's own timeout suppresses the interrupt, whose stack shows where the test was blocked. A test of JUnit 4
+     * whose clean-up fails too has several failures.
+     */
     private static Throwable causeOf(Throwable thrown) {
+        if (thrown instanceof MultipleFailuresError several && several.hasFailures()) {
+            return several.getFailures().getFirst();
+        }
         boolean hasInterrupt = thrown instanceof TimeoutException && thrown.getSuppressed().length > 0;
         return thrown.getCause() == null && hasInterrupt ? thrown.getSuppressed()[0] : thrown.getCause();
     }

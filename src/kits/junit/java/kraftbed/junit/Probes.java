@@ -37,8 +37,8 @@ import java.util.regex.Pattern;
 final class Probes implements CodeTransform {
     /** The libraries for assertions, mocks and logs, except for the class that records and lists a mock's calls. */
     private static final Pattern UNOBSERVED = Pattern.compile("(net/bytebuddy|ch/qos/logback|org/(junit|opentest4j"
-        + "|assertj|hamcrest|awaitility|mockito|objenesis|jacoco|slf4j|apache/log4j|apache/logging))/.*"
-        + "(?<!/InvocationContainerImpl)");
+        + "|assertj|hamcrest|awaitility|mockito|objenesis|jacoco|slf4j|apache/log4j|apache/logging|testng)"
+        + "|junit/framework)/.*(?<!/InvocationContainerImpl)");
     private static final ClassDesc PROBED = ClassDesc.of("kraftbed.junit.Probed");
     private static final ClassDesc SIM = ClassDesc.of("kraftbed.jvm.threads.Sim");
     /** The kit's methods that read and write a static field have the field's name with this ending. */

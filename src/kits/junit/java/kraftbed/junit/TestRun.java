@@ -1,30 +1,23 @@
 package kraftbed.junit;
 
-import java.lang.reflect.Executable;
-import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import kraftbed.jvm.threads.LoneProcess;
-import kraftbed.kit.Around;
 import kraftbed.kit.Invocation;
 import kraftbed.protocol.Message;
-import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.UniqueId;
-import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.engine.support.descriptor.MethodSource;
-import org.junit.platform.launcher.Launcher;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
-import org.junit.platform.launcher.core.LauncherConfig;
-import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
-import org.junit.platform.launcher.core.LauncherFactory;
 
 /** One test with one seed: JUnit's launcher in a {@link LoneProcess}, with delays during the test's own method. */
 public final class TestRun implements LoneProcess.Driver, TestExecutionListener {
+    final Target target;
     final Log log;
     final LoneProcess process;
     /** Null unless the run is observed. */
@@ -36,9 +29,20 @@ public final class TestRun implements LoneProcess.Driver, TestExecutionListener 
     private final Delays delays;
     private final List<String> uncaught = new ArrayList<>();
     private final Map<String, Object> result = new TreeMap<>();
-    /** The name of the running test's method, if Jupiter calls that method. */
-    private String awaited;
-    private Method method;
+    /** The threads that are in the test's method. */
+    private final List<Thread> callers = new ArrayList<>();
+    /** The target and its parts that have begun and not ended, the innermost last. */
+    private final List<TestIdentifier> running = new ArrayList<>();
+    /** The name of the test's method, from its first call on. */
+    private String method;
+    /** The other test that is running, and the first other test that has failed. */
+    private String predecessor;
+    private String failedPredecessor;
+    /** The message of a run in which no result of the test is reported. */
+    private String unreached = "the engine has not run the test";
+    private boolean hasBegun;
+    private boolean hadDelays;
+    private long depth;
     private Thrown thrown;
     private Outcome outcome = Outcome.ABSENT;
 
@@ -55,6 +59,7 @@ public final class TestRun implements LoneProcess.Driver, TestExecutionListener 
     TestRun(Message request, Plan plan, Recorder recorder) {
         this.request = request;
         this.recorder = recorder;
+        target = new Target(request);
         sequel = request.fields().get("followed") instanceof Long moment ? new Sequel(moment, recorder) : null;
         process = new LoneProcess(request.number("seed"), this);
         log = new Log(process, request.text("log_level"), recorder);
@@ -70,43 +75,70 @@ public final class TestRun implements LoneProcess.Driver, TestExecutionListener 
         return LoneProcess.current() instanceof LoneProcess lone && lone.driver() instanceof TestRun run ? run : null;
     }
 
-    static Launcher launcher() {
-        return LauncherFactory.create(
-            LauncherConfig.builder().enableTestExecutionListenerAutoRegistration(false).build());
+    boolean awaits(String name) {
+        return running.stream().flatMap(it -> it.getSource().stream())
+            .anyMatch(it -> it instanceof MethodSource own && own.getMethodName().equals(name));
     }
 
-    static String typeOf(TestIdentifier test) {
-        return UniqueId.parse(test.getUniqueId()).getLastSegment().getType();
+    /** Null outside the test's method. */
+    String runningMethod() {
+        return callers.isEmpty() ? null : method;
     }
 
-    /** A set-up that starts a cluster often has timeouts that no test means to check, so it gets no delays. */
-    @Around("org.junit.jupiter.engine.execution.MethodInvocation.proceed")
-    public static Object invoke(Invocation call) throws Throwable {
-        Executable called = ((ReflectiveInvocationContext<?>) call.receiver()).getExecutable();
-        if (!(current() instanceof TestRun run) || !called.getName().equals(run.awaited)) {
-            return call.proceed();
-        }
-        run.method = (Method) called;
-        run.delays.begin();
+    /** Calls a test method, with delays if the method is the target's. */
+    Object call(String name, Invocation call) throws Throwable {
+        enterMethod(name);
         try {
-            return call.proceed();
+            Object returned = call.proceed();
+            leaveMethod(null);
+            return returned;
         } catch (Throwable e) {
-            run.noteThrow(e);
+            leaveMethod(e);
             throw e;
-        } finally {
-            run.delays.end();
+        }
+    }
+
+    void enterMethod(String name) {
+        if (running.isEmpty() || predecessor != null) {
+            return;
+        }
+        if (callers.isEmpty()) {
+            method = name == null ? method : name;
+            hadDelays = true;
+            delays.begin();
+        }
+        callers.add(Thread.currentThread());
+    }
+
+    /** {@code cause} is null if the method has returned. */
+    void leaveMethod(Throwable cause) {
+        if (!callers.remove(Thread.currentThread())) {
+            return;
+        }
+        if (cause != null) {
+            noteThrow(cause);
+        }
+        if (callers.isEmpty()) {
+            delays.end();
         }
     }
 
     Map<String, Object> play() {
         LoneProcess.Ending ending = process.run(ProjectFiles::mount, request.number("limit_ms"), this::execute);
         String first = ending.text().lines().findFirst().orElse("");
+        if (predecessor != null && ending.reason() != LoneProcess.Reason.FINISHED) {
+            String why = "the test runs after \"" + predecessor + "\", which does not end\n" + ending.text();
+            conclude(Outcome.NO_RESULT, why.strip(), "");
+        }
         switch (ending.reason()) {
-            case FINISHED -> { }
+            case FINISHED -> result.putIfAbsent("message", unreached);
             case CRASHED -> conclude(Outcome.FAILED, ending.text(), first);
             case BLOCKED -> conclude(outcome == Outcome.FAILED ? outcome : Outcome.BLOCKED, ending.text(), "");
             case NOT_SIMULATED -> conclude(Outcome.NOT_SIMULATED, ending.text(), first);
         }
+        result.put("limits", MetLimits.of(process, exception));
+        result.put("reach", Map.of("depth", depth, "misses_method", hasBegun && !hadDelays, "has_ended",
+            ending.reason() == LoneProcess.Reason.FINISHED));
         if (outcome == Outcome.BLOCKED || ending.reason() == LoneProcess.Reason.CRASHED) {
             result.putIfAbsent("threads", process.dumpOfEnding());
         }
@@ -124,44 +156,60 @@ public final class TestRun implements LoneProcess.Driver, TestExecutionListener 
             e.printStackTrace();
         });
         try {
-            launcher().execute(LauncherDiscoveryRequestBuilder.request()
-                .selectors(request.texts("ids").stream().map(DiscoverySelectors::selectUniqueId).toList())
-                .configurationParameter("junit.jupiter.execution.parallel.enabled", "false").build(), this);
+            Platform.launcher().execute(target.selection(), this);
         } catch (RuntimeException | Error e) {
             fail(e);
         }
     }
 
     @Override
-    public void executionStarted(TestIdentifier test) {
-        if (!test.isTest()) {
+    public void executionStarted(TestIdentifier node) {
+        if (!target.dependsOn(node)) {
+            predecessor = node.getDisplayName();
+            log.add("\"" + predecessor + "\" runs without delays");
             return;
         }
-        result.put("display_name", test.getDisplayName());
+        onReached(node);
+        if (!target.contains(node)) {
+            return;
+        }
+        running.add(node);
+        hasBegun |= node.isTest();
         thrown = null;
-        if (typeOf(test).matches("method|test-template-invocation")
-            && test.getSource().orElse(null) instanceof MethodSource source) {
-            awaited = source.getMethodName();
-        } else {
-            delays.begin();
+        if (request.isOn("delays_set_up") || node.getUniqueId().contains("/[dynamic-test:")) {
+            enterMethod(node.getSource().orElse(null) instanceof MethodSource own ? own.getMethodName() : null);
         }
     }
 
     @Override
-    public void executionSkipped(TestIdentifier test, String reason) {
-        if (test.isTest()) {
-            result.put("display_name", test.getDisplayName());
+    public void executionSkipped(TestIdentifier node, String reason) {
+        if (target.dependsOn(node)) {
+            onReached(node);
+            conclude(Outcome.SKIPPED, reason == null || reason.isBlank() ? "the test is disabled" : reason, "");
         }
-        conclude(Outcome.SKIPPED, reason, "");
     }
 
     @Override
-    public void executionFinished(TestIdentifier test, TestExecutionResult end) {
-        delays.end();
+    public void executionFinished(TestIdentifier node, TestExecutionResult end) {
         Throwable cause = end.getThrowable().orElseGet(AssertionError::new);
+        if (!target.dependsOn(node)) {
+            if (end.getStatus() == TestExecutionResult.Status.FAILED && failedPredecessor == null) {
+                failedPredecessor = node.getDisplayName();
+                log.add("\"" + failedPredecessor + "\" fails");
+            }
+            predecessor = null;
+            return;
+        }
+        running.remove(node);
+        callers.remove(Thread.currentThread());
+        // A method that has timed out may still run.
+        if (callers.isEmpty() || running.isEmpty()) {
+            callers.clear();
+            delays.end();
+        }
         switch (end.getStatus()) {
-            case SUCCESSFUL -> conclude(test.isTest() ? Outcome.PASSED : Outcome.ABSENT, "", "");
-            case ABORTED -> conclude(Outcome.SKIPPED, String.valueOf(cause.getMessage()), "");
+            case SUCCESSFUL -> succeed(node);
+            case ABORTED -> abort(node, cause);
             case FAILED -> fail(cause);
         }
     }
@@ -177,6 +225,36 @@ public final class TestRun implements LoneProcess.Driver, TestExecutionListener 
     @Override
     public void print(byte[] bytes, int from, int length) {
         log.print(bytes, from, length);
+    }
+
+    private void onReached(TestIdentifier node) {
+        predecessor = null;
+        depth = Math.max(depth, Target.depthOf(node));
+        if (node.isTest() && exception == null) {
+            result.put("display_name", node.getDisplayName());
+        }
+    }
+
+    private void succeed(TestIdentifier node) {
+        if (target.contains(node) && node.isTest()) {
+            conclude(Outcome.PASSED, "", "");
+        } else if (target.contains(node) && running.isEmpty() && !hasBegun) {
+            conclude(Outcome.SKIPPED, "the method makes no tests", "");
+        } else if (target.isFirstInvocationOf(node) && depth == Target.depthOf(node)) {
+            conclude(Outcome.SKIPPED, "the test has no invocations", "");
+        }
+    }
+
+    /** TestNG also skips a test whose data provider or dependency has failed. A dependency gives a bare Throwable. */
+    private void abort(TestIdentifier node, Throwable cause) {
+        boolean isMeant = cause.getClass() == Throwable.class ? failedPredecessor == null
+            : Failure.causesOf(cause).stream().anyMatch(it -> it.getClass().getName().endsWith("SkipException"));
+        if (isMeant || hadDelays || !Platform.engineOf(UniqueId.parse(node.getUniqueId())).equals(Platform.TESTNG)) {
+            conclude(Outcome.SKIPPED, Objects.requireNonNullElse(cause.getMessage(), cause.toString()), "");
+        } else {
+            unreached = "TestNG has not run the test, because " + (failedPredecessor == null
+                ? "of " + Failure.textOf(cause) : "the earlier test \"" + failedPredecessor + "\" has failed");
+        }
     }
 
     private void noteThrow(Throwable e) {
@@ -196,7 +274,8 @@ public final class TestRun implements LoneProcess.Driver, TestExecutionListener 
             && causes.stream().anyMatch(NoClassDefFoundError.class::isInstance)) {
             conclude(Outcome.NO_RESULT, "the class path lacks " + missing.getMessage() + "\n" + failure.text(), "");
         } else {
-            conclude(isExcused ? Outcome.TIMED_OUT : Outcome.FAILED, failure.text(), failure.place());
+            String note = failedPredecessor == null ? "" : "\nthe earlier test \"" + failedPredecessor + "\" fails too";
+            conclude(isExcused ? Outcome.TIMED_OUT : Outcome.FAILED, failure.text() + note, failure.place());
         }
     }
 
