@@ -1,4 +1,4 @@
-//! Decides when the runs of one thread of a sweep begin, so that all of them end within its time limit.
+//! The threads of a sweep. Each decides when its runs begin, so that all of them end within the time limit.
 //!
 //! A run that the limit stops is undecided, because failing runs are often the slow ones. So a sound core must not have such a run.
 //! Runs that take turns share the thread, and each is slower by their number. Near the limit, fewer of them begin. After it, the
@@ -13,9 +13,25 @@ use std::time::{Duration, Instant};
 
 use crate::foreign::limits::{self, OVERTIME};
 
+/// Does the work on a thread for each worker, under this time limit. Returns false if a thread has panicked.
+pub(crate) fn on_threads<Worker: Send>(
+    workers: impl IntoIterator<Item = Worker>,
+    limit: Option<Instant>,
+    work: &(dyn Fn(Worker, &Admission) + Sync),
+) -> bool {
+    let start = |worker| {
+        limits::set_time_limit(limit);
+        work(worker, &Admission { limit, load: RefCell::new(Load::new(Instant::now())) });
+    };
+    std::thread::scope(|scope| {
+        let threads = Vec::from_iter(workers.into_iter().map(|worker| scope.spawn(move || start(worker))));
+        threads.into_iter().filter_map(|thread| thread.join().err()).count() == 0
+    })
+}
+
 /// The runs of one thread.
 #[derive(Debug)]
-pub(super) struct Admission {
+pub(crate) struct Admission {
     limit: Option<Instant>,
     load: RefCell<Load>,
 }
@@ -42,11 +58,6 @@ enum Room {
 }
 
 impl Admission {
-    /// A thread that has made no run yet.
-    pub fn new(limit: Option<Instant>) -> Admission {
-        Admission { limit, load: RefCell::new(Load::new(Instant::now())) }
-    }
-
     /// Waits until a further run is likely to end in time. Returns false if none will.
     pub async fn admit(&self) -> bool {
         let Some(limit) = self.limit else { return true };

@@ -3,7 +3,7 @@
 //! A campaign brings what the simulated world may not have: threads, clocks, files. It reports progress through a
 //! callback and returns plain data; printing is the business of `cli`.
 
-mod admission;
+pub(crate) mod admission;
 mod attempts;
 pub mod coverage;
 pub mod findings;

@@ -16,7 +16,7 @@ use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::sync::{Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
-use crate::campaign::admission::Admission;
+use crate::campaign::admission::{Admission, on_threads};
 use crate::campaign::attempts::{Made, is_silent, run_with_cures};
 use crate::campaign::judged;
 use crate::campaign::known::met::LastRun;
@@ -26,7 +26,7 @@ use crate::campaign::schedule::Schedule;
 use crate::campaign::store::files::WriteError;
 use crate::check::counter::Counter;
 use crate::check::{Detailed, Details, Violation};
-use crate::foreign::{self, builds, limits, runner};
+use crate::foreign::{self, builds, runner};
 use crate::outcome::{Exit, Outcome, Verdict};
 use crate::plant::Plants;
 use crate::report::index::baseline::Baseline;
@@ -259,17 +259,9 @@ pub(crate) fn run_sweep(
         skipped: AtomicU64::new(0),
         shared: &shared,
     };
-    let work_in_turn = || {
-        let limit = options.time_limit.and_then(|limit| began.checked_add(limit));
-        limits::set_time_limit(limit);
-        let admission = Admission::new(limit);
-        in_turn((0..sweeper.worlds).map(|_| sweeper.work(&admission)));
-    };
-    std::thread::scope(|scope| {
-        let threads: Vec<_> = (0..threads).map(|_| scope.spawn(work_in_turn)).collect();
-        // A thread that panicked has noted its run.
-        threads.into_iter().for_each(|thread| drop(thread.join()));
-    });
+    let limit = options.time_limit.and_then(|limit| began.checked_add(limit));
+    // A thread that panicked has noted its run.
+    on_threads(0..threads, limit, &|_, admission| in_turn((0..sweeper.worlds).map(|_| sweeper.work(admission))));
     let total = total - sweeper.skipped.into_inner();
     let (mut sweep, failures) = shared.into_inner().expect("invariant: no run panics while it counts");
     let (failures, mildest) = in_order(failures, &sweep.made, options);

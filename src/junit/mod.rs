@@ -3,14 +3,16 @@
 //! A test is one process, so the JVM kit simulates a whole run by itself, and [`crate::sim`] takes no part. A *calm* run has
 //! no delays, and the seed 0. Every other seed draws a list of *delays*, which is all that its schedule differs by.
 //!
-//! [`selection`] reads the user's patterns, [`jvm`] asks for runs, and [`sweep`] decides which runs to make. [`results`]
-//! judges each test, and [`story`] and [`reports`] present the judgement. A [`saved`] run has its delays, from which
-//! [`shrinker`] removes those that the failure does not need. [`search`] makes its runs, and gets the [`explanation`].
+//! [`selection`] reads the user's patterns, [`discovery`] finds their tests, [`jvm`] asks for runs, and [`sweep`] decides which
+//! runs to make. [`results`] judges each test, [`judged`] judges the whole sweep, and [`story`] and [`reports`] present the
+//! judgement. A [`saved`] run has its delays, from which [`shrinker`] removes those that the failure does not need. [`search`]
+//! makes its runs, and gets the [`explanation`].
 
 mod build_filter;
 pub(crate) mod discovery;
 pub(crate) mod explanation;
 pub(crate) mod invocations;
+pub(crate) mod judged;
 pub(crate) mod jvm;
 mod leaves;
 mod matcher;

@@ -1,42 +1,81 @@
-//! The results of a sweep as a page, and as JUnit's XML with one case for each test.
+//! The results of a sweep as a page, as JSON, and as JUnit's XML with one case for each test.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
+use serde::Serialize;
+
+use crate::junit::judged::Judged;
 use crate::junit::results::{Results, TestResult, Verdict};
 use crate::junit::story;
 use crate::outcome::Exit;
 use crate::report::html::{escaped_text, filled, hash};
+use crate::report::index::baseline::Comparison;
 use crate::report::index::html::STYLE;
-use crate::report::junit::{self, escaped};
+use crate::report::junit::Problem;
+use crate::report::schema;
+use crate::report::schema::baseline::BaselineKey;
+use crate::report::xml::{self, Cause, Ending, TestCase, TestSuite};
 use crate::sort::Sort;
 
-/// The page of a sweep whose command ends with `exit`.
-pub(crate) fn page(results: &Results, exit: Exit) -> String {
+#[derive(Serialize)]
+struct Json<'a> {
+    verdict: Exit,
+    counts: BTreeMap<Verdict, usize>,
+    digest: String,
+    #[serde(flatten)]
+    baseline: BaselineKey<'a>,
+    old_tests: &'a BTreeSet<String>,
+    #[serde(flatten)]
+    results: &'a Results,
+}
+
+/// The text of `tests.json`, and of `--output-format json`.
+pub(crate) fn json(Judged { results, index, comparison, old, exit, .. }: &Judged) -> String {
+    let (baseline, digest) = (BaselineKey { baseline: comparison.as_ref().map(|it| &it.report) }, index.digest());
+    let digest = format!("{digest:#018x}");
+    schema::pretty(&Json { verdict: *exit, counts: results.verdicts(), digest, baseline, old_tests: old, results })
+}
+
+/// The text of `index.html`. New failures come first.
+pub(crate) fn page(judged: &Judged) -> String {
+    let Judged { results, index, comparison, old, exit, .. } = judged;
     let mut tests = Vec::from_iter(&results.tests);
-    tests.sort_stable_by_key(|(_, test)| test.verdict);
+    tests.sort_stable_by_key(|(name, test)| (test.verdict >= Verdict::NotRun, old.contains(*name), test.verdict));
     let (mut rows, mut troubles) = (String::new(), String::new());
     for (number, (name, test)) in tests.into_iter().enumerate() {
-        let mut name = escaped_text(name);
-        if test.verdict < Verdict::Passed {
-            let story = Vec::from_iter(story::of_test(test).lines().map(escaped_text)).join("\n");
-            let (tone, sentence) = (tone(test.verdict.exit()), test.sentence());
-            troubles += &format!(
-                "<article class=\"{tone}\" id=\"t{number}\"><h3>{name} {sentence}</h3><pre>{story}</pre></article>\n"
-            );
-            name = format!("<a href=\"#t{number}\">{name}</a>");
+        let (mut shown, sentence) = (escaped_text(name), escaped_text(&test.sentence()));
+        let as_before = if old.contains(name) { ", as in the baseline" } else { "" };
+        if test.verdict < Verdict::NotRun {
+            let story = Vec::from_iter(story::of_test(judged, name).lines().map(escaped_text)).join("\n");
+            let tone = tone(if old.contains(name) { Exit::Undecided } else { test.verdict.exit() });
+            let head = format!("<h3>{shown} {sentence}{as_before}</h3>");
+            troubles += &format!("<article class=\"{tone}\" id=\"t{number}\">{head}<pre>{story}</pre></article>\n");
+            shown = format!("<a href=\"#t{number}\">{shown}</a>");
+        } else if test.verdict != Verdict::Passed {
+            shown = format!("{shown} {sentence}");
         }
         let failed = test.runs.values().filter(|run| run.outcome.is_failure()).count();
         let numbers =
             [test.runs.len(), failed, wall_ms(test) as usize].map(|it| format!("<td class=\"number\">{it}</td>"));
-        rows += &format!("<tr><td>{}</td>{}<td>{name}</td></tr>\n", test.verdict.words(), numbers.concat());
+        rows += &format!("<tr><td>{}{as_before}</td>{}<td>{shown}</td></tr>\n", test.verdict.words(), numbers.concat());
     }
+    for (name, why) in &results.left_out {
+        rows += &format!(
+            "<tr><td colspan=\"4\">left out</td><td>{}: {}</td></tr>\n",
+            escaped_text(name),
+            escaped_text(why)
+        );
+    }
+    let missing = index.missing_words().map(|missing| format!("missing: {missing}"));
+    let notes = missing.into_iter().chain(comparison.iter().map(Comparison::words)).chain(results.unfollowed.clone());
     let parts = [
         ("hash", hash(STYLE)),
         ("style", STYLE.to_owned()),
-        ("tone", tone(exit).to_owned()),
-        ("word", story::word(exit).to_lowercase()),
+        ("tone", tone(*exit).to_owned()),
+        ("word", story::word(*exit).to_lowercase()),
         ("counts", results.counts()),
         ("kraftbed", escaped_text(&results.kraftbed)),
+        ("notes", notes.map(|note| format!("<p class=\"note\">{}</p>\n", escaped_text(&note))).collect()),
         ("troubles", troubles),
         ("rows", rows),
     ];
@@ -44,50 +83,29 @@ pub(crate) fn page(results: &Results, exit: Exit) -> String {
 }
 
 /// A suite for each class. An undecided test is an error, and so are missing runs if the command fails because of them.
-pub(crate) fn xml(results: &Results, exit: Exit) -> String {
-    if exit != Exit::Passed && matches!(results.exit(), Exit::Passed | Exit::NothingSelected) && exit != results.exit()
-    {
-        return junit::unfinished();
+pub(crate) fn xml(judged: &Judged) -> String {
+    let mut classes: BTreeMap<&str, Vec<TestCase>> = BTreeMap::new();
+    let case =
+        |name: &str, wall_ms, ending| TestCase { name: name.to_owned(), wall_ms, properties: Vec::new(), ending };
+    for (name, test) in &judged.results.tests {
+        let (class, method) = name.split_once('#').unwrap_or((name, name));
+        let message = format!("the test {}", test.sentence());
+        let cause =
+            |message| Cause { kind: test.verdict.words().to_owned(), message, text: story::of_test(judged, name) };
+        let ending = match test.verdict.exit() {
+            _ if judged.old.contains(name) => Ending::of_old(&message),
+            Exit::Passed => Ending::Passed,
+            Exit::NothingSelected => Ending::Skipped(message),
+            Exit::Violated => Ending::Failure(cause(message)),
+            _ => Ending::Error(cause(message)),
+        };
+        classes.entry(class).or_default().push(case(method, wall_ms(test), ending));
     }
-    let mut classes: BTreeMap<&str, Vec<(&str, &TestResult)>> = BTreeMap::new();
-    for (name, test) in &results.tests {
-        let (class, method) = name.split_once('#').unwrap_or((name, ""));
-        classes.entry(class).or_default().push((method, test));
+    if let Some(gaps) = Problem::of_gaps(&judged.index, judged.exit) {
+        classes.entry("kraftbed").or_default().push(case("finishes", 0, gaps.into()));
     }
-    let mut out = format!("{} {}>\n", junit::BEGINNING, counts(&Vec::from_iter(results.tests.values())));
-    for (class, tests) in classes {
-        let (class, counts) = (escaped(class), counts(&Vec::from_iter(tests.iter().map(|(_, test)| *test))));
-        let skipped = tests.iter().filter(|(_, test)| element(test) == Some("skipped")).count();
-        out += &format!("  <testsuite name=\"{class}\" {counts} skipped=\"{skipped}\">\n");
-        for (method, test) in tests {
-            let (name, time) = (escaped(method), junit::seconds(wall_ms(test)));
-            out += &format!("    <testcase name=\"{name}\" classname=\"{class}\" time=\"{time}\">");
-            if let Some(element) = element(test) {
-                let text = Vec::from_iter(story::of_test(test).lines().map(escaped)).join("\n");
-                out += &format!("<{element} message=\"the test {}\">{text}</{element}>", test.sentence());
-            }
-            out += "</testcase>\n";
-        }
-        out += "  </testsuite>\n";
-    }
-    out + "</testsuites>\n"
-}
-
-/// The schema of Jenkins' xUnit plugin allows no count of skipped tests at the root.
-fn counts(tests: &[&TestResult]) -> String {
-    let count = |wanted| tests.iter().filter(|test| element(test) == Some(wanted)).count();
-    let [failures, errors] = ["failure", "error"].map(count);
-    let time = junit::seconds(tests.iter().copied().map(wall_ms).sum());
-    format!(r#"tests="{}" failures="{failures}" errors="{errors}" time="{time}""#, tests.len())
-}
-
-fn element(test: &TestResult) -> Option<&'static str> {
-    match test.verdict.exit() {
-        Exit::Passed => None,
-        Exit::Violated => Some("failure"),
-        Exit::NothingSelected => Some("skipped"),
-        _ => Some("error"),
-    }
+    let suite = |(name, cases): (&str, _)| TestSuite { name: name.to_owned(), properties: Vec::new(), cases };
+    xml::document(&Vec::from_iter(classes.into_iter().map(suite)))
 }
 
 fn tone(exit: Exit) -> &'static str {

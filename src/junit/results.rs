@@ -5,12 +5,13 @@ use std::path::PathBuf;
 
 use serde::{Deserialize, Serialize};
 
-use crate::junit::run::{CALM, Outcome};
+use crate::foreign::junit_build::subject::Date;
+use crate::junit::run::{CALM, Limit, Outcome, Run};
 use crate::outcome::Exit;
 use crate::plain::counted;
 
 /// The content of `tests.json`.
-#[derive(Debug, Serialize, Deserialize)]
+#[derive(Debug, Default, Serialize, Deserialize)]
 pub(crate) struct Results {
     pub version: u32,
     pub kraftbed: String,
@@ -20,6 +21,20 @@ pub(crate) struct Results {
     pub shares: (BTreeSet<u64>, u64),
     /// Whether a limit or a signal has left runs out.
     pub is_partial: bool,
+    /// The included shares that a signal has ended.
+    #[serde(default)]
+    pub interrupted_shares: BTreeSet<u64>,
+    /// Whether `merge` has made these results, so that all shares are expected.
+    #[serde(default)]
+    pub is_joined: bool,
+    /// The start of each run's clock; `None` in the results of commit fb8a05ca.
+    pub date: Option<Date>,
+    /// A sentence for each setting of the project that kraftbed cannot follow.
+    #[serde(default)]
+    pub unfollowed: BTreeSet<String>,
+    /// The reason why the build leaves out each of these tests, by name.
+    #[serde(default)]
+    pub left_out: BTreeMap<String, String>,
     /// By name.
     pub tests: BTreeMap<String, TestResult>,
 }
@@ -28,6 +43,12 @@ pub(crate) struct Results {
 #[derive(Debug, Default, Serialize, Deserialize)]
 pub(crate) struct TestResult {
     pub verdict: Verdict,
+    /// Whether the test can only pass with a seed, because the sweep has asked for seeds.
+    #[serde(default)]
+    pub needs_seed: bool,
+    /// The reason that the engine gives for a skipped run.
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    pub skip_reason: String,
     /// By seed.
     pub runs: BTreeMap<u64, RunResult>,
     /// The smallest seed of each kind of trouble.
@@ -44,6 +65,8 @@ pub(crate) struct RunResult {
     /// The digest of the same seed in another JVM, if that digest differs.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub other_digest: Option<String>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub limits: Vec<Limit>,
     pub wall_ms: u64,
 }
 
@@ -69,10 +92,12 @@ pub(crate) enum Verdict {
     AlwaysFails,
     DoesNotReplay,
     NotSimulated,
+    MeetsLimit,
     NoResult,
     TimesOut,
-    Passed,
     #[default]
+    NotRun,
+    Passed,
     Skipped,
 }
 
@@ -82,7 +107,9 @@ impl Verdict {
         match self {
             Verdict::Flaky | Verdict::AlwaysFails => Exit::Violated,
             Verdict::DoesNotReplay => Exit::Nondeterminism,
-            Verdict::NotSimulated | Verdict::NoResult | Verdict::TimesOut => Exit::Undecided,
+            Verdict::NotSimulated | Verdict::MeetsLimit | Verdict::NoResult | Verdict::TimesOut | Verdict::NotRun => {
+                Exit::Undecided
+            }
             Verdict::Passed => Exit::Passed,
             Verdict::Skipped => Exit::NothingSelected,
         }
@@ -97,6 +124,8 @@ impl Verdict {
             Verdict::NotSimulated => "not simulated",
             Verdict::NoResult => "without a result",
             Verdict::TimesOut => "timing out under delays",
+            Verdict::MeetsLimit => "meeting a limit of the simulator",
+            Verdict::NotRun => "not run",
             Verdict::Passed => "passed",
             Verdict::Skipped => "skipped",
         }
@@ -104,38 +133,41 @@ impl Verdict {
 }
 
 impl Results {
-    /// Adds another share of the same sweep.
-    pub fn join(&mut self, other: Results) -> Result<(), String> {
-        if (&self.sweep, self.shares.1, &self.kraftbed) != (&other.sweep, other.shares.1, &other.kraftbed) {
-            return Err("it has other tests, seeds or shares, or is of another kraftbed".to_owned());
-        }
-        self.shares.0.extend(other.shares.0);
-        self.is_partial |= other.is_partial;
-        for (name, other) in other.tests {
-            let test = self.tests.entry(name).or_default();
-            other.runs.into_iter().for_each(|(seed, run)| test.add(seed, run));
-            other.troubles.into_iter().for_each(|trouble| test.add_trouble(trouble));
-        }
-        Ok(())
-    }
-
-    /// The exit code, apart from signals and missing runs.
-    pub fn exit(&self) -> Exit {
-        self.tests.values().map(|test| test.verdict).min().unwrap_or_default().exit()
+    /// The number of tests with each verdict.
+    pub fn verdicts(&self) -> BTreeMap<Verdict, usize> {
+        let mut counts = BTreeMap::new();
+        self.tests.values().for_each(|test| *counts.entry(test.verdict).or_default() += 1);
+        counts
     }
 
     /// `3 tests in 63 runs: 1 flaky, 2 passed`.
     pub fn counts(&self) -> String {
-        let mut counts: BTreeMap<Verdict, usize> = BTreeMap::new();
-        self.tests.values().for_each(|test| *counts.entry(test.verdict).or_default() += 1);
-        let counts = Vec::from_iter(counts.iter().map(|(verdict, count)| format!("{count} {}", verdict.words())));
+        let counts =
+            Vec::from_iter(self.verdicts().iter().map(|(verdict, count)| format!("{count} {}", verdict.words())));
         let runs: usize = self.tests.values().map(|test| test.runs.len()).sum();
         let cut = if self.is_partial { "; the sweep was cut short" } else { "" };
         format!("{} in {}: {}{cut}", counted(self.tests.len(), "test"), counted(runs, "run"), counts.join(", "))
     }
 }
 
+impl RunResult {
+    /// The entry of a run that has taken this real time.
+    pub fn new(run: &Run, wall_ms: u64) -> RunResult {
+        let (place, digest, limits) = (run.place.clone(), run.digest.clone(), run.limits.clone());
+        RunResult { outcome: run.outcome, place, digest, other_digest: None, limits, wall_ms }
+    }
+}
+
 impl TestResult {
+    /// Adds the runs that another share has made.
+    pub fn join(&mut self, other: TestResult) {
+        self.needs_seed |= other.needs_seed;
+        self.skip_reason = other.skip_reason.max(std::mem::take(&mut self.skip_reason));
+        other.runs.into_iter().for_each(|(seed, run)| self.add(seed, run));
+        other.troubles.into_iter().for_each(|trouble| self.add_trouble(trouble));
+        self.verdict = self.judge();
+    }
+
     /// Adds a run, or compares it with an earlier run of its seed, which it then replaces.
     pub fn add(&mut self, seed: u64, mut run: RunResult) {
         if let Some(earlier) = self.runs.remove(&seed).filter(|_| run.outcome != Outcome::NoResult) {
@@ -171,6 +203,9 @@ impl TestResult {
                 format!("is flaky: it fails without delays, and with {failures}")
             }
             Verdict::Flaky => format!("is flaky: it fails with {failures}"),
+            Verdict::MeetsLimit => "fails after meeting a limit of the simulator".to_owned(),
+            Verdict::NotRun if self.runs.is_empty() => "has not run, because the sweep was cut short".to_owned(),
+            Verdict::NotRun => "has run with no seed, because the sweep was cut short".to_owned(),
             Verdict::AlwaysFails => "always fails, also without delays".to_owned(),
             Verdict::DoesNotReplay => "is not replaying: one seed gives two different runs".to_owned(),
             Verdict::NotSimulated => "needs a call that is not simulated".to_owned(),
@@ -182,28 +217,42 @@ impl TestResult {
                 )
             }
             Verdict::Passed => "passes".to_owned(),
-            Verdict::Skipped => "is skipped".to_owned(),
+            Verdict::Skipped if self.skip_reason.is_empty() => "is skipped".to_owned(),
+            Verdict::Skipped => format!("is skipped: {}", self.skip_reason),
         }
     }
 
-    fn judge(&self) -> Verdict {
+    /// The limits that may be the cause of the failures: the calm run has met them and failed, and no passed run has met them.
+    pub fn suspected_limits(&self) -> Vec<&Limit> {
+        let met = self.runs.get(&CALM).filter(|run| run.outcome.is_failure()).into_iter().flat_map(|run| &run.limits);
+        let passed = || self.runs.values().filter(|run| run.outcome == Outcome::Passed);
+        met.filter(|limit| !passed().any(|run| run.limits.contains(limit))).collect()
+    }
+
+    /// The verdict that each run calls for, in the order of the seeds.
+    pub fn verdicts_of_runs(&self) -> impl Iterator<Item = Verdict> {
         let has_passed = self.runs.values().any(|run| run.outcome == Outcome::Passed);
-        let of = |run: &RunResult| match run.outcome {
+        let lacks_seed = self.needs_seed && self.runs.range(CALM + 1..).next().is_none();
+        let suspected = self.suspected_limits();
+        let is_suspected = move |met: &Limit| suspected.iter().any(|limit| limit.name == met.name);
+        self.runs.values().map(move |run| match run.outcome {
+            Outcome::Failed | Outcome::Blocked if run.limits.iter().any(&is_suspected) => Verdict::MeetsLimit,
             Outcome::Failed | Outcome::Blocked if has_passed => Verdict::Flaky,
             Outcome::Failed | Outcome::Blocked => Verdict::AlwaysFails,
             _ if run.other_digest.is_some() => Verdict::DoesNotReplay,
             Outcome::NotSimulated => Verdict::NotSimulated,
             Outcome::NoResult => Verdict::NoResult,
             Outcome::TimedOut => Verdict::TimesOut,
+            Outcome::Passed if lacks_seed => Verdict::NotRun,
             Outcome::Passed => Verdict::Passed,
             Outcome::Skipped | Outcome::Absent => Verdict::Skipped,
-        };
-        self.runs.values().map(of).min().unwrap_or_default()
+        })
+    }
+
+    fn judge(&self) -> Verdict {
+        self.verdicts_of_runs().min().unwrap_or_default()
     }
 }
-
-/// The name of the file.
-pub(crate) const JSON: &str = "tests.json";
 
 /// The version of this file, and of a saved run.
 pub(crate) const VERSION: u32 = 1;
@@ -213,14 +262,34 @@ mod tests {
     use super::*;
 
     fn verdict(runs: &[(u64, Outcome)]) -> Verdict {
-        let mut test = TestResult::default();
+        verdict_with_limit(runs, &[])
+    }
+
+    /// The runs of these seeds have met a limit.
+    fn verdict_with_limit(runs: &[(u64, Outcome)], seeds: &[u64]) -> Verdict {
+        let mut test = TestResult { needs_seed: true, ..TestResult::default() };
         for &(seed, outcome) in runs {
-            test.add(
-                seed,
-                RunResult { outcome, place: String::new(), digest: String::new(), other_digest: None, wall_ms: 0 },
-            );
+            let limit = Limit { name: "weak references".to_owned(), place: String::new() };
+            let limits = Vec::from_iter(seeds.contains(&seed).then_some(limit));
+            test.add(seed, RunResult::new(&Run { outcome, limits, ..Run::default() }, 0));
         }
         test.verdict
+    }
+
+    #[test]
+    fn a_test_without_a_seed_has_not_passed() {
+        assert_eq!([verdict(&[]), verdict(&[(0, Outcome::Passed)])], [Verdict::NotRun; 2]);
+        assert_eq!(verdict(&[(0, Outcome::Skipped)]), Verdict::Skipped);
+    }
+
+    #[test]
+    fn a_limit_explains_a_failure_only_if_the_test_never_passes_with_the_limit() {
+        let [failed, passed] = [Outcome::Failed, Outcome::Passed];
+        assert_eq!(verdict_with_limit(&[(0, failed), (1, failed)], &[0, 1]), Verdict::MeetsLimit);
+        assert_eq!(verdict_with_limit(&[(0, failed), (1, passed)], &[0]), Verdict::MeetsLimit);
+        assert_eq!(verdict_with_limit(&[(0, failed), (1, failed)], &[0]), Verdict::AlwaysFails);
+        assert_eq!(verdict_with_limit(&[(0, failed), (1, passed)], &[0, 1]), Verdict::Flaky);
+        assert_eq!(verdict_with_limit(&[(0, passed), (1, failed)], &[1]), Verdict::Flaky);
     }
 
     #[test]

@@ -4,8 +4,10 @@
 
 use std::cmp::Reverse;
 
-use crate::junit::results::{TestResult, Trouble};
-use crate::junit::run::{CALM, Delay, DelayKind, Outcome, Run};
+use crate::foreign::junit_build::subject::Date;
+use crate::junit::judged::Judged;
+use crate::junit::results::{TestResult, Trouble, Verdict};
+use crate::junit::run::{CALM, Delay, DelayKind, Limit, Outcome, Run};
 use crate::outcome::Exit;
 use crate::plain::{self, counted};
 use crate::report::story::threads;
@@ -52,7 +54,8 @@ pub(crate) fn of_difference(steps: Option<[String; 2]>) -> String {
 }
 
 /// The lines about all troubles of a test.
-pub(crate) fn of_test(test: &TestResult) -> String {
+pub(crate) fn of_test(judged: &Judged, name: &str) -> String {
+    let test = &judged.results.tests[name];
     let of = |Trouble { seed, story, replay, replay_of_seed, folder, .. }: &Trouble| {
         let head = if *seed == CALM { "without delays".to_owned() } else { format!("with seed {seed}") };
         let files = folder.iter().map(|folder| format!("\nfiles: {}", plain::line(folder.display())));
@@ -60,7 +63,17 @@ pub(crate) fn of_test(test: &TestResult) -> String {
         let further: String = files.chain(whole).collect();
         format!("{head}:\n{}{further}\nreplay: {}", indented(story), plain::line(replay))
     };
-    Vec::from_iter(test.troubles.iter().map(of)).join("\n")
+    let new = judged.new.get(name).into_iter().flatten().map(|reason| plain::line(format_args!("new: {reason}")));
+    let suspects = suspects(test, judged.results.date.as_ref());
+    Vec::from_iter(new.chain(suspects).chain(test.troubles.iter().map(of))).join("\n")
+}
+
+/// A line for each difference from the project's own build that may be the cause of the test's failures.
+pub(crate) fn suspects(test: &TestResult, date: Option<&Date>) -> Vec<String> {
+    let limit = |Limit { name, place }: &Limit| plain::line(format_args!("limit: \"{name}\", met in {place}"));
+    let clock = |date| format!("the simulated clock starts at {date}; --date sets another date");
+    let date = date.filter(|_| test.verdict == Verdict::AlwaysFails);
+    test.suspected_limits().into_iter().map(limit).chain(date.map(clock)).collect()
 }
 
 /// The word in front of a test, and in the last line of a command.

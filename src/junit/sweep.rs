@@ -1,4 +1,4 @@
-//! Runs each test calmly and then with its seeds, on several JVMs.
+//! Runs each test calmly and then with its seeds, on the threads of a sweep. Each thread has a JVM.
 //!
 //! The tests take turns, so a time limit leaves all with about as many seeds. A fresh JVM repeats and records the first
 //! failure of each kind. Without a limit, the results do not depend on the number of JVMs.
@@ -11,6 +11,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::Instant;
 
+use crate::campaign::admission::{Admission, on_threads};
 use crate::campaign::store::build;
 use crate::campaign::store::files::WriteError;
 use crate::digest::Digest;
@@ -19,10 +20,11 @@ use crate::foreign::limits;
 use crate::junit::discovery::Found;
 use crate::junit::jvm::{Jvm, Request};
 use crate::junit::results::{Results, RunResult, TestResult, Trouble, VERSION, Verdict};
-use crate::junit::run::{Outcome, Run, Size, Test};
+use crate::junit::run::{CALM, Outcome, Run, Size, Test};
 use crate::junit::saved::{self, Saved};
-use crate::junit::story;
-use crate::outcome::Exit;
+use crate::junit::{judged, story};
+use crate::report::index::baseline::Baseline;
+use crate::sim::foreign::turns::wait;
 use crate::sort::Sort;
 
 /// The user's choices.
@@ -34,6 +36,8 @@ pub(crate) struct Settings<'a> {
     pub share: (u64, u64),
     pub deadline: Option<Instant>,
     pub failures_max: Option<u64>,
+    /// Failures like its own are not announced, and do not count for `failures_max`.
+    pub baseline: Option<&'a Baseline>,
     /// The share of runs that a second JVM repeats, as a fraction.
     pub repeated: (u64, u64),
     pub log_level: &'a str,
@@ -57,58 +61,69 @@ pub(crate) struct Progress<'a> {
 
 struct Sweep<'a> {
     settings: &'a Settings<'a>,
+    /// The share of the seeds that this sweep runs.
+    share_of_seeds: (u64, u64),
     state: Mutex<State>,
 }
 
+#[derive(Default)]
 struct State {
     results: Results,
-    /// The tests that get seeds, each with the size of its calm run.
-    ready: Vec<(Test, Size)>,
     runs: u64,
     planned: u64,
     failed: BTreeSet<String>,
     unwritten: Option<WriteError>,
 }
 
-/// `first` is one of the JVMs, which may be warm. Also returns the error of a folder that could not be written.
-pub(crate) fn run(settings: &Settings<'_>, found: Found, first: Jvm) -> (Results, Option<WriteError>) {
-    let (m, n) = settings.share;
-    let names = Vec::from_iter(found.tests.iter().map(Test::name));
+/// The tests of one module.
+struct Batch {
+    /// Each thread takes one. They run only during the turn of this module.
+    jvms: Vec<Jvm>,
+    /// The selected tests that have had no calm run.
+    waiting: Vec<Test>,
+    /// The invocations that get seeds, each with the size of its calm run.
+    ready: Vec<(Test, Size)>,
+}
+
+/// One thread.
+struct Worker<'a> {
+    jvm: &'a mut Jvm,
+    admission: &'a Admission,
+}
+
+/// Each module has a JVM, which may be warm. Also returns the error of a folder that could not be written.
+pub(crate) fn run(settings: &Settings<'_>, modules: Vec<(Jvm, Found)>) -> (Results, Option<WriteError>) {
+    let ((m, n), date) = (settings.share, settings.subject.date());
+    let names = Vec::from_iter(modules.iter().flat_map(|(_, found)| &found.tests).map(Test::name));
     let results = Results {
         version: VERSION,
         kraftbed: build::name().to_owned(),
-        sweep: format!("{:#018x}", Digest::of(format!("{names:?} {:?}", settings.seeds).as_bytes())),
+        sweep: format!("{:#018x}", Digest::of(format!("{names:?} {:?} {date}", settings.seeds).as_bytes())),
         shares: ([m].into(), n),
-        is_partial: false,
-        tests: [].into(),
+        date: Some(date),
+        ..Results::default()
     };
     // Each share needs the calm runs of its tests, so shares divide the seeds only if there are too few tests.
-    let (of_tests, of_seeds) = if names.len() as u64 >= n { ((m, n), (1, 1)) } else { ((1, 1), (m, n)) };
-    let tests = Vec::from_iter(share(found.tests.into_iter(), of_tests));
-    let seeds = || share(settings.seeds.clone(), of_seeds);
-    let runs_of_test = (seeds().size_hint().0 as u64).saturating_add(1);
-    let planned = runs_of_test.saturating_mul(tests.len() as u64);
-    let state = State { results, ready: Vec::new(), runs: 0, planned, failed: [].into(), unwritten: None };
-    let sweep = Sweep { settings, state: Mutex::new(state) };
-    for (class, message) in found.unreadable {
-        let test = Test { class, method: "*".to_owned(), ..Test::default() };
-        sweep.keep(Request::calm(&test), Run { message, ..Run::default() }, 0);
+    let (of_tests, share_of_seeds) = if names.len() as u64 >= n { ((m, n), (1, 1)) } else { ((1, 1), (m, n)) };
+    let own = BTreeSet::from_iter(share(BTreeSet::from_iter(names).into_iter(), of_tests));
+    let sweep = Sweep { settings, share_of_seeds, state: Mutex::new(State { results, ..State::default() }) };
+    let mut batches = Vec::from_iter(modules.into_iter().map(|(jvm, found)| sweep.plan(jvm, found, &own)));
+    // Under a time limit, the modules take turns, too. Each turn starts new JVMs, so the turns grow.
+    let mut turn = 0..if settings.deadline.is_some() && batches.len() > 1 { 1 } else { usize::MAX };
+    while turn.start < sweep.seed_count().max(1) && !sweep.state().results.is_partial {
+        batches.iter_mut().for_each(|batch| sweep.take_turn(batch, turn.clone()));
+        turn = turn.end..turn.end.saturating_mul(TURN_GROWTH);
     }
-    let model = first.sibling();
-    let fresh = || std::iter::repeat_with(|| model.sibling());
-    let mut jvms = Vec::from_iter([first].into_iter().chain(fresh()).take(settings.jobs.max(1)));
-    sweep.work(&mut jvms, &mut tests.into_iter(), &|jvm, test| sweep.run_calmly(jvm, test, runs_of_test));
-    let mut ready = std::mem::take(&mut sweep.state().ready);
-    ready.sort_stable_by_key(|(test, _)| test.name());
-    let play = |jvm: &mut Jvm, request: Request<'_>| drop(sweep.play(jvm, request));
-    sweep.work(&mut jvms, &mut requests(&ready, seeds().take(SEEDS_OF_FAILING)), &play);
-    ready.retain(|(test, _)| sweep.state().results.tests[&test.name()].verdict != Verdict::AlwaysFails);
-    sweep.work(&mut jvms, &mut requests(&ready, seeds().skip(SEEDS_OF_FAILING)), &play);
-    // In reverse order, each run follows other runs than before.
-    let repeated = sweep.to_repeat(&ready);
-    jvms = Vec::from_iter(fresh().take(jvms.len().min(repeated.len().div_ceil(RUNS_OF_JVM_MIN))));
-    sweep.work(&mut jvms, &mut repeated.into_iter().rev(), &play);
-    let State { results, unwritten, .. } = sweep.state.into_inner().unwrap_or_else(PoisonError::into_inner);
+    for Batch { mut jvms, ready, .. } in batches {
+        // In reverse order, each run follows other runs than before.
+        let repeated = sweep.to_repeat(&ready);
+        jvms.truncate(repeated.len().div_ceil(RUNS_OF_JVM_MIN));
+        sweep.work(&mut jvms, &mut repeated.into_iter().rev(), &|worker, request| sweep.play(worker, request));
+    }
+    let State { mut results, unwritten, .. } = sweep.state.into_inner().unwrap_or_else(PoisonError::into_inner);
+    results
+        .interrupted_shares
+        .extend((results.is_partial && settings.interrupted.load(Ordering::Relaxed)).then_some(m));
     (results, unwritten)
 }
 
@@ -122,62 +137,104 @@ fn requests(tests: &[(Test, Size)], seeds: impl Iterator<Item = u64>) -> impl It
 }
 
 impl Sweep<'_> {
+    /// Enters the module's tests of this share into the results, so that a test without a run is listed, too.
+    fn plan(&self, first: Jvm, found: Found, own: &BTreeSet<String>) -> Batch {
+        for (class, message) in found.unreadable {
+            let test = Test { class, method: "*".to_owned(), ..Test::default() };
+            self.keep(Request::calm(&test), Run { message, ..Run::default() }, 0);
+        }
+        let waiting = Vec::from_iter(found.tests.into_iter().filter(|test| own.contains(&test.name())));
+        let (runs, jobs) = (self.runs_of(waiting.len()), self.settings.jobs.max(1));
+        let first = if runs / jobs as u64 > QUICK_RUNS_MAX { first.optimizing() } else { first };
+        let others = Vec::from_iter((1..jobs).map(|_| first.sibling()));
+        let mut state = self.state();
+        state.planned = state.planned.saturating_add(runs);
+        state.results.left_out.extend(found.left_out);
+        state.results.tests.extend(waiting.iter().map(|test| (test.name(), TestResult::default())));
+        Batch { jvms: [first].into_iter().chain(others).collect(), waiting, ready: Vec::new() }
+    }
+
+    /// Makes the missing calm runs, and then the runs with the seeds at these places of the share.
+    fn take_turn(&self, Batch { jvms, waiting, ready }: &mut Batch, places: Range<usize>) {
+        let found = Mutex::new(&mut *ready);
+        self.work(jvms, &mut waiting.drain(..), &|worker, test| {
+            let invocations = self.run_calmly(worker, &test);
+            found.lock().unwrap_or_else(PoisonError::into_inner).extend(invocations);
+        });
+        ready.sort_stable_by_key(|(test, _)| test.name());
+        let seeds = share(self.settings.seeds.clone(), self.share_of_seeds).take(places.end).skip(places.start);
+        self.work(jvms, &mut requests(ready, seeds), &|worker, request| self.play(worker, request));
+        jvms.iter_mut().for_each(|jvm| *jvm = jvm.sibling());
+    }
+
     fn work<T>(
         &self,
         jvms: &mut [Jvm],
         tasks: &mut (dyn Iterator<Item = T> + Send),
-        act: &(dyn Fn(&mut Jvm, T) + Sync),
+        act: &(dyn Fn(&mut Worker<'_>, T) + Sync),
     ) {
         let tasks = Mutex::new(tasks);
         let next = || tasks.lock().unwrap_or_else(PoisonError::into_inner).next().filter(|_| !self.is_cut_short());
-        std::thread::scope(|scope| {
-            for jvm in jvms {
-                scope.spawn(move || std::iter::from_fn(next).for_each(|task| act(jvm, task)));
-            }
-        });
+        let work = |jvm: &mut Jvm, admission: &Admission| {
+            std::iter::from_fn(next).for_each(|task| act(&mut Worker { jvm, admission }, task));
+        };
+        assert!(on_threads(jvms, self.settings.deadline, &work), "invariant: no run of a test panics");
     }
 
-    /// JUnit computes the invocations of a parameterized test while it runs, so this asks for one after another.
-    fn run_calmly(&self, jvm: &mut Jvm, mut test: Test, runs_of_test: u64) {
-        let is_counting = test.is_parameterized && test.invocation.is_none();
-        for number in 1.. {
-            test.invocation = if is_counting { Some(number) } else { test.invocation };
-            let Some(run) = self.play(jvm, Request::calm(&test)) else { return };
-            let mut state = self.state();
-            if run.outcome == Outcome::Passed || run.outcome.is_failure() {
-                state.ready.push((test.clone(), run.size));
-                state.planned = state.planned.saturating_add(if number > 1 { runs_of_test } else { 0 });
+    /// Returns the invocations of the test that get seeds.
+    fn run_calmly(&self, worker: &mut Worker<'_>, test: &Test) -> Vec<(Test, Size)> {
+        let (mut next, mut ready) = (Some(test.first_invocation()), Vec::new());
+        while let Some(mut tried) = next {
+            let Some((run, wall_ms)) = self.run_in_time(worker, |jvm| jvm.run_calmly(&mut tried)) else {
+                return ready;
+            };
+            next = test.next_invocation(&tried, &run);
+            if !test.has_ended_before(&tried, &run) {
+                ready.extend(
+                    (run.outcome == Outcome::Passed || run.outcome.is_failure()).then(|| (tried.clone(), run.size)),
+                );
+                self.count(worker.jvm, Request::calm(&tried), run, wall_ms);
             }
-            drop(state);
-            if !is_counting || run.display_name.is_none() || self.is_cut_short() {
-                return;
-            }
+        }
+        let State { results, planned, .. } = &mut *self.state();
+        *planned = planned.saturating_add(self.runs_of(ready.len().saturating_sub(1)));
+        // The invocations of a parameterized test replace the entry of the test.
+        if !results.is_partial && results.tests.get(&test.name()).is_some_and(|it| it.runs.is_empty()) {
+            results.tests.remove(&test.name());
+        }
+        ready
+    }
+
+    fn play(&self, worker: &mut Worker<'_>, request: Request<'_>) {
+        if let Some((run, wall_ms)) = self.run_in_time(worker, |jvm| jvm.run(request)) {
+            self.count(worker.jvm, request, run, wall_ms);
         }
     }
 
-    /// `None` if there is no such run, or if a limit has ended the run.
-    fn play(&self, jvm: &mut Jvm, request: Request<'_>) -> Option<Run> {
-        let (began, mut request) = (Instant::now(), request);
-        limits::set_time_limit(self.settings.deadline);
-        let mut run = jvm.run(request);
-        limits::set_time_limit(None);
-        let wall_ms = began.elapsed().as_millis() as u64;
-        let is_stopped = |run: &Run| run.outcome == Outcome::NoResult && self.is_cut_short();
-        if run.outcome == Outcome::Absent && request.test.invocation > Some(1) || is_stopped(&run) {
-            return None;
-        }
+    /// The run and its real time; `None` if a limit of the sweep has prevented or ended the run.
+    fn run_in_time(&self, worker: &mut Worker<'_>, make: impl FnOnce(&mut Jvm) -> Run) -> Option<(Run, u64)> {
+        self.state().results.is_partial |= !wait(worker.admission.admit());
+        let (run, cost) = (!self.is_cut_short()).then(|| wait(worker.admission.run(async { make(worker.jvm) })))?;
+        (run.outcome != Outcome::NoResult || !self.is_cut_short()).then_some((run, cost.as_millis() as u64))
+    }
+
+    /// A fresh JVM repeats and records a failure of a new kind, also after the time limit.
+    fn count<'a>(&'a self, jvm: &Jvm, mut request: Request<'a>, mut run: Run, wall_ms: u64) {
         let name = request.test.name();
         let is_new =
             self.state().results.tests.get(&name).is_none_or(|it| it.is_new(request.seed, run.outcome, &run.place));
+        limits::set_time_limit(None);
         if (run.outcome.is_failure() || run.outcome == Outcome::TimedOut) && is_new {
-            request.log_level = Some(self.settings.log_level);
-            let confirmed = Some(Jvm::new(&jvm.command).run(request)).filter(|run| !is_stopped(run))?;
-            self.state().results.tests.entry(name).or_default().add(request.seed, result_of(&run, wall_ms));
-            run = confirmed;
+            let recorded = Request { log_level: Some(self.settings.log_level), ..request };
+            let confirmed = Jvm::new(&jvm.command).run(recorded);
+            if confirmed.outcome != Outcome::NoResult || !self.is_cut_short() {
+                self.state().results.tests.entry(name).or_default().add(request.seed, RunResult::new(&run, wall_ms));
+                (request, run) = (recorded, confirmed);
+            }
         }
-        let run = self.keep(request, run, wall_ms);
+        self.keep(request, run, wall_ms);
         self.explain_difference(jvm, request);
-        Some(run)
+        limits::set_time_limit(self.settings.deadline);
     }
 
     /// Does nothing unless this is the test's first run that does not replay.
@@ -195,14 +252,22 @@ impl Sweep<'_> {
         self.state().results.tests.entry(name).or_default().add_trouble(trouble);
     }
 
-    fn keep(&self, request: Request<'_>, run: Run, wall_ms: u64) -> Run {
+    fn keep(&self, request: Request<'_>, run: Run, wall_ms: u64) {
         let (name, seed) = (request.test.name(), request.seed);
         let saved = Saved::new(self.settings.subject, request, run);
         let run = &saved.run;
         let State { results, runs, planned, failed, unwritten, .. } = &mut *self.state();
         let test = results.tests.entry(name.clone()).or_default();
-        test.add(seed, result_of(run, wall_ms));
-        if test.verdict.exit() == Exit::Violated {
+        test.needs_seed = self.seed_count() > 0;
+        test.add(seed, RunResult::new(run, wall_ms));
+        if run.outcome == Outcome::Skipped && seed == CALM {
+            test.skip_reason.clone_from(&run.message);
+        }
+        let is_old = |failure| self.settings.baseline.is_some_and(|baseline| baseline.has(&failure));
+        let has_failed_anew = run.outcome.is_failure()
+            && test.verdict <= Verdict::AlwaysFails
+            && !judged::failure(&name, seed, &test.runs[&seed], test.verdict).is_some_and(is_old);
+        if has_failed_anew {
             failed.insert(name.clone());
         }
         let trouble = (run.outcome.is_trouble() && test.is_new(seed, run.outcome, &run.place)).then(|| {
@@ -222,7 +287,7 @@ impl Sweep<'_> {
             }
         });
         *runs += 1;
-        let is_news = run.outcome.is_failure() && test.is_new(u64::MAX, run.outcome, &run.place);
+        let is_news = has_failed_anew && test.is_new(u64::MAX, run.outcome, &run.place);
         let news = trouble.as_ref().filter(|_| is_news).map(|trouble| (&*name, trouble));
         (self.settings.on_run)(Progress {
             runs: *runs,
@@ -231,7 +296,6 @@ impl Sweep<'_> {
             news,
         });
         trouble.into_iter().for_each(|trouble| test.add_trouble(trouble));
-        saved.run
     }
 
     /// The passed runs that the check of determinism picks.
@@ -257,23 +321,24 @@ impl Sweep<'_> {
         state.results.is_partial
     }
 
+    fn seed_count(&self) -> usize {
+        share(self.settings.seeds.clone(), self.share_of_seeds).size_hint().0
+    }
+
+    fn runs_of(&self, tests: usize) -> u64 {
+        self.seed_count().saturating_add(1).saturating_mul(tests) as u64
+    }
+
     fn state(&self) -> MutexGuard<'_, State> {
         self.state.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 
-fn result_of(run: &Run, wall_ms: u64) -> RunResult {
-    RunResult {
-        outcome: run.outcome,
-        place: run.place.clone(),
-        digest: run.digest.clone(),
-        other_digest: None,
-        wall_ms,
-    }
-}
+/// Each turn of a module multiplies the number of its seeds by this factor.
+const TURN_GROWTH: usize = 5;
 
-/// A test always fails if neither its calm run nor so many seeds pass. It gets no further seeds.
-const SEEDS_OF_FAILING: usize = 8;
+/// Up to about so many runs, a JVM with only its quick compiler needs less time.
+const QUICK_RUNS_MAX: u64 = 250;
 
 /// Fewer runs are not worth the start of a further JVM.
 const RUNS_OF_JVM_MIN: usize = 20;

@@ -1,23 +1,20 @@
 //! JUnit's XML, which every build server reads: a suite is a scenario, a case is a seed.
 //!
-//! Texts of a run may have any character; XML may not. Characters that XML 1.0 cannot spell are shown as U+FFFD.
-//!
 //! The type of a failure is the property. Undecided and missing runs are errors. Failures that the baseline has too are
 //! skipped.
 //!
-//! The report keeps `junit-10.xsd`, the schema of Jenkins' xUnit plugin. That schema allows `properties` only in a suite, so those
-//! of a case are the lines `name=value` of its `system-out`: `digest`, `events`, `verdict`, and for a violation `kind` and `facts`.
+//! The properties of a case are `digest`, `events`, `verdict`, and for a violation `kind` and `facts`.
 
 use std::fmt::Write;
 use std::time::Duration;
 
 use crate::check::{Details, kinds};
 use crate::outcome::{Exit, Outcome, Verdict};
-use crate::plain;
 use crate::report::index::baseline::Comparison;
 use crate::report::index::{Index, Nondeterminism, Run, Swept, not_caught};
 use crate::report::schema;
 use crate::report::schema::baseline::RisenFinding;
+use crate::report::xml::{self, Cause, Ending, TestCase, TestSuite};
 use crate::scenario::drawn::Expect;
 
 /// The cases of one scenario.
@@ -122,7 +119,7 @@ impl Problem {
 
     /// Missing runs, and marks that no run reached, if the command ends with [`Exit::Missed`] because of them. Runs are
     /// missing after a panic or a signal, too.
-    fn of_gaps(index: &Index, exit: Exit) -> Option<Problem> {
+    pub(crate) fn of_gaps(index: &Index, exit: Exit) -> Option<Problem> {
         let is_lacking = match exit {
             Exit::Missed | Exit::Panicked => true,
             Exit::Interrupted | Exit::Terminated => index.is_partial(),
@@ -232,28 +229,10 @@ fn nondeterminism(index: &Index, run: &Run) -> Option<Problem> {
     index.nondeterminism.iter().find(differs).map(|found| Problem::of_digests(found.digests))
 }
 
-/// The text with which every document begins.
-pub(crate) const BEGINNING: &str = "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites name=\"kraftbed\"";
-
-/// The document of a command that has no result. Build servers would show an empty one as passed.
-pub(crate) fn unfinished() -> String {
-    let counts = r#"tests="1" failures="0" errors="1" time="0.000""#;
-    format!(
-        r#"{BEGINNING} {counts}>
-  <testsuite name="kraftbed" {counts}>
-    <testcase name="finishes" classname="kraftbed" time="0.000">
-      <error type="unfinished" message="kraftbed was stopped before it had a result; its log has any failures"/>
-    </testcase>
-  </testsuite>
-</testsuites>
-"#
-    )
-}
-
 /// The document of a sweep, whose command ends with `exit`.
 pub(crate) fn of_sweep(index: &Index, exit: Exit, comparison: Option<&Comparison>) -> String {
     if index.runs.is_empty() && index.is_partial() {
-        unfinished()
+        xml::unfinished()
     } else {
         document(&compared_suites(index, exit, comparison))
     }
@@ -261,100 +240,33 @@ pub(crate) fn of_sweep(index: &Index, exit: Exit, comparison: Option<&Comparison
 
 /// The document.
 pub fn document(suites: &[Suite]) -> String {
-    let mut out = format!("{BEGINNING} {}>\n", counts(suites.iter().flat_map(|suite| &suite.cases)));
-    for suite in suites {
-        let (name, counts) = (escaped(&suite.name), counts(suite.cases.iter()));
-        let skipped = suite.cases.iter().filter(|case| case.problem.is_none() && old_failure(case).is_some()).count();
-        let skipped = if skipped > 0 { format!(" skipped=\"{skipped}\"") } else { String::new() };
-        writeln!(out, "  <testsuite name=\"{name}\" {counts}{skipped}>").expect(WRITES);
-        write_properties(&mut out, &suite.properties);
-        for case in &suite.cases {
-            write_case(&mut out, &name, case);
+    let case = |case: &Case| {
+        let old = case.properties.iter().find(|(name, _)| *name == OLD).map(|(_, failure)| Ending::of_old(failure));
+        let ending = case.problem.clone().map(Ending::from).or(old).unwrap_or(Ending::Passed);
+        TestCase {
+            name: format!("seed {}", case.seed),
+            wall_ms: case.wall_ms,
+            properties: case.properties.clone(),
+            ending,
         }
-        out.push_str("  </testsuite>\n");
-    }
-    out.push_str("</testsuites>\n");
-    out
+    };
+    let suite = |Suite { name, properties, cases }: &Suite| TestSuite {
+        name: name.clone(),
+        properties: properties.clone(),
+        cases: cases.iter().map(case).collect(),
+    };
+    xml::document(&Vec::from_iter(suites.iter().map(suite)))
 }
 
-fn write_case(out: &mut String, suite: &str, case: &Case) {
-    let (seed, time) = (case.seed, seconds(case.wall_ms));
-    writeln!(out, "    <testcase name=\"seed {seed}\" classname=\"{suite}\" time=\"{time}\">").expect(WRITES);
-    if let Some(problem) = &case.problem {
-        let element = if problem.is_error { "error" } else { "failure" };
-        let (kind, message) = (escaped(&problem.kind), escaped(&problem.message));
-        let text = problem.text.split('\n').map(escaped).collect::<Vec<_>>().join("\n");
-        writeln!(out, "      <{element} type=\"{kind}\" message=\"{message}\">{text}</{element}>").expect(WRITES);
-    } else if let Some(old) = old_failure(case) {
-        writeln!(out, "      <skipped message=\"the baseline has this failure too: {}\"/>", escaped(old))
-            .expect(WRITES);
+impl From<Problem> for Ending {
+    fn from(Problem { is_error, kind, message, text }: Problem) -> Ending {
+        let cause = Cause { kind, message, text };
+        if is_error { Ending::Error(cause) } else { Ending::Failure(cause) }
     }
-    if !case.properties.is_empty() {
-        let lines = case.properties.iter().map(|(name, value)| format!("{name}={}\n", escaped(&plain::line(value))));
-        writeln!(out, "      <system-out>{}</system-out>", String::from_iter(lines)).expect(WRITES);
-    }
-    out.push_str("    </testcase>\n");
-}
-
-fn old_failure(case: &Case) -> Option<&str> {
-    case.properties.iter().find(|(name, _)| *name == OLD).map(|(_, failure)| failure.as_str())
-}
-
-fn write_properties(out: &mut String, properties: &[(&'static str, String)]) {
-    if properties.is_empty() {
-        return;
-    }
-    out.push_str("    <properties>\n");
-    for (name, value) in properties {
-        writeln!(out, "      <property name=\"{name}\" value=\"{}\"/>", escaped(value)).expect(WRITES);
-    }
-    out.push_str("    </properties>\n");
-}
-
-fn counts<'a>(cases: impl Iterator<Item = &'a Case>) -> String {
-    let (mut tests, mut failures, mut errors, mut wall_ms) = (0, 0, 0, 0);
-    for case in cases {
-        tests += 1;
-        wall_ms = case.wall_ms.saturating_add(wall_ms);
-        match &case.problem {
-            Some(problem) if problem.is_error => errors += 1,
-            Some(_) => failures += 1,
-            None => {}
-        }
-    }
-    let time = seconds(wall_ms);
-    format!("tests=\"{tests}\" failures=\"{failures}\" errors=\"{errors}\" time=\"{time}\"")
-}
-
-/// The value of the attribute `time`.
-pub(crate) fn seconds(ms: u64) -> String {
-    format!("{}.{:03}", ms / 1000, ms % 1000)
-}
-
-/// Text as XML 1.0, fit for an attribute as well as for an element.
-pub(crate) fn escaped(text: &str) -> String {
-    let mut out = String::with_capacity(text.len());
-    for c in text.chars() {
-        match c {
-            '&' => out.push_str("&amp;"),
-            '<' => out.push_str("&lt;"),
-            '>' => out.push_str("&gt;"),
-            '"' => out.push_str("&quot;"),
-            // As they are, an attribute would make blanks of them.
-            '\n' => out.push_str("&#10;"),
-            '\t' => out.push_str("&#9;"),
-            '\u{fffe}' | '\u{ffff}' => out.push('\u{fffd}'),
-            c if c.is_control() => out.push('\u{fffd}'),
-            c => out.push(c),
-        }
-    }
-    out
 }
 
 /// The property of a case whose failure the baseline has too.
 const OLD: &str = "old_failure";
-
-const WRITES: &str = "invariant: writing to a string succeeds";
 
 #[cfg(test)]
 mod tests {

@@ -37,6 +37,7 @@ pub mod result;
 pub mod schema;
 pub mod story;
 pub mod tracks;
+pub(crate) mod xml;
 
 pub use html::page;
 

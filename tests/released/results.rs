@@ -64,6 +64,16 @@ fn shares_of_junit_are_merged() {
     }
 }
 
+#[test]
+fn results_of_junit_are_a_baseline() {
+    let (folder, shares) = (folder("junit-baseline"), ["fb8a05ca/junit/first", "fb8a05ca/junit/second"]);
+    fs::copy(format!("{RESULTS}/{}/tests.json", shares[1]), folder.join("old.json")).expect("a copy");
+    let told = call(&folder, "merge --baseline old.json", &shares, "all", 0);
+    assert!(told.contains("OLD shop.FlakyTest#losesAnUpdate is flaky"), "{told}");
+    let told = call(&folder, "merge --baseline old.json", &shares[1..], "half", 7);
+    assert!(told.contains("missing: slice:1/2"), "{told}");
+}
+
 fn folder(name: &str) -> PathBuf {
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("released-results").join(name);
     let _ = fs::remove_dir_all(&folder);

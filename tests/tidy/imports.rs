@@ -53,7 +53,7 @@ pub const MODULES: &[(&str, &str)] = &[
         "time prng plant raft history client check scenario trace outcome report sim bundle foreign usage progress \
          recorded",
     ),
-    ("junit", "outcome trace::threads report foreign progress campaign::store"),
+    ("junit", "outcome trace::threads report foreign progress campaign::store campaign::admission check sim::foreign"),
     (
         "lab",
         "time prng plant record log protocol raft machine node history client outcome report server recorded campaign::store",

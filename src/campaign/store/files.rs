@@ -8,7 +8,7 @@ use std::os::unix::fs::{FileExt, MetadataExt};
 use std::path::{Path, PathBuf};
 
 use crate::outcome::core_build::{CoreBuild, StoredBuilds};
-use crate::report::junit;
+use crate::report::xml;
 
 /// A result that could not be written.
 #[derive(Debug)]
@@ -99,8 +99,8 @@ pub fn put_at_once(path: &Path, bytes: &[u8]) -> Result<(), WriteError> {
 /// Marks the JUnit report of an earlier command as unfinished. Any other file stays, and so does one that cannot be written: the
 /// command says so when it writes its own report.
 pub(crate) fn void_junit(path: &Path) {
-    if path.is_file() && std::fs::read_to_string(path).is_ok_and(|text| text.starts_with(junit::BEGINNING)) {
-        let _ = put(path, junit::unfinished().as_bytes());
+    if path.is_file() && std::fs::read_to_string(path).is_ok_and(|text| text.starts_with(xml::BEGINNING)) {
+        let _ = put(path, xml::unfinished().as_bytes());
     }
 }
 

@@ -4,30 +4,24 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Component, Path, PathBuf};
 use std::time::Duration;
 
-use crate::campaign::store::files::{WriteError, put_at_once};
+use crate::campaign::store::files::WriteError;
+use crate::campaign::store::stored::{self, Stored};
 use crate::campaign::store::{build, evidence, files};
 use crate::campaign::sweep::{Sweep, SweepSettings, plan_for};
 use crate::campaign::{Failure, Named, coverage};
 use crate::outcome::core_build::CoreBuild;
 use crate::outcome::fault_counts;
-use crate::report::index::baseline::{Baseline, Comparison};
+use crate::report::index::baseline::Comparison;
 use crate::report::index::json::Additions;
 use crate::report::index::{self, Index, Nondeterminism, Shard, SweepOrigin, Swept, Totals, html, json};
-use crate::report::schema::baseline::StoredBaseline;
 use crate::report::schema::mildest::MildestKey;
 use crate::trace::states::NodeStates;
 
 /// The file for machines.
-pub const JSON: &str = "sweep.json";
+pub const JSON: &str = Stored::SCENARIOS.file;
 
 /// The file for people.
-pub const HTML: &str = "index.html";
-
-/// The copy of a baseline that a sweep has replaced.
-const BASELINE: &str = "sweep.baseline.json";
-
-/// The index of the sweep before, from the start of a sweep until it has written its own.
-const EARLIER: &str = "sweep.earlier.json";
+pub const HTML: &str = stored::PAGE;
 
 /// The index of a sweep. `states` are those of its first failures, and `replay` says the line that replays a run.
 pub(crate) fn of(
@@ -143,33 +137,8 @@ pub(crate) fn write_files(
     comparison: Option<&Comparison>,
     folder: &Path,
 ) -> Result<(), WriteError> {
-    put_at_once(&folder.join(JSON), json::file_text(index, additions, comparison).as_bytes())?;
-    let _ = std::fs::remove_file(folder.join(EARLIER));
-    put_at_once(&folder.join(HTML), html::render(index, additions, comparison).as_bytes())
-}
-
-/// Reads the earlier sweep in this file or folder, for a command that writes its own index to `output`.
-///
-/// If that replaces the baseline, a copy stays beside it, and the next such command takes the copy too. Otherwise a new
-/// failure would be old as soon as the command is repeated.
-pub(crate) fn read_baseline(asked: &Path, output: &Path) -> Result<Baseline, String> {
-    let is_output = |file: &PathBuf| files::is_same(&output.join(JSON), file);
-    // A sweep that was killed has set the baseline aside.
-    let is_aside = [asked.to_owned(), asked.join(JSON), asked.join(SWEEP).join(JSON)].iter().any(is_output);
-    let earlier = Some(output.join(EARLIER)).filter(|file| is_aside && file.is_file());
-    let mut file =
-        if asked.is_file() { asked.to_owned() } else { find(asked).or_else(|why| earlier.clone().ok_or(why))? };
-    let mut index = read(&file, output)?;
-    if is_output(&file) || earlier.as_ref() == Some(&file) {
-        let text = std::fs::read_to_string(&file).map_err(|error| format!("{}: {error}", file.display()))?;
-        let stored = serde_json::from_str::<StoredBaseline>(&text).ok();
-        file = output.join(BASELINE);
-        match stored.is_some_and(|stored| Path::new(&stored.baseline.file).ends_with(BASELINE)) && file.is_file() {
-            true => index = read(&file, output)?,
-            false => put_at_once(&file, text.as_bytes()).map_err(|error| error.to_string())?,
-        }
-    }
-    Ok(Baseline::new(file.display().to_string(), &index))
+    let (json, page) = (json::file_text(index, additions, comparison), html::render(index, additions, comparison));
+    Stored::SCENARIOS.write(folder, [&json, &page])
 }
 
 /// The additions of these shards together. Folders are named as seen from `seen_from`.
@@ -202,26 +171,14 @@ fn builds_of(shards: &[PathBuf]) -> Result<Vec<CoreBuild>, String> {
     Ok(all.into_iter().map(|(_, build)| build).collect())
 }
 
-/// Takes the index of an earlier sweep out of use, so that it does not pass for that of a job which is killed.
-pub(crate) fn set_aside(folder: &Path) -> Result<(), WriteError> {
-    if folder.join(JSON).is_file() {
-        let _ = std::fs::rename(folder.join(JSON), folder.join(EARLIER));
-    }
-    remove(folder)
-}
-
 /// Removes the index that an earlier sweep left in a folder.
 pub fn remove(folder: &Path) -> Result<(), WriteError> {
-    let mut files = [JSON, HTML].map(|file| folder.join(file)).into_iter().filter(|file| file.exists());
-    files.try_for_each(|file| std::fs::remove_file(&file).map_err(|error| WriteError::new(&file, error)))
+    Stored::SCENARIOS.remove(folder)
 }
 
 /// The index that is in a folder, or in its folder `sweep`.
 pub fn find(folder: &Path) -> Result<PathBuf, String> {
-    let places = [folder.to_owned(), folder.join(SWEEP)];
-    let files = places.iter().map(|place| place.join(JSON));
-    let wrong = || format!("{}: found no {JSON}, there or in {SWEEP}/", folder.display());
-    files.into_iter().find(|file| file.is_file()).ok_or_else(wrong)
+    Stored::SCENARIOS.find(folder)
 }
 
 /// Reads an index. Failures' folders are named as seen from `seen_from`.
@@ -260,7 +217,7 @@ pub(super) fn parts_of(path: &Path) -> Vec<String> {
 }
 
 /// Where `sweep` leaves its index, below the results.
-pub const SWEEP: &str = "sweep";
+pub const SWEEP: &str = Stored::SCENARIOS.folder;
 
 #[cfg(test)]
 mod tests {

@@ -12,3 +12,4 @@ pub(crate) mod linked_runs;
 mod panics;
 pub mod place;
 pub mod results;
+pub(crate) mod stored;

@@ -3,17 +3,23 @@
 use std::path::PathBuf;
 use std::time::Duration;
 
+use crate::campaign::store::files::{self, WriteError};
+use crate::campaign::store::stored::Stored;
 use crate::cli::shared::numbers;
 use crate::cli::simulate::shards::{self, Share};
-use crate::cli::simulate::{core_limits, show, sweep};
+use crate::cli::simulate::{baseline, core_limits, show, sweep};
+use crate::digest::Digest;
 use crate::foreign::junit_build::subject::{Date, Source, Subject};
 
 /// Arguments of `junit`.
 #[derive(Debug, clap::Args)]
 #[command(after_help = EXAMPLES)]
+#[command(mut_arg("core_timeout", |it| it.help("Stop a run after this real time; the test is then undecided. [default: 2m]")))]
+#[command(mut_arg("core_memory", |it| it.help("Stop a JVM that has more resident memory; the test is then undecided. [default: 4GiB]")))]
 pub(crate) struct Arguments {
     /// Patterns as in Maven and Gradle: QueueTest, 'Queue*#drains', com.example.QueueTest.drains or '!SlowTest'. A number in
-    /// brackets behind a method selects one invocation of a parameterized test. Without a pattern, all tests.
+    /// brackets behind a method selects one invocation of a parameterized test. MODULE: in front selects a module. Without a
+    /// pattern, all tests that the build runs.
     pub tests: Vec<String>,
     /// Only the tests whose tags match this expression of JUnit, such as 'integration & !slow'.
     #[arg(long, value_name = "EXPRESSION")]
@@ -21,7 +27,7 @@ pub(crate) struct Arguments {
     /// Name the selected tests, and run none.
     #[arg(long)]
     pub list: bool,
-    /// The tests and their libraries, as for `java -cp`, or @FILE. [default: those of the Maven project in this folder]
+    /// The tests and their libraries, as for `java -cp`, or @FILE. [default: those of the project in this folder]
     #[arg(long, value_name = "PATH", conflicts_with = "kafka")]
     class_path: Option<String>,
     /// Run Kafka's own tests: those of a release from 4.0.0 on, or of a built checkout.
@@ -60,7 +66,7 @@ pub(crate) struct Arguments {
     /// Begin no run after this time, such as 90s or 5m. The build does not count.
     #[arg(long, value_name = "TIME", value_parser = numbers::duration)]
     pub time_limit: Option<Duration>,
-    /// Begin no run after this many tests have failed.
+    /// Begin no run after this many tests have failed. Failures that the baseline has too do not count.
     #[arg(long, value_name = "N", value_parser = numbers::whole(1..=u64::MAX))]
     pub max_fail: Option<u64>,
     /// Exit with 7, not with 0, if the time limit cut the sweep short.
@@ -98,37 +104,61 @@ pub(crate) struct Arguments {
     /// Write a JUnit report, too.
     #[arg(long, value_name = "FILE")]
     pub junit: Option<PathBuf>,
+    #[command(flatten)]
+    pub baseline: baseline::Arguments,
+    /// With json, stdout has one JSON object.
+    #[arg(long, value_name = "FORMAT", value_parser = ["text", "json"], default_value = "text")]
+    output_format: String,
 }
 
 impl Arguments {
-    /// The code to run.
-    pub fn subject(&self) -> Subject {
-        let source = self.kafka.clone().map(Source::Kafka).or(self.class_path.clone().map(Source::ClassPath));
-        let jvm_options = self.define.iter().map(|it| format!("-D{it}")).chain(self.jvm_option.clone()).collect();
-        Subject {
-            source: source.unwrap_or(Source::Build),
+    /// The code to run. A long class path is written to a file beside the results, so that replay lines stay short.
+    pub fn subject(&self) -> Result<Subject, WriteError> {
+        let mut class_path = self.class_path.clone();
+        if let Some(long) =
+            class_path.as_mut().filter(|it| it.len() > CLASS_PATH_BYTES_MAX && it.contains(':') && !it.starts_with('@'))
+        {
+            let file = self.folder().join(format!("class-path-{:08x}.txt", Digest::of(long.as_bytes()) as u32));
+            files::put_at_once(&file, long.as_bytes())?;
+            *long = format!("@{}", file.display());
+        }
+        Ok(Subject {
+            source: self
+                .kafka
+                .clone()
+                .map(Source::Kafka)
+                .or(class_path.map(Source::ClassPath))
+                .unwrap_or(Source::Build),
             patch: self.core_patch.clone(),
-            jvm_options,
+            jvm_options: self.define.iter().map(|it| format!("-D{it}")).chain(self.jvm_option.clone()).collect(),
             build_options: self.build_option.clone(),
             date: self.date.clone(),
-        }
+        })
+    }
+
+    /// Whether stdout is for a program.
+    pub fn wants_json(&self) -> bool {
+        self.output_format == "json"
     }
 
     /// The folder of the results.
     pub fn folder(&self) -> PathBuf {
-        self.index.clone().unwrap_or_else(|| self.partition.folder("junit"))
+        self.index.clone().unwrap_or_else(|| self.partition.folder(Stored::TESTS.folder))
     }
 }
+
+/// The longest class path that a replay line spells out.
+const CLASS_PATH_BYTES_MAX: usize = 120;
 
 /// The default of `--log-level`.
 pub(super) const LOG_LEVEL: &str = "info";
 
 /// The options that a replay would ignore.
-const OF_SWEEP: [&str; 5] = ["seeds", "seed_base", "partition", "coverage", "junit"];
+const OF_SWEEP: [&str; 6] = ["seeds", "seed_base", "partition", "coverage", "junit", "baseline"];
 
 const EXAMPLES: &str = "\
 Examples:
-  kraftbed junit                                      all tests of the Maven project in this folder
+  kraftbed junit                                      all tests of this Maven or Gradle project
   kraftbed junit QueueTest --seeds 500                one class, and the race behind each failure
   kraftbed junit 'QueueTest#drains' --seed 7 --debug  one run, under a debugger
   kraftbed junit --kafka 4.3.1 TransactionsTest       tests of Kafka

@@ -1,80 +1,86 @@
 //! `kraftbed junit`: builds the tests, and then lists them, sweeps them, or replays one run.
 #![expect(clippy::disallowed_types, reason = "a time limit needs a clock")]
 
+use std::collections::BTreeMap;
 use std::error::Error;
-use std::path::Path;
-use std::time::{Duration, Instant};
+use std::time::Instant;
 
-use crate::campaign::store::files;
+use serde_json::json;
+
+use crate::campaign::store::files::WriteError;
+use crate::campaign::store::stored::Stored;
 use crate::cli::junit::arguments::Arguments;
+use crate::cli::junit::modules::Selected;
+use crate::cli::junit::replay::Replay;
 use crate::cli::junit::{shrink, summary};
 use crate::cli::shared::numbers;
-use crate::cli::shared::progress;
 use crate::cli::shared::signals::Interrupted;
-use crate::cli::shared::stdout::{complain, remark, say, say_lines};
+use crate::cli::shared::stdout::{Unwritten, complain, remark, say, say_lines};
 use crate::cli::simulate::sweep::{parse_ratio, parse_seeds};
 use crate::cli::simulate::{code_coverage, core_limits, environment, show};
-use crate::foreign::debug;
 use crate::foreign::junit_build::program::Program;
-use crate::foreign::junit_build::project::Project;
 use crate::foreign::junit_build::subject::Subject;
 use crate::junit::discovery::Found;
-use crate::junit::jvm::{Jvm, Request};
-use crate::junit::results::{self, Results};
-use crate::junit::run::{CALM, Outcome, Run, Test};
-use crate::junit::saved::{self, Saved};
-use crate::junit::search::Jvms;
-use crate::junit::selection::Selection;
-use crate::junit::story;
+use crate::junit::judged::Judged;
+use crate::junit::jvm::Jvm;
+use crate::junit::reports;
+use crate::junit::results::Results;
+use crate::junit::run::{CALM, Outcome, Test};
 use crate::junit::sweep::{self, Progress, Settings};
 use crate::outcome::Exit;
 use crate::plain::{self, counted};
 use crate::progress::Task;
-use crate::sim::foreign::CoreError;
+use crate::report::index::baseline::Baseline;
+use crate::report::schema;
+
+/// A sweep whose tests are built.
+struct Sweep<'a> {
+    arguments: &'a Arguments,
+    subject: &'a Subject,
+    baseline: Option<Baseline>,
+    deadline: Option<Instant>,
+    interrupted: Interrupted,
+}
 
 /// Runs it.
 pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     arguments.limits.set();
-    arguments.junit.iter().for_each(|file| files::void_junit(file));
-    let selection = Selection::parse(&arguments.tests)?;
-    let saved = arguments.delays.as_deref().map(saved::read::<Saved>).transpose()?;
-    let program = build(&arguments.subject(), arguments.coverage.as_deref())?;
-    let mut jvm = Jvm::new(&program.command);
-    if let Some(saved) = saved {
-        return replay(arguments, jvm, saved.request(), Some(&saved.run));
+    let (subject, folder) = (&arguments.subject()?, arguments.folder());
+    if let Some(file) = &arguments.delays {
+        return Replay { arguments, subject }.of_file(file);
     }
-    let search = Task::begin("looking for tests");
-    let found = jvm.find(
-        &Project::read(&arguments.subject(), &[].into(), &|_| ())?.modules[0],
-        &program.roots,
-        &selection,
-        &arguments.tag,
-    )?;
-    drop(search);
-    if arguments.list || arguments.seed.is_some() {
-        found.unreadable.iter().for_each(|(class, why)| remark(format_args!("{class} cannot be loaded: {why}")));
+    let is_sweep = !arguments.list && arguments.seed.is_none();
+    if is_sweep {
+        arguments.partition.prepare_files(Stored::TESTS, &folder, arguments.junit.as_deref())?;
     }
-    match (arguments.seed, &found.tests[..]) {
-        (_, []) if found.unreadable.is_empty() => {
+    let baseline = summary::read_baseline(&arguments.baseline, &folder)?;
+    let mut selected = Selected::find(arguments, subject)?;
+    // The name in a replay line can also match an overload, or the same test in another execution of Surefire.
+    let is_named = |test: &Test| arguments.tests == [test.first_invocation().name()];
+    if arguments.seed.is_some() && selected.tests().any(is_named) {
+        selected.modules.iter_mut().for_each(|(_, found)| found.tests.retain(is_named));
+    }
+    let count = selected.tests().count();
+    if is_sweep && count + selected.unreadable().count() > 0 {
+        let time_limit = environment::TIME_LIMIT.or_flag(arguments.time_limit, numbers::duration)?;
+        let deadline = time_limit.and_then(|limit| Instant::now().checked_add(limit));
+        return Sweep { arguments, subject, baseline, deadline, interrupted: Interrupted::catch()? }.report(selected);
+    }
+    selected.unreadable().for_each(|(class, why)| remark(format_args!("{class} cannot be loaded: {why}")));
+    selected.left_out().for_each(|(test, why)| remark(format_args!("{test} is left out: {why}")));
+    match (arguments.seed.filter(|_| !arguments.list), count) {
+        (_, 0) => {
             remark("nothing to run: no test is selected");
             Ok(Exit::NothingSelected)
         }
-        (_, tests) if arguments.list => Ok(tests.iter().try_for_each(|it| say(it.name())).map(|()| Exit::Passed)?),
-        (Some(seed), [test]) => {
-            let test = Test { invocation: test.invocation.or(test.is_parameterized.then_some(1)), ..test.clone() };
-            let _task = Task::begin(format_args!("running {} without delays", test.name()));
-            let calm = if seed == CALM { Run::default() } else { jvm.run(Request::calm(&test)) };
-            replay(arguments, jvm, Request { seed, calm: calm.size, ..Request::calm(&test) }, None)
+        (None, _) => Ok(list(arguments, &selected).map(|()| Exit::Passed)?),
+        (Some(seed), 1) => {
+            selected.modules.retain(|(_, found)| !found.tests.is_empty());
+            let (jvm, found) = selected.modules.remove(0);
+            Replay { arguments, subject }.of_seed(jvm, &found.tests[0], seed)
         }
-        (Some(_), tests) => Err(format!("the patterns select {} tests; --seed replays one", tests.len()).into()),
-        (None, _) => sweep_and_report(arguments, &program, found, jvm),
+        (Some(_), _) => Err(format!("the patterns select {count} tests; --seed replays one").into()),
     }
-}
-
-/// An error may have the lines of a compiler.
-pub(super) fn build(subject: &Subject, coverage: Option<&[String]>) -> Result<Program, CoreError> {
-    let project = Project::read(subject, &[].into(), &|line| remark(line)).map_err(CoreError::Silent)?;
-    Program::build(subject, &project.modules[0], coverage, &|line| remark(line)).map_err(CoreError::Silent)
 }
 
 /// The command with these words, for this code.
@@ -82,122 +88,84 @@ pub(super) fn replay_line(subject: &Subject, words: &str) -> String {
     format!("{} junit {words}{}{}", show::program(), subject.options(), core_limits::replay_options())
 }
 
-/// `stored` is the run of a file with delays.
-fn replay(
-    arguments: &Arguments,
-    mut jvm: Jvm,
-    request: Request<'_>,
-    stored: Option<&Run>,
-) -> Result<Exit, Box<dyn Error>> {
-    if let Some(port) = arguments.debug {
-        progress::stop();
-        let (agent, advice) = debug::agent(port)?;
-        jvm = Jvm::new(&format!("{} {agent}", jvm.command));
-        jvm.patience = debug::NO_LIMIT;
-        remark(format_args!("the test {advice}"));
+fn list(arguments: &Arguments, selected: &Selected) -> Result<(), Unwritten> {
+    let names = Vec::from_iter(selected.tests().map(Test::name));
+    if !arguments.wants_json() {
+        return names.iter().try_for_each(say);
     }
-    let _task = Task::begin(format_args!("running {} with seed {}", request.test.name(), request.seed));
-    let mut run = jvm.run(Request { log_level: Some(&arguments.log_level), ..request });
-    run.explanation = stored.filter(|it| it.digest == run.digest).and_then(|it| it.explanation.clone());
-    let is_calm_failure = run.outcome.is_failure() && run.delays.is_empty();
-    if is_calm_failure && run.explanation.is_none() && arguments.debug.is_none() && !arguments.no_shrink {
-        shrink::explain(&mut Jvms::new(&jvm.command), request, &mut run);
-    }
-    let saved = Saved::new(&arguments.subject(), request, run);
-    let exit = match saved.run.outcome {
-        Outcome::Passed => Exit::Passed,
-        Outcome::Absent | Outcome::Skipped => Exit::NothingSelected,
-        Outcome::Failed | Outcome::Blocked => Exit::Violated,
-        Outcome::TimedOut | Outcome::NotSimulated | Outcome::NoResult => Exit::Undecided,
-    };
-    if request.delays.is_some_and(|listed| saved.run.delays.len() < listed.len()) {
-        remark(
-            "some delays of the file did not occur, so the code has changed; only a sweep shows whether it is fixed",
-        );
-    }
-    let file = saved.folder(&arguments.folder()).join(if stored.is_some() { "replay.json" } else { saved::RUN });
-    let unwritten = saved.write(&file).err();
-    say_lines(story::of(&saved.run))?;
-    say(format_args!("log: {}", file.with_extension("log").display()))?;
-    say_lines(format_args!("digest {}\n{}", saved.run.digest, story::word(exit)))?;
-    Ok(show::unless_unwritten(exit, unwritten))
+    let (left_out, unreadable) = (BTreeMap::from_iter(selected.left_out()), BTreeMap::from_iter(selected.unreadable()));
+    say_lines(schema::pretty(&json!({"tests": names, "left_out": left_out, "unreadable": unreadable})))
 }
 
-fn sweep_and_report(arguments: &Arguments, program: &Program, found: Found, jvm: Jvm) -> Result<Exit, Box<dyn Error>> {
-    let (interrupted, folder) = (Interrupted::catch()?, arguments.folder());
-    // `merge` must not take an earlier result for that of a job which was killed.
-    let _ = std::fs::remove_file(folder.join(results::JSON));
-    let time_limit = environment::TIME_LIMIT.or_flag(arguments.time_limit, numbers::duration)?;
-    let deadline = time_limit.and_then(|limit| Instant::now().checked_add(limit));
-    let (mut results, mut unwritten) = sweep(arguments, found, jvm, time_limit.zip(deadline), &interrupted)?;
-    let exit = match results.exit() {
-        Exit::Passed if arguments.complete && results.is_partial => Exit::Missed,
-        exit => interrupted.exit().unwrap_or(exit),
-    };
-    let write = |results: &Results| summary::write(results, exit, &folder, arguments.junit.as_deref()).err();
-    unwritten = write(&results).or(unwritten);
-    let unmeasured = say_coverage(program, &folder.join("coverage")).err();
-    if !arguments.no_shrink && unwritten.is_none() {
-        shrink::all(arguments, &mut results, program, deadline, &interrupted);
-        unwritten = write(&results);
-    }
-    summary::say_all(&results, exit, unwritten.is_none().then_some(&folder))?;
-    Ok(show::unless_unwritten(show::unless_unwritten(exit, unwritten), unmeasured))
-}
-
-fn sweep(
-    arguments: &Arguments,
-    found: Found,
-    mut jvm: Jvm,
-    time_limit: Option<(Duration, Instant)>,
-    interrupted: &Interrupted,
-) -> Result<(Results, Option<files::WriteError>), Box<dyn Error>> {
-    let seeds = environment::SEEDS.or_flag(arguments.seeds, parse_seeds)?.unwrap_or(20);
-    let first = environment::SEED.or_flag(arguments.seed_base, show::parse_seed)?.unwrap_or_default().max(CALM + 1);
-    let jobs = environment::JOBS.or_flag(arguments.jobs, show::parse_jobs)?.unwrap_or_else(show::default_jobs);
-    let (time_limit, deadline) = time_limit.unzip();
-    let runs = seeds.saturating_add(1).saturating_mul(found.tests.len() as u64) / arguments.partition.share.1;
-    if runs / jobs.max(1) as u64 > QUICK_RUNS_MAX {
-        jvm = jvm.optimizing();
-    }
-    say(format_args!(
-        "{}, each without delays and with {}",
-        counted(found.tests.len(), "test method"),
-        counted(seeds, "seed")
-    ))?;
-    let (subject, task) = (arguments.subject(), Task::begin("sweeping the tests").within(time_limit));
-    task.count(0, Some(runs), "run");
-    let on_run = |Progress { runs, planned, failed_tests, news }: Progress<'_>| {
-        if let Some((name, trouble)) = news {
-            let what = if trouble.outcome == Outcome::Blocked { "it stays blocked" } else { &trouble.place };
-            complain(format_args!("kraftbed: {name} fails with seed {}: {what}", trouble.seed));
+impl Sweep<'_> {
+    fn report(&self, Selected { programs, modules, unfollowed }: Selected) -> Result<Exit, Box<dyn Error>> {
+        let (Sweep { arguments, interrupted, .. }, folder) = (self, self.arguments.folder());
+        let (results, mut unwritten) = self.run(modules)?;
+        let mut judged = Judged::new(Results { unfollowed, ..results }, self.baseline.as_ref());
+        if arguments.complete {
+            judged.demand_all_runs();
         }
-        task.count(runs, Some(planned), "run");
-        task.note(format!("{} failed", counted(failed_tests, "test")));
-    };
-    let settings = Settings {
-        subject: &subject,
-        seeds: first..first.saturating_add(seeds),
-        jobs,
-        share: arguments.partition.share,
-        deadline,
-        failures_max: arguments.max_fail,
-        repeated: environment::CHECK_DETERMINISM.or_flag(arguments.check_determinism, parse_ratio)?.unwrap_or((5, 100)),
-        log_level: &arguments.log_level,
-        folder: &arguments.folder(),
-        interrupted: interrupted.flag(),
-        replay: &|name, seed| replay_line(&subject, &format!("{} --seed {seed}", plain::word(name))),
-        on_run: &on_run,
-    };
-    Ok(sweep::run(&settings, found, jvm))
-}
+        judged.exit = interrupted.exit().unwrap_or(judged.exit);
+        let write = |judged: &Judged| summary::write(judged, &folder, arguments.junit.as_deref()).err();
+        unwritten = write(&judged).or(unwritten);
+        let unmeasured = programs.iter().try_for_each(|(module, program)| self.write_coverage(module, program)).err();
+        if !arguments.no_shrink && unwritten.is_none() {
+            shrink::all(arguments, &mut judged, &programs, self.deadline, interrupted);
+            unwritten = write(&judged);
+        }
+        match arguments.wants_json() {
+            true => say_lines(reports::json(&judged))?,
+            false => summary::say_all(&judged, unwritten.is_none().then_some(&folder))?,
+        }
+        Ok(show::unless_unwritten(show::unless_unwritten(judged.exit, unwritten), unmeasured))
+    }
 
-fn say_coverage(program: &Program, folder: &Path) -> Result<(), Box<dyn Error>> {
-    let _task = Task::begin("writing the reports of coverage");
-    let Some(mut coverage) = program.coverage(folder)? else { return Ok(()) };
-    code_coverage::write_summary(&mut coverage, folder)?;
-    Ok(code_coverage::brief(&coverage).iter().try_for_each(say)?)
-}
+    fn run(&self, modules: Vec<(Jvm, Found)>) -> Result<(Results, Option<WriteError>), Box<dyn Error>> {
+        let Sweep { arguments, subject, deadline, .. } = *self;
+        let seeds = environment::SEEDS.or_flag(arguments.seeds, parse_seeds)?.unwrap_or(20);
+        let first = environment::SEED.or_flag(arguments.seed_base, show::parse_seed)?.unwrap_or_default().max(CALM + 1);
+        let methods = counted(modules.iter().map(|(_, found)| found.tests.len()).sum::<usize>(), "test method");
+        self.say(&format!("{methods}, each without delays and with {}", counted(seeds, "seed")))?;
+        let task =
+            Task::begin("sweeping the tests").within(deadline.map(|it| it.saturating_duration_since(Instant::now())));
+        let on_run = |Progress { runs, planned, failed_tests, news }: Progress<'_>| {
+            if let Some((name, trouble)) = news {
+                let what = if trouble.outcome == Outcome::Blocked { "it stays blocked" } else { &trouble.place };
+                complain(format_args!("kraftbed: {name} fails with seed {}: {what}", trouble.seed));
+            }
+            task.count(runs, Some(planned), "run");
+            task.note(format!("{} failed", counted(failed_tests, "test")));
+        };
+        let settings = Settings {
+            subject,
+            seeds: first..first.saturating_add(seeds),
+            jobs: environment::JOBS.or_flag(arguments.jobs, show::parse_jobs)?.unwrap_or_else(show::default_jobs),
+            share: arguments.partition.share,
+            deadline,
+            failures_max: arguments.max_fail,
+            baseline: self.baseline.as_ref(),
+            repeated: environment::CHECK_DETERMINISM
+                .or_flag(arguments.check_determinism, parse_ratio)?
+                .unwrap_or((5, 100)),
+            log_level: &arguments.log_level,
+            folder: &arguments.folder(),
+            interrupted: self.interrupted.flag(),
+            replay: &|name, seed| replay_line(subject, &format!("{} --seed {seed}", plain::word(name))),
+            on_run: &on_run,
+        };
+        Ok(sweep::run(&settings, modules))
+    }
 
-/// Up to about so many runs, a JVM with only its quick compiler needs less time.
-const QUICK_RUNS_MAX: u64 = 250;
+    fn write_coverage(&self, module: &str, program: &Program) -> Result<(), Box<dyn Error>> {
+        let _task = Task::begin("writing the reports of coverage");
+        let folder = self.arguments.folder().join("coverage").join(module.trim_start_matches("../"));
+        let Some(mut coverage) = program.coverage(&folder)? else { return Ok(()) };
+        code_coverage::write_summary(&mut coverage, &folder)?;
+        Ok(code_coverage::brief(&coverage).iter().try_for_each(|line| self.say(line))?)
+    }
+
+    /// A line for people, which JSON leaves out.
+    fn say(&self, line: &str) -> Result<(), Unwritten> {
+        if self.arguments.wants_json() { Ok(()) } else { say(line) }
+    }
+}

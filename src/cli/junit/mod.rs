@@ -2,5 +2,7 @@
 
 pub(crate) mod arguments;
 pub(crate) mod command;
+mod modules;
+mod replay;
 pub(crate) mod shrink;
 pub(crate) mod summary;

@@ -1,20 +1,23 @@
 //! `kraftbed shrink` for the failure of a JUnit test, and the search that follows a sweep of `kraftbed junit`.
 #![expect(clippy::disallowed_types, reason = "a time limit needs a clock")]
 
+use std::collections::BTreeMap;
 use std::error::Error;
 use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
 
 use crate::campaign::store::files;
 use crate::cli::junit::arguments::{Arguments, LOG_LEVEL};
-use crate::cli::junit::command::{build, replay_line};
+use crate::cli::junit::command::replay_line;
+use crate::cli::junit::modules;
 use crate::cli::shared::signals::Interrupted;
 use crate::cli::shared::stdout::{remark, say, say_lines};
 use crate::cli::simulate::consent;
 use crate::cli::simulate::shrink::USUAL_TIME_LIMIT;
 use crate::foreign::junit_build::program::Program;
+use crate::junit::judged::Judged;
 use crate::junit::jvm::Request;
-use crate::junit::results::{Results, Trouble};
+use crate::junit::results::{Trouble, Verdict};
 use crate::junit::run::{CALM, Run};
 use crate::junit::saved::{self, Saved};
 use crate::junit::search::{self, Jvms, Settings, Smaller, Stage};
@@ -46,7 +49,7 @@ impl Search<'_> {
             let options = saved.subject.options();
             consent.allow_named(&format!("{} names the code to test:{options}", file.display()), &options)?;
         }
-        let mut jvms = Jvms::new(&build(&saved.subject, None)?.command);
+        let mut jvms = Jvms::new(&modules::program_of(&saved.subject, &saved.test)?.command);
         let (smaller, replay) = self.shrink(&mut jvms, &saved, u64::MAX, LOG_LEVEL)?;
         say_lines(story::of(&smaller))?;
         say(format_args!("log: {}", self.file().with_extension("log").display()))?;
@@ -98,16 +101,18 @@ impl Search<'_> {
     }
 }
 
-/// Gives each failure its explanation, and each failure of a seed its smaller run. A short search ends at the deadline.
+/// Gives each new failure its explanation, and each failure of a seed its smaller run. A short search ends at the deadline.
 pub(super) fn all(
     arguments: &Arguments,
-    results: &mut Results,
-    program: &Program,
+    Judged { results, old, .. }: &mut Judged,
+    programs: &BTreeMap<String, Program>,
     deadline: Option<Instant>,
     interrupted: &Interrupted,
 ) {
-    let mut jvms = Jvms::new(&program.command);
-    let troubles = results.tests.values_mut().flat_map(|test| &mut test.troubles);
+    let mut warm = BTreeMap::new();
+    let new =
+        results.tests.iter_mut().filter(|(name, test)| !old.contains(*name) && test.verdict != Verdict::MeetsLimit);
+    let troubles = new.flat_map(|(_, test)| &mut test.troubles);
     for trouble in troubles.filter(|it| it.outcome.is_failure() || arguments.shrink && it.seed != CALM) {
         let Some(folder) = trouble.folder.clone().filter(|_| interrupted.exit().is_none()) else { continue };
         let time_left = deadline.map_or(Duration::MAX, |it| it.saturating_duration_since(Instant::now()));
@@ -118,22 +123,25 @@ pub(super) fn all(
             );
         }
         let search = Search { folder: &folder, file: None, time_limit, interrupted };
-        retell(arguments, trouble, &search, &mut jvms).unwrap_or_else(remark);
+        let Ok(saved) = saved::read::<Saved>(&folder.join(saved::RUN)).map_err(remark) else { continue };
+        // The tests are sorted by module, so the JVMs of earlier modules can end.
+        warm.retain(|module, _| *module == saved.test.module);
+        let jvms = warm.entry(saved.test.module.clone()).or_insert_with_key(|it| Jvms::new(&programs[it].command));
+        retell(arguments, trouble, saved, &search, jvms).unwrap_or_else(remark);
     }
 }
 
 fn retell(
     arguments: &Arguments,
     trouble: &mut Trouble,
+    mut saved: Saved,
     search: &Search<'_>,
     jvms: &mut Jvms,
 ) -> Result<(), Box<dyn Error>> {
-    let file = search.folder.join(saved::RUN);
-    let mut saved: Saved = saved::read(&file)?;
     if trouble.seed == CALM {
         explain(jvms, Request::calm(&saved.test), &mut saved.run);
         trouble.story = story::of(&saved.run);
-        return Ok(saved.write_without_log(&file)?);
+        return Ok(saved.write_without_log(&search.folder.join(saved::RUN))?);
     }
     let runs_max = if arguments.shrink { u64::MAX } else { search::short_runs_max(saved.calm) };
     let (run, replay) = search.shrink(jvms, &saved, runs_max, &arguments.log_level)?;

@@ -49,11 +49,11 @@ const SIMULATION: Groups = &[
 ];
 
 const TESTS: Groups = &[
-    ("Tests", "tag list class-path kafka core-patch define jvm-option"),
+    ("Tests", "tag list class-path kafka core-patch define jvm-option build-option date"),
     ("Runs", "seeds seed-base partition check-determinism"),
     ("Limits", "jobs time-limit max-fail complete core-timeout core-memory"),
     ("Replay", "seed delays debug"),
-    ("Results", "log-level shrink coverage out junit"),
+    ("Results", "log-level shrink no-shrink coverage out junit baseline output-format"),
 ];
 
 const HISTORY: Groups = &[

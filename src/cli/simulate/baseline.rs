@@ -1,8 +1,9 @@
-//! The argument `--baseline` of `sweep` and `merge`, and the lines about old and new failures.
+//! The argument `--baseline` of `sweep`, `junit` and `merge`, and the lines about old and new failures.
 
 use std::path::{Path, PathBuf};
 
 use crate::campaign::store::index;
+use crate::campaign::store::stored::{Reader, Stored};
 use crate::cli::shared::detail::Detail;
 use crate::cli::shared::stdout::{Unwritten, say_folded, say_lines};
 use crate::cli::simulate::show;
@@ -15,7 +16,7 @@ use crate::report::schema::baseline::{ComparedFailure, Status};
 #[derive(Debug, clap::Args)]
 #[group(skip)]
 pub(crate) struct Arguments {
-    /// The results of an earlier sweep, or its sweep.json. Failures that it had too are counted apart, and fail the command
+    /// The results of an earlier sweep, or their JSON file. Failures that it had too are counted apart, and fail the command
     /// only if they have become more frequent. So do known findings.
     #[arg(long, value_name = "FOLDER")]
     baseline: Option<PathBuf>,
@@ -24,7 +25,12 @@ pub(crate) struct Arguments {
 impl Arguments {
     /// `output` is the folder that gets the index of this command.
     pub fn read(&self, output: &Path) -> Result<Option<Baseline>, String> {
-        let read = |asked| index::read_baseline(asked, output).map_err(|why| format!("--baseline: {why}"));
+        self.read_as(Stored::SCENARIOS, &|file| index::read(file, output), output)
+    }
+
+    /// The same for any kind of sweep.
+    pub fn read_as(&self, stored: Stored, reader: Reader<'_>, output: &Path) -> Result<Option<Baseline>, String> {
+        let read = |asked| stored.read_baseline(asked, reader, output).map_err(|why| format!("--baseline: {why}"));
         self.baseline.as_deref().map(read).transpose()
     }
 }

@@ -5,13 +5,17 @@ use std::path::{Path, PathBuf};
 
 use crate::campaign::store::files::WriteError;
 use crate::campaign::store::linked_runs::LinkedRuns;
+use crate::campaign::store::stored::Stored;
 use crate::campaign::store::{files, index};
 use crate::check::kinds;
 use crate::cli::junit::summary;
 use crate::cli::shared::detail::Detail;
 use crate::cli::shared::paths::warn_of_format;
 use crate::cli::shared::stdout::{Unwritten, complain, say, say_folded, say_lines};
-use crate::cli::simulate::{assertions, baseline, show, warnings};
+use crate::cli::simulate::{assertions, baseline, shards, show, warnings};
+use crate::junit::judged::Judged;
+use crate::junit::results::Results;
+use crate::junit::saved;
 use crate::outcome::Exit;
 use crate::plain;
 use crate::plain::counted;
@@ -54,14 +58,13 @@ pub struct Arguments {
 pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     warn_of_format(Some(&arguments.output));
     arguments.junit.iter().for_each(|file| files::void_junit(file));
-    if let Some(tests) = summary::join(&arguments.shards)? {
-        let is_lacking = summary::lacks_shares(&tests) || arguments.complete && tests.is_partial;
-        let exit = if is_lacking && tests.exit() == Exit::Passed { Exit::Missed } else { tests.exit() };
-        let unwritten = summary::write(&tests, exit, &arguments.output, arguments.junit.as_deref()).err();
-        summary::say_all(&tests, exit, unwritten.is_none().then_some(&arguments.output))?;
-        return Ok(show::unless_unwritten(exit, unwritten));
+    let has = |stored: Stored| arguments.shards.iter().any(|shard| stored.find(shard).is_ok());
+    if has(Stored::TESTS) && !has(Stored::SCENARIOS) {
+        return merge_tests(arguments);
     }
-    let (mut joined, files) = read_and_join(arguments)?;
+    let (names, files) = find_shards(arguments, Stored::SCENARIOS)?;
+    let parts: Result<Vec<_>, _> = files.iter().map(|file| index::read(file, &arguments.output)).collect();
+    let mut joined = join(names.into_iter().zip(parts?).collect())?;
     let mut additions = index::additions_of(&files, &arguments.output)?;
     let linked = LinkedRuns::relink(&mut joined, &mut additions.mildest, &arguments.output);
     let written = [index::JSON, index::HTML].map(|file| arguments.output.join(file));
@@ -82,11 +85,25 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     Ok(show::unless_unwritten(exit, said.err()))
 }
 
-/// The shards as one index, and the files that they were read from.
-fn read_and_join(arguments: &Arguments) -> Result<(Index, Vec<PathBuf>), Box<dyn Error>> {
-    let mut parts = Vec::new();
-    let mut files = Vec::new();
-    let found: Vec<_> = arguments.shards.iter().map(|shard| (shard, index::find(shard))).collect();
+fn merge_tests(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
+    let (names, files) = find_shards(arguments, Stored::TESTS)?;
+    arguments.junit.iter().try_for_each(|junit| files::apart(junit, &files))?;
+    let parts: Result<Vec<_>, _> = files.iter().map(|file| saved::read(file)).collect();
+    let results = Results::join(names.into_iter().zip(parts?).collect())?;
+    let baseline = summary::read_baseline(&arguments.baseline, &arguments.output)?;
+    let mut judged = Judged::new(results, baseline.as_ref());
+    if arguments.complete {
+        judged.demand_all_runs();
+    }
+    let unwritten = summary::write(&judged, &arguments.output, arguments.junit.as_deref()).err();
+    summary::say_all(&judged, unwritten.is_none().then_some(&arguments.output))?;
+    Ok(show::unless_unwritten(judged.exit, unwritten))
+}
+
+/// The names of the shards that have a result, and their files.
+fn find_shards(arguments: &Arguments, stored: Stored) -> Result<(Vec<String>, Vec<PathBuf>), String> {
+    let (mut names, mut files) = (Vec::new(), Vec::new());
+    let found: Vec<_> = arguments.shards.iter().map(|shard| (shard, stored.find(shard))).collect();
     let is_any = found.iter().any(|(_, file)| file.is_ok());
     for (shard, file) in found {
         // A job that was killed while it wrote has left a folder without a result. Its share is missing.
@@ -97,11 +114,10 @@ fn read_and_join(arguments: &Arguments) -> Result<(Index, Vec<PathBuf>), Box<dyn
             complain(format_args!("kraftbed: {why}; the others are joined"));
             continue;
         }
-        let file = file?;
-        parts.push((shard.display().to_string(), index::read(&file, &arguments.output)?));
-        files.push(file);
+        files.push(file?);
+        names.push(shard.display().to_string());
     }
-    Ok((join(parts)?, files))
+    Ok((names, files))
 }
 
 /// Prints the result, and where its page is.
@@ -188,13 +204,7 @@ fn say_gaps(joined: &Index) -> Result<(), Unwritten> {
     for told in joined.escapes() {
         say_folded(format_args!("not caught: {told}"))?;
     }
-    if let Some(missing) = joined.missing_words() {
-        say_folded(format_args!("missing: {missing}"))?;
-    }
-    for share in joined.interrupted_shares() {
-        say(format_args!("interrupted: {share}"))?;
-    }
-    Ok(())
+    shards::say_missing(joined)
 }
 
 /// Says which seeds came out differently the second time, and the smallest one that is undecided.

@@ -1,7 +1,7 @@
 //! The commands of the simulator, and the options and output that they share.
 
 mod assertions;
-mod baseline;
+pub(super) mod baseline;
 pub(crate) mod code_coverage;
 pub(crate) mod consent;
 pub mod core;

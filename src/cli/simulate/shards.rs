@@ -1,9 +1,13 @@
 //! `sweep --partition`: a share of the runs, which engines that run many jobs at once can choose.
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
+use crate::campaign::store::files::{self, WriteError};
+use crate::campaign::store::stored::Stored;
+use crate::cli::shared::stdout::{Unwritten, say, say_folded};
 use crate::cli::simulate::environment::value_of;
 use crate::cli::simulate::show::results_root;
+use crate::report::index::Index;
 use crate::report::index::json::SHARES_MAX;
 
 /// A share: `(m, n)` is the m-th of n, from 1.
@@ -20,6 +24,22 @@ impl Share {
         let (m, n) = self.share;
         results_root().join(if self.is_chosen { format!("shards/{m}-of-{n}") } else { usual.to_owned() })
     }
+
+    /// Refuses a JUnit report in place of the results. If this job is killed, no earlier report may pass for its own.
+    pub(crate) fn prepare_files(self, stored: Stored, folder: &Path, junit: Option<&Path>) -> Result<(), WriteError> {
+        if let Some(junit) = junit {
+            files::apart(junit, &stored.files(folder))?;
+            files::void_junit(junit);
+        }
+        // `merge` would take an earlier result for a share. A whole sweep is made even if its folder cannot be written.
+        stored.set_aside(folder).or_else(|error| if self.share.1 > 1 { Err(error) } else { Ok(()) })
+    }
+}
+
+/// Says the shares of a joined sweep that are not whole.
+pub(crate) fn say_missing(joined: &Index) -> Result<(), Unwritten> {
+    joined.missing_words().map_or(Ok(()), |missing| say_folded(format_args!("missing: {missing}")))?;
+    joined.interrupted_shares().iter().try_for_each(|share| say(format_args!("interrupted: {share}")))
 }
 
 /// The variables in which an engine tells a job its number, and how many jobs there are.

@@ -11,6 +11,7 @@ use crate::campaign::shrinker::ShrinkOptions;
 use crate::campaign::store::files::WriteError;
 use crate::campaign::store::linked_runs::LinkedRuns;
 use crate::campaign::store::results::Remarks;
+use crate::campaign::store::stored::Stored;
 use crate::campaign::store::{files, index, results};
 use crate::campaign::sweep::{Mildest, plan_for, run_sweep};
 use crate::campaign::{Failure, Library, Named, Sweep, SweepSettings, ordered, release};
@@ -131,7 +132,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     let interrupted = Interrupted::catch()?;
     let index_folder = index_folder(arguments);
     if !arguments.dry_run {
-        prepare_files(arguments, &index_folder)?;
+        arguments.partition.prepare_files(Stored::SCENARIOS, &index_folder, arguments.junit.as_deref())?;
     }
     let Prepared { options, left_out, tests, measurement } = match prepare(arguments, &index_folder) {
         Ok(prepared) => prepared,
@@ -212,16 +213,6 @@ fn why_nothing_runs(arguments: &Arguments, options: &SweepSettings) -> Option<St
         return Some("--seeds asks for 0 runs".to_owned());
     }
     options.scenarios.is_empty().then(|| format!("no scenario is in {}", arguments.scenarios.join(", ")))
-}
-
-/// Refuses a JUnit report in place of the index. If this job is killed, no earlier report may pass for its own.
-fn prepare_files(arguments: &Arguments, index_folder: &Path) -> Result<(), WriteError> {
-    if let Some(junit) = &arguments.junit {
-        files::apart(junit, &[index::JSON, index::HTML].map(|file| index_folder.join(file)))?;
-        files::void_junit(junit);
-    }
-    // `merge` would take an earlier result for a share. A whole sweep is made even if its folder cannot be written.
-    index::set_aside(index_folder).or_else(|error| if arguments.partition.share.1 > 1 { Err(error) } else { Ok(()) })
 }
 
 /// Says why a sweep has fewer runs than were asked for.

@@ -106,3 +106,18 @@ impl fmt::Display for Date {
         f.write_str(&self.0)
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_date_is_completed_or_refused() {
+        let read = |text: &str| Date::try_from(text.to_owned()).map(|date| date.0).ok();
+        assert_eq!(read("2028-02-29").as_deref(), Some("2028-02-29T12:00:00Z"));
+        assert_eq!(read("2027-03-01 23:59").as_deref(), Some("2027-03-01T23:59:00Z"));
+        for text in ["2027-02-29", "2027-13-01", "1969-12-31", "2027-03-01T24:00", "2027-03-01T10:00+01:00", "today"] {
+            assert_eq!(read(text), None, "{text}");
+        }
+    }
+}

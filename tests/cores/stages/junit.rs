@@ -3,6 +3,7 @@
 mod builds;
 mod engines;
 mod limits;
+mod sweeps;
 
 use std::fs;
 use std::path::{Path, PathBuf};

@@ -1,0 +1,144 @@
+//! The results of tests as the [`Index`] of a sweep, and the verdict on the whole sweep.
+//!
+//! A test takes the place of a scenario. So shards are joined, baselines are compared and gaps are found as for `kraftbed sweep`.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::time::Duration;
+
+use crate::check::{Details, Facts};
+use crate::digest::Digest;
+use crate::junit::results::{Results, RunResult, Verdict};
+use crate::junit::run::{CALM, Outcome};
+use crate::outcome::Exit;
+use crate::report::index::baseline::{Baseline, Comparison};
+use crate::report::index::join::{Unjoinable, join};
+use crate::report::index::{Index, Run, RunFailure, Shard, SweepOrigin, Swept};
+use crate::report::schema::baseline::Status;
+
+/// A sweep that has ended.
+pub(crate) struct Judged {
+    pub results: Results,
+    pub index: Index,
+    pub comparison: Option<Comparison>,
+    /// The tests that are failed or undecided only as in the baseline.
+    pub old: BTreeSet<String>,
+    /// For each test with a new failure, the reasons why the failure counts as new.
+    pub new: BTreeMap<String, BTreeSet<String>>,
+    pub exit: Exit,
+}
+
+impl Judged {
+    /// Old failures count as passed.
+    pub fn new(results: Results, baseline: Option<&Baseline>) -> Judged {
+        let index = results.index();
+        let mut comparison = baseline.map(|baseline| baseline.compare(&index));
+        let (mut old, mut new) = (BTreeSet::new(), BTreeMap::<_, BTreeSet<_>>::new());
+        let (mut runs, mut gravest) = (index.runs.iter(), Verdict::Skipped);
+        for (name, test) in &results.tests {
+            let without_old = |(verdict, run): (Verdict, &Run)| {
+                let signature = run.trouble.as_ref().and_then(|it| it.signature.as_deref());
+                match comparison.as_ref().zip(signature).and_then(|(it, signature)| it.of_group(signature).next()) {
+                    Some(failure) if failure.status == Status::Old => return Verdict::Passed,
+                    Some(failure) => drop(new.entry(name.clone()).or_default().insert(failure.reason.clone())),
+                    None => {}
+                }
+                verdict
+            };
+            let verdict = test.verdicts_of_runs().zip(&mut runs).map(without_old).min().unwrap_or_default();
+            old.extend((verdict == Verdict::Passed && test.verdict < verdict).then(|| name.clone()));
+            gravest = gravest.min(verdict);
+        }
+        let lacks_shares = !index.missing_shares().is_empty() || !index.interrupted_shares().is_empty();
+        let exit = if lacks_shares && gravest == Verdict::Passed { Exit::Missed } else { gravest.exit() };
+        comparison.iter_mut().for_each(|comparison| comparison.report.verdict = exit);
+        Judged { results, index, comparison, old, new, exit }
+    }
+
+    /// For `--complete`: a sweep that was cut short does not pass.
+    pub fn demand_all_runs(&mut self) {
+        if self.exit == Exit::Passed && self.results.is_partial {
+            self.exit = Exit::Missed;
+        }
+    }
+}
+
+impl Results {
+    /// Joins the shares of one sweep, each with the path that it was read from.
+    pub fn join(parts: Vec<(String, Results)>) -> Result<Results, Unjoinable> {
+        // Each share finds the invocations of its own tests, so only the selection is equal in all shares.
+        let selection = |part: &Results| Swept { hash: Digest::of(part.sweep.as_bytes()), ..swept(SELECTION) };
+        let head = |part: &Results| Index { scenarios: vec![selection(part)], ..part.index_without_tests() };
+        join(parts.iter().map(|(path, part)| (path.clone(), head(part))).collect())?;
+        let mut parts = parts.into_iter().map(|(_, part)| part);
+        let mut whole = Results { is_joined: true, ..parts.next().unwrap_or_default() };
+        for part in parts {
+            whole.shares.0.extend(part.shares.0);
+            whole.interrupted_shares.extend(part.interrupted_shares);
+            whole.is_partial |= part.is_partial;
+            part.tests.into_iter().for_each(|(name, test)| whole.tests.entry(name).or_default().join(test));
+        }
+        Ok(whole)
+    }
+
+    /// An undecided run counts as a failure here, so that a baseline also knows the tests that kraftbed cannot simulate.
+    pub fn index(&self) -> Index {
+        let mut index = self.index_without_tests();
+        for (scenario, (name, test)) in self.tests.iter().enumerate() {
+            index.scenarios.push(swept(name));
+            for ((&seed, run), verdict) in test.runs.iter().zip(test.verdicts_of_runs()) {
+                let told = test.troubles.iter().find(|it| it.outcome == run.outcome && it.place == run.place);
+                let replay =
+                    || told.map(|it| it.replay_of_seed.as_ref().unwrap_or(&it.replay).clone()).unwrap_or_default();
+                let trouble =
+                    failure(name, seed, run, verdict).map(|it| Box::new(RunFailure { replay: replay(), ..it }));
+                let exit = if trouble.is_some() { Exit::Violated } else { Exit::Passed };
+                let (digest, wall_ms) = (Digest::of(run.digest.as_bytes()), run.wall_ms);
+                index.runs.push(Run { scenario, seed, exit, digest, events: 0, wall_ms, trouble, known: Vec::new() });
+            }
+        }
+        index
+    }
+
+    fn index_without_tests(&self) -> Index {
+        let shard = |share: &u64| Shard {
+            seeds: 0,
+            seed_base: 0,
+            partition: (*share, self.shares.1),
+            is_partial: self.is_partial,
+            is_interrupted: self.interrupted_shares.contains(share),
+            wall: Duration::ZERO,
+        };
+        let maker = SweepOrigin { version: self.kraftbed.clone(), ..SweepOrigin::default() };
+        Index {
+            maker,
+            shards: self.shares.0.iter().map(shard).collect(),
+            is_joined: self.is_joined,
+            ..Index::default()
+        }
+    }
+}
+
+/// The run as a baseline compares it: by test, exception and method. Line numbers change with each edit, and so do not count.
+///
+/// A failure of the calm run is a kind of its own, so that a known flaky test is new when it begins to fail always.
+pub(crate) fn failure(test: &str, seed: u64, run: &RunResult, verdict: Verdict) -> Option<RunFailure> {
+    let how = match verdict {
+        Verdict::NotRun | Verdict::Passed | Verdict::Skipped => return None,
+        Verdict::Flaky | Verdict::AlwaysFails if run.outcome == Outcome::Blocked => "stays blocked",
+        Verdict::Flaky | Verdict::AlwaysFails => run.place.rsplit_once('(').map_or(&*run.place, |(method, _)| method),
+        undecided => undecided.words(),
+    };
+    let kind =
+        if seed == CALM && verdict <= Verdict::AlwaysFails { format!("{how}, without delays") } else { how.to_owned() };
+    let details = Details { kind: kind.clone(), facts: Facts::default() };
+    let (property, signature) = (Some(test.to_owned()), Some(details.signature(test)));
+    Some(RunFailure { property, details: Some(details), message: kind, signature, replay: String::new() })
+}
+
+fn swept(name: &str) -> Swept {
+    let (path, hash) = (name.to_owned(), Digest::of(name.as_bytes()));
+    Swept { name: path.clone(), path, hash, is_pinned: false, covers_within: 0, expects: None }
+}
+
+/// The words for [`Results::sweep`] in the error of a join.
+const SELECTION: &str = "the choice of tests, seeds and date";
