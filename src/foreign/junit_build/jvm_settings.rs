@@ -118,10 +118,11 @@ const FOLLOWED: &str = "-D.+|-(ea|da|esa|dsa|(en|dis)able(system)?assertions)(:.
 
 /// System properties that would stop the JVM, or replace a part that the kit simulates.
 const REFUSED: &str = "-D(user.dir|java.(home|class.path|security.manager|system.class.loader|nio.(file|channels).spi.*)\
-    |com.sun.management.*)";
+    |java.net.preferIP.*|com.sun.management.*)";
 
 /// Options that the simulated JVM has already, or that a test cannot notice. kraftbed adds Mockito's agent by itself.
 const NEEDLESS: &str = "-javaagent:.*(mockito-core|byte-buddy-agent)[^/]*|-server|-noverify|-X(ms|share:|verify:).*\
+    |-Djava.(net.preferIPv4Stack=true|security.egd=.*)\
     |--(illegal-access|add-reads|enable-native-access|sun-misc-unsafe-memory-access)=.*\
     |-XX:[+-]?(EnableDynamicAgentLoading|IgnoreUnrecognized|Unlock|HeapDump|OmitStackTrace|(Max)?PermSize|Tiered).*";
 

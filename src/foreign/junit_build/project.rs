@@ -131,11 +131,13 @@ impl Project {
     fn add(&mut self, task: TestTask, build: &Arc<BuildTool>, cache: &Path) -> Result<(), String> {
         let name = name_of(&task.folder, &task.id, build);
         let is_framework = |jar: &PathBuf| ["junit", "testng"].iter().any(|it| layout::file_name(jar).contains(it));
-        if task.is_skipped {
+        let is_compiled = has_classes(&task);
+        // A build may also skip the compiler.
+        if task.is_skipped && (is_compiled || task.roots.is_empty() || task.folder.join("src/test").exists()) {
             self.unfollowed.insert(format!("the build skips the tests of {}, and so does kraftbed", shown(&name)));
-        } else if has_classes(&task) && !task.class_path.iter().any(is_framework) {
+        } else if is_compiled && !task.class_path.iter().any(is_framework) {
             self.unfollowed.insert(format!("{} has neither JUnit nor TestNG, so its tests do not run", shown(&name)));
-        } else if has_classes(&task) {
+        } else if is_compiled {
             // A module can lie beside its aggregator.
             let top = build.top.ancestors().find(|it| task.folder.starts_with(it)).unwrap_or(&build.top);
             let (jvm, unfollowed) = JvmSettings::of_task(&task, top.to_owned(), cache)?;

@@ -7,4 +7,9 @@ class PlainTest {
     void inherits() {
         assertEquals("inherited", System.getProperty("depot.parent"));
     }
+
+    @Test
+    void reflectsIntoAnOldJdk() throws NoSuchFieldException {
+        assertEquals(System.getProperty("jvm") != null, String.class.getDeclaredField("value").trySetAccessible());
+    }
 }
