@@ -60,6 +60,7 @@ fn gradle_gives_the_same_settings() {
     fs::write(top.join("gradlew"), format!("exec '{}' \"$@\"", gradle.trim_end())).expect("a file");
     let told = printed(&top, SWEEP, 1);
     assert_eq!(verdicts(&top), VERDICTS, "{told}");
+    assert!(!told.contains("with Maven"), "{told}");
     for setting in ["jacocoagent.jar", "UseG1GC", "of resting", "--build-option=nightTest"] {
         assert_eq!(told.matches(setting).count(), 1, "{setting}: {told}");
     }
