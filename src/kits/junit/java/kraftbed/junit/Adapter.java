@@ -13,13 +13,11 @@ import kraftbed.protocol.Message;
 
 /** The JVM of {@code kraftbed junit}. It answers the requests of kraftbed's {@code src/junit/jvm.rs}. */
 public final class Adapter {
-    private static final String FORGET_MOCKS = "kraftbed.junit.Mocks.forget";
-
     private Adapter() { }
 
     public static void main(String[] arguments) throws IOException {
         NativeLibraries.load();
-        NativeLibraries.callIfPresent("kraftbed.junit.Mocks.start");
+        Mocks.start();
         OriginalMembers.show();
         if (Boolean.getBoolean("kraftbed.modules")) {
             ModuleServices.read();
@@ -50,7 +48,7 @@ public final class Adapter {
 
     private static Map<String, Object> play(TestRun run) {
         Map<String, Object> result = run.play();
-        NativeLibraries.callIfPresent(FORGET_MOCKS);
+        Mocks.forget();
         return result;
     }
 }

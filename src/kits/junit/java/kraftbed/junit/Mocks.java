@@ -28,7 +28,7 @@ public final class Mocks {
     private Mocks() { }
 
     /** At its first use, Mockito gives the JVM a real file. */
-    public static void start() {
+    static void start() {
         if (ClassLoader.getSystemResource("org/mockito/cglib/core/ReflectUtils.class") != null) {
             // Mockito 1 calls ClassLoader.defineClass by reflection.
             Boot.openToClassPath("java.lang");
@@ -37,7 +37,7 @@ public final class Mocks {
     }
 
     /** Mockito's table of mocks would keep the whole run alive. */
-    public static void forget() {
+    static void forget() {
         try {
             Class.forName("org.mockito.internal.util.MockUtil");
             ask(Class.forName("org.mockito.Mockito").getMethod("framework").invoke(null), "clearInlineMocks");

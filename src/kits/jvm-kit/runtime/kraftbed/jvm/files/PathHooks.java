@@ -252,7 +252,8 @@ public final class PathHooks {
     }
 
     private static void describe(Inode inode, Object attributes) {
-        int kind = inode.isDirectory() ? DIRECTORY : inode.target != null ? LINK : inode.device == null ? REGULAR : DEVICE;
+        int kind = inode.isDirectory() ? DIRECTORY
+            : inode.target != null ? LINK : inode.device == null ? REGULAR : DEVICE;
         Memory.setInt(attributes, "st_mode", inode.permissions | kind);
         Memory.setInt(attributes, "st_nlink", inode.links.size());
         Memory.setLong(attributes, "st_ino", inode.number);

@@ -89,7 +89,8 @@ public final class RealFile {
         Map<String, RealFile> found = new TreeMap<>();
         names.distinct().forEach(name -> {
             RealFile child = new RealFile(path.resolve(name), view);
-            boolean isHidden = name.equals(view.hidden) && view.shown.stream().noneMatch(it -> it.startsWith(child.path));
+            boolean isHidden = name.equals(view.hidden)
+                && view.shown.stream().noneMatch(it -> it.startsWith(child.path));
             if (child.isPartial || !isHidden && child.tryDescribe()) {
                 found.put(name, child);
             }

@@ -23,8 +23,8 @@ public final class Unsupported {
 
     /** Never returns. The result is for a {@code throw} that tells the compiler so. */
     public static Error call(String name) {
-        boolean isTest = Sim.fiber != null && Sim.fiber.process.lone != null;
-        return giveUp((isTest ? "kraftbed" : "the JVM kit") + " does not simulate " + name, new Throwable().getStackTrace());
+        String subject = Sim.fiber != null && Sim.fiber.process.lone != null ? "kraftbed" : "the JVM kit";
+        return giveUp(subject + " does not simulate " + name, new Throwable().getStackTrace());
     }
 
     static Error giveUp(String reason, StackTraceElement[] stack) {
