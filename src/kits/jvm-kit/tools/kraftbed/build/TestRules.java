@@ -19,7 +19,8 @@ import java.util.regex.Pattern;
 record TestRules(List<Path> folders) {
     /** Mockito changes the JVM's classes for good, so all runs share its statics, as they share those of the JDK. */
     private static final Pattern SHARED = Pattern.compile("(org/mockito|net/bytebuddy|org/objenesis)/.*");
-    private static final Pattern WITHOUT_POINTS = Pattern.compile(SHARED + "|(org/testng|junit)/.*"
+    private static final Pattern WITHOUT_POINTS = Pattern.compile(SHARED
+        + "|(junit|groovy|org/(testng|spockframework|codehaus/groovy|apache/groovy))/.*"
         + "|(kraftbed|org/(junit|opentest4j|assertj|rocksdb|slf4j|apache/log4j|apache/logging)|ch/qos/logback)/.*");
     private static final Pattern COLLECTIONS = Pattern.compile("java/util/\\w*(Map|List|Set|Queue|Deque|Collection"
         + "|Iterator|Vector|Hashtable)|java/lang/StringBuffer");
