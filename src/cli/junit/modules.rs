@@ -32,7 +32,8 @@ impl Selected {
         let Project { modules, unfollowed, missing_tests } = read(subject, &selection.modules())?;
         let (mut selected, mut matched) =
             (Selected { programs: [].into(), modules: Vec::new(), unfollowed }, Vec::new());
-        for module in modules.iter().filter(|module| discovery::may_have_tests(module, &selection)) {
+        let is_wanted = |module: &&Module| subject.patch.is_some() || discovery::may_have_tests(module, &selection);
+        for module in modules.iter().filter(is_wanted) {
             selected.modules.last_mut().into_iter().for_each(|(jvm, _)| *jvm = jvm.sibling());
             let program = build(subject, module, arguments.coverage.as_deref())?;
             let (mut jvm, _task) = (Jvm::new(&program.command), Task::begin("looking for tests"));
