@@ -34,7 +34,8 @@ final class Discovery implements LoneProcess.Driver {
     private final List<String> tags;
     /** The last one is being searched. The fields are those of {@code Searched} in {@code src/junit/leaves.rs}. */
     private final List<Map<String, Object>> classes = new ArrayList<>();
-    private final Map<String, Object> answer = new TreeMap<>(Map.of("classes", classes));
+    private final List<String> unfollowed = new ArrayList<>();
+    private final Map<String, Object> answer = new TreeMap<>(Map.of("classes", classes, "unfollowed", unfollowed));
     private Map<String, String> issues;
 
     private Discovery(Message request) {
@@ -107,7 +108,7 @@ final class Discovery implements LoneProcess.Driver {
     private void search() {
         try {
             Tags.check(tags);
-            answer.put("unfollowed", Platform.unfollowed());
+            unfollowed.addAll(Platform.unfollowed());
             Launcher launcher = Platform.launcher();
             ConfigurationParameters settings = Platform.settings();
             for (String name : names.subList(classes.size(), names.size())) {
@@ -131,6 +132,7 @@ final class Discovery implements LoneProcess.Driver {
                 launcher.discover(
                     Platform.request().selectors(DiscoverySelectors.selectClass(type)).filters(leaves).build());
                 found.put("leaves", leaves.all);
+                unfollowed.addAll(TestNg.unfollowed(type));
             }
         } catch (ClassNotFoundException | RuntimeException | Error e) {
             Throwable cause = Failure.causesOf(e).getLast();

@@ -3,25 +3,18 @@ package kraftbed.junit;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
-import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import kraftbed.kit.Around;
 import kraftbed.kit.Invocation;
 import org.junit.platform.commons.support.AnnotationSupport;
 
 /**
- * The hooks in JUnit and TestNG. A project has only some of these classes, so the hooks use reflection.
+ * The hooks in JUnit 3 to 6. A project has only some of these classes, so the hooks use reflection.
  *
  * <p>A set-up that starts a cluster often has timeouts that no test means to check. So most hooks tell the run when the
  * test's own method is called.
  */
 public final class Frameworks {
-    private static final String TESTNG = "org.testng.internal.";
-    private static final String LISTENERS = "Invoker.runInvokedMethodListeners";
-    /** {@code ITestResult.STARTED}. */
-    private static final int STARTED = 16;
-
     private Frameworks() { }
 
     @Around(value = "org.junit.jupiter.engine.execution.MethodInvocation.proceed", isOptional = true)
@@ -42,42 +35,6 @@ public final class Frameworks {
     public static Object callInJunit3(Invocation call) throws Throwable {
         return TestRun.current() instanceof TestRun run ? run.call((String) read(call.receiver(), "getName"), call)
             : call.proceed();
-    }
-
-    @Around(value = {TESTNG + LISTENERS, TESTNG + "Base" + LISTENERS, TESTNG + "invokers.Base" + LISTENERS},
-        isOptional = true)
-    public static Object callInTestNg(Invocation call) throws Throwable {
-        if (!(TestRun.current() instanceof TestRun run) || !(boolean) read(call.arguments()[1], "isTestMethod")) {
-            return call.proceed();
-        }
-        Object result = call.arguments()[2];
-        if (call.arguments()[0].toString().equals("AFTER_INVOCATION")) {
-            run.leaveMethod((Throwable) read(result, "getThrowable"));
-            return call.proceed();
-        }
-        call.proceed();
-        if (read(result, "getStatus").equals(STARTED)) {
-            run.enterMethod((String) read(read(result, "getMethod"), "getMethodName"));
-        }
-        return null;
-    }
-
-    /** A method with a timeout runs in a further thread, and only that thread knows whether its wait has expired. */
-    @Around(value = {TESTNG + "InvokeMethodRunnable.runOne", TESTNG + "invokers.InvokeMethodRunnable.runOne"},
-        isOptional = true)
-    public static Object callWithTimeoutInTestNg(Invocation call) throws Throwable {
-        return TestRun.current() instanceof TestRun run && run.runningMethod() instanceof String name
-            ? run.call(name, call) : call.proceed();
-    }
-
-    /** TestNG's engine names only the class of the method, whose instances may come from another class's factory. */
-    @Around(value = "org.testng.TestNG.createCommandLineSuitesForMethods", isOptional = true)
-    public static Object addFactory(Invocation call) throws Throwable {
-        if (TestRun.current() instanceof TestRun run && call.arguments()[0] instanceof List<?> methods
-            && methods.stream().noneMatch(it -> it.toString().startsWith(run.target.className + "."))) {
-            call.arguments()[0] = Stream.concat(methods.stream(), Stream.of(run.target.className + ".-")).toList();
-        }
-        return call.proceed();
     }
 
     /** JUnit 4 puts parameters into ids, and their text may differ in each run. The engine numbers equal ids. */

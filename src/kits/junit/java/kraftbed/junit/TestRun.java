@@ -273,6 +273,9 @@ public final class TestRun implements LoneProcess.Driver, TestExecutionListener 
         if (causes.getLast() instanceof ClassNotFoundException missing
             && causes.stream().anyMatch(NoClassDefFoundError.class::isInstance)) {
             conclude(Outcome.NO_RESULT, "the class path lacks " + missing.getMessage() + "\n" + failure.text(), "");
+        } else if (!hadDelays && cause.getClass().getName().equals("org.testng.TestNGException")) {
+            // For example, a parameter is in a suite file, which kraftbed does not read.
+            conclude(Outcome.NO_RESULT, "TestNG cannot start the test\n" + failure.text(), "");
         } else {
             String note = failedPredecessor == null ? "" : "\nthe earlier test \"" + failedPredecessor + "\" fails too";
             conclude(isExcused ? Outcome.TIMED_OUT : Outcome.FAILED, failure.text() + note, failure.place());
