@@ -82,12 +82,20 @@ impl Jvm {
             test.predecessors = test.earlier_ids();
         }
         let mut run = self.run(Request::calm(test));
-        // In the build, a test can rely on earlier tests without declaring an order.
-        if run.outcome.is_failure() && test.predecessors.is_empty() && !test.earlier_ids().is_empty() {
-            let later = Test { predecessors: test.earlier_ids(), ..test.clone() };
-            let again = self.run(Request::calm(&later));
-            if again.outcome == Outcome::Passed {
-                (*test, run) = (later, again);
+        let others = match run.outcome {
+            // In the build, a test can rely on earlier tests without declaring an order.
+            Outcome::Failed | Outcome::Blocked if test.predecessors.is_empty() => test.earlier_ids(),
+            // Some runners, such as JUnitParams, cannot select a single test.
+            Outcome::NoResult if run.reach.has_ended && run.display_name.is_none() && !test.is_parameterized => {
+                test.ids.iter().map(|id| Vec::from_iter(id.split('/').take(2)).join("/")).collect()
+            }
+            _ => Vec::new(),
+        };
+        if !others.is_empty() {
+            let with_others = Test { predecessors: others, ..test.clone() };
+            let again = self.run(Request::calm(&with_others));
+            if again.outcome == Outcome::Passed || run.outcome == Outcome::NoResult {
+                (*test, run) = (with_others, again);
             }
         }
         if run.reach.misses_method && (run.outcome == Outcome::Passed || run.outcome.is_failure()) {

@@ -24,7 +24,7 @@ pub(crate) struct Test {
     /// JUnit's ids of the methods with this name.
     pub ids: Vec<String>,
     pub is_parameterized: bool,
-    /// The ids of the tests that each run executes first, without delays.
+    /// The ids of the earlier tests, or of the whole class, that each run also executes, without delays.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub predecessors: Vec<String>,
     /// Whether the set-up gets delays too, because the adapter does not see where the engine calls the test's method.

@@ -13,8 +13,8 @@ use crate::support::program::{folder, printed, shell};
 #[test]
 fn every_test_of_a_mixture_of_engines_runs_or_is_listed_and_its_name_replays() {
     let libraries = "org.junit.jupiter:junit-jupiter-params:6.0.1 org.junit.platform:junit-platform-suite:6.0.1 \
-        junit:junit:4.13.2 org.testng:testng:7.10.2 org.junit.support:testng-engine:1.0.6";
-    let folder = project("junit-engines", "jupiter vintage testng", libraries);
+        junit:junit:4.13.2 org.testng:testng:7.10.2 org.junit.support:testng-engine:1.0.6 pl.pragmatists:JUnitParams:1.1.1";
+    let folder = project("junit-engines", "jupiter vintage testng others", libraries);
     let options = "--jvm-option=-XX:+PrintCommandLineFlags --jvm-option=-Xlog:gc";
     let told =
         printed(&folder, &format!("junit *Test* --tag any()|none() {SWEEP} {options} -Dtestng.parallel=methods"), 1);
@@ -51,7 +51,7 @@ fn old_releases_of_junit_4_and_testng_run_without_the_platform() {
     let folder = project("junit-old-engines", "vintage testng", libraries);
     let told = printed(&folder, &format!("junit --tag any()|none() {SWEEP}"), 1);
     assert!(told.contains("junit-4.11.jar is too old") && told.contains("testng 6.14.3"), "{told}");
-    assert_verdicts(&results(&folder, "junit"), |name| !name.starts_with("jupiter"));
+    assert_verdicts(&results(&folder, "junit"), |name| name.starts_with("vintage") || name.starts_with("testng"));
 }
 
 #[test]
