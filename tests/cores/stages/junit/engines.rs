@@ -13,6 +13,7 @@ use crate::support::program::{folder, printed, shell};
 #[test]
 fn every_test_of_a_mixture_of_engines_runs_or_is_listed_and_its_name_replays() {
     let libraries = "org.junit.jupiter:junit-jupiter-params:6.0.1 org.junit.platform:junit-platform-suite:6.0.1 \
+        org.junit.platform:junit-platform-engine:6.0.1 \
         junit:junit:4.13.2 org.testng:testng:7.10.2 org.junit.support:testng-engine:1.0.6 pl.pragmatists:JUnitParams:1.1.1";
     let folder = project("junit-engines", "jupiter vintage testng others", libraries);
     let options = "--jvm-option=-XX:+PrintCommandLineFlags --jvm-option=-Xlog:gc";

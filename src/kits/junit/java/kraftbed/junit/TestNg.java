@@ -60,7 +60,8 @@ public final class TestNg {
     /** A constructor may open a port, so the run uses the instance of the dry run. */
     @Around(value = TESTNG + "ClassImpl.getDefaultInstance", isOptional = true)
     public static Object constructOnce(Invocation call) throws Throwable {
-        Object type = read(call.receiver(), "getRealClass");
+        // Reflection on the receiver itself would need Guice, which is optional.
+        Object type = Class.forName("org.testng.IClass").getMethod("getRealClass").invoke(call.receiver());
         if (INSTANCES.get(type) == null) {
             INSTANCES.put(type, call.proceed());
         }
@@ -74,7 +75,7 @@ public final class TestNg {
     @Around(value = {TESTNG + "Invoker.checkDependencies", TESTNG + "TestInvoker.checkDependencies",
         TESTNG + "invokers.TestInvoker.checkDependencies"}, isOptional = true)
     public static Object skipInDryRun(Invocation call) throws Throwable {
-        return Boolean.getBoolean("testng.mode.dryrun")
+        return Boolean.getBoolean("testng.mode.dryrun") && read(call.arguments()[0], "getInstance") != null
             && ((long[]) read(read(call.arguments()[0], "getTestClass"), "getInstanceHashCodes")).length <= 1
             ? "the dry run calls no data provider" : call.proceed();
     }

@@ -146,7 +146,6 @@ public final class TestRun implements LoneProcess.Driver, TestExecutionListener 
             "0x%016x".formatted(process.digest()), "virtual_ms", process.now(), "size", delays.size(), "delays",
             delays.told(), "uncaught", uncaught, "log", log.lines(), "sequel",
             sequel == null ? List.of() : sequel.moments));
-        result.put("limits", MetLimits.of(process, exception));
         return result;
     }
 
