@@ -118,14 +118,16 @@ impl Results {
     }
 }
 
-/// The run as a baseline compares it: by test, exception and method. Line numbers change with each edit, and so do not count.
+/// The run as a baseline compares it: by test, exception and file. Line numbers change with each edit, and so do not count.
 ///
 /// A failure of the calm run is a kind of its own, so that a known flaky test is new when it begins to fail always.
 pub(crate) fn failure(test: &str, seed: u64, run: &RunResult, verdict: Verdict) -> Option<RunFailure> {
     let how = match verdict {
         Verdict::NotRun | Verdict::Passed | Verdict::Skipped => return None,
         Verdict::Flaky | Verdict::AlwaysFails if run.outcome == Outcome::Blocked => "stays blocked",
-        Verdict::Flaky | Verdict::AlwaysFails => run.place.rsplit_once('(').map_or(&*run.place, |(method, _)| method),
+        Verdict::Flaky | Verdict::AlwaysFails => {
+            run.place.trim_end_matches(|it: char| it.is_ascii_digit() || it == ':')
+        }
         undecided => undecided.words(),
     };
     let kind =
