@@ -78,6 +78,7 @@ impl Jvm {
         let mut answer = Answer { unfollowed: module.replaced_frameworks(), ..Answer::default() };
         wanted.chunks(CLASSES_AT_ONCE).try_for_each(|classes| self.search(classes, &all_tags, &mut answer))?;
 
+        leaves::drop_products(&mut answer.classes);
         let methods = leaves::methods(&answer.classes);
         for pattern in selection.patterns().chain(build.patterns()) {
             pattern.learn_methods(&methods, &mut |regex, texts| self.matching(regex, texts))?;
@@ -87,12 +88,8 @@ impl Jvm {
         let choice = Choice { module: &module.name, selection, tags, build };
         let mut found = Found { unfollowed: answer.unfollowed, ..Found::default() };
         named.iter().for_each(|(name, leaves)| choice.add_tests(name, leaves, &mut found));
-        // TestNG cannot search a class alone whose instances come from the factory of another class.
-        let reached = BTreeSet::from_iter(answer.classes.iter().flat_map(|it| &it.leaves).map(|leaf| &leaf.class));
         for class in &answer.classes {
-            if !reached.contains(&class.name) {
-                choice.add_error(class, &mut found);
-            }
+            choice.add_error(class, &mut found);
             choice.add_issues(class, &named, &mut found);
         }
         Ok(found)

@@ -1,6 +1,6 @@
 //! Gives a name to each leaf of the engines' trees of tests. The name is also the pattern that finds the leaf again.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use serde::Deserialize;
@@ -34,7 +34,7 @@ pub(super) struct Leaf {
     /// False if a `PostDiscoveryFilter` of the project removes the leaf.
     pub passes_filters: bool,
     engine: String,
-    pub class: String,
+    class: String,
     /// The method, or else the display name.
     name: String,
     /// The index of the first leaf on which this leaf may rely.
@@ -47,6 +47,16 @@ pub(super) struct Named<'a> {
     /// The searched classes that lead to the leaves, the outermost first.
     pub entrances: Vec<&'a str>,
     leaves: Vec<(&'a Leaf, Earlier)>,
+}
+
+/// TestNG runs a class whose instances come from the factory of another class only through that factory.
+pub(super) fn drop_products(classes: &mut Vec<Searched>) {
+    let mut products = BTreeSet::new();
+    for Searched { name, leaves, .. } in classes.iter() {
+        let is_product = |leaf: &&Leaf| leaf.id.starts_with("[engine:testng]") && leaf.class != *name;
+        products.extend(leaves.iter().filter(is_product).map(|leaf| leaf.class.clone()));
+    }
+    classes.retain(|it| !products.contains(&it.name) || it.leaves.iter().any(|leaf| leaf.engine != TESTNG));
 }
 
 /// The parts of all names behind the `#`.

@@ -75,7 +75,7 @@ public final class TestNg {
     @Around(value = {TESTNG + "Invoker.checkDependencies", TESTNG + "TestInvoker.checkDependencies",
         TESTNG + "invokers.TestInvoker.checkDependencies"}, isOptional = true)
     public static Object skipInDryRun(Invocation call) throws Throwable {
-        return Boolean.getBoolean("testng.mode.dryrun") && read(call.arguments()[0], "getInstance") != null
+        return Boolean.getBoolean("testng.mode.dryrun")
             && ((long[]) read(read(call.arguments()[0], "getTestClass"), "getInstanceHashCodes")).length <= 1
             ? "the dry run calls no data provider" : call.proceed();
     }
