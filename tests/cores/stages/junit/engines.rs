@@ -23,7 +23,7 @@ fn every_test_of_a_mixture_of_engines_runs_or_is_listed_and_its_name_replays() {
     let tests = results(&folder, "junit");
     assert_verdicts(&tests, |_| true);
     let report = fs::read_to_string(folder.join("report.xml")).expect("a report");
-    for words in ["on holiday", "must not be private", "the test has no invocations"] {
+    for words in ["on holiday", "the test has no invocations"] {
         assert!(report.contains(words), "{words}: {report}");
     }
     for name in
@@ -41,6 +41,9 @@ fn every_test_of_a_mixture_of_engines_runs_or_is_listed_and_its_name_replays() {
     let left_out = "jupiter.KindsTest$BadStart#waits jupiter.KindsTest#repeats testng.PlainTest#rests \
         vintage.FourTest$Plain#rests";
     assert!(!left_out.split(' ').any(has), "{listed}");
+    for words in ["isPrivate is left out", "waits is left out: the build excludes **/*$*"] {
+        assert!(listed.contains(words), "{listed}");
+    }
     let listed = printed(&folder, "junit --list %regex[(?!testng).*/Plain.*#re.{1,3}] KindsTest#repeats", 0);
     let names = Vec::from_iter(listed.lines().filter(|line| line.contains('#')));
     assert_eq!(names, ["jupiter.KindsTest#repeats", "jupiter.PlainTest#rests"]);
