@@ -1,5 +1,4 @@
 //! Calls the Maven or the Gradle of a project, by the project's wrapper and with the project's settings.
-#![expect(clippy::disallowed_methods, reason = "a build consists of files")]
 
 use std::fs;
 use std::path::{Path, PathBuf};

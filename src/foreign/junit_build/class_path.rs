@@ -8,7 +8,8 @@ use crate::foreign::kafka_build::{jar, layout};
 use crate::foreign::{name, tool};
 use crate::plain;
 
-/// Gets jars without their dependencies. Takes their name for messages, and each jar's group, artifact, version and classifier.
+/// Gets jars without their dependencies. Takes their name for messages, and each jar's group, artifact,
+/// version and classifier.
 pub(super) type Fetch<'a> = &'a dyn Fn(&str, &[[&str; 4]]) -> Result<Vec<PathBuf>, String>;
 
 /// Folders and jars, by their absolute paths.

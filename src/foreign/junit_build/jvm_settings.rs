@@ -2,7 +2,6 @@
 //!
 //! The kit chooses the collector, the compiler and the heap, and JDK 25 refuses many options of older JDKs. So only
 //! known options pass.
-#![expect(clippy::disallowed_methods, reason = "options can be in a file")]
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};

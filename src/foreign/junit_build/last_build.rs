@@ -18,6 +18,7 @@ use crate::foreign::junit_build::description::Description;
 use crate::foreign::junit_build::scripts;
 use crate::foreign::kafka_build::layout::file_name;
 use crate::foreign::{cache, tool};
+use crate::sort::Sort;
 
 /// Describes at least the modules in these relative folders, and builds them if necessary.
 pub(super) fn describe(
@@ -87,8 +88,9 @@ impl Files {
         if found.is_file() {
             self.found.insert(path.to_owned(), found);
         } else if self.folders.insert((found.dev(), found.ino())) {
-            let entries = fs::read_dir(path).into_iter().flatten().flatten().map(|entry| entry.path());
-            entries.filter(|entry| !is_ignored(entry)).for_each(|entry| self.add(&entry, is_ignored));
+            let mut entries = Vec::from_iter(fs::read_dir(path).into_iter().flatten().flatten().map(|it| it.path()));
+            entries.sort_stable();
+            entries.iter().filter(|entry| !is_ignored(entry)).for_each(|entry| self.add(entry, is_ignored));
         }
     }
 

@@ -2,7 +2,6 @@
 //!
 //! The rewritten classes can take hundreds of megabytes, and change with each edit. So the cache keeps only the latest build
 //! of each class path.
-#![expect(clippy::disallowed_methods, reason = "programs are built from files")]
 
 use std::collections::BTreeSet;
 use std::fs;

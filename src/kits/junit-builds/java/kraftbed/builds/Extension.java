@@ -91,7 +91,7 @@ public final class Extension extends AbstractMavenLifecycleParticipant implement
                 }
                 executed.add(project.getId() + plugin);
             } else if (parameters.text("skipTests").equals("false")) {
-                leaveOut(project, "kraftbed does not run the tests of " + plugin);
+                leaveOut(project, "the tests of " + plugin + " are left out");
             }
         }
         parameters.switchOn("skipTests");

@@ -157,11 +157,11 @@ final class Surefire {
         List<String> sentences = new ArrayList<>();
         for (String[] setting : UNFOLLOWED) {
             if (parameters.isSet(setting[0])) {
-                sentences.add("kraftbed does not follow Surefire's setting " + setting[0] + ", so " + setting[1]);
+                sentences.add("Surefire's setting " + setting[0] + " is not followed, so " + setting[1]);
             }
         }
         parameters.map("properties").keySet().stream().filter(name -> !name.equals("configurationParameters"))
-            .forEach(name -> sentences.add("kraftbed does not pass Surefire's provider property " + name + " on"));
+            .forEach(name -> sentences.add("the tests run without Surefire's provider property " + name));
         return sentences;
     }
 
