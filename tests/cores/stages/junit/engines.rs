@@ -32,7 +32,7 @@ fn every_test_of_a_mixture_of_engines_runs_or_is_listed_and_its_name_replays() {
         let digest = tests[name]["runs"]["2"]["digest"].as_str().expect(name);
         assert!(printed(&folder, &format!("junit {name} --seed 2"), 0).contains(digest), "{name}");
     }
-    let told = printed(&folder, "junit #isNarrow[3] RowsTest#first[3] --seeds 0", 3);
+    let told = printed(&folder, "junit TemplateTest#isNarrow[3] RowsTest#first[3] --seeds 0", 3);
     assert!(told.contains("2 without a result") && told.contains("no invocation of this number"), "{told}");
 
     let listed = printed(&folder, "junit --list", 0);
