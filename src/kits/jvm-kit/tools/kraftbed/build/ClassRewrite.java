@@ -116,7 +116,7 @@ final class ClassRewrite {
     private boolean changes(MethodModel method) {
         return method.code().orElse(null) instanceof CodeModel code && (statics != null && statics.changes(method)
             || Bytecode.has(method, ClassFile.ACC_SYNCHRONIZED) || !code.exceptionHandlers().isEmpty()
-            || runsOnce(method) || ThreadEntry.isPossible(method)
+            || runsOnce(method) || ThreadEntry.isPossible(method) || KitClasses.mayBeAskedOf(method)
             // The code for an Around needs the newer version of the class file, too.
             || method.methodName().stringValue().endsWith(Bytecode.ADDED)
             || Bytecode.hasInstruction(method,
@@ -132,6 +132,9 @@ final class ClassRewrite {
     private void addMethod(ClassBuilder copy, MethodModel method) {
         MethodCopy changed = new MethodCopy(method, (code, element) -> instruction(method, code, element));
         ThreadEntry.adapt(method, changed);
+        if (KitClasses.mayBeAskedOf(method)) {
+            changed.before(KitClasses::answer);
+        }
         if (statics != null) {
             statics.adapt(method, changed);
         }

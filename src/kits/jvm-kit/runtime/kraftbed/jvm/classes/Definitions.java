@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import jdk.internal.loader.BootLoader;
 import jdk.internal.loader.BuiltinClassLoader;
 import kraftbed.jvm.jdk.Hook;
 import kraftbed.jvm.threads.Sim;
@@ -54,6 +55,11 @@ public final class Definitions {
     @Hook(value = LOADER + "findLoadedClass0", runs = Hook.Runs.AFTER)
     public static Class<?> ifVisible(Class<?> type) {
         return ofNodes.contains(type) && !JdkStatics.of(Sim.fiber().process).defined.contains(type) ? null : type;
+    }
+
+    /** Null unless the kit's runtime has this class. */
+    public static Class<?> ofKit(String name) {
+        return name != null && name.startsWith("kraftbed.jvm.") ? BootLoader.loadClassOrNull(name) : null;
     }
 
     public static boolean isOriginal(Object bytes) {

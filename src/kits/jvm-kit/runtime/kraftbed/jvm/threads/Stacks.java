@@ -4,6 +4,7 @@ import java.lang.invoke.AddedMethods;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -19,6 +20,13 @@ public final class Stacks {
     private static final String FIBER = Fiber.class.getName();
     private static final String OUTERMOST = "runToEnd";
     private static final String OUTERMOST_FRAME = FIBER + "." + OUTERMOST + "(";
+    private static final int NATIVE_LINE = -2;
+    /** The native method for which each waiting hook stands. Profilers and tests recognize idle threads by it. */
+    private static final Map<String, StackTraceElement> NATIVE_WAITS = Map.of(
+        "ThreadHooks.park", nativeFrame("jdk.internal.misc", "Unsafe", "park"),
+        "ThreadHooks.sleep", nativeFrame("java.lang", "Thread", "sleepNanos0"),
+        "ThreadHooks.join", nativeFrame("java.lang", "Object", "wait0"),
+        "Monitors.await", nativeFrame("java.lang", "Object", "wait0"));
 
     private Stacks() { }
 
@@ -42,6 +50,16 @@ public final class Stacks {
     static Stream<StackTraceElement> ofThread(StackTraceElement[] stack) {
         return Arrays.stream(stack).takeWhile(
             frame -> !(frame.getClassName().equals(FIBER) && frame.getMethodName().equals(OUTERMOST)));
+    }
+
+    /** The stack of a suspended thread, as the program sees that stack. */
+    static StackTraceElement[] asInRealJvm(StackTraceElement[] stack) {
+        int ofKit = (int) ofThread(stack)
+            .takeWhile(frame -> frame.getClassName().matches("(kraftbed\\.jvm|jdk\\.internal\\.vm)\\..*")).count();
+        StackTraceElement wait = ofKit == 0 ? null : NATIVE_WAITS.get(nameOf(stack[ofKit - 1]));
+        return Stream.concat(Stream.ofNullable(wait),
+            ofThread(stack).skip(ofKit).dropWhile(frame -> frame.getMethodName().endsWith(AddedMethods.SUFFIX)))
+            .toArray(StackTraceElement[]::new);
     }
 
     /** The method of the JDK that the program has called. */
@@ -87,6 +105,10 @@ public final class Stacks {
         return ofThread(stack)
             .filter(frame -> frame.getLineNumber() >= 0 || !frame.getMethodName().endsWith(AddedMethods.SUFFIX))
             .filter(frame -> frame.getModuleName() == null && !HIDDEN.matcher(frame.getClassName()).lookingAt());
+    }
+
+    private static StackTraceElement nativeFrame(String pack, String type, String method) {
+        return new StackTraceElement(null, "java.base", null, pack + "." + type, method, type + ".java", NATIVE_LINE);
     }
 
     private static String brief(StackTraceElement frame) {

@@ -67,9 +67,7 @@ public final class ThreadHooks {
 
     @Hook(value = "java/lang/Thread.asyncGetStackTrace", when = "isSimulated")
     public static StackTraceElement[] stack(Thread thread) {
-        return Stacks.ofThread(Fiber.of(thread).stack())
-            .dropWhile(frame -> frame.getClassName().matches("(kraftbed\\.jvm|jdk\\.internal\\.vm)\\..*"))
-            .toArray(StackTraceElement[]::new);
+        return Stacks.asInRealJvm(Fiber.of(thread).stack());
     }
 
     @Hook("java/lang/Thread.dumpThreads")

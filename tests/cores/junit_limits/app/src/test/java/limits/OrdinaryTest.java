@@ -72,6 +72,7 @@ import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.prefs.Preferences;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -431,6 +432,39 @@ class OrdinaryTest {
         Preferences.userRoot().putInt("a", 1);
         Preferences.userRoot().sync();
         assertEquals(1, Preferences.userRoot().getInt("a", 0));
+    }
+
+    @Test
+    void recognizesAnIdleThreadByItsStack() throws Exception {
+        Thread idle = Thread.ofPlatform().daemon().start(() -> LockSupport.parkNanos(Long.MAX_VALUE / 4));
+        while (idle.getState() != Thread.State.TIMED_WAITING) {
+            Thread.sleep(1);
+        }
+        StackTraceElement[] stack = idle.getStackTrace();
+        assertEquals("park parkNanos", stack[0].getMethodName() + " " + stack[1].getMethodName());
+    }
+
+    public static final class Isolated {
+        private static int calls;
+
+        public static synchronized int count() {
+            return ++calls;
+        }
+    }
+
+    @Test
+    void isolatesAClass() throws Exception {
+        URL classes = Isolated.class.getProtectionDomain().getCodeSource().getLocation();
+        try (var loader = new URLClassLoader(new URL[] {classes}) {
+            @Override
+            public synchronized Class<?> loadClass(String name) throws ClassNotFoundException {
+                return name.startsWith("java.") ? super.loadClass(name) : findClass(name);
+            }
+        }) {
+            Isolated.count();
+            assertEquals(1, loader.loadClass(Isolated.class.getName()).getMethod("count").invoke(null));
+            assertFalse(Thread.holdsLock(loader));
+        }
     }
 
     @Test
