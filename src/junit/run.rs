@@ -52,7 +52,7 @@ impl Test {
 }
 
 /// The name behind its module, if the module has a name.
-pub(super) fn in_module(module: &str, name: &str) -> String {
+pub(crate) fn in_module(module: &str, name: &str) -> String {
     if module.is_empty() { name.to_owned() } else { format!("{module}:{name}") }
 }
 

@@ -6,11 +6,11 @@ use std::error::Error;
 use crate::cli::junit::arguments::Arguments;
 use crate::cli::shared::stdout::remark;
 use crate::foreign::junit_build::program::Program;
-use crate::foreign::junit_build::project::{Module, Project};
+use crate::foreign::junit_build::project::{Module, Project, folder_of};
 use crate::foreign::junit_build::subject::Subject;
 use crate::junit::discovery::{self, Found};
 use crate::junit::jvm::Jvm;
-use crate::junit::run::Test;
+use crate::junit::run::{self, Test};
 use crate::junit::selection::Selection;
 use crate::progress::Task;
 use crate::sim::foreign::CoreError;
@@ -45,11 +45,22 @@ impl Selected {
             selected.modules.push((jvm, found));
         }
         selected.unfollowed.iter().for_each(remark);
+        selected.forget_left_out_that_run();
         if let Some(pattern) = selection.unmatched(&matched).filter(|_| selected.unreadable().next().is_none()) {
             let advice = missing_tests.as_deref().unwrap_or("--list without a pattern names all tests");
             return Err(format!("no test matches \"{pattern}\"; {advice}").into());
         }
         Ok(selected)
+    }
+
+    /// A build may divide the tests of one folder among several executions, of which each leaves out the others' tests.
+    fn forget_left_out_that_run(&mut self) {
+        let mut running = BTreeSet::new();
+        for Test { module, class, method, .. } in self.tests() {
+            let siblings = self.programs.keys().filter(|it| *it != module && folder_of(it) == folder_of(module));
+            running.extend(siblings.map(|sibling| run::in_module(sibling, &format!("{class}#{method}"))));
+        }
+        self.modules.iter_mut().for_each(|(_, found)| found.left_out.retain(|name, _| !running.contains(name)));
     }
 
     /// The tests of all modules.

@@ -94,7 +94,7 @@ impl Project {
         cache: &Path,
         tell: &dyn Fn(&str),
     ) -> Result<Project, String> {
-        let folders = wanted.iter().map(|name| name.rsplit_once('@').map_or(&**name, |it| it.0));
+        let folders = wanted.iter().map(|name| folder_of(name));
         let folders = Vec::from_iter(folders.chain(wanted.is_empty().then_some("")));
         let Description { modules, mut tasks, other_tests, .. } = last_build::describe(&build, &folders, cache, tell)?;
         let known = Vec::from_iter(modules.iter().map(|folder| name_of(folder, "", &build)));
@@ -155,6 +155,11 @@ impl Module {
     pub fn classes(&self) -> Result<Vec<String>, String> {
         Ok(self.roots.iter().map(|root| class_path::classes_in(root)).collect::<Result<Vec<_>, _>>()?.concat())
     }
+}
+
+/// The folder in the name of a module.
+pub(crate) fn folder_of(module: &str) -> &str {
+    module.rsplit_once('@').map_or(module, |(folder, _)| folder)
 }
 
 fn has_classes(task: &TestTask) -> bool {
