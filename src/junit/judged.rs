@@ -39,6 +39,10 @@ impl Judged {
                 let signature = run.trouble.as_ref().and_then(|it| it.signature.as_deref());
                 match comparison.as_ref().zip(signature).and_then(|(it, signature)| it.of_group(signature).next()) {
                     Some(failure) if failure.status == Status::Old => return Verdict::Passed,
+                    // The race of a known flaky test can also show as a timeout.
+                    Some(_) if verdict == Verdict::TimesOut && baseline.is_some_and(|it| it.has_failure_in(name)) => {
+                        return Verdict::Passed;
+                    }
                     Some(failure) => drop(new.entry(name.clone()).or_default().insert(failure.reason.clone())),
                     None => {}
                 }
@@ -118,16 +122,14 @@ impl Results {
     }
 }
 
-/// The run as a baseline compares it: by test, exception and file. Line numbers change with each edit, and so do not count.
+/// The run as a baseline compares it: by test and exception. Lines change with each edit, and so do not count.
 ///
 /// A failure of the calm run is a kind of its own, so that a known flaky test is new when it begins to fail always.
 pub(crate) fn failure(test: &str, seed: u64, run: &RunResult, verdict: Verdict) -> Option<RunFailure> {
     let how = match verdict {
         Verdict::NotRun | Verdict::Passed | Verdict::Skipped => return None,
         Verdict::Flaky | Verdict::AlwaysFails if run.outcome == Outcome::Blocked => "stays blocked",
-        Verdict::Flaky | Verdict::AlwaysFails => {
-            run.place.trim_end_matches(|it: char| it.is_ascii_digit() || it == ':')
-        }
+        Verdict::Flaky | Verdict::AlwaysFails => run.place.split(" at ").next().unwrap_or_default(),
         undecided => undecided.words(),
     };
     let kind =

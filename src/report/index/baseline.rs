@@ -77,6 +77,11 @@ impl Baseline {
         self.like(failure).is_some()
     }
 
+    /// Whether a run of this scenario has failed in the baseline.
+    pub fn has_failure_in(&self, scenario: &str) -> bool {
+        self.tally.failures.values().any(|alike| alike.runs.contains_key(scenario))
+    }
+
     /// Sorts the failures of a later sweep into old and new.
     pub fn compare(&self, index: &Index) -> Comparison {
         let now = self.tally(index);
