@@ -21,7 +21,7 @@ pub(crate) fn on_threads<Worker: Send>(
 ) -> bool {
     let start = |worker| {
         limits::set_time_limit(limit);
-        work(worker, &Admission { limit, load: RefCell::new(Load::new(Instant::now())) });
+        work(worker, &Admission::new(limit));
     };
     std::thread::scope(|scope| {
         let threads = Vec::from_iter(workers.into_iter().map(|worker| scope.spawn(move || start(worker))));
@@ -58,6 +58,11 @@ enum Room {
 }
 
 impl Admission {
+    /// A thread that has made no run yet.
+    fn new(limit: Option<Instant>) -> Admission {
+        Admission { limit, load: RefCell::new(Load::new(Instant::now())) }
+    }
+
     /// Waits until a further run is likely to end in time. Returns false if none will.
     pub async fn admit(&self) -> bool {
         let Some(limit) = self.limit else { return true };

@@ -126,14 +126,14 @@ impl Results {
 ///
 /// A failure of the calm run is a kind of its own, so that a known flaky test is new when it begins to fail always.
 pub(crate) fn failure(test: &str, seed: u64, run: &RunResult, verdict: Verdict) -> Option<RunFailure> {
-    let how = match verdict {
+    let kind = match verdict {
         Verdict::NotRun | Verdict::Passed | Verdict::Skipped => return None,
-        Verdict::Flaky | Verdict::AlwaysFails if run.outcome == Outcome::Blocked => "stays blocked",
-        Verdict::Flaky | Verdict::AlwaysFails => run.place.split(" at ").next().unwrap_or_default(),
-        undecided => undecided.words(),
+        Verdict::Flaky | Verdict::AlwaysFails | Verdict::MeetsLimit => {
+            let exception = run.place.split(" at ").next().filter(|_| run.outcome == Outcome::Failed);
+            format!("{}{}", exception.unwrap_or("stays blocked"), if seed == CALM { ", without delays" } else { "" })
+        }
+        undecided => undecided.words().to_owned(),
     };
-    let kind =
-        if seed == CALM && verdict <= Verdict::AlwaysFails { format!("{how}, without delays") } else { how.to_owned() };
     let details = Details { kind: kind.clone(), facts: Facts::default() };
     let (property, signature) = (Some(test.to_owned()), Some(details.signature(test)));
     Some(RunFailure { property, details: Some(details), message: kind, signature, replay: String::new() })

@@ -72,8 +72,12 @@ pub(crate) fn of_test(judged: &Judged, name: &str) -> String {
 pub(crate) fn suspects(test: &TestResult, date: Option<&Date>) -> Vec<String> {
     let limit = |Limit { name, place }: &Limit| plain::line(format_args!("limit: \"{name}\", met in {place}"));
     let clock = |date| format!("the simulated clock starts at {date}; --date sets another date");
-    let date = date.filter(|_| test.verdict == Verdict::AlwaysFails);
-    test.suspected_limits().into_iter().map(limit).chain(date.map(clock)).collect()
+    let advice = match test.verdict {
+        Verdict::AlwaysFails => date.map(clock),
+        Verdict::MeetsLimit => Some("if the test also fails in your build, no limit is the cause".to_owned()),
+        _ => None,
+    };
+    test.suspected_limits().into_iter().map(limit).chain(advice).collect()
 }
 
 /// The word in front of a test, and in the last line of a command.

@@ -83,6 +83,7 @@ struct Batch {
     waiting: Vec<Test>,
     /// The invocations that get seeds, each with the size of its calm run.
     ready: Vec<(Test, Size)>,
+    seeds_begun: usize,
 }
 
 /// One thread.
@@ -108,12 +109,7 @@ pub(crate) fn run(settings: &Settings<'_>, modules: Vec<(Jvm, Found)>) -> (Resul
     let own = BTreeSet::from_iter(share(BTreeSet::from_iter(names).into_iter(), of_tests));
     let sweep = Sweep { settings, share_of_seeds, state: Mutex::new(State { results, ..State::default() }) };
     let mut batches = Vec::from_iter(modules.into_iter().map(|(jvm, found)| sweep.plan(jvm, found, &own)));
-    // Under a time limit, the modules take turns, too. Each turn starts new JVMs, so the turns grow.
-    let mut turn = 0..if settings.deadline.is_some() && batches.len() > 1 { 1 } else { usize::MAX };
-    while turn.start < sweep.seed_count().max(1) && !sweep.state().results.is_partial {
-        batches.iter_mut().for_each(|batch| sweep.take_turn(batch, turn.clone()));
-        turn = turn.end..turn.end.saturating_mul(TURN_GROWTH);
-    }
+    sweep.take_turns(&mut batches);
     for Batch { mut jvms, ready, .. } in batches {
         // In reverse order, each run follows other runs than before.
         let repeated = sweep.to_repeat(&ready);
@@ -151,18 +147,38 @@ impl Sweep<'_> {
         state.planned = state.planned.saturating_add(runs);
         state.results.left_out.extend(found.left_out);
         state.results.tests.extend(waiting.iter().map(|test| (test.name(), TestResult::default())));
-        Batch { jvms: [first].into_iter().chain(others).collect(), waiting, ready: Vec::new() }
+        Batch { jvms: [first].into_iter().chain(others).collect(), waiting, ready: Vec::new(), seeds_begun: 0 }
     }
 
-    /// Makes the missing calm runs, and then the runs with the seeds at these places of the share.
-    fn take_turn(&self, Batch { jvms, waiting, ready }: &mut Batch, places: Range<usize>) {
+    /// Under a time limit, each module gets an equal part of the remaining time. The first round uses only half of each part,
+    /// so that slow modules at the end get their first seed, too.
+    fn take_turns(&self, batches: &mut [Batch]) {
+        let (mut open, mut parts_of_module) = (Vec::from_iter(batches), 2);
+        while !open.is_empty() && !self.state().results.is_partial {
+            let has_rivals = open.len() > 1;
+            for (left, batch) in (1..=open.len() as u32).rev().zip(&mut open) {
+                let (now, deadline) = (Instant::now(), self.settings.deadline.filter(|_| has_rivals));
+                self.take_turn(
+                    batch,
+                    deadline.map(|it| now + it.saturating_duration_since(now) / (left * parts_of_module)),
+                );
+            }
+            open.retain(|batch| !batch.ready.is_empty() && batch.seeds_begun < self.seed_count());
+            parts_of_module = 1;
+        }
+    }
+
+    /// Makes the missing calm runs, one seed, and further seeds until the end of the turn.
+    fn take_turn(&self, Batch { jvms, waiting, ready, seeds_begun }: &mut Batch, end: Option<Instant>) {
         let found = Mutex::new(&mut *ready);
         self.work(jvms, &mut waiting.drain(..), &|worker, test| {
             let invocations = self.run_calmly(worker, &test);
             found.lock().unwrap_or_else(PoisonError::into_inner).extend(invocations);
         });
         ready.sort_stable_by_key(|(test, _)| test.name());
-        let seeds = share(self.settings.seeds.clone(), self.share_of_seeds).take(places.end).skip(places.start);
+        let seeds = share(self.settings.seeds.clone(), self.share_of_seeds).skip(*seeds_begun).enumerate();
+        let seeds = seeds.take_while(|(place, _)| *place == 0 || end.is_none_or(|end| Instant::now() < end));
+        let seeds = seeds.map(|(_, seed)| seed).inspect(|_| *seeds_begun += 1);
         self.work(jvms, &mut requests(ready, seeds), &|worker, request| self.play(worker, request));
         jvms.iter_mut().for_each(|jvm| *jvm = jvm.sibling());
     }
@@ -333,9 +349,6 @@ impl Sweep<'_> {
         self.state.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
-
-/// Each turn of a module multiplies the number of its seeds by this factor.
-const TURN_GROWTH: usize = 5;
 
 /// Up to about so many runs, a JVM with only its quick compiler needs less time.
 const QUICK_RUNS_MAX: u64 = 250;

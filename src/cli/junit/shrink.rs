@@ -145,7 +145,11 @@ fn retell(
     }
     let runs_max = if arguments.shrink { u64::MAX } else { search::short_runs_max(saved.calm) };
     let (run, replay) = search.shrink(jvms, &saved, runs_max, &arguments.log_level)?;
-    let undelayed = if run.delays.is_empty() { "the failure needs none of this seed's delays\n" } else { "" };
+    let undelayed = if run.delays.is_empty() {
+        "the failure needs no delay; a seed also decides random numbers and hashes\n"
+    } else {
+        ""
+    };
     trouble.story = format!("{undelayed}{}", story::of(&run));
     trouble.replay_of_seed = Some(std::mem::replace(&mut trouble.replay, replay));
     Ok(())

@@ -56,7 +56,7 @@ fn each_test_gets_its_verdict_also_in_shares() {
         ("losesAnUpdate", "race on the field Stock.items"),
         ("sleepsInPlaceOfWaiting", "does not get to the following place in time"),
         ("deadlocks", "race on the monitor of a Stock"),
-        ("missesItsSignal", "calls notifyAll()"),
+        ("missesItsSignal", "race on the field FlakyTest.isReady"),
     ] {
         let story = story(&tests, &format!("FlakyTest#{method}"));
         assert!([story, &report, &page].iter().all(|it| it.contains(race)), "{story}");

@@ -30,5 +30,13 @@
         <systemPropertyVariables><depot.parent>inherited</depot.parent></systemPropertyVariables>
       </configuration>
     </plugin>
-  </plugins></pluginManagement></build>
+  </plugins></pluginManagement><plugins>
+    <!-- This check would refuse the results of an earlier sweep. -->
+    <plugin>
+      <groupId>org.apache.rat</groupId><artifactId>apache-rat-plugin</artifactId><version>0.18</version>
+      <inherited>false</inherited>
+      <executions><execution><phase>validate</phase><goals><goal>check</goal></goals></execution></executions>
+      <configuration><inputExcludes><exclude>**/*.xml</exclude></inputExcludes></configuration>
+    </plugin>
+  </plugins></build>
 </project>

@@ -78,7 +78,9 @@ final class MetLimits {
     private boolean counts(Limit limit, String subject, Throwable stack) {
         return switch (limit) {
             case COUNTERS, FILE_PERMISSIONS, GARBAGE_COLLECTION, IDENTITY_HASHES, REMOVED_APIS -> true;
-            case COMPUTING_TIME, LOG_LEVELS, LOOPBACK -> isInFailedTest(stack);
+            case COMPUTING_TIME -> isInFailedTest(stack)
+                && causes.stream().anyMatch(it -> it instanceof AssertionError || it instanceof ArithmeticException);
+            case LOG_LEVELS, LOOPBACK -> isInFailedTest(stack);
             case MODULES -> Boolean.getBoolean("kraftbed.modules");
             case NATIVE_LIBRARIES -> isCalledByProject(stack);
             case OUTSIDE_FILES -> exists(subject) && (isCalledByProject(stack) || text.contains(subject));

@@ -436,7 +436,8 @@ class OrdinaryTest {
 
     @Test
     void recognizesAnIdleThreadByItsStack() throws Exception {
-        Thread idle = Thread.ofPlatform().daemon().start(() -> LockSupport.parkNanos(Long.MAX_VALUE / 4));
+        Thread idle = new Thread(() -> LockSupport.parkNanos(Long.MAX_VALUE / 4));
+        idle.start();
         while (idle.getState() != Thread.State.TIMED_WAITING) {
             Thread.sleep(1);
         }

@@ -22,6 +22,12 @@ class WrongTest {
     }
 
     @Test
+    void throwsAfterMeasuringTime() {
+        long start = System.nanoTime();
+        Integer.parseInt("after " + (System.nanoTime() - start));
+    }
+
+    @Test
     void readsAMissingFile() throws Exception {
         Files.readString(Path.of("../../missing.txt"));
     }
