@@ -33,10 +33,10 @@
   </plugins></pluginManagement><plugins>
     <!-- This check would refuse the results of an earlier sweep. -->
     <plugin>
-      <groupId>org.apache.rat</groupId><artifactId>apache-rat-plugin</artifactId><version>0.18</version>
+      <groupId>org.apache.rat</groupId><artifactId>apache-rat-plugin</artifactId><version>0.16.1</version>
       <inherited>false</inherited>
       <executions><execution><phase>validate</phase><goals><goal>check</goal></goals></execution></executions>
-      <configuration><inputExcludes><exclude>**/*.xml</exclude></inputExcludes></configuration>
+      <configuration><includes><include>sim-results/**</include></includes></configuration>
     </plugin>
   </plugins></build>
 </project>

@@ -5,7 +5,7 @@ use std::fs;
 use serde_json::{Value, json};
 
 use super::{project, results};
-use crate::support::program::printed;
+use crate::support::program::{printed, shell};
 
 #[test]
 fn with_a_baseline_only_new_failures_fail() {
@@ -52,4 +52,18 @@ fn a_test_for_which_no_seed_has_run_has_not_passed() {
     assert_eq!(verdicts, ["not_run", "always_fails", "not_run"]);
     let told = printed(&folder, &format!("{sweep} --time-limit 1ms --baseline sim-results/junit"), 3);
     assert!(told.contains("#hasATightTimeout has not run, because the sweep was cut short"), "{told}");
+}
+
+#[test]
+fn a_long_class_path_stays_out_of_the_replay_line() {
+    let folder = project("junit-class-path");
+    let goal = "org.apache.maven.plugins:maven-dependency-plugin:3.6.1:build-classpath";
+    shell(&folder, &format!("mvn --quiet test-compile {goal} -Dmdep.outputFile=jars"));
+    let jars = fs::read_to_string(folder.join("jars")).expect("a class path");
+    let line =
+        format!("junit #beginsWith[2] --seeds 0 --no-shrink --class-path target/test-classes:target/classes:{jars}");
+    let told = printed(&folder, &line, 1);
+    let replay = told.lines().find_map(|line| line.strip_prefix("replay: ")).expect("a replay line");
+    assert!(!replay.contains(".jar"), "{replay}");
+    shell(&folder, &format!("{replay} --output-format json | grep '\"verdict\": \"violated\"'"));
 }

@@ -102,6 +102,7 @@ public final class Monitors {
         }
         fiber.monitors.awaited = object;
         fiber.expect(Wait.Kind.SIGNAL, object);
+        fiber.waiting.hasTimeout = millis != 0;
         process.monitors.waiting.add(fiber);
         long end = millis == 0 ? Fiber.NEVER : process.scheduler.deadline(millis);
         boolean isNotified;

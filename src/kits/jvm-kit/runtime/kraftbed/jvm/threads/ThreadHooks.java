@@ -62,7 +62,8 @@ public final class ThreadHooks {
         if (fiber.monitors.wanted != null) {
             return Thread.State.BLOCKED;
         }
-        return fiber.deadline == Fiber.NEVER ? Thread.State.WAITING : Thread.State.TIMED_WAITING;
+        boolean isTimed = fiber.deadline != Fiber.NEVER || fiber.waiting.hasTimeout;
+        return isTimed ? Thread.State.TIMED_WAITING : Thread.State.WAITING;
     }
 
     @Hook(value = "java/lang/Thread.asyncGetStackTrace", when = "isSimulated")
@@ -138,6 +139,7 @@ public final class ThreadHooks {
     @Hook("jdk/internal/misc/Unsafe.park")
     public static void park(Object unsafe, boolean isAbsolute, long time) {
         Sim.fiber.expect(Wait.Kind.SIGNAL, LockSupport.getBlocker(Sim.fiber.thread));
+        Sim.fiber.waiting.hasTimeout = time != 0;
         awaitPermit(isAbsolute, time);
     }
 
