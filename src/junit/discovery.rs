@@ -26,6 +26,8 @@ pub(crate) struct Found {
     pub unreadable: BTreeMap<String, String>,
     /// The reason why the build leaves out each of these tests, by name.
     pub left_out: BTreeMap<String, String>,
+    /// The class and the method of each test that the build leaves out, and that a pattern selects nevertheless.
+    pub forced: BTreeSet<(String, String)>,
     /// A sentence for each setting of an engine that kraftbed cannot follow.
     pub unfollowed: BTreeSet<String>,
     /// The patterns that have matched a test, for [`Selection::unmatched`].
@@ -128,14 +130,17 @@ impl Choice<'_> {
             let reasons = named.entrances.iter().map(|entrance| self.build.by_file(entrance, Some(method)));
             reasons.reduce(|first, other| other.and(first)).flatten().or(self.build.by_name(class, Some(method)))
         };
+        let mut is_forced = by_files().is_some();
         let by_files = (force == Force::FollowsBuild).then(by_files).flatten();
         let mut left_out = None;
         let tests = named.tests(&all, |leaf| {
             let has_tags = self.tags.is_empty() || self.tags.iter().any(|it| leaf.tags.contains(it));
             let reason = by_files.clone().or_else(|| self.reason_against(leaf, force));
+            is_forced |= reason.is_none() && self.reason_against(leaf, Force::FollowsBuild).is_some();
             left_out = left_out.take().or(reason.clone().filter(|_| has_tags));
             has_tags && reason.is_none()
         });
+        found.forced.extend((is_forced && !tests.is_empty()).then(|| (class.clone(), method.clone())));
         // The build may leave out only some overloads of a method.
         let name = all.name() + if tests.is_empty() { "" } else { "(…)" };
         found.left_out.extend(left_out.map(|reason| (name, reason)));

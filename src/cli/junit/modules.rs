@@ -45,7 +45,7 @@ impl Selected {
             selected.modules.push((jvm, found));
         }
         selected.unfollowed.iter().for_each(remark);
-        selected.forget_left_out_that_run();
+        selected.divide_among_executions();
         if let Some(pattern) = selection.unmatched(&matched).filter(|_| selected.unreadable().next().is_none()) {
             let advice = missing_tests.as_deref().unwrap_or("--list without a pattern names all tests");
             return Err(format!("no test matches \"{pattern}\"; {advice}").into());
@@ -54,7 +54,16 @@ impl Selected {
     }
 
     /// A build may divide the tests of one folder among several executions, of which each leaves out the others' tests.
-    fn forget_left_out_that_run(&mut self) {
+    /// Such a test does not count as left out, and no pattern runs the test with the settings of another execution.
+    fn divide_among_executions(&mut self) {
+        let key = |test: &Test| (folder_of(&test.module).to_owned(), (test.class.clone(), test.method.clone()));
+        let mut of_build = BTreeSet::new();
+        for (_, Found { tests, forced, .. }) in &self.modules {
+            of_build.extend(tests.iter().map(key).filter(|(_, name)| !forced.contains(name)));
+        }
+        for (_, Found { tests, forced, .. }) in &mut self.modules {
+            tests.retain(|test| !(forced.contains(&key(test).1) && of_build.contains(&key(test))));
+        }
         let mut running = BTreeSet::new();
         for Test { module, class, method, .. } in self.tests() {
             let siblings = self.programs.keys().filter(|it| *it != module && folder_of(it) == folder_of(module));

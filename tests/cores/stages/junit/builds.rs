@@ -24,8 +24,8 @@ fn a_reactor_runs_with_the_settings_of_surefire_and_is_built_again_only_after_a_
     assert!(!told.contains("hush") && !told.contains("-Ddepot"), "{told}");
     shell(&top, "test -z \"$(grep -r hush sim-results report.xml)\"; test ! -e app/target/surefire-reports");
 
-    // Under a time limit, no module takes all the time.
-    printed(&top, "junit app:#hasOptions base: --seeds 100000000 --time-limit 60s --complete --jobs 1", 7);
+    // Under a time limit, no module takes all the time. The other execution would fail `hasOptions`.
+    printed(&top, "junit #hasOptions ShelfTest --seeds 100000000 --time-limit 60s --complete --jobs 1", 7);
 
     let replay = "junit app:SettingsTest#hasOptions --seed 0 --no-shrink";
     assert!(!printed(&top, replay, 0).contains("with Maven"));
