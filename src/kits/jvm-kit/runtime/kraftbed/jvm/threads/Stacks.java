@@ -57,9 +57,9 @@ public final class Stacks {
         int ofKit = (int) ofThread(stack)
             .takeWhile(frame -> frame.getClassName().matches("(kraftbed\\.jvm|jdk\\.internal\\.vm)\\..*")).count();
         StackTraceElement wait = ofKit == 0 ? null : NATIVE_WAITS.get(nameOf(stack[ofKit - 1]));
-        return Stream.concat(Stream.ofNullable(wait),
-            ofThread(stack).skip(ofKit).dropWhile(frame -> frame.getMethodName().endsWith(AddedMethods.SUFFIX)))
-            .toArray(StackTraceElement[]::new);
+        Stream<StackTraceElement> callers = ofThread(stack).skip(ofKit)
+            .dropWhile(frame -> wait != null && frame.getMethodName().endsWith(AddedMethods.SUFFIX));
+        return Stream.concat(Stream.ofNullable(wait), callers).toArray(StackTraceElement[]::new);
     }
 
     /** The method of the JDK that the program has called. */
