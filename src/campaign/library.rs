@@ -11,6 +11,7 @@ use std::path::{Path, PathBuf};
 use serde_json::Value;
 
 use crate::bundle;
+use crate::campaign::main_faults;
 use crate::campaign::store::files;
 use crate::check;
 use crate::encoding;
@@ -75,6 +76,10 @@ pub(crate) fn fit_to_cores(
     }
     let (mut without_observers, mut left_out, mut told) = (0, BTreeSet::new(), LeftOut::default());
     scenarios.retain(|named| {
+        if let Some(why) = main_faults::refusal(&named.scenario) {
+            told.scenarios.push(format!("{} is left out: {why}", named.path));
+            return false;
+        }
         if named.scenario.cores().next().is_none() {
             return true;
         }

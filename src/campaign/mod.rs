@@ -13,6 +13,7 @@ mod judged;
 pub(crate) mod keeper;
 pub mod known;
 pub mod library;
+pub(crate) mod main_faults;
 pub mod marks;
 pub(crate) mod ordered;
 pub(crate) mod release;

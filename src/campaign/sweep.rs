@@ -22,6 +22,7 @@ use crate::campaign::judged;
 use crate::campaign::known::met::LastRun;
 use crate::campaign::known::{FindingList, Tally};
 use crate::campaign::library::Named;
+use crate::campaign::main_faults;
 use crate::campaign::schedule::Schedule;
 use crate::campaign::store::files::WriteError;
 use crate::check::counter::Counter;
@@ -522,6 +523,7 @@ impl Sweep {
             *self.doses.entry(kind).or_default() += count;
             Counter::Fault.add(&mut self.exercised, kind.name(), *count);
         }
+        main_faults::count_run(&mut self.exercised, &named.scenario, outcome);
         count_pairs(&mut self.pairs, &outcome.faults().map(|(name, _)| name).collect());
         if let Some((first, second)) = *digests {
             self.nondeterminism.get_or_insert((outcome.scenario.clone(), outcome.seed, first, second));

@@ -29,6 +29,10 @@ pub(crate) enum Counter {
     Left,
     /// The times that a node has reached a limit.
     Limit,
+    /// The runs that had a kind of fault as their main fault.
+    MainFaultRuns,
+    /// The times that it took effect in those runs.
+    MainFaultTimes,
     /// The notes of replicas.
     Note,
     /// The checks of a property. The mark is absent if the property was switched off in every run.
@@ -102,6 +106,8 @@ impl Counter {
             Counter::Known => "known",
             Counter::Left => "left",
             Counter::Limit => "limit",
+            Counter::MainFaultRuns => "main_fault_runs",
+            Counter::MainFaultTimes => "main_fault_times",
             Counter::Note => "note",
             Counter::Checks => "property",
             Counter::RecoveryCut => "recovery_cut",

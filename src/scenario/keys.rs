@@ -42,6 +42,7 @@ pub const SCENARIO: &[&str] = &[
     "kept",
     "covers_within",
     "weight",
+    "main_fault",
     "power_loss",
     "decisions",
     "otherwise",

@@ -41,6 +41,7 @@ pub(crate) mod snapshot_keys;
 mod step_places;
 pub mod steps;
 pub mod swarm;
+pub(crate) mod sweep_keys;
 pub mod text;
 pub(crate) mod upgrade;
 mod voter_rules;

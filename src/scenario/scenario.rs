@@ -22,6 +22,7 @@ use crate::scenario::settings::{SETTINGS, Unit};
 use crate::scenario::snapshot_keys::SnapshotKeys;
 use crate::scenario::steps::ScriptReader;
 use crate::scenario::swarm::{ClusterTraits, read_faults};
+use crate::scenario::sweep_keys::{SweepKeys, Turns};
 use crate::scenario::upgrade::{Upgrade, WrittenUpgrade};
 use crate::scenario::workload::read_workload;
 use crate::scenario::{Fault, core_settings, keys, voter_rules};
@@ -42,10 +43,7 @@ pub struct Scenario {
     pub(crate) least: Plan,
     /// The most observers that a seed gives it.
     observers_most: u32,
-    /// The seed that the text pins.
-    seed: Option<u64>,
-    /// Its runs in each round of a sweep.
-    weight: u64,
+    sweep: SweepKeys,
     pub(crate) kept: Option<Kept>,
     /// The core of all nodes to which the text gives none.
     core: Option<String>,
@@ -79,9 +77,9 @@ impl Scenario {
             found: "text that is not JSON".into(),
             expected: format!("JSON ({})", error.rule),
         })?;
-        let (seed, weight) = read_seed_and_weight(&Reader { file, draws: Draws::Least, properties }, &root)?;
         let observers_most = read(&Reader { file, draws: Draws::Most, properties }, &root)?.observers;
         let mut least = read(&Reader { file, draws: Draws::Least, properties }, &root)?;
+        let sweep = SweepKeys::read(&Reader { file, draws: Draws::Least, properties }, &root, &least)?;
         let hash = Digest::of(text.as_bytes());
         least.hash = hash;
         core_settings::read(&Reader { file, draws: Draws::Least, properties }, &root)?;
@@ -95,8 +93,7 @@ impl Scenario {
             properties,
             least,
             observers_most,
-            seed,
-            weight,
+            sweep,
             kept,
             core: None,
             replaced_cores: BTreeMap::new(),
@@ -178,11 +175,12 @@ impl Scenario {
         self.overridden(plan)
     }
 
-    /// Whether a step injects this fault, or the scenario may need the random fault for the result that it expects.
+    /// Whether this fault is the main fault, a step injects it, or the scenario may need the random fault for the result that it expects.
     pub(crate) fn needs(&self, fault: Fault) -> bool {
         let plan = self.draw_with_all_faults("");
         let has_aim = plan.expect.violates.is_some() || plan.expect.leader_changes.is_some_and(|(least, _)| least > 0);
         plan.steps.iter().flat_map(|step| &step.actions).any(|action| action.injects(fault))
+            || self.main_fault() == Some(fault)
             || has_aim && plan.faults.contains_key(&fault)
     }
 
@@ -280,17 +278,22 @@ impl Scenario {
 
     /// The seed that it pins: it replaces the default 1, and a sweep runs the scenario once.
     pub fn seed(&self) -> Option<u64> {
-        self.seed
+        self.sweep.seed
     }
 
-    /// The number of its runs in each round of a sweep.
-    pub(crate) fn weight(&self) -> u64 {
-        if self.seed.is_some() { 1 } else { self.weight }
+    /// The kind of fault that it injects again and again, while other kinds are rare or absent.
+    pub(crate) fn main_fault(&self) -> Option<Fault> {
+        self.sweep.main_fault
+    }
+
+    /// The runs that a sweep gives it.
+    pub(crate) fn turns(&self) -> Turns {
+        self.sweep.turns
     }
 
     /// Gives it one run in each round, whatever the text says.
     pub(crate) fn ignore_weight(&mut self) {
-        self.weight = 1;
+        self.sweep.turns = Turns::Weight(1);
     }
 
     /// The number of its observers: least and most.
@@ -310,12 +313,12 @@ impl Scenario {
 
     /// After how many seeds a sweep demands that everything was reached. A scenario with a seed of its own has one run.
     pub fn covers_within(&self) -> u64 {
-        if self.seed.is_some() || self.kept.is_some() { 1 } else { self.least.covers_within }
+        if self.seed().is_some() || self.kept.is_some() { 1 } else { self.least.covers_within }
     }
 
     /// After how many runs a sweep counts a planted bug as missed. A scenario with a seed of its own has one run.
     pub fn catches_within(&self) -> u64 {
-        if self.seed.is_some() { 1 } else { self.least.expect.seeds_to_catch() }
+        if self.seed().is_some() { 1 } else { self.least.expect.seeds_to_catch() }
     }
 }
 
@@ -423,21 +426,6 @@ fn check_whole(reader: &Reader<'_>, object: &Object<'_>, plan: &Plan) -> Result<
         }
     }
     Ok(())
-}
-
-/// The two keys that a sweep reads before it draws anything.
-fn read_seed_and_weight(reader: &Reader<'_>, root: &Value) -> Result<(Option<u64>, u64), ScenarioError> {
-    let root = Node { path: String::new(), value: root };
-    let object = reader.object(&root, keys::SCENARIO)?;
-    let expected = "a whole number from 0 to 2^64 - 1; ranges are drawn from the seed, not the seed from them";
-    let number = |node: Node<'_>| {
-        node.as_number().or_else(|| node.as_text()?.parse().ok()).ok_or_else(|| reader.wrong(&node, expected))
-    };
-    let weight = optional(&object, "weight", 1, |node| {
-        let weight = node.as_number().filter(|weight| (1..=WEIGHT_MAX).contains(weight));
-        weight.ok_or_else(|| reader.wrong(node, format!("a whole number from 1 to {WEIGHT_MAX}")))
-    })?;
-    Ok((object.get("seed").map(number).transpose()?, weight))
 }
 
 fn read_about(reader: &Reader<'_>, object: &Object<'_>) -> Result<String, ScenarioError> {
@@ -588,8 +576,6 @@ pub const NODES_MAX: u32 = 16;
 pub const VOTERS_MAX: u64 = 9;
 
 const OBSERVERS_MAX: u64 = 16;
-
-const WEIGHT_MAX: u64 = 1_000;
 
 /// The number of seeds whose plans show the faults that need more voters than the fewest, or datagrams.
 const SEEDS_FOR_FAULTS: u64 = 32;

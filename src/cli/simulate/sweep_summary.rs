@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use crate::campaign::store::{evidence, files};
 use crate::campaign::sweep::plan_for;
-use crate::campaign::{Failure, Named, Sweep, SweepSettings, coverage, shared_state};
+use crate::campaign::{Failure, Named, Sweep, SweepSettings, coverage, main_faults, shared_state};
 use crate::check;
 use crate::cli::shared::detail::Detail;
 use crate::cli::shared::stdout::{Unwritten, say, say_folded, say_lines};
@@ -194,6 +194,9 @@ fn say_details(result: &Sweep, options: &SweepSettings, cpu: Duration) -> Result
     let doses: Vec<String> =
         fault_counts(&result.doses, &result.exercised).map(|(name, count)| format!("{name} {count}")).collect();
     say_folded(format_args!("faults: {}", if doses.is_empty() { "none".to_owned() } else { doses.join(", ") }))?;
+    if options.scenarios.iter().any(|named| named.scenario.main_fault().is_some()) {
+        main_faults::lines(&result.exercised).into_iter().try_for_each(say_folded)?;
+    }
     [show::stops, show::snapshots, show::voters]
         .iter()
         .filter_map(|line| line(&result.exercised))
