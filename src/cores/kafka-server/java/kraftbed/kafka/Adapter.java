@@ -4,11 +4,14 @@ import com.github.luben.zstd.util.Native;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.util.List;
+import kraftbed.kafka.causes.RefusedLogins;
 import kraftbed.kafka.checks.Calls;
 import kraftbed.kafka.checks.Durability;
 import kraftbed.kafka.checks.Exceptions;
+import kraftbed.kafka.checks.Limits;
 import kraftbed.kafka.checks.Metadata;
 import kraftbed.kafka.checks.Responses;
+import kraftbed.kafka.checks.Stalls;
 import kraftbed.kafka.checks.SyncedRecords;
 import kraftbed.kafka.checks.Traffic;
 import kraftbed.kafka.clients.Client;
@@ -17,6 +20,7 @@ import kraftbed.kafka.common.release.Release;
 import kraftbed.kafka.common.story.Requests;
 import kraftbed.kafka.settings.Catalog;
 import kraftbed.kafka.settings.Configuration;
+import kraftbed.kafka.settings.Limit;
 import kraftbed.kit.Core;
 import net.jpountz.lz4.LZ4Factory;
 import net.jpountz.xxhash.XXHashFactory;
@@ -36,10 +40,12 @@ public final class Adapter {
         loadCodecs();
         // Their assertions must be declared before the first run.
         for (Class<?> check : List.of(Durability.class, Metadata.class, Exceptions.class, SyncedRecords.class,
-            Responses.class)) {
+            Responses.class, Limits.class, Stalls.class, RefusedLogins.class)) {
             Class.forName(check.getName());
         }
         Traffic.declare();
+        Responses.declare();
+        Limit.declare();
         Calls.declare();
         Catalog catalog = new Catalog();
         Core core = new Core("kafka-server", Release.VERSION).feature("fixed_observers").feature("topics")

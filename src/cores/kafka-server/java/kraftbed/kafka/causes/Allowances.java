@@ -7,12 +7,14 @@ import static kraftbed.kafka.causes.Allowance.logged;
 import static kraftbed.kafka.causes.Allowance.response;
 import static kraftbed.kafka.causes.Allowance.server;
 import static kraftbed.kafka.causes.Allowance.thrown;
+import static kraftbed.kafka.causes.Causes.ANY_DELETION;
 import static kraftbed.kafka.causes.Causes.ANY_MOVE;
 import static kraftbed.kafka.causes.Causes.BUSY_TRANSACTION;
 import static kraftbed.kafka.causes.Causes.CLIENT_OF_WORKLOAD;
 import static kraftbed.kafka.causes.Causes.CLOSE;
 import static kraftbed.kafka.causes.Causes.DELETED_PARTITION;
 import static kraftbed.kafka.causes.Causes.DISK;
+import static kraftbed.kafka.causes.Causes.EXCESSIVE_DEMAND;
 import static kraftbed.kafka.causes.Causes.FAILED_CALL;
 import static kraftbed.kafka.causes.Causes.FAULT;
 import static kraftbed.kafka.causes.Causes.FAULT_OF_SESSION;
@@ -22,20 +24,25 @@ import static kraftbed.kafka.causes.Causes.FIRST_JOIN;
 import static kraftbed.kafka.causes.Causes.FIRST_START;
 import static kraftbed.kafka.causes.Causes.FOLDER_MOVE;
 import static kraftbed.kafka.causes.Causes.FORBIDDEN;
+import static kraftbed.kafka.causes.Causes.FULL_GROUP;
 import static kraftbed.kafka.causes.Causes.INTERNAL_TOPIC;
 import static kraftbed.kafka.causes.Causes.IN_GROUP;
 import static kraftbed.kafka.causes.Causes.IN_TRANSACTION;
 import static kraftbed.kafka.causes.Causes.KNOWN_EXCEPTION;
 import static kraftbed.kafka.causes.Causes.LAGGING_REPLICA;
+import static kraftbed.kafka.causes.Causes.LARGE_COMMIT;
+import static kraftbed.kafka.causes.Causes.LARGE_RECORD;
 import static kraftbed.kafka.causes.Causes.LATE_CLOCK_OF_COORDINATOR;
 import static kraftbed.kafka.causes.Causes.LATE_CLOCK_OF_LEADER;
 import static kraftbed.kafka.causes.Causes.LEAVE;
 import static kraftbed.kafka.causes.Causes.LOSS;
+import static kraftbed.kafka.causes.Causes.LOST_REQUEST;
 import static kraftbed.kafka.causes.Causes.METADATA_LOG;
 import static kraftbed.kafka.causes.Causes.MISSING_PARTITION;
 import static kraftbed.kafka.causes.Causes.MOVE;
 import static kraftbed.kafka.causes.Causes.NEW_PARTITION;
 import static kraftbed.kafka.causes.Causes.NO_PRODUCER_IDS;
+import static kraftbed.kafka.causes.Causes.NO_RESET_POLICY;
 import static kraftbed.kafka.causes.Causes.NO_SECURITY;
 import static kraftbed.kafka.causes.Causes.OLD_TRANSACTION;
 import static kraftbed.kafka.causes.Causes.OTHER_CONTROLLER;
@@ -49,6 +56,7 @@ import static kraftbed.kafka.causes.Causes.RANDOM_CALL;
 import static kraftbed.kafka.causes.Causes.REBALANCE;
 import static kraftbed.kafka.causes.Causes.RECENT_FIRST_START;
 import static kraftbed.kafka.causes.Causes.RECENT_OWN_START;
+import static kraftbed.kafka.causes.Causes.REFUSED_LOGIN;
 import static kraftbed.kafka.causes.Causes.RESTART;
 import static kraftbed.kafka.causes.Causes.RETENTION;
 import static kraftbed.kafka.causes.Causes.RETRIES;
@@ -56,6 +64,8 @@ import static kraftbed.kafka.causes.Causes.RETRIES_OF_SHARE_STATE;
 import static kraftbed.kafka.causes.Causes.SAME_ANSWER;
 import static kraftbed.kafka.causes.Causes.SECOND_JOIN;
 import static kraftbed.kafka.causes.Causes.SHORT_TIMEOUT;
+import static kraftbed.kafka.causes.Causes.SLOW_FETCHES;
+import static kraftbed.kafka.causes.Causes.SLOW_MEMBER;
 import static kraftbed.kafka.causes.Causes.SPARE;
 import static kraftbed.kafka.causes.Causes.THROTTLING;
 import static kraftbed.kafka.causes.Causes.UNKNOWN_AT_OFFSET_FETCH;
@@ -73,6 +83,7 @@ import static kraftbed.kafka.causes.Causes.calledByAny;
 import static kraftbed.kafka.causes.Causes.drawn;
 import static kraftbed.kafka.causes.Causes.repair;
 import static kraftbed.kafka.causes.Causes.setting;
+import static kraftbed.kafka.causes.Causes.small;
 import static kraftbed.kafka.causes.Reach.BRIEF;
 import static kraftbed.kafka.causes.Reach.LONG;
 import static kraftbed.kafka.causes.Reach.UNTIL_NOTICED;
@@ -94,6 +105,7 @@ import static kraftbed.kafka.common.findings.Finding.UPGRADE_BEFORE_FIRST_GENERA
 
 import java.util.List;
 import java.util.stream.Stream;
+import kraftbed.kafka.settings.Limit;
 
 /**
  * All that the judge lets pass, each with its causes. The causes follow the descriptions of Kafka's error codes, and
@@ -180,7 +192,8 @@ final class Allowances {
         // The batches behind a refused one are out of order.
         server("Produce", OF_SEQUENCE + "|InvalidProducerEpoch", FAULT, FAILED_CALL, UNNOTICED_LOSS, DELETED_PARTITION,
             MOVE, setting("short_expiry"), answered(String.join("|", OF_LEADER, OF_TOPIC, OF_REPLICAS,
-                "ConcurrentTransactions|OperationNotAttempted|InvalidTxnState|TransactionAbortable"), BRIEF)),
+                "ConcurrentTransactions|OperationNotAttempted|InvalidTxnState|TransactionAbortable|RecordTooLarge"),
+                BRIEF)),
         server("Produce", OF_SEQUENCE, IN_TRANSACTION.andAnyOf(FENCING, OLD_TRANSACTION)),
         server("WriteTxnMarkers", "InvalidProducerEpoch|TransactionCoordinatorFenced", FAULT, ANY_MOVE, SPARE),
         response("AddPartitionsToTxn", "OperationNotAttempted", UNKNOWN_PARTITION_IN_TRANSACTION),
@@ -192,11 +205,27 @@ final class Allowances {
         response("JoinGroup", "UnknownMemberId",
             answered("MemberIdRequired", BRIEF).and(drawn("offsets.retention.check.interval.ms"))),
         server(ANY, OF_GENERATION, REBALANCE),
-        server(ANY, OF_GENERATION + "|" + OF_MEMBER, IN_GROUP.andAnyOf(SPARE, CLOSE, FAULT, MOVE, LOSS)),
+        server(ANY, OF_GENERATION + "|" + OF_MEMBER, IN_GROUP.andAnyOf(SPARE, CLOSE, FAULT, MOVE, LOSS, SLOW_MEMBER,
+            called("Consumer.unsubscribe", BRIEF))),
         server(ANY, OF_INSTANCE, setting("static_members").andAnyOf(LEAVE, SPARE, FAULT, MOVE)),
         server("Share(Fetch|Acknowledge)", "ShareSessionNotFound|InvalidShareSessionEpoch|InvalidRecordState", FAULT,
             ANY_MOVE, LEAVE),
+        server("Share(Fetch|Acknowledge)", "InvalidRecordState", SLOW_MEMBER),
         server(".*Share.*", "FencedStateEpoch", REBALANCE, FAULT, MOVE, SPARE));
+
+    /** A server refuses what is beyond a limit, and the client passes the refusal on. */
+    private static final List<Allowance> OF_LIMITS = List.of(
+        response("Produce", "RecordTooLarge", EXCESSIVE_DEMAND),
+        response("OffsetCommit", "OffsetMetadataTooLarge", EXCESSIVE_DEMAND),
+        response("OffsetCommit", "InvalidCommitOffsetSize", LARGE_COMMIT),
+        response("JoinGroup", "InvalidSessionTimeout", EXCESSIVE_DEMAND),
+        response("InitProducerId", "InvalidTxnTimeout", EXCESSIVE_DEMAND),
+        response("JoinGroup|ConsumerGroupHeartbeat", "GroupMaxSizeReached", FULL_GROUP),
+        client(TRANSACTION, "RecordTooLarge", LARGE_RECORD),
+        client("Producer.initTransactions", "Kafka", answered("InvalidTxnTimeout", BRIEF)),
+        client("Consumer.commit.*", "OffsetMetadataTooLarge|InvalidCommitOffsetSize", SAME_ANSWER),
+        client("Consumer\\..*", "InvalidSessionTimeout|GroupMaxSizeReached", SAME_ANSWER),
+        client("Consumer.poll", "NoOffsetForPartition", NO_RESET_POLICY));
 
     /** The operator does not ask whether a change is possible, or whether an object exists. */
     private static final List<Allowance> OF_OPERATOR = List.of(
@@ -221,6 +250,7 @@ final class Allowances {
         server(".*DelegationToken", "DelegationTokenNotFound|DelegationTokenExpired", RANDOM_CALL),
         response(ANY, "TopicAuthorization", FORBIDDEN),
         response("SaslAuthenticate", "SaslAuthentication", RANDOM_CALL),
+        Allowance.of("SaslAuthentication", it -> it.site != Incident.Site.DEATH_OF_THREAD, REFUSED_LOGIN),
         response(".*Telemetry.*", "UnknownSubscriptionId|ThrottlingQuotaExceeded", FAULT, CLOSE, WRONG_CLOCK));
 
     /** Exceptions without an error code. */
@@ -249,6 +279,7 @@ final class Allowances {
         client("Consumer.(commit.*|position)", "Timeout", REBALANCE),
         // The kit interrupts an operation of the workload at the operation's timeout.
         client(ANY, "Interrupted|Interrupt", FAULT, RETRIES, THROTTLING),
+        client(".*\\.close", "Interrupted|Interrupt", RANDOM_CALL),
         client(ALL_BUT_POLL, "Disconnect|Network", FAULT),
         client("Admin.deleteRecords", "Timeout|Disconnect", DELETED_PARTITION, FOLDER_MOVE),
         client(ANY, "UnknownServer", SAME_ANSWER),
@@ -286,7 +317,16 @@ final class Allowances {
         check(Exemption.LATE_CLEANING, LATE_CLOCK_OF_LEADER),
         // Only the newer protocols space their assignments by the wall clock.
         check(Exemption.UNSETTLED_GROUP, LATE_CLOCK_OF_COORDINATOR.and(setting("consumer_protocol"))),
+        // An expelled member learns of its loss later. A topic that is created again has other partitions.
+        check(Exemption.SECOND_OWNER, FAULT, MOVE, LOSS, SLOW_MEMBER, DELETED_PARTITION),
+        check(Exemption.STARVED_MEMBER, LOSS),
+        // A former leader may answer.
+        check(Exemption.OLD_END_OF_LOG, MOVE, UNNOTICED_LOSS),
+        check(Exemption.STALLED_CALL, CLOSE, THROTTLING, LOST_REQUEST, REBALANCE, SPARE, SLOW_FETCHES,
+            IN_TRANSACTION.andAnyOf(FAILED_CALL, ANY_DELETION)),
+        check(Exemption.SLOW_REPLICA, SLOW_FETCHES),
         check(Exemption.WRONG_SHARE, LOSS),
+        check(Exemption.SPENT_DELIVERIES, small(Limit.DELIVERIES).andAnyOf(FAULT, MOVE, LEAVE)),
         check(Exemption.IDLE_SHARE_GROUP, LATE_CLOCK_OF_COORDINATOR),
         check(Exemption.WRONG_SEARCH_BY_TIME, LOSS),
         check(Exemption.LOST_SYNCED_RECORDS, OWN_DAMAGE));
@@ -328,6 +368,6 @@ final class Allowances {
     /** The rows about this error at this place. A known defect comes last, so that only a needed excuse is reported. */
     static Stream<Allowance> of(Incident incident) {
         return Stream.of(OF_PARTITIONS, OF_CONTROLLERS, OF_TRANSACTIONS, OF_GROUPS, OF_OPERATOR, OF_LOG, OF_CLIENTS,
-            OF_CHECKS, OF_FINDINGS).flatMap(List::stream).filter(row -> row.isAbout().test(incident));
+            OF_LIMITS, OF_CHECKS, OF_FINDINGS).flatMap(List::stream).filter(row -> row.isAbout().test(incident));
     }
 }

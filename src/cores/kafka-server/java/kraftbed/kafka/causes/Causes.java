@@ -13,6 +13,7 @@ import kraftbed.kafka.common.findings.Finding;
 import kraftbed.kafka.findings.OfCoordinatorLoads;
 import kraftbed.kafka.settings.Configuration;
 import kraftbed.kafka.settings.Draws;
+import kraftbed.kafka.settings.Limit;
 import kraftbed.kafka.settings.Part;
 import kraftbed.kafka.settings.Security;
 import kraftbed.kafka.settings.Times;
@@ -21,6 +22,7 @@ import kraftbed.kit.Subject;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.message.JoinGroupRequestData;
+import org.apache.kafka.common.message.OffsetCommitRequestData;
 
 /** The causes that {@link Allowances} names: faults, settings, calls of the workload, and their visible effects. */
 final class Causes {
@@ -45,6 +47,10 @@ final class Causes {
     static final Cause WRONG_CLOCK = fault("a wrong clock", Incident::machines, LONG, Faults.Kind.WRONG_CLOCK);
     static final Cause LATE_CLOCK_OF_LEADER = lateClock(it -> List.of(it.scope.partition()));
     static final Cause LATE_CLOCK_OF_COORDINATOR = lateClock(Incident::coordinatorPartitions);
+    static final Cause REFUSED_LOGIN =
+        fact("a refused password", Fact.REFUSED_LOGIN, "", (it, server) -> true, UNTIL_NOTICED);
+    static final Cause LOST_REQUEST =
+        fact("a connection that has expired", Fact.LOST_REQUEST, "", (it, machine) -> true, BRIEF);
     static final Cause LOSS = ofPartition("a lawful loss of records", Fact.LOSS, LONG);
     static final Cause UNNOTICED_LOSS = ofPartition("a lawful loss of records", Fact.LOSS, UNTIL_NOTICED);
 
@@ -58,6 +64,8 @@ final class Causes {
     static final Cause NEW_PARTITION = ofPartition("a new partition", Fact.NEW_PARTITION, BRIEF);
     static final Cause MISSING_PARTITION = new Cause("the partition does not exist", Causes::lacksPartition);
     static final Cause DELETED_PARTITION = ofPartition("a deleted topic", Fact.DELETED_PARTITION, UNTIL_NOTICED);
+    static final Cause ANY_DELETION =
+        fact("a deleted topic", Fact.DELETED_PARTITION, "", (it, partition) -> true, UNTIL_NOTICED);
     static final Cause MOVE = ofPartition("a new leader or new replicas", Fact.MOVED_PARTITION, LONG);
     static final Cause UNNOTICED_MOVE =
         ofPartition("a new leader or new replicas", Fact.MOVED_PARTITION, UNTIL_NOTICED);
@@ -65,7 +73,7 @@ final class Causes {
         fact("a new leader or new replicas", Fact.MOVED_PARTITION, "", (it, partition) -> true, LONG);
     static final Cause LAGGING_REPLICA = ofPartition("a replica that is not in sync", Fact.LAGGING_REPLICA, BRIEF);
     static final Cause RETENTION = new Cause("a topic that deletes records", it ->
-        Names.SHARE_STATE.equals(it.scope.topic())
+        Names.SHARE_STATE.equals(it.scope.topic()) || ofPartition("", Fact.SHORT_RETENTION, LONG).isPresent().test(it)
         || !it.node.isOn("compaction") && (it.site == Incident.Site.LOG || Names.CLEANED.equals(it.scope.topic())));
     static final Cause WATERMARK_IN_GAP =
         new Cause("a high watermark in a gap of a compacted log", it -> OfCoordinatorLoads.hasWatermarkInGap());
@@ -74,6 +82,14 @@ final class Causes {
 
     // Settings.
     static final Cause FEW_REMOTE_READS = setting("tiered_storage").and(drawn("remote.log.reader.max.pending.tasks"));
+    /** Each fetch of a follower then waits for its whole time. */
+    static final Cause SLOW_FETCHES = drawn("replica.fetch.min.bytes");
+    static final Cause EXCESSIVE_DEMAND = new Cause("a request beyond the limit",
+        it -> Demand.of(it.request).anyMatch(demand -> demand.isExcessive() && demand.concerns(it.scope)));
+    static final Cause LARGE_COMMIT = new Cause("offsets beyond message.max.bytes",
+        it -> it.request instanceof OffsetCommitRequestData commit && Demand.mayFillBatch(commit));
+    static final Cause LARGE_RECORD = ofClient("a record beyond a limit", Fact.LARGE_RECORD, "", UNTIL_NOTICED);
+    static final Cause NO_RESET_POLICY = ofClient("auto.offset.reset=none", Fact.NO_RESET_POLICY, "", BRIEF);
 
     // The calls of the workload.
     static final Cause RANDOM_CALL =
@@ -88,7 +104,7 @@ final class Causes {
         new Cause("a topic that an ACL denies", it -> Names.FORBIDDEN.equals(it.scope.topic()));
     static final Cause NO_SECURITY = new Cause("servers without authentication", it -> !Security.isOn(it.node));
     static final Cause INTERNAL_TOPIC = new Cause("an internal topic, which several brokers create",
-        it -> String.valueOf(it.scope.topic()).startsWith("__"));
+        it -> Names.isInternal(String.valueOf(it.scope.topic())));
     static final Cause FOLDER_MOVE = calledByAny("Admin.alterReplicaLogDirs").and(setting("two_log_folders"));
     static final Cause VOTER_CHANGE = calledByAny("Admin.addRaftVoter|Admin.removeRaftVoter")
         .and(new Cause("changes of voters", it -> Configuration.changesVoters(it.node)));
@@ -107,10 +123,15 @@ final class Causes {
         .and(new Cause("a request that waits for a rebalance", it -> it.place.matches("(Join|Sync)Group")));
     static final Cause LEAVE = fact("a member that leaves the group", Fact.CALL,
         "Consumer.close|Consumer.unsubscribe|ShareConsumer.close|ShareConsumer.unsubscribe", Causes::isGroup, LONG);
+    static final Cause SLOW_MEMBER = ofClient("a member that polls too rarely", Fact.SLOW_MEMBER, "", LONG);
+    static final Cause FULL_GROUP = Cause.anyOf("a group that has reached its limit", full(Limit.CLASSIC_GROUP),
+        full(Limit.CONSUMER_GROUP));
     static final Cause REBALANCE = Cause.anyOf("a change of the group's members or partitions", LEAVE,
+        fact("", Fact.SLOW_MEMBER, "", Causes::isGroup, LONG),
         fact("", Fact.JOIN, "", Causes::isGroup, LONG),
         fact("", Fact.CALL, "Consumer.subscribe|ShareConsumer.subscribe", Causes::isGroup, LONG),
-        calledByAny("Admin.createPartitions"));
+        calledByAny("Admin.createPartitions"), calledByAny("Admin.createTopics|Admin.deleteTopics")
+            .and(new Cause("", it -> it.concerns(Subject.group(Names.SUBSCRIBERS), Scope::group))));
     static final Cause IN_GROUP =
         new Cause("a group", it -> it.site == Incident.Site.LOG || it.scope.group() != null);
     static final Cause IN_TRANSACTION =
@@ -156,6 +177,16 @@ final class Causes {
             it -> Draws.ofCluster(it.node).draw(Part.SERVER).containsKey(setting));
     }
 
+    static Cause small(Limit limit) {
+        return new Cause("a small " + limit, it -> limit.drawn().isPresent());
+    }
+
+    /** A member that has not left in order, or that has joined twice, counts until its session ends. */
+    private static Cause full(Limit limit) {
+        return small(limit).andAnyOf(FAULT, MOVE, LEAVE, new Cause("", it ->
+            limit.isExceededBy(Timeline.count(Fact.MEMBER, String.valueOf(it.scope.group()), LONG.sinceMs(it)))));
+    }
+
     /** A server logs the repair's exception a moment after the repair, and answers a request that began before. */
     static Cause repair(Finding finding) {
         return new Cause("the repair of " + finding.name().toLowerCase() + " in this server",
@@ -184,7 +215,8 @@ final class Causes {
     private static Cause disturbance(String words, Reach reach) {
         return Cause.anyOf(words, fault("", Incident::machines, reach, Faults.Kind.STOP, Faults.Kind.NETWORK,
             Faults.Kind.DELAY, Faults.Kind.DISK, Faults.Kind.CLOCK_STEP),
-            fact("", Fact.LOST_REQUEST, "", (it, machine) -> it.machines().anyMatch(machine.name()::equals), reach));
+            fact("", Fact.LOST_REQUEST, "", Causes::isMachine, reach),
+            fact("", Fact.REFUSED_LOGIN, "", Causes::isMachine, reach));
     }
 
     private static Cause fault(String words, Function<Incident, Stream<Integer>> machines, Reach reach,
@@ -218,6 +250,10 @@ final class Causes {
             .filter(topic -> !topic.equals(Topic.CLUSTER_METADATA_TOPIC_NAME))
             .map(topic -> new TopicPartition(topic, Objects.requireNonNullElse(it.scope.index(), 0)));
         return Stream.concat(own, it.coordinatorPartitions().stream()).map(Leaders::replicasOf).anyMatch(List::isEmpty);
+    }
+
+    private static boolean isMachine(Incident it, Subject machine) {
+        return it.machines().anyMatch(machine.name()::equals);
     }
 
     private static boolean isGroup(Incident it, Subject group) {

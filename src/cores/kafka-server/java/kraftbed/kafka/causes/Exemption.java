@@ -10,8 +10,20 @@ public enum Exemption {
     /** Retention or compaction leaves a record in a partition. */
     LATE_CLEANING,
     UNSETTLED_GROUP,
+    /** A member gets a partition that another member has not given up. */
+    SECOND_OWNER,
+    /** A member does not get the next committed record of its partition. */
+    STARVED_MEMBER,
+    /** A reset to the latest offset finds an offset below a record that has been read. */
+    OLD_END_OF_LOG,
+    /** A call times out in a cluster that can serve the call. */
+    STALLED_CALL,
+    /** A healthy replica does not catch up with a healthy leader. */
+    SLOW_REPLICA,
     /** A share group does not get a record, or gets a record again. */
     WRONG_SHARE,
+    /** Each delivery of a record has been lost on its way to the application. */
+    SPENT_DELIVERIES,
     /** The members of a share group get no partitions. */
     IDLE_SHARE_GROUP,
     WRONG_SEARCH_BY_TIME,

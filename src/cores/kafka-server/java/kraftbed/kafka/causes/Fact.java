@@ -14,6 +14,14 @@ public enum Fact {
     REFUSED_REQUEST,
     /** A server has told a client to wait for its quota. */
     THROTTLING,
+    /** A producer is given a record that is beyond a limit, or nearly so. */
+    LARGE_RECORD,
+    /** A consumer has {@code auto.offset.reset=none}. */
+    NO_RESET_POLICY,
+    /** A member lets about {@code max.poll.interval.ms} pass without a poll, or keeps records beyond their lock. */
+    SLOW_MEMBER,
+    /** A consumer is in use. The entry has the name of the consumer's group. */
+    MEMBER,
     /** A member has asked to join a classic group. */
     JOIN,
     /** A transactional id has got its epoch, or has ended a transaction. */
@@ -28,6 +36,16 @@ public enum Fact {
     EXPIRED_CONNECTION,
     /** A machine has lost a request at such a time. */
     LOST_REQUEST,
+    /** A server has refused a right password. */
+    REFUSED_LOGIN,
+    /** A request between this host and another one has arrived. */
+    CONTACT,
+    /** The operator has given the partition's topic a short retention. */
+    SHORT_RETENTION,
+    /** A topic or the cluster has got another {@code min.insync.replicas}. */
+    CHANGED_MIN_IN_SYNC,
+    /** A partition is new, or has got another leader, other replicas, or other replicas in sync. */
+    CHANGED_PARTITION,
     NEW_PARTITION,
     DELETED_PARTITION,
     /** A partition has got another leader, or other replicas. */
@@ -42,7 +60,8 @@ public enum Fact {
     /** In an upgrade, each release has its own JVM. Only the JVM in which such a fact happens sees the fact. */
     boolean mayBeUnseenBy(Incident.Site site) {
         return switch (this) {
-            case CALL, RANDOM_CALL, FAILED_CALL -> site == Incident.Site.RESPONSE || site == Incident.Site.LOG;
+            case CALL, RANDOM_CALL, FAILED_CALL, SLOW_MEMBER, SHORT_RETENTION ->
+                site == Incident.Site.RESPONSE || site == Incident.Site.LOG;
             case ERROR, REFUSED_REQUEST -> true;
             case THROTTLING, JOIN, NEW_PARTITION, MOVED_PARTITION -> site == Incident.Site.CALL;
             default -> false;

@@ -2,7 +2,11 @@ package kraftbed.kafka.causes;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import kraftbed.kit.Around;
 import kraftbed.kit.Invocation;
 import kraftbed.kit.Node;
@@ -10,6 +14,7 @@ import kraftbed.kit.Subject;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.internals.Topic;
+import org.apache.kafka.common.metadata.ConfigRecord;
 import org.apache.kafka.common.metadata.PartitionChangeRecord;
 import org.apache.kafka.common.metadata.RemoveTopicRecord;
 import org.apache.kafka.image.MetadataImage;
@@ -48,7 +53,10 @@ public final class Leaders {
             Subject partition = Subject.partition(new TopicPartition(nameOf(change.topicId()), change.partitionId()));
             if (isMoved || change.isr() != null) {
                 Timeline.note(isMoved ? Fact.MOVED_PARTITION : Fact.LAGGING_REPLICA, partition);
+                Timeline.note(Fact.CHANGED_PARTITION, partition);
             }
+        } else if (call.arguments()[0] instanceof ConfigRecord setting && setting.name().equals(Promises.MIN_IN_SYNC)) {
+            Timeline.note(Fact.CHANGED_MIN_IN_SYNC, new Subject("resource", setting.resourceName()));
         } else if (call.arguments()[0] instanceof RemoveTopicRecord removal) {
             Optional.ofNullable(ofRun().image.topics().getTopic(removal.topicId())).ifPresent(Leaders::onDeleted);
         }
@@ -75,6 +83,36 @@ public final class Leaders {
             : found == null ? topic.toString() : found.name();
     }
 
+    public static Optional<PartitionRegistration> find(TopicPartition partition) {
+        return Optional.ofNullable(image().topics().getTopic(partition.topic()))
+            .map(topic -> topic.partitions().get(partition.partition()));
+    }
+
+    /** The number of partitions of each topic. */
+    public static Map<String, Integer> partitionCounts() {
+        Map<String, Integer> all = new TreeMap<>();
+        image().topics().topicsByName().forEach((name, topic) -> all.put(name, topic.partitions().size()));
+        return all;
+    }
+
+    public static Stream<TopicPartition> partitions() {
+        return partitionCounts().entrySet().stream().flatMap(topic ->
+            IntStream.range(0, topic.getValue()).mapToObj(index -> new TopicPartition(topic.getKey(), index)));
+    }
+
+    /** Whether the calling leader must have known at this true time that too few replicas are in sync. */
+    public static boolean lacksReplicas(TopicPartition partition, long sinceMs) {
+        Health health = new Health(sinceMs - Reach.BRIEF.ms());
+        return find(partition).filter(it -> it.isr.length < it.replicas.length
+            && it.isr.length < Promises.minInSync(image(), partition.topic(), it)).isPresent()
+            && health.isUnchanged(partition) && health.isHealthy(Node.current().id()) && health.hasQuorum()
+            && health.isHealthy(ofRun().controller);
+    }
+
+    static MetadataImage image() {
+        return ofRun().image;
+    }
+
     /** Null for a topic that does not exist. */
     static Uuid idOf(String topic) {
         TopicImage found = ofRun().image.topics().getTopic(topic);
@@ -95,6 +133,9 @@ public final class Leaders {
     }
 
     private static void follow(Subject partition, PartitionRegistration before, PartitionRegistration now) {
+        if (!now.equals(before)) {
+            Timeline.note(Fact.CHANGED_PARTITION, partition);
+        }
         if (before == null) {
             Timeline.note(Fact.NEW_PARTITION, partition);
         } else if (before.leaderEpoch != now.leaderEpoch || !Arrays.equals(before.replicas, now.replicas)) {
@@ -105,11 +146,6 @@ public final class Leaders {
         } else {
             Timeline.end(Fact.LAGGING_REPLICA, partition);
         }
-    }
-
-    private static Optional<PartitionRegistration> find(TopicPartition partition) {
-        return Optional.ofNullable(ofRun().image.topics().getTopic(partition.topic()))
-            .map(topic -> topic.partitions().get(partition.partition()));
     }
 
     private static Subject subject(TopicImage topic, int index) {

@@ -8,6 +8,8 @@ public final class Names {
     public static final String CLEANED = "cleaned";
     /** A topic that an ACL denies to the workload. */
     public static final String FORBIDDEN = "forbidden";
+    /** A group whose members subscribe to any topics. */
+    public static final String SUBSCRIBERS = "subscribers";
     /** The share group. */
     public static final String SHARERS = "sharers";
     /** A share group without members, which any call may change. */
@@ -15,4 +17,8 @@ public final class Names {
     static final String SHARE_STATE = "__share_group_state";
 
     private Names() { }
+
+    static boolean isInternal(String topic) {
+        return topic.startsWith("__");
+    }
 }

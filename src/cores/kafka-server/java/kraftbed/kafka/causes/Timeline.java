@@ -62,6 +62,11 @@ public final class Timeline {
             .anyMatch(it -> it.getValue() >= sinceMs && isConcerned.test(it.getKey()));
     }
 
+    /** The number of subjects of which the fact has held since this time. */
+    static long count(Fact fact, String name, long sinceMs) {
+        return entries(fact, name).values().stream().filter(it -> it >= sinceMs).count();
+    }
+
     /** Null for a client that is not of the workload. */
     static Integer machineOf(Subject client) {
         return ofRun().machines.get(client);

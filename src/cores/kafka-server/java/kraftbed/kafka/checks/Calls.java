@@ -35,6 +35,7 @@ import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ShareConsumer;
 import org.apache.kafka.clients.producer.Callback;
 import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.TimeoutException;
@@ -48,6 +49,8 @@ import org.apache.kafka.common.errors.TimeoutException;
 public final class Calls implements InvocationHandler {
     private static final Rule HAS_CAUSE = new Rule("each exception of a client has a cause");
     private static final Rule ENDS_IN_TIME = new Rule("a client's call ends within its timeout");
+    /** A call with time for fewer requests can spend all of them on a server that is away. */
+    private static final int TRIES_MIN = 3;
 
     private final Node machine = Node.current();
     private final Class<?> type;
@@ -110,11 +113,16 @@ public final class Calls implements InvocationHandler {
     public Object invoke(Object proxy, Method method, Object[] given) {
         Object[] arguments = given == null ? new Object[0] : given;
         checklist(type).use(method.getName());
+        if (scope.group() != null) {
+            Timeline.note(Fact.MEMBER, scope.group().toString(), Scope.NONE.withClient(settings.get("client.id")));
+        }
         long timeout = timeoutMs(method.getName(), arguments);
-        Ending returned = begin(method, timeout, Thread.currentThread());
+        Ending returned = begin(method, timeout, Thread.currentThread(), scope);
         Ending calledBack = null;
         if (arguments.length == 2 && arguments[1] instanceof Callback callback) {
-            Ending ending = calledBack = begin(method, timeout + setting("delivery.timeout.ms"), null);
+            var record = (ProducerRecord<?, ?>) arguments[0];
+            Scope target = scope.withTopic(record.topic()).withIndex(Objects.requireNonNullElse(record.partition(), 0));
+            Ending ending = calledBack = begin(method, timeout + setting("delivery.timeout.ms"), null, target);
             Thread caller = Thread.currentThread();
             arguments[1] = (Callback) (at, error) -> {
                 // A send that gets no metadata within its own short timeout calls back before it returns.
@@ -129,7 +137,7 @@ public final class Calls implements InvocationHandler {
         try {
             Object result = Internals.invoke(method, client, arguments);
             returned.accept(result, null);
-            futuresOf(result).forEach(future -> future.whenComplete(begin(method, timeout, null)));
+            futuresOf(result).forEach(future -> future.whenComplete(begin(method, timeout, null, scope)));
             return result;
         } catch (RuntimeException e) {
             Stream.of(returned, calledBack).filter(Objects::nonNull).forEach(ending -> ending.accept(null, e));
@@ -150,7 +158,7 @@ public final class Calls implements InvocationHandler {
     private interface Ending extends KafkaFuture.BiConsumer<Object, Throwable> { }
 
     /** {@code caller} is null for a call that goes on in the client's own threads, whose names end with its id. */
-    private Ending begin(Method method, long timeoutMs, Thread caller) {
+    private Ending begin(Method method, long timeoutMs, Thread caller, Scope target) {
         long number = machine.shared(OfRun.class, OfRun::new).count++;
         // A client notices the time only between two requests, and the simulated timers are late by up to an eighth.
         long slackMs = 2 * setting("request.timeout.ms") + setting("retry.backoff.max.ms") + timeoutMs / 4;
@@ -169,6 +177,10 @@ public final class Calls implements InvocationHandler {
             Timeline.note(Fact.CALL, name, scope);
             if (error != null) {
                 checkCause(call, decisive(error));
+                if (decisive(error) instanceof RetriableException
+                    && Timeline.nowMs() - beganMs >= TRIES_MIN * setting("request.timeout.ms")) {
+                    Stalls.onTimeout(name, target, beganMs);
+                }
             }
         };
     }
@@ -182,12 +194,8 @@ public final class Calls implements InvocationHandler {
 
     private void checkCause(Open call, Throwable thrown) {
         var incident = Incident.ofCall(call.method, thrown, scope, call.beganMs, Duration.ofMillis(call.timeoutMs));
-        if (incident.isAllowed()) {
-            HAS_CAUSE.holds();
-        } else {
-            HAS_CAUSE.breaksIn(call.method, scope,
-                call.client + " gets " + Thrown.withStack(thrown, incident.missingCauses()));
-        }
+        HAS_CAUSE.check(incident.isAllowed(), call.method, scope,
+            () -> call.client + " gets " + Thrown.withStack(thrown, incident.missingCauses()));
     }
 
     private long timeoutMs(String method, Object[] arguments) {

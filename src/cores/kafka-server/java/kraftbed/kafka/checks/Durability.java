@@ -7,10 +7,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import kraftbed.kafka.causes.Fact;
+import kraftbed.kafka.causes.Promises;
 import kraftbed.kafka.causes.Timeline;
 import kraftbed.kafka.events.Event;
-import kraftbed.kafka.settings.Configuration;
 import kraftbed.kafka.settings.FeatureLevels;
 import kraftbed.kit.Node;
 import kraftbed.kit.Sometimes;
@@ -40,6 +41,8 @@ public final class Durability {
     private final Map<TopicPartition, Long> endsBeforeLoss = new HashMap<>();
     /** The partitions that may have lost data, and are not protected again yet. */
     private final Set<TopicPartition> unprotected = new HashSet<>();
+    /** The partitions whose {@code min.insync.replicas} has changed since all their replicas were in sync. */
+    private final Set<TopicPartition> forgotten = new HashSet<>();
     private MetadataImage newest = MetadataImage.EMPTY;
 
     /** Of a broker whose registration had this epoch before its loss. The sets have names of partitions. */
@@ -74,26 +77,33 @@ public final class Durability {
     }
 
     /** The first server that loads an image passes it on, so this comes before a new leader serves. */
-    void onImage(Node node, MetadataImage image) {
+    void onImage(MetadataImage image) {
         if (image.offset() <= newest.offset()) {
             return;
         }
         for (TopicImage topic : image.topics().topicsById().values()) {
-            new TreeMap<>(topic.partitions()).forEach((number, now) -> follow(node, image, topic, number, now));
+            new TreeMap<>(topic.partitions()).forEach((number, now) -> follow(image, topic, number, now));
         }
         newest = image;
     }
 
-    private void follow(Node node, MetadataImage image, TopicImage topic, int number, PartitionRegistration now) {
+    private void follow(MetadataImage image, TopicImage topic, int number, PartitionRegistration now) {
         TopicPartition partition = new TopicPartition(topic.name(), number);
         String name = partition.toString();
         PartitionRegistration before = newest.topics().getPartition(topic.id(), number);
+        int minInSync = Promises.minInSync(image, topic.name(), now);
+        if (now.isr.length == now.replicas.length) {
+            forgotten.remove(partition);
+        } else if (minInSync != Promises.minInSync(newest, topic.name(), now)) {
+            forgotten.add(partition);
+        }
         if (now.isr.length == now.replicas.length && now.hasLeader() && unprotected.remove(partition)) {
             Timeline.end(Fact.LOSS, Subject.partition(partition));
             new Event("protected").with("partition", name).report();
         }
         if (before != null && now.hasLeader() && !Replicas.contains(before.isr, now.leader)
-            && !Replicas.contains(before.elr, now.leader) && Configuration.electsUncleanly(node)) {
+            && !Replicas.contains(before.elr, now.leader)
+            && Stream.of(newest, image).anyMatch(it -> Promises.electsUncleanly(it, topic.name()))) {
             reportLoss(partition, now.leader,
                 "unclean.leader.election.enable lets node " + now.leader + " lead " + name);
         }
@@ -107,7 +117,7 @@ public final class Durability {
                 damage.repaired.add(name);
             } else if (isBack && now.leader == id) {
                 LEADS_DAMAGED.happensIf(true);
-                String condition = brokenCondition(node, name, before);
+                String condition = brokenCondition(partition, before);
                 if (condition != null) {
                     reportLoss(partition, id,
                         condition + "; its new leader, node " + id + ", has lost " + damage.cause);
@@ -116,8 +126,7 @@ public final class Durability {
             }
         });
         uncleanStops.forEach((id, stop) -> {
-            if (epochOf(id, image) > stop.epoch && Replicas.contains(now.isr, id)
-                && now.isr.length >= Configuration.minInSync(node)
+            if (epochOf(id, image) > stop.epoch && Replicas.contains(now.isr, id) && now.isr.length >= minInSync
                 && !image.cluster().broker(id).fenced()) {
                 stop.recovered.add(name);
             }
@@ -133,7 +142,8 @@ public final class Durability {
     }
 
     /** Null if Kafka's promise still holds. */
-    private String brokenCondition(Node node, String name, PartitionRegistration before) {
+    private String brokenCondition(TopicPartition partition, PartitionRegistration before) {
+        String name = partition.toString();
         boolean knowsWholeReplica = IntStream.concat(Arrays.stream(before.isr), Arrays.stream(before.elr))
             .anyMatch(id -> !damages.containsKey(id) || damages.get(id).repaired.contains(name));
         if (knowsWholeReplica) {
@@ -141,10 +151,12 @@ public final class Durability {
         } else if (newest.features().finalizedVersions()
             .getOrDefault(FeatureLevels.ELIGIBLE_REPLICAS, (short) 0) == 0) {
             return "the last replica in sync of " + name + " has lost data";
+        } else if (forgotten.contains(partition)) {
+            return "a change of min.insync.replicas has cleared the eligible leader replicas of " + name;
         }
         long unclean = Arrays.stream(before.replicas)
             .filter(id -> uncleanStops.containsKey(id) && !uncleanStops.get(id).recovered.contains(name)).count();
-        return unclean < Configuration.minInSync(node) ? null
+        return unclean < Promises.minInSync(newest, partition.topic(), before) ? null
             : "all eligible leader replicas of " + name + " have stopped uncleanly";
     }
 

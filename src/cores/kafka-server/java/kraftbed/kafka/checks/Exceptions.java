@@ -56,7 +56,7 @@ public final class Exceptions {
     }
 
     /** An unchecked exception or an error of Java. */
-    private static boolean isProgrammingError(Throwable cause) {
+    public static boolean isProgrammingError(Throwable cause) {
         return (cause instanceof RuntimeException || cause instanceof Error)
             && cause.getClass().getName().startsWith("java.");
     }

@@ -61,7 +61,7 @@ public final class Metadata implements MetadataPublisher {
 
     @Override
     public void onMetadataUpdate(MetadataDelta delta, MetadataImage image, LoaderManifest manifest) {
-        Durability.of(node).onImage(node, image);
+        Durability.of(node).onImage(image);
         if (image.offset() > loaded.newest.offset()) {
             Decisions.onImage(loaded.newest, image);
             Leaders.onImage(image);

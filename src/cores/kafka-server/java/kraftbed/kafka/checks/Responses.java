@@ -4,13 +4,17 @@ import static kraftbed.kafka.common.release.Internals.valueOf;
 
 import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import kraftbed.kafka.causes.Fact;
+import kraftbed.kafka.causes.Health;
 import kraftbed.kafka.causes.Incident;
 import kraftbed.kafka.causes.Scope;
 import kraftbed.kafka.causes.Timeline;
 import kraftbed.kafka.settings.Configuration;
 import kraftbed.kafka.settings.Times;
+import kraftbed.kit.Checklist;
 import kraftbed.kit.Intercepts;
 import kraftbed.kit.Node;
 import kraftbed.kit.Subject;
@@ -36,6 +40,7 @@ import org.apache.kafka.common.requests.RequestHeader;
 public final class Responses {
     private static final Rule HAS_CAUSE = new Rule("each error in a response has a cause");
     private static final Rule ANSWERS = new Rule("a server answers each request");
+    private static final Checklist ERRORS = new Checklist("error codes in responses");
 
     /** By server and connection, the oldest first. A server handles one request of a connection at a time. */
     private final Map<Connection, Open> open = new LinkedHashMap<>();
@@ -49,6 +54,10 @@ public final class Responses {
     }
 
     private Responses() { }
+
+    public static void declare() {
+        ERRORS.declare(Stream.of(Errors.values()).filter(it -> it != Errors.NONE).map(Errors::name).toList());
+    }
 
     public static void onStart(Node server) {
         of(server).open.keySet().removeIf(it -> it.server == server.id());
@@ -88,6 +97,8 @@ public final class Responses {
         }
         if (!Configuration.servesApplications(node)) {
             of(node).findUnanswered(node);
+            Health.onRequest(context.clientAddress.getHostName());
+            Stalls.judgeServers(node);
         }
     }
 
@@ -96,19 +107,19 @@ public final class Responses {
         if (response.throttleTimeMs() > 0) {
             Timeline.noteFor(Fact.THROTTLING, Subject.client(asked.header.clientId()), response.throttleTimeMs());
         }
-        if (response.errorCounts().keySet().stream().allMatch(it -> it == Errors.NONE)) {
+        boolean isSuccess = response.errorCounts().keySet().stream().allMatch(it -> it == Errors.NONE);
+        if (isSuccess) {
             onSuccess(asked, response.data());
-            return;
         }
-        for (ErrorCodes.Found found : ErrorCodes.of(response.data(), asked.scope())) {
+        List<ErrorCodes.Found> errors = isSuccess ? List.of() : ErrorCodes.of(response.data(), asked.scope());
+        for (ErrorCodes.Found found : errors) {
+            ERRORS.use(found.error().name());
             Incident incident = Incident.ofResponse(asked.request, found.error(), found.scope(), asked.beganMs);
-            if (incident.isAllowed()) {
-                HAS_CAUSE.holds();
-            } else {
-                HAS_CAUSE.breaksIn(asked.header.apiKey().name, found.scope(), "the server answers " + found.error()
-                    + " (" + found.scope() + "). " + incident.missingCauses());
-            }
+            HAS_CAUSE.check(incident.isAllowed(), asked.header.apiKey().name, found.scope(),
+                () -> "the server answers " + found.error() + " (" + found.scope() + "). " + incident.missingCauses());
         }
+        Limits.onResponse(asked.request, response.data(), Scope.NONE.withClient(asked.header.clientId()), errors,
+            asked.beganMs);
     }
 
     private static void onSuccess(Open asked, ApiMessage response) {

@@ -1,5 +1,6 @@
 package kraftbed.kafka.checks;
 
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import kraftbed.kafka.causes.Scope;
 import kraftbed.kit.Always;
@@ -16,6 +17,14 @@ final class Rule {
 
     void holds() {
         general.check(true, "");
+    }
+
+    void check(boolean holds, String place, Scope scope, Supplier<String> details) {
+        if (holds) {
+            holds();
+        } else {
+            breaksIn(place, scope, details.get());
+        }
     }
 
     void breaksIn(String place, Scope scope, String details) {

@@ -8,6 +8,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import kraftbed.kit.Node;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.errors.InterruptException;
 
 /**
  * A thread of an application, for clients whose calls block. An operation that takes long goes on in this thread, so
@@ -36,7 +37,8 @@ abstract class Actor {
     final void start() {
         if (result == null) {
             result = CompletableFuture.completedFuture(null);
-            new Thread(this::loop, getClass().getSimpleName()).start();
+            String name = getClass().getSimpleName();
+            new Thread(new ThreadGroup(name), this::loop, name).start();
         }
     }
 
@@ -48,6 +50,14 @@ abstract class Actor {
         result = new CompletableFuture<>();
         calls.release();
         Client.await(machine, result);
+    }
+
+    static void rest(Duration time) {
+        try {
+            Thread.sleep(time.toMillis());
+        } catch (InterruptedException e) {
+            throw new InterruptException(e);
+        }
     }
 
     private void loop() {

@@ -155,7 +155,8 @@ final class Arguments {
         if (subject.contains("ShareGroup")) {
             return onlyReads ? Names.SHARERS : Names.SPARE_SHARERS;
         } else if (subject.contains("Group")) {
-            return onlyReads ? Run.draw(List.of(Member.READERS, Processor.GROUP, Names.SPARE)) : Names.SPARE;
+            return onlyReads ? Run.draw(List.of(Committer.READERS, Processor.GROUP, Names.SUBSCRIBERS, Names.SPARE))
+                : Names.SPARE;
         } else if (subject.matches(".*(Transaction|Producers).*")) {
             return Transactor.idOf(machine);
         }

@@ -1,11 +1,13 @@
 package kraftbed.kafka.clients;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import kraftbed.kafka.causes.Names;
+import kraftbed.kafka.causes.RefusedLogins;
 import kraftbed.kafka.checks.Calls;
 import kraftbed.kafka.checks.Exceptions;
 import kraftbed.kafka.checks.Traffic;
@@ -24,13 +26,21 @@ public final class Client {
     static final Always FINDS_BY_TIME = new Always("a search by time skips no record of that time");
     static final Always FLUSH_WAITS = new Always("a flush waits for all earlier sends");
     static final Always SHARES_ONCE = new Always("a share group gets no record again after its acknowledgement");
+    static final Always DELIVERS_WITHIN_LIMIT = new Always("a share group gets no record more often than its limit");
+    static final Always KEEPS_LIMITS = new Always("a client applies its limits exactly");
+    static final Always HAS_ONE_OWNER = new Always("no two members of a group own a partition at once");
+    static final Always FOLLOWS_POLICY = new Always("a consumer without a valid offset follows auto.offset.reset");
+    static final Always FAILS_CLEANLY = new Always("a client that cannot start throws a KafkaException");
+    static final Always LEAVES_NO_THREAD = new Always("a client that has failed or closed leaves no thread");
     /** More than a producer has in flight, if each is a batch. */
     private static final int RECORDS_AT_ONCE = 6;
 
     private final Node machine;
     private final Run run;
     private final Transactor transactor;
-    private final Member member;
+    private final Committer member;
+    private final List<Subscriber> subscribers;
+    private final Visitor visitor;
     private final Processor processor;
     private final Explorer explorer;
     private final Sharer sharer;
@@ -44,7 +54,9 @@ public final class Client {
         this.machine = machine;
         run = Run.of(machine);
         transactor = new Transactor(machine);
-        member = new Member(machine, Member.READERS);
+        member = new Committer(machine, Committer.READERS);
+        subscribers = List.of(new Subscriber(machine, 0), new Subscriber(machine, 1));
+        visitor = new Visitor(machine);
         processor = new Processor(machine);
         explorer = new Explorer(machine);
         sharer = new Sharer(machine);
@@ -75,6 +87,11 @@ public final class Client {
             .operation("call_admin", 4, (client, call) -> client.operator().callAnyMethods(call))
             .operation("call_clients", 3, (client, call) -> client.explorer.invoke())
             .operation("share", 2, (client, call) -> client.share())
+            .operation("subscribe", 4, (client, call) -> Run.draw(client.subscribers).invoke())
+            .operation("visit", 2, (client, call) -> client.visitor.invoke())
+            .operation("change_promise", 2,
+                (client, call) -> Mishaps.changePromise(client.machine, client.operator(), call))
+            .operation("refuse_logins", 2, (client, call) -> Mishaps.refuseLogins(client.machine, call))
             .check(Client::check);
     }
 
@@ -89,7 +106,8 @@ public final class Client {
     }
 
     static boolean hasRetention(Node machine, TopicPartition partition) {
-        return partition.topic().equals(Names.CLEANED) && !machine.isOn("compaction");
+        return partition.topic().equals(Names.CLEANED) && !machine.isOn("compaction")
+            || Run.of(machine).shortened.contains(partition.topic());
     }
 
     private void produce(Call call) throws ExecutionException, InterruptedException, TimeoutException {
@@ -109,12 +127,13 @@ public final class Client {
 
     private void check(Call call) throws Exception {
         run.isEnding = true;
+        RefusedLogins.end();
         Traffic.of(machine).endFaults();
         if (!run.isChecked) {
             if (Configuration.hasShareGroups(machine)) {
                 sharer.start();
             }
-            finalCheck = finalCheck == null ? new FinalCheck(machine, operator(), lastWriter()) : finalCheck;
+            finalCheck = finalCheck == null ? new FinalCheck(machine, operator(), this::lastWriter) : finalCheck;
             finalCheck.run(call.timeout());
         }
         run.isChecked = true;
@@ -126,10 +145,14 @@ public final class Client {
 
     /** The producer that has met the faults must still work. The final check needs one that keeps all promises. */
     private RecordWriter lastWriter() {
-        return writer().isIdempotent ? writer : new RecordWriter(machine, null);
+        return writer = writer().isIdempotent ? writer : new RecordWriter(machine, null);
     }
 
     private RecordWriter writer() {
+        if (writer != null && writer.wasLockedOut) {
+            writer.close();
+            writer = null;
+        }
         return writer = writer == null ? new RecordWriter(machine, null) : writer;
     }
 

@@ -3,6 +3,7 @@ package kraftbed.kafka.clients;
 import java.time.Duration;
 import java.util.List;
 import kraftbed.kafka.causes.Names;
+import kraftbed.kafka.settings.Settings;
 import kraftbed.kit.Node;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.producer.Producer;
@@ -43,7 +44,8 @@ final class Explorer extends Actor {
     }
 
     private void callConsumer() {
-        reader = reader == null ? RecordReader.inGroup(machine, Names.SPARE, "member" + machine.id()) : reader;
+        reader = reader != null ? reader
+            : RecordReader.inGroup(machine, Names.SPARE, "member" + machine.id(), new Settings());
         List<TopicPartition> assigned = reader.consumer.assignment().stream().sorted(RecordReader.BY_NAME).toList();
         boolean isSubscribed = !reader.consumer.subscription().isEmpty();
         // A rebalance may move a member at any poll.

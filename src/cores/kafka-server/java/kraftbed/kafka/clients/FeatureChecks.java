@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
+import java.util.function.Supplier;
 import kraftbed.kafka.causes.Exemption;
 import kraftbed.kafka.causes.Fact;
 import kraftbed.kafka.causes.Names;
@@ -40,7 +41,7 @@ final class FeatureChecks {
     private final Node machine;
     private final Run run;
     private final Operator operator;
-    private final RecordWriter writer;
+    private final Supplier<RecordWriter> writer;
     /** The checks that have not passed yet. */
     private final Map<String, Callable<String>> open = new LinkedHashMap<>();
     /** The offset of a record that the housekeeping must remove from each partition. */
@@ -48,7 +49,7 @@ final class FeatureChecks {
     private RecordWriter throttled;
     private String nextFolder;
 
-    FeatureChecks(Node machine, Operator operator, RecordWriter writer) {
+    FeatureChecks(Node machine, Operator operator, Supplier<RecordWriter> writer) {
         this.machine = machine;
         this.operator = operator;
         this.writer = writer;
@@ -101,7 +102,7 @@ final class FeatureChecks {
             operator.set(Topics.resource(partition.topic()),
                 Map.of("segment.ms", "" + machine.electionTimeout().toMillis() / 2)).get();
         }
-        return writer.send(partition, 0, null).get().offset();
+        return writer.get().send(partition, 0, null).get().offset();
     }
 
     private String logStart(TopicPartition partition, OffsetSpec start)
@@ -167,9 +168,7 @@ final class FeatureChecks {
 
     private String quota() throws ExecutionException, InterruptedException {
         throttled = throttled == null ? new RecordWriter(machine, null) : throttled;
-        if (throttled.producer.metrics().values().stream()
-            .anyMatch(it -> it.metricName().name().equals("produce-throttle-time-max")
-                && (double) it.metricValue() > 0)) {
+        if (throttled.metric("produce-throttle-time-max") > 0) {
             throttled.close();
             return null;
         }

@@ -2,17 +2,17 @@ package kraftbed.kafka.clients;
 
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
-import kraftbed.kafka.causes.Exemption;
-import kraftbed.kafka.causes.Scope;
+import kraftbed.kafka.causes.Timeline;
 import kraftbed.kafka.checks.Traffic;
 import kraftbed.kafka.common.story.Remarks;
 import kraftbed.kafka.events.Event;
@@ -46,15 +46,17 @@ final class FinalCheck {
     private final Run run;
     private final Operator operator;
     private final Admin admin;
-    private final RecordWriter writer;
+    private final Supplier<RecordWriter> writer;
     private final FinalReads reads;
+    private final Map<String, Integer> partitionCounts = new TreeMap<>();
     private FeatureChecks features;
     private long deadline;
     private Long metadataEnd;
     private Member newcomer;
-    private boolean hasRead;
+    /** The true time at which all replicas had been read. */
+    private Long readMs;
 
-    FinalCheck(Node machine, Operator operator, RecordWriter writer) {
+    FinalCheck(Node machine, Operator operator, Supplier<RecordWriter> writer) {
         this.machine = machine;
         this.operator = operator;
         this.writer = writer;
@@ -73,15 +75,17 @@ final class FinalCheck {
         await(features::brokenFeature);
         await(this::unsettledGroup);
         await(this::idleNewcomer);
-        if (!hasRead) {
+        if (readMs == null) {
             await(() -> reads.unreadReplica(this::giveUpIfLate));
-            hasRead = true;
+            readMs = Timeline.nowMs();
         }
         await(this::unstableOffset);
         if (Configuration.hasShareGroups(machine)) {
             await(this::unsharedRecord);
         }
         await(this::repeatedRequest);
+        await(this::starvedMember);
+        await(() -> writer.get().lostMemory());
     }
 
     private String repeatedRequest() throws InterruptedException {
@@ -132,7 +136,9 @@ final class FinalCheck {
 
     private String unhealthyPartition() throws ExecutionException, InterruptedException {
         Set<String> names = admin.listTopics(new ListTopicsOptions().listInternal(true)).names().get();
+        partitionCounts.keySet().retainAll(names);
         for (TopicDescription topic : new TreeMap<>(admin.describeTopics(names).allTopicNames().get()).values()) {
+            partitionCounts.put(topic.name(), topic.partitions().size());
             // A request that has timed out may have added a partition.
             run.topics.computeIfPresent(topic.name(), (name, known) -> Math.max(known, topic.partitions().size()));
             for (TopicPartitionInfo partition : topic.partitions()) {
@@ -151,17 +157,12 @@ final class FinalCheck {
     }
 
     private String unsettledGroup() throws ExecutionException, InterruptedException {
-        List<TopicPartition> expected = run.partitionsOf(Run.NUMBERS);
-        for (var group : run.assignments.entrySet()) {
-            var assigned = group.getValue().values().stream().flatMap(Set::stream).toList();
-            List<String> wrong = Stream.concat(expected.stream(), assigned.stream()).distinct()
-                .filter(it -> Collections.frequency(assigned, it) != Collections.frequency(expected, it))
-                .map(it -> it + " has " + Collections.frequency(assigned, it) + " consumers").toList();
-            if (!wrong.isEmpty() && !mayStayUnsettled(group.getKey())) {
-                // A late request may have added a partition, which this call notes for the next attempt.
+        for (Group group : List.copyOf(run.models.values())) {
+            String problem = group.unsettled(partitionCounts);
+            if (problem != null) {
+                // A late request may have changed a topic, which this call notes for the next attempt.
                 unhealthyPartition();
-                return run.about("the group " + group.getKey() + " does not settle: " + String.join(", ", wrong),
-                    Subject.group(group.getKey()));
+                return run.about(problem, Subject.group(group.name));
             }
         }
         return null;
@@ -169,19 +170,21 @@ final class FinalCheck {
 
     /** If the readers have a partition to spare, a further member must get one. */
     private String idleNewcomer() {
-        var members = run.assignments.get(Member.READERS);
-        if (newcomer == null && members != null && members.size() < run.topics.get(Run.NUMBERS)) {
-            newcomer = new Member(machine, Member.READERS, "newcomer");
+        Group readers = run.models.get(Committer.READERS);
+        int spare = run.topics.get(Run.NUMBERS) - readers.members.size();
+        if (newcomer == null && !readers.members.isEmpty() && spare > 0) {
+            newcomer = new Committer(machine, readers.name, "newcomer");
             newcomer.start();
         }
-        return newcomer == null || newcomer.hasPartition() || members.size() > run.topics.get(Run.NUMBERS)
-            || mayStayUnsettled(Member.READERS) ? null
-            : run.about("a new member of the group " + Member.READERS + " gets no partition: its consumers have "
-                + members, Subject.group(Member.READERS));
+        return newcomer == null || newcomer.hasPartition() || spare < 0 || readers.isFull()
+            || readers.mayStayUnsettled() ? null
+            : run.about("a new member of the group " + readers.name + " gets no partition: its consumers have these: "
+                + readers.members.values(), Subject.group(readers.name));
     }
 
-    private static boolean mayStayUnsettled(String group) {
-        return Exemption.UNSETTLED_GROUP.covers(Scope.NONE.withGroup(group));
+    private String starvedMember() {
+        return run.models.values().stream().map(it -> it.starvedMember(readMs)).filter(Objects::nonNull).findFirst()
+            .orElse(null);
     }
 
     /** Fetches the offsets of all groups. Only now, because a coordinator that is cut off may answer with old ones. */
@@ -215,7 +218,7 @@ final class FinalCheck {
     /** The groups with members keep their offsets. */
     private boolean mayHaveExpired(Run.Register offset) {
         long ageMs = System.currentTimeMillis() - run.committedMs.getOrDefault(offset, Long.MAX_VALUE);
-        return machine.isOn("short_expiry") && !run.assignments.containsKey(offset.group())
+        return machine.isOn("short_expiry") && !run.models.containsKey(offset.group())
             && ageMs >= Times.OFFSETS_RETENTION.toMillis();
     }
 

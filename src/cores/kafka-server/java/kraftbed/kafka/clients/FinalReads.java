@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 import kraftbed.kafka.checks.OpenTransactions;
 import kraftbed.kafka.checks.Traffic;
 import kraftbed.kafka.events.Event;
@@ -27,14 +28,14 @@ final class FinalReads {
     private final Node machine;
     private final Run run;
     private final Admin admin;
-    private final RecordWriter writer;
+    private final Supplier<RecordWriter> writer;
     private long began;
 
     interface Deadline {
         void giveUpIfLate(String reason) throws TimeoutException;
     }
 
-    FinalReads(Node machine, Admin admin, RecordWriter writer) {
+    FinalReads(Node machine, Admin admin, Supplier<RecordWriter> writer) {
         this.machine = machine;
         this.admin = admin;
         this.writer = writer;
@@ -53,7 +54,7 @@ final class FinalReads {
             readers.forEach(reader -> reader.reportMove(partitions));
             // A former leader may answer with an old end of a partition, so a new record marks the end.
             Map<TopicPartition, Future<RecordMetadata>> marks = new TreeMap<>(RecordReader.BY_NAME);
-            partitions.forEach(partition -> marks.put(partition, writer.send(partition, null)));
+            partitions.forEach(partition -> marks.put(partition, writer.get().send(partition, null)));
             Map<TopicPartition, Long> ends = new TreeMap<>(RecordReader.BY_NAME);
             for (TopicPartition partition : partitions) {
                 if (!marks.get(partition).get().hasOffset()) {

@@ -9,6 +9,8 @@ import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import kraftbed.kafka.causes.Names;
 import kraftbed.kafka.checks.Calls;
 import kraftbed.kafka.events.Event;
@@ -47,8 +49,9 @@ import org.apache.kafka.server.common.KRaftVersion;
 
 /** The operations of the admin client. A request may arrive twice, so none undoes what the final check expects. */
 final class Operator {
-    private static final String EXTRA = "extra";
+    static final String EXTRA = "extra";
     private static final int EXTRA_TOPICS_MAX = 2;
+    private static final int EXTRA_PARTITIONS_MAX = 2;
     private static final int GROUPS = 6;
     private static final int RECORDS_KEPT_MAX = 8;
     private static final List<String> OF_COORDINATORS = List.of("__consumer_offsets", "__transaction_state");
@@ -189,19 +192,26 @@ final class Operator {
         call.append("deletes " + topic.name);
         run.topics.remove(topic.name);
         // A late copy of the request that created it can create another topic of this name.
-        new Event("unprotected").with("partition", topic.name + "-0")
-            .with("condition", "the topic " + topic.name + " was deleted").report();
+        possiblePartitions(topic.name).forEach(it -> new Event("unprotected").with("partition", it)
+            .with("condition", "the topic " + topic.name + " was deleted").report());
         Client.await(machine, admin.deleteTopics(List.of(topic.name)).all().thenApply(done -> topic.isDeleted = true));
     }
 
     /** Groups must then notice one more partition. */
     void addPartition() throws ExecutionException, InterruptedException, TimeoutException {
-        int count = (int) machine.number("partitions") + 1;
-        if (run.topics.get(Run.NUMBERS) < count) {
-            var wanted = Map.of(Run.NUMBERS, NewPartitions.increaseTo(count));
+        String topic = Run.draw(run.topics.keySet().stream()
+            .filter(it -> it.equals(Run.NUMBERS) || it.startsWith(EXTRA)).toList());
+        int count = topic.equals(Run.NUMBERS) ? (int) machine.number("partitions") + 1 : EXTRA_PARTITIONS_MAX;
+        if (run.topics.getOrDefault(topic, count) < count) {
+            var wanted = Map.of(topic, NewPartitions.increaseTo(count));
             Client.await(machine, Calls.atRandom(admin).createPartitions(wanted).all()
-                .thenApply(done -> run.topics.put(Run.NUMBERS, count)));
+                .thenApply(done -> run.topics.replace(topic, count)));
         }
+    }
+
+    /** The partitions that an extra topic has, or may get. */
+    static Stream<TopicPartition> possiblePartitions(String extra) {
+        return IntStream.range(0, EXTRA_PARTITIONS_MAX).mapToObj(index -> new TopicPartition(extra, index));
     }
 
     /** The log may then start within a batch or a transaction. */
@@ -261,7 +271,8 @@ final class Operator {
     }
 
     Future<Void> commitOffset(String group) {
-        var offsets = Map.of(Run.draw(run.partitionsOf(Run.NUMBERS)), new OffsetAndMetadata(run.nextId()));
+        var offsets = Map.of(Run.draw(run.partitionsOf(Run.NUMBERS)),
+            new OffsetAndMetadata(run.nextId(), Sizes.drawMetadata()));
         Commit commit = new Commit(machine, group, offsets, null, admin.metrics());
         return admin.alterConsumerGroupOffsets(group, offsets).all()
             .whenComplete((done, error) -> commit.end(error == null));

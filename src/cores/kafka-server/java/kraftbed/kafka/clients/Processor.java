@@ -8,7 +8,7 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 
 /** Read-process-write: one transaction writes a result for each record of a poll, and commits the poll's offsets. */
-final class Processor extends Member {
+final class Processor extends Committer {
     static final String GROUP = "processors";
 
     private RecordWriter writer;
@@ -18,7 +18,8 @@ final class Processor extends Member {
     }
 
     @Override
-    void process(ConsumerRecords<String, String> records, Map<TopicPartition, OffsetAndMetadata> offsets) {
+    void process(ConsumerRecords<String, String> records) {
+        Map<TopicPartition, OffsetAndMetadata> offsets = offsetsOf(records, "");
         if (writer == null) {
             writer = new RecordWriter(machine, "processor" + machine.id());
             writer.producer.initTransactions();

@@ -1,5 +1,7 @@
 package kraftbed.kafka.clients;
 
+import static org.apache.kafka.clients.consumer.ConsumerConfig.DEFAULT_MAX_POLL_RECORDS;
+
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
@@ -10,10 +12,12 @@ import kraftbed.kafka.events.Event;
 import kraftbed.kafka.settings.Configuration;
 import kraftbed.kafka.settings.Draws;
 import kraftbed.kafka.settings.FeatureLevels;
+import kraftbed.kafka.settings.Limit;
 import kraftbed.kafka.settings.Part;
 import kraftbed.kafka.settings.Settings;
 import kraftbed.kafka.settings.Times;
 import kraftbed.kit.Node;
+import kraftbed.kit.Subject;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
@@ -34,7 +38,9 @@ final class RecordReader {
     final Consumer<String, String> consumer;
     final long id;
     final String name;
+    final boolean hasConsumerProtocol;
     private final boolean readsUncommitted;
+    private int recordsMax;
 
     private RecordReader(Node machine, boolean readsUncommitted, Settings own) {
         this.readsUncommitted = readsUncommitted;
@@ -43,9 +49,12 @@ final class RecordReader {
         Settings settings = settings(machine, id).require("enable.auto.commit", false)
             .require("isolation.level", readsUncommitted ? "read_uncommitted" : "read_committed");
         settings.required().putAll(own.required());
-        consumer = new Draws(machine, name).create(Part.CONSUMER, settings, all ->
-            Calls.watch(Consumer.class, new KafkaConsumer<>(all, new StringDeserializer(), new StringDeserializer()),
-                all));
+        consumer = new Draws(machine, name).create(Part.CONSUMER, settings, all -> {
+            recordsMax = Integer.parseInt(all.getOrDefault("max.poll.records", DEFAULT_MAX_POLL_RECORDS).toString());
+            return Calls.watch(Consumer.class,
+                new KafkaConsumer<>(all, new StringDeserializer(), new StringDeserializer()), all);
+        });
+        hasConsumerProtocol = "consumer".equals(own.required().get("group.protocol"));
     }
 
     /** The settings that all kinds of consumers have. */
@@ -67,19 +76,22 @@ final class RecordReader {
             new Settings().require("auto.offset.reset", "none").require("client.rack", rack));
     }
 
-    /** The run draws the protocol. In some runs, a group also has members with the other one. */
-    static RecordReader inGroup(Node machine, String group, String instance) {
+    /**
+     * The run draws the protocol. In some runs, a group also has members with the other one. A member without an
+     * instance is never static.
+     */
+    static RecordReader inGroup(Node machine, String group, String instance, Settings chosen) {
         Duration election = machine.electionTimeout();
         Settings own = new Settings().require("group.id", group).require("auto.offset.reset", "earliest")
             .require("max.poll.records", 1 + Run.below(8)).require("auto.commit.interval.ms", election.toMillis());
-        own.require("enable.auto.commit", !group.equals(Processor.GROUP) && Member.commitsAutomatically(machine));
+        own.require("enable.auto.commit", !group.equals(Processor.GROUP) && Committer.commitsAutomatically(machine));
         own.require("enable.metrics.push", Run.oneIn(16));
         Times.set(machine, own, "max.poll.interval.ms", Times.ofRebalance(machine));
-        if (machine.isOn("static_members")) {
+        if (machine.isOn("static_members") && instance != null) {
             own.require("group.instance.id", instance);
         }
         if (machine.isOn("consumer_protocol") && FeatureLevels.of(machine).atStart("group.version") > 0
-            && !Run.oneIn(4)) {
+            && !chosen.required().containsKey("group.protocol") && !Run.oneIn(4)) {
             own.require("group.protocol", "consumer")
                 .require("group.remote.assignor", Run.draw(List.of("uniform", "range")));
         } else {
@@ -89,11 +101,19 @@ final class RecordReader {
             Times.set(machine, own, "session.timeout.ms", election.multipliedBy(6));
             Times.set(machine, own, "heartbeat.interval.ms", election);
         }
+        own.required().putAll(chosen.required());
         return new RecordReader(machine, false, own);
     }
 
     ConsumerRecords<String, String> poll(Duration timeout) {
         ConsumerRecords<String, String> records = consumer.poll(timeout);
+        Limit.POLL.isReachedIf(records.count() == recordsMax);
+        Client.KEEPS_LIMITS.check(records.count() <= recordsMax, "%s has max.poll.records=%d, and gets %d records",
+            Subject.client(name), recordsMax, records.count());
+        if (!readsUncommitted) {
+            records.records(Run.NUMBERS)
+                .forEach(it -> Run.of(Node.current()).readEnds.merge(partitionOf(it), it.offset() + 1, Math::max));
+        }
         for (TopicPartition partition : records.partitions().stream().sorted(BY_NAME).toList()) {
             if (!partition.topic().equals(Names.SPARE)) {
                 polled(id, partition, records.records(partition)).with("uncommitted", readsUncommitted).report();
@@ -118,13 +138,17 @@ final class RecordReader {
             .forEach(partition -> new Event("moved").with("consumer", id).with("partition", partition).report());
     }
 
+    void close(Duration timeout) {
+        close(consumer, timeout);
+    }
+
     /** Without time, a member does not wait for its group. The method that replaces this one is new in 4.1. */
     @SuppressWarnings("deprecation")
-    void close(Duration timeout) {
+    static void close(Consumer<?, ?> consumer, Duration timeout) {
         try {
             consumer.close(timeout);
         } catch (KafkaException e) {
-            Node.current().log("WARN", () -> name + " has not left its group: " + e);
+            Node.current().log("WARN", () -> "a consumer has not left its group: " + e);
         }
     }
 

@@ -7,13 +7,17 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Future;
+import kraftbed.kafka.causes.Fact;
 import kraftbed.kafka.causes.Names;
+import kraftbed.kafka.causes.Timeline;
 import kraftbed.kafka.checks.Calls;
 import kraftbed.kafka.common.findings.Finding;
 import kraftbed.kafka.events.Event;
 import kraftbed.kafka.events.Event.Outcome;
+import kraftbed.kafka.findings.Thrown;
 import kraftbed.kafka.settings.Configuration;
 import kraftbed.kafka.settings.Draws;
+import kraftbed.kafka.settings.Limit;
 import kraftbed.kafka.settings.Part;
 import kraftbed.kafka.settings.Settings;
 import kraftbed.kafka.settings.Times;
@@ -21,11 +25,16 @@ import kraftbed.kit.Node;
 import kraftbed.kit.Subject;
 import org.apache.kafka.clients.consumer.ConsumerGroupMetadata;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.BufferExhaustedException;
+import org.apache.kafka.clients.producer.Callback;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.AuthenticationException;
+import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.serialization.StringSerializer;
@@ -47,10 +56,14 @@ final class RecordWriter {
     final Set<String> refused = new HashSet<>();
     /** The partitions whose last send has timed out. */
     final Set<String> expired = new HashSet<>();
+    /** A refused login can be fatal for a producer, so an application makes a new one. */
+    boolean wasLockedOut;
     private final Node machine;
     private final Run run;
     private final String transactionalId;
     private final boolean waitsForReplicas;
+    private final boolean hasLargeRecords;
+    private final int batchBytes;
     private final long id;
     /** The partition of each value that has no result yet. */
     private final Map<Long, String> open = new TreeMap<>();
@@ -58,8 +71,12 @@ final class RecordWriter {
     private final Set<Long> unanswered = new HashSet<>();
     private Long transaction;
 
-    /** With a transactional id, it fences the former producer of that id. */
     RecordWriter(Node machine, String transactionalId) {
+        this(machine, transactionalId, new Settings());
+    }
+
+    /** With a transactional id, it fences the former producer of that id. */
+    RecordWriter(Node machine, String transactionalId, Settings chosen) {
         this.machine = machine;
         this.transactionalId = transactionalId;
         run = Run.of(machine);
@@ -81,6 +98,16 @@ final class RecordWriter {
             settings.require("transactional.id", transactionalId);
             Times.set(machine, settings, "transaction.timeout.ms", Times.ofTransaction(machine));
         }
+        hasLargeRecords = Limit.areSmall(machine) && !acks.equals("0");
+        if (hasLargeRecords) {
+            // A batch must fit into the buffer, and into a segment.
+            settings.require("batch.size", Run.draw(List.of(1, 256, 1024)));
+        } else if (acks.equals("0")) {
+            // A broker can refuse this producer's batch only by closing the connection.
+            settings.require("batch.size", 1);
+        }
+        batchBytes = Integer.parseInt(settings.required().getOrDefault("batch.size", "" + Integer.MAX_VALUE));
+        settings.required().putAll(chosen.required());
         run.writers.put(name, this);
         producer = draws.create(Part.PRODUCER, settings,
             all -> Calls.watch(Producer.class, new KafkaProducer<>(all, new StringSerializer(), new StringSerializer()),
@@ -103,8 +130,18 @@ final class RecordWriter {
             : "" + value);
         if (isTombstone) {
             record.headers().add(NUMBER, Utils.utf8("" + value));
+        } else if (hasLargeRecords && source == null && !run.isEnding && Run.oneIn(transaction == null ? 6 : 16)) {
+            Sizes.pad(record);
         }
-        return producer.send(record, (at, error) -> {
+        int size = Sizes.of(record);
+        if (Sizes.mayBeTooLarge(size)) {
+            Timeline.note(Fact.LARGE_RECORD, Subject.client(name));
+        }
+        long beganMs = Timeline.nowMs();
+        Callback callback = (at, error) -> {
+            checkSize(value, size, error);
+            Limit.DELIVERY_TIME.isReachedIf(error instanceof TimeoutException
+                && Timeline.nowMs() - beganMs >= 4 * machine.requestTimeout().toMillis());
             if (error instanceof TimeoutException) {
                 expired.add(to.toString());
             } else {
@@ -116,7 +153,36 @@ final class RecordWriter {
                 new Event("sent").with("value", value).with(isSafe ? Outcome.OK : Outcome.UNKNOWN)
                     .with("offset", isSafe && at.hasOffset() ? at.offset() : null).report();
             }
-        });
+        };
+        try {
+            return producer.send(record, callback);
+        } catch (KafkaException e) {
+            wasLockedOut |= Thrown.innermost(e) instanceof AuthenticationException;
+            throw e;
+        }
+    }
+
+    /** A producer must split a batch that is too large. In a transaction, one refusal also ends the other sends. */
+    private void checkSize(long value, int size, Exception error) {
+        Limit.PRODUCER_BATCH.isReachedIf(batchBytes > 1 && size >= batchBytes);
+        Limit.REQUEST.isReachedIf(Limit.REQUEST.isExceededBy(size));
+        Limit.PRODUCER_BUFFER.isReachedIf(error instanceof BufferExhaustedException);
+        Client.KEEPS_LIMITS.check(error == null ? !Sizes.isTooLargeForProducer(size)
+            : !(error instanceof RecordTooLargeException) || Sizes.mayBeTooLarge(size) || transactionalId != null,
+            "%s sends value %s of %d bytes, and gets %s", Subject.client(name), new Subject("value", value), size,
+            error == null ? "no error" : error);
+    }
+
+    /** The memory that this producer has not got back although no send is open, in words, or null. */
+    String lostMemory() {
+        double lost = metric("buffer-total-bytes") - metric("buffer-available-bytes");
+        return lost == 0 ? null : run.about(name + " lacks " + (long) lost + " bytes of its buffer.memory, with "
+            + open.size() + " open sends", Subject.client(name));
+    }
+
+    double metric(String metric) {
+        return producer.metrics().values().stream().filter(it -> it.metricName().name().equals(metric))
+            .mapToDouble(it -> (double) it.metricValue()).sum();
     }
 
     /** Null between transactions. */

@@ -26,8 +26,12 @@ final class Run {
     final Map<String, Integer> topics = new TreeMap<>();
     /** The groups in which offsets may have been committed. */
     final Set<String> groups = new TreeSet<>();
-    /** The partitions of each running member of a group. */
-    final Map<String, Map<Long, Set<TopicPartition>>> assignments = new TreeMap<>();
+    /** The groups that have members, by their names. */
+    final Map<String, Group> models = new TreeMap<>();
+    /** For each partition of {@link #NUMBERS}: the offset behind the last committed record that a consumer has got. */
+    final Map<TopicPartition, Long> readEnds = new HashMap<>();
+    /** The topics to which the operator has given a short retention. */
+    final Set<String> shortened = new HashSet<>();
     final Map<String, Progress> progress = new TreeMap<>();
     /** By their client ids. */
     final Map<String, RecordWriter> writers = new HashMap<>();
@@ -99,6 +103,11 @@ final class Run {
 
     static int below(int bound) {
         return ThreadLocalRandom.current().nextInt(bound);
+    }
+
+    /** Just below, at or just beyond a limit. */
+    static int near(int limit) {
+        return limit - 1 + below(3);
     }
 
     static boolean oneIn(int odds) {

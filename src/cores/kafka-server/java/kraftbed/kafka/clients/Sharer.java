@@ -4,7 +4,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import kraftbed.kafka.causes.Exemption;
+import kraftbed.kafka.causes.Fact;
 import kraftbed.kafka.causes.Names;
 import kraftbed.kafka.causes.Scope;
 import kraftbed.kafka.causes.Timeline;
@@ -13,8 +15,10 @@ import kraftbed.kafka.checks.Durability;
 import kraftbed.kafka.checks.Traffic;
 import kraftbed.kafka.events.Event;
 import kraftbed.kafka.settings.Draws;
+import kraftbed.kafka.settings.Limit;
 import kraftbed.kafka.settings.Part;
 import kraftbed.kafka.settings.Settings;
+import kraftbed.kafka.settings.Times;
 import kraftbed.kit.Node;
 import kraftbed.kit.Subject;
 import org.apache.kafka.clients.consumer.AcknowledgeType;
@@ -54,6 +58,9 @@ final class Sharer extends Actor {
         if (consumer != null && Run.oneIn(8)) {
             consumer.unsubscribe();
             reset();
+        } else if (consumer != null && Run.oneIn(3)) {
+            List<String> others = Subscription.draw(run, Subscription.Kind.NAMES).topics();
+            consumer.subscribe(Stream.concat(Stream.of(Run.NUMBERS), others.stream()).distinct().toList());
         } else if (consumer != null) {
             anyCall.on(consumer, List.of());
         }
@@ -73,7 +80,10 @@ final class Sharer extends Actor {
         long began = run.nextId();
         List<ConsumerRecord<String, String>> finished = new ArrayList<>();
         for (ConsumerRecord<String, String> record : consumer.poll(machine.electionTimeout())) {
-            boolean releases = isFirstDelivery(record) && isExplicit && Run.oneIn(8);
+            boolean isFirst = record.topic().equals(Run.NUMBERS) && isFirstDelivery(record);
+            // With a small limit, some records fail at each delivery.
+            boolean releases = isExplicit && (Limit.DELIVERIES.drawn().isPresent() ? record.offset() % 8 == 0
+                : isFirst && Run.oneIn(8));
             if (isExplicit) {
                 consumer.acknowledge(record,
                     releases ? AcknowledgeType.RELEASE : Run.oneIn(8) ? AcknowledgeType.REJECT
@@ -82,6 +92,11 @@ final class Sharer extends Actor {
             if (!releases) {
                 finished.add(record);
             }
+        }
+        if (!finished.isEmpty() && Limit.DELIVERIES.drawn().isPresent() && !run.isEnding && Run.oneIn(16)) {
+            Timeline.noteFor(Fact.SLOW_MEMBER, Subject.client("consumer" + id), Times.RECORD_LOCK.toMillis());
+            Limit.RECORD_LOCK.isReachedIf(!Times.areDefault(machine));
+            rest(Times.RECORD_LOCK.minusMillis(Run.below((int) machine.electionTimeout().toMillis() / 2)));
         }
         if (!finished.isEmpty() && !Run.oneIn(4)) {
             commit(finished, began);
@@ -111,6 +126,11 @@ final class Sharer extends Actor {
             since < POLLS_AHEAD || Exemption.WRONG_SHARE.covers(scopeOf(partition), confirmed.ms()),
             "consumer %d gets offset %d of %s, whose acknowledgement was confirmed", id, record.offset(),
             Subject.partition(partition));
+        int deliveries = record.deliveryCount().orElseThrow();
+        Limit.DELIVERIES.isReachedIf(Limit.DELIVERIES.isExceededBy(deliveries + 1));
+        Client.DELIVERS_WITHIN_LIMIT.check(!Limit.DELIVERIES.isExceededBy(deliveries),
+            "consumer %d gets offset %d of %s in delivery %d", id, record.offset(), Subject.partition(partition),
+            deliveries);
         run.sharedMs.put(partition, machine.trueTimeMs());
         return run.shared.add(Run.Place.of(record));
     }
@@ -120,6 +140,7 @@ final class Sharer extends Actor {
         long lastMs = Run.of(machine).sharedMs.getOrDefault(place.partition(), 0L);
         return Durability.of(machine).mayHaveReused(place.partition(), place.offset())
             || Exemption.WRONG_SHARE.covers(scopeOf(place.partition()), lastMs)
+            || Exemption.SPENT_DELIVERIES.covers(scopeOf(place.partition()), 0)
             || Exemption.IDLE_SHARE_GROUP.covers(Scope.NONE.withGroup(Names.SHARERS));
     }
 

@@ -1,5 +1,7 @@
 package kraftbed.kafka.clients;
 
+import kraftbed.kafka.settings.Limit;
+import kraftbed.kafka.settings.Times;
 import kraftbed.kit.Node;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.ProducerFencedException;
@@ -21,6 +23,12 @@ final class Transactor extends Actor {
     void act() {
         if (writer != null && Run.oneIn(40)) {
             reset();
+        }
+        if (writer != null && Limit.TRANSACTION_TIMEOUT.drawn().isPresent() && Run.oneIn(30)) {
+            // The end of the transaction races with the coordinator's abort.
+            int beyond = Run.below(4) - 1;
+            Limit.TRANSACTION_TIME.isReachedIf(beyond >= 0);
+            rest(Times.ofTransaction(machine).plus(machine.electionTimeout().multipliedBy(beyond)));
         }
         do {
             if (writer == null) {

@@ -22,6 +22,8 @@ public final class Configuration {
     private static final int BROKER_PORT = 9092;
     public static final int CONTROLLER_PORT = 9093;
     public static final String CONTROLLER_LISTENER = "CONTROLLER";
+    /** The prefix for the clients with which brokers keep the metadata of the remote tier. */
+    static final String OF_REMOTE_CLIENTS = "rlmm.config.remote.log.metadata.common.client.";
 
     private Configuration() { }
 
@@ -31,7 +33,8 @@ public final class Configuration {
             .flag("static_members").flag("dynamic_quorum").option("without_syncs").option("without_eligible_replicas")
             .number("weight_change_voters", 0, 0).number("settings_seed", 1 << 29, (1 << 30) - 1).flag("short_timers")
             .flag("two_log_folders").flag("authentication").flag("quotas").flag("share_groups")
-            .flag("counters_near_limits").option("default_timeouts").option("short_expiry").option("tiered_storage");
+            .flag("counters_near_limits").flag("small_limits").option("default_timeouts").option("short_expiry")
+            .option("tiered_storage");
     }
 
     public static List<Integer> brokers(Node node) {
@@ -117,7 +120,7 @@ public final class Configuration {
             all.require("log.flush.interval.messages", 1);
         }
         if (Security.isOn(node)) {
-            Security.addToServer(all);
+            Security.addToServer(all, node);
         }
         if (hasTieredStorage(node)) {
             addTieredStorage(all, node);
@@ -158,9 +161,8 @@ public final class Configuration {
     private static void addTieredStorage(Settings all, Node node) {
         all.require("remote.log.storage.system.enable", true);
         all.require("remote.log.metadata.manager.listener.name", "PLAINTEXT");
-        String ofClients = "rlmm.config.remote.log.metadata.common.client.";
-        all.require(ofClients + "enable.metrics.push", false);
-        Times.set(node, all, ofClients + "request.timeout.ms", node.requestTimeout());
+        all.require(OF_REMOTE_CLIENTS + "enable.metrics.push", false);
+        Times.set(node, all, OF_REMOTE_CLIENTS + "request.timeout.ms", node.requestTimeout());
     }
 
     /** Topics are created as in production. Housekeeping would only cost time, and delete the records to be judged. */
@@ -196,6 +198,7 @@ public final class Configuration {
         // The final check waits until groups have noticed new partitions.
         all.prefer("metadata.max.age.ms", Math.min(10_000, 5 * node.requestTimeout().toMillis()));
         Times.set(node, all, "request.timeout.ms", node.requestTimeout());
+        Times.addConnections(all, node);
         return Security.isOn(node) ? Security.Mechanism.PLAIN.logIn(all, Security.PASSWORD) : all;
     }
 }

@@ -56,15 +56,18 @@ public final class Draws {
     public <T> T create(Part part, Settings settings, Function<Map<String, Object>, T> constructor) {
         TreeMap<String, String> drawn = draw(part);
         drawn.keySet().removeAll(settings.required().keySet());
+        Map<String, String> limits = Limit.of(part);
         while (true) {
             Map<String, Object> all = new TreeMap<>(settings.usual());
             all.putAll(drawn);
             all.putAll(settings.required());
+            all.putAll(limits);
             try {
                 T created = constructor.apply(all);
                 catalog.of(part).stream().map(Catalog.Choice::name).filter(all::containsKey)
                     .forEach(part.checklist()::use);
-                node.log("INFO", () -> "the drawn settings of " + owner + " are " + drawn);
+                node.log("INFO", () -> "the drawn settings of " + owner + " are " + drawn
+                    + (limits.isEmpty() ? "" : ", and its small limits " + limits));
                 return created;
             } catch (ConfigException | IllegalArgumentException e) {
                 if (!drawn.keySet().removeIf(e.toString()::contains) && drawn.pollFirstEntry() == null) {
@@ -83,6 +86,11 @@ public final class Draws {
                 && (isShortened || oneIn(VARIED_ONE_IN, choice.name()))) {
                 drawn.put(choice.name(), among(choice.values(), choice.name()));
             }
+        }
+        drawn.keySet().removeAll(Limit.of(part).keySet());
+        if (Limit.TOPIC_BATCH.drawn().isPresent() && part != Part.PRODUCER) {
+            // A broker would apply the limit to a batch that the judge does not see.
+            drawn.remove("compression.type");
         }
         return drawn;
     }

@@ -18,7 +18,7 @@ enum LeftAlone {
     /** They turn off a mechanism that the checks demand. */
     TURNS_OFF("log.cleaner.enable|delete.topic.enable|.*verification.enable|remote.*(enable|disable)"
         + "|.*migration.policy"),
-    /** A low limit makes Kafka refuse the workload, as it should. */
+    /** A low limit makes Kafka refuse the workload, as it should. {@link Limit} draws some of them. */
     REFUSES("max.connection.*|group.*max.(size|share.sessions)|.*timestamp.*max.ms|server.max.startup.*"
         + "|transaction.max.*|group.*\\.(min|max)\\..*ms|.*dedupe.buffer.size"),
     /** They delete data on purpose. The flags {@code compaction} and {@code short_expiry} decide on that. */

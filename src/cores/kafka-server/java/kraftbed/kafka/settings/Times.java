@@ -7,6 +7,8 @@ import kraftbed.kit.Node;
 public final class Times {
     /** Kafka's least value of {@code offsets.retention.minutes}. */
     public static final Duration OFFSETS_RETENTION = Duration.ofMinutes(1);
+    /** For this time, a member of a share group has the records that it has got. */
+    public static final Duration RECORD_LOCK = Duration.ofSeconds(3);
     /** In request timeouts. The promises need an expiry well above the delivery timeout and the scenario's outages. */
     private static final int EXPIRY = 12;
 
@@ -18,7 +20,8 @@ public final class Times {
 
     /** The producers' {@code transaction.timeout.ms}. */
     public static Duration ofTransaction(Node node) {
-        return areDefault(node) ? Duration.ofMinutes(1) : node.requestTimeout().multipliedBy(4);
+        return areDefault(node) ? Duration.ofMinutes(1)
+            : Limit.TRANSACTION_TIMEOUT.drawn().map(Duration::ofMillis).orElse(node.requestTimeout().multipliedBy(4));
     }
 
     /** The members' {@code max.poll.interval.ms}. */
@@ -44,6 +47,7 @@ public final class Times {
         if (!areDefault(node)) {
             addReplication(all, node);
             addCoordinators(all, node);
+            addConnections(all, node);
         }
         if (node.isOn("short_expiry")) {
             long expiry = EXPIRY * node.requestTimeout().toMillis();
@@ -51,6 +55,12 @@ public final class Times {
             all.require("log.cleaner.delete.retention.ms", expiry).require("delegation.token.expiry.time.ms", expiry);
             all.require("offsets.retention.minutes", OFFSETS_RETENTION.toMinutes());
         }
+    }
+
+    /** A connection to a machine that does not answer costs no more time than a request. */
+    static void addConnections(Settings all, Node node) {
+        set(node, all, "socket.connection.setup.timeout.ms", node.requestTimeout());
+        set(node, all, "socket.connection.setup.timeout.max.ms", node.requestTimeout());
     }
 
     /** For the kind of group whose settings have this prefix. */
@@ -91,7 +101,7 @@ public final class Times {
         addSession(all, node, "group.consumer.");
         addSession(all, node, "group.share.");
         all.require("group.share.min.record.lock.duration.ms", 1000);
-        all.require("group.share.record.lock.duration.ms", 3000);
+        all.require("group.share.record.lock.duration.ms", RECORD_LOCK.toMillis());
         all.require("group.share.initialize.retry.interval.ms", 2 * node.requestTimeout().toMillis());
         all.require("transaction.abort.timed.out.transaction.cleanup.interval.ms", 2 * election);
     }
