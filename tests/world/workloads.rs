@@ -135,5 +135,18 @@ fn a_server_learns_when_a_fault_begins_and_ends_at_each_machine() {
     passes(run(&desk, "notes_faults"));
     let reports = desk.read("faults.txt");
     assert!(reports.starts_with("0 first_start:0 first_start:1 first_start:2\n"), "{reports}");
-    assert!(reports.contains("\n0\n1000 stop:2\n1000\n1500 delay:1\n1500\n2000 network:4\n2500\n"), "{reports}");
+    assert!(
+        reports.contains("\n0\n1000 stop:2\n1000\n1500 delay:1\n1500\n2000 network:2 network:4\n2500\n"),
+        "{reports}"
+    );
+}
+
+#[test]
+fn a_cut_link_counts_only_for_the_end_with_more_cut_links() {
+    let node = r#"{ "at": "1s", "do": { "isolate": 2, "lasting": "600ms" } }"#;
+    let client = r#"{ "at": "2s", "do": { "cut": [["all", { "clients": [1] }]], "lasting": "600ms" } }"#;
+    let desk = desk("reports of cuts", &[node, client].join(","));
+    passes(run(&desk, "notes_faults"));
+    let reports = desk.read("faults.txt");
+    assert!(reports.contains("\n1000 network:2\n1500\n2000 network:4\n2500\n"), "{reports}");
 }

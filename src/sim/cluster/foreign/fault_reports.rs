@@ -90,10 +90,14 @@ impl Cluster<'_> {
 
     fn network_faults(&self, since: Instant) -> Vec<Touch> {
         let is_slow = !self.is_healed() && self.plan.settings.latency.1 > delay_max(&self.plan.settings);
-        let is_cut =
-            |host| self.roster.nodes().any(|node| self.network.is_cut(host, node) || self.network.is_cut(node, host));
-        let hosts = self.roster.nodes().chain(self.client_machines());
-        let touched = hosts.filter(|&host| is_slow || is_cut(host) || self.network.is_disturbed_since(host, since));
+        let hosts = Vec::from_iter(self.roster.nodes().chain(self.client_machines()));
+        let cut_from = |host: HostId| {
+            hosts.iter().filter(move |&&peer| self.network.is_cut(host, peer) || self.network.is_cut(peer, host))
+        };
+        // Each cut link counts for at least one end, so any two untouched machines can talk.
+        let is_cut = |host| cut_from(host).any(|&peer| cut_from(host).count() >= cut_from(peer).count());
+        let touched =
+            hosts.iter().filter(|&&host| is_slow || is_cut(host) || self.network.is_disturbed_since(host, since));
         touched.map(|host| Touch { node: host.0, kind: Kind::Network }).collect()
     }
 
