@@ -6,7 +6,6 @@ import static kraftbed.kafka.causes.Allowance.client;
 import static kraftbed.kafka.causes.Allowance.logged;
 import static kraftbed.kafka.causes.Allowance.response;
 import static kraftbed.kafka.causes.Allowance.server;
-import static kraftbed.kafka.causes.Allowance.thrown;
 import static kraftbed.kafka.causes.Causes.ANY_DELETION;
 import static kraftbed.kafka.causes.Causes.ANY_MOVE;
 import static kraftbed.kafka.causes.Causes.BUSY_TRANSACTION;
@@ -54,8 +53,6 @@ import static kraftbed.kafka.causes.Causes.OWN_START_OR_STOP;
 import static kraftbed.kafka.causes.Causes.PENDING_OFFSETS;
 import static kraftbed.kafka.causes.Causes.RANDOM_CALL;
 import static kraftbed.kafka.causes.Causes.REBALANCE;
-import static kraftbed.kafka.causes.Causes.RECENT_FIRST_START;
-import static kraftbed.kafka.causes.Causes.RECENT_OWN_START;
 import static kraftbed.kafka.causes.Causes.REFUSED_LOGIN;
 import static kraftbed.kafka.causes.Causes.RESTART;
 import static kraftbed.kafka.causes.Causes.RETENTION;
@@ -68,40 +65,22 @@ import static kraftbed.kafka.causes.Causes.SLOW_FETCHES;
 import static kraftbed.kafka.causes.Causes.SLOW_MEMBER;
 import static kraftbed.kafka.causes.Causes.SPARE;
 import static kraftbed.kafka.causes.Causes.THROTTLING;
-import static kraftbed.kafka.causes.Causes.UNKNOWN_AT_OFFSET_FETCH;
 import static kraftbed.kafka.causes.Causes.UNKNOWN_PARTITION_IN_TRANSACTION;
 import static kraftbed.kafka.causes.Causes.UNNOTICED_FAULT;
 import static kraftbed.kafka.causes.Causes.UNNOTICED_LOSS;
 import static kraftbed.kafka.causes.Causes.UNNOTICED_MOVE;
 import static kraftbed.kafka.causes.Causes.UNNOTICED_RANDOM_CALL;
 import static kraftbed.kafka.causes.Causes.VOTER_CHANGE;
-import static kraftbed.kafka.causes.Causes.WATERMARK_IN_GAP;
 import static kraftbed.kafka.causes.Causes.WRONG_CLOCK;
 import static kraftbed.kafka.causes.Causes.answered;
 import static kraftbed.kafka.causes.Causes.called;
 import static kraftbed.kafka.causes.Causes.calledByAny;
 import static kraftbed.kafka.causes.Causes.drawn;
-import static kraftbed.kafka.causes.Causes.repair;
 import static kraftbed.kafka.causes.Causes.setting;
 import static kraftbed.kafka.causes.Causes.small;
 import static kraftbed.kafka.causes.Reach.BRIEF;
 import static kraftbed.kafka.causes.Reach.LONG;
 import static kraftbed.kafka.causes.Reach.UNTIL_NOTICED;
-import static kraftbed.kafka.common.findings.Finding.COMPACTED_WATERMARK_HAS_NO_SNAPSHOT;
-import static kraftbed.kafka.common.findings.Finding.EXPELLED_MEMBER_FAILS_POLL;
-import static kraftbed.kafka.common.findings.Finding.FIRST_BATCH_IS_OVERTAKEN;
-import static kraftbed.kafka.common.findings.Finding.FOLDER_MOVE_FAILS_REMOTE_COPY;
-import static kraftbed.kafka.common.findings.Finding.FOLDER_MOVE_LOSES_ITS_STATE;
-import static kraftbed.kafka.common.findings.Finding.LISTING_FAILS_AFTER_DISCONNECT;
-import static kraftbed.kafka.common.findings.Finding.PRODUCE_IS_NOT_ATTEMPTED;
-import static kraftbed.kafka.common.findings.Finding.REMOTE_METADATA_TASK_POLLS_AFTER_CLOSE;
-import static kraftbed.kafka.common.findings.Finding.REMOTE_TASK_PRECEDES_ITS_METADATA;
-import static kraftbed.kafka.common.findings.Finding.REMOVAL_FROM_EMPTY_GROUP_THROWS;
-import static kraftbed.kafka.common.findings.Finding.RESPONSE_MEETS_REMOVED_METRICS;
-import static kraftbed.kafka.common.findings.Finding.SHARE_OFFSETS_LACK_THEIR_GROUP;
-import static kraftbed.kafka.common.findings.Finding.UNREADY_AUTHORIZER_HAS_NO_ERROR_CODE;
-import static kraftbed.kafka.common.findings.Finding.UNSTARTED_ACCEPTOR_FAILS_TO_CLOSE;
-import static kraftbed.kafka.common.findings.Finding.UPGRADE_BEFORE_FIRST_GENERATION_FAILS;
 
 import java.util.List;
 import java.util.stream.Stream;
@@ -331,43 +310,12 @@ final class Allowances {
         check(Exemption.WRONG_SEARCH_BY_TIME, LOSS),
         check(Exemption.LOST_SYNCED_RECORDS, OWN_DAMAGE));
 
-    /** The errors with which repairs ask for a retry, and the known defects that have no repair. */
-    private static final List<Allowance> OF_FINDINGS = List.of(
-        server("Produce", "NotEnoughReplicas", repair(FIRST_BATCH_IS_OVERTAKEN)),
-        server("ConsumerGroupHeartbeat", "CoordinatorLoadInProgress", repair(UPGRADE_BEFORE_FIRST_GENERATION_FAILS)),
-        thrown("Acceptor.\\$anonfun\\$closeAll\\$2", "NullPointer", OWN_START_OR_STOP)
-            .knownAs(UNSTARTED_ACCEPTOR_FAILS_TO_CLOSE),
-        thrown("TopicBasedRemoteLogMetadataManager.ensureInitializedAndNotClosed", "IllegalState", RECENT_OWN_START)
-            .knownAs(REMOTE_TASK_PRECEDES_ITS_METADATA),
-        thrown("LogSegmentData.<init>", "NullPointer", FOLDER_MOVE).knownAs(FOLDER_MOVE_FAILS_REMOTE_COPY),
-        thrown(".*RLM.*Task.copyLogSegment", "NoSuchFile", FOLDER_MOVE).knownAs(FOLDER_MOVE_FAILS_REMOTE_COPY),
-        thrown("RequestMetrics.markErrorMeter", "NullPointer|NoSuchElement", OWN_START_OR_STOP)
-            .knownAs(RESPONSE_MEETS_REMOVED_METRICS),
-        thrown("ClassicKafkaConsumer.poll", "IllegalState", OWN_START_OR_STOP).calledBy("ConsumerTask.run")
-            .knownAs(REMOTE_METADATA_TASK_POLLS_AFTER_CLOSE),
-        thrown("GroupMetadataManager.initializeShareGroupState", "NullPointer",
-            calledByAny("Admin.alterShareGroupOffsets")).knownAs(SHARE_OFFSETS_LACK_THEIR_GROUP),
-        thrown("ReplicaAlterLogDirsThread.(updateR|r)eassignmentState", "NullPointer", FOLDER_MOVE)
-            .knownAs(FOLDER_MOVE_LOSES_ITS_STATE),
-        thrown("AllBrokersStrategy.validateLookupKeys", "IllegalArgument", FAULT, RECENT_FIRST_START)
-            .knownAs(LISTING_FAILS_AFTER_DISCONNECT),
-        thrown("LeaveGroupRequest\\$Builder.<init>", "IllegalArgument",
-            called("Admin.removeMembersFromConsumerGroup", LONG))
-            .calledBy("RemoveMembersFromConsumerGroupHandler.buildBatchedRequest")
-            .knownAs(REMOVAL_FROM_EMPTY_GROUP_THROWS),
-        thrown("SnapshotRegistry.getSnapshot", "Runtime", WATERMARK_IN_GAP).calledBy("CoordinatorRuntime.*")
-            .knownAs(COMPACTED_WATERMARK_HAS_NO_SNAPSHOT),
-        client("Consumer.(poll|position|committed)", "UnknownMemberId", UNKNOWN_AT_OFFSET_FETCH)
-            .knownAs(EXPELLED_MEMBER_FAILS_POLL),
-        logged(ANY, "AuthorizerNotReady", RECENT_OWN_START).knownAs(UNREADY_AUTHORIZER_HAS_NO_ERROR_CODE),
-        response("Produce", "OperationNotAttempted", UNKNOWN_PARTITION_IN_TRANSACTION)
-            .knownAs(PRODUCE_IS_NOT_ATTEMPTED));
-
     private Allowances() { }
 
     /** The rows about this error at this place. A known defect comes last, so that only a needed excuse is reported. */
     static Stream<Allowance> of(Incident incident) {
         return Stream.of(OF_PARTITIONS, OF_CONTROLLERS, OF_TRANSACTIONS, OF_GROUPS, OF_OPERATOR, OF_LOG, OF_CLIENTS,
-            OF_LIMITS, OF_CHECKS, OF_FINDINGS).flatMap(List::stream).filter(row -> row.isAbout().test(incident));
+            OF_LIMITS, OF_CHECKS, KnownAllowances.ALL).flatMap(List::stream)
+            .filter(row -> row.isAbout().test(incident));
     }
 }

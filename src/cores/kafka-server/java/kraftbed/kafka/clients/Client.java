@@ -12,8 +12,8 @@ import kraftbed.kafka.checks.Calls;
 import kraftbed.kafka.checks.Exceptions;
 import kraftbed.kafka.checks.Traffic;
 import kraftbed.kafka.settings.Catalog;
-import kraftbed.kafka.settings.Configuration;
 import kraftbed.kafka.settings.Draws;
+import kraftbed.kafka.settings.ShareGroups;
 import kraftbed.kit.Always;
 import kraftbed.kit.Call;
 import kraftbed.kit.Node;
@@ -120,7 +120,7 @@ public final class Client {
     }
 
     private void share() throws ExecutionException, InterruptedException, TimeoutException {
-        if (Configuration.hasShareGroups(machine)) {
+        if (ShareGroups.areOn(machine)) {
             sharer.invoke();
         }
     }
@@ -130,7 +130,7 @@ public final class Client {
         RefusedLogins.end();
         Traffic.of(machine).endFaults();
         if (!run.isChecked) {
-            if (Configuration.hasShareGroups(machine)) {
+            if (ShareGroups.areOn(machine)) {
                 sharer.start();
             }
             finalCheck = finalCheck == null ? new FinalCheck(machine, operator(), this::lastWriter) : finalCheck;

@@ -18,6 +18,7 @@ import kraftbed.kafka.common.story.Remarks;
 import kraftbed.kafka.events.Event;
 import kraftbed.kafka.findings.Thrown;
 import kraftbed.kafka.settings.Configuration;
+import kraftbed.kafka.settings.ShareGroups;
 import kraftbed.kafka.settings.Times;
 import kraftbed.kit.Node;
 import kraftbed.kit.Subject;
@@ -80,7 +81,7 @@ final class FinalCheck {
             readMs = Timeline.nowMs();
         }
         await(this::unstableOffset);
-        if (Configuration.hasShareGroups(machine)) {
+        if (ShareGroups.areOn(machine)) {
             await(this::unsharedRecord);
         }
         await(this::repeatedRequest);

@@ -20,6 +20,7 @@ import kraftbed.kafka.settings.FeatureLevels;
 import kraftbed.kafka.settings.Part;
 import kraftbed.kafka.settings.Security;
 import kraftbed.kafka.settings.Settings;
+import kraftbed.kafka.settings.ShareGroups;
 import kraftbed.kafka.settings.Times;
 import kraftbed.kit.Call;
 import kraftbed.kit.Node;
@@ -118,9 +119,9 @@ final class Operator {
         List<Future<Void>> changes = new ArrayList<>();
         var telemetry = new ConfigResource(ConfigResource.Type.CLIENT_METRICS, "all");
         changes.add(set(telemetry, Map.of("metrics", "org.apache.kafka", "interval.ms", "2000")));
-        if (Configuration.hasShareGroups(machine)) {
+        if (ShareGroups.areOn(machine)) {
             changes.add(set(new ConfigResource(ConfigResource.Type.valueOf("GROUP"), Names.SHARERS),
-                Map.of("share.auto.offset.reset", "earliest", "share.isolation.level", "read_committed")));
+                ShareGroups.ofGroup()));
         }
         if (machine.isOn("quotas")) {
             changes.add(admin.alterClientQuotas(

@@ -15,6 +15,7 @@ import kraftbed.kafka.findings.Thrown;
 import kraftbed.kafka.settings.Configuration;
 import kraftbed.kafka.settings.Limit;
 import kraftbed.kafka.settings.Settings;
+import kraftbed.kafka.settings.ShareGroups;
 import kraftbed.kit.Node;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -120,7 +121,7 @@ final class Visitor extends Actor {
         all.put("group.id", Names.SPARE);
         all.putAll(Run.draw(BROKEN));
         try {
-            switch (Run.below(Configuration.hasShareGroups(machine) ? 5 : 4)) {
+            switch (Run.below(ShareGroups.areOn(machine) ? 5 : 4)) {
                 case 0 -> new KafkaProducer<>(all).close(Duration.ZERO);
                 case 1 -> Admin.create(all).close(Duration.ZERO);
                 case 2, 3 -> {

@@ -3,7 +3,6 @@ package kraftbed.kafka.settings;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
-import kraftbed.kafka.common.release.Release;
 import kraftbed.kit.Core;
 import kraftbed.kit.Node;
 import org.apache.kafka.common.TopicPartition;
@@ -67,12 +66,6 @@ public final class Configuration {
         return node.isOn("tiered_storage") && sharesMemory(node);
     }
 
-    /** They are a preview before 4.2. */
-    public static boolean hasShareGroups(Node node) {
-        return node.isOn("share_groups") && Release.isAtLeast(4, 2)
-            && FeatureLevels.of(node).atStart("share.version") > 0;
-    }
-
     public static List<String> logFolders(Node node) {
         return node.isOn("two_log_folders") ? List.of(DATA, DATA + "2") : List.of(DATA);
     }
@@ -115,7 +108,7 @@ public final class Configuration {
         all.require("unclean.leader.election.enable", electsUncleanly(node));
         all.require("broker.rack", rack(node.id()));
         all.require("replica.selector.class", RackAwareReplicaSelector.class.getName());
-        all.require("group.share.delivery.count.limit", 10);
+        ShareGroups.addToServer(all, node);
         if (!node.isOn("without_syncs")) {
             all.require("log.flush.interval.messages", 1);
         }
