@@ -102,6 +102,14 @@ fn a_condition_that_never_holds_fails_after_a_clean_audit() {
 }
 
 #[test]
+fn the_recovery_of_a_server_lasts_until_the_server_is_ready() {
+    let desk = desk("slow start");
+    let kills = r#"{ "at": "1s", "do": [{ "kill": 1, "during": "recovery" }, { "kill": 1, "lasting": "100ms" }] }"#;
+    passes(run_steps(&desk, "directories starts_slowly", kills));
+    assert!(events(&desk).contains("n1 dies while it recovers"));
+}
+
+#[test]
 fn only_a_whole_server_gets_the_scenarios_of_servers() {
     let desk = desk("default");
     let has_them = |core: &str| {

@@ -13,7 +13,8 @@ FEATURES = ["deletes", "set_up", "leaders", "directories", "disk_errors", "detec
 FILE = "MDEyMzQ1Njc4OQ=="
 HELLO: Json = {
     **{"type": "hello_ok", "protocol": 1, "name": "store", "version": "1", "wire": "opaque", "files": "opaque"},
-    **{"disk": "blocking", "operations": [], "reads": "linearizable", "view": [], "faults": ["kill", "disk_full"]},
+    **{"disk": "blocking", "operations": [], "reads": "linearizable", "view": []},
+    "faults": ["kill", "kill_in_recovery", "disk_full"],
     "features": ["key_values", "local_reads", "watches", "joins", *(it for it in FEATURES if it in sys.argv)],
 }
 
@@ -24,6 +25,7 @@ class World:
         self.members = {0, 1, 2}
         self.kills: dict[int, int] = defaultdict(int)
         self.watched: dict[int, int] = {}
+        self.starting: dict[int, Json] = {}
         self.set_ups = 0
         self.with_disk_error: set[int] = set()
         self.damaged: set[int] = set()
@@ -35,7 +37,14 @@ class World:
             self.with_disk_error.discard(node)
             return {}
         if message["type"] == "start":
+            if "starts_slowly" in sys.argv and self.kills[node]:
+                self.starting[node] = message
+                return {"next": message["now"] + 1}
             return self.start(node, message)
+        if node in self.starting:
+            started = self.start(node, {**self.starting.pop(node), "now": message["now"]})
+            repair = {"type": "write", "file": "log", "at": 0, "bytes": FILE}
+            return {**started, "outputs": [repair, *started["outputs"]]}
         outputs = [{**self.serve(node, message), "in_reply_to": message["msg_id"]}] if "msg_id" in message else []
         if message["type"] == "disk_full":
             self.with_disk_error.add(node)

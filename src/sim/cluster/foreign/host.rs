@@ -508,6 +508,11 @@ impl Cluster<'_> {
 
     /// Ends the process if a fault waits for this file operation of its recovery.
     pub(super) fn dies_in_recovery(&mut self, hooks: &mut impl Hooks, host: HostId) -> bool {
+        // A whole server needs many steps to start, and its first step may touch no file.
+        let is_starting = self.servers.as_ref().is_some_and(|servers| !servers.node(host).is_ready);
+        if !matches!(&self.hosts[host].state, State::Foreign(node) if node.is_recovering || is_starting) {
+            return false;
+        }
         let Some(kind) = self.hosts[host].dies_in_recovery() else { return false };
         self.inject(hooks, Source::Machine, Effect::CrashInRecovery { host, kind });
         true
@@ -554,10 +559,8 @@ impl Cluster<'_> {
 impl Host {
     /// The fault that ends this process before its next file operation, if one does. It permits a few of them during recovery.
     fn dies_in_recovery(&mut self) -> Option<Fault> {
-        let State::Foreign(node) = &self.state else { return None };
         let is_last = |(left, _): &mut (u64, Fault)| std::mem::replace(left, left.saturating_sub(1)) == 0;
-        let fault = if node.is_recovering { self.dies_in_boot_after.take_if(is_last) } else { None };
-        fault.map(|(_, kind)| kind)
+        self.dies_in_boot_after.take_if(is_last).map(|(_, kind)| kind)
     }
 }
 
