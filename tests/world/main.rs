@@ -35,6 +35,7 @@ mod kept;
 mod known_lists;
 mod library;
 mod limits;
+mod main_faults;
 mod memory;
 mod mildest;
 mod missed_steps;

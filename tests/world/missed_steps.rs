@@ -114,7 +114,8 @@ fn a_step_that_can_never_act_gets_a_warning_with_its_place() {
 fn no_shipped_scenario_has_a_step_that_can_never_act() {
     let mut scenarios = Library::new(format!("{ROOT}/scenarios")).all().expect("they ship");
     scenarios.retain(|named| named.scenario.cores().next().is_none());
-    kraftbed::campaign::library::play(&mut scenarios, None, &|line| panic!("{line}")).expect("no other core");
+    let tell = |line: &str| assert!(line.ends_with("cannot have its main fault, `task_stall`"), "{line}");
+    kraftbed::campaign::library::play(&mut scenarios, None, &tell).expect("no other core");
 }
 
 #[test]

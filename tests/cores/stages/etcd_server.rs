@@ -33,7 +33,7 @@ fn a_kill_before_a_sync_harms_etcd_only_without_the_workaround() {
     }
 }
 
-/// Each sweep has its scenario's share of 300 default runs. The settings turn off the causes of this version's other bugs.
+/// The settings turn off the causes of this version's other bugs.
 #[test]
 fn default_scenarios_find_the_lost_write_and_the_skipped_entry_of_etcd_3_5_2() {
     let core = "etcd-server:3.5.2 +defragment_every_ms=1000000000 +compact_every_ms=1000000000 +workload_rate=0 +rare_pauses=0";
