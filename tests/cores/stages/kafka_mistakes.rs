@@ -124,11 +124,11 @@ fn default_sweep(folder: &Path) -> BTreeMap<u64, String> {
     runs.collect()
 }
 
-/// The gross mistakes, and the mistakes next to workarounds. An entry without an edit has that of its gross namesake.
+/// All mistakes that are not generated. An entry without an edit has that of its gross namesake.
 fn written() -> Vec<Mistake> {
     let entries = fs::read_dir(directory()).expect("a folder").flatten();
     let mut files = Vec::from_iter(entries.map(|entry| entry.file_name().to_string_lossy().into_owned()));
-    files.retain(|file| file == GROSS || file.starts_with("next_to_"));
+    files.retain(|file| file != REQUESTS && Path::new(file).extension().is_some_and(|it| it == "toml"));
     files.sort();
     let gross: BTreeMap<String, Mistake> = table(GROSS);
     let mistakes = files.iter().flat_map(|file| {

@@ -264,6 +264,8 @@ final class Allowances {
         client(ANY, "UnknownServer", SAME_ANSWER),
         client("Admin\\..*", ANY, SAME_ANSWER),
         client("Admin\\..*", "UnsupportedVersion", RANDOM_CALL),
+        // A closing admin client refuses the second request of a call.
+        thrown("KafkaAdminClient.AdminClientRunnable.call", "IllegalState", CLOSE),
         client(".*\\.clientInstanceId", "IllegalState", RANDOM_CALL),
         // A send ends with a retriable error when its delivery timeout has passed.
         client(TRANSACTION, String.join("|", OF_LEADER, OF_TOPIC, OF_REPLICAS, OF_COORDINATOR, OF_SERVER, OF_SEQUENCE,

@@ -94,7 +94,9 @@ public final class Durability {
         int minInSync = Promises.minInSync(image, topic.name(), now);
         if (now.isr.length == now.replicas.length) {
             forgotten.remove(partition);
-        } else if (minInSync != Promises.minInSync(newest, topic.name(), now)) {
+        } else if (minInSync != Promises.minInSync(newest, topic.name(), now)
+            || image.configs() != newest.configs() && before != null && now.elr.length < before.elr.length) {
+            // Kafka also clears them if the operator sets the same value again.
             forgotten.add(partition);
         }
         if (now.isr.length == now.replicas.length && now.hasLeader() && unprotected.remove(partition)) {

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import kraftbed.kafka.causes.Exemption;
 import kraftbed.kafka.causes.Leaders;
+import kraftbed.kafka.causes.Promises;
 import kraftbed.kafka.causes.Scope;
 import kraftbed.kafka.settings.Configuration;
 import kraftbed.kafka.settings.FeatureLevels;
@@ -106,6 +107,23 @@ class DurabilityTest {
     }
 
     @Test
+    void theOperatorCanAllowUncleanElections() {
+        load(Images.inSync(TOPIC, 0));
+        load(Images.setting(TOPIC, Promises.UNCLEAN_ELECTION, "true"));
+        assertFalse(mayHaveLost(0));
+        load(Images.inSync(TOPIC, 1));
+        assertTrue(mayHaveLost(0));
+    }
+
+    @Test
+    void aNewMinimumOfReplicasClearsTheEligibleReplicas() {
+        useEligibleReplicas();
+        load(Images.setting(TOPIC, Promises.MIN_IN_SYNC, "3"));
+        startWithEmptyDisk(0);
+        assertTrue(mayHaveLost(0));
+    }
+
+    @Test
     void aLossExemptsOnlyItsPartitionUntilSoonAfterAllReplicasAreInSync() {
         load(Images.inSync(TOPIC, 0));
         startWithEmptyDisk(0);
@@ -160,6 +178,6 @@ class DurabilityTest {
 
     private void load(ApiMessage record) {
         image = Images.after(image, record);
-        durability.onImage(run, image);
+        durability.onImage(image);
     }
 }

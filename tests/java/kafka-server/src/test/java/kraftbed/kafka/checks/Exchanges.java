@@ -1,5 +1,6 @@
 package kraftbed.kafka.checks;
 
+import java.net.InetAddress;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.MessageUtil;
@@ -15,7 +16,8 @@ final class Exchanges {
     static RequestContext receive(String client, int correlation, ApiMessage request) {
         ApiKeys key = ApiKeys.forId(request.apiKey());
         RequestHeader header = new RequestHeader(key, key.latestVersion(), client, correlation);
-        RequestContext context = new RequestContext(header, client, null, null, null, null, null, false);
+        RequestContext context =
+            new RequestContext(header, client, InetAddress.getLoopbackAddress(), null, null, null, null, false);
         Responses.onRequest(context, request);
         return context;
     }

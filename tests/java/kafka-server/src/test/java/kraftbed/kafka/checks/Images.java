@@ -3,6 +3,8 @@ package kraftbed.kafka.checks;
 import java.util.List;
 import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.metadata.ConfigRecord;
 import org.apache.kafka.common.metadata.PartitionChangeRecord;
 import org.apache.kafka.common.metadata.PartitionRecord;
 import org.apache.kafka.common.metadata.TopicRecord;
@@ -33,6 +35,11 @@ final class Images {
     static PartitionChangeRecord inSync(String topic, Integer... replicas) {
         return new PartitionChangeRecord().setTopicId(idOf(topic)).setPartitionId(0).setIsr(List.of(replicas))
             .setLeader(replicas.length == 0 ? -1 : replicas[0]);
+    }
+
+    static ConfigRecord setting(String topic, String name, String value) {
+        return new ConfigRecord().setResourceType(ConfigResource.Type.TOPIC.id()).setResourceName(topic).setName(name)
+            .setValue(value);
     }
 
     private static Uuid idOf(String topic) {
