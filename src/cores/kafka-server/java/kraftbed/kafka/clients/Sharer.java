@@ -18,6 +18,7 @@ import kraftbed.kafka.settings.Draws;
 import kraftbed.kafka.settings.Limit;
 import kraftbed.kafka.settings.Part;
 import kraftbed.kafka.settings.Settings;
+import kraftbed.kafka.settings.ShareGroups;
 import kraftbed.kafka.settings.Times;
 import kraftbed.kit.Node;
 import kraftbed.kit.Subject;
@@ -29,8 +30,8 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 
 /**
- * A member of a share group that reads {@link Run#NUMBERS}. The group gets each committed record and no aborted one,
- * and does not get a record again after Kafka has confirmed its acknowledgement (KIP-932).
+ * A member of a share group that reads {@link Run#NUMBERS}. The group gets each committed record, from 4.1 on no aborted
+ * one, and does not get a record again after Kafka has confirmed its acknowledgement (KIP-932).
  */
 final class Sharer extends Actor {
     /**
@@ -118,7 +119,7 @@ final class Sharer extends Actor {
     private boolean isFirstDelivery(ConsumerRecord<String, String> record) {
         TopicPartition partition = RecordReader.partitionOf(record);
         new Event("moved").with("consumer", id).with("partition", partition).report();
-        RecordReader.polled(id, partition, List.of(record)).report();
+        RecordReader.polled(id, partition, List.of(record)).with("uncommitted", ShareGroups.areEarlyAccess()).report();
         Run.Moment confirmed = run.finishedShares.get(Run.Place.of(record));
         long since = confirmed == null ? 0
             : confirmedPolls.getOrDefault(partition, List.of()).stream().filter(it -> it > confirmed.id()).count();
@@ -164,8 +165,10 @@ final class Sharer extends Actor {
         id = run.nextId();
         isExplicit = Run.oneIn(2);
         anyCall = new AnyCall(machine, ShareConsumer.class, "poll|close|(un)?subscribe|acknowledge");
-        Settings settings = RecordReader.settings(machine, id).require("group.id", Names.SHARERS)
-            .require("share.acknowledgement.mode", isExplicit ? "explicit" : "implicit");
+        Settings settings = RecordReader.settings(machine, id).require("group.id", Names.SHARERS);
+        if (!ShareGroups.areEarlyAccess()) {
+            settings.require("share.acknowledgement.mode", isExplicit ? "explicit" : "implicit");
+        }
         if (run.isEnding) {
             settings.require("share.acquire.mode", "batch_optimized");
         }

@@ -18,6 +18,7 @@ import org.apache.kafka.common.errors.GroupIdNotFoundException;
 import org.apache.kafka.common.errors.UnknownMemberIdException;
 import org.apache.kafka.coordinator.group.classic.ClassicGroup;
 import org.apache.kafka.coordinator.group.classic.ClassicGroupState;
+import org.apache.kafka.image.MetadataImage;
 
 /** The workarounds for findings in groups. */
 public final class OfGroups {
@@ -74,6 +75,12 @@ public final class OfGroups {
     /** The group of any type with this id, or null. */
     static Object groupOf(Object coordinator, Object id) {
         return ((Map<?, ?>) valueOf(coordinator, "groups")).get(id);
+    }
+
+    /** From 4.2 on, a coordinator wraps its metadata. */
+    static MetadataImage metadataOf(Object coordinator) {
+        Object image = valueOf(coordinator, "metadataImage");
+        return (MetadataImage) (image instanceof MetadataImage ? image : valueOf(image, "metadataImage"));
     }
 
     private static boolean hasTiedAssignors(Object group) {

@@ -115,8 +115,7 @@ public final class OfStaticMembers {
 
     /** Counts the assignments of the classic group, so that a partition which the upgrade drops stays dropped. */
     private static boolean lacksPartition(Object coordinator, ConsumerGroup upgraded) {
-        Object image = valueOf(coordinator, "metadataImage");
-        var metadata = (MetadataImage) (image instanceof MetadataImage ? image : valueOf(image, "metadataImage"));
+        MetadataImage metadata = OfGroups.metadataOf(coordinator);
         int existing = upgraded.subscribedTopicNames().keySet().stream().map(metadata.topics()::getTopic)
             .mapToInt(topic -> topic == null ? 0 : topic.partitions().size()).sum();
         var classic = (ClassicGroup) OfGroups.groupOf(coordinator, upgraded.groupId());

@@ -42,6 +42,9 @@ public final class FeatureLevels {
         if (node.isOn("without_eligible_replicas")) {
             levels.replace(ELIGIBLE_REPLICAS, (short) 0);
         }
+        if (ShareGroups.arePreviewed(node)) {
+            levels.replace(ShareGroups.FEATURE, (short) 1);
+        }
     }
 
     public static FeatureLevels of(Node node) {

@@ -2,6 +2,7 @@ package kraftbed.kafka.common.findings;
 
 import static kraftbed.kafka.common.findings.Finding.LEADER_CHANGE_FAILS_POLL;
 import static kraftbed.kafka.common.findings.Finding.STATIC_LEADER_MISSES_PARTITION;
+import static kraftbed.kafka.common.findings.Finding.UNKNOWN_TOPIC_ID_STOPS_METADATA;
 import static kraftbed.kafka.common.findings.Finding.UNSUBSCRIBED_CONSUMER_JOINS_GROUP;
 import static kraftbed.kafka.common.release.Internals.call;
 import static kraftbed.kafka.common.release.Internals.set;
@@ -17,6 +18,8 @@ import kraftbed.kafka.common.release.Release;
 import kraftbed.kit.Around;
 import kraftbed.kit.Invocation;
 import kraftbed.kit.Node;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.MetadataResponse;
 
 /** The workarounds for findings in the consumer. They also run in the clients of applications. */
 public final class OfConsumers {
@@ -106,6 +109,15 @@ public final class OfConsumers {
             INVALIDATED.add(call.receiver());
         }
         return null;
+    }
+
+    /** A broker cannot name a topic whose id it does not know. The consumer asks again while it lacks that topic. */
+    @Around("org.apache.kafka.clients.NetworkClient$DefaultMetadataUpdater.handleSuccessfulResponse")
+    public static Object updateMetadata(Invocation call) throws Throwable {
+        ((MetadataResponse) call.arguments()[2]).data().topics().removeIf(topic -> topic.name() == null
+            && topic.errorCode() == Errors.UNKNOWN_TOPIC_ID.code()
+            && UNKNOWN_TOPIC_ID_STOPS_METADATA.acts("throw at an unknown topic id, and never update its metadata"));
+        return call.proceed();
     }
 
     private static int partitions(Object snapshot) {

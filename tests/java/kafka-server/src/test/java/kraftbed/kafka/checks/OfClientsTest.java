@@ -1,13 +1,21 @@
 package kraftbed.kafka.checks;
 
 import static kraftbed.kafka.checks.Invocations.of;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import kraftbed.kafka.common.findings.OfClients;
+import kraftbed.kafka.common.findings.OfConsumers;
+import org.apache.kafka.common.message.MetadataResponseData;
+import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseTopic;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.MetadataResponse;
 import org.junit.jupiter.api.Test;
 
 class OfClientsTest {
@@ -34,6 +42,20 @@ class OfClientsTest {
         assertFalse(hasExpired(new Request(true, 2 * HOUR_MS, 0), late));
         assertFalse(hasExpired(new Request(true, HOUR_MS, 0), late - 1));
         assertTrue(hasExpired(new Request(true, HOUR_MS, 0), late));
+    }
+
+    @Test
+    void onlyATopicWithAnUnknownIdMayLackItsName() throws Throwable {
+        new FakeRun().flags.add("skip_unknown_topic_id");
+        assertEquals(Map.of(), errorsInMetadata(null, Errors.UNKNOWN_TOPIC_ID));
+        assertEquals(Map.of("topic", Errors.UNKNOWN_TOPIC_ID), errorsInMetadata("topic", Errors.UNKNOWN_TOPIC_ID));
+        assertThrows(IllegalStateException.class, () -> errorsInMetadata(null, Errors.NONE));
+    }
+
+    private static Object errorsInMetadata(String topic, Errors error) throws Throwable {
+        var response = new MetadataResponse(new MetadataResponseData(), MetadataResponseData.HIGHEST_SUPPORTED_VERSION);
+        response.data().topics().add(new MetadataResponseTopic().setName(topic).setErrorCode(error.code()));
+        return OfConsumers.updateMetadata(of(response::errors, null, null, 0L, response));
     }
 
     private static boolean hasExpired(Request request, long now) throws Throwable {
