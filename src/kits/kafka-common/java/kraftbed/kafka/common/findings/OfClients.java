@@ -4,6 +4,7 @@ import static kraftbed.kafka.common.findings.Finding.ADMIN_WAITS_FOR_SILENT_BROK
 import static kraftbed.kafka.common.findings.Finding.COMMIT_OVERTAKES_SEND;
 import static kraftbed.kafka.common.findings.Finding.EXPIRED_BATCH_DUPLICATES_LATER_ONES;
 import static kraftbed.kafka.common.findings.Finding.EXPIRY_DURING_ABORT_STOPS_PRODUCER;
+import static kraftbed.kafka.common.findings.Finding.REFUSED_LOGIN_LOSES_PRODUCER_REQUEST;
 import static kraftbed.kafka.common.release.Internals.call;
 import static kraftbed.kafka.common.release.Internals.set;
 import static kraftbed.kafka.common.release.Internals.valueOf;
@@ -12,6 +13,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Queue;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.concurrent.TimeUnit;
@@ -20,6 +22,7 @@ import kraftbed.kit.Around;
 import kraftbed.kit.Invocation;
 import org.apache.kafka.clients.producer.internals.ProducerBatch;
 import org.apache.kafka.clients.producer.internals.TransactionManager;
+import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.message.InitProducerIdRequestData;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.EndTxnResponse;
@@ -35,6 +38,8 @@ public final class OfClients {
         Release.isAtLeast(4, 0) ? "clientSideEpochBumpRequired" : "epochBumpRequired";
 
     private static final ThreadLocal<Round> ROUND = new ThreadLocal<>();
+    /** The request that the thread's sender has last taken from its queue. */
+    private static final ThreadLocal<Object> TAKEN = new ThreadLocal<>();
     /** The {@code request.timeout.ms} of the admin client that owns the thread. */
     private static final ThreadLocal<Integer> ADMIN_TIMEOUT_MS = new ThreadLocal<>();
     /** The time for which each producer of this machine has waited for coordinators, by its client id. */
@@ -58,6 +63,26 @@ public final class OfClients {
                 Long::sum);
         }
         return hasWaited;
+    }
+
+    @Around(MANAGER + ".nextRequest")
+    public static Object takeRequest(Invocation call) throws Throwable {
+        TAKEN.set(call.proceed());
+        return TAKEN.get();
+    }
+
+    /** Fails the request that has left the queue, as Kafka fails the requests that are still in the queue. */
+    @Around(SENDER + ".awaitNodeReady")
+    public static Object awaitNode(Invocation call) throws Throwable {
+        try {
+            return call.proceed();
+        } catch (AuthenticationException e) {
+            if (((Queue<?>) valueOf(call.receiver(), "transactionManager", "pendingRequests")).isEmpty()
+                && REFUSED_LOGIN_LOSES_PRODUCER_REQUEST.acts("drop a producer's request after a refused login")) {
+                call(TAKEN.get(), "fatalError", e);
+            }
+            throw e;
+        }
     }
 
     public static long blockedMs(Object client) {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import kraftbed.kafka.findings.OfShareOffsets;
 import kraftbed.kafka.findings.OfSharePreviews;
@@ -15,8 +16,14 @@ import org.apache.kafka.common.message.DeleteShareGroupOffsetsResponseData;
 import org.apache.kafka.common.message.DeleteShareGroupOffsetsResponseData.DeleteShareGroupOffsetsResponseTopic;
 import org.apache.kafka.common.message.DeleteShareGroupStateRequestData.DeleteStateData;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.utils.LogContext;
 import org.apache.kafka.coordinator.common.runtime.KRaftCoordinatorMetadataImage;
+import org.apache.kafka.coordinator.group.modern.consumer.ConsumerGroup;
+import org.apache.kafka.coordinator.group.modern.consumer.ConsumerGroupMember;
+import org.apache.kafka.coordinator.group.modern.share.ShareGroup;
+import org.apache.kafka.coordinator.group.modern.share.ShareGroupMember;
 import org.apache.kafka.image.MetadataImage;
+import org.apache.kafka.timeline.SnapshotRegistry;
 import org.junit.jupiter.api.Test;
 
 /** Each workaround acts under its defect's condition, and not next to that condition. Records stand in for Kafka. */
@@ -57,5 +64,23 @@ class OfShareGroupsTest {
         assertEquals(List.of(), handler.results);
         OfSharePreviews.failIfDisconnected(handler, new ClientResponse(null, null, "1", 0, 0, true, null, null, null));
         assertEquals(List.of(Errors.COORDINATOR_NOT_AVAILABLE), handler.results);
+    }
+
+    @Test
+    void onlyTheMembersOfShareGroupsGetSessions() {
+        record Loaded(Map<String, ?> groups, List<String> sessions) {
+            void scheduleShareGroupSessionTimeout(String group, String member) {
+                sessions.add(member);
+            }
+        }
+        run.flags.add("start_share_sessions");
+        var registry = new SnapshotRegistry(new LogContext());
+        var sharers = new ShareGroup(registry, "sharers");
+        sharers.updateMember(new ShareGroupMember.Builder("sharer").build());
+        var readers = new ConsumerGroup(new LogContext(), registry, "readers");
+        readers.updateMember(new ConsumerGroupMember.Builder("reader").build());
+        Loaded loaded = new Loaded(Map.of("sharers", sharers, "readers", readers), new ArrayList<>());
+        OfSharePreviews.startSessions(loaded);
+        assertEquals(List.of("sharer"), loaded.sessions);
     }
 }
