@@ -6,6 +6,7 @@ import static kraftbed.kafka.causes.Allowance.client;
 import static kraftbed.kafka.causes.Allowance.logged;
 import static kraftbed.kafka.causes.Allowance.response;
 import static kraftbed.kafka.causes.Allowance.server;
+import static kraftbed.kafka.causes.Allowance.thrown;
 import static kraftbed.kafka.causes.Causes.ANY_DELETION;
 import static kraftbed.kafka.causes.Causes.ANY_MOVE;
 import static kraftbed.kafka.causes.Causes.BUSY_TRANSACTION;
