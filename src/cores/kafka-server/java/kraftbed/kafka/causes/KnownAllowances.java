@@ -17,12 +17,14 @@ import static kraftbed.kafka.causes.Causes.WATERMARK_IN_GAP;
 import static kraftbed.kafka.causes.Causes.called;
 import static kraftbed.kafka.causes.Causes.calledByAny;
 import static kraftbed.kafka.causes.Causes.repair;
+import static kraftbed.kafka.causes.Reach.BRIEF;
 import static kraftbed.kafka.causes.Reach.LONG;
 import static kraftbed.kafka.common.findings.Finding.COMPACTED_WATERMARK_HAS_NO_SNAPSHOT;
 import static kraftbed.kafka.common.findings.Finding.EXPELLED_MEMBER_FAILS_POLL;
 import static kraftbed.kafka.common.findings.Finding.FIRST_BATCH_IS_OVERTAKEN;
 import static kraftbed.kafka.common.findings.Finding.FOLDER_MOVE_FAILS_REMOTE_COPY;
 import static kraftbed.kafka.common.findings.Finding.FOLDER_MOVE_LOSES_ITS_STATE;
+import static kraftbed.kafka.common.findings.Finding.FORMER_SHARE_COORDINATOR_DENIES_STATE;
 import static kraftbed.kafka.common.findings.Finding.LISTING_FAILS_AFTER_DISCONNECT;
 import static kraftbed.kafka.common.findings.Finding.PRODUCE_IS_NOT_ATTEMPTED;
 import static kraftbed.kafka.common.findings.Finding.REMOTE_METADATA_TASK_POLLS_AFTER_CLOSE;
@@ -35,9 +37,16 @@ import static kraftbed.kafka.common.findings.Finding.UNSTARTED_ACCEPTOR_FAILS_TO
 import static kraftbed.kafka.common.findings.Finding.UPGRADE_BEFORE_FIRST_GENERATION_FAILS;
 
 import java.util.List;
+import kraftbed.kit.Subject;
 
 /** The rows of {@link Allowances} for the errors of repairs, and for the known defects that have no repair. */
 final class KnownAllowances {
+    private static final Cause OTHER_SHARE_COORDINATOR = new Cause("the server is not the share coordinator",
+        it -> it.coordinatorPartitions().stream()
+            .anyMatch(state -> state.topic().equals(Names.SHARE_STATE) && Leaders.of(state) != it.node.id()));
+    private static final Cause DENIED_SHARE_STATE = new Cause("a share coordinator that has denied the group's state",
+        it -> Timeline.has(Fact.ERROR, "InvalidRequest", Subject.group(Names.SHARERS)::equals, BRIEF.sinceMs(it)));
+
     static final List<Allowance> ALL = List.of(
         server("Produce", "NotEnoughReplicas", repair(FIRST_BATCH_IS_OVERTAKEN)),
         server("ConsumerGroupHeartbeat", "CoordinatorLoadInProgress", repair(UPGRADE_BEFORE_FIRST_GENERATION_FAILS)),
@@ -65,6 +74,9 @@ final class KnownAllowances {
             .knownAs(COMPACTED_WATERMARK_HAS_NO_SNAPSHOT),
         client("Consumer.(poll|position|committed)", "UnknownMemberId", UNKNOWN_AT_OFFSET_FETCH)
             .knownAs(EXPELLED_MEMBER_FAILS_POLL),
+        response("ReadShareGroupState", "InvalidRequest", OTHER_SHARE_COORDINATOR)
+            .knownAs(FORMER_SHARE_COORDINATOR_DENIES_STATE),
+        server("ShareFetch", "UnknownServer", DENIED_SHARE_STATE).knownAs(FORMER_SHARE_COORDINATOR_DENIES_STATE),
         logged(ANY, "AuthorizerNotReady", RECENT_OWN_START).knownAs(UNREADY_AUTHORIZER_HAS_NO_ERROR_CODE),
         response("Produce", "OperationNotAttempted", UNKNOWN_PARTITION_IN_TRANSACTION)
             .knownAs(PRODUCE_IS_NOT_ATTEMPTED));

@@ -30,8 +30,8 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 
 /**
- * A member of a share group that reads {@link Run#NUMBERS}. The group gets each committed record, from 4.1 on no aborted
- * one, and does not get a record again after Kafka has confirmed its acknowledgement (KIP-932).
+ * A member of a share group that reads {@link Run#NUMBERS}. The group gets each committed record, from 4.1 on no
+ * aborted one, and does not get a record again after Kafka has confirmed its acknowledgement (KIP-932).
  */
 final class Sharer extends Actor {
     /**

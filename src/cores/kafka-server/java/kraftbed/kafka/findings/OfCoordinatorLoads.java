@@ -65,6 +65,11 @@ public final class OfCoordinatorLoads {
             boolean isMarker = call.arguments()[2] instanceof TransactionResult;
             load.isCompacted |= !isMarker && (long) call.arguments()[0] > load.replayedRecords;
             load.replayedRecords++;
+            if (load.isCompacted && !isMarker && !Release.isAtLeast(4, 1)
+                && !OfSharePreviews.prepareReplay(valueOf(call.receiver(), "groupMetadataManager"),
+                    valueOf(call.arguments()[3], "key", "message"), valueOf(call.arguments()[3], "value"))) {
+                return null;
+            }
         }
         return call.proceed();
     }

@@ -14,6 +14,7 @@ import kraftbed.kit.Node;
  * it reads Kafka's state by reflection, or looks for its cause also when it is off.
  */
 public enum Finding {
+    ACKNOWLEDGEMENT_GOES_TO_FORMER_LEADER("acknowledge_at_leader"),
     ADDED_REPLICA_HAS_WRONG_DIRECTORY("report_directory"),
     ADMIN_WAITS_FOR_SILENT_BROKER("replace_stuck_admin"),
     CANCELLED_FOLDER_MOVE_PAUSES_CLEANER("resume_cleaning"),
@@ -21,6 +22,7 @@ public enum Finding {
     CLEANUP_DROPS_PENDING_OFFSETS("keep_pending_group"),
     COMMIT_OVERTAKES_SEND("await_last_batch"),
     COMPACTED_ASSIGNMENTS_STOP_LOADING("skip_stale_owners"),
+    COMPACTED_SHARE_GROUP_STOPS_LOADING("create_compacted_share_group"),
     COMPACTED_WATERMARK_HAS_NO_SNAPSHOT("allow_missing_snapshot"),
     COORDINATOR_ACTS_ON_UNREPLICATED_RECORD("await_high_watermark"),
     COORDINATOR_RELOADS_IN_ITS_EPOCH("skip_second_election"),
@@ -43,7 +45,10 @@ public enum Finding {
     FOLDER_MOVE_FAILS_REMOTE_COPY("allow_failed_copy"),
     FOLDER_MOVE_LOSES_ITS_STATE("allow_lost_move_state"),
     FOLLOWER_INDEX_HIDES_ABORT("limit_stable_offset"),
+    FORMER_SHARE_COORDINATOR_DENIES_STATE("allow_denied_share_state"),
+    GAP_IN_SHARE_STATE_IS_SKIPPED("fill_share_state"),
     GROUP_LEADER_OUTLASTS_POLL_TIMEOUT("allow_waiting_group_leader"),
+    LARGE_BATCH_STOPS_SHARE_GROUP("fetch_one_batch"),
     LATE_BATCH_OUTLIVES_EPOCH("allow_late_batches"),
     LATE_HEARTBEAT_TAKES_ASSIGNMENT("repeat_unread_assignment"),
     LATE_INITIALIZATION_RESETS_SHARE_STATE("keep_share_state"),
@@ -60,6 +65,7 @@ public enum Finding {
     REBUILT_INDEX_OVERFLOWS("skip_rebuilt_entries"),
     RECOVERED_INDEX_NOT_SYNCED("sync_recovered_index"),
     REFUSED_LOGIN_LOSES_PRODUCER_REQUEST("fail_lost_request"),
+    REJOINING_MEMBER_IS_FENCED("accept_epoch_zero"),
     REMOTE_METADATA_TASK_POLLS_AFTER_CLOSE("allow_poll_after_close"),
     REMOTE_PRODUCER_SNAPSHOT_IS_DELETED("keep_remote_snapshot"),
     REMOTE_TASK_PRECEDES_ITS_METADATA("allow_early_remote_task"),
@@ -74,7 +80,7 @@ public enum Finding {
     SEQUENCE_OVERFLOW_REORDERS_BATCHES("drain_before_overflow"),
     SHARE_OFFSETS_LACK_THEIR_GROUP("allow_missing_share_group"),
     SHARE_OFFSET_DELETION_LOSES_TOPIC_NAME("restore_topic_name"),
-    SHARE_STATE_REQUEST_IS_NOT_RETRIED("report_unavailable_coordinator"),
+    SHARE_STATE_REQUEST_IS_NOT_RETRIED("retry_state_request"),
     SHORTER_REMOTE_SEGMENT_HIDES_RECORDS("keep_longer_segment"),
     STATIC_LEADER_MISSES_PARTITION("assign_missed_partitions"),
     STATIC_MEMBER_ENDS_COOPERATIVE_REBALANCE("begin_second_round"),
@@ -83,6 +89,7 @@ public enum Finding {
     UNKNOWN_TOPIC_ID_STOPS_METADATA("skip_unknown_topic_id"),
     UNREADY_AUTHORIZER_HAS_NO_ERROR_CODE("allow_unready_authorizer"),
     UNSTARTED_ACCEPTOR_FAILS_TO_CLOSE("allow_unstarted_acceptor"),
+    UNSTARTED_SHARE_CONSUMER_FAILS_TO_CLOSE("skip_missing_parts"),
     UNSUBSCRIBED_CONSUMER_JOINS_GROUP("forget_subscription"),
     UPGRADE_BEFORE_FIRST_GENERATION_FAILS("delay_group_upgrade");
 
