@@ -4,7 +4,7 @@ import com.github.luben.zstd.util.Native;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.util.List;
-import kraftbed.kafka.causes.RefusedLogins;
+import kraftbed.kafka.causes.Lockout;
 import kraftbed.kafka.checks.Calls;
 import kraftbed.kafka.checks.Durability;
 import kraftbed.kafka.checks.Exceptions;
@@ -40,12 +40,13 @@ public final class Adapter {
         loadCodecs();
         // Their assertions must be declared before the first run.
         for (Class<?> check : List.of(Durability.class, Metadata.class, Exceptions.class, SyncedRecords.class,
-            Responses.class, Limits.class, Stalls.class, RefusedLogins.class)) {
+            Responses.class, Limits.class, Stalls.class)) {
             Class.forName(check.getName());
         }
         Traffic.declare();
         Responses.declare();
         Limit.declare();
+        Lockout.declare();
         Calls.declare();
         Catalog catalog = new Catalog();
         Core core = new Core("kafka-server", Release.VERSION).feature("fixed_observers").feature("topics")

@@ -54,7 +54,6 @@ import static kraftbed.kafka.causes.Causes.OWN_START_OR_STOP;
 import static kraftbed.kafka.causes.Causes.PENDING_OFFSETS;
 import static kraftbed.kafka.causes.Causes.RANDOM_CALL;
 import static kraftbed.kafka.causes.Causes.REBALANCE;
-import static kraftbed.kafka.causes.Causes.REFUSED_LOGIN;
 import static kraftbed.kafka.causes.Causes.RESTART;
 import static kraftbed.kafka.causes.Causes.RETENTION;
 import static kraftbed.kafka.causes.Causes.RETRIES;
@@ -77,6 +76,7 @@ import static kraftbed.kafka.causes.Causes.answered;
 import static kraftbed.kafka.causes.Causes.called;
 import static kraftbed.kafka.causes.Causes.calledByAny;
 import static kraftbed.kafka.causes.Causes.drawn;
+import static kraftbed.kafka.causes.Causes.refused;
 import static kraftbed.kafka.causes.Causes.setting;
 import static kraftbed.kafka.causes.Causes.small;
 import static kraftbed.kafka.causes.Reach.BRIEF;
@@ -85,6 +85,7 @@ import static kraftbed.kafka.causes.Reach.UNTIL_NOTICED;
 
 import java.util.List;
 import java.util.stream.Stream;
+import kraftbed.kafka.causes.Lockout.Credential;
 import kraftbed.kafka.settings.Limit;
 
 /**
@@ -104,6 +105,8 @@ final class Allowances {
     private static final String OF_GENERATION = "RebalanceInProgress|IllegalGeneration|StaleMemberEpoch";
     private static final String OF_MEMBER = "UnknownMemberId|FencedMemberEpoch|GroupIdNotFound";
     private static final String OF_INSTANCE = "FencedInstanceId|UnreleasedInstanceId";
+    private static final String OF_CREDENTIAL =
+        "SaslAuthentication|TopicAuthorization|GroupAuthorization|TransactionalIdAuthorization";
     private static final String OF_SERVER = "UnknownServer|KafkaStorage";
 
     /** The key of UnregisterController, in Kafka 4.4. */
@@ -207,6 +210,18 @@ final class Allowances {
         client("Consumer\\..*", "InvalidSessionTimeout|GroupMaxSizeReached", SAME_ANSWER),
         client("Consumer.poll", "NoOffsetForPartition", NO_RESET_POLICY));
 
+    private static final List<Allowance> OF_LOCKOUTS = List.of(
+        server(ANY, "SaslAuthentication", refused(Credential.PASSWORD_OF_SERVERS, LONG)),
+        server("SaslAuthenticate", "SaslAuthentication", refused(Credential.PASSWORD_OF_CLIENTS, BRIEF)),
+        // A broker hides that the controller or a coordinator has refused the broker's own login.
+        server(ANY, "UnknownServer", refused(Credential.PASSWORD_OF_SERVERS, BRIEF)),
+        server(ANY, "TopicAuthorization", refused(Credential.RIGHT_TO_TOPICS, BRIEF)),
+        server(ANY, "GroupAuthorization", refused(Credential.RIGHT_TO_GROUPS, BRIEF)),
+        server(ANY, "TransactionalIdAuthorization", refused(Credential.RIGHT_TO_TRANSACTIONS, BRIEF)),
+        response("AddPartitionsToTxn", "OperationNotAttempted", refused(Credential.RIGHT_TO_TOPICS, BRIEF)),
+        client(ANY, OF_CREDENTIAL, SAME_ANSWER),
+        client(TRANSACTION, "Kafka", answered(OF_CREDENTIAL, UNTIL_NOTICED)));
+
     /** The operator does not ask whether a change is possible, or whether an object exists. */
     private static final List<Allowance> OF_OPERATOR = List.of(
         server("CreatePartitions", "InvalidPartitions", RANDOM_CALL),
@@ -230,7 +245,6 @@ final class Allowances {
         server(".*DelegationToken", "DelegationTokenNotFound|DelegationTokenExpired", RANDOM_CALL),
         response(ANY, "TopicAuthorization", FORBIDDEN),
         response("SaslAuthenticate", "SaslAuthentication", RANDOM_CALL),
-        Allowance.of("SaslAuthentication", it -> it.site != Incident.Site.DEATH_OF_THREAD, REFUSED_LOGIN),
         response(".*Telemetry.*", "UnknownSubscriptionId|ThrottlingQuotaExceeded", FAULT, CLOSE, WRONG_CLOCK));
 
     /** Exceptions without an error code. */
@@ -318,7 +332,7 @@ final class Allowances {
     /** The rows about this error at this place. A known defect comes last, so that only a needed excuse is reported. */
     static Stream<Allowance> of(Incident incident) {
         return Stream.of(OF_PARTITIONS, OF_CONTROLLERS, OF_TRANSACTIONS, OF_GROUPS, OF_OPERATOR, OF_LOG, OF_CLIENTS,
-            OF_LIMITS, OF_CHECKS, KnownAllowances.ALL).flatMap(List::stream)
+            OF_LIMITS, OF_LOCKOUTS, OF_CHECKS, KnownAllowances.ALL).flatMap(List::stream)
             .filter(row -> row.isAbout().test(incident));
     }
 }

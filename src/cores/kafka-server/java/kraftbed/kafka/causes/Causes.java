@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import kraftbed.kafka.causes.Lockout.Credential;
 import kraftbed.kafka.common.findings.Finding;
 import kraftbed.kafka.findings.OfCoordinatorLoads;
 import kraftbed.kafka.settings.Configuration;
@@ -47,8 +48,6 @@ final class Causes {
     static final Cause WRONG_CLOCK = fault("a wrong clock", Incident::machines, LONG, Faults.Kind.WRONG_CLOCK);
     static final Cause LATE_CLOCK_OF_LEADER = lateClock(it -> List.of(it.scope.partition()));
     static final Cause LATE_CLOCK_OF_COORDINATOR = lateClock(Incident::coordinatorPartitions);
-    static final Cause REFUSED_LOGIN =
-        fact("a refused password", Fact.REFUSED_LOGIN, "", (it, server) -> true, UNTIL_NOTICED);
     static final Cause LOST_REQUEST =
         fact("a connection that has expired", Fact.LOST_REQUEST, "", (it, machine) -> true, BRIEF);
     static final Cause LOSS = ofPartition("a lawful loss of records", Fact.LOSS, LONG);
@@ -177,6 +176,10 @@ final class Causes {
             it -> Draws.ofCluster(it.node).draw(Part.SERVER).containsKey(setting));
     }
 
+    static Cause refused(Credential credential, Reach reach) {
+        return fact("a refused " + credential, Fact.LOCKOUT, credential.name(), (it, server) -> true, reach);
+    }
+
     static Cause small(Limit limit) {
         return new Cause("a small " + limit, it -> limit.drawn().isPresent());
     }
@@ -216,7 +219,7 @@ final class Causes {
         return Cause.anyOf(words, fault("", Incident::machines, reach, Faults.Kind.STOP, Faults.Kind.NETWORK,
             Faults.Kind.DELAY, Faults.Kind.DISK, Faults.Kind.CLOCK_STEP),
             fact("", Fact.LOST_REQUEST, "", Causes::isMachine, reach),
-            fact("", Fact.REFUSED_LOGIN, "", Causes::isMachine, reach));
+            fact("", Fact.LOCKOUT, "", Causes::isMachine, reach));
     }
 
     private static Cause fault(String words, Function<Incident, Stream<Integer>> machines, Reach reach,

@@ -36,8 +36,8 @@ public enum Fact {
     EXPIRED_CONNECTION,
     /** A machine has lost a request at such a time. */
     LOST_REQUEST,
-    /** A server has refused a right password. */
-    REFUSED_LOGIN,
+    /** A server has refused a valid credential. The entry has the credential's name. */
+    LOCKOUT,
     /** A request between this host and another one has arrived. */
     CONTACT,
     /** The operator has given the partition's topic a short retention. */

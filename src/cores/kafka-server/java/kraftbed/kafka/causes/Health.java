@@ -37,7 +37,7 @@ public record Health(long sinceMs) {
     public boolean isHealthy(int machine) {
         return Stream.of(Faults.Kind.values())
             .noneMatch(kind -> kind != Faults.Kind.WRONG_CLOCK && Node.current().hasFault(kind, machine, sinceMs))
-            && !has(Fact.REFUSED_LOGIN, Subject.instance(machine));
+            && !has(Fact.LOCKOUT, Subject.instance(machine));
     }
 
     public boolean isAway(int server) {

@@ -25,12 +25,16 @@ public final class Timeline {
         entries(fact, "").merge(subject, nowMs(), Math::max);
     }
 
+    public static void note(Fact fact, String name, Subject subject) {
+        note(fact, subject);
+        entries(fact, name).put(subject, nowMs());
+    }
+
     /** Notes a named fact of the client, the group and the transactional id of a scope. */
     public static void note(Fact fact, String name, Scope scope) {
         for (Subject subject : new Subject[] {scope.client(), scope.group(), scope.transactionalId()}) {
             if (subject != null) {
-                note(fact, subject);
-                entries(fact, name).put(subject, nowMs());
+                note(fact, name, subject);
             }
         }
     }

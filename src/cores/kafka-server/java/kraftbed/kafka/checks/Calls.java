@@ -114,7 +114,7 @@ public final class Calls implements InvocationHandler {
         Object[] arguments = given == null ? new Object[0] : given;
         checklist(type).use(method.getName());
         if (scope.group() != null) {
-            Timeline.note(Fact.MEMBER, scope.group().toString(), Scope.NONE.withClient(settings.get("client.id")));
+            Timeline.note(Fact.MEMBER, scope.group().toString(), scope.client());
         }
         long timeout = timeoutMs(method.getName(), arguments);
         Ending returned = begin(method, timeout, Thread.currentThread(), scope);

@@ -7,7 +7,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import kraftbed.kafka.causes.Names;
-import kraftbed.kafka.causes.RefusedLogins;
+import kraftbed.kafka.causes.Lockout;
 import kraftbed.kafka.checks.Calls;
 import kraftbed.kafka.checks.Exceptions;
 import kraftbed.kafka.checks.Traffic;
@@ -91,7 +91,7 @@ public final class Client {
             .operation("visit", 2, (client, call) -> client.visitor.invoke())
             .operation("change_promise", 2,
                 (client, call) -> Mishaps.changePromise(client.machine, client.operator(), call))
-            .operation("refuse_logins", 2, (client, call) -> Mishaps.refuseLogins(client.machine, call))
+            .operation("lock_out", 2, (client, call) -> Mishaps.lockOut(client.machine, call))
             .check(Client::check);
     }
 
@@ -127,7 +127,7 @@ public final class Client {
 
     private void check(Call call) throws Exception {
         run.isEnding = true;
-        RefusedLogins.end();
+        Lockout.end();
         Traffic.of(machine).endFaults();
         if (!run.isChecked) {
             if (ShareGroups.areOn(machine)) {

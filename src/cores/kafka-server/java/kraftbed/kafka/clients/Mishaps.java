@@ -8,7 +8,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import kraftbed.kafka.causes.Fact;
 import kraftbed.kafka.causes.Promises;
-import kraftbed.kafka.causes.RefusedLogins;
+import kraftbed.kafka.causes.Lockout;
 import kraftbed.kafka.causes.Timeline;
 import kraftbed.kafka.events.Event;
 import kraftbed.kafka.settings.Configuration;
@@ -40,14 +40,14 @@ final class Mishaps {
             isOfBrokers ? new ConfigResource(ConfigResource.Type.BROKER, "") : Topics.resource(topic), setting));
     }
 
-    /** One server or all refuse the password of the clients, or that of the other servers. */
-    static void refuseLogins(Node machine, Call call) {
+    /** One server or all refuse a credential. */
+    static void lockOut(Node machine, Call call) {
         List<Integer> all = Stream.concat(machine.voters().stream(), machine.observers().stream()).toList();
         List<Integer> servers = Run.oneIn(2) ? all : List.of(Run.draw(all));
-        String user = Run.oneIn(2) ? Security.USER : Security.SERVER;
+        Credential credential = Run.oneIn(3) ? Credential.PASSWORD_OF_SERVERS : Run.draw(List.of(Credential.values()));
         Duration time = machine.electionTimeout().multipliedBy(1 + Run.below(7));
-        if (Security.hasShortSessions(machine) && RefusedLogins.begin(servers, user, time)) {
-            call.append("the nodes " + servers + " refuse the user " + user + " for " + time.toMillis() + " ms");
+        if (Security.hasShortSessions(machine) && Lockout.begin(servers, credential, time)) {
+            call.append("the nodes " + servers + " refuse the " + credential + " for " + time.toMillis() + " ms");
         }
     }
 

@@ -55,7 +55,8 @@ final class Transactor extends Actor {
     private void commitOrAbort() {
         try {
             writer.commit();
-        } catch (org.apache.kafka.common.errors.TimeoutException | ProducerFencedException e) {
+        } catch (org.apache.kafka.common.errors.TimeoutException | ProducerFencedException | AuthenticationException
+            | AuthorizationException e) {
             throw e;
         } catch (KafkaException e) {
             writer.abort();

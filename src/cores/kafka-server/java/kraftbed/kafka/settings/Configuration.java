@@ -28,7 +28,7 @@ public final class Configuration {
 
     public static void declare(Core core) {
         core.number("partitions", 1, 3).number("segment_ms", 1000, 16000).number("snapshot_bytes", 1024, 1 << 16)
-            .number("workload_rate", 16, 48).flag("compaction").flag("consumer_protocol").flag("cooperative")
+            .number("workload_rate", 12, 36).flag("compaction").flag("consumer_protocol").flag("cooperative")
             .flag("static_members").flag("dynamic_quorum").option("without_syncs").option("without_eligible_replicas")
             .number("weight_change_voters", 0, 0).number("settings_seed", 1 << 29, (1 << 30) - 1).flag("short_timers")
             .flag("two_log_folders").flag("authentication").flag("quotas").flag("share_groups")

@@ -20,7 +20,7 @@ public enum Limit {
     COORDINATOR_BATCH(Part.SERVER, "message.max.bytes", 4096),
     REQUEST(Part.PRODUCER, "max.request.size", 256, 700),
     PRODUCER_BUFFER(Part.PRODUCER, "buffer.memory", 1024, 4096),
-    OFFSET_METADATA(Part.SERVER, "offset.metadata.max.bytes", 8, 2000),
+    OFFSET_METADATA(Part.SERVER, "offset.metadata.max.bytes", 8, 2000, 4000),
     CLASSIC_GROUP(Part.SERVER, "group.max.size", 2, 3),
     CONSUMER_GROUP(Part.SERVER, "group.consumer.max.size", 2, 3),
     DELIVERIES(Part.SERVER, "group.share.delivery.count.limit", 2, 3),
