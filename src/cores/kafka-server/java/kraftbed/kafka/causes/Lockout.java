@@ -1,5 +1,19 @@
 package kraftbed.kafka.causes;
 
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+import kraftbed.kafka.settings.Security;
+import kraftbed.kit.Around;
+import kraftbed.kit.Checklist;
+import kraftbed.kit.Invocation;
+import kraftbed.kit.Node;
+import kraftbed.kit.Subject;
+import org.apache.kafka.server.authorizer.Action;
+import org.apache.kafka.server.authorizer.AuthorizableRequestContext;
+import org.apache.kafka.server.authorizer.AuthorizationResult;
+
 /**
  * Lets servers refuse valid credentials for a while, as after their expiry, or while a directory of users is down. An
  * open connection meets a refused password when the connection's session expires.

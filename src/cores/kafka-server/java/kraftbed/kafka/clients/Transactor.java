@@ -4,6 +4,8 @@ import kraftbed.kafka.settings.Limit;
 import kraftbed.kafka.settings.Times;
 import kraftbed.kit.Node;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.errors.AuthenticationException;
+import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.ProducerFencedException;
 
 /** A transactional producer. It nearly always has an open transaction, so a late request meets one. */
