@@ -23,6 +23,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.BrokerHeartbeatResponse;
 import org.apache.kafka.common.requests.FetchResponse;
+import org.apache.kafka.common.requests.ListOffsetsResponse;
 import org.apache.kafka.common.requests.RequestHeader;
 
 /**
@@ -125,7 +126,7 @@ public final class Traffic {
             .stream().allMatch(it -> OpenTransactions.mayHangIn(String.valueOf(it.scope().group())))) {
             return;
         }
-        if (hasFailed || !PERIODIC.matcher(request.apiKey().name()).matches()) {
+        if (hasFailed || !PERIODIC.matcher(request.apiKey().name()).matches() && !awaitsRecord(response)) {
             repeats.compute(sender, (key, it) -> new Repeats(it == null ? 1 : it.count + 1, errors, true));
         }
         if (request.apiKey() == ApiKeys.BROKER_HEARTBEAT
@@ -150,6 +151,12 @@ public final class Traffic {
                 Subject.client(sender.client), errors, before.accepted);
             heartbeats.put(sender, new Heartbeats(now.server, now.correlation, now.accepted * (before.accepted + 1)));
         }
+    }
+
+    /** A consumer with the reset policy {@code by_duration} asks until its partition has a record. */
+    private static boolean awaitsRecord(AbstractResponse response) {
+        return response instanceof ListOffsetsResponse offsets
+            && offsets.topics().stream().flatMap(it -> it.partitions().stream()).allMatch(it -> it.offset() < 0);
     }
 
     private static boolean isHealthy(Heartbeats sender) {
