@@ -10,13 +10,16 @@ import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import kraftbed.kafka.causes.Exemption;
 import kraftbed.kafka.causes.Fact;
+import kraftbed.kafka.causes.Leaders;
 import kraftbed.kafka.causes.Names;
 import kraftbed.kafka.causes.Scope;
 import kraftbed.kafka.causes.Timeline;
 import kraftbed.kafka.checks.OpenTransactions;
+import kraftbed.kafka.checks.WallClocks;
 import kraftbed.kafka.settings.Configuration;
 import kraftbed.kafka.settings.Security;
 import kraftbed.kafka.settings.Settings;
@@ -55,13 +58,14 @@ final class FeatureChecks {
         this.writer = writer;
         run = Run.of(machine);
         if (machine.isOn("compaction")) {
-            open.put("compaction", () -> mayCleanLate() || OpenTransactions.mayHang(CLEANED) ? null : compaction());
+            open.put("compaction",
+                () -> mayCleanLate(CLEANED) || OpenTransactions.mayHang(CLEANED) ? null : compaction());
         } else {
-            open.put("retention", () -> mayCleanLate() ? null : logStart(CLEANED, OffsetSpec.earliest()));
+            open.put("retention", () -> mayCleanLate(CLEANED) ? null : logStart(CLEANED, OffsetSpec.earliest()));
         }
         if (Configuration.hasTieredStorage(machine)) {
-            open.put("tiered storage",
-                () -> OpenTransactions.mayHang(NUMBERS) ? null : logStart(NUMBERS, OffsetSpec.earliestLocal()));
+            open.put("tiered storage", () -> mayCleanLate(NUMBERS) || OpenTransactions.mayHang(NUMBERS) ? null
+                : logStart(NUMBERS, OffsetSpec.earliestLocal()));
         }
         open.put("a transaction", this::transaction);
         open.put("a commit of offsets", this::commit);
@@ -92,8 +96,9 @@ final class FeatureChecks {
     }
 
     /** The age of a record is the difference of two wall clocks. */
-    private static boolean mayCleanLate() {
-        return Exemption.LATE_CLEANING.covers(Scope.of(CLEANED));
+    private static boolean mayCleanLate(TopicPartition partition) {
+        return Exemption.LATE_CLEANING.covers(Scope.of(partition))
+            || WallClocks.isFarBehindCaller(Leaders.of(partition));
     }
 
     /** Sends a record that lets the active segment roll, and returns its offset. */
@@ -101,6 +106,10 @@ final class FeatureChecks {
         if (!marks.containsKey(partition)) {
             operator.set(Topics.resource(partition.topic()),
                 Map.of("segment.ms", "" + machine.electionTimeout().toMillis() / 2)).get();
+        }
+        // A segment rolls by the time since its first batch, which can be a marker with the leader's time.
+        if (WallClocks.leadOverCallerMs(Leaders.of(partition)) > machine.requestTimeout().toMillis()) {
+            transact("roller", it -> it.send(partition, 0, null));
         }
         return writer.get().send(partition, 0, null).get().offset();
     }
@@ -131,16 +140,22 @@ final class FeatureChecks {
     /** The reads that follow must find its record and its offset. */
     @SuppressWarnings("removal")
     private String transaction() {
-        RecordWriter last = new RecordWriter(machine, "last");
+        transact("last", it -> {
+            it.send(NUMBERS, null);
+            it.sendOffsets(Map.of(NUMBERS, new OffsetAndMetadata(run.nextId())), new ConsumerGroupMetadata("last"));
+        });
+        return null;
+    }
+
+    private void transact(String transactionalId, Consumer<RecordWriter> sends) {
+        RecordWriter transactor = new RecordWriter(machine, transactionalId);
         try {
-            last.producer.initTransactions();
-            last.begin();
-            last.send(NUMBERS, null);
-            last.sendOffsets(Map.of(NUMBERS, new OffsetAndMetadata(run.nextId())), new ConsumerGroupMetadata("last"));
-            last.commit();
-            return null;
+            transactor.producer.initTransactions();
+            transactor.begin();
+            sends.accept(transactor);
+            transactor.commit();
         } finally {
-            last.close();
+            transactor.close();
         }
     }
 

@@ -2,6 +2,7 @@ package kraftbed.kafka.findings;
 
 import static kraftbed.kafka.common.findings.Finding.REMOTE_PRODUCER_SNAPSHOT_IS_DELETED;
 import static kraftbed.kafka.common.findings.Finding.SHORTER_REMOTE_SEGMENT_HIDES_RECORDS;
+import static kraftbed.kafka.common.findings.Finding.TIERED_START_IGNORES_METADATA_VERSION;
 import static kraftbed.kafka.common.release.Internals.call;
 import static kraftbed.kafka.common.release.Internals.valueOf;
 
@@ -17,10 +18,13 @@ import kraftbed.kit.Invocation;
 import org.apache.kafka.server.log.remote.storage.RemoteLogSegmentMetadata;
 import org.apache.kafka.server.log.remote.storage.RemoteLogSegmentState;
 import org.apache.kafka.storage.internals.log.ProducerStateManager;
+import scala.Function0;
 
 /** The workarounds for findings in tiered storage. */
 public final class OfRemoteTier {
     private static final String METADATA = "org.apache.kafka.server.log.remote.metadata.storage.";
+    /** The first version of ListOffsets that can ask for the earliest offset whose upload is pending. */
+    private static final short LISTS_PENDING_UPLOAD = 11;
     /** The ids of the copies that have finished after a copy with a later end, and of the segments at their starts. */
     private static final Set<Object> OVERLAPPING = new LinkedHashSet<>();
 
@@ -57,6 +61,17 @@ public final class OfRemoteTier {
                 && holds(segment, (int) call.arguments()[0], (long) call.arguments()[1]))
             .findFirst()
             .filter(it -> SHORTER_REMOTE_SEGMENT_HIDES_RECORDS.acts("miss a remote segment behind a shorter one"));
+    }
+
+    /** Lets an empty follower begin at its leader's local log, as without the setting. */
+    @Around(value = "kafka.server.ReplicaFetcherThread.shouldFetchFromLastTieredOffset", isOptional = true)
+    public static Object skipsTieredOffsets(Invocation call) throws Throwable {
+        if (!(boolean) call.proceed()) {
+            return false;
+        }
+        var version = (Function0<?>) valueOf(call.receiver(), "leader", "metadataVersionSupplier");
+        return (short) call(version.apply(), "listOffsetRequestVersion") >= LISTS_PENDING_UPLOAD
+            || !TIERED_START_IGNORES_METADATA_VERSION.acts("ask for an offset that this version of ListOffsets lacks");
     }
 
     private static boolean holds(RemoteLogSegmentMetadata segment, int epoch, long offset) {

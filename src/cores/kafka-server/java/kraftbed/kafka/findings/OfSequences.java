@@ -2,10 +2,14 @@ package kraftbed.kafka.findings;
 
 import static kraftbed.kafka.common.findings.Finding.FIRST_BATCH_IS_OVERTAKEN;
 import static kraftbed.kafka.common.findings.Finding.SEQUENCE_OVERFLOW_REORDERS_BATCHES;
+import static kraftbed.kafka.common.findings.Finding.SPLIT_OVERFLOWS_SEQUENCE;
+import static kraftbed.kafka.common.release.Internals.set;
 import static kraftbed.kafka.common.release.Internals.valueOf;
 
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.TreeSet;
 import kraftbed.kafka.common.findings.OfClients;
 import kraftbed.kit.Around;
 import kraftbed.kit.Invocation;
@@ -19,6 +23,10 @@ import org.apache.kafka.storage.internals.log.ProducerStateEntry;
 
 /** The workarounds for findings in which the sequence numbers of an idempotent producer do not keep its order. */
 public final class OfSequences {
+    private static final Comparator<ProducerBatch> ACROSS_OVERFLOW = Comparator.comparingLong(ProducerBatch::producerId)
+        .thenComparingInt(ProducerBatch::producerEpoch)
+        .thenComparing(ProducerBatch::baseSequence, OfSequences::compare);
+
     /** The state that each producer keeps for a partition. */
     private final Map<Writer, Object> entries = new HashMap<>();
 
@@ -47,7 +55,7 @@ public final class OfSequences {
             : ofRun().entries.get(new Writer(known.producerId(), valueOf(call.receiver(), "topicPartition")));
         if (entry != null && OfClients.batchesOf(entry).stream().anyMatch(batch ->
                 batch.producerEpoch() == (short) call.arguments()[0]
-                && batch.baseSequence() < (int) call.arguments()[1])
+                && compare(batch.baseSequence(), (int) call.arguments()[1]) < 0)
             && FIRST_BATCH_IS_OVERTAKEN.acts("append a batch of an unknown producer before an earlier one")) {
             throw new NotEnoughReplicasException("the workaround waits for the producer's first batch");
         }
@@ -67,8 +75,7 @@ public final class OfSequences {
         if (isMuted || entry == null || OfClients.batchesOf(entry).isEmpty()) {
             return isMuted;
         }
-        ProducerBatch last = OfClients.batchesOf(entry).last();
-        boolean overflows = (long) last.baseSequence() + (int) valueOf(last, "recordCount") > Integer.MAX_VALUE;
+        boolean overflows = overflows(OfClients.batchesOf(entry).last());
         boolean isFirst = !producer.isTransactional() && (long) valueOf(entry, "lastAckedOffset") < 0;
         ProducerBatch next =
             overflows || isFirst ? ((RecordAccumulator) call.receiver()).getDeque(partition).peek() : null;
@@ -76,6 +83,62 @@ public final class OfSequences {
             && (isFirst && FIRST_BATCH_IS_OVERTAKEN.acts("send a batch that can overtake its producer's first one")
             || overflows
             && SEQUENCE_OVERFLOW_REORDERS_BATCHES.acts("sort a batch after an overflow before the earlier ones"));
+    }
+
+    /** Lets the negative number of a split batch's part wrap to 0, and keeps the parts in their order from then on. */
+    @Around("org.apache.kafka.clients.producer.internals.RecordAccumulator.splitAndReenqueue")
+    public static Object split(Invocation call) throws Throwable {
+        var whole = (ProducerBatch) call.arguments()[0];
+        Object parts = call.proceed();
+        if (!overflows(whole)) {
+            return parts;
+        }
+        Object entry = entryOf(call.receiver(), whole);
+        if (OfClients.batchesOf(entry).stream().anyMatch(it -> it.baseSequence() < 0)
+            && SPLIT_OVERFLOWS_SEQUENCE.acts("give a part of a split batch a negative sequence number")) {
+            var sorted = new TreeSet<>(ACROSS_OVERFLOW);
+            for (ProducerBatch batch : OfClients.batchesOf(entry)) {
+                set(valueOf(batch, "recordsBuilder"), "baseSequence", batch.baseSequence() & Integer.MAX_VALUE);
+                sorted.add(batch);
+            }
+            set(entry, "inflightBatchesBySequence", sorted);
+            sortQueue(call.receiver(), whole);
+        }
+        return parts;
+    }
+
+    @Around("org.apache.kafka.clients.producer.internals.RecordAccumulator.insertInSequenceOrder")
+    public static Object enqueueAgain(Invocation call) throws Throwable {
+        call.proceed();
+        var batch = (ProducerBatch) call.arguments()[1];
+        if (OfClients.batchesOf(entryOf(call.receiver(), batch)).comparator() == ACROSS_OVERFLOW) {
+            sortQueue(call.receiver(), batch);
+        }
+        return null;
+    }
+
+    /** Sorts the numbered batches that wait for the partition of this batch. */
+    private static void sortQueue(Object accumulator, ProducerBatch batch) {
+        var queue = ((RecordAccumulator) accumulator).getDeque((TopicPartition) valueOf(batch, "topicPartition"));
+        synchronized (queue) {
+            var numbered =
+                queue.stream().filter(ProducerBatch::hasSequence).sorted(ACROSS_OVERFLOW.reversed()).toList();
+            queue.removeAll(numbered);
+            numbered.forEach(queue::addFirst);
+        }
+    }
+
+    private static Object entryOf(Object accumulator, ProducerBatch batch) {
+        return OfClients.entryOf(valueOf(accumulator, "transactionManager"), valueOf(batch, "topicPartition"));
+    }
+
+    private static boolean overflows(ProducerBatch batch) {
+        return (long) batch.baseSequence() + (int) valueOf(batch, "recordCount") > Integer.MAX_VALUE;
+    }
+
+    /** Sequence numbers have 31 bits, so the shift gives the sign of their distance across an overflow. */
+    private static int compare(int sequence, int other) {
+        return (sequence - other) << 1;
     }
 
     private static OfSequences ofRun() {

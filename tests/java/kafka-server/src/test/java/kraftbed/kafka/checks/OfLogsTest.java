@@ -1,0 +1,50 @@
+package kraftbed.kafka.checks;
+
+import static kraftbed.kafka.checks.Invocations.of;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicInteger;
+import kraftbed.kafka.findings.OfRemoteTier;
+import kraftbed.kafka.findings.OfRolledSegments;
+import org.apache.kafka.server.common.MetadataVersion;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import scala.Function0;
+
+class OfLogsTest {
+    private record Records(File file, AtomicInteger size) { }
+
+    private record Segment(long baseOffset, Records log) { }
+
+    private record Leader(Function0<MetadataVersion> metadataVersionSupplier) { }
+
+    private record Fetcher(Leader leader) { }
+
+    @Test
+    void onlyAHoleInAnUnflushedSegmentEndsTheLog(@TempDir Path folder) throws Throwable {
+        new FakeRun().flags.add("drop_segments_after_hole");
+        var segment = new Segment(0, new Records(folder.resolve("0.log").toFile(), new AtomicInteger(100)));
+        var call = of(() -> 0, segment);
+        OfRolledSegments.roll(call);
+        segment.log.size.set(70);
+        assertEquals(0, OfRolledSegments.recover(call));
+        Files.createFile(folder.resolve("5.log"));
+        assertEquals(30, OfRolledSegments.recover(call));
+        OfRolledSegments.flush(call);
+        assertEquals(0, OfRolledSegments.recover(call));
+    }
+
+    @Test
+    void onlyAnOldMetadataVersionKeepsAFollowerFromSkippingTieredOffsets() throws Throwable {
+        new FakeRun().flags.add("fetch_from_local_start");
+        assertEquals(false, skipsTieredOffsets(MetadataVersion.IBP_4_2_IV0));
+        assertEquals(true, skipsTieredOffsets(MetadataVersion.IBP_4_2_IV1));
+    }
+
+    private static Object skipsTieredOffsets(MetadataVersion version) throws Throwable {
+        return OfRemoteTier.skipsTieredOffsets(of(() -> true, new Fetcher(new Leader(() -> version))));
+    }
+}
