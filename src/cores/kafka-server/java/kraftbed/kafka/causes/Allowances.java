@@ -164,6 +164,8 @@ final class Allowances {
     private static final List<Allowance> OF_TRANSACTIONS = List.of(
         server(TO_COORDINATOR, OF_COORDINATOR, MISSING_PARTITION, NEW_PARTITION, MOVE, LAGGING_REPLICA, FAULT),
         server(TO_COORDINATOR, "NotCoordinator", OTHER_COORDINATOR),
+        // The initialization of a share group can end long after its coordinator has moved.
+        logged(ANY, "NotCoordinator", setting("share_groups").and(UNNOTICED_MOVE)),
         // A broker fetches its first block of producer ids when a producer needs an id.
         response("InitProducerId|EndTxn", "CoordinatorLoadInProgress", NO_PRODUCER_IDS),
         server(ANY, "ConcurrentTransactions", IN_TRANSACTION),
@@ -275,6 +277,8 @@ final class Allowances {
         client(ANY, "Interrupted|Interrupt", FAULT, RETRIES, THROTTLING),
         client(".*\\.close", "Interrupted|Interrupt", RANDOM_CALL),
         client(ALL_BUT_POLL, "Disconnect|Network", FAULT),
+        // These calls turn a lost connection into an error code.
+        client("Admin.list.*Groups", "UnknownServer", FAULT, CLOSE),
         client("Admin.deleteRecords", "Timeout|Disconnect", DELETED_PARTITION, FOLDER_MOVE),
         client(ANY, "UnknownServer", SAME_ANSWER),
         client("Admin\\..*", ANY, SAME_ANSWER),

@@ -38,8 +38,9 @@ public enum Fact {
     LOST_REQUEST,
     /** A server has refused a valid credential. The entry has the credential's name. */
     LOCKOUT,
-    /** A request between this host and another one has arrived. */
-    CONTACT,
+    /** A request between this server and another one has arrived. */
+    CONTACT_WITH_SERVER,
+    CONTACT_WITH_CLIENT,
     /** The operator has given the partition's topic a short retention. */
     SHORT_RETENTION,
     /** A topic or the cluster has got another {@code min.insync.replicas}. */

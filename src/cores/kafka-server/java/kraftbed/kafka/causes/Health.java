@@ -13,7 +13,7 @@ import org.apache.kafka.common.TopicPartition;
  * Says which parts of the cluster have been able to work from a true time until now, whatever has happened to the rest.
  *
  * <p>A machine is <i>healthy</i> if no fault has touched it. A server is <i>away</i> if it has exchanged no request
- * with another machine. A server that is neither can mislead clients, and can disturb elections.
+ * with another server. A server that is neither can disturb elections.
  */
 public record Health(long sinceMs) {
     /** The time in which Kafka must notice a server that is away, and do without the server. */
@@ -27,10 +27,13 @@ public record Health(long sinceMs) {
 
     /** The calling server has got a request from this host. */
     public static void onRequest(String host) {
-        String own = Node.host(Node.current().id());
-        if (!host.equals(own)) {
-            Timeline.note(Fact.CONTACT, new Subject("host", host));
-            Timeline.note(Fact.CONTACT, new Subject("host", own));
+        Subject own = Subject.instance(Node.current().id());
+        Subject peer = servers().filter(it -> Node.host(it).equals(host)).map(Subject::instance).findAny().orElse(null);
+        if (peer == null) {
+            Timeline.note(Fact.CONTACT_WITH_CLIENT, own);
+        } else if (!peer.equals(own)) {
+            Timeline.note(Fact.CONTACT_WITH_SERVER, peer);
+            Timeline.note(Fact.CONTACT_WITH_SERVER, own);
         }
     }
 
@@ -41,21 +44,22 @@ public record Health(long sinceMs) {
     }
 
     public boolean isAway(int server) {
-        return !isHealthy(server) && !has(Fact.CONTACT, new Subject("host", Node.host(server)));
+        return !isHealthy(server) && !has(Fact.CONTACT_WITH_SERVER, Subject.instance(server));
     }
 
     /** Whether the controllers can keep a leader. In an upgrade, no JVM knows enough. */
     public boolean hasQuorum() {
         Node node = Node.current();
         List<Integer> voters = node.voters();
-        return Configuration.sharesMemory(node) && areHealthyOrAway(voters)
+        return Configuration.sharesMemory(node) && voters.stream().allMatch(it -> isHealthy(it) || isAway(it))
             && 2 * voters.stream().filter(this::isHealthy).count() > voters.size()
             && !Configuration.changesVoters(node);
     }
 
     /** Whether a client on this machine gets only current metadata. */
     public boolean serves(int machine) {
-        return isHealthy(machine) && hasQuorum() && areHealthyOrAway(Node.current().observers());
+        return isHealthy(machine) && hasQuorum() && servers()
+            .allMatch(it -> isHealthy(it) || isAway(it) && !has(Fact.CONTACT_WITH_CLIENT, Subject.instance(it)));
     }
 
     /** Whether the partition has kept its leader, and enough healthy replicas in sync. */
@@ -72,12 +76,11 @@ public record Health(long sinceMs) {
     }
 
     public boolean hasAnyFault() {
-        Node node = Node.current();
-        return !Stream.concat(node.voters().stream(), node.observers().stream()).allMatch(this::isHealthy);
+        return !servers().allMatch(this::isHealthy);
     }
 
-    private boolean areHealthyOrAway(List<Integer> servers) {
-        return servers.stream().allMatch(it -> isHealthy(it) || isAway(it));
+    private static Stream<Integer> servers() {
+        return Stream.concat(Node.current().voters().stream(), Node.current().observers().stream());
     }
 
     private boolean has(Fact fact, Subject subject) {

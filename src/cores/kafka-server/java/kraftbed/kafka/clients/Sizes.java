@@ -21,8 +21,9 @@ final class Sizes {
 
     /** Adds a header, so that a batch with only this record is near a limit, or fills a part of the limit. */
     static void pad(ProducerRecord<String, String> record) {
-        int limit = Run.draw(OF_RECORDS).drawn().orElseGet(() -> Run.draw(COMMON));
-        int size = Run.oneIn(2) ? Run.near(limit) : limit / (2 + Run.below(2));
+        int limit = Run.draw(Stream.concat(OF_RECORDS.stream().flatMap(it -> it.drawn().stream()),
+            Stream.of(Run.draw(COMMON))).toList());
+        int size = !Run.oneIn(3) ? Run.near(limit) : limit / (2 + Run.below(2));
         int length = size;
         while (length > 0 && ofBatch(record, ofField(PADDING.length()) + ofField(length)) > size) {
             length--;

@@ -1,6 +1,7 @@
 package kraftbed.kafka.checks;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
@@ -56,6 +57,17 @@ class StallsTest {
         Health.onRequest(Node.host(0));
         Stalls.judgeServers(run);
         assertEquals(List.of(), stalls());
+    }
+
+    @Test
+    void aLeaderThatOnlyClientsReachMustBeReplacedButMayMisleadThem() {
+        run.passMinute();
+        run.touch(Faults.Kind.NETWORK, 0);
+        run.id = 0;
+        Health.onRequest(Node.host(3));
+        Stalls.judgeServers(run);
+        assertEquals(List.of("the election of a leader"), stalls());
+        assertFalse(Health.ofLast(1000).serves(3));
     }
 
     @Test
