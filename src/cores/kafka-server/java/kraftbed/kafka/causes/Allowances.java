@@ -61,7 +61,6 @@ import static kraftbed.kafka.causes.Causes.RETRIES_OF_SHARE_STATE;
 import static kraftbed.kafka.causes.Causes.SAME_ANSWER;
 import static kraftbed.kafka.causes.Causes.SECOND_JOIN;
 import static kraftbed.kafka.causes.Causes.SHORT_TIMEOUT;
-import static kraftbed.kafka.causes.Causes.SLOW_FETCHES;
 import static kraftbed.kafka.causes.Causes.SLOW_MEMBER;
 import static kraftbed.kafka.causes.Causes.SPARE;
 import static kraftbed.kafka.causes.Causes.THROTTLING;
@@ -322,9 +321,8 @@ final class Allowances {
         check(Exemption.STARVED_MEMBER, LOSS),
         // A former leader may answer.
         check(Exemption.OLD_END_OF_LOG, MOVE, UNNOTICED_LOSS),
-        check(Exemption.STALLED_CALL, CLOSE, THROTTLING, LOST_REQUEST, REBALANCE, SPARE, SLOW_FETCHES,
+        check(Exemption.STALLED_CALL, CLOSE, THROTTLING, LOST_REQUEST, REBALANCE, SPARE,
             IN_TRANSACTION.andAnyOf(FAILED_CALL, ANY_DELETION)),
-        check(Exemption.SLOW_REPLICA, SLOW_FETCHES),
         check(Exemption.WRONG_SHARE, LOSS),
         check(Exemption.SPENT_DELIVERIES, small(Limit.DELIVERIES).andAnyOf(FAULT, MOVE, LEAVE)),
         check(Exemption.IDLE_SHARE_GROUP, LATE_CLOCK_OF_COORDINATOR),

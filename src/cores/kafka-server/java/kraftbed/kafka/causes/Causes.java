@@ -81,8 +81,6 @@ final class Causes {
 
     // Settings.
     static final Cause FEW_REMOTE_READS = setting("tiered_storage").and(drawn("remote.log.reader.max.pending.tasks"));
-    /** Each fetch of a follower then waits for its whole time. */
-    static final Cause SLOW_FETCHES = drawn("replica.fetch.min.bytes");
     static final Cause EXCESSIVE_DEMAND = new Cause("a request beyond the limit",
         it -> Demand.of(it.request).anyMatch(demand -> demand.isExcessive() && demand.concerns(it.scope)));
     static final Cause LARGE_COMMIT = new Cause("offsets beyond message.max.bytes",

@@ -18,8 +18,6 @@ public enum Exemption {
     OLD_END_OF_LOG,
     /** A call times out in a cluster that can serve the call. */
     STALLED_CALL,
-    /** A healthy replica does not catch up with a healthy leader. */
-    SLOW_REPLICA,
     /** A share group does not get a record, or gets a record again. */
     WRONG_SHARE,
     /** Each delivery of a record has been lost on its way to the application. */

@@ -81,8 +81,7 @@ public final class Stalls {
         }
         for (int replica : state.replicas) {
             boolean isInSync = Replicas.contains(state.isr, replica);
-            if (isInSync ? health.isAway(replica)
-                : health.isHealthy(replica) && !Exemption.SLOW_REPLICA.covers(scope)) {
+            if (isInSync ? health.isAway(replica) : health.isHealthy(replica)) {
                 report("a change of the replicas in sync", scope, health,
                     "replica " + replica + " of " + partition + (isInSync ? " stays in sync" : " stays out of sync"));
             }

@@ -179,7 +179,7 @@ final class FinalCheck {
         }
         return newcomer == null || newcomer.hasPartition() || spare < 0 || readers.isFull()
             || readers.mayStayUnsettled() ? null
-            : run.about("a new member of the group " + readers.name + " gets no partition: its consumers have these: "
+            : run.about("a new member of the group " + readers.name + " gets no partition: "
                 + readers.members.values(), Subject.group(readers.name));
     }
 

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import kraftbed.kafka.causes.Exemption;
 import kraftbed.kafka.causes.Fact;
@@ -13,6 +14,7 @@ import kraftbed.kafka.causes.Timeline;
 import kraftbed.kafka.checks.Calls;
 import kraftbed.kafka.checks.Durability;
 import kraftbed.kafka.checks.Traffic;
+import kraftbed.kafka.common.release.Internals;
 import kraftbed.kafka.events.Event;
 import kraftbed.kafka.settings.Draws;
 import kraftbed.kafka.settings.Limit;
@@ -127,7 +129,7 @@ final class Sharer extends Actor {
             since < POLLS_AHEAD || Exemption.WRONG_SHARE.covers(scopeOf(partition), confirmed.ms()),
             "consumer %d gets offset %d of %s, whose acknowledgement was confirmed", id, record.offset(),
             Subject.partition(partition));
-        int deliveries = record.deliveryCount().orElseThrow();
+        int deliveries = (Short) ((Optional<?>) Internals.call(record, "deliveryCount")).orElseThrow();
         Limit.DELIVERIES.isReachedIf(Limit.DELIVERIES.isExceededBy(deliveries + 1));
         Client.DELIVERS_WITHIN_LIMIT.check(!Limit.DELIVERIES.isExceededBy(deliveries),
             "consumer %d gets offset %d of %s in delivery %d", id, record.offset(), Subject.partition(partition),

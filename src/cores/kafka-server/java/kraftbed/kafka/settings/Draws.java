@@ -92,6 +92,10 @@ public final class Draws {
             // A broker would apply the limit to a batch that the judge does not see.
             drawn.remove("compression.type");
         }
+        if (drawn.containsKey("replica.fetch.min.bytes")) {
+            // A follower that waits for more than it can get copies one batch in each wait, and falls behind.
+            drawn.keySet().removeAll(List.of("replica.fetch.max.bytes", "replica.fetch.response.max.bytes"));
+        }
         return drawn;
     }
 

@@ -82,7 +82,9 @@ public final class Times {
         all.require("broker.heartbeat.interval.ms", election);
         all.require("broker.session.timeout.ms", 4 * election);
         all.require("replica.lag.time.max.ms", 4 * election + fetchWait);
-        all.require("replica.fetch.wait.max.ms", fetchWait);
+        // With a least size, each acknowledgement can take this whole time.
+        boolean awaitsBytes = Draws.ofCluster(node).draw(Part.SERVER).containsKey("replica.fetch.min.bytes");
+        all.require("replica.fetch.wait.max.ms", awaitsBytes ? fetchWait / 4 : fetchWait);
         all.require("replica.fetch.backoff.ms", election / 2);
         all.require("replica.socket.timeout.ms", request + fetchWait);
         all.require("request.timeout.ms", request);
