@@ -50,6 +50,9 @@ final class KnownAllowances {
     static final List<Allowance> ALL = List.of(
         server("Produce", "NotEnoughReplicas", repair(FIRST_BATCH_IS_OVERTAKEN)),
         server("ConsumerGroupHeartbeat", "CoordinatorLoadInProgress", repair(UPGRADE_BEFORE_FIRST_GENERATION_FAILS)),
+        // A recovery that ends a log early deletes the later producer snapshots twice, and expects this exception.
+        logged("Utils.atomicMoveWithFallback", "NoSuchFile", RECENT_OWN_START)
+            .calledBy("LogLoader.deleteProducerSnapshotsAsync"),
         thrown("Acceptor.\\$anonfun\\$closeAll\\$2", "NullPointer", OWN_START_OR_STOP)
             .knownAs(UNSTARTED_ACCEPTOR_FAILS_TO_CLOSE),
         thrown("TopicBasedRemoteLogMetadataManager.ensureInitializedAndNotClosed", "IllegalState", RECENT_OWN_START)

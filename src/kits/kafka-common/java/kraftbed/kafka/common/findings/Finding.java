@@ -17,6 +17,7 @@ public enum Finding {
     ACKNOWLEDGEMENT_GOES_TO_FORMER_LEADER("acknowledge_at_leader"),
     ADDED_REPLICA_HAS_WRONG_DIRECTORY("report_directory"),
     ADMIN_WAITS_FOR_SILENT_BROKER("replace_stuck_admin"),
+    BAD_METRICS_REPORTER_HIDES_ITS_ERROR("delay_reporter_error"),
     CANCELLED_FOLDER_MOVE_PAUSES_CLEANER("resume_cleaning"),
     CHANGED_REASSIGNMENT_NEVER_ENDS("ignore_stuck_moves"),
     CLEANUP_DROPS_PENDING_OFFSETS("keep_pending_group"),

@@ -12,10 +12,14 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import kraftbed.kafka.common.findings.OfClients;
 import kraftbed.kafka.common.findings.OfConsumers;
+import kraftbed.kafka.findings.OfUnstartedClients;
+import org.apache.kafka.clients.producer.ProducerConfig;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseTopic;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.MetadataResponse;
+import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Test;
 
 class OfClientsTest {
@@ -29,6 +33,16 @@ class OfClientsTest {
                 return requestTimeoutMs;
             }
         }
+    }
+
+    @Test
+    void aFixedReleaseGetsTheErrorOfAReporterAtOnce() throws Throwable {
+        new FakeRun().flags.add("delay_reporter_error");
+        var config = new ProducerConfig(Map.of("bootstrap.servers", "n0:9092", "metric.reporters", "Missing",
+            "key.serializer", StringSerializer.class, "value.serializer", StringSerializer.class));
+        var call = of(() -> config.getConfiguredInstances("metric.reporters", Object.class), config,
+            "metric.reporters");
+        assertThrows(KafkaException.class, () -> OfUnstartedClients.createPlugins(call));
     }
 
     @Test
