@@ -1,8 +1,10 @@
 package kraftbed.kafka.findings;
 
 import static kraftbed.kafka.common.findings.Finding.FIRST_BATCH_IS_OVERTAKEN;
+import static kraftbed.kafka.common.findings.Finding.LAST_EPOCH_DROPS_PRODUCER_ID;
 import static kraftbed.kafka.common.findings.Finding.SEQUENCE_OVERFLOW_REORDERS_BATCHES;
 import static kraftbed.kafka.common.findings.Finding.SPLIT_OVERFLOWS_SEQUENCE;
+import static kraftbed.kafka.common.release.Internals.call;
 import static kraftbed.kafka.common.release.Internals.set;
 import static kraftbed.kafka.common.release.Internals.valueOf;
 
@@ -83,6 +85,19 @@ public final class OfSequences {
             && (isFirst && FIRST_BATCH_IS_OVERTAKEN.acts("send a batch that can overtake its producer's first one")
             || overflows
             && SEQUENCE_OVERFLOW_REORDERS_BATCHES.acts("sort a batch after an overflow before the earlier ones"));
+    }
+
+    /** Gives the producer's new id to the batches that were renumbered while the producer had no id. */
+    @Around("org.apache.kafka.clients.producer.internals.RecordAccumulator.shouldStopDrainBatchesForPartition")
+    public static Object holdsBatch(Invocation call) throws Throwable {
+        var batch = (ProducerBatch) call.arguments()[0];
+        boolean holds = (boolean) call.proceed();
+        if (!holds && batch.hasSequence() && batch.producerId() < 0 && (boolean) valueOf(batch, "reopened")
+            && LAST_EPOCH_DROPS_PRODUCER_ID.acts("send a renumbered batch without a producer id")) {
+            call(entryOf(call.receiver(), batch), "startSequencesAtBeginning",
+                valueOf(call.receiver(), "transactionManager", "producerIdAndEpoch"));
+        }
+        return holds;
     }
 
     /** Lets the negative number of a split batch's part wrap to 0, and keeps the parts in their order from then on. */
