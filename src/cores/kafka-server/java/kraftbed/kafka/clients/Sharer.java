@@ -84,15 +84,14 @@ final class Sharer extends Actor {
         List<ConsumerRecord<String, String>> finished = new ArrayList<>();
         for (ConsumerRecord<String, String> record : consumer.poll(machine.electionTimeout())) {
             boolean isFirst = record.topic().equals(Run.NUMBERS) && isFirstDelivery(record);
-            // With a small limit, some records fail at each delivery.
-            boolean releases = isExplicit && (Limit.DELIVERIES.drawn().isPresent() ? record.offset() % 8 == 0
-                : isFirst && Run.oneIn(8));
+            AcknowledgeType type = !isExplicit ? AcknowledgeType.ACCEPT
+                // With a small limit, some records fail at each delivery.
+                : Limit.DELIVERIES.drawn().isPresent() && record.offset() % 8 == 0 ? AcknowledgeType.RELEASE
+                : isFirst && Run.oneIn(3) ? Run.draw(List.of(AcknowledgeType.values())) : AcknowledgeType.ACCEPT;
             if (isExplicit) {
-                consumer.acknowledge(record,
-                    releases ? AcknowledgeType.RELEASE : Run.oneIn(8) ? AcknowledgeType.REJECT
-                    : AcknowledgeType.ACCEPT);
+                consumer.acknowledge(record, type);
             }
-            if (!releases) {
+            if (type == AcknowledgeType.ACCEPT || type == AcknowledgeType.REJECT) {
                 finished.add(record);
             }
         }

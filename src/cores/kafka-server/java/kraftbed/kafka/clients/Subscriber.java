@@ -14,6 +14,7 @@ import kraftbed.kafka.causes.Timeline;
 import kraftbed.kafka.checks.Calls;
 import kraftbed.kafka.common.release.Release;
 import kraftbed.kafka.events.Event;
+import kraftbed.kafka.settings.Configuration;
 import kraftbed.kafka.settings.Limit;
 import kraftbed.kafka.settings.Settings;
 import kraftbed.kit.Node;
@@ -109,6 +110,9 @@ final class Subscriber extends Member {
         Settings own = new Settings().require("auto.offset.reset", policy.value).require("enable.auto.commit", false)
             .require("max.poll.interval.ms", pollInterval.toMillis()).require("max.poll.records", 16 << Run.below(4))
             .require("metadata.max.age.ms", pollInterval.toMillis());
+        if (Run.oneIn(3)) {
+            own.require("client.rack", Configuration.rack(Run.draw(Configuration.brokers(machine))));
+        }
         RecordReader joining = RecordReader.inGroup(machine, group.name, Run.oneIn(2) ? instance : null, own);
         if (policy == Policy.NONE) {
             Timeline.begin(Fact.NO_RESET_POLICY, Subject.client(joining.name));
