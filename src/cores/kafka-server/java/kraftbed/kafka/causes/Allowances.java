@@ -320,7 +320,7 @@ final class Allowances {
         check(Exemption.SECOND_OWNER, FAULT, MOVE, LOSS, SLOW_MEMBER, DELETED_PARTITION),
         check(Exemption.STARVED_MEMBER, LOSS),
         // A former leader may answer.
-        check(Exemption.OLD_END_OF_LOG, MOVE, UNNOTICED_LOSS),
+        check(Exemption.OLD_END_OF_LOG, MOVE, UNNOTICED_MOVE.and(FAULT), UNNOTICED_LOSS),
         check(Exemption.STALLED_CALL, CLOSE, THROTTLING, LOST_REQUEST, REBALANCE, SPARE,
             IN_TRANSACTION.andAnyOf(FAILED_CALL, ANY_DELETION)),
         check(Exemption.WRONG_SHARE, LOSS),

@@ -157,7 +157,10 @@ public final class Calls implements InvocationHandler {
 
     private interface Ending extends KafkaFuture.BiConsumer<Object, Throwable> { }
 
-    /** {@code caller} is null for a call that goes on in the client's own threads, whose names end with its id. */
+    /**
+     * {@code caller} is null for a call that goes on in the client's own threads, whose names end with its id. The
+     * target of a send has its partition.
+     */
     private Ending begin(Method method, long timeoutMs, Thread caller, Scope target) {
         long number = machine.shared(OfRun.class, OfRun::new).count++;
         // A client notices the time only between two requests, and the simulated timers are late by up to an eighth.
