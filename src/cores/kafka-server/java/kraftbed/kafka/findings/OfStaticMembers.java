@@ -2,29 +2,36 @@ package kraftbed.kafka.findings;
 
 import static kraftbed.kafka.common.findings.Finding.DOWNGRADE_SKIPS_REBALANCE;
 import static kraftbed.kafka.common.findings.Finding.STATIC_LEADER_MISSES_PARTITION;
+import static kraftbed.kafka.common.findings.Finding.STATIC_MEMBER_CHANGES_TOPICS_UNNOTICED;
 import static kraftbed.kafka.common.findings.Finding.STATIC_MEMBER_ENDS_COOPERATIVE_REBALANCE;
 import static kraftbed.kafka.common.release.Internals.call;
 import static kraftbed.kafka.common.release.Internals.valueOf;
 
 import java.nio.ByteBuffer;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import kraftbed.kafka.common.release.Release;
 import kraftbed.kit.Around;
 import kraftbed.kit.Invocation;
+import org.apache.kafka.clients.consumer.ConsumerPartitionAssignor.Subscription;
 import org.apache.kafka.clients.consumer.internals.ConsumerProtocol;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.message.JoinGroupRequestData;
 import org.apache.kafka.coordinator.group.classic.ClassicGroup;
 import org.apache.kafka.coordinator.group.classic.ClassicGroupState;
 import org.apache.kafka.coordinator.group.modern.consumer.ConsumerGroup;
 import org.apache.kafka.coordinator.group.modern.consumer.ConsumerGroupMember;
 import org.apache.kafka.image.MetadataImage;
+import scala.collection.Seq;
 
 /** The coordinator's workarounds for findings in which a static member returns, and a needed rebalance is omitted. */
 public final class OfStaticMembers {
     private static final String COORDINATOR = "org.apache.kafka.coordinator.group.GroupMetadataManager.";
     private static final String REASON = "a workaround for the return of a static member";
     /** During a JoinGroup request. Scala inlines the private methods of this coordinator, so no hook sees them. */
-    private static final ThreadLocal<Object> OLD_COORDINATOR = new ThreadLocal<>();
+    private static final ThreadLocal<Invocation> OLD_JOIN = new ThreadLocal<>();
 
     private OfStaticMembers() { }
 
@@ -65,12 +72,13 @@ public final class OfStaticMembers {
         return call.proceed();
     }
 
-    /** Starts the second round of a cooperative rebalance, if the replaced member had to start that round. */
     @Around(COORDINATOR + "updateStaticMemberThenRebalanceOrCompleteJoin")
     public static Object joinClassicGroup(Invocation call) throws Throwable {
         var group = (ClassicGroup) call.arguments()[2];
+        Map<Object, Object> offers = new HashMap<>();
+        ((JoinGroupRequestData) call.arguments()[1]).protocols().forEach(it -> offers.put(it.name(), it.metadata()));
         if (group.isInState(ClassicGroupState.STABLE) && group.usesConsumerGroupProtocol()
-            && needsSecondRound(group.member((String) call.arguments()[3]), group.protocolName().orElseThrow())) {
+            && needsRebalance(group.member((String) call.arguments()[3]), group.protocolName().orElseThrow(), offers)) {
             call(call.receiver(), "prepareRebalance", group, REASON);
         }
         return call.proceed();
@@ -78,11 +86,11 @@ public final class OfStaticMembers {
 
     @Around(value = "kafka.coordinator.group.GroupCoordinator.handleJoinGroup", isOptional = true)
     public static Object joinAtOldCoordinator(Invocation call) throws Throwable {
-        OLD_COORDINATOR.set(call.receiver());
+        OLD_JOIN.set(call);
         try {
             return call.proceed();
         } finally {
-            OLD_COORDINATOR.remove();
+            OLD_JOIN.remove();
         }
     }
 
@@ -90,22 +98,39 @@ public final class OfStaticMembers {
     @Around(value = "kafka.coordinator.group.GroupMetadata.replaceStaticMember", isOptional = true)
     public static Object replaceAtOldCoordinator(Invocation call) throws Throwable {
         Object group = call.receiver();
-        Object coordinator = OLD_COORDINATOR.get();
-        OLD_COORDINATOR.remove();
-        if (coordinator != null && valueOf(group, "state").toString().equals("Stable")
+        Invocation join = OLD_JOIN.get();
+        OLD_JOIN.remove();
+        if (join != null && valueOf(group, "state").toString().equals("Stable")
             && (boolean) call(group, "isConsumerGroup")
-            && needsSecondRound(call(group, "get", call.arguments()[1]),
-                (String) valueOf(group, "protocolName", "value"))) {
-            call(coordinator, "prepareRebalance", group, REASON);
+            && needsRebalance(call(group, "get", call.arguments()[1]),
+                (String) valueOf(group, "protocolName", "value"), offersOf(join))) {
+            call(join.receiver(), "prepareRebalance", group, REASON);
         }
         return call.proceed();
     }
 
-    private static boolean needsSecondRound(Object replaced, String assignor) {
-        var subscription = ByteBuffer.wrap((byte[]) call(replaced, "metadata", assignor));
-        List<?> owned = ConsumerProtocol.deserializeSubscription(subscription).ownedPartitions();
-        return !assignmentOf(replaced).containsAll(owned)
-            && STATIC_MEMBER_ENDS_COOPERATIVE_REBALANCE.acts("leave out the second round of a cooperative rebalance");
+    private static Map<Object, Object> offersOf(Invocation oldJoin) {
+        Map<Object, Object> offers = new HashMap<>();
+        ((Seq<?>) oldJoin.arguments()[10]).foreach(it -> offers.put(call(it, "_1"), call(it, "_2")));
+        return offers;
+    }
+
+    /**
+     * Whether the replaced member had to start the second round of a cooperative rebalance, or had other topics.
+     *
+     * @param offers the returning member's subscription for each of its assignors
+     */
+    private static boolean needsRebalance(Object replaced, String assignor, Map<Object, Object> offers) {
+        Subscription former = subscriptionOf(call(replaced, "metadata", assignor));
+        return !assignmentOf(replaced).containsAll(former.ownedPartitions())
+            && STATIC_MEMBER_ENDS_COOPERATIVE_REBALANCE.acts("leave out the second round of a cooperative rebalance")
+            || offers.containsKey(assignor)
+            && !Set.copyOf(former.topics()).equals(Set.copyOf(subscriptionOf(offers.get(assignor)).topics()))
+            && STATIC_MEMBER_CHANGES_TOPICS_UNNOTICED.acts("keep the assignment of a member that has other topics");
+    }
+
+    private static Subscription subscriptionOf(Object bytes) {
+        return ConsumerProtocol.deserializeSubscription(ByteBuffer.wrap((byte[]) bytes));
     }
 
     private static boolean keepsTarget(ConsumerGroup group, ConsumerGroupMember joining) {
@@ -113,13 +138,14 @@ public final class OfStaticMembers {
             && joining.subscribedTopicNames().equals(group.staticMember(joining.instanceId()).subscribedTopicNames());
     }
 
-    /** Counts the assignments of the classic group, so that a partition which the upgrade drops stays dropped. */
+    /** Reads the assignments of the classic group, so that a partition which the upgrade drops stays dropped. */
     private static boolean lacksPartition(Object coordinator, ConsumerGroup upgraded) {
         MetadataImage metadata = OfGroups.metadataOf(coordinator);
-        int existing = upgraded.subscribedTopicNames().keySet().stream().map(metadata.topics()::getTopic)
-            .mapToInt(topic -> topic == null ? 0 : topic.partitions().size()).sum();
         var classic = (ClassicGroup) OfGroups.groupOf(coordinator, upgraded.groupId());
-        return classic.allMembers().stream().mapToInt(member -> assignmentOf(member).size()).sum() < existing;
+        List<?> owned = classic.allMembers().stream().flatMap(member -> assignmentOf(member).stream()).toList();
+        return upgraded.subscribedTopicNames().keySet().stream().map(metadata.topics()::getTopic)
+            .anyMatch(topic -> topic != null && topic.partitions().keySet().stream()
+                .anyMatch(number -> !owned.contains(new TopicPartition(topic.name(), number))));
     }
 
     private static List<?> assignmentOf(Object classicMember) {

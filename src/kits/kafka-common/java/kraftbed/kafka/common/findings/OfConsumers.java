@@ -1,6 +1,7 @@
 package kraftbed.kafka.common.findings;
 
 import static kraftbed.kafka.common.findings.Finding.LEADER_CHANGE_FAILS_POLL;
+import static kraftbed.kafka.common.findings.Finding.OFFSET_FETCH_TIMEOUT_FAILS_POLL;
 import static kraftbed.kafka.common.findings.Finding.STATIC_LEADER_MISSES_PARTITION;
 import static kraftbed.kafka.common.findings.Finding.UNKNOWN_TOPIC_ID_STOPS_METADATA;
 import static kraftbed.kafka.common.findings.Finding.UNSUBSCRIBED_CONSUMER_JOINS_GROUP;
@@ -13,11 +14,13 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import kraftbed.kafka.common.release.Release;
 import kraftbed.kit.Around;
 import kraftbed.kit.Invocation;
 import kraftbed.kit.Node;
+import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.MetadataResponse;
 
@@ -56,7 +59,7 @@ public final class OfConsumers {
     }
 
     /**
-     * Gives a returning leader the metadata of the group's assignment, if a topic has grown since. The leader then
+     * Gives a returning leader the metadata of the group's assignment, if a topic has changed since. The leader then
      * starts a rebalance. The ticket's fix starts that rebalance in the coordinator, which can learn of the new
      * partition too late, and cannot tell a new partition from one that the assignor has missed.
      */
@@ -71,13 +74,24 @@ public final class OfConsumers {
         Object assigned = ofRun().snapshots.get(generation);
         if (!skipsAssignment) {
             ofRun().snapshots.put(generation, current);
-        } else if (assigned != null && partitions(assigned) < partitions(current)
-            && STATIC_LEADER_MISSES_PARTITION.acts("keep an assignment that lacks a new partition")) {
+        } else if (assigned != null && !partitions(assigned).equals(partitions(current))
+            && STATIC_LEADER_MISSES_PARTITION.acts("keep an assignment although the partitions have changed")) {
             // Snapshots of one version count as equal, and each consumer counts its own versions.
             set(assigned, "version", -1);
             set(leader, "assignmentSnapshot", assigned);
         }
         return assignments;
+    }
+
+    /** Kafka looks for a timeout before it unwraps the error. */
+    @Around(value = INTERNALS + "events.ApplicationEventProcessor.maybeCompleteAsyncPollEventExceptionally",
+        isOptional = true)
+    public static Object failsPoll(Invocation call) throws Throwable {
+        if (call.arguments()[1] instanceof CompletionException e && e.getCause() instanceof TimeoutException
+            && OFFSET_FETCH_TIMEOUT_FAILS_POLL.acts("fail a poll with a timeout that it means to ignore")) {
+            call.arguments()[1] = e.getCause();
+        }
+        return call.proceed();
     }
 
     /** The second call finds the position invalid or behind the fetch, and drops the records for another fetch. */
@@ -120,10 +134,11 @@ public final class OfConsumers {
         return call.proceed();
     }
 
-    private static int partitions(Object snapshot) {
-        var topics = (Map<?, ?>) valueOf(snapshot, "partitionsPerTopic");
-        return topics.values().stream().mapToInt(topic -> topic instanceof List<?> all ? all.size() : (int) topic)
-            .sum();
+    /** The number of partitions of each topic. */
+    private static Map<Object, Object> partitions(Object snapshot) {
+        Map<Object, Object> topics = new HashMap<>((Map<?, ?>) valueOf(snapshot, "partitionsPerTopic"));
+        topics.replaceAll((name, topic) -> topic instanceof List<?> all ? all.size() : topic);
+        return topics;
     }
 
     private static OfConsumers ofRun() {

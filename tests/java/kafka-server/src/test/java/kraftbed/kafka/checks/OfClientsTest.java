@@ -9,12 +9,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import kraftbed.kafka.common.findings.OfClients;
 import kraftbed.kafka.common.findings.OfConsumers;
 import kraftbed.kafka.findings.OfUnstartedClients;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseTopic;
 import org.apache.kafka.common.protocol.Errors;
@@ -33,6 +35,15 @@ class OfClientsTest {
                 return requestTimeoutMs;
             }
         }
+    }
+
+    @Test
+    void kafkaMustIgnoreAnUnwrappedTimeoutItself() throws Throwable {
+        new FakeRun().flags.add("ignore_wrapped_timeout");
+        var timeout = new TimeoutException();
+        var call = of(() -> true, null, null, new CompletionException(timeout));
+        assertEquals(true, OfConsumers.failsPoll(call));
+        assertEquals(timeout, call.arguments()[1]);
     }
 
     @Test

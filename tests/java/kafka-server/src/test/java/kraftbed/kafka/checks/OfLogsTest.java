@@ -2,11 +2,15 @@ package kraftbed.kafka.checks;
 
 import static kraftbed.kafka.checks.Invocations.of;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.io.File;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import kraftbed.kafka.findings.OfFolderMoves;
 import kraftbed.kafka.findings.OfRemoteTier;
 import kraftbed.kafka.findings.OfRolledSegments;
 import org.apache.kafka.server.common.MetadataVersion;
@@ -22,6 +26,22 @@ class OfLogsTest {
     private record Leader(Function0<MetadataVersion> metadataVersionSupplier) { }
 
     private record Fetcher(Leader leader) { }
+
+    private record LocalLog(File dir) { }
+
+    private record Log(LocalLog localLog) { }
+
+    @Test
+    void onlyAnInterruptedMoveLosesItsCopy(@TempDir Path folder) throws Throwable {
+        new FakeRun().flags.add("delete_second_log");
+        Path copy = Files.createDirectories(folder.resolve("to/numbers-0"));
+        Log source = new Log(new LocalLog(Files.createDirectories(folder.resolve("from/numbers-0")).toFile()));
+        Object[] logs = {Optional.of(source), new Log(new LocalLog(new File(copy + ".1-future")))};
+        OfFolderMoves.rename(of(() -> null, null, logs));
+        assertEquals(true, OfFolderMoves.load(of(() -> Files.exists(copy), null)));
+        assertThrows(IOException.class, () -> OfFolderMoves.rename(of(() -> Files.createFile(copy), null, logs)));
+        assertEquals(false, OfFolderMoves.load(of(() -> Files.exists(copy), null)));
+    }
 
     @Test
     void onlyAHoleInAnUnflushedSegmentEndsTheLog(@TempDir Path folder) throws Throwable {
