@@ -50,6 +50,7 @@ import static kraftbed.kafka.causes.Causes.OTHER_COORDINATOR;
 import static kraftbed.kafka.causes.Causes.OTHER_LEADER;
 import static kraftbed.kafka.causes.Causes.OWN_DAMAGE;
 import static kraftbed.kafka.causes.Causes.OWN_DISK;
+import static kraftbed.kafka.causes.Causes.OWN_LARGE_COMMIT;
 import static kraftbed.kafka.causes.Causes.OWN_START_OR_STOP;
 import static kraftbed.kafka.causes.Causes.PENDING_OFFSETS;
 import static kraftbed.kafka.causes.Causes.RANDOM_CALL;
@@ -202,6 +203,7 @@ final class Allowances {
         response("Produce", "RecordTooLarge", EXCESSIVE_DEMAND),
         response("OffsetCommit", "OffsetMetadataTooLarge", EXCESSIVE_DEMAND),
         response("OffsetCommit", "InvalidCommitOffsetSize", LARGE_COMMIT),
+        logged(ANY, "RecordTooLarge", OWN_LARGE_COMMIT),
         response("JoinGroup", "InvalidSessionTimeout", EXCESSIVE_DEMAND),
         response("InitProducerId", "InvalidTxnTimeout", EXCESSIVE_DEMAND),
         response("JoinGroup|ConsumerGroupHeartbeat", "GroupMaxSizeReached", FULL_GROUP),

@@ -85,6 +85,8 @@ final class Causes {
         it -> Demand.of(it.request).anyMatch(demand -> demand.isExcessive() && demand.concerns(it.scope)));
     static final Cause LARGE_COMMIT = new Cause("offsets beyond message.max.bytes",
         it -> it.request instanceof OffsetCommitRequestData commit && Demand.mayFillBatch(commit));
+    static final Cause OWN_LARGE_COMMIT = fact("offsets beyond message.max.bytes at this server", Fact.LARGE_COMMIT, "",
+        (it, server) -> server.name().equals(it.node.id()), LONG);
     static final Cause LARGE_RECORD = ofClient("a record beyond a limit", Fact.LARGE_RECORD, "", UNTIL_NOTICED);
     static final Cause NO_RESET_POLICY = ofClient("auto.offset.reset=none", Fact.NO_RESET_POLICY, "", BRIEF);
 

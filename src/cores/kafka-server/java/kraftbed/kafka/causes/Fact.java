@@ -16,6 +16,8 @@ public enum Fact {
     THROTTLING,
     /** A producer is given a record that is beyond a limit, or nearly so. */
     LARGE_RECORD,
+    /** A coordinator has got offsets that may not fit into one batch. */
+    LARGE_COMMIT,
     /** A consumer has {@code auto.offset.reset=none}. */
     NO_RESET_POLICY,
     /** A member lets about {@code max.poll.interval.ms} pass without a poll, or keeps records beyond their lock. */

@@ -22,7 +22,10 @@ record Difference(MetadataImage own, int otherNode, MetadataImage other) {
     }
 
     private void compare(String path, MetadataNode here, MetadataNode there, List<String> found) {
-        if (here == null || there == null) {
+        if (here == there) {
+            // The shell lists some names for which it has no entry.
+            return;
+        } else if (here == null || there == null) {
             String owner = here == null ? "node " + otherNode : "this node";
             found.add("only " + owner + " has " + path + " " + (here == null ? there : here).stringify());
         } else if (here.isDirectory()) {

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import kraftbed.kafka.causes.Demand;
 import kraftbed.kafka.causes.Fact;
 import kraftbed.kafka.causes.Health;
 import kraftbed.kafka.causes.Incident;
@@ -22,6 +23,7 @@ import org.apache.kafka.common.message.AllocateProducerIdsResponseData;
 import org.apache.kafka.common.message.EndTxnResponseData;
 import org.apache.kafka.common.message.InitProducerIdResponseData;
 import org.apache.kafka.common.message.JoinGroupRequestData;
+import org.apache.kafka.common.message.OffsetCommitRequestData;
 import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.message.SyncGroupRequestData;
 import org.apache.kafka.common.network.Send;
@@ -89,6 +91,8 @@ public final class Responses {
         if (request instanceof JoinGroupRequestData join) {
             Timeline.note(Fact.JOIN, Subject.group(join.groupId()));
             Timeline.note(Fact.JOIN, Subject.client(context.header.clientId()));
+        } else if (request instanceof OffsetCommitRequestData commit && Demand.mayFillBatch(commit)) {
+            Timeline.note(Fact.LARGE_COMMIT, Subject.instance(node.id()));
         }
         if (!(request instanceof ProduceRequestData produce && produce.acks() == 0)) {
             // The request in an envelope is judged at the broker that has forwarded the request.

@@ -28,6 +28,7 @@ import org.apache.kafka.clients.consumer.AcknowledgeType;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.clients.consumer.ShareConsumer;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 
@@ -112,7 +113,12 @@ final class Sharer extends Actor {
         consumer = null;
         confirmedPolls.clear();
         if (leaving != null) {
-            leaving.close(machine.electionTimeout().multipliedBy(Run.below(3)));
+            try {
+                leaving.close(machine.electionTimeout().multipliedBy(Run.below(3)));
+            } catch (KafkaException e) {
+                // Calls has judged the exception.
+                machine.log("WARN", () -> "consumer " + id + " has not left its group: " + e);
+            }
         }
     }
 
