@@ -1,5 +1,6 @@
 package kraftbed.kafka.findings;
 
+import static kraftbed.kafka.common.findings.Finding.REFUSED_LOGIN_ENDS_REMOTE_METADATA_TASK;
 import static kraftbed.kafka.common.findings.Finding.REMOTE_PRODUCER_SNAPSHOT_IS_DELETED;
 import static kraftbed.kafka.common.findings.Finding.SHORTER_REMOTE_SEGMENT_HIDES_RECORDS;
 import static kraftbed.kafka.common.findings.Finding.TIERED_START_IGNORES_METADATA_VERSION;
@@ -15,6 +16,7 @@ import java.util.Set;
 import kraftbed.kit.Around;
 import kraftbed.kit.Intercepts;
 import kraftbed.kit.Invocation;
+import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.server.log.remote.storage.RemoteLogSegmentMetadata;
 import org.apache.kafka.server.log.remote.storage.RemoteLogSegmentState;
 import org.apache.kafka.storage.internals.log.ProducerStateManager;
@@ -23,6 +25,8 @@ import scala.Function0;
 /** The workarounds for findings in tiered storage. */
 public final class OfRemoteTier {
     private static final String METADATA = "org.apache.kafka.server.log.remote.metadata.storage.";
+    private static final String CONSUMER = "org.apache.kafka.clients.consumer.KafkaConsumer.";
+    private static final long LOGIN_BACKOFF_MS = 100;
     /** The first version of ListOffsets that can ask for the earliest offset whose upload is pending. */
     private static final short LISTS_PENDING_UPLOAD = 11;
     /** The ids of the copies that have finished after a copy with a later end, and of the segments at their starts. */
@@ -72,6 +76,22 @@ public final class OfRemoteTier {
         var version = (Function0<?>) valueOf(call.receiver(), "leader", "metadataVersionSupplier");
         return (short) call(version.apply(), "listOffsetRequestVersion") >= LISTS_PENDING_UPLOAD
             || !TIERED_START_IGNORES_METADATA_VERSION.acts("ask for an offset that this version of ListOffsets lacks");
+    }
+
+    /** Repeats a call of the thread that reads the remote tier's metadata. A shutdown wakes the next call up. */
+    @Around({CONSUMER + "poll", CONSUMER + "beginningOffsets", CONSUMER + "endOffsets"})
+    public static Object readMetadata(Invocation call) throws Throwable {
+        while (true) {
+            try {
+                return call.proceed();
+            } catch (AuthenticationException e) {
+                if (!Thread.currentThread().getName().equals("RLMMConsumerTask")
+                    || !REFUSED_LOGIN_ENDS_REMOTE_METADATA_TASK.acts("stop reading the metadata of the remote tier")) {
+                    throw e;
+                }
+                Thread.sleep(LOGIN_BACKOFF_MS);
+            }
+        }
     }
 
     private static boolean holds(RemoteLogSegmentMetadata segment, int epoch, long offset) {

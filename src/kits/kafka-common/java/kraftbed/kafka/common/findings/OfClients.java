@@ -4,6 +4,7 @@ import static kraftbed.kafka.common.findings.Finding.ADMIN_WAITS_FOR_SILENT_BROK
 import static kraftbed.kafka.common.findings.Finding.COMMIT_OVERTAKES_SEND;
 import static kraftbed.kafka.common.findings.Finding.EXPIRED_BATCH_DUPLICATES_LATER_ONES;
 import static kraftbed.kafka.common.findings.Finding.EXPIRY_DURING_ABORT_STOPS_PRODUCER;
+import static kraftbed.kafka.common.findings.Finding.LATE_RESPONSE_MEETS_RESET_PRODUCER;
 import static kraftbed.kafka.common.findings.Finding.REFUSED_LOGIN_LOSES_PRODUCER_REQUEST;
 import static kraftbed.kafka.common.release.Internals.call;
 import static kraftbed.kafka.common.release.Internals.set;
@@ -163,6 +164,21 @@ public final class OfClients {
             call.arguments()[2] = false;
         }
         return call.proceed();
+    }
+
+    /** Lets the sender free a batch that has expired in flight, although an abort has since reset the partition. */
+    @Around(MANAGER + ".updateLastAckedOffset")
+    public static Object completeBatch(Invocation call) throws Throwable {
+        try {
+            return call.proceed();
+        } catch (IllegalStateException e) {
+            Object batch = call.arguments()[1];
+            if (entryOf(call.receiver(), valueOf(batch, "topicPartition")) == null && (boolean) call(batch, "isDone")
+                && LATE_RESPONSE_MEETS_RESET_PRODUCER.acts("throw at the response for a batch that has expired")) {
+                return null;
+            }
+            throw e;
+        }
     }
 
     private static Object requestForNewEpoch(Object manager) throws ReflectiveOperationException {

@@ -2,6 +2,7 @@ package kraftbed.kafka.common.findings;
 
 import static kraftbed.kafka.common.findings.Finding.LEADER_CHANGE_FAILS_POLL;
 import static kraftbed.kafka.common.findings.Finding.OFFSET_FETCH_TIMEOUT_FAILS_POLL;
+import static kraftbed.kafka.common.findings.Finding.POLL_READS_LOST_PARTITION;
 import static kraftbed.kafka.common.findings.Finding.STATIC_LEADER_MISSES_PARTITION;
 import static kraftbed.kafka.common.findings.Finding.UNKNOWN_TOPIC_ID_STOPS_METADATA;
 import static kraftbed.kafka.common.findings.Finding.UNSUBSCRIBED_CONSUMER_JOINS_GROUP;
@@ -81,6 +82,18 @@ public final class OfConsumers {
             set(leader, "assignmentSnapshot", assigned);
         }
         return assignments;
+    }
+
+    /** Stops the reads of lost partitions before the callback, as clients do from 4.3 on. */
+    @Around(value = {INTERNALS + "ConsumerMembershipManager.invokeOnPartitionsLostCallback",
+        INTERNALS + "MembershipManagerImpl.invokeOnPartitionsLostCallback"}, isOptional = true)
+    public static Object losePartitions(Invocation call) throws Throwable {
+        var lost = (Set<?>) call.arguments()[0];
+        if (!Release.isAtLeast(4, 3) && !lost.isEmpty()
+            && POLL_READS_LOST_PARTITION.acts("let a consumer go on reading its lost partitions")) {
+            call(valueOf(call.receiver(), "subscriptions"), "markPendingRevocation", lost);
+        }
+        return call.proceed();
     }
 
     /** Kafka looks for a timeout before it unwraps the error. */

@@ -3,19 +3,24 @@ package kraftbed.kafka.checks;
 import static kraftbed.kafka.checks.Invocations.of;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayDeque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import kraftbed.kafka.common.findings.OfClients;
 import kraftbed.kafka.common.findings.OfConsumers;
+import kraftbed.kafka.findings.OfRemoteTier;
 import kraftbed.kafka.findings.OfUnstartedClients;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseTopic;
@@ -23,6 +28,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.MetadataResponse;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.ThrowingSupplier;
 
 class OfClientsTest {
     private static final long HOUR_MS = TimeUnit.HOURS.toMillis(1);
@@ -75,6 +81,54 @@ class OfClientsTest {
         assertEquals(Map.of(), errorsInMetadata(null, Errors.UNKNOWN_TOPIC_ID));
         assertEquals(Map.of("topic", Errors.UNKNOWN_TOPIC_ID), errorsInMetadata("topic", Errors.UNKNOWN_TOPIC_ID));
         assertThrows(IllegalStateException.class, () -> errorsInMetadata(null, Errors.NONE));
+    }
+
+    @Test
+    void onlyAFinishedBatchMayLackTheStateOfItsPartition() throws Throwable {
+        record Partitions(Map<String, String> topicPartitions) { }
+        record Producer(Partitions txnPartitionMap) { }
+        record Batch(String topicPartition, boolean isDone) { }
+        new FakeRun().flags.add("skip_expired_batch");
+        var producer = new Producer(new Partitions(Map.of("known", "a state")));
+        ThrowingSupplier<?> step = () -> {
+            throw new IllegalStateException();
+        };
+        assertNull(OfClients.completeBatch(of(step, producer, null, new Batch("reset", true))));
+        for (Batch batch : List.of(new Batch("reset", false), new Batch("known", true))) {
+            assertThrows(IllegalStateException.class, () -> OfClients.completeBatch(of(step, producer, null, batch)));
+        }
+    }
+
+    @Test
+    void aFixedReleaseMustPauseLostPartitionsItself() throws Throwable {
+        record Subscriptions(Set<String> paused) {
+            void markPendingRevocation(Set<String> partitions) {
+                paused.addAll(partitions);
+            }
+        }
+        record Member(Subscriptions subscriptions) { }
+        new FakeRun().flags.add("pause_lost_partitions");
+        var state = new Subscriptions(new HashSet<>());
+        assertEquals(Set.of(), OfConsumers.losePartitions(of(state::paused, new Member(state), Set.of("lost"))));
+    }
+
+    @Test
+    void onlyTheRemoteMetadataTaskRetriesAndOnlyARefusedLogin() throws Throwable {
+        new FakeRun().flags.add("retry_remote_login");
+        var refusal = new AuthenticationException("");
+        var other = new KafkaException();
+        var errors = new ArrayDeque<>(List.of(refusal, refusal, other));
+        var poll = of(() -> {
+            throw errors.remove();
+        }, null);
+        assertEquals(refusal, assertThrows(KafkaException.class, () -> OfRemoteTier.readMetadata(poll)));
+        String name = Thread.currentThread().getName();
+        Thread.currentThread().setName("RLMMConsumerTask");
+        try {
+            assertEquals(other, assertThrows(KafkaException.class, () -> OfRemoteTier.readMetadata(poll)));
+        } finally {
+            Thread.currentThread().setName(name);
+        }
     }
 
     private static Object errorsInMetadata(String topic, Errors error) throws Throwable {

@@ -20,6 +20,7 @@ import kraftbed.kafka.causes.Incident;
 import kraftbed.kafka.causes.Leaders;
 import kraftbed.kafka.causes.Names;
 import kraftbed.kafka.causes.Scope;
+import kraftbed.kafka.findings.OfShareConsumers;
 import kraftbed.kafka.findings.OfShareOffsets;
 import kraftbed.kafka.findings.OfSharePreviews;
 import org.apache.kafka.clients.ClientResponse;
@@ -200,11 +201,48 @@ class OfShareGroupsTest {
     }
 
     @Test
+    void onlyAConsumerWithoutAReaperSkipsItsLastEvents() throws Throwable {
+        record Consumer(Object backgroundEventReaper) { }
+        run.flags.add("skip_missing_reaper");
+        ThrowingSupplier<?> step = () -> {
+            throw new NullPointerException();
+        };
+        assertNull(OfShareConsumers.processLastEvents(of(step, new Consumer(null))));
+        assertThrows(NullPointerException.class,
+            () -> OfShareConsumers.processLastEvents(of(step, new Consumer("a reaper"))));
+    }
+
+    @Test
+    void aRenewalSkipsOnlyThePartitionsWithoutABatch() throws Throwable {
+        record Fetch(Map<String, String> batches) { }
+        run.flags.add("skip_missing_batch");
+        var results = Map.of("present", 1, "gone", 2);
+        var call = of(() -> 0, new Fetch(Map.of("present", "a batch")), results);
+        OfShareConsumers.renew(call);
+        assertEquals(results, call.arguments()[0]);
+        OfShareConsumers.renewPresentBatches(call);
+        assertEquals(Map.of("present", 1), call.arguments()[0]);
+    }
+
+    @Test
     void onlyAShareFetchLosesItsHardLimit() throws Throwable {
         record Parameters(boolean shareFetchRequest) { }
         run.flags.add("fetch_one_batch");
         assertTrue((boolean) OfSharePreviews.hasHardLimit(of(() -> true, new Parameters(false))));
         assertFalse((boolean) OfSharePreviews.hasHardLimit(of(() -> true, new Parameters(true))));
+    }
+
+    @Test
+    void onlyAShareFetchSkipsTheMetricOfANamelessTopic() throws Throwable {
+        run.flags.add("skip_nameless_metric");
+        assertNull(processShareFetchResponse(null));
+        assertEquals("counted", processShareFetchResponse("topic"));
+        assertEquals("counted", OfShareConsumers.countBytes(of(() -> "counted", null, null, false)));
+    }
+
+    /** Has the name of Kafka's method. */
+    private static Object processShareFetchResponse(String topic) throws Throwable {
+        return OfShareConsumers.countBytes(of(() -> "counted", null, topic, false));
     }
 
     private boolean mayAnswer(ApiMessage request, Errors error) {
