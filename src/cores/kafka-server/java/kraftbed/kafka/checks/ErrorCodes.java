@@ -32,6 +32,16 @@ final class ErrorCodes {
         return all;
     }
 
+    /** A request with a list of groups concerns the list's group, if the list has only one. */
+    static Scope scopeOfRequest(Message request, Scope client) {
+        Scope scope = scopeOf(request, client);
+        Map<String, Object> fields = fieldsOf(request);
+        if (fields.getOrDefault("groups", fields.get("groupsNames")) instanceof List<?> groups && groups.size() == 1) {
+            return groups.get(0) instanceof Message group ? scopeOf(group, scope) : scope.withGroup(groups.get(0));
+        }
+        return scope;
+    }
+
     /** Adds the subjects that the fields of this message name. */
     static Scope scopeOf(Message message, Scope outer) {
         if (message instanceof FindCoordinatorRequestData request) {

@@ -51,7 +51,7 @@ public final class Responses {
 
     private record Open(RequestHeader header, ApiMessage request, long beganMs) {
         Scope scope() {
-            return ErrorCodes.scopeOf(request, Scope.NONE.withClient(header.clientId()));
+            return ErrorCodes.scopeOfRequest(request, Scope.NONE.withClient(header.clientId()));
         }
     }
 

@@ -1,12 +1,16 @@
 package kraftbed.kafka.findings;
 
+import static kraftbed.kafka.common.findings.Finding.COMMIT_LOSES_RENEWAL;
 import static kraftbed.kafka.common.findings.Finding.DELETED_TOPIC_FAILS_SHARE_FETCH;
 import static kraftbed.kafka.common.findings.Finding.RENEWAL_LACKS_ITS_BATCH;
 import static kraftbed.kafka.common.findings.Finding.UNSTARTED_SHARE_CONSUMER_LACKS_REAPER;
 import static kraftbed.kafka.common.release.Internals.valueOf;
 
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import kraftbed.kafka.common.release.Release;
 import kraftbed.kit.Around;
@@ -15,6 +19,8 @@ import kraftbed.kit.Invocation;
 /** The workarounds for findings in the share consumer, and in the broker's answer to its fetch. */
 public final class OfShareConsumers {
     private static final String INTERNALS = "org.apache.kafka.clients.consumer.internals.";
+    /** The open commits with a renewal whose response has asked the application's thread to look for renewals. */
+    private static final Set<Object> RENEWING = new HashSet<>();
 
     private OfShareConsumers() { }
 
@@ -25,6 +31,22 @@ public final class OfShareConsumers {
                 .anyMatch(frame -> frame.getMethodName().equals("processShareFetchResponse"))
             && DELETED_TOPIC_FAILS_SHARE_FETCH.acts("fail a share consumer's whole fetch for one unknown topic");
         return skips ? null : call.proceed();
+    }
+
+    /** Lets the last result of a commit ask for the search for renewals that an earlier result has asked for. */
+    @Around(value = INTERNALS + "ShareConsumeRequestManager$ResultHandler.complete", isOptional = true)
+    public static Object completeCommit(Invocation call) throws Throwable {
+        if (Release.isAtLeast(4, 2) && valueOf(call.receiver(), "remainingResults") instanceof AtomicInteger open) {
+            boolean searches = (boolean) call.arguments()[3];
+            if (searches && hasRenewal(call.arguments()[1])) {
+                RENEWING.add(call.receiver());
+            }
+            if (open.getPlain() == 1 && RENEWING.remove(call.receiver()) && !searches
+                && COMMIT_LOSES_RENEWAL.acts("let a share consumer wait for a renewal that has ended")) {
+                call.arguments()[3] = true;
+            }
+        }
+        return call.proceed();
     }
 
     @Around(value = INTERNALS + "ShareFetch.renew", isOptional = true)
@@ -52,5 +74,10 @@ public final class OfShareConsumers {
             }
             throw e;
         }
+    }
+
+    private static boolean hasRenewal(Object acknowledgements) {
+        return acknowledgements != null && ((Map<?, ?>) valueOf(acknowledgements, "acknowledgements")).values().stream()
+            .anyMatch(type -> type instanceof Enum<?> known && known.name().equals("RENEW"));
     }
 }

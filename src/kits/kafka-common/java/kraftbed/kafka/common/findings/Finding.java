@@ -22,6 +22,7 @@ public enum Finding {
     CHANGED_REASSIGNMENT_NEVER_ENDS("ignore_stuck_moves"),
     CLEANUP_DROPS_PENDING_OFFSETS("keep_pending_group"),
     CLEARED_ELIGIBLE_LEADER_BLOCKS_REGISTRATION("update_eligible_index"),
+    COMMIT_LOSES_RENEWAL("report_earlier_renewal"),
     COMMIT_OVERTAKES_SEND("await_last_batch"),
     COMPACTED_ASSIGNMENTS_STOP_LOADING("skip_stale_owners"),
     COMPACTED_SHARE_GROUP_STOPS_LOADING("create_compacted_share_group"),

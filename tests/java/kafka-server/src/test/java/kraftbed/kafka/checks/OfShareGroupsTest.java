@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import kraftbed.kafka.causes.Incident;
 import kraftbed.kafka.causes.Leaders;
 import kraftbed.kafka.causes.Names;
@@ -25,6 +26,7 @@ import kraftbed.kafka.findings.OfShareOffsets;
 import kraftbed.kafka.findings.OfSharePreviews;
 import org.apache.kafka.clients.ClientResponse;
 import org.apache.kafka.clients.Metadata;
+import org.apache.kafka.clients.consumer.AcknowledgeType;
 import org.apache.kafka.clients.consumer.internals.ShareSessionHandler;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicIdPartition;
@@ -238,6 +240,22 @@ class OfShareGroupsTest {
         assertNull(processShareFetchResponse(null));
         assertEquals("counted", processShareFetchResponse("topic"));
         assertEquals("counted", OfShareConsumers.countBytes(of(() -> "counted", null, null, false)));
+    }
+
+    @Test
+    void onlyTheRenewalOfAnEarlierResponseIsReported() throws Throwable {
+        record Commit(AtomicInteger remainingResults) { }
+        record Result(Map<Long, AcknowledgeType> acknowledgements) { }
+        run.flags.add("report_earlier_renewal");
+        var renewal = new Result(Map.of(0L, AcknowledgeType.RENEW));
+        for (boolean hasAsked : List.of(true, false)) {
+            var commit = new Commit(new AtomicInteger(2));
+            ThrowingSupplier<?> step = commit.remainingResults::decrementAndGet;
+            OfShareConsumers.completeCommit(of(step, commit, null, renewal, null, hasAsked));
+            var last = of(step, commit, null, renewal, null, false);
+            OfShareConsumers.completeCommit(last);
+            assertEquals(hasAsked, last.arguments()[3]);
+        }
     }
 
     /** Has the name of Kafka's method. */

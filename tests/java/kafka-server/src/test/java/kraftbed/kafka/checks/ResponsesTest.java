@@ -11,15 +11,18 @@ import java.util.OptionalInt;
 import kraftbed.kafka.causes.Fact;
 import kraftbed.kafka.causes.Incident;
 import kraftbed.kafka.causes.Leaders;
+import kraftbed.kafka.causes.Names;
 import kraftbed.kafka.causes.Scope;
 import kraftbed.kafka.causes.Timeline;
 import kraftbed.kafka.settings.Catalog;
 import kraftbed.kafka.settings.Draws;
 import kraftbed.kit.Faults;
+import kraftbed.kit.Subject;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.AuthorizerNotReadyException;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.message.AddPartitionsToTxnRequestData;
+import org.apache.kafka.common.message.DescribeShareGroupOffsetsRequestData;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.message.ProduceResponseData;
@@ -44,6 +47,7 @@ class ResponsesTest {
         }
         Leaders.onImage(image);
         Leaders.onController(new LeaderAndEpoch(OptionalInt.of(0), 1));
+        run.voters().forEach(it -> Timeline.begin(Fact.CONTACT_WITH_SERVER, Subject.instance(it)));
         run.observers.add(3);
         run.id = 4;
         Timeline.addClient(NUMBERS.client());
@@ -165,6 +169,20 @@ class ResponsesTest {
         produce(null, Errors.NONE);
         assertEquals(List.of("a server answers each request, in Fetch: node 0 has not answered request 7 (client "
             + "reader) for 60000 ms, without a fault at the machines concerned"), run.failures);
+    }
+
+    @Test
+    void aRequestMayWaitOnlyForTheShareCoordinatorOfItsOwnGroup() {
+        for (String group : List.of(Names.SHARERS, Names.SPARE_SHARERS)) {
+            var part = new DescribeShareGroupOffsetsRequestData.DescribeShareGroupOffsetsRequestGroup();
+            Exchanges.receive("admin of " + group, 1,
+                new DescribeShareGroupOffsetsRequestData().setGroups(List.of(part.setGroupId(group))));
+        }
+        Timeline.note(Fact.ERROR, "CoordinatorNotAvailable", Scope.NONE.withGroup(Names.SHARERS));
+        run.passMinute();
+        produce(null, Errors.NONE);
+        assertEquals(1, run.failures.size());
+        assertTrue(run.failures.get(0).contains("group " + Names.SPARE_SHARERS));
     }
 
     /** Returns whether the run goes on. */
