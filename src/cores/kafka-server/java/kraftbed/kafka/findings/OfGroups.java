@@ -2,6 +2,7 @@ package kraftbed.kafka.findings;
 
 import static kraftbed.kafka.common.findings.Finding.CLEANUP_DROPS_PENDING_OFFSETS;
 import static kraftbed.kafka.common.findings.Finding.EXPELLED_MEMBER_GETS_FATAL_ERROR;
+import static kraftbed.kafka.common.findings.Finding.LARGE_COMMIT_GETS_UNKNOWN_ERROR;
 import static kraftbed.kafka.common.findings.Finding.TIED_ASSIGNORS_NEVER_SETTLE;
 import static kraftbed.kafka.common.findings.Finding.UPGRADE_BEFORE_FIRST_GENERATION_FAILS;
 import static kraftbed.kafka.common.release.Internals.call;
@@ -15,6 +16,8 @@ import kraftbed.kit.Around;
 import kraftbed.kit.Invocation;
 import org.apache.kafka.common.errors.CoordinatorLoadInProgressException;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
+import org.apache.kafka.common.errors.InvalidCommitOffsetSizeException;
+import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.common.errors.UnknownMemberIdException;
 import org.apache.kafka.coordinator.group.classic.ClassicGroup;
 import org.apache.kafka.coordinator.group.classic.ClassicGroupState;
@@ -23,6 +26,18 @@ import org.apache.kafka.image.MetadataImage;
 /** The workarounds for findings in groups. */
 public final class OfGroups {
     private OfGroups() { }
+
+    /** Gives a large commit the error that the older coordinator gives. */
+    @Around({"org.apache.kafka.coordinator.group.runtime.CoordinatorRuntime$CoordinatorWriteEvent.complete",
+        "org.apache.kafka.coordinator.common.runtime.CoordinatorRuntime$CoordinatorWriteEvent.complete"})
+    public static Object completeWrite(Invocation call) throws Throwable {
+        if (call.arguments()[0] instanceof RecordTooLargeException e
+            && valueOf(call.receiver(), "name").equals("commit-offset")
+            && LARGE_COMMIT_GETS_UNKNOWN_ERROR.acts("answer a commit that is too large with UNKNOWN_SERVER_ERROR")) {
+            call.arguments()[0] = new InvalidCommitOffsetSizeException(e.getMessage());
+        }
+        return call.proceed();
+    }
 
     /** Lets a member with the consumer protocol retry until the classic members have chosen their first assignor. */
     @Around("org.apache.kafka.coordinator.group.GroupMetadataManager.convertToConsumerGroup")

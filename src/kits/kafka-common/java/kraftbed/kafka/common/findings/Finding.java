@@ -56,6 +56,7 @@ public enum Finding {
     GROUP_LEADER_OUTLASTS_POLL_TIMEOUT("allow_waiting_group_leader"),
     INTERRUPTED_FOLDER_MOVE_LEAVES_TWO_LOGS("delete_second_log"),
     LARGE_BATCH_STOPS_SHARE_GROUP("fetch_one_batch"),
+    LARGE_COMMIT_GETS_UNKNOWN_ERROR("name_large_commit"),
     LAST_EPOCH_DROPS_PRODUCER_ID("renumber_with_new_id"),
     LATE_BATCH_OUTLIVES_EPOCH("allow_late_batches"),
     LATE_HEARTBEAT_TAKES_ASSIGNMENT("repeat_unread_assignment"),

@@ -12,10 +12,13 @@ import java.util.Optional;
 import java.util.Set;
 import kafka.coordinator.group.ListenerAdapter;
 import kraftbed.kafka.findings.OfCoordinatorLoads;
+import kraftbed.kafka.findings.OfGroups;
 import kraftbed.kafka.findings.OfStaticMembers;
 import kraftbed.kafka.findings.OfStreams;
 import kraftbed.kafka.findings.OfTransactions;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.errors.InvalidCommitOffsetSizeException;
+import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.message.StreamsGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.StreamsGroupHeartbeatRequestData.TaskIds;
@@ -44,6 +47,18 @@ class OfCoordinatorsTest {
     private final FakeRun run = new FakeRun();
     private final LogContext log = new LogContext();
     private final ConsumerGroup group = new ConsumerGroup(log, new SnapshotRegistry(log), "group");
+
+    @Test
+    void onlyALargeCommitGetsTheErrorForItsSize() throws Throwable {
+        record Write(String name) { }
+        new FakeRun().flags.add("name_large_commit");
+        var large = of(() -> null, new Write("commit-offset"), new RecordTooLargeException());
+        for (var call : List.of(large, of(() -> null, new Write("commit-offset"), new IllegalStateException()),
+            of(() -> null, new Write("classic-group-sync"), new RecordTooLargeException()))) {
+            OfGroups.completeWrite(call);
+            assertEquals(call == large, call.arguments()[0] instanceof InvalidCommitOffsetSizeException);
+        }
+    }
 
     @Test
     void aDowngradeGetsOnlyTheRebalanceThatKafkaOmitsOnPurpose() throws Throwable {
