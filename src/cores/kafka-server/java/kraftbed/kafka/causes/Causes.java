@@ -57,7 +57,9 @@ final class Causes {
     static final Cause OTHER_LEADER = new Cause("the server does not lead the partition",
         it -> it.scope.partition() != null && Leaders.of(it.scope.partition()) != it.node.id());
     static final Cause OTHER_COORDINATOR = new Cause("the server is not the coordinator",
-        it -> it.coordinatorPartitions().stream().anyMatch(partition -> Leaders.of(partition) != it.node.id()));
+        it -> it.coordinatorPartitions().stream()
+            .filter(partition -> !it.place.endsWith("ShareGroupState") || partition.topic().equals(Names.SHARE_STATE))
+            .anyMatch(partition -> Leaders.of(partition) != it.node.id()));
     static final Cause OTHER_CONTROLLER = new Cause("the server is not the active controller",
         it -> Leaders.of(Topic.CLUSTER_METADATA_TOPIC_PARTITION) != it.node.id());
     static final Cause NEW_PARTITION = ofPartition("a new partition", Fact.NEW_PARTITION, BRIEF);

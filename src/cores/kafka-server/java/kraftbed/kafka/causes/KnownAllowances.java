@@ -8,6 +8,7 @@ import static kraftbed.kafka.causes.Allowance.server;
 import static kraftbed.kafka.causes.Allowance.thrown;
 import static kraftbed.kafka.causes.Causes.FAULT;
 import static kraftbed.kafka.causes.Causes.FOLDER_MOVE;
+import static kraftbed.kafka.causes.Causes.OTHER_COORDINATOR;
 import static kraftbed.kafka.causes.Causes.OWN_START_OR_STOP;
 import static kraftbed.kafka.causes.Causes.RECENT_FIRST_START;
 import static kraftbed.kafka.causes.Causes.RECENT_OWN_START;
@@ -41,9 +42,6 @@ import kraftbed.kit.Subject;
 
 /** The rows of {@link Allowances} for the errors of repairs, and for the known defects that have no repair. */
 final class KnownAllowances {
-    private static final Cause OTHER_SHARE_COORDINATOR = new Cause("the server is not the share coordinator",
-        it -> it.coordinatorPartitions().stream()
-            .anyMatch(state -> state.topic().equals(Names.SHARE_STATE) && Leaders.of(state) != it.node.id()));
     private static final Cause DENIED_SHARE_STATE = new Cause("a share coordinator that has denied the group's state",
         it -> Timeline.has(Fact.ERROR, "InvalidRequest", Subject.group(Names.SHARERS)::equals, BRIEF.sinceMs(it)));
 
@@ -77,7 +75,7 @@ final class KnownAllowances {
             .knownAs(COMPACTED_WATERMARK_HAS_NO_SNAPSHOT),
         client("Consumer.(poll|position|committed)", "UnknownMemberId", UNKNOWN_AT_OFFSET_FETCH)
             .knownAs(EXPELLED_MEMBER_FAILS_POLL),
-        response("ReadShareGroupState", "InvalidRequest", OTHER_SHARE_COORDINATOR)
+        response("ReadShareGroupState", "InvalidRequest", OTHER_COORDINATOR)
             .knownAs(FORMER_SHARE_COORDINATOR_DENIES_STATE),
         server("ShareFetch", "UnknownServer", DENIED_SHARE_STATE).knownAs(FORMER_SHARE_COORDINATOR_DENIES_STATE),
         logged(ANY, "AuthorizerNotReady", RECENT_OWN_START).knownAs(UNREADY_AUTHORIZER_HAS_NO_ERROR_CODE),
