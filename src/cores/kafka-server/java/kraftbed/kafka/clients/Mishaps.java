@@ -28,6 +28,7 @@ final class Mishaps {
     static void changePromise(Node machine, Operator operator, Call call)
         throws ExecutionException, InterruptedException, TimeoutException {
         if (!Draws.ofCluster(machine).oneIn(3, "changing promises") || !Configuration.sharesMemory(machine)) {
+            call.append("does nothing in this run");
             return;
         }
         String topic = Run.of(machine).drawPartition().topic();
@@ -49,6 +50,8 @@ final class Mishaps {
         Duration time = machine.electionTimeout().multipliedBy(1 + Run.below(7));
         if (Security.hasShortSessions(machine) && Lockout.begin(servers, credential, time)) {
             call.append("the nodes " + servers + " refuse the " + credential + " for " + time.toMillis() + " ms");
+        } else {
+            call.append("does nothing now");
         }
     }
 
