@@ -55,6 +55,7 @@ public enum Finding {
     GAP_IN_SHARE_STATE_IS_SKIPPED("fill_share_state"),
     GROUP_LEADER_OUTLASTS_POLL_TIMEOUT("allow_waiting_group_leader"),
     INTERRUPTED_FOLDER_MOVE_LEAVES_TWO_LOGS("delete_second_log"),
+    LAG_REQUEST_EXPIRES_AT_ONCE("use_wall_clock"),
     LARGE_BATCH_STOPS_SHARE_GROUP("fetch_one_batch"),
     LARGE_COMMIT_GETS_UNKNOWN_ERROR("name_large_commit"),
     LAST_EPOCH_DROPS_PRODUCER_ID("renumber_with_new_id"),
