@@ -218,6 +218,9 @@ final class Allowances {
         server("SaslAuthenticate", "SaslAuthentication", refused(Credential.PASSWORD_OF_CLIENTS, BRIEF)),
         // A broker hides that the controller or a coordinator has refused the broker's own login.
         server(ANY, "UnknownServer", refused(Credential.PASSWORD_OF_SERVERS, BRIEF)),
+        // A server reports its last refused login again at each failed connection, until a connection succeeds.
+        server(ANY, "SaslAuthentication|UnknownServer",
+            refused(Credential.PASSWORD_OF_SERVERS, UNTIL_NOTICED).and(FAULT)),
         server(ANY, "TopicAuthorization", refused(Credential.RIGHT_TO_TOPICS, BRIEF)),
         server(ANY, "GroupAuthorization", refused(Credential.RIGHT_TO_GROUPS, BRIEF)),
         server(ANY, "TransactionalIdAuthorization", refused(Credential.RIGHT_TO_TRANSACTIONS, BRIEF)),
