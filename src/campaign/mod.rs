@@ -17,6 +17,7 @@ pub(crate) mod main_faults;
 pub mod marks;
 pub(crate) mod ordered;
 pub(crate) mod release;
+mod replay;
 mod run;
 pub(crate) mod schedule;
 pub(crate) mod shared_state;

@@ -17,12 +17,13 @@ use std::sync::{Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
 use crate::campaign::admission::{Admission, on_threads};
-use crate::campaign::attempts::{Made, is_silent, run_with_cures};
+use crate::campaign::attempts::{Made, run_with_cures};
 use crate::campaign::judged;
 use crate::campaign::known::met::LastRun;
 use crate::campaign::known::{FindingList, Tally};
 use crate::campaign::library::Named;
 use crate::campaign::main_faults;
+use crate::campaign::replay::record;
 use crate::campaign::schedule::Schedule;
 use crate::campaign::store::files::WriteError;
 use crate::check::counter::Counter;
@@ -38,8 +39,6 @@ use crate::scenario::drawn::Plan;
 use crate::scenario::fault::Severity;
 use crate::sim::drivers::script::missed::MissedStep;
 use crate::sim::foreign::turns::in_turn;
-use crate::sim::monitor::recorder::Trace;
-use crate::sim::runner::Played;
 use crate::sim::{Finished, RunOptions};
 use crate::trace::states::NodeStates;
 
@@ -230,6 +229,13 @@ pub(crate) enum Update<'a> {
     /// The first seed that has come out differently the second time.
     Nondeterministic(&'a Named, u64),
     Undecided(&'a Named, &'a Finished, &'a NodeStates),
+    /// The recorded replay of a failed run is undecided, or has another digest. `difference` describes the first differing step.
+    OtherReplay {
+        named: &'a Named,
+        finished: &'a Finished,
+        states: &'a NodeStates,
+        difference: Option<String>,
+    },
     /// A signal has stopped this run, so it does not count.
     Unfinished(&'a Named, u64),
 }
@@ -267,7 +273,7 @@ pub(crate) fn run_sweep(
     let (mut sweep, failures) = shared.into_inner().expect("invariant: no run panics while it counts");
     let (failures, mildest) = in_order(failures, &sweep.made, options);
     sweep.failures = failures;
-    let states = sweep.record_failures(options);
+    let states = sweep.record_failures(options, report);
     judged::count_missing_evidence(&mut sweep, options);
     sweep.partial |= sweep.runs < total;
     sweep.wall = began.elapsed();
@@ -399,28 +405,6 @@ fn in_order(groups: Groups, made: &[Run], options: &SweepSettings) -> (Vec<Failu
     (failures, mildest)
 }
 
-/// Runs the smallest seed again, recorded; it must fail as it did in the sweep. `None` if no time is left for that.
-fn record(
-    failure: &mut Failure,
-    nondeterminism: &mut Option<(String, u64, u64, u64)>,
-    options: &SweepSettings,
-) -> Option<NodeStates> {
-    let plan = plan_for(&failure.named, failure.seed, options.plants);
-    runner::end_used_processes(&plan);
-    let recorded = RunOptions { trace: Trace::Recorded, ..options.run() };
-    let Played { finished, states, .. } = runner::play_in_time(&plan, recorded)?;
-    if is_silent(&plan, &finished.outcome) {
-        return Some(states);
-    }
-    if finished.outcome.digest != failure.digest {
-        let digests = (failure.named.name.clone(), failure.seed, failure.digest, finished.outcome.digest);
-        nondeterminism.get_or_insert(digests);
-    }
-    // A run that did not fail again says nothing about the failure.
-    failure.finished = Some(finished).filter(|again| again.outcome.signature().as_ref() == Some(&failure.signature));
-    Some(states)
-}
-
 /// The plan of a scenario with a seed and additional planted bugs, as the cores that play it can play it.
 pub(crate) fn plan_for(named: &Named, seed: u64, plants: Plants) -> Plan {
     let mut plan = named.scenario.plan(seed, &named.name);
@@ -531,16 +515,23 @@ impl Sweep {
     }
 
     /// Records the smallest seed of the first ways to fail.
-    fn record_failures(&mut self, options: &SweepSettings) -> Vec<NodeStates> {
+    fn record_failures(&mut self, options: &SweepSettings, report: &dyn Fn(Update<'_>)) -> Vec<NodeStates> {
         let first = self.failures.iter_mut().take(RECORDED_MAX);
-        first.map_while(|failure| record(failure, &mut self.nondeterminism, options)).collect()
+        first.map_while(|failure| record(failure, &mut self.nondeterminism, options, report)).collect()
     }
 
     /// Records the first of the mildest runs, except those that are recorded as the smallest seed of their group.
-    pub(crate) fn record_mildest(&mut self, mildest: &mut [Mildest], options: &SweepSettings) {
+    pub(crate) fn record_mildest(
+        &mut self,
+        mildest: &mut [Mildest],
+        options: &SweepSettings,
+        report: &dyn Fn(Update<'_>),
+    ) {
         for mildest in mildest.iter_mut().take(RECORDED_MAX) {
             if !self.failures.iter().take(RECORDED_MAX).any(|group| mildest.is_smallest_of(group)) {
-                let Some(states) = record(&mut mildest.failure, &mut self.nondeterminism, options) else { return };
+                let Some(states) = record(&mut mildest.failure, &mut self.nondeterminism, options, report) else {
+                    return;
+                };
                 mildest.states = states;
             }
         }

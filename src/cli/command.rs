@@ -40,6 +40,7 @@ use crate::cli::simulate::report;
 use crate::cli::simulate::run;
 use crate::cli::simulate::shrink;
 use crate::cli::simulate::sweep;
+use crate::cli::simulate::sweeps;
 use crate::foreign::{builds, pool};
 use crate::outcome::Exit;
 use crate::plain::COLUMNS;
@@ -121,6 +122,9 @@ enum Command {
     /// One process of what `bench` measures beside a quorum.
     #[command(hide = true)]
     BenchFloor(bench::FloorArguments),
+    /// Makes a sweep for each line of standard input. The JUnit tests of a Kafka application call this command.
+    #[command(hide = true)]
+    Sweeps,
 }
 
 /// Parses the command line, runs the command, and says how the process is to end.
@@ -162,9 +166,9 @@ fn with_tip_for_seed(mut error: clap::Error) -> clap::Error {
 
 /// The commands for real nodes have logs of their own.
 fn shows_progress(command: &Command) -> bool {
-    use Command::{Bench, Check, Core, Export, Hunt, Junit, Keep, Merge, Report, Run, Shrink, Sweep};
+    use Command::{Bench, Check, Core, Export, Hunt, Junit, Keep, Merge, Report, Run, Shrink, Sweep, Sweeps};
     matches!(command, Run(_) | Sweep(_) | Junit(_) | Keep(_) | Shrink(_) | Merge(_) | Export(_) | Report(_))
-        || matches!(command, Hunt(_) | Core(_) | Bench(_) | Check(_))
+        || matches!(command, Hunt(_) | Core(_) | Bench(_) | Check(_) | Sweeps)
 }
 
 fn run(command: Command) -> ExitCode {
@@ -178,6 +182,7 @@ fn run(command: Command) -> ExitCode {
     match command {
         Command::Run(arguments) => ended(run::run(&arguments)),
         Command::Sweep(arguments) => ended(sweep::run(&arguments)),
+        Command::Sweeps => ended(sweeps::run(conclude)),
         Command::Junit(arguments) => ended(junit::command::run(&arguments)),
         Command::Keep(arguments) => ended(keep::run(&arguments)),
         Command::Shrink(arguments) => ended(shrink::run(&arguments)),
@@ -208,7 +213,12 @@ fn ended(exit: Result<Exit, Box<dyn Error>>) -> ExitCode {
     // A core that does not end gives a warning, too.
     drop(pool::lend());
     progress::stop();
-    builds::warnings().iter().for_each(|warning| complain(format_args!("kraftbed: {warning}")));
+    conclude(exit).into()
+}
+
+/// Prints the warnings about cores, and the error.
+fn conclude(exit: Result<Exit, Box<dyn Error>>) -> Exit {
+    builds::take_warnings().iter().for_each(|warning| complain(format_args!("kraftbed: {warning}")));
     let usage = |error: Box<dyn Error>| {
         match error.downcast_ref() {
             // It can end with the lines of a compiler.
@@ -217,7 +227,7 @@ fn ended(exit: Result<Exit, Box<dyn Error>>) -> ExitCode {
         }
         Exit::Usage
     };
-    exit.unwrap_or_else(usage).into()
+    exit.unwrap_or_else(usage)
 }
 
 const AFTER_HELP: &str = "\

@@ -28,9 +28,9 @@ pub(super) fn remember_warnings(warnings: impl Iterator<Item = String>) {
     WARNINGS.lock().unwrap_or_else(PoisonError::into_inner).extend(warnings);
 }
 
-/// The warnings of all runs so far, each once.
-pub(crate) fn warnings() -> BTreeSet<String> {
-    WARNINGS.lock().unwrap_or_else(PoisonError::into_inner).clone()
+/// The warnings of the runs since the last call, each once.
+pub(crate) fn take_warnings() -> BTreeSet<String> {
+    std::mem::take(&mut WARNINGS.lock().unwrap_or_else(PoisonError::into_inner))
 }
 
 /// The builds of these cores, each once. A core that has not answered `hello` has none.

@@ -15,6 +15,7 @@ use crate::foreign::hub::{Hub, SharedProcess, WorldSlot};
 use crate::foreign::limits::Limits;
 use crate::foreign::{Process, built_in, debug};
 use crate::sim::foreign::CoreError;
+use crate::sim::foreign::core::split_settings;
 
 /// The process that a run gets.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -32,8 +33,11 @@ pub enum Choice {
 type Started = MutexGuard<'static, Vec<(String, Weak<SharedProcess>)>>;
 
 /// The processes of all threads, by core. Each ends with the thread that has started it, unless that thread
-/// [lends](lend) it.
+/// [lends](lend) it, or [`KEPT`] has it.
 static STARTED: Mutex<Vec<(String, Weak<SharedProcess>)>> = Mutex::new(Vec::new());
+
+/// The processes that stay for later sweeps; `None` in a command that makes one sweep.
+static KEPT: Mutex<Option<Vec<Arc<SharedProcess>>>> = Mutex::new(None);
 
 thread_local! {
     /// The processes that this thread has started.
@@ -80,10 +84,21 @@ pub fn take(core: &str, choice: Choice) -> Result<(Rc<Hub>, WorldSlot), CoreErro
 #[derive(Debug)]
 pub struct Lent(#[expect(dead_code, reason = "it is only kept")] Arc<SharedProcess>);
 
-/// Gives away the processes that this thread has started, so that they can outlive it.
+/// Gives away the processes that this thread has started, and the kept ones, so that they can outlive it.
 pub fn lend() -> Vec<Lent> {
     [&OWN, &OTHER].into_iter().for_each(|of_thread| of_thread.with_borrow_mut(BTreeMap::clear));
-    STARTED_HERE.take().into_iter().map(Lent).collect()
+    STARTED_HERE.take().into_iter().chain(kept().take().into_iter().flatten()).map(Lent).collect()
+}
+
+/// Ends the processes of all other cores. The remaining processes, and all later ones, outlive their threads.
+pub(crate) fn keep_only(cores: &[&str]) {
+    let _all = lend();
+    let started = STARTED.lock().unwrap_or_else(PoisonError::into_inner);
+    let wanted = started.iter().filter(|(name, _)| cores.iter().any(|core| split_settings(core).0 == name));
+    let wanted = Vec::from_iter(wanted.filter_map(|(_, process)| process.upgrade()));
+    // An earlier sweep may be to blame if such a process ends, so its runs are then repeated alone.
+    wanted.iter().for_each(|process| process.share());
+    *kept() = Some(wanted);
 }
 
 /// No other run begins in the processes of these hubs.
@@ -93,6 +108,7 @@ pub fn retire(hubs: &[Rc<Hub>]) {
         of_thread.with_borrow_mut(|hubs| hubs.retain(|_, hub| !hub.process().is_retired()));
     }
     STARTED_HERE.with_borrow_mut(|processes| processes.retain(|process| !process.is_retired()));
+    kept().iter_mut().for_each(|processes| processes.retain(|process| !process.is_retired()));
 }
 
 /// No other run begins in any present process of this core.
@@ -115,7 +131,12 @@ fn find(core: &str, fits: impl Fn(&Arc<SharedProcess>) -> bool) -> Result<(Arc<S
     let process = start(core)?;
     started.push((core.to_owned(), Arc::downgrade(&process)));
     STARTED_HERE.with_borrow_mut(|processes| processes.push(Arc::clone(&process)));
+    kept().iter_mut().for_each(|processes| processes.push(Arc::clone(&process)));
     Ok((process, started))
+}
+
+fn kept() -> MutexGuard<'static, Option<Vec<Arc<SharedProcess>>>> {
+    KEPT.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
 fn start(core: &str) -> Result<Arc<SharedProcess>, CoreError> {

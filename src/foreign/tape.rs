@@ -12,6 +12,8 @@ pub struct Tape {
     pub lines: Vec<(Vec<u8>, Vec<u8>)>,
     mode: Mode,
     comparison: Comparison,
+    /// Describes the answer that has differed from the recorded one.
+    pub(crate) difference: Option<String>,
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -70,8 +72,9 @@ impl Tape {
         };
         *next += 1;
         match self.lines.get(*next - 1) {
-            Some((before, _)) if before == asked => {
-                self.comparison.check(Rule::SameAnswers, &self.lines[..*next], answer)
+            Some((before, _)) if before == asked || without_log_setting(before) == without_log_setting(asked) => {
+                let checked = self.comparison.check(Rule::SameAnswers, &self.lines[..*next], answer);
+                checked.inspect_err(|error| self.difference = Some(error.to_string()))
             }
             // The simulator asks something else than in the earlier run, and that is no fault of the core.
             _ => Ok(()),
@@ -113,6 +116,15 @@ pub fn compare(rule: Rule, asked: &[u8], expected: &[u8], answer: &[u8]) -> Resu
     Err(rule.broken(format!("two answers to one line; it was asked {asked}, answered {before} and then {now}")))
 }
 
+/// A message without the setting by which only a recorded run asks for log lines.
+fn without_log_setting(line: &[u8]) -> Value {
+    let mut messages: Value = serde_json::from_slice(line).unwrap_or_else(|_| line.into());
+    if let Some(Value::Object(settings)) = messages.pointer_mut("/0/settings") {
+        settings.remove("log");
+    }
+    messages
+}
+
 /// A line of answers in one spelling, without log lines and without empty lists of outputs, and whether it had log lines.
 fn without_logs(line: &[u8]) -> Option<(String, bool)> {
     let mut answers: Vec<Value> = serde_json::from_slice(line).ok()?;
@@ -123,8 +135,9 @@ fn without_logs(line: &[u8]) -> Option<(String, bool)> {
             .chain(["thread_dumps"])
             .for_each(|field| has_logs |= answer.remove(field).is_some());
         let Some(Value::Array(outputs)) = answer.get_mut("outputs") else { continue };
-        has_logs |= outputs.iter().any(|output| output["type"] == "log");
-        outputs.retain(|output| output["type"] != "log" && output["type"] != "describe");
+        let explains = |output: &Value| ["log", "describe", "broker_event"].iter().any(|kind| output["type"] == *kind);
+        has_logs |= outputs.iter().any(explains);
+        outputs.retain(|output| !explains(output));
         if outputs.is_empty() {
             answer.remove("outputs");
         }

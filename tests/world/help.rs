@@ -26,7 +26,7 @@ fn help_shows_every_command_once_under_its_job() {
     let completions = desk.call(&["completions", "fish"]).stdout;
     let offered =
         completions.lines().filter_map(|line| line.split_once("needs_command\" -f -a \"")?.1.split('"').next());
-    let mut offered: Vec<&str> = offered.filter(|name| !["help", "bench-floor"].contains(name)).collect();
+    let mut offered: Vec<&str> = offered.filter(|name| !["help", "bench-floor", "sweeps"].contains(name)).collect();
     listed.sort_unstable();
     offered.sort_unstable();
     assert_eq!(listed, offered);

@@ -3,7 +3,7 @@
 //! A thread of its own does that, so a command is never silent for long, whatever it waits for.
 #![expect(clippy::disallowed_types, clippy::disallowed_methods, reason = "commands have a clock and a terminal")]
 
-use std::sync::{Mutex, MutexGuard, PoisonError};
+use std::sync::{LazyLock, Mutex, MutexGuard, PoisonError};
 use std::thread::{Builder, sleep};
 use std::time::{Duration, Instant};
 
@@ -20,12 +20,31 @@ pub(crate) struct Pause(());
 struct Screen {
     bar: Option<ProgressBar>,
     pauses: u32,
+    began: Instant,
+    /// Without a bar, the next line is due at this time after `began`.
+    line_due: Duration,
 }
 
 /// Shows progress from here on.
 pub(crate) fn start() {
+    restart_clock();
     // Without the thread, the command still does its work.
     let _ = Builder::new().name("progress".to_owned()).spawn(show);
+}
+
+/// The shown time counts from this moment.
+pub(crate) fn restart_clock() {
+    let mut screen = screen();
+    (screen.began, screen.line_due) = (Instant::now(), FIRST_LINE_AFTER);
+}
+
+/// Writes a line of progress at once.
+pub(crate) fn write_line() {
+    let mut screen = screen();
+    screen.line_due = screen.began.elapsed() + BETWEEN_LINES;
+    let line = screen.status().words;
+    drop(screen);
+    complain(format_args!("kraftbed: {line}"));
 }
 
 /// Shows no more progress.
@@ -49,40 +68,46 @@ impl Drop for Pause {
 
 fn show() {
     // A pipe has no bar, and neither has a terminal whose type is unknown or `dumb`.
-    let (began, has_bar) = (Instant::now(), !ProgressDrawTarget::stderr().is_hidden());
-    let mut line_due = FIRST_LINE_AFTER;
+    let has_bar = !ProgressDrawTarget::stderr().is_hidden();
     sleep(NOTICED_AFTER);
     loop {
         sleep(TICK);
-        let (elapsed, mut screen) = (began.elapsed(), screen());
-        if screen.pauses > 0 || !has_bar && elapsed < line_due {
+        let mut screen = screen();
+        if screen.pauses > 0 {
             continue;
         }
-        let Status { words, share } = status().unwrap_or(Status { words: "still working".to_owned(), share: None });
-        let line = format!("[{}:{:02}] {words}", elapsed.as_secs() / 60, elapsed.as_secs() % 60);
         if has_bar {
-            screen.draw(plain::line(line), share);
-        } else {
+            screen.draw();
+        } else if screen.began.elapsed() >= screen.line_due {
             drop(screen);
-            complain(format_args!("kraftbed: {line}"));
-            line_due = elapsed + BETWEEN_LINES;
+            write_line();
         }
     }
 }
 
 impl Screen {
-    fn draw(&mut self, line: String, share: Option<(u64, u64)>) {
+    /// Its words begin with the time.
+    fn status(&self) -> Status {
+        let Status { words, share } = status().unwrap_or(Status { words: "still working".to_owned(), share: None });
+        let seconds = self.began.elapsed().as_secs();
+        Status { words: format!("[{}:{:02}] {words}", seconds / 60, seconds % 60), share }
+    }
+
+    fn draw(&mut self) {
+        let Status { words, share } = self.status();
         let template = if share.is_some() { "{bar:10} {wide_msg}" } else { "{wide_msg}" };
         let (bar, (done, total)) = (self.bar.get_or_insert_with(ProgressBar::no_length), share.unwrap_or_default());
         bar.set_style(ProgressStyle::with_template(template).expect("invariant: the template is constant"));
         bar.set_length(total);
         bar.set_position(done);
-        bar.set_message(line);
+        bar.set_message(plain::line(words));
     }
 }
 
 fn screen() -> MutexGuard<'static, Screen> {
-    static SCREEN: Mutex<Screen> = Mutex::new(Screen { bar: None, pauses: 0 });
+    static SCREEN: LazyLock<Mutex<Screen>> = LazyLock::new(|| {
+        Mutex::new(Screen { bar: None, pauses: 0, began: Instant::now(), line_due: FIRST_LINE_AFTER })
+    });
     SCREEN.lock().unwrap_or_else(PoisonError::into_inner)
 }
 

@@ -32,5 +32,6 @@ pub mod shrink;
 pub mod sweep;
 mod sweep_log;
 mod sweep_summary;
+pub(super) mod sweeps;
 mod ticket;
 mod warnings;

@@ -13,7 +13,7 @@ use crate::campaign::store::linked_runs::LinkedRuns;
 use crate::campaign::store::results::Remarks;
 use crate::campaign::store::stored::Stored;
 use crate::campaign::store::{files, index, results};
-use crate::campaign::sweep::{Mildest, plan_for, run_sweep};
+use crate::campaign::sweep::{Mildest, Update, plan_for, run_sweep};
 use crate::campaign::{Failure, Library, Named, Sweep, SweepSettings, ordered, release};
 use crate::cli::shared::detail::{self, Detail};
 use crate::cli::shared::numbers;
@@ -22,11 +22,11 @@ use crate::cli::shared::stdout::{Unwritten, complain, complain_lines, remark, sa
 use crate::cli::simulate::code_coverage::{self, Measurement};
 use crate::cli::simulate::shards::{self, Share};
 use crate::cli::simulate::shown_failures::{self, ShownFailure};
-use crate::cli::simulate::sweep_log::{self, SweepLog};
+use crate::cli::simulate::sweep_log::{self, Caller, SweepLog};
 use crate::cli::simulate::sweep_summary::{KeptFailure, Summary, replay, replay_of};
 use crate::cli::simulate::{baseline, core_name, environment, known, left_out, overrides, show, shrink};
-use crate::foreign::builds;
 use crate::foreign::kafka_build::adapter;
+use crate::foreign::{builds, pool};
 use crate::outcome::Exit;
 use crate::outcome::core_build::CoreBuild;
 use crate::outcome::coverage::CoverageKey;
@@ -128,13 +128,20 @@ struct Prepared {
 
 /// Runs it.
 pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
+    run_for(Caller::User, arguments, &Interrupted::catch()?)
+}
+
+pub(super) fn run_for(
+    caller: Caller,
+    arguments: &Arguments,
+    interrupted: &Interrupted,
+) -> Result<Exit, Box<dyn Error>> {
     results::silence_panics();
-    let interrupted = Interrupted::catch()?;
     let index_folder = index_folder(arguments);
     if !arguments.dry_run {
         arguments.partition.prepare_files(Stored::SCENARIOS, &index_folder, arguments.junit.as_deref())?;
     }
-    let Prepared { options, left_out, tests, measurement } = match prepare(arguments, &index_folder) {
+    let Prepared { options, left_out, tests, measurement } = match prepare(caller, arguments, &index_folder) {
         Ok(prepared) => prepared,
         // A signal also ends the build and the start of a core.
         Err(error) => return interrupted.exit().ok_or(error),
@@ -150,10 +157,10 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     // The sweep is made even if its output is on a full disk.
     let unannounced = if arguments.output == "text" { announce(arguments, &options).err() } else { None };
     // The speed of the sweep does not include the time to build cores, to write results and to make failures smaller.
-    let (detail, building) = (arguments.detail.detail(), descendants_cpu_time());
-    let (mut result, states, mildest, log) = run_with_progress(arguments, &options, &interrupted);
-    let cpu = cpu_time() + descendants_cpu_time().saturating_sub(building);
-    let (coverage, unmeasured) = write_coverage(measurement.as_ref(), &interrupted);
+    let (detail, building) = (arguments.detail.detail(), cpu_time() + descendants_cpu_time());
+    let (mut result, states, mildest, log) = run_with_progress(caller, arguments, &options, interrupted);
+    let cpu = (cpu_time() + descendants_cpu_time()).saturating_sub(building);
+    let (coverage, unmeasured) = write_coverage(measurement.as_ref(), interrupted);
     if let Err(why) = release::compare(&mut result, &options, interrupted.flag(), &|line| remark(line)) {
         remark(format_args!("the known findings were not compared with the release: {why}"));
     }
@@ -173,7 +180,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     unkept = unkept.or(linked.copy().err());
     // The search takes minutes. If the job is killed meanwhile, the result of the sweep is there.
     if arguments.shrink && unkept.is_none() {
-        unkept = make_smaller(&options, &shown, comparison, &interrupted).and_then(|()| linked.copy()).err();
+        unkept = make_smaller(&options, &shown, comparison, interrupted).and_then(|()| linked.copy()).err();
     }
     // A signal may have come meanwhile.
     let exit = interrupted.exit().unwrap_or(verdict);
@@ -226,16 +233,16 @@ fn note_pinned_seeds(options: &SweepSettings) {
 }
 
 fn run_with_progress<'a>(
+    caller: Caller,
     arguments: &Arguments,
     options: &'a SweepSettings,
     interrupted: &Interrupted,
 ) -> (Sweep, Vec<NodeStates>, Vec<Mildest>, SweepLog<'a>) {
-    let log = Mutex::new(SweepLog::new(options, arguments.core.consent.notices));
+    let log = Mutex::new(SweepLog::new(caller, options, arguments.core.consent.notices));
     let task = sweep_log::task_of(options);
-    let (mut result, states, mut mildest) = run_sweep(options, interrupted.flag(), &|update| {
-        log.lock().unwrap_or_else(PoisonError::into_inner).on_update(update, &task)
-    });
-    result.record_mildest(&mut mildest, options);
+    let report = |update: Update<'_>| log.lock().unwrap_or_else(PoisonError::into_inner).on_update(update, &task);
+    let (mut result, states, mut mildest) = run_sweep(options, interrupted.flag(), &report);
+    result.record_mildest(&mut mildest, options, &report);
     let log = log.into_inner().unwrap_or_else(PoisonError::into_inner);
     if let Some((path, seed)) = &result.panicked {
         complain(format_args!("kraftbed: the run of {path} with seed {seed} panicked; the other results follow"));
@@ -270,6 +277,7 @@ fn say_result(
             let judged = index.judged_words().filter(|_| arguments.core.consent.notices.are_wanted());
             let remarks = [summary.log.unfinished_words(), index.unchecked_words(summary.exit), judged];
             remarks.into_iter().flatten().for_each(|words| complain(format_args!("kraftbed: {words}")));
+            summary.log.other_replays.iter().for_each(complain_lines);
             say_lines(summary.json())
         }
         _ => {
@@ -366,7 +374,7 @@ fn write(
     }
 }
 
-fn prepare(arguments: &Arguments, index_folder: &Path) -> Result<Prepared, Box<dyn Error>> {
+fn prepare(caller: Caller, arguments: &Arguments, index_folder: &Path) -> Result<Prepared, Box<dyn Error>> {
     let session = if arguments.dry_run { None } else { arguments.coverage.begin() };
     let baseline = arguments.baseline.read(index_folder)?;
     let library = Library::choose(arguments.library.as_deref());
@@ -393,7 +401,8 @@ fn prepare(arguments: &Arguments, index_folder: &Path) -> Result<Prepared, Box<d
     // Kept failures have their own numbers of runs.
     let usual = if kept.kept.len() == scenarios.len() { 1 } else { 1000 };
     let seeds = environment::SEEDS.or_flag(arguments.seeds, parse_seeds)?.unwrap_or(usual);
-    let jobs = environment::JOBS.or_flag(arguments.jobs, show::parse_jobs)?.unwrap_or_else(show::default_jobs);
+    let chosen_jobs = environment::JOBS.or_flag(arguments.jobs, show::parse_jobs)?;
+    let jobs = chosen_jobs.unwrap_or_else(show::default_jobs);
     adapter::expect_runs(seeds / arguments.partition.share.1 / jobs.max(1) as u64);
     if arguments.scenarios.is_empty()
         && let Some(folder) = arguments.core.folder_of_scenarios()?
@@ -405,7 +414,7 @@ fn prepare(arguments: &Arguments, index_folder: &Path) -> Result<Prepared, Box<d
     let known = arguments.known.list_for(&scenarios)?;
     let seed_base = environment::SEED.or_flag(arguments.seed_base, show::parse_seed)?;
     let check_determinism = environment::CHECK_DETERMINISM.or_flag(arguments.check_determinism, parse_ratio)?;
-    let settings = SweepSettings {
+    let mut settings = SweepSettings {
         scenarios,
         seeds,
         seed_base: seed_base.unwrap_or(1),
@@ -421,6 +430,10 @@ fn prepare(arguments: &Arguments, index_folder: &Path) -> Result<Prepared, Box<d
         keep_all_below: (arguments.keep == "all").then(show::results_root),
     };
     let measurement = session.map(|session| Measurement::prepare(session, index_folder)).transpose()?;
+    if caller == Caller::Test {
+        settings.jobs = chosen_jobs.unwrap_or(jobs.min((settings.runs() / TEST_RUNS_PER_JOB).max(1) as usize));
+        pool::keep_only(&Vec::from_iter(settings.scenarios.iter().flat_map(|named| named.scenario.cores())));
+    }
     Ok(Prepared { options: settings, left_out, tests: kept, measurement })
 }
 
@@ -520,5 +533,8 @@ pub(in crate::cli) fn parse_ratio(text: &str) -> Result<(u64, u64), String> {
         _ => Err(wrong()),
     }
 }
+
+/// Each job of a test has two JVMs of its own, whose start costs as much as several runs.
+const TEST_RUNS_PER_JOB: u64 = 6;
 
 const MILLION: u64 = 1_000_000;

@@ -10,24 +10,38 @@ use crate::campaign::store::results::{self, Remarks};
 use crate::campaign::sweep::{Update, plan_for};
 use crate::campaign::{Named, Progress, SweepSettings};
 use crate::cli::shared::detail::Notices;
+use crate::cli::shared::progress;
 use crate::cli::shared::stdout::complain_lines;
 use crate::cli::simulate::sweep_summary::replay_of;
 use crate::cli::simulate::{show, warnings};
-use crate::outcome::Exit;
+use crate::outcome::{Exit, Verdict};
 use crate::plain::{self, counted};
 use crate::progress::Task;
 use crate::report::schema::warnings::WarningsKey;
 use crate::sim::Finished;
 use crate::trace::states::NodeStates;
 
+/// The origin of a sweep.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Caller {
+    User,
+    /// The test of a Kafka application. Its runs are few and slow, and the next test uses the same processes.
+    Test,
+}
+
 /// The updates of a sweep so far.
 pub(super) struct SweepLog<'a> {
+    caller: Caller,
     options: &'a SweepSettings,
     notices: Notices,
     /// The signatures of the failures that have been printed.
     printed: BTreeSet<String>,
     /// The lines that follow the verdict of an undecided run with a folder, by its seed and its scenario's path.
     pub undecided: BTreeMap<(u64, String), String>,
+    /// The lines about each replay that has differed from its failed run.
+    pub other_replays: Vec<String>,
+    /// Whether those lines name the first step that differs.
+    pub is_difference_named: bool,
     /// The seeds of the runs that were stopped, by the name of their scenario.
     unfinished: BTreeMap<String, BTreeSet<u64>>,
     pub warnings: WarningsKey,
@@ -36,9 +50,20 @@ pub(super) struct SweepLog<'a> {
 
 impl SweepLog<'_> {
     /// An empty log.
-    pub fn new(options: &SweepSettings, notices: Notices) -> SweepLog<'_> {
-        let (printed, undecided, unfinished, warnings) = Default::default();
-        SweepLog { options, notices, printed, undecided, unfinished, warnings, unwritten: None }
+    pub fn new(caller: Caller, options: &SweepSettings, notices: Notices) -> SweepLog<'_> {
+        let (printed, undecided, other_replays, unfinished, warnings) = Default::default();
+        SweepLog {
+            caller,
+            options,
+            notices,
+            printed,
+            undecided,
+            other_replays,
+            unfinished,
+            warnings,
+            is_difference_named: false,
+            unwritten: None,
+        }
     }
 
     /// Prints an update if it is the first of its kind, and keeps what the summary needs.
@@ -47,6 +72,9 @@ impl SweepLog<'_> {
             Update::Progress(Progress { done, total, failed, .. }) => {
                 task.count(done, Some(total), "run");
                 task.note(format!("{failed} failed"));
+                if self.caller == Caller::Test {
+                    progress::write_line();
+                }
             }
             Update::Failed(named, seed, failure) => {
                 if self.printed.insert(failure.signature.clone().unwrap_or_default()) {
@@ -60,6 +88,9 @@ impl SweepLog<'_> {
             Update::Missed(named, seed, steps) => self.warnings.join(warnings::of_steps(named, seed, steps)),
             Update::Nondeterministic(named, seed) => self.print(named, seed, "gives two different runs"),
             Update::Undecided(named, finished, states) => self.on_undecided(named, finished, states),
+            Update::OtherReplay { named, finished, states, difference } => {
+                self.on_other_replay(named, finished, states, difference)
+            }
             Update::Unfinished(named, seed) => self.unfinished.entry(named.name.clone()).or_default().extend([seed]),
         }
     }
@@ -72,20 +103,43 @@ impl SweepLog<'_> {
         if finished.outcome.exit() != Exit::Undecided || (self.undecided.len() >= FOLDERS_MAX && !is_smallest) {
             return;
         }
-        let (plan, replay) = (plan_for(named, seed, self.options.plants), replay_of(named, seed, self.options));
-        let mut text = format!("{}replay: {replay}", show::last_output(finished));
+        let mut text = format!("{}replay: {}", show::last_output(finished), replay_of(named, seed, self.options));
         // With `--keep all`, the sweep has written the folder.
         if self.options.keep_all_below.is_none() {
-            let remarks = Remarks { replay: Some(&replay), states: Some(states), ..Remarks::default() };
-            match results::write_run(named, &show::results_root(), &plan, finished, remarks) {
-                Ok(folder) => text += &format!("\nfiles: {}", plain::line(folder.display())),
-                Err(error) => self.unwritten = Some(error),
-            }
+            text += &self.write(named, finished, states);
         }
         if self.undecided.is_empty() {
             self.print(named, seed, &format!("is undecided: {why}"));
         }
         self.undecided.insert(run, text);
+    }
+
+    fn on_other_replay(&mut self, named: &Named, finished: &Finished, states: &NodeStates, difference: Option<String>) {
+        let (name, seed) = (&named.name, finished.outcome.seed);
+        let result = match &finished.outcome.verdict {
+            Verdict::Passed => "passes".to_owned(),
+            Verdict::Violated(violation) => format!("fails {}: {}", violation.property, violation.message),
+            Verdict::Undecided(why) => format!("is undecided: {why}"),
+        };
+        self.is_difference_named |= difference.is_some();
+        let replay =
+            format!("{name} seed {seed} has failed, but its replay with logging is another run, which {result}");
+        let difference = difference.map(|it| format!("a run without logging and a run with logging break {it}"));
+        let sentences = [replay].into_iter().chain(difference).map(|it| plain::with_stacks(&it) + "\n");
+        let text = plain::folded(&sentences.collect::<String>()) + &show::last_output(finished);
+        // With `--keep all`, the folder has the failed run.
+        let files = self.options.keep_all_below.is_none().then(|| self.write(named, finished, states));
+        self.other_replays.push(text.trim_end().to_owned() + &files.unwrap_or_default());
+    }
+
+    /// Writes the folder of a run. Returns a further line that names the folder.
+    fn write(&mut self, named: &Named, finished: &Finished, states: &NodeStates) -> String {
+        let seed = finished.outcome.seed;
+        let (plan, replay) = (plan_for(named, seed, self.options.plants), replay_of(named, seed, self.options));
+        let remarks = Remarks { replay: Some(&replay), states: Some(states), ..Remarks::default() };
+        let written = results::write_run(named, &show::results_root(), &plan, finished, remarks);
+        let folder = written.map_err(|error| self.unwritten = Some(error));
+        folder.map(|folder| format!("\nfiles: {}", plain::line(folder.display()))).unwrap_or_default()
     }
 
     fn print(&self, named: &Named, seed: u64, result: &str) {

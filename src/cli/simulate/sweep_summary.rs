@@ -138,12 +138,14 @@ fn say_unsettled(result: &Sweep, options: &SweepSettings, log: &SweepLog<'_>) ->
         suspicion.map_or(Ok(()), say_folded)?;
         let core = named.and_then(|named| named.scenario.core());
         let (compared, all) = options.check_determinism;
-        if compared < all && core.is_some_and(|core| builds::declared(core).features.contains(&Feature::ThreadSteps)) {
-            say(
-                "with --check-determinism, the same sweep names the first step that differs, with its thread and stack",
-            )?;
+        if compared < all
+            && !log.is_difference_named
+            && core.is_some_and(|core| builds::declared(core).features.contains(&Feature::ThreadSteps))
+        {
+            say("with --check-determinism, the same sweep compares all runs, and names the first step that differs")?;
         }
     }
+    log.other_replays.iter().try_for_each(say_lines)?;
     if let Some((seed, path, why)) = &result.first_undecided {
         let others =
             (result.undecided > 1).then(|| format!("; the smallest seed of {} undecided runs", result.undecided));

@@ -6,13 +6,24 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.StringJoiner;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
 
 /** Calls the program {@code kraftbed}, and passes its progress on to standard error. */
 final class Program {
     /** The exit codes for a violation of safety, and of liveness. */
     private static final Set<Integer> VIOLATED = Set.of(1, 5);
+    /** For {@code kraftbed sweeps}, this character separates arguments, and begins the line with an exit code. */
+    private static final String NUL = "\0";
+    private static final int END_SECONDS = 10;
+    /** The processes of {@code kraftbed sweeps} that wait for a test. Only parallel tests need more than one. */
+    private static final Queue<Program> IDLE = new ConcurrentLinkedQueue<>();
+
+    private final Path output = Files.createTempFile("kraftbed", ".txt");
+    private final Process process;
 
     record Result(int code, String output, String errors) {
         boolean hasFailedRun() {
@@ -32,22 +43,43 @@ final class Program {
         }
     }
 
-    private Program() { }
-
-    static Result call(List<String> arguments) throws IOException, InterruptedException {
-        Path output = Files.createTempFile("kraftbed", ".txt");
+    private Program(List<String> arguments) throws IOException {
+        output.toFile().deleteOnExit();
         ProcessBuilder command = new ProcessBuilder(System.getenv().getOrDefault("KRAFTBED", "kraftbed"));
         command.command().addAll(arguments);
-        try {
-            Process process = start(command.redirectOutput(output.toFile()));
-            Runtime.getRuntime().addShutdownHook(new Thread(process::destroy));
-            // Maven uses the real streams of this JVM, so the child must not inherit them.
-            String errors = process.errorReader(StandardCharsets.UTF_8).lines().peek(System.err::println)
-                .collect(Collectors.joining("\n"));
-            return new Result(process.waitFor(), Files.readString(output), errors);
-        } finally {
-            Files.delete(output);
+        // Maven uses the real streams of this JVM, so the child must not inherit them.
+        process = start(command.redirectOutput(ProcessBuilder.Redirect.appendTo(output.toFile())));
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> {
+            process.destroy();
+            process.onExit().completeOnTimeout(process, END_SECONDS, TimeUnit.SECONDS).join().destroyForcibly();
+        }));
+    }
+
+    static Result call(List<String> arguments) throws IOException, InterruptedException {
+        return new Program(arguments).awaitResult();
+    }
+
+    /** Like the command {@code sweep}, but with the warm JVMs of an earlier test. */
+    static Result sweep(List<String> arguments) throws IOException, InterruptedException {
+        Program idle = IDLE.poll();
+        Program program = idle != null && idle.process.isAlive() ? idle : new Program(List.of("sweeps"));
+        program.process.outputWriter(StandardCharsets.UTF_8).append(String.join(NUL, arguments) + "\n").flush();
+        Result result = program.awaitResult();
+        IDLE.add(program);
+        return result;
+    }
+
+    private Result awaitResult() throws IOException, InterruptedException {
+        StringJoiner errors = new StringJoiner("\n");
+        String line;
+        while ((line = process.errorReader(StandardCharsets.UTF_8).readLine()) != null && !line.startsWith(NUL)) {
+            System.err.println(line);
+            errors.add(line);
         }
+        int code = line == null ? process.waitFor() : Integer.parseInt(line.substring(NUL.length()));
+        Result result = new Result(code, Files.readString(output), errors.toString());
+        Files.writeString(output, "");
+        return result;
     }
 
     private static Process start(ProcessBuilder command) {

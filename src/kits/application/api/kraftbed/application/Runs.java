@@ -39,6 +39,7 @@ final class Runs {
         Optional<String> seed = parameter("seed");
         boolean isReplay = seed.isPresent() || parameter("scenario").isPresent();
         Testbed.require(isReplay || !isOn("debug"), "kraftbed.debug without a seed", "also kraftbed.seed");
+        System.err.println("kraftbed: " + name + " starts");
         Path classPath = Files.createDirectories(BUILD).resolve(name + ".class-path");
         Files.writeString(classPath, System.getProperty("java.class.path"));
         Program.Result built = Program.call(List.of("core", "application", "@" + classPath, BUILD.toString()));
@@ -55,16 +56,18 @@ final class Runs {
         sweep(scenario, "--seeds", parameter("seeds").orElse(Integer.toString(test.seeds())));
     }
 
+    /** All tests of a class have one command, and so share its JVMs. A setting picks the method. */
     private String core() {
-        return BUILD.resolve("core") + " -Dkraftbed.test=" + name.replaceAll("[^\\w.]", "\\\\$0")
-            + parameter("jvm").map(options -> " " + options).orElse("");
+        String type = context.getRequiredTestClass().getName().replaceAll("[^\\w.]", "\\\\$0");
+        return BUILD.resolve("core") + " -Dkraftbed.class=" + type + parameter("jvm").map(" "::concat).orElse("")
+            + " +method_hash=" + Integer.toUnsignedLong(context.getRequiredTestMethod().getName().hashCode());
     }
 
     private void sweep(Path scenario, String... arguments) throws Exception {
         Path folder = Path.of("sim-results", name, "sweep");
-        List<String> words = new ArrayList<>(List.of("sweep", scenario.toString(), "--max-fail=1", "--out=" + folder));
+        List<String> words = new ArrayList<>(List.of(scenario.toString(), "--max-fail=1", "--out=" + folder));
         words.addAll(List.of(arguments));
-        Program.Result result = simulate(words, parameter("options").orElse(""));
+        Program.Result result = saved(Program.sweep(withOptions(words, parameter("options").orElse(""))));
         if (!result.hasFailedRun()) {
             result.requireSuccess(result.output());
         }
@@ -78,7 +81,8 @@ final class Runs {
             words.add("--debug" + parameter("debug").filter(it -> it.matches("\\d+")).map("="::concat).orElse(""));
             words.add("--debug-core=" + BUILD.resolve("core"));
         }
-        Program.Result result = simulate(words, parameter("options").orElse("").replaceAll(ONLY_FOR_SWEEPS, ""));
+        String options = parameter("options").orElse("").replaceAll(ONLY_FOR_SWEEPS, "");
+        Program.Result result = saved(Program.call(withOptions(words, options)));
         Optional<Report> report = result.json().map(Report::ofRun);
         if (!result.hasFailedRun()) {
             result.requireSuccess(report.flatMap(Report::problem).map(it -> it.text() + logOf(it)).orElse(""));
@@ -86,11 +90,14 @@ final class Runs {
         judge(result, report.orElseThrow(), scenario);
     }
 
-    private Program.Result simulate(List<String> command, String options) throws Exception {
+    private List<String> withOptions(List<String> command, String options) {
         List<String> words = new ArrayList<>(command);
         words.addAll(List.of(QUIET, "--core", "kafka-server:" + test.kafka()));
         Stream.of(options.split("\\s+")).filter(word -> !word.isEmpty()).forEach(words::add);
-        Program.Result result = Program.call(words);
+        return words;
+    }
+
+    private Program.Result saved(Program.Result result) throws Exception {
         Files.writeString(BUILD.resolve(name + ".txt"), result.output());
         return result;
     }

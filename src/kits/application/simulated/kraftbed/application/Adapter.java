@@ -1,10 +1,12 @@
 package kraftbed.application;
 
+import java.io.IOException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -16,22 +18,20 @@ import kraftbed.kit.Workload;
 import kraftbed.natives.NativeLibraries;
 import org.apache.kafka.common.utils.AppInfoParser;
 
-/** The core of one {@link KraftbedTest}: its nodes are the {@link Instance}s, and its client is the {@link Driver}. */
+/** The core of one class of tests: its nodes are the {@link Instance}s, and its client is the {@link Driver}. */
 public final class Adapter {
     /** The kit gives each process the values that {@code main} has put into this class. */
     static final Map<String, byte[]> PROJECT_FILES = new HashMap<>();
+    /** Older jars and kept files name one method, behind its class and a dot. Null for newer ones. */
+    private static final String ONLY_TEST = System.getProperty("kraftbed.test");
+    private static final String CLASS =
+        ONLY_TEST == null ? System.getProperty("kraftbed.class") : ONLY_TEST.substring(0, ONLY_TEST.lastIndexOf('.'));
 
     private Adapter() { }
 
     public static void main(String[] arguments) throws Exception {
         NativeLibraries.load();
-        Testbed bed = describe();
-        for (Application application : bed.applications) {
-            for (String path : application.projectFiles) {
-                PROJECT_FILES.put(path, Files.readAllBytes(Path.of("/proc/self/cwd").resolve(path)));
-            }
-        }
-        long timeout = FinalCheck.longestTime(bed).toMillis();
+        long timeout = tests().mapToLong(Adapter::prepare).max().orElseThrow(() -> new NoSuchMethodException(CLASS));
         Core core = new Core("application", "with kafka-clients " + AppInfoParser.getVersion()).fault("wipe")
             .number("workload_timeout_ms", timeout, timeout).number(AimedFaults.SETTING, 0, 5);
         Finding.declare(core);
@@ -41,17 +41,46 @@ public final class Adapter {
 
     /** Calls the test's method. Each process needs its own lambdas and serializers. */
     static Testbed describe() throws ReflectiveOperationException {
-        String test = System.getProperty("kraftbed.test");
-        Class<?> type = Class.forName(test.substring(0, test.lastIndexOf('.')));
-        Method method = Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass)
+        long hash = Node.current().number("method_hash");
+        List<Method> found =
+            tests().filter(it -> ONLY_TEST != null || Integer.toUnsignedLong(it.getName().hashCode()) == hash).toList();
+        List<String> names = found.stream().map(Method::getName).distinct().toList();
+        if (names.size() != 1) {
+            throw new NoSuchMethodException(
+                CLASS + " has the tests " + names + " for the scenario's method_hash; expected one test");
+        }
+        return describe(found.getFirst());
+    }
+
+    /** Reads the files of a test, and returns the milliseconds that its final check may take. */
+    private static long prepare(Method test) {
+        try {
+            Testbed bed = describe(test);
+            for (Application application : bed.applications) {
+                for (String path : application.projectFiles) {
+                    PROJECT_FILES.put(path, Files.readAllBytes(Path.of("/proc/self/cwd").resolve(path)));
+                }
+            }
+            return FinalCheck.longestTime(bed).toMillis();
+        } catch (ReflectiveOperationException | IOException | IllegalArgumentException e) {
+            // A broken test must not stop the other tests. The test fails by itself when its turn comes.
+            return 0;
+        }
+    }
+
+    private static Stream<Method> tests() throws ClassNotFoundException {
+        return Stream.<Class<?>>iterate(Class.forName(CLASS), Objects::nonNull, Class::getSuperclass)
             .flatMap(owner -> Stream.of(owner.getDeclaredMethods()))
-            .filter(it -> test.endsWith("." + it.getName()) && it.isAnnotationPresent(KraftbedTest.class))
-            .findFirst().orElseThrow(() -> new NoSuchMethodException(test));
+            .filter(it -> it.isAnnotationPresent(KraftbedTest.class))
+            .filter(it -> ONLY_TEST == null || ONLY_TEST.endsWith("." + it.getName()));
+    }
+
+    private static Testbed describe(Method method) throws ReflectiveOperationException {
         // A smaller scenario may have fewer brokers than the test.
         int brokers = Node.current() == null ? 1 : Node.current().voters().size();
         Testbed bed = new Testbed(brokers, SimulatedDatabase::new);
         method.setAccessible(true);
-        method.invoke(create(type), bed);
+        method.invoke(create(Class.forName(CLASS)), bed);
         return bed;
     }
 
