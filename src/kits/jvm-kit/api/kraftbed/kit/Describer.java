@@ -4,7 +4,10 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
 
-/** Reads the bytes of one end of a connection, only when a run is recorded. It must change nothing else. */
+/**
+ * Reads the bytes of one end of a connection, only when a run is recorded. It must change nothing else. An exception
+ * ends the description of the connection, with a warning in the log.
+ */
 public interface Describer {
     /** Returns the words for these bytes in the trace, or null. They may hold any part of any number of messages. */
     String sent(ByteBuffer bytes);

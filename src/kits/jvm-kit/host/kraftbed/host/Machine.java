@@ -1,7 +1,6 @@
 package kraftbed.host;
 
 import java.io.ByteArrayOutputStream;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -27,7 +26,6 @@ import kraftbed.jvm.threads.Stacks;
 import kraftbed.jvm.threads.ThreadSteps;
 import kraftbed.kit.Core;
 import kraftbed.kit.Deadline;
-import kraftbed.kit.Describer;
 import kraftbed.kit.Faults;
 import kraftbed.kit.Node;
 import kraftbed.protocol.Message;
@@ -57,6 +55,8 @@ abstract class Machine implements Node, NodeProcess.Owner {
     private final List<Map<String, String>> findings = new ArrayList<>();
     private final Set<String> reported = new HashSet<>();
     private final Map<String, Set<String>> used = new HashMap<>();
+    /** Log lines for the end of the step. */
+    private final List<String> warnings = new ArrayList<>();
     private Supplier<String> reasonOfExit;
     private boolean isInFramesOfKit;
 
@@ -112,8 +112,10 @@ abstract class Machine implements Node, NodeProcess.Owner {
             counts.forEach((it, count) ->
                 answer.begin(it.output).text("name", it.assertion).number("count", count).end());
             afterStep();
+            List.copyOf(warnings).forEach(warning -> log("WARN", () -> warning));
         }
         counts.clear();
+        warnings.clear();
         answer.close(']');
         if (next >= 0) {
             answer.number("next", next);
@@ -251,48 +253,25 @@ abstract class Machine implements Node, NodeProcess.Owner {
 
     @Override
     public final void onExit(int code, StackTraceElement[] stack) {
-        String reason = reasonOfExit == null ? null : Sim.inspect(process, reasonOfExit);
+        String reason = reasonOfExit == null ? null : inspect("the reason of an exit", reasonOfExit);
         String exit = "the process exits with code " + code;
         endAfterExit(stable(reason == null ? exit + Stacks.inLines(stack) : reason + "\n" + exit));
     }
 
     /** Null if the connection's bytes need no description. */
     private Network.Tap tap(boolean isOpener) {
-        if (!isRecorded || core.describers() == null) {
+        return !isRecorded || core.describers() == null ? null
+            : new DescriberTap(this, answer, () -> core.describers().apply(isOpener));
+    }
+
+    /** Runs code that only a recorded run calls, and whose exception must not reach the run. Null after one. */
+    final <T> T observe(String result, Supplier<T> code) {
+        try {
+            return code.get();
+        } catch (Throwable e) {
+            warnings.add(result + " cannot be made: " + Sim.inspect(process, e::toString));
             return null;
         }
-        Describer describer = Sim.quietly(() -> core.describers().apply(isOpener));
-        return new Network.Tap() {
-            private final Map<String, Long> sentAt = new LinkedHashMap<>();
-
-            @Override
-            public String sent(ByteBuffer bytes) {
-                String text = Sim.quietly(() -> describer.sent(bytes));
-                if (text != null) {
-                    Sim.quietly(describer::traced).forEach(answer::value);
-                }
-                unanswered();
-                return text;
-            }
-
-            /** A describer has no clock, so a request gets its time when its name first appears. */
-            @Override
-            public Map<String, Long> unanswered() {
-                if (Sim.quietly(describer::unanswered) instanceof List<String> names) {
-                    sentAt.keySet().retainAll(names);
-                    names.forEach(name -> sentAt.putIfAbsent(name, process.now()));
-                }
-                return sentAt;
-            }
-
-            @Override
-            public void received(ByteBuffer bytes) {
-                Sim.quietly(() -> {
-                    describer.received(bytes);
-                    return null;
-                });
-            }
-        };
     }
 
     @Override
@@ -346,30 +325,20 @@ abstract class Machine implements Node, NodeProcess.Owner {
 
     @Override
     public final void log(String level, Supplier<String> text) {
-        if (isRecorded && Sim.inspect(process, () -> textOf(text)) instanceof String line) {
+        if (isRecorded && inspect("a log line", text) instanceof String line) {
             answer.begin("log").text("level", level).text("text", line).end();
         }
     }
 
     @Override
     public final void trace(Supplier<List<Map<String, Object>>> outputs) {
-        try {
-            if (isRecorded && Sim.inspect(process, outputs) instanceof List<?> made) {
-                made.forEach(answer::value);
-            }
-        } catch (RuntimeException | LinkageError e) {
-            // An exception here would end only the recorded run.
-            log("WARN", () -> "an output for the trace cannot be made: " + e);
+        if (isRecorded && inspect("an output for the trace", outputs) instanceof List<?> made) {
+            made.forEach(answer::value);
         }
     }
 
-    /** An exception here would end only the recorded run. */
-    private static String textOf(Supplier<String> text) {
-        try {
-            return text.get();
-        } catch (RuntimeException e) {
-            return "a log line cannot be made: " + e;
-        }
+    private <T> T inspect(String result, Supplier<T> code) {
+        return observe(result, () -> Sim.inspect(process, code));
     }
 
     @Override
@@ -398,7 +367,7 @@ abstract class Machine implements Node, NodeProcess.Owner {
 
     @Override
     public final void explainExit(Supplier<String> reason) {
-        reasonOfExit = () -> textOf(reason);
+        reasonOfExit = reason;
     }
 
     @Override

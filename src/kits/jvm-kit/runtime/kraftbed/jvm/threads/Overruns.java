@@ -60,7 +60,7 @@ public final class Overruns {
             List<Fiber> found = hasEnded ? null : Sim.inspect(process, () -> {
                 try {
                     return process.scheduler.fibers.stream().filter(fiber -> isWaiter.test(fiber.thread)).toList();
-                } catch (RuntimeException e) {
+                } catch (RuntimeException | Error e) {
                     // An exception here would end only the recorded run.
                     return null;
                 }
