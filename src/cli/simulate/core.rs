@@ -78,7 +78,13 @@ new version there, and in its build files.")]
     },
     /// Builds the core that runs the instances of a Kafka application. The application's JUnit tests call this command.
     #[command(hide = true)]
-    Application { class_path: String, folder: PathBuf },
+    Application {
+        class_path: String,
+        folder: PathBuf,
+        /// Add the SQL server and its driver.
+        #[arg(long)]
+        sql: bool,
+    },
     /// Writes the source of one of Kafka's classes into a folder, so that you can change it and test it with --core-patch.
     Source {
         /// The version, such as kafka:4.3.1 or kafka-server:4.3.1.
@@ -113,8 +119,9 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
             say(format_args!("kraftbed:{}:{}", kit.name(), kit.publish(repository, &|line| remark(line))?))?;
             Ok(Exit::Passed)
         }
-        Action::Application { class_path, folder } => {
-            application::build_core(class_path, folder, &|line| remark(line)).map_err(CoreError::Silent)?;
+        Action::Application { class_path, folder, sql } => {
+            let sql = if *sql { application::Sql::Added } else { application::Sql::Absent };
+            application::build_core(class_path, folder, sql, &|line| remark(line)).map_err(CoreError::Silent)?;
             Ok(Exit::Passed)
         }
         Action::Source { core, class, folder } => run_source(core, class, &name::folder(folder)),

@@ -8,21 +8,36 @@ use crate::foreign::built_in::sources;
 use crate::foreign::junit_build::class_path::{self, ClassPath};
 use crate::foreign::junit_build::program::{Rewrite, compile};
 use crate::foreign::jvm_kit::JvmKit;
-use crate::foreign::kafka_build::adapter;
 use crate::foreign::kafka_build::maven::Request;
 use crate::foreign::kafka_build::server::Kit;
+use crate::foreign::kafka_build::{adapter, layout};
 use crate::foreign::{cache, tool};
 use crate::progress::Task;
 
+/// Whether a core has the SQL server. Spring Boot acts on the mere presence of that library.
+#[derive(Clone, Copy)]
+pub(crate) enum Sql {
+    Added,
+    Absent,
+}
+
 /// Writes the script `core` into this folder. The class path is that of the application's tests.
-pub(crate) fn build_core(class_path: &str, folder: &Path, tell: &dyn Fn(&str)) -> Result<(), String> {
-    let class_path = ClassPath { entries: class_path::of_user(class_path)? };
+pub(crate) fn build_core(class_path: &str, folder: &Path, sql: Sql, tell: &dyn Fn(&str)) -> Result<(), String> {
+    let mut class_path = ClassPath { entries: class_path::of_user(class_path)? };
     class_path
         .jar("kafka-clients")
         .ok_or("the class path has no jar of kafka-clients; expected version 3.0 or later")?;
     let root = cache::root(tell)?;
     let kit = Kit::find(&root, tell)?;
-    let files = [FOLDER, "kafka-common", "native-libraries"].map(sources).concat();
+    let mut files = [FOLDER, "kafka-common", "native-libraries"].map(sources).concat();
+    match sql {
+        Sql::Added => {
+            let is_h2 = |entry: &PathBuf| entry.is_file() && layout::file_name(entry).starts_with("h2-");
+            class_path.entries.retain(|entry| !is_h2(entry));
+            class_path.entries.extend(Request::of_kit("application/sql").jars(&root, tell)?);
+        }
+        Sql::Absent => files.retain(|(path, _)| !path.starts_with("sql/")),
+    }
     let adapter = compile(&kit, &files, &class_path, &root, "kraftbed needs kafka-clients 3.0 or later", tell)?;
     let entries = [vec![adapter], class_path.entries.clone()].concat();
     Rewrite { main: MAIN, entries, own: class_path.folders(), packages: "" }.write(&kit, folder, tell)
@@ -31,7 +46,7 @@ pub(crate) fn build_core(class_path: &str, folder: &Path, tell: &dyn Fn(&str)) -
 /// Builds the artifact if necessary. Returns its version, and the folder of the files.
 pub(in crate::foreign) fn build_artifact(kit: &JvmKit, tell: &dyn Fn(&str)) -> Result<(String, PathBuf), String> {
     let mut files = sources(FOLDER);
-    files.retain(|(path, _)| !path.starts_with("simulated/"));
+    files.retain(|(path, _)| !path.starts_with("simulated/") && !path.starts_with("sql/"));
     let version = format!("1-{}", cache::hash(files.iter().map(|(_, text)| text)));
     let build = |place: &Path| {
         files.iter().try_for_each(|(path, text)| tool::write(&place.join(path), text))?;

@@ -10,6 +10,10 @@
       <groupId>kraftbed</groupId><artifactId>kafka-server</artifactId><version>1</version>
       <type>pom</type><scope>provided</scope>
     </dependency>
+    <dependency>
+      <groupId>kraftbed</groupId><artifactId>application-sql</artifactId><version>1</version>
+      <type>pom</type><scope>provided</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -18,7 +22,10 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId><artifactId>build-helper-maven-plugin</artifactId>
         <configuration>
-          <sources><source>${src}/kits/application/simulated</source></sources>
+          <sources>
+            <source>${src}/kits/application/simulated</source>
+            <source>${src}/kits/application/sql</source>
+          </sources>
         </configuration>
       </plugin>
     </plugins>

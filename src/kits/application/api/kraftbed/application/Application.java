@@ -3,6 +3,7 @@ package kraftbed.application;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -20,6 +21,9 @@ public final class Application {
     final List<String> projectFiles = new ArrayList<>();
     final Set<String> keptSettings = new HashSet<>();
     int instances = 2;
+    boolean hasDurableDisk;
+    /** Null for a class on the tests' class path. */
+    ExecutableJar jar;
 
     Application(String name, String role, Testbed.Code main) {
         this.name = name;
@@ -32,6 +36,19 @@ public final class Application {
         Testbed.require(count >= 1, count + " instances of " + name, "at least 1");
         instances = count;
         return this;
+    }
+
+    /** No instance loses its disk, as with a persistent volume. */
+    public Application durableDisk() {
+        hasDurableDisk = true;
+        return this;
+    }
+
+    /** The host name of the instance with this number, from 0. An instance may listen at any port. */
+    public String host(int instance) {
+        Testbed.require(instance >= 0 && instance < instances, "the instance " + instance + " of " + name,
+            "0 to " + (instances - 1));
+        return hostOf(role + "-" + instance);
     }
 
     /** An environment variable. An instance has no others, except {@code HOME} and its own {@code HOSTNAME}. */
@@ -69,5 +86,9 @@ public final class Application {
     public Application keepSettings(String... names) {
         keptSettings.addAll(List.of(names));
         return this;
+    }
+
+    static String hostOf(String name) {
+        return name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9.]", "-");
     }
 }

@@ -4,7 +4,8 @@ import java.util.HexFormat;
 import java.util.List;
 
 /**
- * A place for the results of an application: a {@link Topic} or a {@link Database}.
+ * A place for the results of an application: a {@link Topic}, a {@link SqlDatabase#query}, the requests of an
+ * {@link HttpService}, or a {@link Database}.
  *
  * @param <R> one result
  */

@@ -41,8 +41,7 @@ final class Runs {
         Testbed.require(isReplay || !isOn("debug"), "kraftbed.debug without a seed", "also kraftbed.seed");
         System.err.println("kraftbed: " + name + " starts");
         Path classPath = Files.createDirectories(BUILD).resolve(name + ".class-path");
-        Files.writeString(classPath, System.getProperty("java.class.path"));
-        Program.Result built = Program.call(List.of("core", "application", "@" + classPath, BUILD.toString()));
+        Program.Result built = Program.call(Libraries.of(bed).prepareBuild(BUILD, classPath));
         built.requireSuccess(built.output());
         Path scenario = Files.writeString(BUILD.resolve(name + ".json"), Scenario.of(bed, core()));
         if (isReplay) {
@@ -56,10 +55,14 @@ final class Runs {
         sweep(scenario, "--seeds", parameter("seeds").orElse(Integer.toString(test.seeds())));
     }
 
-    /** All tests of a class have one command, and so share its JVMs. A setting picks the method. */
+    private Path script() {
+        return Libraries.of(bed).folderIn(BUILD).resolve("core");
+    }
+
+    /** The tests of a class have one command, and so share its JVMs. A setting picks the method. */
     private String core() {
         String type = context.getRequiredTestClass().getName().replaceAll("[^\\w.]", "\\\\$0");
-        return BUILD.resolve("core") + " -Dkraftbed.class=" + type + parameter("jvm").map(" "::concat).orElse("")
+        return script() + " -Dkraftbed.class=" + type + parameter("jvm").map(" "::concat).orElse("")
             + " +method_hash=" + Integer.toUnsignedLong(context.getRequiredTestMethod().getName().hashCode());
     }
 
@@ -79,7 +82,7 @@ final class Runs {
         seed.ifPresent(number -> words.add("--seed=" + number));
         if (isOn("debug")) {
             words.add("--debug" + parameter("debug").filter(it -> it.matches("\\d+")).map("="::concat).orElse(""));
-            words.add("--debug-core=" + BUILD.resolve("core"));
+            words.add("--debug-core=" + script());
         }
         String options = parameter("options").orElse("").replaceAll(ONLY_FOR_SWEEPS, "");
         Program.Result result = saved(Program.call(withOptions(words, options)));

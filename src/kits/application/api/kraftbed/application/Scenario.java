@@ -33,9 +33,9 @@ final class Scenario {
                   { "kill": "broker" }, { "shutdown": "broker" }, { "isolate": "broker" },
                   { "cut_one_way": [["broker", "instance"]] },
                   { "reset": [["voters", "instances"]], "odds": "1/10" }
-                ] } },
+                ] } },%s
               { "after": ["0s", "1s"], "do": { "one_of": [
-                { "kill": "instance", "lasting": ["100ms", "6s"] }, { "wipe": "instance" }, { "shutdown": "instance" },
+                { "kill": "instance", "lasting": ["100ms", "6s"] }, %s, { "shutdown": "instance" },
                 { "pause": "instance" }, { "isolate": "instance" }, { "cut_one_way": [["voters", "instance"]] }
               ] } },
               { "repeat": [0, 1], "steps": [{ "after": ["4s", "10s"], "do": { "restart": "voters" } }] },
@@ -52,6 +52,14 @@ final class Scenario {
           "duration": "1s"
         }
         """;
+    /** A dependency loses neither power nor its disk. */
+    private static final String OUTAGE = """
+
+        { "after": ["0s", "1s"], "let": { "dependency": { "any": %s } }, "do": { "odds": "2/3", "one_of": [
+          { "kill": "dependency", "lasting": ["100ms", "4s"] }, { "pause": "dependency", "lasting": ["500ms", "6s"] },
+          { "cut": [["dependency", "instance"]] }, { "reset": [["dependency", "instances"]], "odds": "1/50" },
+          { "stall": [["dependency", "instances"]], "by": ["200ms", "3s"], "odds": "1/10" }
+        ] } },""";
 
     private Scenario() { }
 
@@ -60,10 +68,10 @@ final class Scenario {
         StringJoiner roles = new StringJoiner(", ");
         StringJoiner addedLater = new StringJoiner(", ");
         StringJoiner restartsInTurn = new StringJoiner(",\n");
+        bed.programs().forEach(program -> roles.add(
+            quoted(program.role) + ": { \"nodes\": " + program.instances + ", \"core\": " + quoted(core) + " }"));
         int node = bed.brokers;
         for (Application application : bed.applications) {
-            roles.add(quoted(application.role) + ": { \"nodes\": " + application.instances + ", \"core\": "
-                + quoted(core) + " }");
             for (int instance = 0; instance < application.instances; instance++, node++) {
                 if (instance > 0) {
                     addedLater.add("{ \"shutdown\": " + node + ", \"odds\": \"1/4\" }");
@@ -74,14 +82,26 @@ final class Scenario {
         }
         List<String> names = bed.applications.stream().map(application -> quoted(application.role)).toList();
         return String.format(Locale.ROOT, TEXT, bed.brokers, roles, bed.recordsPerSecond, names, addedLater,
-            restartsInTurn);
+            outageOfDependency(bed), replacement(bed), restartsInTurn);
+    }
+
+    private static String outageOfDependency(Testbed bed) {
+        List<String> roles = bed.dependencies.stream().map(it -> quoted(it.program.role)).toList();
+        return roles.isEmpty() ? "" : OUTAGE.formatted(roles);
+    }
+
+    /** The action that gives an instance an empty disk, if any application allows that. */
+    private static String replacement(Testbed bed) {
+        List<String> roles =
+            bed.applications.stream().filter(it -> !it.hasDurableDisk).map(it -> quoted(it.role)).toList();
+        return roles.isEmpty() ? "{ \"kill\": \"instance\" }" : "{ \"wipe\": { \"any\": " + roles + " } }";
     }
 
     /** The nodes as a story names them. */
     static String legend(Testbed bed) {
         StringJoiner all = new StringJoiner("; ").add("Kafka runs on " + nodes(0, bed.brokers));
         int first = bed.brokers;
-        for (Application application : bed.applications) {
+        for (Application application : bed.programs().toList()) {
             all.add(application.name + " on " + nodes(first, application.instances));
             first += application.instances;
         }

@@ -30,7 +30,7 @@ final class TestExtension implements ParameterResolver, InvocationInterceptor {
         invocation.proceed();
         Testbed bed = (Testbed) call.getArguments().get(0);
         bed.validate();
-        bed.applications.forEach(application -> application.projectFiles.forEach(path ->
+        bed.programs().forEach(application -> application.projectFiles.forEach(path ->
             Testbed.require(Files.isRegularFile(Path.of(path)), "no file " + path, "a path in the project's folder")));
         new Runs(bed, context).make();
     }

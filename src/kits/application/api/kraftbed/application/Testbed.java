@@ -3,6 +3,7 @@ package kraftbed.application;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -16,9 +17,13 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serdes;
 
-/** The description of one test: its applications, topics and databases, and what must hold after the faults. */
+/** The description of one test: its applications, topics and dependencies, and what must hold after the faults. */
 public final class Testbed {
+    /** Whether this is a simulated process in which the test's method has returned. */
+    static boolean isDescribed;
+
     final List<Application> applications = new ArrayList<>();
+    final List<Dependency> dependencies = new ArrayList<>();
     final Map<String, Topic<?, ?>> topics = new LinkedHashMap<>();
     final List<Flow<?, ?, ?>> flows = new ArrayList<>();
     final List<Code> assertions = new ArrayList<>();
@@ -41,19 +46,14 @@ public final class Testbed {
 
     /** Each instance calls this class's {@code main} with these arguments. */
     public Application application(Class<?> main, String... arguments) {
-        Method method = Stream.of(main.getMethods())
-            .filter(it -> it.getName().equals("main") && Modifier.isStatic(it.getModifiers())
-                && List.of(it.getParameterTypes()).equals(List.of(String[].class)))
-            .findAny().orElse(null);
-        require(method != null, main.toString(), "a class with public static void main(String[])");
-        method.setAccessible(true);
-        return application(main.getSimpleName(), () -> {
-            try {
-                method.invoke(null, (Object) arguments);
-            } catch (InvocationTargetException e) {
-                throw e.getCause();
-            }
-        });
+        return application(main.getSimpleName(), mainOf(main, arguments));
+    }
+
+    /** Each instance runs this executable jar, such as one of Spring Boot, with these arguments. */
+    public Application application(Path jar, String... arguments) {
+        Application application = application(new ExecutableJar(jar).name(), () -> ExecutableJar.run(arguments));
+        application.jar = new ExecutableJar(jar);
+        return application;
     }
 
     /** Each instance runs this code as its main thread, for example to pass a {@link Database} to the application. */
@@ -77,7 +77,34 @@ public final class Testbed {
         return topic;
     }
 
-    /** A store that all instances share, and that outlives them. */
+    /** A SQL server with one database. The name is also the server's host name. */
+    public SqlDatabase sqlDatabase(String name) {
+        return add(new SqlDatabase(name));
+    }
+
+    /** An HTTP server with this handler. The name is also the server's host name. */
+    public HttpService httpService(String name, HttpService.Handler handler) {
+        return add(new HttpService(name, handler));
+    }
+
+    /** A server that calls this class's {@code main} with these arguments. */
+    public Dependency dependency(String name, Class<?> main, String... arguments) {
+        return dependency(name, mainOf(main, arguments));
+    }
+
+    /** A server that runs this executable jar with these arguments. */
+    public Dependency dependency(String name, Path jar, String... arguments) {
+        Dependency dependency = dependency(name, () -> ExecutableJar.run(arguments));
+        dependency.program.jar = new ExecutableJar(jar);
+        return dependency;
+    }
+
+    /** A server that runs this code as its main thread. */
+    public Dependency dependency(String name, Code main) {
+        return add(new Dependency(name, main));
+    }
+
+    /** A map of strings that all instances share, and that outlives them. */
     public Database database(String name) {
         return databases.apply(name);
     }
@@ -95,7 +122,7 @@ public final class Testbed {
     }
 
     /**
-     * Your own assertions on {@link Topic#records} and {@link Database#rows}. They run when the applications have
+     * Your own assertions on {@link Topic#records} and {@link SqlDatabase#rows}. They run when the applications have
      * caught up, and are repeated until they hold or the {@link #patience} is over.
      */
     public Testbed afterFaults(Code assertion) {
@@ -126,7 +153,9 @@ public final class Testbed {
     void validate() {
         int instances = applications.stream().mapToInt(application -> application.instances).sum();
         require(instances > 0, "no application", "a call of Testbed.application");
-        require(instances + brokers <= 16, instances + " instances and " + brokers + " brokers", "at most 16 in all");
+        require(instances + dependencies.size() + brokers <= 16,
+            instances + " instances, " + dependencies.size() + " dependencies and " + brokers + " brokers",
+            "at most 16 in all");
         require(!inputs().isEmpty() || !flows.isEmpty() || !assertions.isEmpty(), "nothing to check",
             "an input, a promise or afterFaults");
     }
@@ -135,10 +164,41 @@ public final class Testbed {
         return topics.values().stream().filter(topic -> topic.input != null).toList();
     }
 
+    /** The applications and then the dependencies, in the order of their machines. */
+    Stream<Application> programs() {
+        return Stream.concat(applications.stream(), dependencies.stream().map(it -> it.program));
+    }
+
+    static Code mainOf(Class<?> main, String[] arguments) {
+        Method method = Stream.of(main.getMethods())
+            .filter(it -> it.getName().equals("main") && Modifier.isStatic(it.getModifiers())
+                && List.of(it.getParameterTypes()).equals(List.of(String[].class)))
+            .findAny().orElse(null);
+        require(method != null, main.toString(), "a class with public static void main(String[])");
+        method.setAccessible(true);
+        return () -> {
+            try {
+                method.invoke(null, (Object) arguments);
+            } catch (InvocationTargetException e) {
+                throw e.getCause();
+            }
+        };
+    }
+
     static void require(boolean holds, String found, String expected) {
         if (!holds) {
             throw new IllegalArgumentException("found " + found + "; expected " + expected);
         }
+    }
+
+    private <D extends Dependency> D add(D dependency) {
+        String found = "the dependency \"" + dependency.program.name + "\"";
+        require(dependency.host().matches("(?!localhost$|node\\d+$)[a-z](.*[a-z0-9])?"), found,
+            "a host name that begins with a letter, other than localhost and node0, node1 and so on");
+        require(dependencies.stream().noneMatch(it -> it.program.role.equals(dependency.program.role)),
+            found + " twice", "each name once");
+        dependencies.add(dependency);
+        return dependency;
     }
 
     private <K, V, R> Flow<K, V, R> add(Flow<K, V, R> flow) {

@@ -18,7 +18,7 @@ import kraftbed.kit.Workload;
 import kraftbed.natives.NativeLibraries;
 import org.apache.kafka.common.utils.AppInfoParser;
 
-/** The core of one class of tests: its nodes are the {@link Instance}s, and its client is the {@link Driver}. */
+/** The core of one class of tests: its nodes are {@link ProgramProcess}es, and its client is the {@link Driver}. */
 public final class Adapter {
     /** The kit gives each process the values that {@code main} has put into this class. */
     static final Map<String, byte[]> PROJECT_FILES = new HashMap<>();
@@ -36,7 +36,7 @@ public final class Adapter {
             .number("workload_timeout_ms", timeout, timeout).number(AimedFaults.SETTING, 0, 5);
         Finding.declare(core);
         core.workload(new Workload<>(Driver::new).setUp(Driver::setUp).operation("write_input", 1, Driver::writeInput)
-            .check(Driver::check)).describe(Requests::new).serve(Instance.class, Instance::new);
+            .check(Driver::check)).describe(Requests::new).serve(ProgramProcess.class, ProgramProcess::start);
     }
 
     /** Calls the test's method. Each process needs its own lambdas and serializers. */
@@ -56,7 +56,7 @@ public final class Adapter {
     private static long prepare(Method test) {
         try {
             Testbed bed = describe(test);
-            for (Application application : bed.applications) {
+            for (Application application : bed.programs().toList()) {
                 for (String path : application.projectFiles) {
                     PROJECT_FILES.put(path, Files.readAllBytes(Path.of("/proc/self/cwd").resolve(path)));
                 }
@@ -81,6 +81,11 @@ public final class Adapter {
         Testbed bed = new Testbed(brokers, SimulatedDatabase::new);
         method.setAccessible(true);
         method.invoke(create(Class.forName(CLASS)), bed);
+        if (Node.current() != null) {
+            Testbed.isDescribed = true;
+            Hosts.connect(bed);
+            HttpHandlers.shareRequests(bed);
+        }
         return bed;
     }
 

@@ -26,7 +26,7 @@ public final class ClientDefects {
             ONCE_ACTIVE.add(call.receiver());
         } else if (ONCE_ACTIVE.contains(call.receiver()) && !clearsCaches()) {
             Run.current().tell(new Event.Trouble(), "makes a standby task active again, with its outdated cache");
-            Run.current().clientDefects.add("This run has met KAFKA-14172, a defect of Kafka Streams before 3.4.1: "
+            Run.current().hints.add("This run has met KAFKA-14172, a defect of Kafka Streams before 3.4.1: "
                 + "a task that becomes active again reads old values from its cache. Upgrade kafka-streams");
         }
         return call.proceed();
@@ -38,8 +38,7 @@ public final class ClientDefects {
         Object entry = OfClients.entryOf(call.receiver(), Internals.valueOf(batch, "topicPartition"));
         if (entry != null && batch.baseSequence() > 0 && OfClients.batchesOf(entry).stream()
             .anyMatch(open -> open.baseSequence() == 0 && open.producerEpoch() == batch.producerEpoch())) {
-            Run.current()
-                .clientDefects.add("This run has met first_batch_is_overtaken, a defect of Kafka: a producer's "
+            Run.current().hints.add("This run has met first_batch_is_overtaken, a defect of Kafka: a producer's "
                 + "second batch is written before its first. max.in.flight.requests.per.connection=1 avoids that");
         }
         return call.proceed();

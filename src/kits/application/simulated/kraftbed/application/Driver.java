@@ -47,6 +47,7 @@ final class Driver {
     /** Input and faults wait until the applications fetch, because a new group may begin at the end of a topic. */
     void setUp(Call call) throws ExecutionException, InterruptedException {
         createTopics();
+        DependencyProcess.awaitAll(bed);
         run.phase = Run.Phase.STARTING;
         long end = System.currentTimeMillis() + START_TIME.toMillis();
         for (Topic<?, ?> topic : bed.inputs()) {
@@ -75,7 +76,10 @@ final class Driver {
         try {
             bed.inputs().forEach(this::write);
         } catch (RuntimeException e) {
-            onFailedSend(e);
+            // A serializer may need a dependency that is down. The final check writes input without faults.
+            if (bed.dependencies.isEmpty() || run.phase != Run.Phase.FAULTS) {
+                onFailedSend(e);
+            }
         }
         written++;
     }
@@ -86,6 +90,7 @@ final class Driver {
 
     void check(Call call) throws ExecutionException, InterruptedException {
         run.phase = Run.Phase.CHECKING;
+        DependencyProcess.awaitAll(bed);
         try (Progress progress = new Progress(this)) {
             new FinalCheck(this, progress).run();
         }

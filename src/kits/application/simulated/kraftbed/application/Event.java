@@ -9,7 +9,7 @@ import org.apache.kafka.common.TopicPartition;
 /**
  * A step of an application, which a {@link Story} may tell.
  *
- * @param process null for the driver
+ * @param process the instance that acts, or that a dependency serves; otherwise null
  */
 record Event(int number, Instance process, long millis, Fact fact) {
     sealed interface Fact { }
@@ -32,6 +32,12 @@ record Event(int number, Instance process, long millis, Fact fact) {
     record TransactionEnd() implements Fact { }
 
     record Assignment(Set<TopicPartition> partitions) implements Fact { }
+
+    /** A dependency has changed a row, or answered a request, with these values. */
+    record Served(List<String> texts) implements Fact { }
+
+    /** The start, an exception or the exit of a dependency. */
+    record OfDependency() implements Fact { }
 
     record Start() implements Fact { }
 

@@ -10,6 +10,7 @@ import org.apache.kafka.common.TopicPartition;
 /** Follows one input record: its reads, its results, the commits of its offset, and what happened to its readers. */
 final class RecordStory {
     private static final int REPEATS_MAX = 3;
+    private static final int RESULTS_MAX = 8;
     private static final int SURROUNDING_MAX = 6;
     /** The end of a process so soon after a commit may explain a loss. */
     private static final int SOON_MS = 8000;
@@ -31,7 +32,7 @@ final class RecordStory {
             pickNext(read, it -> it.process() == read.process() && isCommitted(it));
             pickNext(read, it -> it.process() == read.process() && it.fact() instanceof Event.TransactionEnd);
         }
-        for (Event result : all.stream().filter(it -> isResult.test(it.fact())).limit(REPEATS_MAX).toList()) {
+        for (Event result : all.stream().filter(it -> isResult.test(it.fact())).limit(RESULTS_MAX).toList()) {
             picked.add(result);
             pickNext(result, it -> it.process() == result.process() && it.fact() instanceof Event.TransactionEnd);
         }

@@ -3,6 +3,7 @@ package kraftbed.application;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -19,13 +20,19 @@ import org.apache.kafka.common.TopicPartition;
 final class Run {
     final List<Event> events = new ArrayList<>();
     final AimedFaults aimedFaults = new AimedFaults();
+    final CallFaults callFaults = new CallFaults();
     /** The present or the last process of each node. */
     final Map<Integer, Instance> instances = new TreeMap<>();
+    final Map<Integer, DependencyProcess> dependencies = new TreeMap<>();
+    /** The accepted requests of each HTTP service, by its host. */
+    final Map<String, List<HttpService.Request>> requests = new HashMap<>();
+    /** The addresses outside the simulation that a process has tried. */
+    final Set<String> unreachable = new TreeSet<>();
     final Map<String, SimulatedDatabase.Content> databases = new HashMap<>();
     /** The partitions that any instance has fetched. */
     final Set<TopicPartition> fetched = new HashSet<>();
-    /** Sentences about the defects of old clients whose causes this run has met. */
-    final Set<String> clientDefects = new TreeSet<>();
+    /** Sentences for a failure, about causes outside the application that this run has met. */
+    final Set<String> hints = new LinkedHashSet<>();
     Phase phase = Phase.CREATING_TOPICS;
 
     enum Phase { CREATING_TOPICS, STARTING, FAULTS, CHECKING }
@@ -36,7 +43,12 @@ final class Run {
 
     /** Adds an event of the calling process, with its sentence for the trace. */
     Event tell(Event.Fact fact, String sentence) {
-        Event event = new Event(events.size(), Instance.current(), System.currentTimeMillis(), fact);
+        return tell(Instance.current(), fact, sentence);
+    }
+
+    /** The same for the work that a dependency does for this instance. */
+    Event tell(Instance instance, Event.Fact fact, String sentence) {
+        Event event = new Event(events.size(), instance, System.currentTimeMillis(), fact);
         events.add(event);
         Node.current().output("story_event", new TreeMap<>(Map.of("number", event.number(), "text", sentence)));
         Remarks.add(() -> new BrokerEvent("remark").about(subjectsOf(event).toList()));
@@ -56,7 +68,7 @@ final class Run {
             case Event.Response(var requests) when !(events.get(requests.getFirst()).fact() instanceof Event.Send) ->
                 Stream.of(event.process().subject());
             case Event.Response(var requests) -> requests.stream().map(events::get).flatMap(this::subjectsOf);
-            case Event.TransactionEnd _ -> Stream.of();
+            case Event.OfDependency _, Event.Served _, Event.TransactionEnd _ -> Stream.of();
             case Event.Start _, Event.Trouble _ -> Stream.ofNullable(event.process()).map(Instance::subject);
         };
     }

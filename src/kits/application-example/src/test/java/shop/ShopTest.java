@@ -20,6 +20,16 @@ class ShopTest {
     }
 
     @KraftbedTest(seeds = 10)
+    void eachOrderIsPaidOnce(Testbed bed) {
+        var database = bed.sqlDatabase("shop").setUpFrom("schema.sql");
+        bed.application(Payments.class).env("BROKERS", bed.bootstrapServers()).env("JDBC_URL", database.url());
+        var orders = bed.topic("orders", 3).input(n -> "customer " + n % 7, n -> "order " + n);
+        bed.exactlyOnce(orders, database.query("select order_id from payments"));
+        bed.atLeastOnce(orders, bed.topic("receipts", 3));
+        bed.afterFaults(() -> assertEquals(0, database.number("select count(*) from outbox")));
+    }
+
+    @KraftbedTest(seeds = 10)
     void eachOrderIsCountedOnce(Testbed bed) {
         bed.application(OrderCounts.class, "counts.properties").file("counts.properties");
         var orders = bed.topic("orders", 3).input(n -> "customer " + n % 7, n -> "order " + n);

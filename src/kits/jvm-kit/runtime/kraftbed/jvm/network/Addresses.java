@@ -3,6 +3,7 @@ package kraftbed.jvm.network;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.UnknownHostException;
+import java.util.Locale;
 import kraftbed.jvm.jdk.Hook;
 import kraftbed.jvm.threads.Limit;
 import kraftbed.jvm.threads.Sim;
@@ -33,8 +34,12 @@ public final class Addresses {
         if (name.equalsIgnoreCase("localhost")) {
             return new InetAddress[] {InetAddress.getLoopbackAddress()};
         }
+        if (Network.current().hosts.get(name.toLowerCase(Locale.ROOT)) instanceof Integer node) {
+            return new InetAddress[] {address(name, FIRST + node)};
+        }
         if (!name.matches(PREFIX + "\\d{1,3}")) {
             Limit.REAL_NETWORK.meet(name);
+            Network.current().onUnreachable.accept(name);
             throw new UnknownHostException(name + ": Name or service not known");
         }
         return new InetAddress[] {address(name, FIRST + Integer.parseInt(name.substring(PREFIX.length())))};
@@ -56,7 +61,7 @@ public final class Addresses {
     }
 
     /** Negative for the address of no machine. */
-    static int nodeOf(InetAddress address) {
+    public static int nodeOf(InetAddress address) {
         int number = 0;
         for (byte part : address.getAddress()) {
             number = number << Byte.SIZE | part & 0xFF;

@@ -12,6 +12,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.stream.Stream;
@@ -38,6 +39,9 @@ public final class Network {
         }
     };
 
+    /** The ids of machines by their further names, in lower case. */
+    Map<String, Integer> hosts = Map.of();
+    Consumer<String> onUnreachable = _ -> { };
     private final NodeProcess process;
     private final List<TcpSocket> bound = new ArrayList<>();
     private final Map<Long, TcpSocket> connections = new HashMap<>();
@@ -45,6 +49,7 @@ public final class Network {
     private final ByteArrayOutputStream unsent = new ByteArrayOutputStream();
     private TcpSocket sender;
     private Function<Boolean, Tap> taps = _ -> null;
+    private IntPredicate isTapped = _ -> true;
     private long opened;
     private int portsTaken;
 
@@ -76,6 +81,25 @@ public final class Network {
         taps = tapOfConnection;
     }
 
+    /** Describes only the connections with the machines of these ids. */
+    public void tapOnly(IntPredicate isPeer) {
+        isTapped = isPeer;
+    }
+
+    /** Gives machines further names, as {@code /etc/hosts} does. */
+    public void nameHosts(Map<String, Integer> idsByName) {
+        hosts = idsByName;
+    }
+
+    /** The listener gets each unknown host, and each local address without a server. The listener must not wait. */
+    public void onUnreachable(Consumer<String> listener) {
+        onUnreachable = listener;
+    }
+
+    public boolean listens() {
+        return bound.stream().anyMatch(socket -> socket.state == State.LISTENING);
+    }
+
     /** The message {@code opened} for a connection that this process has asked for. */
     public void onConnected(long connection, boolean hasFlowControl) {
         if (connections.get(connection) instanceof TcpSocket socket) {
@@ -93,7 +117,7 @@ public final class Network {
         }
         socket.onConnected(hasFlowControl);
         socket.connection = connection;
-        socket.tap = taps.apply(false);
+        socket.tap = isTapped.test(node) ? taps.apply(false) : null;
         connections.put(connection, socket);
     }
 
@@ -139,6 +163,7 @@ public final class Network {
         boolean isLocal = Addresses.isOwn(address, process.id());
         if (!isLocal && (process.lone() != null || Addresses.nodeOf(address) < 0)) {
             Limit.REAL_NETWORK.meet(address.getHostAddress());
+            onUnreachable.accept(address.getHostAddress() + ":" + port);
             throw new SocketException("Network is unreachable");
         }
         if (process.isNeutral()) {
@@ -154,7 +179,7 @@ public final class Network {
             return;
         }
         socket.connection = -++opened;
-        socket.tap = taps.apply(true);
+        socket.tap = isTapped.test(Addresses.nodeOf(address)) ? taps.apply(true) : null;
         connections.put(socket.connection, socket);
         String target = "n" + Addresses.nodeOf(address) + ":" + port;
         process.output("connect").number("connection", socket.connection).text("address", target).end();
@@ -227,6 +252,7 @@ public final class Network {
         }
         socket.localPeer = accept(socket.remote.getPort(), socket.local, socket.local.getAddress());
         if (socket.localPeer == null) {
+            onUnreachable.accept("localhost:" + socket.remote.getPort());
             socket.onClosed(true);
         } else {
             socket.localPeer.localPeer = socket;

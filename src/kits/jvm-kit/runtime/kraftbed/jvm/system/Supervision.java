@@ -1,11 +1,15 @@
 package kraftbed.jvm.system;
 
+import java.io.IOException;
+import java.net.URL;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.Enumeration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.IntConsumer;
+import java.util.function.Predicate;
 import kraftbed.jvm.jdk.FieldHook;
 import kraftbed.jvm.jdk.Hook;
 import kraftbed.jvm.threads.NodeProcess;
@@ -29,6 +33,8 @@ public final class Supervision {
     private Map<String, String> environment;
     private IntConsumer onExit;
     private IntConsumer onHalt;
+    /** Null unless the program has only a part of the JVM's class path. */
+    private Predicate<URL> isOwnResource;
 
     private Supervision() { }
 
@@ -41,6 +47,11 @@ public final class Supervision {
         environment = Collections.unmodifiableMap(variables);
         onExit = exit;
         onHalt = halt;
+    }
+
+    /** Hides all other resources of the class path, such as the settings and the services of another program. */
+    public void showOnly(Predicate<URL> isResource) {
+        isOwnResource = isResource;
     }
 
     public void runShutdownHooks() {
@@ -68,6 +79,22 @@ public final class Supervision {
     @FieldHook("java/lang/ProcessEnvironment.theUnmodifiableEnvironment")
     public static Map<String, String> environment(Map<String, String> real) {
         return Sim.isOn() && OF_PROCESS.get().environment instanceof Map<String, String> own ? own : real;
+    }
+
+    @Hook(value = "jdk/internal/loader/BuiltinClassLoader.findResourcesOnClassPath", runs = Hook.Runs.AFTER)
+    public static Enumeration<URL> resources(Enumeration<URL> all) {
+        return OF_PROCESS.get().isOwnResource instanceof Predicate<URL> isOwn
+            ? Collections.enumeration(Collections.list(all).stream().filter(isOwn).toList()) : all;
+    }
+
+    @Hook(value = "jdk/internal/loader/BuiltinClassLoader.findResourceOnClassPath", runs = Hook.Runs.AFTER)
+    public static URL resource(URL first, Object loader, String name) throws IOException {
+        // All classes stay loadable, and libraries read the files of loaded classes.
+        if (first == null || OF_PROCESS.get().isOwnResource == null || name.endsWith(".class")) {
+            return first;
+        }
+        Enumeration<URL> own = ((ClassLoader) loader).getResources(name);
+        return own.hasMoreElements() ? own.nextElement() : null;
     }
 
     /** Each process has its own shutdown hooks and files to delete on exit. The real JVM must not run them. */

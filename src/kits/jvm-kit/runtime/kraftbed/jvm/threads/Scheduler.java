@@ -27,6 +27,7 @@ public final class Scheduler {
     private int pointsDrawn;
     /** Whether the next switch comes early, for a thread with a higher priority. */
     private boolean isPreempting;
+    private boolean switchesOnlyAtWaits;
     private long actions;
     private int stallOneIn;
     private int stallMsMax;
@@ -58,6 +59,11 @@ public final class Scheduler {
         fibers.forEach(Fiber::wake);
     }
 
+    /** From now on, a thread runs until the thread waits, yields or spins. */
+    public void switchOnlyAtWaits() {
+        switchesOnlyAtWaits = true;
+    }
+
     public RarePauses pauses() {
         return pauses;
     }
@@ -83,7 +89,7 @@ public final class Scheduler {
 
     void makeReady(Fiber fiber) {
         ready.add(fiber);
-        if (Sim.process == process && Sim.fiber != null && ready.outranks(fiber, Sim.fiber)) {
+        if (Sim.process == process && Sim.fiber != null && !switchesOnlyAtWaits && ready.outranks(fiber, Sim.fiber)) {
             isPreempting = true;
             pointsDrawn = Math.max(0, pointsDrawn - Sim.pointsLeft);
             Sim.pointsLeft = 0;
@@ -167,6 +173,9 @@ public final class Scheduler {
         isPreempting = false;
         pauses.atSwitch(fiber, passed);
         fiber.spend(passed * Effort.POINT);
+        if (switchesOnlyAtWaits) {
+            return;
+        }
         if (stallOneIn > 0 && draws.below(stallOneIn * POINTS_PER_STALL_CHANCE) < passed && fiber.canWait()) {
             for (long end = process.now() + 1 + draws.below(stallMsMax); stallOneIn > 0 && process.now() < end;) {
                 fiber.holdUp(end, Wait.Kind.PAUSE);
