@@ -36,7 +36,8 @@ type Started = MutexGuard<'static, Vec<(String, Weak<SharedProcess>)>>;
 /// [lends](lend) it, or [`KEPT`] has it.
 static STARTED: Mutex<Vec<(String, Weak<SharedProcess>)>> = Mutex::new(Vec::new());
 
-/// The processes that stay for later sweeps; `None` in a command that makes one sweep.
+/// The processes that stay for later sweeps; `None` in a command that makes one sweep. They count as shared: if one ends,
+/// an earlier sweep may be to blame, so the run is repeated alone.
 static KEPT: Mutex<Option<Vec<Arc<SharedProcess>>>> = Mutex::new(None);
 
 thread_local! {
@@ -96,7 +97,6 @@ pub(crate) fn keep_only(cores: &[&str]) {
     let started = STARTED.lock().unwrap_or_else(PoisonError::into_inner);
     let wanted = started.iter().filter(|(name, _)| cores.iter().any(|core| split_settings(core).0 == name));
     let wanted = Vec::from_iter(wanted.filter_map(|(_, process)| process.upgrade()));
-    // An earlier sweep may be to blame if such a process ends, so its runs are then repeated alone.
     wanted.iter().for_each(|process| process.share());
     *kept() = Some(wanted);
 }
@@ -131,7 +131,10 @@ fn find(core: &str, fits: impl Fn(&Arc<SharedProcess>) -> bool) -> Result<(Arc<S
     let process = start(core)?;
     started.push((core.to_owned(), Arc::downgrade(&process)));
     STARTED_HERE.with_borrow_mut(|processes| processes.push(Arc::clone(&process)));
-    kept().iter_mut().for_each(|processes| processes.push(Arc::clone(&process)));
+    if let Some(kept) = kept().as_mut() {
+        process.share();
+        kept.push(Arc::clone(&process));
+    }
     Ok((process, started))
 }
 

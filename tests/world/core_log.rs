@@ -111,3 +111,30 @@ fn log_lines_reach_the_terminal_the_page_and_perfetto() {
     desk.call(&["export", "sim-results/foreign/1", "--to", "perfetto"]);
     assert!(read("perfetto.json").contains(said));
 }
+
+#[test]
+fn a_replay_that_logging_changes_is_explained_and_kept() {
+    let desk = Desk::new("other replay");
+    desk.write("foreign.json", SCENARIO);
+    let crash = r#"self.output("crashed", text="bad describer")"#;
+    for (with_logging, code, words) in [
+        (
+            crash,
+            6,
+            ["which fails never_panics", "bad describer", "a run without logging and a run with logging break rule"],
+        ),
+        ("sys.exit(75)", 1, ["which is undecided: ", "the core cannot go on", "real bug"]),
+    ] {
+        let tick = "    def on_tick(self, _):\n";
+        let both = format!(
+            "{tick}        {with_logging} if self.is_logging else {}\n",
+            crash.replace("bad describer", "real bug")
+        );
+        desk.write("toy.py", toy_in_one_file().replace(tick, &both));
+        let sweep = desk.call(&["sweep", "foreign.json", "--core", "python3 toy.py", "--seeds", "1"]);
+        let has = |text: &str| sweep.stdout.contains(text);
+        assert!(sweep.code == code && words.into_iter().all(has), "{}", sweep.stdout);
+        assert!(has("\nfiles: sim-results/foreign/1\n"), "{}", sweep.stdout);
+        assert!(desk.read("sim-results/foreign/1/core.log").contains("recovered term"));
+    }
+}

@@ -68,6 +68,7 @@ mod summaries;
 #[path = "../support/swarm.rs"]
 mod swarm;
 mod sweep_page;
+mod sweeps;
 mod terminal;
 #[path = "../support/tested.rs"]
 mod tested;

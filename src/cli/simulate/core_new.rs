@@ -139,6 +139,8 @@ fn template(folder: &Path, kit: Kit) -> Template {
             sources: built_in::sources("application-example")
                 .iter()
                 .map(|&(path, text)| (path.into(), text.into()))
+                // Maven ends before the optimizing compiler pays off.
+                .chain([(".mvn/jvm.config".into(), "-XX:TieredStopAtLevel=1\n".into())])
                 .collect(),
             replace: "the classes in src/main/java, and adapt ShopTest.java",
             build: Some(format!("mvn -q -f {} test", word("pom.xml"))),

@@ -128,6 +128,7 @@ struct Prepared {
 
 /// Runs it.
 pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
+    results::silence_panics();
     run_for(Caller::User, arguments, &Interrupted::catch()?)
 }
 
@@ -136,7 +137,6 @@ pub(super) fn run_for(
     arguments: &Arguments,
     interrupted: &Interrupted,
 ) -> Result<Exit, Box<dyn Error>> {
-    results::silence_panics();
     let index_folder = index_folder(arguments);
     if !arguments.dry_run {
         arguments.partition.prepare_files(Stored::SCENARIOS, &index_folder, arguments.junit.as_deref())?;

@@ -14,6 +14,7 @@ use clap::Parser;
 use signal_hook::consts::SIGTERM;
 use signal_hook::low_level::raise;
 
+use crate::campaign::store::results;
 use crate::cli::shared::progress;
 use crate::cli::shared::signals::Interrupted;
 use crate::cli::shared::stdout::complain_lines;
@@ -32,6 +33,7 @@ type Ended = Result<Exit, Box<dyn Error>>;
 
 /// Runs it. `conclude` prints the warnings and the error of a sweep.
 pub(crate) fn run(conclude: fn(Ended) -> Exit) -> Ended {
+    results::silence_panics();
     let (interrupted, (sender, lines)) = (Interrupted::catch()?, channel());
     // The channel stays open after the end of the input, so that the loop goes on to wait.
     let of_reader = sender.clone();

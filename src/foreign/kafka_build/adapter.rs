@@ -92,10 +92,7 @@ fn quick_runs_max(part: KafkaPart) -> u64 {
 /// javac with the options for the adapter and for patches. Its classes run on every JDK from 17 on.
 pub(super) fn javac(class_path: impl IntoIterator<Item = PathBuf>, classes: &Path) -> Command {
     let mut javac = Command::new("javac");
-    // javac ends before the optimizing compiler or a parallel collector pays off.
-    javac.args(["-J-XX:TieredStopAtLevel=1", "-J-XX:-UsePerfData", "-J-XX:ActiveProcessorCount=1", "-J-Xms256m"]);
-    // Without annotation processors, javac runs only the JDK's own classes.
-    javac.args(["-J-XX:+UnlockDiagnosticVMOptions", "-J-XX:-BytecodeVerificationRemote"]);
+    javac.args(QUICK_JAVAC);
     javac.args(["--release", "17", "-encoding", "UTF-8", "-g", "-nowarn", "-proc:none", "-sourcepath", ""]);
     javac.arg("-cp").arg(self::class_path(class_path)).arg("-d").arg(classes);
     javac
@@ -195,6 +192,17 @@ fn is_of_adapter(location: &str) -> bool {
     let file = location.trim().strip_prefix("class ").map(|class| format!("/{class}.java"));
     file.is_some_and(|file| sources("kafka").iter().any(|(path, _)| path.ends_with(&file)))
 }
+
+/// javac ends before the optimizing compiler or a parallel collector pays off. Without annotation processors, javac runs only the
+/// JDK's own classes, which need no verification.
+pub(super) const QUICK_JAVAC: [&str; 6] = [
+    "-J-XX:TieredStopAtLevel=1",
+    "-J-XX:-UsePerfData",
+    "-J-XX:ActiveProcessorCount=1",
+    "-J-Xms256m",
+    "-J-XX:+UnlockDiagnosticVMOptions",
+    "-J-XX:-BytecodeVerificationRemote",
+];
 
 /// The runs that each process will make.
 static RUNS: AtomicU64 = AtomicU64::new(0);

@@ -55,7 +55,7 @@ impl Kit {
     /// The compiler for code that uses these libraries and the kit's own classes.
     pub fn javac(&self, libraries: &[PathBuf]) -> Command {
         let (built, mut javac) = (self.built.trim_end(), Command::new(self.sources.jdk.join("bin/javac")));
-        javac.args(["-J-XX:TieredStopAtLevel=1", "-g", "-nowarn", "-proc:none", "-encoding", "UTF-8"]);
+        javac.args(adapter::QUICK_JAVAC).args(["-g", "-nowarn", "-proc:none", "-encoding", "UTF-8"]);
         javac.args([format!("--patch-module=java.base={built}/runtime"), format!("@{built}/exports.args")]);
         javac.arg("-cp").arg(adapter::class_path([&[Path::new(built).join("classes")], libraries].concat()));
         javac

@@ -1,5 +1,7 @@
 //! `mvn test` of Kafka applications: correct ones pass and replay, and each usual mistake fails with its story.
 
+mod speed;
+
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;

@@ -62,7 +62,8 @@ final class Runs {
     /** The tests of a class have one command, and so share its JVMs. A setting picks the method. */
     private String core() {
         String type = context.getRequiredTestClass().getName().replaceAll("[^\\w.]", "\\\\$0");
-        return script() + " -Dkraftbed.class=" + type + parameter("jvm").map(" "::concat).orElse("")
+        // Two runs at once are no cheaper here, and would delay the first result.
+        return script() + " -Dkraftbed.worlds=1 -Dkraftbed.class=" + type + parameter("jvm").map(" "::concat).orElse("")
             + " +method_hash=" + Integer.toUnsignedLong(context.getRequiredTestMethod().getName().hashCode());
     }
 

@@ -1,15 +1,15 @@
 package kraftbed.application;
 
+import java.io.FileInputStream;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
+import kraftbed.jvm.threads.Sim;
 import kraftbed.kafka.common.findings.Finding;
 import kraftbed.kafka.common.story.Requests;
 import kraftbed.kit.Core;
@@ -20,8 +20,6 @@ import org.apache.kafka.common.utils.AppInfoParser;
 
 /** The core of one class of tests: its nodes are {@link ProgramProcess}es, and its client is the {@link Driver}. */
 public final class Adapter {
-    /** The kit gives each process the values that {@code main} has put into this class. */
-    static final Map<String, byte[]> PROJECT_FILES = new HashMap<>();
     /** Older jars and kept files name one method, behind its class and a dot. Null for newer ones. */
     private static final String ONLY_TEST = System.getProperty("kraftbed.test");
     private static final String CLASS =
@@ -31,7 +29,7 @@ public final class Adapter {
 
     public static void main(String[] arguments) throws Exception {
         NativeLibraries.load();
-        long timeout = tests().mapToLong(Adapter::prepare).max().orElseThrow(() -> new NoSuchMethodException(CLASS));
+        long timeout = tests().mapToLong(Adapter::timeoutOf).max().orElseThrow(() -> new NoSuchMethodException(CLASS));
         Core core = new Core("application", "with kafka-clients " + AppInfoParser.getVersion()).fault("wipe")
             .number("workload_timeout_ms", timeout, timeout).number(AimedFaults.SETTING, 0, 5);
         Finding.declare(core);
@@ -52,17 +50,23 @@ public final class Adapter {
         return describe(found.getFirst());
     }
 
-    /** Reads the files of a test, and returns the milliseconds that its final check may take. */
-    private static long prepare(Method test) {
-        try {
-            Testbed bed = describe(test);
-            for (Application application : bed.programs().toList()) {
-                for (String path : application.projectFiles) {
-                    PROJECT_FILES.put(path, Files.readAllBytes(Path.of("/proc/self/cwd").resolve(path)));
-                }
+    /** Reads a real file. A test may have written the file since this JVM has started. */
+    static byte[] readProjectFile(String path) {
+        String real = Path.of("/proc/self/cwd").resolve(path).toString();
+        return Sim.unhooked(() -> {
+            try (FileInputStream file = new FileInputStream(real)) {
+                return file.readAllBytes();
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
             }
-            return FinalCheck.longestTime(bed).toMillis();
-        } catch (ReflectiveOperationException | IOException | IllegalArgumentException e) {
+        });
+    }
+
+    /** The milliseconds that the final check of a test may take. */
+    private static long timeoutOf(Method test) {
+        try {
+            return FinalCheck.longestTime(describe(test)).toMillis();
+        } catch (ReflectiveOperationException | IllegalArgumentException e) {
             // A broken test must not stop the other tests. The test fails by itself when its turn comes.
             return 0;
         }

@@ -43,7 +43,7 @@ public abstract class ProgramProcess implements Server {
             write(file.getKey(), file.getValue().getBytes(StandardCharsets.UTF_8));
         }
         for (String path : application.projectFiles) {
-            write(path, Adapter.PROJECT_FILES.get(path));
+            write(path, Adapter.readProjectFile(path));
         }
         Supervision.of(process).begin(environment(), this::exit, code -> end("halts with code " + code));
         Thread.setDefaultUncaughtExceptionHandler(this::onUncaught);
