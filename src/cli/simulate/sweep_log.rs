@@ -125,7 +125,9 @@ impl SweepLog<'_> {
         let replay =
             format!("{name} seed {seed} has failed, but its replay with logging is another run, which {result}");
         let difference = difference.map(|it| format!("a run without logging and a run with logging break {it}"));
-        let sentences = [replay].into_iter().chain(difference).map(|it| plain::with_stacks(&it) + "\n");
+        let indented =
+            |text: String| Vec::from_iter(text.replace('\t', "    ").lines().map(plain::line)).join("\n    ");
+        let sentences = [replay].into_iter().chain(difference).map(|it| indented(it) + "\n");
         let text = plain::folded(&sentences.collect::<String>()) + &show::last_output(finished);
         // With `--keep all`, the folder has the failed run.
         let files = self.options.keep_all_below.is_none().then(|| self.write(named, finished, states));
