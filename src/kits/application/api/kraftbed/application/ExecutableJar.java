@@ -51,6 +51,9 @@ record ExecutableJar(Path path) {
                     library.getFileName() + " in " + jar.path + ", and " + others + " in another jar",
                     "one version of each library in the jars of a test");
             }
+            for (Path classes : entries.stream().filter(Files::isDirectory).toList()) {
+                jar.requireEqualClasses(own.get(0), classes);
+            }
             entries.addAll(own);
         }
         return entries;
@@ -88,6 +91,16 @@ record ExecutableJar(Path path) {
             throw new IllegalArgumentException("found " + e.getMessage() + " in " + path + "; expected a jar", e);
         }
         return parts;
+    }
+
+    private void requireEqualClasses(Path own, Path others) throws IOException {
+        try (Stream<Path> files = Files.walk(own)) {
+            for (Path name : files.map(own::relativize).filter(it -> it.toString().matches("[^-]*\\.class")).toList()) {
+                Path twin = others.resolve(name);
+                Testbed.require(!Files.exists(twin) || Files.mismatch(own.resolve(name), twin) < 0,
+                    "a different " + name + " in " + path + " and in another jar", "one version of each class");
+            }
+        }
     }
 
     private String folder() {

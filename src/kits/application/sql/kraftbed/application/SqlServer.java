@@ -53,11 +53,7 @@ public final class SqlServer implements Testbed.Code {
     @Override
     public void run() throws Exception {
         isRunning = true;
-        Mode mode = Mode.getInstance("PostgreSQL");
-        mode.onDuplicateKeyUpdate = true;
-        // Hibernate creates columns of H2's own types.
-        mode.disallowedTypes = Set.of();
-        mode.typeByNameMap.put("TIMESTAMPTZ", DataType.getDataType(Value.TIMESTAMP_TZ));
+        extendMode();
         boolean isNew = !Files.exists(Path.of(FILE).getParent());
         Properties settings = new Properties();
         settings.putAll(OF_SESSIONS);
@@ -72,6 +68,15 @@ public final class SqlServer implements Testbed.Code {
             Instance.sleep(KEEPALIVE_MS);
             closeDeadConnections();
         }
+    }
+
+    /** The statements of {@link Postgres} need these additions. */
+    static void extendMode() {
+        Mode mode = Mode.getInstance("PostgreSQL");
+        mode.onDuplicateKeyUpdate = true;
+        // Hibernate creates columns of H2's own types.
+        mode.disallowedTypes = Set.of();
+        mode.typeByNameMap.put("TIMESTAMPTZ", DataType.getDataType(Value.TIMESTAMP_TZ));
     }
 
     @Around("org.h2.server.TcpServer.allow")
