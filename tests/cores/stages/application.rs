@@ -1,5 +1,6 @@
 //! `mvn test` of Kafka applications: correct ones pass and replay, and each usual mistake fails with its story.
 
+mod services;
 mod speed;
 
 use std::fs;
@@ -15,7 +16,7 @@ fn correct_applications_pass_and_replay() {
     let project = project("application-correct", "shop");
     let options = "-Dkraftbed.options=--jobs 1 --check-determinism 0.3";
     let told = maven(&project, "ShopTest,CorrectTest", &["-Dkraftbed.seeds=6", options]).unwrap();
-    assert_eq!(told.matches("passes 6 runs").count(), 5, "{told}");
+    assert_eq!(told.matches("passes 6 runs").count(), 6, "{told}");
 }
 
 #[test]

@@ -5,6 +5,12 @@ use crate::ROOT;
 use crate::support::program::{folder, printed, shell};
 
 #[test]
+fn the_database_keeps_its_commits_and_understands_usual_statements_of_postgresql() {
+    let told = maven(&project("application-sql", "shop"), "SqlTest", &[REPEATS_RUNS]).unwrap();
+    assert_eq!(told.matches(" passes ").count(), 2, "{told}");
+}
+
+#[test]
 fn an_outbox_outside_the_transaction_of_its_payment_loses_a_receipt() {
     let project = project("application-outbox", "shop");
     shell(&project, "sed -i '/insert into outbox/i database.commit();' src/main/java/shop/Payments.java");

@@ -9,7 +9,7 @@ use serde_json::json;
 use crate::ROOT;
 use crate::support::debugger::follow_same_run;
 use crate::support::jvm_probe::{Probe, equals_a_plain_jvm, printed};
-use crate::support::program::{call, folder, shell, succeed};
+use crate::support::program::{self, call, folder, shell, succeed};
 use crate::support::projects::{
     copy_passes_the_check, maven_test, new_java_server, project_test_sweeps, unpack_release,
 };
@@ -38,6 +38,19 @@ fn the_workload_of_the_java_server_finds_a_split_write() {
         .expect("a file");
     let (has_passed, told) = maven_test(&example, 100);
     assert!(!has_passed && told.contains("\"both keys of a pair have one value\" is broken"), "{told}");
+}
+
+#[test]
+fn an_error_in_the_description_of_a_message_leaves_the_run_unchanged() {
+    let example = new_java_server("java-server with a broken describer");
+    let describer = r#".describe(isClient -> bytes -> { throw new AssertionError("odd bytes"); })"#;
+    shell(&example, &format!("sed -i 's/[.]serve(/{describer}&/' src/main/java/example/Adapter.java"));
+    shell(&example, "mvn --batch-mode --quiet process-classes");
+    let run = "run server_restarts --seed 1 --core target/kraftbed/core";
+    let [plain, traced] = ["", " --trace"].map(|flag| program::printed(&example, &format!("{run}{flag}"), 0));
+    assert!(traced.contains("a connection cannot be made: java.lang.AssertionError: odd bytes"));
+    let digest = |told: &str| told.rsplit_once("digest ").expect("a digest").1[..16].to_owned();
+    assert_eq!(digest(&plain), digest(&traced));
 }
 
 #[test]

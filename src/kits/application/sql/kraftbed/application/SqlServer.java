@@ -24,6 +24,8 @@ import org.h2.tools.RunScript;
 import org.h2.tools.Server;
 import org.h2.value.DataType;
 import org.h2.value.Value;
+import org.h2.value.ValueJson;
+import org.h2.value.ValueVarchar;
 
 /**
  * The process of a {@link SqlDatabase}. A commit writes H2's file before any other thread runs, and the machine never
@@ -70,15 +72,6 @@ public final class SqlServer implements Testbed.Code {
         }
     }
 
-    /** The statements of {@link Postgres} need these additions. */
-    static void extendMode() {
-        Mode mode = Mode.getInstance("PostgreSQL");
-        mode.onDuplicateKeyUpdate = true;
-        // Hibernate creates columns of H2's own types.
-        mode.disallowedTypes = Set.of();
-        mode.typeByNameMap.put("TIMESTAMPTZ", DataType.getDataType(Value.TIMESTAMP_TZ));
-    }
-
     @Around("org.h2.server.TcpServer.allow")
     public static Object onConnection(Invocation call) throws Throwable {
         var socket = (Socket) call.arguments()[0];
@@ -118,12 +111,28 @@ public final class SqlServer implements Testbed.Code {
         }
     }
 
+    /** PostgreSQL parses a text for a column of JSON, and H2 would quote the text. */
+    @Around("org.h2.value.Value.convertToJson")
+    public static Object convertToJson(Invocation call) throws Throwable {
+        return isRunning && call.receiver() instanceof ValueVarchar text
+            && (int) call.arguments()[1] != Value.CONVERT_TO ? ValueJson.fromJson(text.getString()) : call.proceed();
+    }
+
     /** H2 repeats an insert without a pause while an open transaction has the same unique key. */
     @Around("org.h2.command.Command.filterConcurrentUpdate")
     public static Object beforeRetry(Invocation call) throws Throwable {
         Object began = call.proceed();
         Instance.sleep(RETRY_MS);
         return began;
+    }
+
+    /** The statements of {@link Postgres} need these additions. */
+    private static void extendMode() {
+        Mode mode = Mode.getInstance("PostgreSQL");
+        mode.onDuplicateKeyUpdate = true;
+        // Hibernate creates columns of H2's own types.
+        mode.disallowedTypes = Set.of();
+        mode.typeByNameMap.put("TIMESTAMPTZ", DataType.getDataType(Value.TIMESTAMP_TZ));
     }
 
     /** Stands for TCP's keepalive. A machine that is replaced closes no connection, and would keep its locks. */
