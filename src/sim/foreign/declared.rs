@@ -255,9 +255,13 @@ impl Declared {
         self.settings.get(name).is_some_and(|draw| !matches!(draw, Draw::Between([least, most]) if least == most))
     }
 
-    /// Whether the value 0 of this setting makes a run simpler: it turns off an operation of its workload, or its rare pauses.
+    /// Whether the value 0 of this setting makes a run simpler: it turns off the rare pauses, an operation of the
+    /// workload, or something else that a core with a workload counts from 0, such as its own faults.
     pub(crate) fn can_be_turned_off(&self, name: &str) -> bool {
-        matches!(self.settings.get(name), Some(Draw::Weight(_) | Draw::RarePauses))
+        match self.settings.get(name) {
+            Some(Draw::Between([CoreSetting::Number(0), CoreSetting::Number(1..)])) => self.has_workload(),
+            other => matches!(other, Some(Draw::Weight(_) | Draw::RarePauses)),
+        }
     }
 
     pub(crate) fn has_workload(&self) -> bool {

@@ -10,9 +10,10 @@ import java.util.Optional;
  *
  * @param runs the runs, in words
  * @param knownFindings the defects of Kafka that the runs have met
+ * @param neverMet the situations that no run of a sweep has met, in words
  * @param problem the run to show; empty if no run is to blame for the verdict
  */
-record Report(String runs, List<String> knownFindings, Optional<Problem> problem) {
+record Report(String runs, List<String> knownFindings, List<String> neverMet, Optional<Problem> problem) {
     /** A run that has not passed, with the folder of its files. {@code text} is its message and its story. */
     record Problem(String seed, Path folder, String text) {
         private static Problem of(Json run, Path base) {
@@ -26,14 +27,14 @@ record Report(String runs, List<String> knownFindings, Optional<Problem> problem
         Optional<Json> shown = sweep.list("failures").stream()
             .filter(failure -> failure.has("folder") && isNew(failure, sweep))
             .max(Comparator.comparing(failure -> failure.text("causes").length()));
-        return new Report(sweep.text("runs_made") + " runs", names(sweep.list("known")),
+        return new Report(sweep.text("runs_made") + " runs", names(sweep.list("known")), Situation.neverMet(sweep),
             shown.map(failure -> Problem.of(failure, folder)));
     }
 
     /** Reads the output of {@code run}. */
     static Report ofRun(Json run) {
         List<Json> known = run.has("known") ? run.get("known").list("findings") : List.of();
-        return new Report("this seed", names(known),
+        return new Report("this seed", names(known), List.of(),
             Optional.of(run).filter(it -> it.has("message")).map(it -> Problem.of(it, Path.of(""))));
     }
 

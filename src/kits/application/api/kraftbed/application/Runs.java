@@ -115,6 +115,10 @@ final class Runs {
         String known = String.join(", ", report.knownFindings());
         System.out.println("kraftbed: " + (scenario.startsWith(BUILD) ? name : scenario) + " passes " + report.runs()
             + (known.isEmpty() ? "" : "; workarounds have repaired or excused these defects of Kafka: " + known));
+        // A kept scenario has only the faults that its bug needs.
+        if (scenario.startsWith(BUILD) && !report.neverMet().isEmpty()) {
+            System.out.println("kraftbed: these runs never met: " + String.join("; ", report.neverMet()));
+        }
     }
 
     /** Does each only if the user asks for it. */

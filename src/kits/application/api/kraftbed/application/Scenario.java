@@ -10,7 +10,7 @@ import java.util.stream.IntStream;
 final class Scenario {
     /**
      * Brokers lose neither power nor disks, so Kafka keeps all acknowledged records. Sessions last about 4 seconds, and
-     * a client gives up after 10.
+     * a client gives up after 6.
      */
     private static final String TEXT = """
         {
@@ -38,7 +38,7 @@ final class Scenario {
                 { "kill": "instance", "lasting": ["100ms", "6s"] }, %s, { "shutdown": "instance" },
                 { "pause": "instance" }, { "isolate": "instance" }, { "cut_one_way": [["voters", "instance"]] }
               ] } },
-              { "repeat": [0, 1], "steps": [{ "after": ["4s", "10s"], "do": { "restart": "voters" } }] },
+              { "repeat": [0, 1], "steps": [{ "after": ["4s", "7s"], "do": { "restart": "voters" } }] },
               { "after": ["500ms", "3s"], "do": ["heal", { "restart": "all" }] }
             ] },
             { "repeat": [0, 1], "steps": [

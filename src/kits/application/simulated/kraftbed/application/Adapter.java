@@ -31,7 +31,8 @@ public final class Adapter {
         NativeLibraries.load();
         long timeout = tests().mapToLong(Adapter::timeoutOf).max().orElseThrow(() -> new NoSuchMethodException(CLASS));
         Core core = new Core("application", "with kafka-clients " + AppInfoParser.getVersion()).fault("wipe")
-            .number("workload_timeout_ms", timeout, timeout).number(AimedFaults.SETTING, 0, 5);
+            .number("workload_timeout_ms", timeout, timeout);
+        Fault.declare(core);
         Finding.declare(core);
         core.workload(new Workload<>(Driver::new).setUp(Driver::setUp).operation("write_input", 1, Driver::writeInput)
             .check(Driver::check)).describe(Requests::new).serve(ProgramProcess.class, ProgramProcess::start);

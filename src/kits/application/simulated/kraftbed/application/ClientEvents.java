@@ -23,15 +23,18 @@ import kraftbed.kit.Invocation;
 import kraftbed.kit.Subject;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
+import org.apache.kafka.clients.consumer.internals.RequestFuture;
 import org.apache.kafka.clients.consumer.internals.SubscriptionState;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.TimestampType;
+import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.EndTxnRequest;
 import org.apache.kafka.common.requests.FetchRequest;
+import org.apache.kafka.common.requests.JoinGroupRequest;
 import org.apache.kafka.common.requests.OffsetCommitRequest;
 import org.apache.kafka.common.requests.TxnOffsetCommitRequest;
 
@@ -50,15 +53,22 @@ public final class ClientEvents {
         if (!(Instance.current() instanceof Instance instance)) {
             return call.proceed();
         }
-        instance.openPolls++;
-        instance.pollLoops.onPoll();
         try {
-            Object records = call.proceed();
+            Object records = watchPoll(instance, call);
             ClientCalls.onPolled(call.receiver(), null);
             return records;
         } catch (RuntimeException e) {
             ClientCalls.onPolled(call.receiver(), e);
             throw e;
+        }
+    }
+
+    static Object watchPoll(Instance instance, Invocation poll) throws Throwable {
+        instance.openPolls++;
+        instance.pollLoops.onPoll();
+        instance.secondFaults.onPoll();
+        try {
+            return poll.proceed();
         } finally {
             instance.openPolls--;
             instance.polledAt = System.currentTimeMillis();
@@ -71,12 +81,37 @@ public final class ClientEvents {
             for (TopicPartition partition : all.partitions()) {
                 long first = all.records(partition).getFirst().offset();
                 long last = all.records(partition).getLast().offset();
-                Run.current().tell(new Event.Read(partition, first, last),
-                    "reads " + (first == last ? "offset " : "offsets " + first + " to ") + last + " of " + partition);
+                Run.current().tell(new Event.Read(partition, first, last), "reads " + inWords(partition, first, last));
             }
-            Run.current().aimedFaults.reach(AimedFaults.Moment.READ);
+            afterReads(Instance.current(), all);
         }
         return call.proceed();
+    }
+
+    /** Notes the situations of a poll, and gives the faults their turn. */
+    static void afterReads(Instance instance, ConsumerRecords<?, ?> all) {
+        if (all.isEmpty()) {
+            return;
+        }
+        if (instance.pollRecordsMax >= Situation.LARGE_POLL_RECORDS) {
+            Situations.allow(Situation.LARGE_POLL);
+        }
+        if (all.count() >= Situation.LARGE_POLL_RECORDS) {
+            Situations.meet(Situation.LARGE_POLL);
+        }
+        if (all.partitions().size() > 1) {
+            Situations.meet(Situation.MIXED_POLL);
+        }
+        if (instance.hasJoined && SlowProcessing.shortensInterval(instance)) {
+            Situations.allow(Situation.LATE_POLL);
+        }
+        Run.current().aimedFaults.reach(AimedFaults.Moment.READ);
+        instance.slowProcessing.onRecords();
+        Run.current().callFaults.onPoll(instance, all.partitions().stream().map(it -> all.records(it).size()).toList());
+    }
+
+    static String inWords(TopicPartition partition, long first, long last) {
+        return (first == last ? "offset " : "offsets " + first + " to ") + last + " of " + partition;
     }
 
     @Around(CLIENTS + "consumer.internals.SubscriptionState.assignFromSubscribed")
@@ -85,8 +120,15 @@ public final class ClientEvents {
         Set<TopicPartition> before = subscriptions.assignedPartitions();
         call.proceed();
         Set<TopicPartition> now = subscriptions.assignedPartitions();
-        if (!now.equals(before) && !now.isEmpty() && Instance.current() != null) {
-            Instance.current().hasJoined = true;
+        if (!(Instance.current() instanceof Instance instance)) {
+            return null;
+        }
+        instance.secondFaults.onAssignment();
+        if (now.size() > 1 && instance.pollRecordsMax > 1) {
+            Situations.allow(Situation.MIXED_POLL);
+        }
+        if (!now.equals(before) && !now.isEmpty()) {
+            instance.hasJoined = true;
             String names = now.stream().map(TopicPartition::toString).sorted().collect(Collectors.joining(", "));
             Run.current().tell(new Event.Assignment(now), "has " + names + " after a rebalance");
         }
@@ -100,6 +142,7 @@ public final class ClientEvents {
         if (future == null || !(Instance.current() instanceof Instance instance)) {
             return future;
         }
+        Situations.allow(Situation.FAILED_SEND);
         Object[] parts = call.arguments();
         var record = new ConsumerRecord<>(partition.topic(), partition.partition(), -1, (long) parts[0],
             TimestampType.CREATE_TIME, -1, -1, (byte[]) parts[1], (byte[]) parts[2],
@@ -124,8 +167,11 @@ public final class ClientEvents {
     @Around(CLIENTS + "producer.internals.ProducerBatch.completeFutureAndFireCallbacks")
     @SuppressWarnings("unchecked")
     public static Object onSent(Invocation call) throws Throwable {
+        var errors = (Function<Integer, RuntimeException>) call.arguments()[2];
+        if (errors != null && Instance.current() instanceof Instance instance) {
+            instance.secondFaults.onFailure(Situation.FAILED_SEND);
+        }
         if (OPEN.remove(call.receiver()) instanceof List<Integer> sends) {
-            var errors = (Function<Integer, RuntimeException>) call.arguments()[2];
             Run.current().tell(new Event.Response(sends), "its send to " + valueOf(call.receiver(), "topicPartition")
                 + (errors == null ? " is acknowledged" : " fails with " + Instance.inWords(errors.apply(0))));
             Run.current().aimedFaults.reach(AimedFaults.Moment.ACKNOWLEDGEMENT);
@@ -135,26 +181,33 @@ public final class ClientEvents {
 
     @Around(CLIENTS + "InFlightRequests.add")
     public static Object onRequest(Invocation call) throws Throwable {
+        if (!(Instance.current() instanceof Instance instance)) {
+            return call.proceed();
+        }
         Object sent = call.arguments()[0];
+        var request = (AbstractRequest) valueOf(sent, "request");
         Map<TopicPartition, Long> offsets = new TreeMap<>(Comparator.comparing(TopicPartition::toString));
-        switch (Instance.current() == null ? null : valueOf(sent, "request")) {
+        switch (request) {
             case FetchRequest fetch -> fetch.data().topics().forEach(topic -> topic.partitions()
                 .forEach(it -> Run.current().fetched.add(new TopicPartition(topic.topic(), it.partition()))));
             case OffsetCommitRequest commit -> {
                 offsets.putAll(commit.offsets());
-                onCommit(sent, new Event.Commit(commit.data().groupId(), offsets), "");
+                onOffsets(sent, new Event.Commit(commit.data().groupId(), offsets), "");
             }
             case TxnOffsetCommitRequest commit -> {
                 commit.offsets().forEach((partition, it) -> offsets.put(partition, (long) valueOf(it, "offset")));
-                onCommit(sent, new Event.Commit(commit.data().groupId(), offsets), " in its transaction");
+                onOffsets(sent, new Event.Commit(commit.data().groupId(), offsets), " in its transaction");
             }
             case EndTxnRequest end -> {
-                open(sent, new Event.TransactionEnd(),
-                    (end.data().committed() ? "commits" : "aborts") + " its transaction");
-                Run.current().aimedFaults.reach(AimedFaults.Moment.COMMIT);
+                String sentence = (end.data().committed() ? "commits" : "aborts") + " its transaction";
+                onCommit(sent, new Event.TransactionEnd(), sentence);
             }
-            case null, default -> { }
+            case JoinGroupRequest _ -> instance.secondFaults.onJoin();
+            case AbstractRequest _ when ShareEvents.canAcknowledge(request) -> ShareEvents.onRequest(sent, request);
+            default -> { }
         }
+        instance.requestFaults.onRequest(request, valueOf(sent, "send"));
+        instance.secondFaults.stopIfChosen();
         return call.proceed();
     }
 
@@ -163,12 +216,29 @@ public final class ClientEvents {
     public static Object onResponse(Invocation call) throws Throwable {
         if (OPEN.remove(call.receiver()) instanceof List<Integer> commits) {
             Optional<String> failure = !(call.arguments()[0] instanceof AbstractResponse response)
-                ? Optional.of("gets no response") : response.errorCounts().keySet().stream()
+                ? Optional.of("gets no response") : ShareEvents.errorsOfCommit(response)
                     .filter(error -> error != Errors.NONE).sorted().findFirst()
                     .map(error -> "is refused with " + error);
-            failure.ifPresent(words -> Run.current().tell(new Event.Response(commits), "its commit " + words));
+            if (failure.isPresent()) {
+                Run.current().tell(new Event.Response(commits), "its commit " + failure.get());
+                Instance.current().secondFaults.onFailure(Situation.FAILED_COMMIT);
+            }
         }
         return call.proceed();
+    }
+
+    /** A consumer refuses each commit during a rebalance by itself. A story needs only the first after a failure. */
+    @Around(CLIENTS + "consumer.internals.ConsumerCoordinator.sendOffsetCommitRequest")
+    public static Object onCommitAttempt(Invocation call) throws Throwable {
+        var result = (RequestFuture<?>) call.proceed();
+        if (Instance.current() instanceof Instance instance && result.failed()) {
+            if (instance.secondFaults.isHandlingOtherThan(Situation.FAILED_COMMIT)) {
+                Run.current().tell(new Event.Trouble(),
+                    "its next commit fails with " + result.exception().getClass().getSimpleName());
+            }
+            instance.secondFaults.onFailure(Situation.FAILED_COMMIT);
+        }
+        return result;
     }
 
     @Around(value = "org.apache.kafka.streams.KafkaStreams.handleStreamsUncaughtException", isOptional = true)
@@ -178,10 +248,15 @@ public final class ClientEvents {
         return call.proceed();
     }
 
-    private static void onCommit(Object request, Event.Commit commit, String how) {
+    private static void onOffsets(Object request, Event.Commit commit, String how) {
         String words = commit.offsets().entrySet().stream().map(it -> it.getValue() + " of " + it.getKey())
             .collect(Collectors.joining(", "));
-        open(request, commit, "commits offset " + words + how);
+        onCommit(request, commit, "commits offset " + words + how);
+    }
+
+    static void onCommit(Object request, Event.Fact commit, String sentence) {
+        open(request, commit, sentence);
+        Situations.allow(Situation.FAILED_COMMIT);
         Run.current().aimedFaults.reach(AimedFaults.Moment.COMMIT);
     }
 

@@ -65,10 +65,13 @@ final class Driver {
             }
         }
         run.phase = Run.Phase.FAULTS;
+        run.bursts.invite();
     }
 
     void writeInput(Call call) {
-        writeInput();
+        for (int left = run.bursts.recordsOfNextTick(); left > 0; left--) {
+            writeInput();
+        }
     }
 
     /** Writes the next record of each input. */
@@ -92,6 +95,7 @@ final class Driver {
         run.phase = Run.Phase.CHECKING;
         DependencyProcess.awaitAll(bed);
         try (Progress progress = new Progress(this)) {
+            ShareGroups.lengthenLocks(progress.admin);
             new FinalCheck(this, progress).run();
         }
     }

@@ -22,6 +22,9 @@ record Event(int number, Instance process, long millis, Fact fact) {
 
     record Commit(String group, Map<TopicPartition, Long> offsets) implements Fact { }
 
+    /** A member of a share group accepts, releases or rejects the records with these offsets. */
+    record Acknowledgement(String group, TopicPartition partition, long first, long last) implements Fact { }
+
     record Send(ConsumerRecord<byte[], byte[]> record) implements Fact { }
 
     record Write(String database, List<Database.Row> rows) implements Fact { }

@@ -21,6 +21,11 @@ final class Instance extends ProgramProcess {
     int openPolls;
     long polledAt;
     final PollLoops pollLoops = new PollLoops(Sim.process());
+    final SlowProcessing slowProcessing = new SlowProcessing();
+    final RequestFaults requestFaults = new RequestFaults();
+    final SecondFaults secondFaults = new SecondFaults(this);
+    /** The largest {@code max.poll.records} of its consumers. */
+    int pollRecordsMax;
 
     Instance(Node node, Testbed bed, Application application) throws IOException {
         super(node, bed, application);

@@ -2,9 +2,12 @@ package kraftbed.application;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
@@ -22,10 +25,10 @@ final class Progress implements AutoCloseable {
     private static final Duration POLL = Duration.ofMillis(100);
     private static final int POLLS_MAX = 10;
 
+    final Admin admin;
     private final Testbed bed;
     private final Run run = Run.current();
     private final long began = System.currentTimeMillis();
-    private final Admin admin;
     private final KafkaConsumer<byte[], byte[]> reader;
     private final List<TopicPartition> partitions;
     /** The offset of the last committed record of each partition that has one. */
@@ -51,7 +54,8 @@ final class Progress implements AutoCloseable {
             lag = lag == null ? unpolledRecord(last.getKey(), last.getValue()) : lag;
         }
         for (String group : new TreeSet<>(run.instances.values().stream().flatMap(it -> it.groups.stream()).toList())) {
-            lag = lag == null ? uncommittedRecord(group) : lag;
+            lag = lag != null ? lag
+                : run.shareGroups.contains(group) ? unacknowledgedRecord(group) : uncommittedRecord(group);
         }
         return lag == null ? idleInstance() : lag;
     }
@@ -108,6 +112,30 @@ final class Progress implements AutoCloseable {
             if (next <= lastOffsets.get(partition)
                 && committed.keySet().stream().anyMatch(it -> it.topic().equals(partition.topic()))) {
                 return behind(partition, "the group " + group + " stays at offset " + next + " of " + partition);
+            }
+        }
+        return null;
+    }
+
+    /** A release counts too, because Kafka drops a record after its last delivery. The promises notice that loss. */
+    private Failure unacknowledgedRecord(String group) {
+        Map<TopicPartition, BitSet> done = new HashMap<>();
+        partitions.forEach(partition -> done.put(partition, new BitSet()));
+        for (Event event : run.events) {
+            if (event.fact() instanceof Event.Acknowledgement it && it.group().equals(group)
+                && done.get(it.partition()) instanceof BitSet offsets) {
+                offsets.set((int) it.first(), (int) it.last() + 1);
+            }
+        }
+        for (TopicPartition partition : lastOffsets.keySet()) {
+            boolean isRead = run.sharedTopics.getOrDefault(group, Set.of()).contains(partition.topic());
+            for (ConsumerRecord<?, ?> record : bed.topics.get(partition.topic()).records) {
+                long offset = record.offset();
+                if (isRead && record.partition() == partition.partition() && !done.get(partition).get((int) offset)) {
+                    return new Failure(FinalCheck.CATCHES_UP,
+                        "the share group " + group + " never acknowledges offset " + offset + " of " + partition,
+                        new RecordStory(run.events, partition, offset, _ -> false).ofLoss());
+                }
             }
         }
         return null;

@@ -25,8 +25,11 @@ final class RecordStory {
         all = List.copyOf(events);
         this.partition = partition;
         this.offset = offset;
-        reads = all.stream().filter(it -> it.fact() instanceof Event.Read read && read.partition().equals(partition)
-            && read.first() <= offset && offset <= read.last()).limit(REPEATS_MAX).toList();
+        List<Event> every = all.stream().filter(it -> it.fact() instanceof Event.Read read
+            && read.partition().equals(partition) && read.first() <= offset && offset <= read.last()).toList();
+        // After many retries, the last read explains a loss.
+        reads = every.size() <= REPEATS_MAX ? every
+            : Stream.concat(every.stream().limit(REPEATS_MAX - 1), Stream.of(every.getLast())).toList();
         picked.addAll(reads);
         for (Event read : reads) {
             pickNext(read, it -> it.process() == read.process() && isCommitted(it));
@@ -37,8 +40,10 @@ final class RecordStory {
             pickNext(result, it -> it.process() == result.process() && it.fact() instanceof Event.TransactionEnd);
         }
         for (Event request : List.copyOf(picked)) {
-            pickNext(request, it -> it.fact() instanceof Event.Response(var to) && to.contains(request.number()));
+            pickNext(request, it -> isResponse(it, request));
         }
+        // Only a failed commit has a response.
+        pickNext(all.getFirst(), it -> isCommitted(it) && all.stream().noneMatch(later -> isResponse(later, it)));
     }
 
     /** If no process has read the record and lived on, this also tells where the partition's next reader begins. */
@@ -75,7 +80,16 @@ final class RecordStory {
     }
 
     private boolean isCommitted(Event event) {
-        return event.fact() instanceof Event.Commit commit && commit.offsets().getOrDefault(partition, 0L) > offset;
+        return switch (event.fact()) {
+            case Event.Commit commit -> commit.offsets().getOrDefault(partition, 0L) > offset;
+            case Event.Acknowledgement it ->
+                it.partition().equals(partition) && it.first() <= offset && offset <= it.last();
+            default -> false;
+        };
+    }
+
+    private static boolean isResponse(Event event, Event request) {
+        return event.fact() instanceof Event.Response(var requests) && requests.contains(request.number());
     }
 
     private void pickNext(Event from, Predicate<Event> isWanted) {

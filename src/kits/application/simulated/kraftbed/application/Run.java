@@ -19,6 +19,8 @@ import org.apache.kafka.common.TopicPartition;
 /** The memory that the instances and the driver of one run share. No thread switches inside the adapter's code. */
 final class Run {
     final List<Event> events = new ArrayList<>();
+    final Map<Fault, Fault.Use> faults = new TreeMap<>();
+    final Bursts bursts = new Bursts();
     final AimedFaults aimedFaults = new AimedFaults();
     final CallFaults callFaults = new CallFaults();
     /** The present or the last process of each node. */
@@ -29,6 +31,9 @@ final class Run {
     /** The addresses outside the simulation that a process has tried. */
     final Set<String> unreachable = new TreeSet<>();
     final Map<String, SimulatedDatabase.Content> databases = new HashMap<>();
+    /** The share groups that are configured, and the topics that each has fetched. */
+    final Set<String> shareGroups = new TreeSet<>();
+    final Map<String, Set<String>> sharedTopics = new HashMap<>();
     /** The partitions that any instance has fetched. */
     final Set<TopicPartition> fetched = new HashSet<>();
     /** Sentences for a failure, about causes outside the application that this run has met. */
@@ -61,6 +66,7 @@ final class Run {
             case Event.Read read -> Stream.of(Subject.partition(read.partition()));
             case Event.Commit(var group, var offsets) ->
                 Stream.concat(offsets.keySet().stream().map(Subject::partition), Stream.of(Subject.group(group)));
+            case Event.Acknowledgement it -> Stream.of(Subject.partition(it.partition()), Subject.group(it.group()));
             case Event.Assignment(var partitions) -> partitions.stream().map(Subject::partition);
             case Event.Send(var record) -> ClientEvents.subjectsOf(record);
             case Event.Write write -> write.rows().stream().map(row -> Subject.key(row.key()));

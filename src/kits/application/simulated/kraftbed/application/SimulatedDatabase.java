@@ -12,9 +12,6 @@ import java.util.stream.Stream;
 /** One process's connection to a {@link Database}. */
 final class SimulatedDatabase extends Database {
     private static final int LATENCY_MS_MAX = 5;
-    private static final int SLOW_MS_MAX = 2000;
-    private static final int SLOW_ONE_IN = 200;
-    private static final int FAILS_ONE_IN = 200;
 
     /** The rows, and all their changes in order. */
     record Content(Map<String, String> rows, List<Row> changes) { }
@@ -25,7 +22,12 @@ final class SimulatedDatabase extends Database {
 
     @Override
     public <T> T transaction(Function<Map<String, String>, T> code) {
-        travel("loses its request to " + name);
+        CallFaults.Fate fate = Run.current().callFaults.draw(Instance.current());
+        if (fate.delayMs() > 0) {
+            Run.current().tell(new Event.Trouble(), "its call to " + name + " takes " + fate.delayMs() + " ms");
+            Instance.sleep(fate.delayMs());
+        }
+        travel(fate, CallFaults.Loss.REQUEST, "loses its request to " + name);
         Content content = content();
         while (true) {
             int version = content.changes.size();
@@ -33,7 +35,7 @@ final class SimulatedDatabase extends Database {
             T result = code.apply(copy);
             if (version == content.changes.size()) {
                 commit(content, copy);
-                travel("loses the response of " + name);
+                travel(fate, CallFaults.Loss.RESPONSE, "loses the response of " + name);
                 return result;
             }
         }
@@ -58,11 +60,9 @@ final class SimulatedDatabase extends Database {
     }
 
     /** The way of a request or a response. */
-    private void travel(String loss) {
-        boolean hasFaults = Run.current().phase == Run.Phase.FAULTS;
-        boolean isSlow = hasFaults && AimedFaults.draw(SLOW_ONE_IN) == 0;
-        Instance.sleep(1 + AimedFaults.draw(isSlow ? SLOW_MS_MAX : LATENCY_MS_MAX));
-        if (hasFaults && AimedFaults.draw(FAILS_ONE_IN) == 0) {
+    private void travel(CallFaults.Fate fate, CallFaults.Loss way, String loss) {
+        Instance.sleep(1 + AimedFaults.draw(LATENCY_MS_MAX));
+        if (fate.loss() == way) {
             Run.current().tell(new Event.Trouble(), loss + ", so the call throws Unavailable");
             throw new Unavailable(name);
         }

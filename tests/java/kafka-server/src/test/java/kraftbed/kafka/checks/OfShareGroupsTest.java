@@ -21,7 +21,7 @@ import kraftbed.kafka.causes.Incident;
 import kraftbed.kafka.causes.Leaders;
 import kraftbed.kafka.causes.Names;
 import kraftbed.kafka.causes.Scope;
-import kraftbed.kafka.findings.OfShareConsumers;
+import kraftbed.kafka.common.findings.OfShareConsumers;
 import kraftbed.kafka.findings.OfShareOffsets;
 import kraftbed.kafka.findings.OfSharePreviews;
 import org.apache.kafka.clients.ClientResponse;

@@ -1,4 +1,4 @@
-package kraftbed.kafka.findings;
+package kraftbed.kafka.common.findings;
 
 import static kraftbed.kafka.common.findings.Finding.COMMIT_LOSES_RENEWAL;
 import static kraftbed.kafka.common.findings.Finding.DELETED_TOPIC_FAILS_SHARE_FETCH;
