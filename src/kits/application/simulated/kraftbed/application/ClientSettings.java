@@ -13,14 +13,15 @@ import kraftbed.kit.Invocation;
 public final class ClientSettings {
     /** By default, a call or a send fails after this time. */
     static final long GIVES_UP_MS = 6000;
+    static final long TRANSACTION_MS = 10_000;
     /** Faults must outlast these times, whatever the application has chosen. */
     private static final Map<String, Long> LIMITS =
         Map.of("session.timeout.ms", 4000L, "heartbeat.interval.ms", 1000L, "request.timeout.ms", 3000L);
     /** These times count only where the application keeps Kafka's default. */
     private static final Map<String, Long> DEFAULTS = Map.of("auto.commit.interval.ms", 1000L, "commit.interval.ms",
         2000L, "default.api.timeout.ms", GIVES_UP_MS, "delivery.timeout.ms", GIVES_UP_MS, "max.block.ms", GIVES_UP_MS,
-        "transaction.timeout.ms", 10_000L, "metadata.max.age.ms", 20_000L, "socket.connection.setup.timeout.ms", 2000L,
-        "socket.connection.setup.timeout.max.ms", 4000L);
+        "transaction.timeout.ms", TRANSACTION_MS, "metadata.max.age.ms", 20_000L,
+        "socket.connection.setup.timeout.ms", 2000L, "socket.connection.setup.timeout.max.ms", 4000L);
 
     private ClientSettings() { }
 

@@ -10,6 +10,7 @@ import java.util.Set;
 import kraftbed.kit.Around;
 import kraftbed.kit.Invocation;
 import org.apache.kafka.common.requests.AbstractRequest;
+import org.apache.kafka.common.requests.ProduceRequest;
 
 /**
  * Breaks the connections that carry the commits or the sends of one instance, once or until the client gives up. The
@@ -19,6 +20,8 @@ import org.apache.kafka.common.requests.AbstractRequest;
 public final class RequestFaults {
     private static final String CHANNEL = "org.apache.kafka.common.network.KafkaChannel.";
     private static final long OUTAGE_MS = ClientSettings.GIVES_UP_MS + 500;
+    /** A send in a transaction may retry until the coordinator has aborted that transaction. */
+    private static final long IN_TRANSACTION_MS = ClientSettings.TRANSACTION_MS + 1500;
     /** The unsent requests of this process whose connection is to break, and the channels that break at a read. */
     private static final Set<Object> DOOMED = Collections.newSetFromMap(new IdentityHashMap<>());
 
@@ -47,12 +50,14 @@ public final class RequestFaults {
             kind.spend();
             // A share consumer does not retry, and each broken connection uses up a delivery of its records.
             boolean isOnce = oneIn(3) || type.equals("ShareAcknowledge");
+            long millis = request instanceof ProduceRequest produce && produce.transactionalId() != null
+                ? IN_TRANSACTION_MS : OUTAGE_MS;
             outage = kind;
-            outageEndsAt = isOnce ? now : now + OUTAGE_MS;
+            outageEndsAt = isOnce ? now : now + millis;
             losesResponses = oneIn(3);
             Run.current().tell(new Event.Trouble(), "its connection breaks " + (losesResponses ? "after " : "before ")
                 + (isOnce ? "a " : "each ") + (kind == Fault.SEND_FAULTS ? "send" : "commit")
-                + (isOnce ? "" : ", for " + OUTAGE_MS + " ms"));
+                + (isOnce ? "" : ", for " + millis + " ms"));
         }
         hitsNextRequest = false;
         if (kind == outage && now <= outageEndsAt) {
