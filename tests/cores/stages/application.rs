@@ -1,5 +1,6 @@
 //! `mvn test` of Kafka applications: correct ones pass and replay, and each usual mistake fails with its story.
 
+mod libraries;
 mod services;
 mod speed;
 

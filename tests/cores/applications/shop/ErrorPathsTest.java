@@ -8,7 +8,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 
-/** Applications that live on after a failure. Only the first test must pass. */
+/** Applications that live on after a failure. Only the first two tests must pass. */
 class ErrorPathsTest {
     /** Many of its polls are further apart than the interval that holds during a stall. */
     @KraftbedTest(brokers = 1)
@@ -24,6 +24,15 @@ class ErrorPathsTest {
             commitIfPossible(loop);
         }));
         bed.exactlyOnce(Loop.input(bed), rows);
+    }
+
+    @KraftbedTest(brokers = 1)
+    void neverGivesUpASend(Testbed bed) {
+        bed.application("Copier", () -> Loop.run(Map.of("delivery.timeout.ms", Integer.MAX_VALUE), (loop, records) -> {
+            loop.sendAndWait(records);
+            commitIfPossible(loop);
+        }));
+        bed.atLeastOnce(Loop.input(bed), bed.topic("out", 3));
     }
 
     @KraftbedTest(brokers = 1)
