@@ -27,7 +27,7 @@ fn each_mistake_fails_with_its_story() {
         ("commitsBeforeItProcesses", ["has no result", "commits offset"]),
         ("commitsAutomaticallyWhileWorkersProcess", ["has no result", "commits offset"]),
         ("processesOneKeyInParallel", ["in the order of its key", "calls send with"]),
-        ("commitsOffsetsOutsideItsTransaction", ["reaches out only once", "with records for out, and NO offsets"]),
+        ("commitsOffsetsOutsideItsTransaction", ["reaches out only once", "commits its transaction, with NO offsets"]),
         ("insertsRowsWithNewIds", ["reaches payments only once", "after a rebalance"]),
         ("livesOnWithoutItsConsumerThread", ["\"main\" has ended", "its thread \"main\" dies of"]),
         ("awaitsATaskOfItsOwnFullPool", ["in FutureTask.get for \"worker\"", "\"worker\" waits since"]),

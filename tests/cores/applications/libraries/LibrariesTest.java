@@ -52,7 +52,7 @@ class LibrariesTest {
             var kafka = new KafkaComponent();
             kafka.setKafkaManualCommitFactory(new DefaultKafkaManualCommitFactory());
             KafkaConfiguration settings = kafka.getConfiguration();
-            settings.setBrokers("kafka:9092");
+            settings.setBrokers(bed.bootstrapServers());
             settings.setGroupId("books");
             settings.setAutoOffsetReset("earliest");
             settings.setAutoCommitEnable(false);

@@ -5,6 +5,7 @@ import static kraftbed.kafka.common.release.Internals.valueOf;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -44,6 +45,8 @@ public final class ClientEvents {
     private static final int ID_CHARS_MAX = 100;
     /** The numbers of the events that each open batch or request of this process stands for. */
     private static final Map<Object, List<Integer>> OPEN = new IdentityHashMap<>();
+    /** The transactional ids of this process whose last transaction has offsets. */
+    private static final Set<Object> WITH_OFFSETS = new HashSet<>();
 
     private ClientEvents() { }
 
@@ -179,6 +182,12 @@ public final class ClientEvents {
         return call.proceed();
     }
 
+    @Around(CLIENTS + "producer.internals.TransactionManager.beginTransaction")
+    public static Object onTransaction(Invocation call) throws Throwable {
+        WITH_OFFSETS.remove(valueOf(call.receiver(), "transactionalId"));
+        return call.proceed();
+    }
+
     @Around(CLIENTS + "InFlightRequests.add")
     public static Object onRequest(Invocation call) throws Throwable {
         if (!(Instance.current() instanceof Instance instance)) {
@@ -195,11 +204,13 @@ public final class ClientEvents {
                 onOffsets(sent, new Event.Commit(commit.data().groupId(), offsets), "");
             }
             case TxnOffsetCommitRequest commit -> {
+                WITH_OFFSETS.add(commit.data().transactionalId());
                 commit.offsets().forEach((partition, it) -> offsets.put(partition, (long) valueOf(it, "offset")));
                 onOffsets(sent, new Event.Commit(commit.data().groupId(), offsets), " in its transaction");
             }
             case EndTxnRequest end -> {
-                String sentence = (end.data().committed() ? "commits" : "aborts") + " its transaction";
+                String sentence = !end.data().committed() ? "aborts its transaction" : "commits its transaction"
+                    + (WITH_OFFSETS.contains(end.data().transactionalId()) ? "" : ", with NO offsets");
                 onCommit(sent, new Event.TransactionEnd(), sentence);
             }
             case JoinGroupRequest _ -> instance.secondFaults.onJoin();
