@@ -31,7 +31,7 @@ fn each_mistake_fails_with_its_story() {
         ("insertsRowsWithNewIds", ["reaches payments only once", "after a rebalance"]),
         ("livesOnWithoutItsConsumerThread", ["\"main\" has ended", "its thread \"main\" dies of"]),
         ("awaitsATaskOfItsOwnFullPool", ["in FutureTask.get for \"worker\"", "\"worker\" waits since"]),
-        ("countsInStreamsWithoutTransactions", ["but was: <{customer", "after a rebalance"]),
+        ("countsInStreamsWithoutTransactions", ["but was: <{customer", "reads offset"]),
     ] {
         fails_with(&project, &format!("MistakesTest#{test}"), &[ONE_JVM], &words);
     }

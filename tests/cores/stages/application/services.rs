@@ -30,6 +30,7 @@ fn dependencies_have_addresses_and_faults_and_keep_their_disks() {
         "has refused this statement: create table notes",
         // The recorded replay of that run has messages of another protocol than Kafka's.
         "lines ==> expected",
+        "(at ServicesTest.java:",
     ];
     let told = fails_with(&project, "ServicesTest,!ServicesTest#passes*", &[ONE_JVM], &words);
     assert!(told.contains("Tests run: 4, Failures: 4, Errors: 0"));
@@ -42,8 +43,14 @@ fn an_executable_jar_runs_with_its_pool_jpa_flyway_and_the_settings_for_postgres
     let version = kit.trim().rsplit(':').next().expect("a version");
     shell(&project, &format!("cp -R '{ROOT}/tests/cores/applications/boot/.' ."));
     shell(&project, &format!("sed -i s/KIT_VERSION/{version}/ pom.xml && mvn -B -q package -DskipTests"));
-    let words = ["booksEachRecordOnce passes 5 runs", "has no result", "Tests run: 2, Failures: 1, Errors: 0"];
-    fails_with(&project, "LedgerTest", &[REPEATS_RUNS, "-Dkraftbed.seeds=5"], &words);
+    let words = [
+        "booksEachRecordOnce passes 5 runs",
+        "has no result",
+        "exhausted for in-",
+        "Tests run: 2, Failures: 1, Errors: 0",
+    ];
+    let told = fails_with(&project, "LedgerTest", &[REPEATS_RUNS, "-Dkraftbed.seeds=5"], &words);
+    assert!(!told.contains("u001b"), "the log has no colours");
 }
 
 const REPEATS_RUNS: &str = "-Dkraftbed.options=--jobs 1 --check-determinism 0.3";

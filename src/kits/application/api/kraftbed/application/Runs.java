@@ -1,6 +1,8 @@
 package kraftbed.application;
 
 import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -13,6 +15,8 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 final class Runs {
     private static final boolean IS_MAVEN = Files.exists(Path.of("pom.xml"));
     private static final Path BUILD = Path.of(IS_MAVEN ? "target" : "build", "kraftbed-application");
+    /** The printed commands and paths are meant for the root of the project. */
+    private static final Path MODULE = moduleOf(Path.of("").toAbsolutePath());
     /** A replay leaves out these options, so that they can stay in a POM or in the command. */
     private static final String ONLY_FOR_SWEEPS = "(?<!\\S)(-j|--(jobs|seed-base|partition|check-determinism|time-limit"
         + "|complete|baseline|coverage|keep|shrink|output-format))([ =]*[^-\\s]\\S*)?";
@@ -53,6 +57,21 @@ final class Runs {
             sweep(file.toPath());
         }
         sweep(scenario, "--seeds", parameter("seeds").orElse(Integer.toString(test.seeds())));
+    }
+
+    /** The path of this folder in a Maven project with modules; empty for the project's root. */
+    static Path moduleOf(Path folder) {
+        Path root = folder;
+        for (Path parent = folder.getParent(); parent != null; parent = parent.getParent()) {
+            try {
+                String pom = Files.readString(parent.resolve("pom.xml"), StandardCharsets.ISO_8859_1);
+                root = pom.contains("<module>" + parent.relativize(root) + "</module>") ? parent : root;
+            } catch (IOException e) {
+                // Most folders have no POM.
+                continue;
+            }
+        }
+        return root.relativize(folder);
     }
 
     private Path script() {
@@ -142,13 +161,16 @@ final class Runs {
     }
 
     private static String logOf(Report.Problem run) {
-        return "log: " + run.folder().resolve("core.log") + "\nall about a subject: kraftbed report " + run.folder()
+        Path folder = MODULE.resolve(run.folder());
+        return "log: " + folder.resolve("core.log") + "\nall about a subject: kraftbed report " + folder
             + " --subject NAME\n";
     }
 
     private String replayOf(Path scenario) {
         String test = context.getRequiredTestClass().getSimpleName() + "#" + context.getRequiredTestMethod().getName();
-        return "replay: " + (IS_MAVEN ? "mvn test -Dtest='" + test + "'" : "gradle test --tests '" + name + "'")
+        String maven = "mvn test -Dtest='" + test + "'"
+            + (MODULE.equals(Path.of("")) ? "" : " -pl '" + MODULE + "' -am -Dsurefire.failIfNoSpecifiedTests=false");
+        return "replay: " + (IS_MAVEN ? maven : "gradle test --tests '" + name + "'")
             + (scenario.startsWith(BUILD) ? "" : " -Dkraftbed.scenario='" + scenario + "'");
     }
 

@@ -1,9 +1,11 @@
 package kraftbed.application;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kraftbed.kit.Always;
 import org.apache.kafka.common.TopicPartition;
 
@@ -100,7 +102,16 @@ final class FinalCheck {
         } catch (Throwable e) {
             String details = e instanceof AssertionError && e.getMessage() != null ? e.getMessage()
                 : Instance.inWords(e);
-            return new Failure("the test's own checks pass", details, Story.ofInstances());
+            return new Failure("the test's own checks pass", details + placeOf(e), Story.ofOwnCheck());
         }
+    }
+
+    /** The line of the test's lambda that this class has called. */
+    private static String placeOf(Throwable thrown) {
+        List<StackTraceElement> frames = Stream.of(thrown.getStackTrace())
+            .takeWhile(frame -> !frame.getClassName().equals(FinalCheck.class.getName()))
+            .filter(frame -> !frame.getClassName().matches("(java|kraftbed)\\..*")).toList();
+        return frames.isEmpty() ? ""
+            : " (at " + frames.getLast().getFileName() + ":" + frames.getLast().getLineNumber() + ")";
     }
 }

@@ -1,8 +1,11 @@
 package kraftbed.application;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import kraftbed.kit.Subject;
@@ -28,6 +31,27 @@ record Story(List<Event> events, List<Subject> subjects) {
         return latest(Story::isAboutInstance).limit(EVENTS_MAX).toList();
     }
 
+    /** An assertion names no record. Its usual cause is a repeated read, so this adds the first, with both effects. */
+    static List<Event> ofOwnCheck() {
+        List<Event> story = new ArrayList<>(ofInstances());
+        Map<TopicPartition, TreeMap<Long, Event>> readsByFirstOffset = new HashMap<>();
+        for (Event event : Run.current().events) {
+            if (event.fact() instanceof Event.Read read) {
+                var reads = readsByFirstOffset.computeIfAbsent(read.partition(), _ -> new TreeMap<>());
+                var former = reads.floorEntry(read.first());
+                if (former != null && ((Event.Read) former.getValue().fact()).last() >= read.first()
+                    && !effectsOf(former.getValue()).isEmpty()) {
+                    story.addAll(List.of(former.getValue(), event));
+                    story.addAll(effectsOf(former.getValue()));
+                    story.addAll(effectsOf(event));
+                    break;
+                }
+                reads.put(read.first(), event);
+            }
+        }
+        return story;
+    }
+
     /** The last read and commit of a partition, and the last events of each present process. */
     static Story ofPartition(TopicPartition partition) {
         List<Event> story = new ArrayList<>();
@@ -44,6 +68,14 @@ record Story(List<Event> events, List<Subject> subjects) {
 
     static List<Event> ofProcess(Instance process) {
         return latest(event -> event.process() == process).limit(EVENTS_MAX / 2).toList();
+    }
+
+    /** The first sends and writes of the reader after this read. */
+    private static List<Event> effectsOf(Event read) {
+        List<Event> all = Run.current().events;
+        return all.subList(read.number(), all.size()).stream().filter(it -> it.process() == read.process())
+            .filter(it -> it.fact() instanceof Event.Served || it.fact() instanceof Event.Send
+                || it.fact() instanceof Event.Write).limit(2).toList();
     }
 
     private static Stream<Event> latest(Predicate<Event> isWanted) {

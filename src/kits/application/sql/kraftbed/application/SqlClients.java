@@ -79,8 +79,10 @@ public final class SqlClients {
     /** H2 cannot roll back a change of the schema, so a broken migration would stay half done. */
     private static boolean worksOnRows(CommandRemote command) {
         return switch (command.getCommandType()) {
-            case CommandInterface.SELECT, CommandInterface.INSERT, CommandInterface.UPDATE, CommandInterface.DELETE,
-                CommandInterface.MERGE, CommandInterface.COMMIT -> true;
+            // The driver's own queries would use up the faults.
+            case CommandInterface.SELECT -> !((String) valueOf(command, "sql")).contains("INFORMATION_SCHEMA.");
+            case CommandInterface.INSERT, CommandInterface.UPDATE, CommandInterface.DELETE, CommandInterface.MERGE,
+                CommandInterface.COMMIT -> true;
             default -> false;
         };
     }

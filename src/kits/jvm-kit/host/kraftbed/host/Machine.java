@@ -228,8 +228,13 @@ abstract class Machine implements Node, NodeProcess.Owner {
     private void printLine(String line) {
         isInFramesOfKit = Stacks.beginsFramesOfKit(line) || isInFramesOfKit && line.startsWith("\tat ");
         if (!isInFramesOfKit) {
-            answer.begin("log").text("text", line).end();
+            answer.begin("log").text("text", withoutColours(line)).end();
         }
+    }
+
+    /** A story finds log lines by their words and levels. */
+    private static String withoutColours(String line) {
+        return line.indexOf('\033') < 0 ? line : Sim.quietly(() -> line.replaceAll("\\e\\[[\\d;]*m", ""));
     }
 
     final void answerError(long request, int code, String text) {

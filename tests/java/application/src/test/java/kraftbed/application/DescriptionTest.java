@@ -73,6 +73,13 @@ class DescriptionTest {
         assertRefused("shop/Main.class", () -> unpack(first, jar("d.jar", "BOOT-INF/classes/shop/Main.class")));
     }
 
+    @Test
+    void aReplayNamesOnlyAModuleThatAPomLists() throws IOException {
+        Files.writeString(folder.resolve("pom.xml"), "<modules><module>services/shop</module></modules>");
+        assertEquals(Path.of("services/shop"), Runs.moduleOf(folder.resolve("services/shop")));
+        assertEquals(Path.of(""), Runs.moduleOf(folder.resolve("other")));
+    }
+
     private List<Path> unpack(Path... jars) throws IOException {
         return ExecutableJar.unpack(Stream.of(jars).map(ExecutableJar::new).toList(), folder.resolve("unpacked"));
     }
