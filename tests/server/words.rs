@@ -5,7 +5,7 @@ use std::path::Path;
 use std::process::{Command, Stdio};
 
 use crate::quorum::free_ports;
-use crate::{folder, shell};
+use crate::{folder, repository, shell};
 
 /// Runs a quorum of one node in this folder until it leads. Returns the output, and the node's `cluster.id`.
 fn start(directory: &Path, more: &[&str]) -> (String, String) {
@@ -35,6 +35,17 @@ fn a_quorum_names_its_topic_and_keeps_a_cluster_id_of_its_own() {
     let (told, id) = start(&named, &["--override", "cluster.id=mine", "--override", "kraftbed.topic=events"]);
     assert!(told.ends_with("the only topic is events") && id == "mine", "{told}");
     assert_eq!(start(&named, &[]).1, "mine");
+}
+
+/// The leader, the epoch and the ports differ from the README's.
+#[test]
+fn the_readme_shows_what_a_quorum_prints_at_its_start() {
+    let (told, _) = start(&folder::of_this_run().join("readme-quorum"), &[]);
+    let page = repository::read("README.md");
+    let (_, shown) = page.split_once("$ kraftbed quorum start\n…\n").expect("the README starts a quorum");
+    let (shown, _) = shown.split_once("\nbootstrap.servers=").expect("the README shows the addresses");
+    let wording = |text: &str| text.replace(char::is_numeric, "");
+    assert!(wording(&told).ends_with(&wording(shown)), "the README shows\n{shown}\nthe command prints\n{told}");
 }
 
 #[test]

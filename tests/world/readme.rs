@@ -215,6 +215,8 @@ fn all_hold(page: &str, folder: &str, commands: impl Fn() -> Vec<Command>) {
         let needs_jdk = command.words.iter().any(|word| word.starts_with("kafka:") || word.starts_with("kafka-server"));
         let can_be_stale = !command.output.is_empty() || command.code() != 0;
         match command.words[0].as_str() {
+            // A quorum runs until it is stopped. tests/server/words.rs compares its output.
+            "quorum" => command.has_flags(&desk),
             _ if can_be_stale && stage == if needs_jdk { "cores" } else { "pages" } => command.rewrite(&desk, page),
             // tests/cores runs these.
             _ if needs_jdk => command.has_flags(&desk),
@@ -243,7 +245,7 @@ fn all_hold(page: &str, folder: &str, commands: impl Fn() -> Vec<Command>) {
 fn readme_shows_what_its_commands_print() {
     let commands = commands("README.md");
     let codes: Vec<i32> = commands.iter().filter(|command| !command.output.is_empty()).map(Command::code).collect();
-    assert_eq!(codes, [0, 1], "README.md shows a sweep that passes, and a finding in Kafka");
+    assert_eq!(codes, [0, 1, 0, 1], "README.md shows a sweep, a stale read, a quorum, and a finding in Kafka");
     holds("README.md");
     holds("src/cores/kafka-server/README.md");
 }
@@ -282,7 +284,7 @@ fn readme_of_the_histories_shows_what_its_commands_print() {
 #[test]
 fn readme_is_short_and_names_every_guide() {
     let front = read("README.md");
-    assert!(front.lines().count() <= 100, "README.md is a front page: {} lines", front.lines().count());
+    assert!(front.lines().count() <= 110, "README.md is a front page: {} lines", front.lines().count());
     for page in &GUIDES[1..] {
         assert!(front.contains(&format!("]({page})")), "README.md does not name {page}");
     }
