@@ -18,6 +18,7 @@ import java.lang.classfile.constantpool.ConstantPoolBuilder;
 import java.lang.classfile.instruction.FieldInstruction;
 import java.lang.classfile.instruction.InvokeDynamicInstruction;
 import java.lang.classfile.instruction.InvokeInstruction;
+import java.lang.classfile.instruction.ReturnInstruction;
 import java.lang.constant.ClassDesc;
 import java.lang.constant.MethodTypeDesc;
 import java.lang.reflect.AccessFlag;
@@ -46,6 +47,7 @@ final class ClassRewrite {
     /** Null if all processes share the statics. */
     private final OwnStatics statics;
     private final boolean hasPlainPoints;
+    private final boolean usesOwnHash;
     private boolean isListed;
     private int points;
 
@@ -72,6 +74,7 @@ final class ClassRewrite {
         name = Bytecode.nameOf(type);
         isListed = options.isListed(name);
         hasPlainPoints = isListed && options.tests != null && options.tests.isOwn(name);
+        usesOwnHash = isListed && options.tests != null && TestCode.usesOwnHash(type);
         uses = new StaticUses(classes, type);
         statics = classes.hasOwnStatics(name) ? new OwnStatics(classes, type) : null;
     }
@@ -117,6 +120,7 @@ final class ClassRewrite {
         return method.code().orElse(null) instanceof CodeModel code && (statics != null && statics.changes(method)
             || Bytecode.has(method, ClassFile.ACC_SYNCHRONIZED) || !code.exceptionHandlers().isEmpty()
             || runsOnce(method) || ThreadEntry.isPossible(method) || KitClasses.mayBeAskedOf(method)
+            || assignsHash(method)
             // The code for an Around needs the newer version of the class file, too.
             || method.methodName().stringValue().endsWith(Bytecode.ADDED)
             || Bytecode.hasInstruction(method,
@@ -125,8 +129,11 @@ final class ClassRewrite {
 
     /** The constants of a shared class must not get the identity hashes of the first run. */
     private boolean runsOnce(MethodModel method) {
-        return options.tests != null && Bytecode.isInitializer(method)
-            && (options.tests.isShared(name) || hasPlainPoints && statics == null);
+        return options.tests != null && Bytecode.isInitializer(method) && statics == null;
+    }
+
+    private boolean assignsHash(MethodModel method) {
+        return usesOwnHash && method.methodName().equalsString("<init>");
     }
 
     private void addMethod(ClassBuilder copy, MethodModel method) {
@@ -150,6 +157,9 @@ final class ClassRewrite {
     private void instruction(MethodModel method, CodeBuilder code, CodeElement element) {
         if (isPoint(element)) {
             addPoint(code);
+        }
+        if (element instanceof ReturnInstruction && assignsHash(method)) {
+            TestCode.assignHash(code);
         }
         Consumer<CodeBuilder> own = Objects.requireNonNullElse(replacement(method, element), it -> it.with(element));
         if (hasTestCode(method, element)) {

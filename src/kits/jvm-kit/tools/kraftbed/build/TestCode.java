@@ -10,10 +10,17 @@ import java.lang.classfile.ClassBuilder;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.CodeBuilder;
+import java.lang.classfile.CodeElement;
+import java.lang.classfile.CodeModel;
+import java.lang.classfile.Instruction;
 import java.lang.classfile.MethodModel;
+import java.lang.classfile.Opcode;
+import java.lang.classfile.constantpool.NameAndTypeEntry;
+import java.lang.classfile.constantpool.PoolEntry;
 import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.constant.ClassDesc;
 import java.lang.constant.MethodTypeDesc;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -49,6 +56,33 @@ final class TestCode {
         } else if (readsHash(caller, call)) {
             code.invokestatic(HASHES, "afterRead", MethodTypeDesc.of(CD_int, CD_Object, CD_int));
         }
+    }
+
+    /** Whether a method uses the hash of {@code this}. Hibernate 6 tells the parameters of a query apart that way. */
+    static boolean usesOwnHash(ClassModel type) {
+        for (PoolEntry entry : type.constantPool()) {
+            if (entry instanceof NameAndTypeEntry called
+                && (called.name().equalsString("hashCode") || called.name().equalsString("identityHashCode"))) {
+                return type.methods().stream().anyMatch(TestCode::usesOwnHash);
+            }
+        }
+        return false;
+    }
+
+    private static boolean usesOwnHash(MethodModel method) {
+        boolean isThisOnTop = false;
+        for (CodeElement element : method.code().map(CodeModel::elementList).orElse(List.of())) {
+            if (isThisOnTop && element instanceof InvokeInstruction call && readsHash(method, call)) {
+                return !Bytecode.has(method, ClassFile.ACC_STATIC);
+            }
+            isThisOnTop = element instanceof Instruction it ? it.opcode() == Opcode.ALOAD_0 : isThisOnTop;
+        }
+        return false;
+    }
+
+    /** The code for the end of a constructor of a class that {@link #usesOwnHash}. */
+    static void assignHash(CodeBuilder code) {
+        code.aload(0).invokestatic(HASHES, "assignDistinct", Bytecode.TAKES_OBJECT);
     }
 
     /** Adds the methods from which the runtime's {@code OriginalMembers} learns what the build has changed. */

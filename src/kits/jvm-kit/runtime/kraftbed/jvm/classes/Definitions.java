@@ -2,6 +2,7 @@ package kraftbed.jvm.classes;
 
 import java.lang.invoke.MethodHandles;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.security.ProtectionDomain;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -30,7 +31,13 @@ public final class Definitions {
     private static Map<Source, Class<?>> inSharedLoaders;
     private static Set<Class<?>> ofNodes;
 
-    private record Source(ClassLoader loader, ByteBuffer bytes) { }
+    private record Source(ClassLoader loader, String bytes) {
+        /** Byte Buddy gives each class a random part in the names of its synthetic members. */
+        Source(ClassLoader loader, byte[] bytes) {
+            this(loader, Sim.quietly(() -> new String(bytes, StandardCharsets.ISO_8859_1)
+                .replaceAll("(cachedValue\\$|\\$accessor\\$)\\p{Alnum}{8}", "$1")));
+        }
+    }
 
     private interface Definer<T> {
         T define(byte[] bytes) throws IllegalAccessException;
@@ -110,7 +117,7 @@ public final class Definitions {
             || OwnClass.CREATOR_OF_LOADER.get(loader) != null) {
             return definer.define(rewriteOf(original));
         }
-        Source source = new Source(loader, ByteBuffer.wrap(original));
+        Source source = new Source(loader, original);
         Class<?> type = inSharedLoaders.get(source);
         try {
             type = type == null ? definer.define(rewriteOf(original)) : type;

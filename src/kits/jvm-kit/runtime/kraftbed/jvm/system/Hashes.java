@@ -7,6 +7,7 @@ import kraftbed.jvm.jdk.Hook;
 import kraftbed.jvm.jdk.Memory;
 import kraftbed.jvm.threads.Limit;
 import kraftbed.jvm.threads.LoneProcess;
+import kraftbed.jvm.threads.Sim;
 
 /**
  * The JVM gives all objects the identity hash 1, so that hashes replay. Classes and enums hash their names, which keeps
@@ -23,11 +24,18 @@ public final class Hashes {
     /** The build puts this call behind a constructor. A later moment could not tell whether runs share the object. */
     @DontInline
     public static void assign(Object created) {
-        if (LoneProcess.current() instanceof LoneProcess lone && !lone.isMuted()) {
-            long header = Memory.UNSAFE.getLongVolatile(created, 0);
-            if ((header & (HASH | LOCK)) == UNLOCKED) {
-                Memory.UNSAFE.getAndBitwiseOrLong(created, 0, lone.nextHash() & HASH);
-            }
+        if (LoneProcess.current() instanceof LoneProcess lone && !lone.isMuted() && hasNone(created)) {
+            Memory.UNSAFE.getAndBitwiseOrLong(created, 0, lone.nextHash() & HASH);
+        }
+    }
+
+    /** The same for a class whose logic uses its own hash, as in {@code compareTo}. It also acts in a node. */
+    @DontInline
+    public static void assignDistinct(Object created) {
+        if (LoneProcess.current() != null) {
+            assign(created);
+        } else if (Sim.isOn() && !Sim.process().isNeutral() && hasNone(created)) {
+            Memory.UNSAFE.getAndBitwiseOrLong(created, 0, Sim.process().nextHash() & HASH);
         }
     }
 
@@ -48,6 +56,10 @@ public final class Hashes {
     @Hook(value = "java/lang/Enum.hashCode", always = true)
     public static int ofConstant(Enum<?> constant) {
         return ofName(constant.name());
+    }
+
+    private static boolean hasNone(Object object) {
+        return (Memory.UNSAFE.getLongVolatile(object, 0) & (HASH | LOCK)) == UNLOCKED;
     }
 
     /** Before {@code System} is ready, {@code String.hashCode} would leave {@code ArraysSupport} broken for good. */

@@ -35,6 +35,7 @@ public final class NodeProcess {
     private final List<Runnable> beforeOutput = new ArrayList<>();
     private final List<Runnable> afterThreads = new ArrayList<>();
     private final List<Runnable> afterEnd = new ArrayList<>();
+    private final Draws hashes;
     private final Answer answer;
     private final Owner owner;
     private long now;
@@ -65,6 +66,12 @@ public final class NodeProcess {
         Draws seeds = new Draws(seed);
         random = new Draws(seeds.next());
         scheduler = new Scheduler(this, new Draws(seeds.next()));
+        hashes = new Draws(seeds.next());
+    }
+
+    /** A number for an identity hash, which does not shift the other random numbers. */
+    public long nextHash() {
+        return hashes.next();
     }
 
     /** Begins a step at this time of the node's clock. */

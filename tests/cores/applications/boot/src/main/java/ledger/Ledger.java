@@ -35,16 +35,17 @@ public class Ledger {
     }
 
     @Entity(name = "Booking")
-    static class Booking {
+    public static class Booking {
         @Id
         @GeneratedValue(strategy = GenerationType.IDENTITY)
         Long id;
+        String key;
         String value;
         Instant bookedAt = Instant.now();
     }
 
     interface Bookings extends JpaRepository<Booking, Long> {
-        boolean existsByValue(String value);
+        boolean existsByKeyAndValue(String key, String value);
 
         @Modifying
         @NativeQuery("insert into totals values (?, 1) "
@@ -60,8 +61,9 @@ public class Ledger {
         @Transactional
         @KafkaListener(topics = "in", groupId = "ledger")
         public void book(ConsumerRecord<String, String> record) {
-            if (!bookings.existsByValue(record.value())) {
+            if (!bookings.existsByKeyAndValue(record.key(), record.value())) {
                 Booking booking = new Booking();
+                booking.key = record.key();
                 booking.value = record.value();
                 bookings.save(booking);
                 bookings.addToTotal(record.key());
