@@ -31,7 +31,7 @@ pub(super) enum Caller {
 
 /// The updates of a sweep so far.
 pub(super) struct SweepLog<'a> {
-    caller: Caller,
+    pub caller: Caller,
     options: &'a SweepSettings,
     notices: Notices,
     /// The signatures of the failures that have been printed.

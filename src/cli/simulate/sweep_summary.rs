@@ -11,7 +11,7 @@ use crate::check;
 use crate::cli::shared::detail::Detail;
 use crate::cli::shared::stdout::{Unwritten, say, say_folded, say_lines};
 use crate::cli::simulate::shown_failures::ShownFailure;
-use crate::cli::simulate::sweep_log::SweepLog;
+use crate::cli::simulate::sweep_log::{Caller, SweepLog};
 use crate::cli::simulate::{assertions, baseline, code_coverage, known, show, shrink, warnings};
 use crate::foreign::builds;
 use crate::outcome::coverage::CoverageKey;
@@ -87,7 +87,10 @@ impl Summary<'_> {
         for what in coverage::missing_marks(self.result, self.options) {
             say(format_args!("never exercised: {what}"))?;
         }
-        assertions::lines(&self.result.exercised, self.detail).into_iter().try_for_each(say_folded)?;
+        // These lines are about the brokers. The test of an application names its own missed situations.
+        if self.log.caller == Caller::User {
+            assertions::lines(&self.result.exercised, self.detail).into_iter().try_for_each(say_folded)?;
+        }
         self.additions.kept.lines(self.index, &self.additions.builds).try_for_each(say_folded)?;
         self.coverage.coverage.iter().flat_map(code_coverage::brief).try_for_each(say_folded)?;
         say_totals(self.result, self.index, self.cpu)?;

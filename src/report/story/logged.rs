@@ -61,8 +61,9 @@ fn cut(text: &str, chars_max: usize) -> String {
     }
 }
 
-/// The parts of a line that say little: its time, its thread and context in brackets, and packages and loggers.
-const CONTEXT: &str = r"^[\d:.,TZ +-]{8,}|^\[[^\]]*\] |\[[A-Z]\w*[ :][^\]]*=[^\]]*\]:? |\b([a-z]\w*\.){2,}([A-Z][\w$]* - )?|\bINFO (\w+: )?";
+/// The parts of a line that say little: its time, its thread and context in brackets, and packages and loggers. The last
+/// alternative has these parts as Spring Boot writes them.
+const CONTEXT: &str = r"^[\d:.,TZ +-]{8,}|^\[[^\]]*\] |\[[A-Z]\w*[ :][^\]]*=[^\]]*\]:? |\b([a-z]\w*\.){2,}([A-Z][\w$]* - )?|\bINFO (\w+: )?|\d+ --- (\[[^\]]*\] )+(\S+ +: )?";
 
 /// The events and the log lines together have about so many lines, and the log lines between so many.
 const STORY_LINES_MAX: usize = 36;

@@ -44,6 +44,19 @@ class ServicesTest {
     }
 
     @KraftbedTest(brokers = 1)
+    void retriesARefusedRequestForever(Testbed bed) {
+        HttpService bank = bed.httpService("bank", request -> HttpService.Response.status(400));
+        bed.application("Charges", () -> Loop.run(Map.of(), (loop, records) -> {
+            loop.consumer().seekToBeginning(records.partitions());
+            records.partitions().forEach(loop.consumer()::position);
+            loop.consumer().commitSync();
+            URI.create(bank.url() + "/refused").toURL().openConnection().getHeaderFields();
+            Thread.sleep(500);
+        })).instances(1);
+        Loop.input(bed.patience(Duration.ofSeconds(10)));
+    }
+
+    @KraftbedTest(brokers = 1)
     void callsTheRealMachine(Testbed bed) {
         bed.application("Copier", () -> new Socket("localhost", PORT).close()).instances(1);
         bed.application("Other", () -> new Socket("journal.invalid", PORT).close()).instances(1);

@@ -26,6 +26,8 @@ fn dependencies_have_addresses_and_faults_and_keep_their_disks() {
     let words = [
         "reaches bank only once",
         "answers POST /charges with",
+        "reads one record again and again",
+        "answers GET /refused from n1 by the status 400",
         "A connection to journal.invalid and to localhost:7000 has failed",
         "has refused this statement: create table notes",
         // The recorded replay of that run has messages of another protocol than Kafka's.
@@ -33,7 +35,7 @@ fn dependencies_have_addresses_and_faults_and_keep_their_disks() {
         "(at ServicesTest.java:",
     ];
     let told = fails_with(&project, "ServicesTest,!ServicesTest#passes*", &[ONE_JVM], &words);
-    assert!(told.contains("Tests run: 4, Failures: 4, Errors: 0"));
+    assert!(told.contains("Tests run: 5, Failures: 5, Errors: 0"));
 }
 
 #[test]
@@ -50,7 +52,7 @@ fn an_executable_jar_runs_with_its_pool_jpa_flyway_and_the_settings_for_postgres
         "Tests run: 2, Failures: 1, Errors: 0",
     ];
     let told = fails_with(&project, "LedgerTest", &[REPEATS_RUNS, "-Dkraftbed.seeds=5"], &words);
-    assert!(!told.contains("u001b"), "the log has no colours");
+    assert!(!told.contains("u001b") && !told.contains(" --- ["), "the log lines have no colours and no prefix");
 }
 
 const REPEATS_RUNS: &str = "-Dkraftbed.options=--jobs 1 --check-determinism 0.3";

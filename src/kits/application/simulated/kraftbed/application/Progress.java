@@ -155,7 +155,8 @@ final class Progress implements AutoCloseable {
     }
 
     private Failure behind(TopicPartition partition, String details) {
-        return new Failure(FinalCheck.CATCHES_UP, details + ", which ends at " + (lastOffsets.get(partition) + 1),
+        return new Failure(FinalCheck.CATCHES_UP, details + ", which ends at " + (lastOffsets.get(partition) + 1)
+            + (Story.retriesOf(partition).isEmpty() ? "" : "; the application reads one record again and again"),
             Story.ofPartition(partition));
     }
 }

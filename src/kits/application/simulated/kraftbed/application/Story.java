@@ -14,6 +14,7 @@ import org.apache.kafka.common.TopicPartition;
 /** The events that show a failure, and its subjects. The simulator adds its faults, and the subjects' history. */
 record Story(List<Event> events, List<Subject> subjects) {
     private static final int EVENTS_MAX = 16;
+    private static final int RETRIES = 5;
 
     /** The subjects, and the instances of the events. */
     Stream<Subject> withInstances() {
@@ -57,6 +58,12 @@ record Story(List<Event> events, List<Subject> subjects) {
         List<Event> story = new ArrayList<>();
         latest(it -> it.fact() instanceof Event.Read read && read.partition().equals(partition)).limit(1)
             .forEach(story::add);
+        // A reader that retries shows its attempt between two reads.
+        List<Event> retries = retriesOf(partition);
+        if (!retries.isEmpty()) {
+            Run.current().events.subList(retries.get(1).number(), retries.getFirst().number()).stream()
+                .filter(it -> it.process() == retries.get(1).process()).limit(EVENTS_MAX / 2).forEach(story::add);
+        }
         latest(it -> it.fact() instanceof Event.Commit commit && commit.offsets().containsKey(partition)).limit(1)
             .forEach(story::add);
         latest(it -> it.fact() instanceof Event.Trouble).limit(3).forEach(story::add);
@@ -64,6 +71,14 @@ record Story(List<Event> events, List<Subject> subjects) {
             latest(it -> it.process() == process && isAboutInstance(it)).limit(2).forEach(story::add);
         }
         return new Story(story, List.of(Subject.partition(partition)));
+    }
+
+    /** The last reads of a partition, the latest first, if all begin at one offset. Otherwise empty. */
+    static List<Event> retriesOf(TopicPartition partition) {
+        List<Event> reads = latest(it -> it.fact() instanceof Event.Read read && read.partition().equals(partition))
+            .limit(RETRIES).toList();
+        long offsets = reads.stream().map(it -> ((Event.Read) it.fact()).first()).distinct().count();
+        return reads.size() == RETRIES && offsets == 1 ? reads : List.of();
     }
 
     static List<Event> ofProcess(Instance process) {
