@@ -21,7 +21,7 @@ import kraftbed.kafka.causes.Incident;
 import kraftbed.kafka.causes.Leaders;
 import kraftbed.kafka.causes.Names;
 import kraftbed.kafka.causes.Scope;
-import kraftbed.kafka.common.findings.OfShareConsumers;
+import kraftbed.kafka.findings.OfShareConsumers;
 import kraftbed.kafka.findings.OfShareOffsets;
 import kraftbed.kafka.findings.OfSharePreviews;
 import org.apache.kafka.clients.ClientResponse;
@@ -251,9 +251,9 @@ class OfShareGroupsTest {
         for (boolean hasAsked : List.of(true, false)) {
             var commit = new Commit(new AtomicInteger(2));
             ThrowingSupplier<?> step = commit.remainingResults::decrementAndGet;
-            OfShareConsumers.completeCommit(of(step, commit, null, renewal, null, hasAsked));
+            OfRenewals.completeCommit(of(step, commit, null, renewal, null, hasAsked));
             var last = of(step, commit, null, renewal, null, false);
-            OfShareConsumers.completeCommit(last);
+            OfRenewals.completeCommit(last);
             assertEquals(hasAsked, last.arguments()[3]);
         }
     }
