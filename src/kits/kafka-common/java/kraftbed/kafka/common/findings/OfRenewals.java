@@ -1,17 +1,12 @@
 package kraftbed.kafka.common.findings;
 
 import static kraftbed.kafka.common.findings.Finding.COMMIT_LOSES_RENEWAL;
-import static kraftbed.kafka.common.findings.Finding.DELETED_TOPIC_FAILS_SHARE_FETCH;
-import static kraftbed.kafka.common.findings.Finding.RENEWAL_LACKS_ITS_BATCH;
-import static kraftbed.kafka.common.findings.Finding.UNSTARTED_SHARE_CONSUMER_LACKS_REAPER;
 import static kraftbed.kafka.common.release.Internals.valueOf;
 
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.Stream;
 import kraftbed.kafka.common.release.Release;
 import kraftbed.kit.Around;
 import kraftbed.kit.Invocation;
