@@ -42,7 +42,7 @@ fn dependencies_have_addresses_and_faults_and_keep_their_disks() {
 fn an_executable_jar_runs_with_its_pool_jpa_flyway_and_the_settings_for_postgresql() {
     let project = folder("application-boot");
     let kit = printed(&project, "core maven --application kit-repository", 0);
-    let version = kit.trim().rsplit(':').next().expect("a version");
+    let version = kit.lines().find_map(|line| line.strip_prefix("kraftbed:kraftbed-application:")).expect("a version");
     shell(&project, &format!("cp -R '{ROOT}/tests/cores/applications/boot/.' ."));
     shell(&project, &format!("sed -i s/KIT_VERSION/{version}/ pom.xml && mvn -B -q package -DskipTests"));
     let words = [
