@@ -369,6 +369,15 @@ mod tests {
     }
 
     #[test]
+    fn only_a_core_with_a_workload_has_counts_that_can_be_turned_off() {
+        let settings = r#""settings":{"bursts":[0,15],"partitions":[1,3]},"promises":{}"#;
+        assert!(!parse(settings).expect("a declaration").can_be_turned_off("bursts"));
+        let workload = r#""features":["settings","workload"],"workload":{"operations":{"write":1}}"#;
+        let declared = Declared::parse(format!("[{{{workload},{settings}}}]").as_bytes()).expect("a declaration");
+        assert!(declared.can_be_turned_off("bursts") && !declared.can_be_turned_off("partitions"));
+    }
+
+    #[test]
     fn a_promise_holds_only_with_its_switches() {
         let fields = r#""settings":{"pre_vote":[false,true]},"promises":{"harmless_isolation":["pre_vote"]}"#;
         let declared = parse(fields).expect("a declaration");
