@@ -44,6 +44,7 @@ pub(crate) const PASSES_WITH_ROLES: &[Pass] = &[
     Pass { propose: fewer_nodes, tries: 4 },
     Pass { propose: fewer_steps, tries: 3 },
     Pass { propose: shorter, tries: 2 },
+    Pass { propose: fewer_authored_operations, tries: 1 },
 ];
 
 /// The size of a scenario: its nodes, clients, faults, actions and decisions together.
