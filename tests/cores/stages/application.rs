@@ -73,7 +73,8 @@ fn a_released_project_passes_and_fails_with_its_own_jar() {
     assert!(told.contains("eachOrderGetsAnInvoice passes 2 runs") && !told.contains("as its core"), "{told}");
 
     shell(&project, FORGETS_ITS_SEND);
-    let told = fails_with(&project, test, &[ONE_JVM], &["has no result\n\n", "calls send with", "Kafka runs on n0"]);
+    let words = ["has no result", "\n\nthe events that led to it", "calls send with", "Kafka runs on n0"];
+    let told = fails_with(&project, test, &[ONE_JVM], &words);
     let replay = format!("\nreplay: mvn test -Dtest='{test}' ");
     let seed = told.split_once(&replay).and_then(|(_, rest)| rest.lines().next()).expect("a replay");
     let log = told.lines().find_map(|line| line.strip_prefix("log: ")).expect("a log");

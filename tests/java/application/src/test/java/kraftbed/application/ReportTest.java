@@ -20,7 +20,7 @@ class ReportTest {
     void aSweepThatPassesHasItsRunsAndKnownFindings() {
         Report report = sweep("""
             "runs_made": 6, "failures": [], "known": [{"name": "one", "ticket": null}, {"name": "other"}]""");
-        assertEquals(new Report("6 runs", List.of("one", "other"), Optional.empty()), report);
+        assertEquals(new Report("6 runs", List.of("one", "other"), List.of(), Optional.empty()), report);
     }
 
     @Test
@@ -41,7 +41,7 @@ class ReportTest {
     void aRunThatPassesHasItsKnownFindings() {
         Json run = Json.parse("""
             {"message": null, "known": {"findings": [{"name": "one"}], "verdict": "passed"}}""");
-        assertEquals(new Report("this seed", List.of("one"), Optional.empty()), Report.ofRun(run));
+        assertEquals(new Report("this seed", List.of("one"), List.of(), Optional.empty()), Report.ofRun(run));
     }
 
     @Test
@@ -49,7 +49,7 @@ class ReportTest {
         Json run = Json.parse("""
             {"causes": "killed", "folder": "sim-results/kept-lost/3", "message": "lost", "seed_text": "3"}""");
         Report.Problem expected = new Report.Problem("3", Path.of("sim-results/kept-lost/3"), "lost\n\nkilled");
-        assertEquals(new Report("this seed", List.of(), Optional.of(expected)), Report.ofRun(run));
+        assertEquals(new Report("this seed", List.of(), List.of(), Optional.of(expected)), Report.ofRun(run));
     }
 
     @Test
