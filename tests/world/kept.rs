@@ -52,6 +52,19 @@ fn a_kept_failure_fails_for_new_seeds_and_passes_without_its_bug() {
     assert!(told.contains(" 2 failed in one way, 0 undecided;"), "each file stops at its first failure: {told}");
 }
 
+#[test]
+fn a_limit_of_runs_gives_the_same_file_with_any_number_of_jobs() {
+    let desk = desk("runs");
+    let result = failure(&desk, PLANT);
+    let [one, three] = [1, 3].map(|jobs| {
+        call(&desk, &format!("keep {result} --out {jobs} --runs-max 90 --jobs {jobs}"), 0);
+        desk.read(&format!("{jobs}/leaders_are_elected.json"))
+    });
+    assert_eq!(one, three);
+    let file: serde_json::Value = serde_json::from_str(&one).expect("JSON");
+    assert_eq!(file["kept"]["tried"], 30, "the last third of the runs measures the rate");
+}
+
 /// The application kit makes these calls.
 #[test]
 fn a_program_gets_the_story_and_the_files_of_a_failure_as_json() {
@@ -136,7 +149,8 @@ fn a_failure_that_no_other_seed_shows_promises_nothing() {
         hurried.contains("no file is written") && !desk.folder.join("kept/leaders_are_elected.json").exists(),
         "{hurried}"
     );
-    assert!(call(&desk, &format!("keep {result} --time-limit 3s"), 3).stdout.contains("\nTOO RARE kept/"));
+    let told = call(&desk, &format!("keep {result} --runs-max 60"), 3).stdout;
+    assert!(told.contains("\nTOO RARE kept/leaders_are_elected.json: 0 of 20 new seeds fail"), "{told}");
     assert!(
         desk.read("kept/leaders_are_elected.json").contains(r#"{"any": "voters"}"#),
         "the original is the fallback"

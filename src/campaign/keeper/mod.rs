@@ -6,6 +6,7 @@
 //! | file | job |
 //! |---|---|
 //! | `search` | the order of the search, and the final measurement |
+//! | `budget` | the limit of time or of runs, and its share for each phase |
 //! | `proposals` | changes of a scenario that may make its failure cheaper |
 //! | `conditions` | steps that follow the elections, in place of fixed times and ids |
 //! | `file` | a scenario as a file without a core, a plant or a seed |
@@ -14,6 +15,7 @@
 //!
 //! Unless the time limit ends it, the result does not depend on the number of threads.
 
+mod budget;
 mod conditions;
 mod file;
 mod proposals;
@@ -21,4 +23,5 @@ mod rate;
 mod sampler;
 mod search;
 
+pub(crate) use budget::Budget;
 pub(crate) use search::{Failure, KeepOptions, KeptFile, keep};

@@ -7,6 +7,7 @@ use std::sync::Mutex;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 
 use crate::campaign::attempts::run_with_cures;
+use crate::campaign::keeper::budget::Phase;
 use crate::campaign::keeper::rate::Rate;
 use crate::campaign::shrinker::trials::read;
 use crate::campaign::workers::Workers;
@@ -39,21 +40,26 @@ impl Sampler<'_> {
         refusal.is_none().then(|| Named { name: String::new(), path: String::new(), scenario })
     }
 
-    /// Adds runs to a rate until it is enough, or `stop` is set. Runs count in the order of their seeds, whenever they end.
+    /// Adds runs to a rate until it is enough, or the phase ends. Runs count in the order of their seeds, whenever they end.
     pub fn extend(
         &mut self,
         rate: Rate,
         named: &Named,
-        stop: &AtomicBool,
+        phase: &Phase,
         is_enough: &(dyn Fn(&Rate) -> bool + Sync),
     ) -> Rate {
         let Sampler { signature, ref sweep, runs, .. } = *self;
         let (next, is_done) = (AtomicU64::new(runs.load(Ordering::Relaxed)), AtomicBool::new(is_enough(&rate)));
         let shared = Mutex::new((rate, BTreeMap::new()));
         let work = async || {
-            while !is_done.load(Ordering::Relaxed) && !stop.load(Ordering::Relaxed) {
+            while !is_done.load(Ordering::Relaxed) {
                 let number = next.fetch_add(1, Ordering::Relaxed);
-                let (Some(run), _) = run_with_cures(named, FIRST_SEED + number, sweep, stop).await else { return };
+                if !phase.allows_run(number) {
+                    return;
+                }
+                let (Some(run), _) = run_with_cures(named, FIRST_SEED + number, sweep, &phase.stop).await else {
+                    return;
+                };
                 let (rate, ended) = &mut *shared.lock().expect("invariant: no run panics while it counts");
                 ended.insert(number, run.made.outcome);
                 while !is_enough(rate)

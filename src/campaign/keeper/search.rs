@@ -6,6 +6,7 @@ use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::sync::mpsc::{self, RecvTimeoutError};
 use std::time::{Duration, Instant};
 
+use crate::campaign::keeper::budget::{Budget, Phases};
 use crate::campaign::keeper::proposals::{PASSES, Pass, dense};
 use crate::campaign::keeper::rate::Rate;
 use crate::campaign::keeper::sampler::Sampler;
@@ -36,7 +37,7 @@ pub(crate) struct Failure {
 
 pub(crate) struct KeepOptions<'a> {
     pub jobs: usize,
-    pub time_limit: Duration,
+    pub budget: Budget,
     pub known: FindingList,
     pub interrupted: &'a AtomicBool,
     /// Gets the runs so far, and the events for one failure of the best scenario, several times a second.
@@ -53,8 +54,9 @@ pub(crate) struct KeptFile {
 
 /// Makes the regression test. `None` if the scenario cannot do without its plant, or without its different cores.
 pub(crate) fn keep(failure: &Failure, options: KeepOptions<'_>) -> Option<KeptFile> {
-    let KeepOptions { jobs, time_limit, known, interrupted, report } = options;
-    let (shared, (running, ended)) = (&Shared::default(), mpsc::channel::<()>());
+    let KeepOptions { jobs, budget, known, interrupted, report } = options;
+    let shared = &Shared { phases: Phases::new(budget), runs: AtomicU64::new(0), cost: AtomicU64::new(0) };
+    let (running, ended) = mpsc::channel::<()>();
     let sampler = Sampler {
         signature: &failure.failed.signature,
         core: failure.plan.cores.values().next().map(|core| without_settings(core, &known)),
@@ -67,10 +69,7 @@ pub(crate) fn keep(failure: &Failure, options: KeepOptions<'_>) -> Option<KeptFi
         let (began, _running) = (Instant::now(), running);
         scope.spawn(move || {
             while ended.recv_timeout(Duration::from_millis(100)) == Err(RecvTimeoutError::Timeout) {
-                for (flag, sixths) in [(&shared.ends_shrinking, 1), (&shared.ends_search, 4), (&shared.ends_all, 6)] {
-                    let is_due = began.elapsed() >= time_limit / 6 * sixths || interrupted.load(Ordering::Relaxed);
-                    flag.store(is_due, Ordering::Relaxed);
-                }
+                shared.phases.stop_overdue(began.elapsed(), interrupted.load(Ordering::Relaxed));
                 report(
                     shared.runs.load(Ordering::Relaxed),
                     Some(shared.cost.load(Ordering::Relaxed)).filter(|it| *it > 0),
@@ -82,11 +81,8 @@ pub(crate) fn keep(failure: &Failure, options: KeepOptions<'_>) -> Option<KeptFi
 }
 
 /// The state that the search shares with the thread that watches the time.
-#[derive(Default)]
 struct Shared {
-    ends_shrinking: AtomicBool,
-    ends_search: AtomicBool,
-    ends_all: AtomicBool,
+    phases: Phases,
     runs: AtomicU64,
     /// The events for one failure of the best scenario; 0 until there is one.
     cost: AtomicU64,
@@ -112,7 +108,7 @@ impl Search<'_> {
             self.improve(&mut best);
         }
         let is_enough = |rate: &Rate| rate.failed() >= FAILURES_MEASURED;
-        let rate = self.sampler.extend(Rate::default(), &best.named, &self.shared.ends_all, &is_enough);
+        let rate = self.sampler.extend(Rate::default(), &best.named, &self.shared.phases.measurement, &is_enough);
         let failure = self.failure.failed.signature.clone();
         let found_in = builds::of(self.sampler.core.as_deref()).pop().map(|build| build.name);
         let kept = Kept { failure, found_in, failed: rate.failed(), tried: rate.runs, runs: rate.runs_needed() };
@@ -148,9 +144,11 @@ impl Search<'_> {
     /// The smallest scenario that fails like the run: with conditions, and with its fixed times.
     fn shrunk(&self) -> Vec<Plan> {
         let options = ShrinkOptions { jobs: self.sampler.sweep.jobs, events_max: SHRINK_EVENTS_MAX };
-        let Ok(shrunk) = shrink(&self.failure.plan, &options, &self.shared.ends_shrinking, &|_| {}) else {
+        let phase = &self.shared.phases.shrinking;
+        let Ok(shrunk) = shrink(&self.failure.plan, &options, phase.runs_max, &phase.stop, &|_| {}) else {
             return Vec::new();
         };
+        self.shared.runs.store(shrunk.progress.runs, Ordering::Relaxed);
         let mut fixed = self.for_all_seeds(&shrunk.plan);
         fixed.dense.ends_early |= !self.failure.failed.is_late;
         fixed.steps.iter_mut().for_each(|step| round(step, Duration::from_millis(1)));
@@ -194,7 +192,7 @@ impl Search<'_> {
 
     fn extend(&mut self, candidate: &mut Candidate, is_enough: &(dyn Fn(&Rate) -> bool + Sync)) {
         let rate = std::mem::take(&mut candidate.rate);
-        candidate.rate = self.sampler.extend(rate, &candidate.named, &self.shared.ends_search, is_enough);
+        candidate.rate = self.sampler.extend(rate, &candidate.named, &self.shared.phases.search, is_enough);
     }
 
     /// Gives all the same number of events, and doubles it until one has failed often enough. Fixed times count as twice as dear,
@@ -254,7 +252,7 @@ impl Search<'_> {
     }
 
     fn is_over(&self) -> bool {
-        self.shared.ends_search.load(Ordering::Relaxed)
+        !self.shared.phases.search.allows_run(self.shared.runs.load(Ordering::Relaxed))
     }
 }
 

@@ -43,6 +43,7 @@ pub enum NotShrunk {
 pub(crate) fn shrink(
     plan: &Plan,
     options: &ShrinkOptions,
+    runs_max: Option<u64>,
     interrupted: &AtomicBool,
     report: &dyn Fn(Progress),
 ) -> Result<Shrunk, NotShrunk> {
@@ -52,7 +53,7 @@ pub(crate) fn shrink(
         return Err(NotShrunk::Passed(Box::new(original.finished)));
     };
     let actions = original.actions.clone();
-    let mut trials = Trials::new(options, interrupted, &first);
+    let mut trials = Trials::new(options, interrupted, &first).with_runs_max(runs_max.unwrap_or(u64::MAX));
     let (mut best, mut failed) =
         with_faults_as_steps(&mut trials, plan, actions, &first).unwrap_or_else(|| (plan.clone(), first.clone()));
     let passes = if plan.roles.is_empty() { PASSES } else { PASSES_WITH_ROLES };

@@ -58,6 +58,7 @@ pub struct Trials<'a> {
     /// The last failure, which bounds the length of the next runs.
     last: Failed,
     runs: u64,
+    runs_max: u64,
     events: u64,
     workers: Workers,
 }
@@ -69,12 +70,26 @@ impl<'a> Trials<'a> {
     /// No runs yet. All must fail like this one.
     pub fn new(options: &'a ShrinkOptions, interrupted: &'a AtomicBool, failed: &Failed) -> Trials<'a> {
         let (signature, last) = (failed.signature.clone(), failed.clone());
-        Trials { options, interrupted, signature, last, runs: 0, events: 0, workers: Workers::default() }
+        Trials {
+            options,
+            interrupted,
+            signature,
+            last,
+            runs: 0,
+            runs_max: u64::MAX,
+            events: 0,
+            workers: Workers::default(),
+        }
+    }
+
+    /// The same search with a limit of runs.
+    pub(crate) fn with_runs_max(self, runs_max: u64) -> Trials<'a> {
+        Trials { runs_max, ..self }
     }
 
     /// Whether no more runs may be made.
     pub fn is_over(&self) -> bool {
-        self.events >= self.options.events_max || self.interrupted.load(Ordering::Relaxed)
+        self.runs >= self.runs_max || self.events >= self.options.events_max || self.interrupted.load(Ordering::Relaxed)
     }
 
     /// How far the search is.
@@ -96,7 +111,8 @@ impl<'a> Trials<'a> {
         // Batches bound the work that other threads do in vain, and let the search end in time. The plan of a long run
         // has thousands of steps, so there are never more copies than for one batch.
         loop {
-            let batch: Vec<Plan> = all.by_ref().take(BATCH).collect();
+            let length = (self.runs_max - self.runs).min(BATCH as u64) as usize;
+            let batch: Vec<Plan> = all.by_ref().take(length).collect();
             if batch.is_empty() || self.is_over() {
                 return None;
             }

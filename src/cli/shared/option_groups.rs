@@ -42,7 +42,7 @@ const COMMANDS: &[(&str, &str, Groups)] = &[
 
 const SIMULATION: Groups = &[
     ("Runs", "seed seeds seed-base plant power-loss without waive strict library partition check-determinism"),
-    ("Limits", "jobs until time-limit events-max max-fail complete"),
+    ("Limits", "jobs until time-limit runs-max events-max max-fail complete"),
     ("Another core", "core upgrade-to core-patch core-timeout core-memory known run-commands debug"),
     ("Replay (set by the line `replay:`)", "commit scenario-hash core-build file-command expect-digest"),
     ("Results", "verbose quiet dry-run trace output-format junit coverage out keep shrink baseline"),

@@ -5,7 +5,7 @@ use std::os::unix::ffi::OsStrExt;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
-use crate::campaign::keeper::{Failure, KeepOptions, KeptFile, keep};
+use crate::campaign::keeper::{Budget, Failure, KeepOptions, KeptFile, keep};
 use crate::campaign::shrinker::trials::Failed;
 use crate::campaign::store::{files, results};
 use crate::campaign::{FindingList, Named};
@@ -37,6 +37,10 @@ pub(crate) struct Arguments {
     /// The longest time for the search and the measurement together, such as 90s or 10m.
     #[arg(long, value_parser = numbers::duration, default_value = "2m", allow_hyphen_values = true)]
     time_limit: Duration,
+    /// The most runs for the search and the measurement together, in place of a time limit. The kept file is then the same on
+    /// every machine.
+    #[arg(long, value_name = "RUNS", value_parser = numbers::whole(1..=u64::MAX), conflicts_with = "time_limit")]
+    runs_max: Option<u64>,
 }
 
 /// Runs it.
@@ -52,7 +56,8 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
         return Ok(Exit::NothingSelected);
     };
     files::make_folder(&arguments.to)?;
-    let task = Task::begin("making a regression test").within(Some(arguments.time_limit));
+    let budget = arguments.runs_max.map_or(Budget::Time(arguments.time_limit), Budget::Runs);
+    let task = Task::begin("making a regression test").within(budget.time());
     let report = |runs, cost: Option<u64>| {
         task.count(runs, None, "run");
         task.note(match cost {
@@ -62,13 +67,8 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
         });
     };
     let list = known.asked.clone();
-    let options = KeepOptions {
-        jobs: arguments.run.jobs()?,
-        time_limit: arguments.time_limit,
-        known,
-        interrupted: interrupted.flag(),
-        report: &report,
-    };
+    let options =
+        KeepOptions { jobs: arguments.run.jobs()?, budget, known, interrupted: interrupted.flag(), report: &report };
     let file = keep(&failure, options);
     if let Some(exit) = interrupted.exit() {
         return Ok(exit);
@@ -83,7 +83,7 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     let Kept { failed, tried, runs, .. } = file.kept;
     let test = sweep_line(&arguments.to, &file, &plan, list.as_deref());
     let output = KeepOutput { failed, file: path?.display().to_string(), runs, test, tried };
-    if arguments.run.is_json() { say_lines(schema::pretty(&output)) } else { say_kept(&output) }?;
+    if arguments.run.is_json() { say_lines(schema::pretty(&output)) } else { say_kept(&output, budget) }?;
     Ok(if runs.is_some() { Exit::Passed } else { Exit::Undecided })
 }
 
@@ -137,11 +137,15 @@ fn stored_failure(verdict: &RunVerdict) -> Option<(String, Failed)> {
     ))
 }
 
-fn say_kept(KeepOutput { failed, file, runs, test, tried }: &KeepOutput) -> Result<(), Unwritten> {
+fn say_kept(KeepOutput { failed, file, runs, test, tried }: &KeepOutput, budget: Budget) -> Result<(), Unwritten> {
+    let more = match budget {
+        Budget::Time(_) => "a longer --time-limit",
+        Budget::Runs(_) => "a higher --runs-max",
+    };
     let measured = format!("{}: {failed} of {} fail", plain::line(file), counted(*tried, "new seed"));
     say_folded(match runs {
         Some(runs) => format!("KEPT {measured}; {runs} runs miss this bug less than once in 1,000 sweeps"),
-        None => format!("TOO RARE {measured}, so a pass of this file proves nothing; try a longer --time-limit"),
+        None => format!("TOO RARE {measured}, so a pass of this file proves nothing; try {more}"),
     })?;
     say(format_args!("test: {test}"))
 }

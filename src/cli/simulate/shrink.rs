@@ -162,7 +162,7 @@ pub(crate) fn search_smaller(
                     .store(began.elapsed() >= time_limit || is_interrupted.load(Ordering::Relaxed), Ordering::Relaxed);
             }
         });
-        shrink(plan, options, must_end, &report)
+        shrink(plan, options, None, must_end, &report)
     })
 }
 

@@ -61,7 +61,7 @@ pub fn shrink(
     interrupted: &AtomicBool,
     report: &dyn Fn(Progress),
 ) -> Result<Shrunk, NotShrunk> {
-    converted(plan, |plan| shrinker::shrink(plan, options, interrupted, report))
+    converted(plan, |plan| shrinker::shrink(plan, options, None, interrupted, report))
 }
 
 /// Makes the failure of a plan smaller, and shows how far the search is.

@@ -70,10 +70,7 @@ fn a_leader_that_waits_for_no_replica_is_caught_and_the_failure_is_kept() {
     let core = "--core kafka-server --core-patch my-patch";
     let sweep = format!("sweep kafka_partition_leader {core}");
     let (seed, _) = failure_of_sweep(&folder, &sweep, 1..=40, &["FAILED topics_keep_promises"]);
-    // A slow machine sees too few failures to promise a number of runs. `keep` is then undecided, and still writes its file.
-    let (code, told) =
-        call_line(&folder, &format!("keep sim-results/kafka_partition_leader/{seed} --jobs 1 --time-limit 4m"));
-    assert!([0, 3].contains(&code) && told.contains("\ntest: "), "{told}");
+    printed(&folder, &format!("keep sim-results/kafka_partition_leader/{seed} --jobs 1 --runs-max 48"), 0);
     printed(&folder, &format!("sweep kept {core} {ONE_JVM} --max-fail 1"), 1);
     printed(&folder, &format!("sweep kept --core kafka-server {ONE_JVM} --partition slice:1/10"), 0);
 }
