@@ -31,14 +31,14 @@ pub(super) fn lines(exercised: &BTreeMap<String, u64>, detail: Detail) -> Vec<St
 
 fn of_checklist(items: &[(ChecklistItem<'_>, u64)], detail: Detail) -> String {
     let missed = Vec::from_iter(items.iter().filter(|(_, uses)| *uses == 0).map(|(item, _)| item.name));
-    let left_out = match missed.len() {
+    let never_met = match missed.len() {
         0 => String::new(),
         count if count > NAMES_MAX && detail != Detail::Verbose => {
             "; the page and --verbose list the others".to_owned()
         }
-        _ => format!("; left out: {}", missed.join(", ")),
+        _ => format!("; never met: {}", missed.join(", ")),
     };
-    plain::line(format!("{}: {} of {}{left_out}", items[0].0.list, items.len() - missed.len(), items.len()))
+    plain::line(format!("{}: {} of {}{never_met}", items[0].0.list, items.len() - missed.len(), items.len()))
 }
 
 /// The most names of one checklist in a brief summary.
@@ -54,7 +54,7 @@ mod tests {
         Counter::Used.add(&mut marks, ChecklistItem { list: "requests", name: "Fetch" }, 3);
         Counter::Used.add(&mut marks, ChecklistItem { list: "requests", name: "Vote" }, 0);
         (10..40).for_each(|it| Counter::Used.add(&mut marks, ChecklistItem { list: "ids", name: &it.to_string() }, 0));
-        let brief = ["ids: 0 of 30; the page and --verbose list the others", "requests: 1 of 2; left out: Vote"];
+        let brief = ["ids: 0 of 30; the page and --verbose list the others", "requests: 1 of 2; never met: Vote"];
         assert_eq!(lines(&marks, Detail::Brief), brief);
         assert!(lines(&marks, Detail::Verbose)[0].ends_with("38, 39"));
     }

@@ -71,7 +71,8 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     for ListEntry { about, family, name, needs, not_for_kafka, step } in entries {
         let needs = needs.map(|needs| format!(" Needs {needs}.")).unwrap_or_default();
         let step = step.map(|action| format!(" (step: {action})")).unwrap_or_default();
-        let reason = not_for_kafka.map(|reason| format!(" Not checked for Kafka: {reason}.")).unwrap_or_default();
+        let reason =
+            not_for_kafka.map(|reason| format!(" Not checked for Kafka's Raft client: {reason}.")).unwrap_or_default();
         say(match arguments.what {
             What::Scenarios if !arguments.verbose => in_one_line(format!("{:<width$}", plain::line(name)), &about),
             What::Faults => format!("{name:<width$} {:<8} {about}{step}", family.unwrap_or("-")),

@@ -46,7 +46,8 @@ use crate::usage::{cpu_time, descendants_cpu_time};
 /// Arguments of `sweep`.
 #[derive(Debug, clap::Args)]
 pub struct Arguments {
-    /// Scenarios: names, files or folders. Without them, all but those in `planted`, `cores` and `mistakes`.
+    /// Scenarios: names, files or folders. Without them, all but those in `planted`, `cores`, `mistakes`, `servers` and
+    /// `brokers`. A whole server gets the scenarios of `servers` instead, and whole Kafka those of `brokers`.
     scenarios: Vec<String>,
     /// The number of runs in all. The scenarios take turns, those of a folder by their weights. The files of `keep` have their
     /// own runs in addition. [default: 1000]
@@ -149,7 +150,7 @@ pub(super) fn run_for(
     if arguments.dry_run {
         return Ok(left_out::say_all(&options, &left_out).map(|()| Exit::Passed)?);
     }
-    if let Some(why) = why_nothing_runs(arguments, &options) {
+    if let Some(why) = why_nothing_runs(arguments, &options, &left_out) {
         complain(format_args!("kraftbed: nothing to run: {why}"));
         return Ok(Exit::NothingSelected);
     }
@@ -215,11 +216,14 @@ fn write_coverage(measurement: Option<&Measurement>, interrupted: &Interrupted) 
     }
 }
 
-fn why_nothing_runs(arguments: &Arguments, options: &SweepSettings) -> Option<String> {
+fn why_nothing_runs(arguments: &Arguments, options: &SweepSettings, left_out: &LeftOut) -> Option<String> {
     if options.seeds == 0 {
         return Some("--seeds asks for 0 runs".to_owned());
     }
-    options.scenarios.is_empty().then(|| format!("no scenario is in {}", arguments.scenarios.join(", ")))
+    options.scenarios.is_empty().then(|| match left_out.scenarios.len() {
+        0 => format!("no scenario is in {}", arguments.scenarios.join(", ")),
+        _ => "the core can play none of these scenarios".to_owned(),
+    })
 }
 
 /// Says why a sweep has fewer runs than were asked for.
