@@ -90,7 +90,9 @@ fn behaviours(trace: &str) -> Vec<Behaviour> {
         let [_, place, ref event @ ..] = words[..] else { continue };
         let node = nodes.entry(place).or_default();
         match *event {
-            ["script:", leader, "is", "asked", "to", "stop", ..] => resigned_epoch = Some(nodes[leader].epoch),
+            ["fault", "shutdown:", leader, "is", "asked", "to", "stop", ..] => {
+                resigned_epoch = Some(nodes[leader].epoch)
+            }
             ["starts", "again", ..] => node.is_starting = true,
             ["writes", "the", "entries", range, .., epoch] => _ = node.writes.insert(number(range), number(epoch)),
             [role, epoch, end] if end.starts_with("end=") => {
