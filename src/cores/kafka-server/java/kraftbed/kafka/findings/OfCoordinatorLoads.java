@@ -5,6 +5,7 @@ import static kraftbed.kafka.common.findings.Finding.COORDINATOR_TAKES_FOLLOWER_
 import static kraftbed.kafka.common.release.Internals.valueOf;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -35,9 +36,12 @@ public final class OfCoordinatorLoads {
     private static final Set<Object> RETIRED = new HashSet<>();
     /** The partitions whose coordinator in this process has its high watermark in a gap of the compacted log. */
     private static final Set<Object> IN_GAP = new HashSet<>();
+    /** The last load of each partition in this process. */
+    private static final Map<Object, Load> LAST_LOADS = new HashMap<>();
 
     private static final class Load {
         long replayedRecords;
+        long lastRecordOffset;
         boolean isCompacted;
         /** The groups in which a partition has had two owners. */
         final Set<ConsumerGroup> contested = new HashSet<>();
@@ -63,7 +67,10 @@ public final class OfCoordinatorLoads {
         Load load = LOAD.get();
         if (load != null) {
             boolean isMarker = call.arguments()[2] instanceof TransactionResult;
-            load.isCompacted |= !isMarker && (long) call.arguments()[0] > load.replayedRecords;
+            if (!isMarker) {
+                load.lastRecordOffset = (long) call.arguments()[0];
+                load.isCompacted |= load.lastRecordOffset > load.replayedRecords;
+            }
             load.replayedRecords++;
             if (load.isCompacted && !isMarker && !Release.isAtLeast(4, 1)
                 && !OfSharePreviews.prepareReplay(valueOf(call.receiver(), "groupMetadataManager"),
@@ -74,12 +81,20 @@ public final class OfCoordinatorLoads {
         return call.proceed();
     }
 
+    /** The high watermark can also move into a gap after the load, until it has passed the loaded records. */
     @Around(value = RUNTIME + "SnapshottableCoordinator.updateLastCommittedOffset", isOptional = true)
     public static Object commit(Invocation call) throws Throwable {
         Object partition = valueOf(call.receiver(), "tp");
-        boolean mayBeInGap = IN_GAP.remove(partition) || LOAD.get() != null && LOAD.get().isCompacted;
-        if (mayBeInGap && !((Map<?, ?>) valueOf(call.receiver(), "snapshotRegistry", "snapshots"))
-            .containsKey(call.arguments()[0])) {
+        long offset = (long) call.arguments()[0];
+        boolean isLoading = LOAD.get() != null;
+        if (isLoading) {
+            LAST_LOADS.put(partition, LOAD.get());
+        }
+        Load load = LAST_LOADS.get(partition);
+        boolean mayBeInGap = IN_GAP.remove(partition)
+            || load != null && load.isCompacted && (isLoading || offset <= load.lastRecordOffset);
+        var snapshots = (Map<?, ?>) valueOf(call.receiver(), "snapshotRegistry", "snapshots");
+        if (mayBeInGap && !snapshots.containsKey(offset)) {
             IN_GAP.add(partition);
         }
         return call.proceed();

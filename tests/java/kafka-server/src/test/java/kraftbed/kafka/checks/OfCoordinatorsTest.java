@@ -109,6 +109,23 @@ class OfCoordinatorsTest {
     }
 
     @Test
+    void aWatermarkCanMoveIntoAGapOnlyAmongTheLoadedRecords() throws Throwable {
+        record Coordinator(String tp, SnapshotRegistry snapshotRegistry) { }
+        var coordinator = new Coordinator("offsets-0", new SnapshotRegistry(log));
+        List.of(1L, 3L).forEach(coordinator.snapshotRegistry::idempotentCreateSnapshot);
+        // Compaction has removed the record at offset 1.
+        OfCoordinatorLoads.load(of(() -> {
+            OfCoordinatorLoads.replay(of(() -> null, null, 0L, -1L, (short) -1, null));
+            OfCoordinatorLoads.commit(of(() -> null, coordinator, 1L));
+            return OfCoordinatorLoads.replay(of(() -> null, null, 2L, -1L, (short) -1, null));
+        }, null));
+        for (long watermark = 1; watermark <= 4; watermark++) {
+            OfCoordinatorLoads.commit(of(() -> null, coordinator, watermark));
+            assertEquals(watermark == 2, OfCoordinatorLoads.hasWatermarkInGap(), "at " + watermark);
+        }
+    }
+
+    @Test
     void aFixedReleaseMustRetireTheListenerOfAFormerLeaderItself() throws Throwable {
         record Partition(Option<Integer> leaderReplicaIdOpt) { }
         run.flags.add("ignore_follower_watermark");
