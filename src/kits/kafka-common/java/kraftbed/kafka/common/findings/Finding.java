@@ -38,6 +38,7 @@ public enum Finding {
     DISK_ERROR_IN_RECOVERY_EMPTIES_SEGMENT("pass_on_disk_error"),
     DOWNGRADE_SKIPS_REBALANCE("rebalance_at_downgrade"),
     DUPLICATE_CHECKPOINT_STOPS_CLEANER("merge_checkpoints"),
+    EMPTY_SUBSCRIPTION_GETS_PARTITIONS("compare_empty_subscription"),
     EXPELLED_MEMBER_FAILS_POLL("allow_unknown_member"),
     EXPELLED_MEMBER_GETS_FATAL_ERROR("let_member_rejoin"),
     EXPIRED_BATCH_DUPLICATES_LATER_ONES("keep_sequences"),

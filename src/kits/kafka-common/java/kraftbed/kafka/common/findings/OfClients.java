@@ -66,8 +66,14 @@ public final class OfClients {
         return hasWaited;
     }
 
+    /** If the coordinator has accepted no partition, an abort ends in this method, without an EndTxn request. */
     @Around(MANAGER + ".nextRequest")
     public static Object takeRequest(Invocation call) throws Throwable {
+        Object next = ((Queue<?>) valueOf(call.receiver(), "pendingRequests")).peek();
+        boolean hasIncompleteBatches = (boolean) call.arguments()[0];
+        if (next != null && !hasIncompleteBatches && !(boolean) valueOf(call.receiver(), "transactionStarted")) {
+            requestLateEpoch(call.receiver(), next);
+        }
         TAKEN.set(call.proceed());
         return TAKEN.get();
     }
@@ -135,20 +141,24 @@ public final class OfClients {
         return result;
     }
 
-    /** Requests the new epoch that has become necessary during an abort. The abort ends when that epoch arrives. */
     @Around(MANAGER + "$EndTxnHandler.handleResponse")
     public static Object onEndTxnResponse(Invocation call) throws Throwable {
-        Object manager = valueOf(call.receiver(), "this$0");
-        Object awaited = valueOf(call.receiver(), "result");
-        if (((EndTxnResponse) call.arguments()[0]).error() == Errors.NONE && PLAIN_ABORTS.remove(awaited)
-            && (boolean) valueOf(manager, NEEDS_EPOCH)
+        if (((EndTxnResponse) call.arguments()[0]).error() == Errors.NONE) {
+            requestLateEpoch(valueOf(call.receiver(), "this$0"), call.receiver());
+        }
+        return call.proceed();
+    }
+
+    /** Requests the new epoch that has become necessary during an abort. The abort ends when that epoch arrives. */
+    private static void requestLateEpoch(Object manager, Object request) throws Throwable {
+        Object awaited = valueOf(request, "result");
+        if (PLAIN_ABORTS.remove(awaited) && (boolean) valueOf(manager, NEEDS_EPOCH)
             && EXPIRY_DURING_ABORT_STOPS_PRODUCER.acts("wait for a new epoch that the producer has not requested")) {
             Object bump = requestForNewEpoch(manager);
-            set(call.receiver(), "result", valueOf(bump, "result"));
+            set(request, "result", valueOf(bump, "result"));
             set(bump, "result", awaited);
             call(manager, "enqueueRequest", bump);
         }
-        return call.proceed();
     }
 
     /** When an expired batch gets an error, later batches keep their sequence numbers until a broker reports a gap. */

@@ -1,5 +1,6 @@
 package kraftbed.kafka.common.findings;
 
+import static kraftbed.kafka.common.findings.Finding.EMPTY_SUBSCRIPTION_GETS_PARTITIONS;
 import static kraftbed.kafka.common.findings.Finding.LEADER_CHANGE_FAILS_POLL;
 import static kraftbed.kafka.common.findings.Finding.OFFSET_FETCH_TIMEOUT_FAILS_POLL;
 import static kraftbed.kafka.common.findings.Finding.POLL_READS_LOST_PARTITION;
@@ -21,6 +22,7 @@ import kraftbed.kafka.common.release.Release;
 import kraftbed.kit.Around;
 import kraftbed.kit.Invocation;
 import kraftbed.kit.Node;
+import org.apache.kafka.clients.consumer.ConsumerPartitionAssignor.Subscription;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.MetadataResponse;
@@ -82,6 +84,15 @@ public final class OfConsumers {
             set(leader, "assignmentSnapshot", assigned);
         }
         return assignments;
+    }
+
+    /** Kafka compares the subscriptions only from the first one that has a topic. */
+    @Around(value = INTERNALS + "AbstractStickyAssignor.allSubscriptionsEqual", isOptional = true)
+    public static Object compareSubscriptions(Invocation call) throws Throwable {
+        var members = (Map<?, ?>) call.arguments()[1];
+        var topics = members.values().stream().map(it -> ((Subscription) it).topics()).toList();
+        return (boolean) call.proceed() && !(topics.stream().anyMatch(it -> !it.isEmpty()) && topics.get(0).isEmpty()
+            && EMPTY_SUBSCRIPTION_GETS_PARTITIONS.acts("assign partitions to a member that subscribes to no topic"));
     }
 
     /** Stops the reads of lost partitions before the callback, as clients do from 4.3 on. */

@@ -12,12 +12,14 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import kraftbed.kafka.common.findings.OfClients;
 import kraftbed.kafka.common.findings.OfConsumers;
 import kraftbed.kafka.findings.OfRemoteTier;
 import kraftbed.kafka.findings.OfUnstartedClients;
+import org.apache.kafka.clients.consumer.ConsumerPartitionAssignor.Subscription;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.AuthenticationException;
@@ -39,6 +41,20 @@ class OfClientsTest {
         private final class Loop {
             int timeoutMs() {
                 return requestTimeoutMs;
+            }
+        }
+    }
+
+    @Test
+    void anAssignorIsCorrectedOnlyIfItsFirstMemberHasNoTopic() throws Throwable {
+        new FakeRun().flags.add("compare_empty_subscription");
+        var none = new Subscription(List.of());
+        var all = List.of(none, new Subscription(List.of("one")), new Subscription(List.of("other")));
+        for (Subscription first : all) {
+            for (Subscription second : all) {
+                var members = new TreeMap<>(Map.of("first", first, "second", second));
+                assertEquals(first != none || second == none,
+                    OfConsumers.compareSubscriptions(of(() -> true, null, null, members)));
             }
         }
     }
