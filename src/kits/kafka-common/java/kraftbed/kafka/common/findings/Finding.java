@@ -79,6 +79,7 @@ public enum Finding {
     PRODUCE_IS_NOT_ATTEMPTED("allow_unattempted_produce"),
     REBUILT_INDEX_OVERFLOWS("skip_rebuilt_entries"),
     RECOVERED_INDEX_NOT_SYNCED("sync_recovered_index"),
+    RECREATED_TOPIC_HIDES_PARTITION("forget_former_epoch"),
     REFUSED_LOGIN_ENDS_REMOTE_METADATA_TASK("retry_remote_login"),
     REFUSED_LOGIN_LOSES_PRODUCER_REQUEST("fail_lost_request"),
     REJOINING_MEMBER_IS_FENCED("accept_epoch_zero"),

@@ -4,6 +4,7 @@ import static kraftbed.kafka.common.findings.Finding.EMPTY_SUBSCRIPTION_GETS_PAR
 import static kraftbed.kafka.common.findings.Finding.LEADER_CHANGE_FAILS_POLL;
 import static kraftbed.kafka.common.findings.Finding.OFFSET_FETCH_TIMEOUT_FAILS_POLL;
 import static kraftbed.kafka.common.findings.Finding.POLL_READS_LOST_PARTITION;
+import static kraftbed.kafka.common.findings.Finding.RECREATED_TOPIC_HIDES_PARTITION;
 import static kraftbed.kafka.common.findings.Finding.STATIC_LEADER_MISSES_PARTITION;
 import static kraftbed.kafka.common.findings.Finding.UNKNOWN_TOPIC_ID_STOPS_METADATA;
 import static kraftbed.kafka.common.findings.Finding.UNSUBSCRIBED_CONSUMER_JOINS_GROUP;
@@ -23,6 +24,7 @@ import kraftbed.kit.Around;
 import kraftbed.kit.Invocation;
 import kraftbed.kit.Node;
 import org.apache.kafka.clients.consumer.ConsumerPartitionAssignor.Subscription;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.MetadataResponse;
@@ -36,6 +38,8 @@ public final class OfConsumers {
     private static final Set<Object> INVALIDATED = new HashSet<>();
     /** The members that have unsubscribed since their last poll, before that subscription took effect. */
     private static final Set<Object> UNSUBSCRIBED = new HashSet<>();
+    /** The topic id with which a client has last seen a partition, by the client's metadata and the partition. */
+    private static final Map<List<Object>, Uuid> TOPIC_IDS = new HashMap<>();
 
     /** The metadata from which a leader has computed its assignment, by group and generation. */
     private final Map<List<Object>, Object> snapshots = new HashMap<>();
@@ -93,6 +97,22 @@ public final class OfConsumers {
         var topics = members.values().stream().map(it -> ((Subscription) it).topics()).toList();
         return (boolean) call.proceed() && !(topics.stream().anyMatch(it -> !it.isEmpty()) && topics.get(0).isEmpty()
             && EMPTY_SUBSCRIPTION_GETS_PARTITIONS.acts("assign partitions to a member that subscribes to no topic"));
+    }
+
+    /** Kafka forgets a deleted topic's leader epochs only for the partitions that the new topic has at first. */
+    @Around(value = "org.apache.kafka.clients.Metadata.updateLatestMetadata", isOptional = true)
+    public static Object updatePartition(Invocation call) throws Throwable {
+        if (call.arguments()[2] instanceof Uuid topicId) {
+            var update = (MetadataResponse.PartitionMetadata) call.arguments()[0];
+            var epochs = (Map<?, ?>) valueOf(call.receiver(), "lastSeenLeaderEpochs");
+            Uuid formerId = TOPIC_IDS.put(List.of(call.receiver(), update.topicPartition), topicId);
+            if (formerId != null && !formerId.equals(topicId) && topicId.equals(call.arguments()[3])
+                && epochs.get(update.topicPartition) instanceof Integer seen && update.leaderEpoch.orElse(seen) < seen
+                && RECREATED_TOPIC_HIDES_PARTITION.acts("ignore a partition because of a deleted topic's epoch")) {
+                epochs.remove(update.topicPartition);
+            }
+        }
+        return call.proceed();
     }
 
     /** Stops the reads of lost partitions before the callback, as clients do from 4.3 on. */

@@ -8,9 +8,11 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayDeque;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionException;
@@ -22,6 +24,8 @@ import kraftbed.kafka.findings.OfUnstartedClients;
 import org.apache.kafka.clients.consumer.ConsumerPartitionAssignor.Subscription;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.message.MetadataResponseData;
@@ -42,6 +46,22 @@ class OfClientsTest {
             int timeoutMs() {
                 return requestTimeoutMs;
             }
+        }
+    }
+
+    @Test
+    void anEpochIsForgottenOnlyForALaterPartitionOfANewTopic() throws Throwable {
+        record Metadata(Map<TopicPartition, Integer> lastSeenLeaderEpochs) { }
+        new FakeRun().flags.add("forget_former_epoch");
+        var partition = new TopicPartition("topic", 1);
+        var metadata = new Metadata(new HashMap<>(Map.of(partition, 5)));
+        var update = new MetadataResponse.PartitionMetadata(Errors.NONE, partition, Optional.of(0), Optional.of(0),
+            List.of(), List.of(), List.of());
+        // Each pair has the topic's id in the response, and the id that the client knows.
+        for (int[] ids : new int[][] {{1, 1}, {1, 1}, {2, 1}, {3, 3}}) {
+            OfConsumers.updatePartition(
+                of(() -> null, metadata, update, true, new Uuid(1, ids[0]), new Uuid(1, ids[1])));
+            assertEquals(ids[0] == 3, metadata.lastSeenLeaderEpochs.isEmpty());
         }
     }
 
