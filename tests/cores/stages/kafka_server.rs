@@ -107,8 +107,13 @@ fn a_checkout_and_an_upgrade_pass() {
 
 #[test]
 fn a_default_sweep_finds_the_late_end_of_a_transaction_in_3_9() {
+    // With `--known none`, other defects end a third of the runs.
+    let folder = folder("kafka-server-17754");
+    let mut list = read_json(&Path::new(crate::ROOT).join("src/cores/kafka-server/known/all.json"));
+    list["findings"].as_array_mut().expect("a list").retain(|finding| finding["ticket"] != "KAFKA-17754");
+    fs::write(folder.join("others.json"), list.to_string()).expect("a file");
     let kinds = ["kind: aborted_read", "kind: torn_transaction"];
-    failure_of_sweep(&folder("kafka-server-17754"), "sweep --core kafka-server:3.9.1 --known none", 1..=300, &kinds);
+    failure_of_sweep(&folder, "sweep --core kafka-server:3.9.1 --known others.json", 1..=300, &kinds);
 }
 
 #[test]
