@@ -12,6 +12,7 @@ pub(crate) enum Budget {
 }
 
 impl Budget {
+    /// The time limit, for the display of progress.
     pub fn time(self) -> Option<Duration> {
         match self {
             Budget::Time(time) => Some(time),
@@ -27,6 +28,7 @@ pub(super) struct Phases {
 }
 
 impl Phases {
+    /// Shrinking gets a sixth of the budget, the search a half, and the measurement a third.
     pub fn new(budget: Budget) -> Phases {
         let [shrinking, search, measurement] = [1, 4, 6].map(|sixths: u32| {
             let (deadline, runs_max) = match budget {
