@@ -271,7 +271,8 @@ final class Allowances {
         logged(ANY, "UnknownTopicOrPartition|NotLeaderOrFollower|ReplicaNotAvailable",
             calledByAny("Admin.alterReplicaLogDirs")),
         // The clients for the remote tier's metadata can start before their broker accepts connections.
-        logged(ANY, "Timeout", OWN_START_OR_STOP.and(setting("tiered_storage"))),
+        // Their timeouts have no stack trace, so the place is the name of the exception.
+        logged("TimeoutException", "Timeout", OWN_START_OR_STOP.and(setting("tiered_storage"))),
         logged(ANY, "RemoteStorage|RetriableRemoteStorage", setting("tiered_storage")));
 
     private static final List<Allowance> OF_CLIENTS = List.of(
