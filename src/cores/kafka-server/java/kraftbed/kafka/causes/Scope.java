@@ -1,9 +1,11 @@
 package kraftbed.kafka.causes;
 
+import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftbed.kit.Subject;
+import org.apache.kafka.clients.consumer.LogTruncationException;
 import org.apache.kafka.common.TopicPartition;
 
 /** The subjects of an incident. A part is null if the incident has no such subject. */
@@ -32,6 +34,12 @@ public record Scope(Subject client, String topic, Integer index, Subject group, 
 
     public Scope withTransactionalId(Object id) {
         return id == null ? this : new Scope(client, topic, index, group, new Subject("transactional id", id));
+    }
+
+    /** The scopes in which this exception needs a cause. A truncation needs a cause in each of its partitions. */
+    public List<Scope> narrowedBy(Throwable thrown) {
+        return thrown instanceof LogTruncationException truncation
+            ? truncation.partitions().stream().map(it -> of(it).withClient(client.name())).toList() : List.of(this);
     }
 
     /** Null unless the scope has a topic and an index. */

@@ -196,9 +196,11 @@ public final class Calls implements InvocationHandler {
     }
 
     private void checkCause(Open call, Throwable thrown) {
-        var incident = Incident.ofCall(call.method, thrown, scope, call.beganMs, Duration.ofMillis(call.timeoutMs));
-        HAS_CAUSE.check(incident.isAllowed(), call.method, scope,
-            () -> call.client + " gets " + Thrown.withStack(thrown, incident.missingCauses()));
+        for (Scope part : scope.narrowedBy(thrown)) {
+            var incident = Incident.ofCall(call.method, thrown, part, call.beganMs, Duration.ofMillis(call.timeoutMs));
+            HAS_CAUSE.check(incident.isAllowed(), call.method, part,
+                () -> call.client + " gets " + Thrown.withStack(thrown, incident.missingCauses()));
+        }
     }
 
     private long timeoutMs(String method, Object[] arguments) {

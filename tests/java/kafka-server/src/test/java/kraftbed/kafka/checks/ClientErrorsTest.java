@@ -6,12 +6,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import kraftbed.kafka.causes.Fact;
 import kraftbed.kafka.causes.Incident;
 import kraftbed.kafka.causes.Scope;
 import kraftbed.kafka.causes.Timeline;
 import kraftbed.kit.Faults;
+import kraftbed.kit.Subject;
+import org.apache.kafka.clients.consumer.LogTruncationException;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.NotLeaderOrFollowerException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.TopicExistsException;
@@ -60,7 +64,24 @@ class ClientErrorsTest {
         assertTrue(mayThrow("Producer.send", new KafkaException()));
     }
 
+    @Test
+    void aDeletedTopicAllowsOnlyTheTruncationOfItsOwnPartitions() {
+        var deleted = new TopicPartition("spare", 0);
+        var ofDeleted = new LogTruncationException("", Map.of(deleted, 3L), Map.of());
+        var ofBoth = new LogTruncationException("", Map.of(deleted, 3L, new TopicPartition("other", 0), 3L), Map.of());
+        Timeline.note(Fact.DELETED_PARTITION, Subject.partition(deleted));
+        for (Scope consumer : List.of(CLIENT, CLIENT.withGroup("group"))) {
+            assertTrue(mayThrow(consumer, "Consumer.poll", ofDeleted));
+            assertFalse(mayThrow(consumer, "Consumer.poll", ofBoth));
+        }
+    }
+
     private boolean mayThrow(String method, Throwable thrown) {
-        return Incident.ofCall(method, thrown, CLIENT, run.nowMs, Duration.ofMinutes(1)).isAllowed();
+        return mayThrow(CLIENT, method, thrown);
+    }
+
+    private boolean mayThrow(Scope client, String method, Throwable thrown) {
+        return client.narrowedBy(thrown).stream()
+            .allMatch(it -> Incident.ofCall(method, thrown, it, run.nowMs, Duration.ofMinutes(1)).isAllowed());
     }
 }
