@@ -44,6 +44,9 @@ public final class Changes {
             return list(Arrays.stream(nodes).mapToObj(id -> "n" + id));
         } else if (value instanceof byte[] bytes) {
             return bytes.length + " bytes";
+        } else if (value instanceof Uuid[] directories) {
+            // The ids of directories can begin alike.
+            return Arrays.toString(directories);
         } else if (value instanceof Object[] all) {
             return list(Stream.of(all));
         } else if (value instanceof Collection<?> all) {

@@ -3,6 +3,7 @@ package kraftbed.kafka.common.story;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
+import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.Test;
 
 class ChangesTest {
@@ -15,6 +16,14 @@ class ChangesTest {
         assertEquals("leader n1 → none, eligible leaders [n3] → [], field of later release [] → [a]",
             Changes.between(before, now));
         assertEquals("", Changes.between(now, now));
+    }
+
+    @Test
+    void theFirstAssignmentOfADirectoryIsAChange() {
+        record Replicas(Uuid... directories) { }
+
+        assertEquals("a replica's log folder changes",
+            Changes.between(new Replicas(Uuid.ZERO_UUID), new Replicas(new Uuid(1, 0))));
     }
 
     @Test
