@@ -1,5 +1,6 @@
 package kraftbed.kafka.findings;
 
+import static kraftbed.kafka.common.findings.Finding.FOLDER_MOVE_CLOSES_USED_LOG;
 import static kraftbed.kafka.common.findings.Finding.INTERRUPTED_FOLDER_MOVE_LEAVES_TWO_LOGS;
 import static kraftbed.kafka.common.release.Internals.valueOf;
 
@@ -18,7 +19,7 @@ import kraftbed.kit.Node;
 import scala.Option;
 import scala.jdk.javaapi.OptionConverters;
 
-/** The workaround for a move between log folders that stops between its two renames. */
+/** The workarounds for the last step of a move between log folders, which renames both logs. */
 public final class OfFolderMoves {
     private static final String OF_SCALA = "kafka.log.LogManager.";
     private static final String OF_JAVA = "org.apache.kafka.storage.internals.log.LogManager.";
@@ -26,7 +27,7 @@ public final class OfFolderMoves {
     /** The moves of each machine whose renames have begun, and have not ended. */
     private final Map<Integer, List<Move>> open = new HashMap<>();
 
-    private record Move(Path source, Path future) { }
+    private record Move(Object sourceLog, Path source, Path future) { }
 
     private OfFolderMoves() { }
 
@@ -35,11 +36,20 @@ public final class OfFolderMoves {
         Object first = call.arguments()[0];
         Optional<?> source = first instanceof Option<?> ofScala ? OptionConverters.toJava(ofScala)
             : first instanceof Optional<?> ofJava ? ofJava : Optional.empty();
-        Optional<Move> move = source.map(log -> new Move(folderOf(log), folderOf(call.arguments()[1])));
+        Optional<Move> move = source.map(log -> new Move(log, folderOf(log), folderOf(call.arguments()[1])));
         move.ifPresent(ownMoves()::add);
         call.proceed();
         move.ifPresent(ownMoves()::remove);
         return null;
+    }
+
+    /** As in Kafka's fix, the source stays open until its deletion. */
+    @Around({"kafka.log.UnifiedLog.close", "org.apache.kafka.storage.internals.log.UnifiedLog.close"})
+    public static Object close(Invocation call) throws Throwable {
+        boolean staysOpen = ownMoves().stream().anyMatch(it -> it.sourceLog == call.receiver())
+            && folderOf(call.receiver()).toString().endsWith("-delete")
+            && FOLDER_MOVE_CLOSES_USED_LOG.acts("close a moved log that a flush or a fetch may still use");
+        return staysOpen ? null : call.proceed();
     }
 
     /** Deletes one log, as Kafka's error tells an operator to do. Only the source can have got further records. */

@@ -48,6 +48,7 @@ public enum Finding {
     FETCHED_BATCHES_OVERFILL_INDEX("skip_index_entries"),
     FIRST_BATCH_IS_OVERTAKEN("await_first_batch"),
     FLUSH_MISSES_SPLIT_BATCHES("await_split_batches"),
+    FOLDER_MOVE_CLOSES_USED_LOG("keep_moved_log_open"),
     FOLDER_MOVE_DROPS_LEADER_EPOCH("restore_leader_epoch"),
     FOLDER_MOVE_FAILS_REMOTE_COPY("allow_failed_copy"),
     FOLDER_MOVE_LOSES_ITS_STATE("allow_lost_move_state"),
