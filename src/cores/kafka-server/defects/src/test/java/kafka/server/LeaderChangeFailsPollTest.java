@@ -39,8 +39,13 @@ class LeaderChangeFailsPollTest {
                 producer.send(new ProducerRecord<>(PARTITION.topic(), "a")).get();
                 subscriptions = (SubscriptionState) field(field(consumer, "delegate"), "subscriptions");
                 consumer.assign(List.of(PARTITION));
-                var records = assertDoesNotThrow(() -> consumer.poll(Duration.ofSeconds(30)), "DEFECT: poll fails");
-                assertEquals(1, records.count());
+                // After a validation, a consumer without a group may send its next fetch only in its next poll.
+                int records = 0;
+                for (int polls = 0; polls < 60 && records == 0; polls++) {
+                    records =
+                        assertDoesNotThrow(() -> consumer.poll(Duration.ofMillis(500)), "DEFECT: poll fails").count();
+                }
+                assertEquals(1, records);
             }
         }
     }
