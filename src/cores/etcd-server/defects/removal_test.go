@@ -22,12 +22,17 @@ func TestRemovedMemberPanics(t *testing.T) {
 	client := follower.overGRPC()
 	leader.put("value")
 	follower.expectValue("value")
+	// A cache serves the value without the database, until a commit and a later write.
+	revision := follower.Server.KV().Rev()
+	follower.Server.Backend().ForceCommit()
+	leader.put("later")
+	follower.expectValue("later")
 	_, err := leader.client.MemberRemove(t.Context(), uint64(follower.Server.MemberID()))
 	check(err)
 	<-follower.Server.StopNotify()
 	ctx, cancel := context.WithTimeout(t.Context(), time.Second)
 	defer cancel()
-	_, _ = client.Get(ctx, "key", clientv3.WithSerializable())
+	_, _ = client.Get(ctx, "key", clientv3.WithRev(revision), clientv3.WithSerializable())
 	expectNoPanic(t, panics)
 }
 
