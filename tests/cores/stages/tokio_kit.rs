@@ -1,4 +1,6 @@
-//! The coverage of a project of the tokio kit, which needs a build of its own.
+//! The tests of the tokio kit, which need optimized builds of its example.
+
+mod ordinary_rust;
 
 use crate::support::coverage::{advice, column, measure};
 use crate::support::program::{call_line, folder, shell};

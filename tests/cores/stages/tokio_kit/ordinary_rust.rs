@@ -148,7 +148,7 @@ static EXAMPLE: LazyLock<PathBuf> = LazyLock::new(|| {
     let manifest = fs::read_to_string(example.join("Cargo.toml")).expect("a manifest");
     fs::write(example.join("Cargo.toml"), manifest.replace("[dependencies]", DEPENDENCIES)).expect("a file");
     fs::create_dir_all(example.join("src/bin")).expect("a folder");
-    fs::write(example.join("src/bin/probe.rs"), include_str!("../tokio_probe.rs")).expect("a file");
+    fs::write(example.join("src/bin/probe.rs"), include_str!("../../tokio_probe.rs")).expect("a file");
     example
 });
 
