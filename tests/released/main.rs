@@ -6,7 +6,7 @@
 //!
 //! If it fails, do not edit it: undo the change, and wrap the released item. The first page of the crate says how.
 //! `generate.py` writes the modules for a new release, with only the checks that the earlier ones lack.
-//! Commit fb8a05ca has no module, because it added nothing to the crate's API.
+//! The commits fb8a05ca and 7589956e have no module, because they added nothing to the crate's API.
 //! The folder `kits` pins the four kits, and `cargo test --test cores released_kits` compiles it.
 #![allow(warnings, clippy::all, reason = "the generated code is only compiled")]
 

@@ -5,6 +5,7 @@
 //! | `71d7556f` | `run kafka_duplicates --seed 1 --core kafka-server --known none` |
 //! | `fb8a05ca/kafka` | `sweep kafka_duplicates --seeds 1` with the same core; its trace has version 5 |
 //! | `fb8a05ca/junit` | two shares of `junit FlakyTest#losesAnUpdate --seeds 8 --shrink` in `tests/cores/junit_project` |
+//! | `7589956e` | the command of `71d7556f`; its trace has version 6 |
 //!
 //! The nodes' files, Kafka's log, and the files that follow from the others are left out. The `+` behind the commit 71d7556f
 //! stands for a change of kraftbed's own node, which takes no part in that run. A replay needs a JVM, so the stages
@@ -21,7 +22,8 @@ fn a_result_of_whole_kafka_gives_its_page_and_its_exports() {
     let folder = folder("pages");
     let of_clients = ["value 8 was sent once", "value 8 is acknowledged at offset 18"];
     let of_brokers = ["appends value 10 (producer id 0, epoch 1, sequence 0)", "which ends at offset 9"];
-    for (result, words) in KAFKA_RUNS.into_iter().zip([of_clients, of_brokers]) {
+    let of_version_6 = ["appends value 12 (producer id 0, epoch 0, sequence 5)", "which ends at offset 10"];
+    for (result, words) in KAFKA_RUNS.into_iter().zip([of_clients, of_brokers, of_version_6]) {
         let written = |command: &str, name: &str| {
             call(&folder, command, &[result], name, 0);
             fs::read_to_string(folder.join(name)).expect(name)
@@ -93,4 +95,4 @@ fn call(folder: &Path, command: &str, results: &[&str], out: &str, code: i32) ->
 
 const RESULTS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/released/results");
 
-const KAFKA_RUNS: [&str; 2] = ["71d7556f", "fb8a05ca/kafka/kafka_duplicates/1"];
+const KAFKA_RUNS: [&str; 3] = ["71d7556f", "fb8a05ca/kafka/kafka_duplicates/1", "7589956e"];

@@ -40,7 +40,9 @@ fn the_jvm_kit_keeps_its_api_and_a_released_java_server_passes() {
 #[test]
 fn the_application_kit_keeps_its_api() {
     let example = folder("released-application");
-    shell(&example, &format!("cp -R '{ROOT}/tests/released/kits/application-example/.' ."));
+    for part in ["application-example", "application-7589956e"] {
+        shell(&example, &format!("cp -R '{ROOT}/tests/released/kits/{part}/.' ."));
+    }
     let (code, artifact) = call(&example, &["core", "maven", "--application", "kit-repository"]);
     assert_eq!(code, 0, "{artifact}");
     let version = artifact.trim_end().rsplit(':').next().expect("a version");

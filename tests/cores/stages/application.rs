@@ -86,6 +86,24 @@ fn a_released_project_passes_and_fails_with_its_own_jar() {
     assert!(!told.contains("\"voters\""), "the jar cuts off the scenario that `shrink` prints");
 }
 
+/// That jar reads kraftbed's JSON. If this test fails, do not edit the project: restore the field.
+#[test]
+fn the_jar_of_7589956e_reads_a_pass_a_failure_and_a_smaller_run() {
+    let (project, test) = (folder("application-7589956e"), "ShopTest#eachOrderGetsAnInvoice");
+    for part in ["application-example", "application-7589956e"] {
+        shell(&project, &format!("cp -R '{ROOT}/tests/released/kits/{part}/.' ."));
+    }
+    shell(&project, "sed -i 's/1-824b978a1cfe/1-6eccca1e93eb/' pom.xml");
+    let told = maven(&project, test, &[ONE_JVM, "-Dkraftbed.seeds=2"]).unwrap();
+    assert!(told.contains("eachOrderGetsAnInvoice passes 2 runs"), "{told}");
+
+    shell(&project, FORGETS_ITS_SEND);
+    let told = fails_with(&project, test, &[ONE_JVM], &["has no result", "calls send with"]);
+    let seed = told.split_whitespace().find(|word| word.starts_with("-Dkraftbed.seed=")).expect("a replay");
+    let options = [seed, ONE_JVM, "-Dkraftbed.shrink", "-Dkraftbed.time=1s"];
+    fails_with(&project, test, &options, &["has no result", "left after", "smaller.json"]);
+}
+
 #[test]
 fn a_defect_of_an_old_streams_is_named_as_kafkas() {
     let options = [ONE_JVM, "-Dkafka.version=3.4.0", "-Dkraftbed.seeds=30"];
