@@ -5,7 +5,7 @@
 //! |---|---|
 //! | `cluster voters=3 cleanup=keep snapshot_bytes=… retention_bytes=… chunk_bytes=… plant=…` | starts new nodes, and waits until node 1 leads |
 //! | `cluster … observers=2 quorum=dynamic` | the same with a bootstrap checkpoint; with `quorum=asking` the voters have no quorum-state |
-//! | `cleanup 3 keep`, `set 3 auto_join` | changes a setting for the next start of a node; also `broker`, `pinned`, `listener`, `no_host`, `bootstrap_name`, `slow_requests` |
+//! | `cleanup 3 keep`, `set 3 auto_join` | changes a setting for the next start of a node; also `broker`, `pinned`, `listener`, `no_host`, `bootstrap_name`, `servers_twice`, `slow_requests` |
 //! | `move 3 13`, `listen 3 13`, `advertise 3 13` | the node gets this port in all files; listens there, too; only advertises it |
 //! | `unlucky_name 2` | the bootstrap name gives each connection a dead address, except those of the next 2 probes |
 //! | `silent_addresses` | a connection to an unused address is not refused, and never opens |
@@ -25,6 +25,7 @@
 //! | `wait 500` | this many milliseconds pass |
 //! | `files 3`, `view` | the segments and snapshots of a node; the log of each node |
 //! | `flip 3 FILE BYTE`, `remove 3 FILE` | damages a file of the partition |
+//! | `connections 3` | the number of the node's attempts to connect to each port, since the last such command |
 //! | `trace 3` | shows the node's file operations from here on |
 //! | `crashes 3` | ends the trace, and shows every log that recovery makes of a power loss within it |
 //! | `kills 3` | kills a recovery after each repair, and shows what the next one skips, and which of these files are not synced |
@@ -153,6 +154,7 @@ impl Stage {
                 }
                 Some("slow_requests") => config.raft.request_timeout = 2 * config.raft.fetch_timeout,
                 Some("bootstrap_name") => config.raft.bootstrap = vec![Endpoint::new(addresses::NAME, 0)],
+                Some("servers_twice") => config.raft.bootstrap.extend_from_within(..),
                 _ => return Err("no such setting".into()),
             },
             "append" => {
@@ -162,6 +164,7 @@ impl Stage {
                     self.settle();
                 }
             }
+            "connections" => writeln!(self.shown, "n{id} {}", self.network.take_attempts(id))?,
             "files" => writeln!(self.shown, "n{id} {}", directory.files())?,
             "flip" => directory.flip(file(args)?, args.next_pos().ok_or("which byte?")?.parse()?),
             "remove" => directory.remove(file(args)?),

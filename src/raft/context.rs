@@ -392,14 +392,17 @@ impl Context {
         }
     }
 
-    /// The bootstrap servers, except this replica and the voters.
+    /// The bootstrap servers, except this replica and the voters. An address that the settings repeat has one server, and so one backoff.
     pub fn bootstrap_servers(&self) -> impl Iterator<Item = Peer> {
         let is_known = |endpoint: &Endpoint| {
             let mut known =
                 self.config.listeners.iter().chain(self.remote_voters().flat_map(|it| it.endpoints.first()));
             known.any(|listener| listener.endpoint == *endpoint)
         };
-        let servers = self.configured_servers().enumerate();
+        let is_first = |(index, endpoint): &(usize, &Endpoint)| {
+            self.configured_servers().take(*index).all(|earlier| earlier != *endpoint)
+        };
+        let servers = self.configured_servers().enumerate().filter(is_first);
         servers.filter(move |(_, endpoint)| !is_known(endpoint)).map(|(index, _)| Peer::Bootstrap(index))
     }
 

@@ -43,6 +43,8 @@ pub(super) struct Network {
     /// The other end of each open connection.
     ends: BTreeMap<End, End>,
     accepted: u64,
+    /// The attempts to connect, by node and port.
+    attempts: BTreeMap<u32, BTreeMap<u16, u64>>,
     /// One bit for each node that gets no responses.
     stalled: u32,
     /// The nodes whose requests to be added wait, each with the connections that it does not know to be open.
@@ -94,6 +96,13 @@ impl Network {
             self.close(end);
             self.inputs.push_back((id, Input::Closed { connection: end.1 }));
         }
+    }
+
+    /// The node's attempts to connect since the last call, in words.
+    pub(super) fn take_attempts(&mut self, id: u32) -> String {
+        let attempts = self.attempts.remove(&id).unwrap_or_default();
+        let counts = attempts.iter().map(|(port, count)| format!("{count} times to port {port}"));
+        format!("connects {}", Vec::from_iter(counts).join(", "))
     }
 
     /// Sends one batch, on a connection of its own.
@@ -158,6 +167,7 @@ impl Stage {
 
     fn connect(&mut self, id: u32, connection: ConnectionId, endpoint: &Endpoint, purpose: Purpose) {
         let (to, network) = (self.resolve(endpoint, purpose), &mut self.network);
+        *network.attempts.entry(id).or_default().entry(endpoint.port).or_default() += 1;
         if to.is_none() && network.are_addresses_silent || network.silent.is_some_and(|it| it == id || to == Some(it)) {
             return;
         }
