@@ -4,7 +4,8 @@
 //! consumer reads committed records, every value is at its acknowledged offset, no value occurs twice, and no refused value
 //! occurs (an open append may occur once, or not at all). When a settled run ends, every acknowledged value was read, and a
 //! majority of the voters holds every committed batch durably, or waits for a copy that a fault has taken (but see
-//! [`Allowance::FinalCopiesUncounted`]).
+//! [`Allowance::FinalCopiesUncounted`]). These voters are the last committed set, or else the set that has made the last commit: a
+//! leader counts a new set from the moment at which it writes the record, and the run may end before that record is committed.
 //!
 //! Source: KIP-98 (idempotent producers, exactly once); TLA+ `Durability`, `AckedValueNotLost`.
 //! Values are unique in the run (`history::value`).
@@ -19,6 +20,7 @@ use crate::check::{BuiltIn, Description, Detailed, End, Evidence, ExercisedBy, I
 use crate::history::operation::{Completion, Invocation, Operation, Outcome};
 use crate::history::value;
 use crate::ids::{Offset, ReplicaKey};
+use crate::raft::voters::VoterSet;
 use crate::record::{Record, RecordBatch};
 
 #[derive(Debug, Default)]
@@ -28,6 +30,8 @@ pub struct AckedWritesSurvive {
     acked: u64,
     /// The end of the acknowledged offsets.
     acked_end: u64,
+    /// The voters of the node that has made the last commit.
+    committing_voters: Option<VoterSet>,
 }
 
 /// The state of one value.
@@ -147,6 +151,12 @@ impl AckedWritesSurvive {
         }
     }
 
+    fn on_commit(&mut self, voters: Option<&VoterSet>) {
+        if !voters.zip(self.committing_voters.as_ref()).is_some_and(|(new, old)| new.keys().eq(old.keys())) {
+            self.committing_voters = voters.cloned();
+        }
+    }
+
     /// Reads the records that were not read before. Consumers skip cleaned records, but some machine has applied each of them
     /// before a snapshot could cover it. A gateway splits batches, so a consumer may have read a part of one.
     fn on_read(&mut self, batches: &[RecordBatch]) -> Result<(), Kind> {
@@ -210,9 +220,11 @@ impl AckedWritesSurvive {
                 let (Some(mirror), Some(disk)) = (ledger.node(node), end.disks.get(node)) else { return false };
                 mirror.state.is_none_or(|state| state.flushed < mark.end) && mirror.has_acknowledged(voter, mark, disk)
             };
-            let holders = voters.keys().filter(|&voter| holds(voter.id.0 as usize) || awaits_copy(voter)).count();
-            if holders < voters.majority() {
-                let (offset, voters) = (mark.base, voters.len());
+            let holders =
+                |set: &VoterSet| set.keys().filter(|&voter| holds(voter.id.0 as usize) || awaits_copy(voter)).count();
+            let is_held = |set: &VoterSet| holders(set) >= set.majority();
+            if !is_held(voters) && !self.committing_voters.as_ref().is_some_and(is_held) {
+                let (offset, holders, voters) = (mark.base, holders(voters), voters.len());
                 return Err(Kind::CommittedFaded { offset, holders, voters });
             }
         }
@@ -238,7 +250,11 @@ impl BuiltIn for AckedWritesSurvive {
     };
 
     fn interests(&self) -> Interests {
-        Interests::RETURNED | Interests::APPLIED | Interests::CONSUMED | Interests::SNAPSHOT_STORED
+        Interests::RETURNED
+            | Interests::APPLIED
+            | Interests::CONSUMED
+            | Interests::SNAPSHOT_STORED
+            | Interests::COMMITTED
     }
 
     fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
@@ -254,6 +270,11 @@ impl BuiltIn for AckedWritesSurvive {
             // A core need not give its own entries to the state machine, and after a snapshot it cannot.
             ObservedEvent::SnapshotStored { id, values_end, .. } if values_end <= self.read => {
                 self.read = self.read.max(id.end);
+                Ok(())
+            }
+            // These arrive only with a commit.
+            ObservedEvent::Started { .. } | ObservedEvent::Stepped { .. } | ObservedEvent::Noted(_) => {
+                self.on_commit(seen.ledger.voters(seen.observation.node));
                 Ok(())
             }
             _ => Ok(()),
@@ -423,6 +444,43 @@ mod tests {
         stage.node(0).write(&[mark(3, 4, 2)]).sync().high_watermark(4);
         stage.writes_voters(0, 4, &[0, 1]).unwrap();
         stage.finish(settled()).unwrap();
+    }
+
+    /// Node 0 appends a record and a change of voters, and commits the record with the new voters. The change stays uncommitted.
+    fn commits_with(old: &[u32], new: &[u32], holders: &[usize]) -> Stage {
+        let mut stage = Stage::dynamic(AckedWritesSurvive::default());
+        for node in [stage.observer(), stage.observer()] {
+            stage.node(node).write(&[mark(0, 3, 2)]).sync();
+        }
+        (0..5).try_for_each(|node| stage.writes_voters(node, 3, old)).unwrap();
+        stage.node(0).high_watermark(4);
+        stage.step(0).unwrap();
+        holders.iter().for_each(|&node| _ = stage.node(node).write(&[mark(4, 5, 2)]).sync());
+        stage.writes_voters(0, 5, new).unwrap();
+        stage.node(0).high_watermark(5);
+        stage.step(0).unwrap();
+        stage
+    }
+
+    #[test]
+    fn the_voters_of_an_uncommitted_change_may_hold_the_records_that_they_have_committed() {
+        for (new, holders) in [(&[0, 1, 2, 3, 4][..], &[0, 1, 4][..]), (&[0, 1, 2], &[0, 1])] {
+            let mut stage = commits_with(&[0, 1, 2, 3], new, holders);
+            stage.finish(settled()).unwrap();
+            for &lost in &holders[1..] {
+                let mut stage = commits_with(&[0, 1, 2, 3], new, holders);
+                stage.node(lost).truncate(2);
+                assert!(stage.finish(settled()).unwrap_err().message.starts_with("offset 4 is committed, but"));
+            }
+        }
+    }
+
+    #[test]
+    fn the_voters_of_a_change_after_the_last_commit_do_not_count() {
+        let mut stage = commits_with(&[0, 1, 2, 3], &[0, 1, 2, 3], &[0, 1, 2]);
+        stage.writes_voters(0, 6, &[0, 1, 2]).unwrap();
+        stage.node(2).truncate(2);
+        assert!(stage.finish(settled()).unwrap_err().message.ends_with("durable on 2 of 4 voters"));
     }
 
     #[test]
