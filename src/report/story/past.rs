@@ -92,20 +92,33 @@ impl<'e> Past<'e> {
 
     /// The epoch of the record at an offset, as of the event `row`: the highest epoch that began at or below this offset.
     pub fn epoch_at(&self, offset: u64, row: usize) -> Option<u64> {
-        let begins = |note: &Note| match note {
-            Note::Leads { epoch, start } if start.0 <= offset => Some(u64::from(epoch.0)),
-            _ => None,
-        };
-        self.notes().take_while(|(at, _, _)| *at <= row).filter_map(|(_, _, note)| begins(note)).max()
+        self.epochs_begun(offset).into_iter().filter(|&(at, _)| at <= row).map(|(_, epoch)| epoch).max()
     }
 
     /// The first epoch above this one whose leader wrote a record of its own at this offset.
     pub fn replaced_in(&self, offset: u64, epoch: u64) -> Option<u64> {
-        let replaces = |note: &Note| match note {
-            Note::Leads { epoch: of, start } if start.0 <= offset => Some(u64::from(of.0)),
+        self.epochs_begun(offset).into_iter().map(|(_, of)| of).filter(|of| *of > epoch).min()
+    }
+
+    /// The epochs that have a record at or below this offset, each with an event that shows it.
+    fn epochs_begun(&self, offset: u64) -> Vec<(usize, u64)> {
+        let noted = self.notes().filter_map(|(row, _, note)| match note {
+            Note::Leads { epoch, start } => Some((row, *epoch, *start)),
             _ => None,
-        };
-        self.notes().filter_map(|(_, _, note)| replaces(note)).filter(|of| *of > epoch).min()
+        });
+        let mut starts = Vec::from_iter(noted);
+        // A core with Kafka's files has no such notes.
+        if starts.is_empty() {
+            starts.extend(self.changes().filter_map(|(row, _, change)| match change {
+                Change::Appended { epoch, first, .. } => Some((row, epoch, first)),
+                _ => None,
+            }));
+        }
+        starts
+            .into_iter()
+            .filter(|(.., start)| start.0 <= offset)
+            .map(|(row, epoch, _)| (row, epoch.0.into()))
+            .collect()
     }
 
     /// The event by which a client got the answer to an operation, and the operation.

@@ -4,7 +4,7 @@ use crate::ids::Offset;
 use crate::raft::note::Note;
 use crate::report::story::logs::NodeLog;
 use crate::report::story::past::{Past, is_node};
-use crate::report::story::{Moment, Weight};
+use crate::report::story::{Moment, Weight, voters};
 use crate::report::tracks::{Field, STATES};
 use crate::trace::states::Change;
 use crate::trace::typed::{Api, DiskChange, DownCause, Kind, State, TypedEvent};
@@ -42,8 +42,9 @@ pub fn record(past: &Past<'_>, offset: u64, epoch: u64) -> Vec<Moment> {
     let commits = |row: usize, node: u32, note: &Note| {
         row >= written && matches!(note, Note::HighWatermark { to } if to.0 > offset) && can_have(node, row)
     };
-    if let Some((row, _, _)) = past.notes().find(|&(row, node, note)| commits(row, node, note)) {
-        told.push(Moment::essential(row, format!("counts {record} as committed")));
+    if let Some((row, node, _)) = past.notes().find(|&(row, node, note)| commits(row, node, note)) {
+        let voters = voters::counted(past, node, row).map_or(String::new(), |set| format!(", with the voters {set}"));
+        told.push(Moment::essential(row, format!("counts {record} as committed{voters}")));
     }
     told
 }

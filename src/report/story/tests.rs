@@ -1,7 +1,9 @@
 //! Stories of short traces, for mistakes that only other cores make.
 
-use crate::check::{Details, Facts};
-use crate::ids::Offset;
+use crate::check::{Details, Fact, Facts};
+use crate::ids::{Epoch, Offset, ReplicaId};
+use crate::raft::note::Note;
+use crate::raft::view::RoleKind;
 use crate::report::story::past::Past;
 use crate::report::story::{Story, text};
 use crate::time::Instant;
@@ -53,4 +55,44 @@ fn a_tail_is_blamed_only_while_the_node_has_it() {
     assert!(told.starts_with("the likely cause: node 0 keeps its entries from offset 5 on"), "{told}");
     assert!(told.contains("correct behaviour: node 0 discards its whole log"), "{told}");
     assert!(!report(&[kept, Change::TailDropped], &["Append@2 5..5"], 0).contains("snapshot"));
+}
+
+/// The report of these events of node 0, each with its millisecond and the changes behind it, and of a violation of this kind.
+fn report_of(steps: Vec<(u64, EventKind, Vec<Change>)>, kind: &str, facts: Facts) -> String {
+    let violation = EventKind::Violated { property: "said_only_durable", message: String::new() };
+    let (mut events, mut states) = (Vec::new(), NodeStates::default());
+    for (id, (millis, kind, changes)) in (0..).map(EventId).zip(steps.into_iter().chain([(9_000, violation, vec![])])) {
+        events.push(Event { id, cause: None, at: Instant(millis * 1_000_000), place: Place::Node(0), kind });
+        changes.into_iter().for_each(|what| states.changes.push(NodeChange { after: id, node: 0, what }));
+    }
+    let (past, details) =
+        (Past::with_states(&events, &states).expect("a violation"), Details { kind: kind.into(), facts });
+    text::with_logs(&Story::of_past(&past, &details), &past, &details)
+}
+
+/// Kafka's core has no note for the start of an epoch, and shows a commit before the voters with which it has counted.
+#[test]
+fn a_commit_is_told_with_the_voters_of_its_step() {
+    let voters = |nodes| {
+        let counted = Configuration { voters: NodeSet(nodes), outgoing: None };
+        Change::Voters { counted, by_log: counted }
+    };
+    let (epoch, state) = (Epoch(1), |what: &str| EventKind::State { what: what.into() });
+    let steps = vec![
+        (
+            1,
+            EventKind::Note(Note::Became { role: RoleKind::Leader, epoch, leader: Some(ReplicaId(0)) }),
+            vec![voters(0b11)],
+        ),
+        (2, state("leader@1 end=5"), vec![Change::Appended { epoch, first: Offset(0), end: Offset(5) }]),
+        (3, EventKind::Note(Note::HighWatermark { to: Offset(5) }), vec![]),
+        (3, state("has the voters n0, n1, n2, from offset 5"), vec![voters(0b111)]),
+        (3, EventKind::Tick, vec![voters(0b101)]),
+    ];
+    let told =
+        report_of(steps, "committed_on_minority_in_the_end", Facts::default().with("offset", Some(Fact::Number(4))));
+    assert!(
+        told.contains("counts the record at offset 4 of epoch 1 as committed, with the voters n0 n1 n2\n"),
+        "{told}"
+    );
 }

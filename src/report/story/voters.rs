@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 
 use crate::check::Details;
 use crate::report::story::past::{self, Past};
-use crate::report::story::{Moment, Weight};
-use crate::trace::states::{Change, NodeSet};
+use crate::report::story::{Moment, Weight, logs};
+use crate::trace::states::{Change, Configuration, NodeSet};
 use crate::trace::typed::{Kind, State, TypedEvent, Voters};
 use crate::trace::{Place, words};
 
@@ -68,6 +68,22 @@ pub(super) fn in_force(past: &Past<'_>, node: u32, row: usize) -> Option<Moment>
     let is_meant = |event: &TypedEvent<'_>| event.place == Place::Node(node) && event.kind.voters().is_some();
     let row = past.trace[..row].iter().rposition(is_meant)?;
     Some(Moment::essential(row, words::event(&past.trace[row])))
+}
+
+/// The voters that a node counts in the step of the event `row`; `None` if the voters never change.
+pub(super) fn counted(past: &Past<'_>, node: u32, row: usize) -> Option<Configuration> {
+    let mut sets = past.changes().filter_map(|(_, _, change)| match change {
+        Change::Voters { counted, .. } if counted.voters != NodeSet::default() => Some(counted),
+        _ => None,
+    });
+    let first = sets.next()?;
+    sets.find(|other| *other != first)?;
+    // A leader may append a voter record and commit with it in one step. The trace has the commit first.
+    let is_in_step = |event: &&TypedEvent<'_>| {
+        event.at == past.trace[row].at && !matches!(event.kind, Kind::Received { .. } | Kind::Tick | Kind::Disk { .. })
+    };
+    let last = row + past.trace[row + 1..].iter().take_while(is_in_step).count();
+    Some(logs::at(past, last).get(&node)?.voters?.0)
 }
 
 /// The voters that a node has after these events; `None` if its process has told none.
