@@ -60,6 +60,11 @@ impl Instant {
         let millis = self.0.saturating_add(500_000) / 1_000_000;
         format!("{}.{:03}s", millis / 1000, millis % 1000)
     }
+
+    /// This instant without its fraction of a second.
+    pub(crate) fn start_of_second(self) -> Instant {
+        Instant(self.0 - self.0 % 1_000_000_000)
+    }
 }
 
 impl fmt::Display for Instant {

@@ -185,7 +185,7 @@ pub(crate) fn page_of_run(
     let subjects = focus.iter().flat_map(Focus::named);
     let subjects = subjects.map(|(kind, name)| (kind, Mentions::of(&name, &trace, states, log), name)).collect();
     let logged = logged.unwrap_or_default();
-    let waits = past.map_or(Vec::new(), |(past, _)| waits::of(&past));
+    let waits = past.map_or(Vec::new(), |(past, details)| waits::of_violation(&past, details));
     let extras = Extras { log, states, contested, focus, waits, leads, names, logged, subjects, ..Extras::NONE };
     let finding = finding::with_story(&summary, core, events, &history, story);
     let Summary { title, facts, .. } = summary;

@@ -143,6 +143,8 @@ pub(crate) enum State {
     NewKey,
     /// The node asks its leader for a change of voters.
     Joining,
+    /// The node has asked for more connections within a second than the limit allows.
+    Connections,
     /// These three are about the log of a core with its own files.
     EntriesWritten,
     EntriesSynced,

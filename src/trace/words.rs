@@ -1,11 +1,16 @@
 //! Events in words: one short line for people.
 
+use std::cmp::Reverse;
+use std::collections::BTreeMap;
+
 use crate::history::key::{KeyOperation, word};
 use crate::history::operation::{Completion, Invocation, Operation, Outcome};
 use crate::history::{self, value};
 use crate::ids::ReplicaId;
 use crate::raft::note::Note;
 use crate::raft::view::RoleKind;
+use crate::sort::Sort;
+use crate::time::Instant;
 use crate::trace::{Event, EventKind, Place};
 
 /// The name of a place: `n1`, `c0`, `world`.
@@ -142,3 +147,16 @@ pub(crate) fn of_operation(operation: &Operation) -> String {
         }
     }
 }
+
+/// A total and its largest parts: `9 inputs since 2.000s: 7 from n1, 2 from its timer`.
+pub(crate) fn tally(noun: &str, since: Instant, counts: &BTreeMap<String, u64>) -> String {
+    let mut parts = Vec::from_iter(counts);
+    parts.sort_stable_by_key(|(_, count)| Reverse(**count));
+    let shown = parts.iter().take(PARTS_MAX).map(|(name, count)| format!("{count} {name:.100}"));
+    let rest: u64 = parts.iter().skip(PARTS_MAX).map(|(_, count)| **count).sum();
+    let parts = Vec::from_iter(shown.chain((rest > 0).then(|| format!("{rest} others"))));
+    format!("{} {noun} since {}: {}", counts.values().sum::<u64>(), since.rounded(), parts.join(", "))
+}
+
+/// The most parts that a tally names.
+const PARTS_MAX: usize = 4;

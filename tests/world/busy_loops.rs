@@ -1,4 +1,4 @@
-//! Runs that would not end: the toy of `src/foreign` with a loop in it.
+//! Runs that would not end: the toy of `src/foreign` with a loop in it. And the limit for the connections of kraftbed's node.
 
 use serde_json::Value;
 
@@ -96,5 +96,33 @@ fn a_follower_that_copies_record_by_record_makes_progress() {
         desk.write("slow.py", core);
         let told = desk.json(&["run", "late.json", "--core", "python3 slow.py"], 0);
         assert!(told["operations"].as_u64() > Some(700), "{told}");
+    }
+}
+
+/// The only running voter repeats its pre-votes after each backoff, and searches for the two others as often.
+const SEARCH: &str = r#"{
+    "about": "Two of three voters are down.", "version": 1, "voters": 3, "quorum": "dynamic", "duration": "6s",
+    "settings": { "retry_backoff": "5ms", "latency": "200us" },
+    "workload": [{ "clients": 1, "kind": "append", "rate": "2/s" }],
+    "steps": [{ "at": "1s", "do": { "kill": 1 } }, { "at": "1s", "do": { "kill": 2 } }]
+}"#;
+
+#[test]
+fn probes_and_requests_have_a_backoff_each() {
+    let desk = Desk::new("loop_that_searches");
+    desk.write("search.json", SEARCH);
+    desk.json(&["run", "search.json", "--seed", "1"], 0);
+}
+
+#[test]
+fn the_story_of_too_many_connections_counts_them_by_address() {
+    let desk = Desk::new("loop_of_probes");
+    desk.write("search.json", SEARCH);
+    let run = ["run", "search.json", "--seed", "1", "--plant", "search_without_backoff"];
+    let (connections, told) = (desk.json(&run, 5)["facts"]["connections"].take(), desk.call(&run).stdout);
+    let counted = format!("n0  has asked for {connections} connections since ");
+    for words in [&counted, " to n1:9092 for probes", "n2  down", "n0  becomes prospective", "the nodes at that moment"]
+    {
+        assert!(told.contains(words), "no {words:?} in {told}");
     }
 }

@@ -33,6 +33,7 @@ mod excerpt;
 mod faults;
 pub(crate) mod logged;
 pub(crate) mod logs;
+mod loops;
 pub(crate) mod mentions;
 mod moment;
 pub mod past;

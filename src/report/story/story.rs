@@ -9,7 +9,7 @@ use crate::report::story::moment::{Moment, Weight};
 use crate::report::story::past::Past;
 use crate::report::story::subjects::{self, Subject};
 use crate::report::story::tail::KeptTail;
-use crate::report::story::{brokers, chapters, clients, faults, remedy, servers, snapshots, topics, voters};
+use crate::report::story::{brokers, chapters, clients, faults, loops, remedy, servers, snapshots, topics, voters};
 use crate::sort::Sort;
 use crate::trace::{Event, Place};
 
@@ -56,6 +56,7 @@ impl Story {
             _ => None,
         });
         let end = answers.map(|(row, _)| row).max().filter(|_| !kinds::servers::has(&details.kind));
+        let end = end.or_else(|| Some(loops::connections(past, details)?.row));
         match end {
             Some(end) => moments.retain(|moment| moment.row <= end),
             None => moments.extend(chapters::last_step(past).into_iter().chain([chapters::violation(past)])),
@@ -92,6 +93,7 @@ fn of_subjects(past: &Past<'_>, details: &Details) -> Vec<Moment> {
     moments.extend(servers::stops(past, details));
     moments.extend(servers::leaders(past, details));
     moments.extend(chapters::lasting_faults(past, details));
+    moments.extend(loops::of(past, details));
     let background = [snapshots::of_accused(past, details), voters::of(past, details)].concat();
     let has_subjects = !moments.is_empty() || background.iter().any(|moment| moment.weight == Weight::Essential);
     moments.extend(background.into_iter().filter(|_| has_subjects));

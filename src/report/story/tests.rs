@@ -96,3 +96,14 @@ fn a_commit_is_told_with_the_voters_of_its_step() {
         "{told}"
     );
 }
+
+#[test]
+fn too_many_steps_are_counted_by_their_source() {
+    let ping = |millis| (millis, EventKind::Received { from: Place::Node(1), what: "ping".into() }, vec![]);
+    let steps = vec![ping(900), ping(1_000), (1_001, EventKind::Tick, vec![]), ping(1_002), ping(2_000)];
+    let told = report_of(steps, "too_many_steps", Facts::default());
+    assert!(
+        told.contains("1.002s  n0  has handled 3 inputs since 1.000s: 2 from n1, 1 from its timer; the last"),
+        "{told}"
+    );
+}

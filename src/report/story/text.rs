@@ -21,7 +21,7 @@ pub fn lines(story: &Story, events: &[Event]) -> String {
 /// The same with the logs of the nodes. A failure of progress begins with the requests that each node repeats.
 pub(crate) fn with_logs(story: &Story, past: &Past<'_>, details: &Details) -> String {
     let logs = logs::at(past, story.moments.last().map_or(0, |last| last.row));
-    let waiters = waits::of(past).into_iter().flat_map(|(name, sentences)| {
+    let waiters = waits::of_violation(past, details).into_iter().flat_map(|(name, sentences)| {
         let names = [name].into_iter().chain(std::iter::repeat(String::new()));
         names.zip(sentences).map(|(name, sentence)| [name, plain::line(sentence)])
     });

@@ -1,12 +1,13 @@
 //! The account of a run that makes no progress: the state of each node, and the requests that it repeats.
 
+use crate::check::Details;
 use crate::plain::rounded;
 use crate::raft::note::Note;
 use crate::raft::view::RoleKind;
 use crate::report::story::beliefs::{self, Belief};
 use crate::report::story::logs::{self, NodeLog};
 use crate::report::story::past::Past;
-use crate::report::story::threads;
+use crate::report::story::{loops, threads};
 use crate::sort::Sort;
 use crate::trace::states::{Purpose, Wait};
 use crate::trace::{Place, words};
@@ -14,8 +15,13 @@ use crate::trace::{Place, words};
 /// A node or a client, with sentences that follow its name.
 pub(crate) type Waiter = (String, Vec<String>);
 
+/// The waits that explain a violation. A trace has those at the end of the run, which say nothing about earlier connections.
+pub(crate) fn of_violation(past: &Past<'_>, details: &Details) -> Vec<Waiter> {
+    if loops::connections(past, details).is_some() { Vec::new() } else { of(past) }
+}
+
 /// The nodes and clients that wait, and then their threads.
-pub(crate) fn of(past: &Past<'_>) -> Vec<Waiter> {
+pub(super) fn of(past: &Past<'_>) -> Vec<Waiter> {
     [of_nodes(past), threads::of_run(&past.states.dumps, past.trace[past.last()].place)].concat()
 }
 

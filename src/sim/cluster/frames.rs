@@ -84,7 +84,10 @@ impl Cluster<'_> {
     /// Begins a node's attempt to connect.
     pub(super) fn node_connects(&mut self, host: HostId, connection: ConnectionId, to: &Endpoint, purpose: Purpose) {
         let acceptor = self.hosts.acceptor_for_node(&self.plan, host, to);
-        self.hosts[host].work.connects();
+        match self.monitor.has_own_limit(purpose) {
+            true => self.hosts[host].work.probes(),
+            false => self.hosts[host].work.connects(),
+        }
         self.monitor.on_connect(view_of!(self), (host, acceptor.host()), connection, to, purpose);
         self.connect(host, connection, acceptor);
     }

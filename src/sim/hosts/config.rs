@@ -90,7 +90,8 @@ fn value_bytes_max(plan: &Plan) -> usize {
 }
 
 /// The most connections that a node may open within a second: to each other node one in each back-off of a fast clock,
-/// and more after changes of its role or superseded requests. The search for moved voters adds as many probes.
+/// and more after changes of its role or superseded requests. The search for moved voters adds as many probes. Where
+/// addresses vary, the limit is for the sum. Elsewhere it holds for the probes and for the other connections apart.
 pub(crate) fn connects_max(plan: &Plan) -> u64 {
     let others = Roster::initial(plan).node_count().saturating_sub(1) as u64;
     let pauses = 1_000_000_000 / plan.settings.retry_backoff.as_nanos().max(1) as u64;

@@ -11,6 +11,7 @@ pub struct WorkCounter {
     second: u64,
     steps: u64,
     connects: u64,
+    probes: u64,
     /// When the process last continued after a pause.
     continued_at: Option<Instant>,
     last_tick: Option<Instant>,
@@ -33,7 +34,7 @@ impl WorkCounter {
         let second = at.0 / 1_000_000_000;
         if self.second != second {
             self.second = second;
-            (self.steps, self.connects) = (0, 0);
+            (self.steps, self.connects, self.probes) = (0, 0, 0);
         }
         // A process that continues handles the requests of its whole pause at this instant.
         self.steps += u64::from(!self.has_just_continued(at));
@@ -65,6 +66,12 @@ impl WorkCounter {
     pub fn connects(&mut self) {
         self.connects += 1;
         self.done.connects_in_busiest_second = self.done.connects_in_busiest_second.max(self.connects);
+    }
+
+    /// The last step asked for a connection for a probe. Probes have a backoff of their own, so they are counted apart.
+    pub(crate) fn probes(&mut self) {
+        self.probes += 1;
+        self.done.connects_in_busiest_second = self.done.connects_in_busiest_second.max(self.probes);
     }
 
     /// The result, with the limits of this plan.

@@ -119,6 +119,7 @@ impl Monitor {
         purpose: Purpose,
     ) {
         self.follow_connect(cluster, host, acceptor, || to.to_string());
+        self.count_connection(cluster, host, || to.to_string(), Some(purpose));
         // A node cannot know where an address leads after a move, so its requests count for the intended receiver.
         let peer = match purpose {
             Purpose::Probe => None,

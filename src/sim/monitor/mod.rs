@@ -26,6 +26,7 @@
 //! | [`coverage`] | the situations that a run reached |
 //! | [`circumstances`] | what was true when another core violated a property |
 //! | `logs`, `exchanges` | for reports: the changes of each log, and the requests that are repeated |
+//! | `connections` | for reports: the connections of a node that asks for too many |
 //! | `leaders` | the elections of a run |
 //! | `cores` | the promises, disk errors and entries of a node with another core |
 //! | `results` | the end of a run, and its outcome |
@@ -36,6 +37,7 @@ pub(crate) mod busy_loops;
 mod change_frames;
 pub(crate) mod circumstances;
 mod client_frames;
+mod connections;
 mod cores;
 pub mod coverage;
 mod deliveries;

@@ -6,6 +6,7 @@ use crate::raft::RoleKind;
 use crate::raft::note::Note;
 use crate::sim::HostId;
 use crate::sim::monitor::busy_loops::Activity;
+use crate::sim::monitor::connections::Attempts;
 use crate::sim::monitor::run_digest::EventClass;
 use crate::sim::monitor::{ClusterView, Monitor};
 use crate::sim::net::HostState;
@@ -17,6 +18,7 @@ use crate::trace::phrase::{self, DownCause};
 #[derive(Debug, Default)]
 pub(super) struct WatchedNode {
     pub activity: Activity,
+    pub attempts: Attempts,
     /// The role of the process at the last look.
     last_role: Option<RoleKind>,
     /// The voters that the trace shows for the process.

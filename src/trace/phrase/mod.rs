@@ -24,7 +24,7 @@ pub use messages::request;
 pub(crate) use messages::{
     client_request, named_response, request_correlation, response, snapshot_request, snapshot_response, unread_response,
 };
-pub(crate) use states::{IDLE, LEADS, NO_LONGER_LEADS, PARTITION, READY, start, state, story_event};
+pub(crate) use states::{IDLE, LEADS, NO_LONGER_LEADS, PARTITION, READY, connections, start, state, story_event};
 
 use crate::ids::Offset;
 pub(crate) use crate::trace::typed::{DownCause, NodeFault, SnapshotEvent};

@@ -1,10 +1,14 @@
 //! The sentences of `Started`, `Down` and `State` events. Those about voters, entries and topics have their own files.
 
+use std::collections::BTreeMap;
+
 use crate::ids::{Epoch, Offset};
 use crate::plain;
 use crate::raft::view::RoleKind;
+use crate::time::Instant;
 use crate::trace::phrase::{entries, offset, topics, voters};
 use crate::trace::typed::{DownCause, SnapshotEvent, State};
+use crate::trace::words;
 
 /// The states of a whole server behind its start.
 pub(crate) const READY: &str = "is ready";
@@ -78,9 +82,26 @@ fn parse_story_event(text: &str) -> Option<State> {
     Some(State::StoryEvent { number: text.strip_prefix(STORY_EVENT)?.split_once(": ")?.0.parse().ok()? })
 }
 
+/// `has asked for 92 connections since 2.000s: 46 to n0:9092 for n0, 46 to n1:9092 for n1`.
+pub(crate) fn connections(since: Instant, counts: &BTreeMap<String, u64>) -> String {
+    plain::line(format!("{ASKED_FOR}{}", words::tally("connections", since, counts)))
+}
+
+fn parse_connections(text: &str) -> Option<State> {
+    text.strip_prefix(ASKED_FOR)?.split_once(' ')?.1.starts_with("connections since ").then_some(State::Connections)
+}
+
 /// The content of any `State` event.
 pub(super) fn parse(text: &str) -> State {
-    let parsers = [parse_story_event, parse_role, parse_snapshot, voters::parse, entries::parse, topics::parse];
+    let parsers = [
+        parse_story_event,
+        parse_role,
+        parse_snapshot,
+        parse_connections,
+        voters::parse,
+        entries::parse,
+        topics::parse,
+    ];
     match text {
         READY => State::Ready,
         IDLE => State::Idle,
@@ -105,6 +126,7 @@ const SNAPSHOT_EVENTS: [(SnapshotEvent, &str, &str); 9] = [
 ];
 
 const STORY_EVENT: &str = "story event ";
+const ASKED_FOR: &str = "has asked for ";
 
 #[cfg(test)]
 mod tests {
@@ -121,6 +143,14 @@ mod tests {
         for cause in [DownCause::PowerLost, DownCause::ProcessEnded] {
             assert_eq!(parse_down(cause.text()), Some(cause));
         }
+    }
+
+    #[test]
+    fn connections_are_parsed_as_they_were_written() {
+        let counts = BTreeMap::from_iter((1..=6).map(|node| (format!("to n{node}"), node)));
+        let text = connections(Instant(2_000_000_000), &counts);
+        assert_eq!(text, "has asked for 21 connections since 2.000s: 6 to n6, 5 to n5, 4 to n4, 3 to n3, 3 others");
+        assert_eq!(parse(&text), State::Connections);
     }
 
     #[test]

@@ -431,6 +431,7 @@ impl Cluster<'_> {
             .map_or(Acceptor::Refused, |to| self.hosts.acceptor_for_node(&self.plan, host, &to));
         self.hosts[host].work.connects();
         self.monitor.follow_connect(view_of!(self), host, acceptor.host(), || address.to_owned());
+        self.monitor.count_connection(view_of!(self), host, || address.to_owned(), None);
         self.network.connect(context!(self), host, connection, acceptor);
         Ok(())
     }
