@@ -22,15 +22,15 @@ jobs:
       stages: ${{ steps.stages.outputs.stages }}
     steps:
       - uses: actions/checkout@v4
-      - run: cargo build --release --locked
+      - run: cargo build --profile fast --locked
       - id: stages
         run: echo "stages=$(.ci/stages | jq -Rnc '[inputs]')" >>"$GITHUB_OUTPUT"
       - id: list
-        run: echo "cores=$(target/release/kraftbed list cores | grep -o '^[a-z-]\+' | uniq | jq -Rnc '[inputs]')" >>"$GITHUB_OUTPUT"
+        run: echo "cores=$(target/fast/kraftbed list cores | grep -o '^[a-z-]\+' | uniq | jq -Rnc '[inputs]')" >>"$GITHUB_OUTPUT"
       - uses: actions/upload-artifact@v4
         with:
           name: program
-          path: target/release/kraftbed
+          path: target/fast/kraftbed
 
   sweep:
     needs: build
