@@ -7,6 +7,7 @@
 //! [`crate::campaign::marks`].
 
 use std::collections::BTreeSet;
+use std::panic::resume_unwind;
 
 use crate::campaign::library::Named;
 use crate::campaign::marks::{DEMANDED, DEMANDED_WITH_CLEANING, DEMANDED_WITH_OPERATOR, RARE};
@@ -73,12 +74,22 @@ pub fn expected(scenarios: &[Named], seed_base: u64) -> BTreeSet<String> {
     expected
 }
 
+/// The same on so many threads. The marks of a scenario take longer than a short run, because they need many plans.
+pub(crate) fn expected_in_parallel(scenarios: &[Named], seed_base: u64, jobs: usize) -> BTreeSet<String> {
+    let shares = scenarios.chunks(scenarios.len().div_ceil(jobs.max(1)).max(1));
+    std::thread::scope(|scope| {
+        let threads = Vec::from_iter(shares.map(|share| scope.spawn(move || expected(share, seed_base))));
+        threads.into_iter().flat_map(|thread| thread.join().unwrap_or_else(|panic| resume_unwind(panic))).collect()
+    })
+}
+
 /// Expected marks that no run reached; empty while there are too few runs to expect them.
 pub(crate) fn missing_marks(sweep: &Sweep, options: &SweepSettings) -> Vec<String> {
     if !is_due(sweep, options) {
         return Vec::new();
     }
-    expected(&options.scenarios, options.seed_base).into_iter().filter(|what| !was_reached(sweep, what)).collect()
+    let expected = expected_in_parallel(&options.scenarios, options.seed_base, options.jobs);
+    expected.into_iter().filter(|what| !was_reached(sweep, what)).collect()
 }
 
 /// Marks that no run reached, but that are too rare to expect, each with the reason; empty while there are too few runs.

@@ -274,6 +274,16 @@ impl Library {
         self.find_inside(Path::new(folder))
     }
 
+    /// Whether these are the scenarios that are part of the program.
+    pub(crate) fn is_built_in(&self) -> bool {
+        self.is_built_in
+    }
+
+    /// Whether this is a project's own folder `scenarios`, and not the one of kraftbed's checkout.
+    pub(crate) fn replaces_built_in(&self) -> bool {
+        self.is_extended && built_in().any(|(path, _)| !self.root.join(path).exists())
+    }
+
     /// The planted scenarios.
     pub fn planted(&self) -> Result<Vec<Named>, LoadError> {
         let folder = self.root.join(PLANTED);

@@ -16,10 +16,7 @@ pub(super) fn refusal(scenario: &Scenario) -> Option<String> {
     let kind = scenario.main_fault()?;
     let mut plan = scenario.plan(1, &scenario.name());
     plan.faults.insert(kind, 1);
-    let is_possible = match scenario.cores().next() {
-        Some(_) => runner::fit(plan).faults.contains_key(&kind),
-        None => kind != Fault::TaskStall,
-    };
+    let is_possible = runner::fit(plan).faults.contains_key(&kind);
     (!is_possible).then(|| format!("the core cannot have its main fault, `{}`", kind.name()))
 }
 

@@ -124,8 +124,11 @@ impl Plan {
         lines.iter().filter(|(_, text)| !text.is_empty()).try_for_each(|(subject, text)| write_line(f, subject, text))
     }
 
-    /// A line for each of these that differs from its default: roles, upgrade, dense faults, snapshots, quorum, power losses.
+    /// A line for each of these that differs from its default: timeouts of nodes, roles, upgrade, dense faults, snapshots, quorum, power losses.
     fn describe_features(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        for (node, timeouts) in self.node_settings.in_words() {
+            write_line(f, &format!("n{node}"), &timeouts)?;
+        }
         for (role, ids) in self.roles_with_ids() {
             let nodes = Vec::from_iter(ids.map(|id| format!("n{id}"))).join(" ");
             write_line(f, "role", &format!("{} on {nodes}: {}", role.name, role.core))?;

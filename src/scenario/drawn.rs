@@ -8,6 +8,7 @@ use crate::client::workload::Acks;
 use crate::plant::Plants;
 use crate::scenario::Fault;
 use crate::scenario::dense_keys::DenseKeys;
+use crate::scenario::node_settings::NodeSettings;
 use crate::scenario::power_loss::PowerLoss;
 use crate::scenario::quorum_keys::{OperatorKeys, QuorumKeys};
 use crate::scenario::roles::Role;
@@ -38,6 +39,7 @@ pub(crate) struct Plan {
     pub upgrade: Option<Upgrade>,
     /// Timeouts and sizes.
     pub settings: Settings,
+    pub node_settings: NodeSettings,
     pub snapshots: SnapshotKeys,
     /// The work of the clients.
     pub workload: Vec<Work>,
@@ -48,7 +50,7 @@ pub(crate) struct Plan {
     pub power_loss: PowerLoss,
     /// The script.
     pub steps: Vec<Step>,
-    /// The duration of the faults, and the limit for `until`.
+    /// The least duration of the faults, and the limit for `until`.
     pub duration: Duration,
     /// The condition that ends the faults, when all steps are done. Without it, `duration` ends them.
     pub until: Option<Condition>,

@@ -156,7 +156,7 @@ faults! {
         Advertise: "advertise", Network, Nemesis, Nothing,
             "a node restarts, and advertises a wrong address (in no family)";
         TaskStall: "task_stall", Process, Nemesis, Nothing,
-            "single goroutines or tasks of another core stall (on wherever pause is)";
+            "single goroutines or tasks stall (for a core with tasks, on wherever pause is)";
     }
 }
 

@@ -1,8 +1,9 @@
-//! Finds the actions of a scenario that have no effect, whatever the seed.
+//! Finds the actions and the random faults of a scenario that have no effect, whatever the seed.
 //!
 //! Such a scenario is not refused, because earlier releases ran it. An action that lacks its nodes only in some runs is found
 //! by those runs (`sim::drivers::script::missed`).
 
+use crate::scenario::Fault;
 use crate::scenario::drawn::Plan;
 use crate::scenario::script::{Action, Condition, LeaderIs, Step, Target, WatermarkScope};
 
@@ -10,6 +11,17 @@ use crate::scenario::script::{Action, Condition, LeaderIs, Step, Target, Waterma
 pub(super) fn all(plan: &Plan) -> Vec<(usize, &'static str)> {
     let mut finder = Finder { plan, empty_names: Vec::new() };
     plan.steps.iter().enumerate().filter_map(|(index, step)| Some((index, finder.step(step)?))).collect()
+}
+
+/// Why each of these random faults can never act. The plan has every fault that a seed may turn on.
+pub(super) fn random_faults(plan: &Plan) -> Vec<(Fault, &'static str)> {
+    let is_on = |kind: &Fault| plan.faults.contains_key(kind);
+    let has = |kind: Fault| is_on(&kind) || plan.actions().any(|action| action.injects(kind));
+    let tears_by_itself = plan.steps.is_empty() && [Fault::Torn, Fault::LostSectors].iter().any(is_on);
+    let loses_power = tears_by_itself || [Fault::Power, Fault::FailedSync, Fault::Rot].into_iter().any(has);
+    let of_power_losses = [Fault::Torn, Fault::LostSectors, Fault::LostEntries].into_iter().filter(is_on);
+    let why = "no node loses power; add `power` to `faults`, or a step with `crash`";
+    of_power_losses.filter(|_| !loses_power).map(|kind| (kind, why)).collect()
 }
 
 /// Goes through the steps in their order.
@@ -49,6 +61,7 @@ impl<'a> Finder<'a> {
             Action::Rot(Target::Observers) if !self.plan.may_change_voters() => Some("`rot` damages only voters"),
             Action::Isolate(_) if self.has_one_node() => Some("the only node has no link to another node"),
             Action::Partition(groups) => self.partition(groups),
+            Action::ConnectOnly(groups) => groups.iter().find_map(|group| self.target(group)),
             Action::Cut(pairs)
             | Action::CutOneWay(pairs)
             | Action::HealLinks(pairs)

@@ -29,6 +29,7 @@ mod idle_steps;
 pub mod json;
 pub(crate) mod kept;
 pub mod keys;
+pub(crate) mod node_settings;
 pub(crate) mod power_loss;
 pub(crate) mod quorum_keys;
 pub mod reader;

@@ -238,6 +238,13 @@ impl<'a> Reader<'a> {
         ratio.ok_or_else(|| self.wrong(node, r#"a probability from "0/1" to "1/1", such as "2/100""#))
     }
 
+    /// The id of a node that is the key of this value. The ids are below `nodes`.
+    pub(super) fn node_id(&self, key: &str, value: &Node<'_>, nodes: u32) -> Result<u32, ScenarioError> {
+        let id = key.parse::<u32>().ok().filter(|id| *id < nodes && id.to_string() == key);
+        let expected = || format!("ids of nodes, from \"0\" to \"{}\"", nodes - 1);
+        id.ok_or_else(|| self.refuse(value, format!("the node {key:?}"), expected()))
+    }
+
     /// `true` or `false`; `[false, true]` is a coin.
     pub fn truth(&self, node: &Node<'a>) -> Result<bool, ScenarioError> {
         let truth = |node: &Node<'_>| match node.value.shape {

@@ -14,6 +14,7 @@ use crate::scenario::drawn::{COVERS_WITHIN, Decisions, DefaultDraw, Expect, Plan
 use crate::scenario::error::{ScenarioError, either, nearest};
 use crate::scenario::json::{Shape, Value};
 use crate::scenario::kept::Kept;
+use crate::scenario::node_settings::NodeSettings;
 use crate::scenario::power_loss::PowerLoss;
 use crate::scenario::quorum_keys::{OperatorKeys, QuorumKeys};
 use crate::scenario::reader::{DAY, Node, Object, Reader, optional};
@@ -352,6 +353,8 @@ pub(super) fn read(reader: &Reader<'_>, root: &Value) -> Result<Plan, ScenarioEr
     let roles = optional(&object, "roles", Vec::new(), |node| roles::read(reader, node, voters + observers))?;
     let mut script = ScriptReader::new(reader, cluster, voters + observers).with_roles(&roles);
     let section = |name| object.get(name).map(|node| reader.open_object(&node)).transpose();
+    let settings = optional(&object, "settings", Settings::default(), |node| read_settings(reader, node))?;
+    let own_settings = |node: Node<'_>| NodeSettings::read(reader, &node, &settings, voters + observers);
     let mut plan = Plan {
         name: String::new(),
         about,
@@ -361,7 +364,8 @@ pub(super) fn read(reader: &Reader<'_>, root: &Value) -> Result<Plan, ScenarioEr
         observers,
         roles,
         cores: optional(&object, "core", BTreeMap::new(), |node| read_cores(reader, node, voters + observers))?,
-        settings: optional(&object, "settings", Settings::default(), |node| read_settings(reader, node))?,
+        node_settings: object.get("node_settings").map(own_settings).transpose()?.unwrap_or_default(),
+        settings,
         snapshots: section("settings")?.map(|it| SnapshotKeys::read(reader, &it)).transpose()?.unwrap_or_default(),
         quorum: QuorumKeys::read(reader, &object)?,
         upgrade: None,
@@ -448,11 +452,7 @@ fn read_cores(reader: &Reader<'_>, node: &Node<'_>, nodes: u32) -> Result<BTreeM
     }
     let mut cores = BTreeMap::new();
     for (name, value) in reader.open_object(node)?.entries() {
-        let Some(id) = name.parse::<u32>().ok().filter(|id| *id < nodes && id.to_string() == name) else {
-            let found = format!("the node {name:?}");
-            return Err(reader.refuse(&value, found, format!("ids of nodes, from \"0\" to \"{}\"", nodes - 1)));
-        };
-        cores.insert(id, read_core(reader, &value)?);
+        cores.insert(reader.node_id(name, &value, nodes)?, read_core(reader, &value)?);
     }
     Ok(cores)
 }

@@ -306,7 +306,7 @@ const BLANK: Setting = Setting {
     write: |_, _| {},
 };
 
-const FETCH_MAX_WAIT: &str = "fetch_max_wait";
+pub(super) const FETCH_MAX_WAIT: &str = "fetch_max_wait";
 const MILLISECOND: u64 = 1_000_000;
 const HOUR: u64 = 3_600_000 * MILLISECOND;
 

@@ -222,7 +222,7 @@ impl<'a, 'r> ScriptReader<'a, 'r> {
     fn refuse_clients(&self, node: &Node<'a>, place: Place) -> ScenarioError {
         let expected = match place {
             Place::Link => CLIENTS,
-            _ => r#"nodes: clients can only be cut off, with "cut", "cut_one_way" or "partition""#,
+            _ => r#"nodes: clients can only be cut off, with "cut", "cut_one_way", "partition" or "connect_only""#,
         };
         self.reader.wrong(node, expected)
     }
@@ -291,7 +291,8 @@ impl<'a, 'r> ScriptReader<'a, 'r> {
             "rot" => Action::Rot(self.victim(&value, Fault::Rot)?),
             "resign" => Action::Resign(target()?),
             "isolate" => Action::Isolate(target()?),
-            "partition" => Action::Partition(self.groups(&value)?),
+            "partition" => Action::Partition(self.groups(&value, 2)?),
+            "connect_only" => Action::ConnectOnly(self.groups(&value, 1)?),
             "cut" => Action::Cut(self.pairs(&value, Place::Link)?),
             "cut_one_way" => Action::CutOneWay(self.pairs(&value, Place::Link)?),
             "add_voter" => Action::AddVoter { nodes: target()?, refused: refused()? },
@@ -395,10 +396,11 @@ impl<'a, 'r> ScriptReader<'a, 'r> {
         }
     }
 
-    fn groups(&self, node: &Node<'a>) -> Result<Vec<Target>, ScenarioError> {
-        let expected = r#"a list of at least two groups, such as [["leader"], ["rest"]]"#;
-        let entries = self.reader.list(node, expected)?;
-        if entries.len() < 2 {
+    fn groups(&self, node: &Node<'a>, fewest: usize) -> Result<Vec<Target>, ScenarioError> {
+        let count = if fewest > 1 { "at least two " } else { "" };
+        let expected = format!(r#"a list of {count}groups, such as [["leader"], ["rest"]]"#);
+        let entries = self.reader.list(node, &expected)?;
+        if entries.len() < fewest {
             return Err(self.reader.wrong(node, expected));
         }
         entries.iter().map(|entry| self.target(entry, Place::Link)).collect()
@@ -455,13 +457,13 @@ fn is_list_of_pairs(node: &Node<'_>) -> bool {
 fn options_of(name: &str) -> Vec<&'static str> {
     let own = match name {
         "upgrade" => return vec!["refused"],
-        "shutdown" => vec!["within"],
+        "shutdown" => vec!["within", "lasting"],
         "add_voter" | "remove_voter" => vec!["refused"],
         "reformat" => vec!["with", "controllers"],
         "move" => vec!["to"],
         "advertise" => vec!["as"],
         "crash" | "power" | "kill" => vec!["during", "lasting"],
-        "pause" | "rot" | "isolate" | "partition" | "cut" | "cut_one_way" => vec!["lasting"],
+        "pause" | "rot" | "isolate" | "partition" | "connect_only" | "cut" | "cut_one_way" => vec!["lasting"],
         _ => Entry::parse(name).map(Entry::options).unwrap_or_default(),
     };
     [own, vec!["odds"]].concat()
@@ -470,7 +472,7 @@ fn options_of(name: &str) -> Vec<&'static str> {
 /// An example of an action, for the error about a name that stands alone.
 fn example(name: &str) -> String {
     let receiver = match name {
-        "partition" => r#"[["leader"], ["rest"]]"#,
+        "partition" | "connect_only" => r#"[["leader"], ["rest"]]"#,
         "advertise" => r#""leader", "as": "unreachable""#,
         "one_of" => r#"["heal", {"kill": "leader"}]"#,
         "cut" | "cut_one_way" => r#"[["leader", 1]]"#,

@@ -79,8 +79,9 @@ impl Plan {
             ("observers", Value::number(self.observers.into())),
         ];
         members.extend(self.quorum.member());
+        members.push(("settings", settings.with_members(self.quorum.settings())));
+        members.extend(self.node_settings.member());
         members.extend([
-            ("settings", settings.with_members(self.quorum.settings())),
             ("workload", Value::list(self.workload.iter().map(work).chain(self.operator.map(OperatorKeys::to_value)))),
             ("faults", faults.with_members(self.dense.members())),
             ("datagram", truth(self.datagram)),
@@ -239,6 +240,7 @@ pub(crate) fn action(of: &Action) -> Value {
         Action::Resign(of) => Value::object([("resign", target(of))]),
         Action::Isolate(of) => Value::object([("isolate", target(of))]),
         Action::Partition(groups) => Value::object([("partition", Value::list(groups.iter().map(target)))]),
+        Action::ConnectOnly(groups) => Value::object([("connect_only", Value::list(groups.iter().map(target)))]),
         Action::Cut(cut) => Value::object([("cut", pairs(cut))]),
         Action::CutOneWay(cut) => Value::object([("cut_one_way", pairs(cut))]),
         Action::Impair { impairment, nodes } => {

@@ -11,7 +11,7 @@ pub(crate) fn prompt(plan: &Plan) -> Duration {
 
 /// The latency of links after the faults.
 pub(crate) fn timely(plan: &Plan) -> (Duration, Duration) {
-    let timely = delay_max(&plan.settings);
+    let timely = delay_max(&plan.shortest_settings());
     let (least, most) = plan.settings.latency;
     (least.min(timely), most.min(timely))
 }

@@ -436,10 +436,7 @@ impl Network {
         let faults = self.faults;
         let is_reset = faults.reset > 0 && self.stream(from, to).chance(faults.reset, 4_000);
         if is_reset || self.impairment_hits(Fault::Reset, from, to) {
-            world.fault_counts.add_described(Fault::Reset, || {
-                format!("the connection of {} is reset", link_name(self.nodes, from, to))
-            });
-            return self.reset(world, number);
+            return self.reset_by_frame(world, number, lane);
         }
         let lane_state = &mut self.connections[number].lanes[lane];
         let at = (world.now + delay).max(lane_state.last);

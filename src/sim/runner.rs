@@ -3,10 +3,10 @@
 use crate::check::Detailed;
 use crate::check::property::Property;
 use crate::outcome::Verdict;
+use crate::outcome::missed::MissedStep;
 use crate::scenario::drawn::Plan;
 use crate::sim::Finished;
 use crate::sim::cluster::faults::enacted::TimedAction;
-use crate::sim::drivers::script::missed::MissedStep;
 use crate::sim::foreign::answer::Prevented;
 use crate::sim::foreign::{CoreError, Cores, ForeignNodes};
 use crate::sim::monitor::recorder::Trace;
@@ -14,6 +14,7 @@ use crate::sim::roster::Roster;
 use crate::sim::world::World;
 use crate::time::Instant;
 use crate::trace::packed::PackedEvents;
+use crate::trace::run_timeline::Entry;
 use crate::trace::states::NodeStates;
 
 /// The options of a run.
@@ -52,6 +53,8 @@ pub(crate) struct Played {
     /// The first harmless violation of each kind, in the order of time.
     pub warnings: Vec<Detailed>,
     pub missed_steps: Vec<MissedStep>,
+    /// Empty unless the run was recorded.
+    pub timeline: Vec<Entry>,
 }
 
 impl<'r> Runner<'r> {
@@ -101,6 +104,7 @@ impl<'r> Runner<'r> {
         world.cluster.end_foreign().await;
         let (is_spent, actions) = (world.events() >= most, world.cluster.faults().enacted.actions().to_vec());
         let (warnings, missed_steps) = (world.cluster.monitor().warnings(), world.missed_steps());
+        let timeline = world.cluster.take_timeline();
         let (mut finished, mut earlier, states) = world.finish_packed();
         if earlier.count() > 0 && matches!(finished.outcome.verdict, Verdict::Violated(_)) {
             finished.outcome.trace = std::mem::take(&mut earlier).followed_by(&finished.outcome.trace).collect();
@@ -108,7 +112,7 @@ impl<'r> Runner<'r> {
         if is_spent && finished.outcome.is_stopped {
             finished.outcome.verdict = Verdict::Undecided(format!("after {most} events it is not over"));
         }
-        Played { finished, actions, earlier, states, prevented: Vec::new(), warnings, missed_steps }
+        Played { finished, actions, earlier, states, prevented: Vec::new(), warnings, missed_steps, timeline }
     }
 }
 
@@ -118,8 +122,8 @@ impl Played {
         let mut world = World::of(plan, Trace::Digest, ForeignNodes::none());
         world.cluster.monitor_mut().on_core_error(Instant::ZERO, None, error);
         let (finished, earlier, states) = world.finish_packed();
-        let (actions, prevented, warnings, missed_steps) = Default::default();
-        Played { finished, actions, earlier, states, prevented, warnings, missed_steps }
+        let (actions, prevented, warnings, missed_steps, timeline) = Default::default();
+        Played { finished, actions, earlier, states, prevented, warnings, missed_steps, timeline }
     }
 }
 

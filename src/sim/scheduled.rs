@@ -34,6 +34,8 @@ pub(crate) enum ClusterEvent {
     Restart { host: HostId, incarnation: u32 },
     /// A paused process continues.
     Continue { host: HostId, incarnation: u32 },
+    /// The fault `task_stall` pauses a process that has no separate tasks.
+    Stall { host: HostId, incarnation: u32 },
     /// The time of a cut is over.
     CutEnds { number: u32 },
     /// The time of an impairment is over.

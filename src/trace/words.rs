@@ -11,7 +11,7 @@ use crate::raft::note::Note;
 use crate::raft::view::RoleKind;
 use crate::sort::Sort;
 use crate::time::Instant;
-use crate::trace::{Event, EventKind, Place};
+use crate::trace::{Event, EventKind, Place, phrase};
 
 /// The name of a place: `n1`, `c0`, `world`.
 pub fn place(place: Place) -> String {
@@ -40,6 +40,7 @@ pub fn event(event: &Event) -> String {
         EventKind::Disk { what } => format!("disk {what}"),
         EventKind::Note(noted) => format!("note: {}", note(noted)),
         EventKind::Tick => "tick".into(),
+        EventKind::Fault { what, .. } if phrase::is_drill(what) => format!("test: {what}"),
         EventKind::Fault { kind: Some(kind), what } => format!("fault {}: {what}", kind.name()),
         EventKind::Fault { kind: None, what } => format!("script: {what}"),
         EventKind::Started { incarnation: 0, what } => format!("starts: {what}"),

@@ -240,6 +240,7 @@ pub(crate) fn fewer_nodes(plan: &Plan, _: &Failed) -> Vec<Plan> {
 fn keep_to_nodes(plan: &mut Plan) {
     let nodes = plan.node_count();
     plan.cores.retain(|id, _| *id < plan.voters + plan.observers);
+    plan.node_settings.keep_below(plan.voters + plan.observers);
     for step in &mut plan.steps {
         step.actions.retain_mut(|action| is_possible(action, nodes));
     }
@@ -322,7 +323,7 @@ pub(crate) fn targets_of(action: &mut Action) -> Vec<&mut Target> {
         | Action::CutOneWay(pairs)
         | Action::HealLinks(pairs)
         | Action::ImpairLinks { links: pairs, .. } => pairs.iter_mut().flat_map(|(from, to)| [from, to]).collect(),
-        Action::Partition(groups) => groups.iter_mut().collect(),
+        Action::Partition(groups) | Action::ConnectOnly(groups) => groups.iter_mut().collect(),
         Action::Timed { action, .. } => targets_of(action),
         // The faults of a run have no alternatives.
         Action::OneOf(_) | Action::Heal | Action::UpgradeQuorum { .. } => Vec::new(),
@@ -416,7 +417,8 @@ pub(crate) fn usual_settings(plan: &Plan, _: &Failed) -> Vec<Plan> {
         let default = plan.settings.default_of(setting);
         changed(plan, |plan| (setting.write)(&mut plan.settings, default))
     };
-    all.into_iter().chain(SETTINGS.iter().filter_map(one)).collect()
+    let common = changed(plan, |plan| plan.node_settings.keep_below(0));
+    common.into_iter().chain(all).chain(SETTINGS.iter().filter_map(one)).collect()
 }
 
 /// Whole seconds, tenths and so on; for all steps, and then for each. Crashes may wait for a sync instead.

@@ -70,7 +70,7 @@ pub(crate) fn of(
         faults: fault_counts(&result.doses, &result.exercised).map(|(name, count)| (name.to_owned(), count)).collect(),
         pairs: result.pairs.clone(),
         exercised: result.exercised.clone(),
-        expected: coverage::expected(&played, options.seed_base),
+        expected: coverage::expected_in_parallel(&played, options.seed_base, options.jobs),
         nondeterminism: result.nondeterminism.iter().map(differs).collect(),
     };
     index.sort();

@@ -41,7 +41,7 @@ const COMMANDS: &[(&str, &str, Groups)] = &[
 ];
 
 const SIMULATION: Groups = &[
-    ("Runs", "seed seeds seed-base plant power-loss without waive strict library partition check-determinism"),
+    ("Runs", "seed seeds seed-base plant power-loss without waive strict library shipped partition check-determinism"),
     ("Limits", "jobs until time-limit runs-max events-max max-fail complete"),
     ("Another core", "core upgrade-to core-patch core-timeout core-memory known run-commands debug"),
     ("Replay (set by the line `replay:`)", "commit scenario-hash core-build file-command expect-digest"),

@@ -129,7 +129,7 @@ fn print(
     page: Option<&Path>,
 ) -> Result<(), Unwritten> {
     say_failures(joined, &additions.mildest, comparison)?;
-    warnings::say_all(&additions.warnings)?;
+    warnings::say_all(&additions.warnings, &joined.runs_by_path(), Detail::Brief)?;
     say_undecided(joined)?;
     say_gaps(joined)?;
     additions.kept.lines(joined, &additions.builds).try_for_each(say_folded)?;

@@ -25,6 +25,7 @@ pub mod origin;
 mod overrides;
 pub mod report;
 pub mod run;
+mod selection;
 pub mod shards;
 pub mod show;
 mod shown_failures;

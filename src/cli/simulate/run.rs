@@ -1,6 +1,7 @@
 //! `kraftbed run SCENARIO [SEED]`: one simulated run; a failure begins with its verdict, and a run that passes ends with it.
 #![expect(clippy::disallowed_types, reason = "commands have a clock")]
 
+use std::collections::BTreeMap;
 use std::error::Error;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
@@ -23,7 +24,7 @@ use crate::plain::{self, counted};
 use crate::plant::{Plant, Plants};
 use crate::report::junit::{self, Case, Suite};
 use crate::report::schema::disks::{Disks, OrderedRun};
-use crate::report::schema::run::{CuredRun, RunEvidence, RunOutput};
+use crate::report::schema::run::{CuredRun, RunEvidence, RunOutput, TimelineKey, TimelineLine};
 use crate::report::schema::warnings::WarningsKey;
 use crate::report::schema::{self, Joined};
 use crate::scenario::drawn::{Expect, Plan};
@@ -33,6 +34,7 @@ use crate::sim::{Finished, RunOptions};
 use crate::time::Instant;
 use crate::trace::core_log;
 use crate::trace::packed::PackedEvents;
+use crate::trace::run_timeline::{self, Entry};
 use crate::trace::states::NodeStates;
 
 /// Arguments of `run`.
@@ -110,7 +112,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     };
     let replay_of = |named: &Named| show::replay(named, seed, &arguments.plant, &known, events_max);
     let Shown { named, played, first_digest, known: again } = known_run::play(&known, named, play, replay_of);
-    let (named, Played { finished, earlier, states, warnings, missed_steps, .. }) = (&named, &played);
+    let (named, Played { finished, earlier, states, warnings, missed_steps, timeline, .. }) = (&named, &played);
     foreign::misfit(&finished.outcome).map_or(Ok(()), Err)?;
     let plan = plan_for(named, seed, quirks);
     let (replay, mut warnings) = (replay_of(named), warnings::of_run(named, seed, warnings, replay_of));
@@ -128,6 +130,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
         warnings,
         evidence,
         states,
+        timeline,
         ordered,
         detail,
     };
@@ -169,6 +172,7 @@ struct JudgedRun<'a> {
     warnings: WarningsKey,
     evidence: String,
     states: &'a NodeStates,
+    timeline: &'a [Entry],
     /// The same run with metadata in order.
     ordered: Option<OrderedRun>,
     detail: Detail,
@@ -196,6 +200,9 @@ impl JudgedRun<'_> {
         let output = show::run_output(&self.finished.outcome, &self.plan.expect, &self.replay);
         let file = Joined { file: RunOutput { known: self.cured(), ..output }, keys: &self.warnings };
         let file = Joined { file, keys: Disks::of(self.plan, self.ordered.clone()) };
+        let numbers = self.named.scenario.numbers_of_steps(self.plan.seed);
+        let timeline = self.timeline.iter().map(|it| TimelineLine { at_nanoseconds: it.at.0, what: it.text(&numbers) });
+        let file = Joined { file, keys: TimelineKey { timeline: timeline.collect() } };
         let keys = RunEvidence { causes: &self.evidence, folder: folder.map(Path::to_string_lossy) };
         say_lines(schema::pretty(&Joined { file, keys }))
     }
@@ -210,15 +217,30 @@ impl JudgedRun<'_> {
         if !is_violated && self.detail == Detail::Brief {
             say_lines(results::changed_parameters(self.named, self.plan).trim_end())?;
         }
+        if !is_violated {
+            say_lines(self.timeline_text().trim_end())?;
+        }
         if let Some(folder) = folder.filter(|_| !is_violated) {
             say_folded(format_args!("faults: {}", show::faults(outcome)))?;
             say(format_args!("files: {} (`kraftbed report` makes a page of them)", folder.display()))?;
         }
+        let say_warnings = || warnings::say_all(&self.warnings, &BTreeMap::from([(&*self.named.path, 1)]), self.detail);
         match is_violated {
-            true => self.say_verdict(folder).and_then(|()| warnings::say_all(&self.warnings))?,
-            false => warnings::say_all(&self.warnings).and_then(|()| self.say_verdict(folder))?,
+            true => self.say_verdict(folder).and_then(|()| say_warnings())?,
+            false => say_warnings().and_then(|()| self.say_verdict(folder))?,
         }
         say_escape(outcome, &self.plan.expect)
+    }
+
+    fn timeline_text(&self) -> String {
+        let numbers = self.named.scenario.numbers_of_steps(self.plan.seed);
+        let lines = match self.detail {
+            Detail::Brief => run_timeline::short_lines(self.timeline, &numbers),
+            Detail::Verbose => run_timeline::all_lines(self.timeline, &numbers),
+        };
+        let heading = if lines.is_empty() { "timeline: no step, fault or election\n" } else { "timeline:\n" };
+        let folded = lines.iter().map(|line| plain::folded_at(&plain::line(line), run_timeline::TEXT_COLUMN) + "\n");
+        heading.to_owned() + &String::from_iter(folded)
     }
 
     fn say_verdict(&self, folder: Option<&Path>) -> Result<(), Unwritten> {
@@ -253,7 +275,9 @@ impl JudgedRun<'_> {
                     self.replay
                 ))
             }
-            Verdict::Violated(_) => say_lines(format_args!("{}{judged}{summary}", self.failure_text(folder))),
+            Verdict::Violated(_) => {
+                say_lines(format_args!("{}{}{judged}{summary}", self.failure_text(folder), self.timeline_text()))
+            }
         }
     }
 

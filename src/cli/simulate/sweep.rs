@@ -24,7 +24,7 @@ use crate::cli::simulate::shards::{self, Share};
 use crate::cli::simulate::shown_failures::{self, ShownFailure};
 use crate::cli::simulate::sweep_log::{self, Caller, SweepLog};
 use crate::cli::simulate::sweep_summary::{KeptFailure, Summary, replay, replay_of};
-use crate::cli::simulate::{baseline, core_name, environment, known, left_out, overrides, show, shrink};
+use crate::cli::simulate::{baseline, core_name, environment, known, left_out, overrides, selection, show, shrink};
 use crate::foreign::kafka_build::adapter;
 use crate::foreign::{builds, pool};
 use crate::outcome::Exit;
@@ -117,6 +117,9 @@ pub struct Arguments {
     /// Use the scenarios in this folder, not those in `scenarios` or in the program.
     #[arg(long, value_name = "FOLDER")]
     library: Option<PathBuf>,
+    /// Run the shipped scenarios of the default sweep, too. Otherwise a folder `scenarios` takes their place.
+    #[arg(long)]
+    shipped: bool,
 }
 
 /// A sweep whose cores have started.
@@ -309,7 +312,8 @@ fn misfit(index: &Index) -> Option<String> {
 
 /// Says how many runs of which scenarios follow.
 fn announce(arguments: &Arguments, options: &SweepSettings) -> Result<(), Unwritten> {
-    let library = Library::choose(arguments.library.as_deref()).to_string();
+    let library = Library::choose(arguments.library.as_deref());
+    let replaces_shipped = arguments.scenarios.is_empty() && !arguments.shipped && library.replaces_built_in();
     let are_files =
         !arguments.scenarios.is_empty() && arguments.scenarios.iter().all(|named| Path::new(named).exists());
     let named = match arguments.scenarios.len() {
@@ -317,17 +321,21 @@ fn announce(arguments: &Arguments, options: &SweepSettings) -> Result<(), Unwrit
         _ => counted(options.scenarios.len(), "scenario"),
     };
     let from = match () {
-        () if named.is_empty() => library,
+        () if replaces_shipped => format!("{} in the folder scenarios", counted(options.scenarios.len(), "scenario")),
+        () if named.is_empty() => library.to_string(),
         () if are_files => named,
         () => format!("{named}, from {library}"),
     };
+    let adds_shipped = arguments.shipped && !(arguments.scenarios.is_empty() && library.is_built_in());
+    let from = if adds_shipped { from + " and the shipped scenarios" } else { from };
+    let hint = if replaces_shipped { "; the shipped scenarios are left out, and --shipped adds them" } else { "" };
     let (runs, builds) = (counted(options.runs(), "run"), builds_of(options));
     if arguments.detail.detail() == Detail::Verbose {
-        say_folded(format_args!("{runs} of {from}"))?;
+        say_folded(format_args!("{runs} of {from}{hint}"))?;
         return builds.iter().try_for_each(|build| say_folded(format_args!("core: {build}")));
     }
     let cores = builds.iter().map(|build| format!(", with {} {}", build.name, build.version));
-    say_folded(format_args!("{runs} of {from}{}", cores.collect::<String>()))
+    say_folded(format_args!("{runs} of {from}{}{hint}", cores.collect::<String>()))
 }
 
 fn builds_of(options: &SweepSettings) -> Vec<CoreBuild> {
@@ -382,28 +390,16 @@ fn prepare(caller: Caller, arguments: &Arguments, index_folder: &Path) -> Result
     let session = if arguments.dry_run { None } else { arguments.coverage.begin() };
     let baseline = arguments.baseline.read(index_folder)?;
     let library = Library::choose(arguments.library.as_deref());
-    let mut scenarios: Vec<Named> = Vec::new();
-    for wanted in &arguments.scenarios {
-        let mut found = library.find(wanted)?;
-        // Scenarios that are named one by one take equal turns.
-        if let [single] = &mut found[..] {
-            single.scenario.ignore_weight();
-        }
-        for found in found {
-            // The index knows scenarios by their paths. A folder and a scenario in it may both be asked for.
-            if scenarios.iter().all(|named| named.path != found.path) {
-                scenarios.push(found);
-            }
-        }
-    }
-    if arguments.scenarios.is_empty() {
-        scenarios = library.sound()?;
-    }
+    let mut scenarios = if arguments.scenarios.is_empty() {
+        library.sound()?
+    } else {
+        selection::named(&library, &arguments.scenarios)?
+    };
     let detail = if arguments.output == "json" { Detail::Verbose } else { arguments.detail.detail() };
     let measurement = |named: &Named| Some((named.path.clone(), named.scenario.kept.clone()?.into()));
     let kept = KeptKey { kept: scenarios.iter().filter_map(measurement).collect() };
     // Kept failures have their own numbers of runs.
-    let usual = if kept.kept.len() == scenarios.len() { 1 } else { 1000 };
+    let usual = if kept.kept.len() == scenarios.len() && !arguments.shipped { 1 } else { 1000 };
     let seeds = environment::SEEDS.or_flag(arguments.seeds, parse_seeds)?.unwrap_or(usual);
     let chosen_jobs = environment::JOBS.or_flag(arguments.jobs, show::parse_jobs)?;
     let jobs = chosen_jobs.unwrap_or_else(show::default_jobs);
@@ -412,6 +408,10 @@ fn prepare(caller: Caller, arguments: &Arguments, index_folder: &Path) -> Result
         && let Some(folder) = arguments.core.folder_of_scenarios()?
     {
         scenarios = library.in_folder(folder)?.unwrap_or(scenarios);
+    }
+    if arguments.shipped {
+        let shipped = selection::shipped(&arguments.core)?;
+        scenarios.extend(selection::not_among(&scenarios, shipped));
     }
     let left_out = arguments.core.fit(&mut scenarios, detail)?;
     arguments.overrides.apply(&mut scenarios);

@@ -81,7 +81,7 @@ impl Summary<'_> {
     /// Prints the output for people. The notes, and the counts of what was judged, stand before the verdict.
     pub fn say(&self, page: Option<&Path>, notes: &[String], counts: Option<String>) -> Result<(), Unwritten> {
         self.say_failures()?;
-        warnings::say_all(&self.additions.warnings)?;
+        warnings::say_all(&self.additions.warnings, &self.index.runs_by_path(), self.detail)?;
         say_unsettled(self.result, self.options, self.log)?;
         known::say_seen(self.result, self.options, self.detail)?;
         for what in coverage::missing_marks(self.result, self.options) {

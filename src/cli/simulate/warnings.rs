@@ -1,11 +1,15 @@
 //! The warnings in the output of `run`, `sweep` and `merge`.
 
+use std::cmp::Reverse;
+use std::collections::{BTreeMap, BTreeSet};
+
 use crate::campaign::Named;
 use crate::check::Detailed;
+use crate::cli::shared::detail::Detail;
 use crate::cli::shared::stdout::{Unwritten, say, say_folded};
+use crate::outcome::missed::{MissCause, MissedStep};
 use crate::plain::{self, counted};
 use crate::report::schema::warnings::{MissedStepLine, Warning, WarningsKey};
-use crate::sim::drivers::script::missed::MissedStep;
 
 /// The warnings of one run. The replay of each is strict, and waives the earlier ones, so that it ends at this one.
 pub(super) fn of_run(named: &Named, seed: u64, found: &[Detailed], replay: impl Fn(&Named) -> String) -> WarningsKey {
@@ -20,17 +24,31 @@ pub(super) fn of_run(named: &Named, seed: u64, found: &[Detailed], replay: impl 
     WarningsKey { warnings: found.iter().map(warning).collect(), ..WarningsKey::default() }
 }
 
-/// The steps of one run that have missed. A step that is repeated has the reason of its first miss.
+/// The steps of one run that have missed. A step that is repeated has the first reason of its gravest cause.
 pub(super) fn of_steps(named: &Named, seed: u64, missed: &[MissedStep]) -> WarningsKey {
-    let line = |MissedStep { step, why }: &MissedStep| {
-        (named.scenario.place_of_step(seed, *step), MissedStepLine { why: why.clone(), runs: 1, seed })
+    let places = if missed.is_empty() { Vec::new() } else { named.scenario.places_of_steps(seed) };
+    let mut by_place: BTreeMap<&String, Vec<&MissedStep>> = BTreeMap::new();
+    missed.iter().for_each(|miss| by_place.entry(&places[miss.step]).or_default().push(miss));
+    let line = |(place, misses): (&String, Vec<&MissedStep>)| {
+        let shown =
+            misses.iter().min_by_key(|miss| (Reverse(miss.cause), miss.step)).expect("invariant: it has missed");
+        let in_vain =
+            BTreeSet::from_iter(misses.iter().filter(|it| it.cause != MissCause::GoalHolds).map(|it| it.step));
+        let repetitions = places.iter().filter(|other| *other == place).count();
+        let runs_in_vain = u64::from(2 * in_vain.len() > repetitions || shown.cause == MissCause::Text);
+        let (why, scenario) = (shown.why.clone(), named.path.clone());
+        (place.clone(), MissedStepLine { why, cause: shown.cause, runs: 1, runs_in_vain, scenario, seed })
     };
-    WarningsKey { missed_steps: missed.iter().rev().map(line).collect(), ..WarningsKey::default() }
+    WarningsKey { missed_steps: by_place.into_iter().map(line).collect(), ..WarningsKey::default() }
 }
 
-/// Prints the steps that have missed, and each kind of warning with its replay line.
-pub(super) fn say_all(all: &WarningsKey) -> Result<(), Unwritten> {
-    let steps = all.missed_in_words();
+/// Prints the steps that need a change, and each kind of warning with its replay line. `runs_of` has the number of runs of each
+/// scenario, by its path. With `--verbose`, it also prints the steps that have missed by chance, or had nothing to do.
+pub(super) fn say_all(all: &WarningsKey, runs_of: &BTreeMap<&str, u64>, detail: Detail) -> Result<(), Unwritten> {
+    if detail == Detail::Verbose {
+        all.step_remarks(runs_of).iter().try_for_each(|step| say_folded(plain::line(format_args!("note: {step}"))))?;
+    }
+    let steps = all.step_warnings(runs_of);
     steps.iter().take(STEPS_MAX).try_for_each(|step| say_folded(plain::line(step)))?;
     if let Some(more @ 1..) = steps.len().checked_sub(STEPS_MAX) {
         say(format_args!(

@@ -154,5 +154,5 @@ pub fn prompt(plan: &Plan) -> Duration {
 
 /// The times of a scenario by the names of the protocol, and the settings behind the command of the node's core.
 pub fn settings(plan: &Plan, host: HostId) -> BTreeMap<&str, Setting> {
-    settings_for(&plan.live(), plan.cores.get(&host.0).map_or("", String::as_str), &[])
+    settings_for(&plan.settings, plan.cores.get(&host.0).map_or("", String::as_str), &[])
 }

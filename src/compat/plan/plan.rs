@@ -11,6 +11,7 @@ use crate::compat::plan::script::{Condition, Step, all};
 use crate::plant::Plants;
 use crate::scenario::dense_keys::DenseKeys;
 use crate::scenario::drawn::{self as live, Decisions, DefaultDraw, Expect, Settings, Work};
+use crate::scenario::node_settings::NodeSettings;
 use crate::scenario::power_loss::PowerLoss;
 use crate::scenario::quorum_keys::{OperatorKeys, QuorumKeys};
 use crate::scenario::roles::Role;
@@ -71,6 +72,7 @@ pub struct Plan {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct OtherKeys {
     pub roles: Vec<Role>,
+    pub node_settings: NodeSettings,
     pub quorum: QuorumKeys,
     pub upgrade: Option<Upgrade>,
     pub snapshots: SnapshotKeys,
@@ -134,7 +136,9 @@ impl Plan {
     }
 
     pub(super) fn split(plan: live::Plan) -> (Plan, OtherKeys) {
-        let live::Plan { roles, quorum, upgrade, snapshots, operator, dense, power_loss, strict, .. } = plan;
+        let live::Plan {
+            roles, node_settings, quorum, upgrade, snapshots, operator, dense, power_loss, strict, ..
+        } = plan;
         let mut unreleased_faults = plan.faults.clone();
         unreleased_faults.retain(|kind, _| kind.released().is_none());
         let leader_of = (0..).zip(&plan.steps).filter_map(|(at, step)| Some((at, step.leader_of.clone()?))).collect();
@@ -166,6 +170,7 @@ impl Plan {
             released,
             OtherKeys {
                 roles,
+                node_settings,
                 quorum,
                 upgrade,
                 snapshots,
@@ -211,6 +216,7 @@ impl Plan {
             until: self.until.map(Into::into),
             plants: self.quirks,
             roles: keys.roles,
+            node_settings: keys.node_settings,
             quorum,
             upgrade,
             snapshots,

@@ -7,7 +7,7 @@
 //! | live | released |
 //! |---|---|
 //! | `AddVoter`, `RemoveVoter`, `UpgradeQuorum` | a `Restart` of a list that begins with the name `voters: …` |
-//! | `Move`, `Advertise` | the same |
+//! | `Move`, `Advertise`, `ConnectOnly` | the same |
 //! | `Reformat` | a `Wipe` of such a list |
 //! | `Moment::File` | a `Timed` around a `OneOf`, whose second part names the moment |
 //! | `log_start_over`, `log_start_ahead_of`, `voters`, `acknowledged` | a list in `high_watermark_ahead_of` |
@@ -203,6 +203,7 @@ impl From<live::Action> for Action {
             Live::RemoveVoter { nodes, refused } => Action::Restart(packed("remove_voter", refused, nodes, None)),
             Live::UpgradeQuorum { refused } => Action::Restart(packed("upgrade", refused, Target::All, None)),
             Live::Move { nodes, to } => Action::Restart(packed("move", None, nodes, to)),
+            Live::ConnectOnly(groups) => Action::Restart(packed("connect_only", None, Target::List(groups), None)),
             Live::Advertise { nodes, address } => {
                 Action::Restart(packed(word_for(ADVERTISED, &address), None, nodes, None))
             }
@@ -303,6 +304,9 @@ fn unpack_action(action: &Action) -> Option<live::Action> {
         "add_voter" => live::Action::AddVoter { nodes, refused },
         "remove_voter" => live::Action::RemoveVoter { nodes, refused },
         "upgrade" => live::Action::UpgradeQuorum { refused },
+        "connect_only" => {
+            live::Action::ConnectOnly(if let Target::List(groups) = nodes { groups } else { return None })
+        }
         "move" => live::Action::Move { nodes, to: rest.first().cloned() },
         _ if matches!(action, Action::Restart(_)) => {
             live::Action::Advertise { nodes, address: value_of(ADVERTISED, word)? }

@@ -75,7 +75,7 @@ impl From<ClusterEvent> for ScheduledEvent {
             ClusterEvent::Datagram { slot } => ScheduledEvent::Datagram { slot },
             ClusterEvent::LaneTimeout { connection, lane } => ScheduledEvent::LaneTimeout { connection, lane },
             ClusterEvent::ConnectTimeout { connection } => ScheduledEvent::ConnectTimeout { connection },
-            ClusterEvent::Tick { host } => ScheduledEvent::Timer { host },
+            ClusterEvent::Tick { host } | ClusterEvent::Stall { host, .. } => ScheduledEvent::Timer { host },
             ClusterEvent::Disk { host, incarnation } => ScheduledEvent::Disk { host, incarnation },
             ClusterEvent::Boot { host, incarnation } => ScheduledEvent::Boot { host, incarnation },
             ClusterEvent::Load { host, incarnation, load } => ScheduledEvent::Load { host, incarnation, load },

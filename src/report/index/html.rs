@@ -110,7 +110,7 @@ fn facts(index: &Index, additions: &Additions) -> String {
     facts.extend((!index.maker.plants.is_empty()).then(|| ("injected", index.maker.plants.join(", "))));
     facts.extend(index.never_exercised().into_iter().map(|mark| ("never exercised", mark.to_owned())));
     facts.extend(index.escapes().into_iter().map(|told| ("not caught", told)));
-    facts.extend(additions.warnings.missed_in_words().into_iter().map(|step| ("missed step", step)));
+    facts.extend(additions.warnings.step_warnings(&index.runs_by_path()).into_iter().map(|step| ("missed step", step)));
     facts.extend(index.missing_words().map(|missing| ("missing", missing)));
     for found in &index.nondeterminism {
         let (first, second) = found.digests;

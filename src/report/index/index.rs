@@ -152,6 +152,13 @@ impl Index {
         self.expected.iter().map(String::as_str).filter(|what| !was_reached(what)).collect()
     }
 
+    /// The number of runs of each scenario that has had one, by its path.
+    pub(crate) fn runs_by_path(&self) -> BTreeMap<&str, u64> {
+        let mut runs_of = BTreeMap::new();
+        self.runs.iter().for_each(|run| *runs_of.entry(self.scenarios[run.scenario].path.as_str()).or_default() += 1);
+        runs_of
+    }
+
     /// The ways to fail, the most frequent first.
     pub fn ways(&self) -> Vec<FailureGroup<'_>> {
         let mut ways: BTreeMap<(bool, &str), FailureGroup<'_>> = BTreeMap::new();

@@ -164,3 +164,18 @@ pub(crate) struct RunEvidence<'a> {
     /// The folder of the run's files; null if it cannot be written.
     pub folder: Option<Cow<'a, str>>,
 }
+
+/// The key `timeline` in the output of `run`: all steps, random faults and elections.
+#[derive(Debug, Serialize)]
+pub(crate) struct TimelineKey {
+    pub timeline: Vec<TimelineLine>,
+}
+
+/// One line of that timeline.
+#[derive(Debug, Serialize)]
+pub(crate) struct TimelineLine {
+    /// The virtual time.
+    pub at_nanoseconds: u64,
+    /// A sentence for people, whose words may change.
+    pub what: String,
+}

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
+use crate::outcome::missed::MissCause;
 use crate::plain::counted;
 use crate::report::schema::seeds;
 use crate::sort::Sort;
@@ -20,12 +21,20 @@ pub(crate) struct WarningsKey {
     pub missed_steps: BTreeMap<String, MissedStepLine>,
 }
 
-/// One such step, as the run with the smallest seed shows it.
+/// One such step, as the run with the gravest cause and then the smallest seed shows it.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub(crate) struct MissedStepLine {
     pub why: String,
+    #[serde(default)]
+    pub cause: MissCause,
     /// The number of runs in which the step missed.
     pub runs: u64,
+    /// Those of these runs in which its goal did not hold already, and in which most of its repetitions missed.
+    #[serde(default)]
+    pub runs_in_vain: u64,
+    /// The path of its scenario.
+    #[serde(default)]
+    pub scenario: String,
     #[serde(flatten, with = "seeds::seed")]
     pub seed: u64,
 }
@@ -54,21 +63,80 @@ impl WarningsKey {
             }
         }
         for (place, new) in other.missed_steps {
-            let known = self.missed_steps.entry(place).or_insert_with(|| MissedStepLine { runs: 0, ..new.clone() });
-            known.runs = known.runs.saturating_add(new.runs);
-            if (new.seed, &new.why) < (known.seed, &known.why) {
-                *known = MissedStepLine { runs: known.runs, ..new };
-            }
+            let none = || MissedStepLine { runs: 0, runs_in_vain: 0, ..new.clone() };
+            let known = self.missed_steps.entry(place).or_insert_with(none);
+            let runs = known.runs.saturating_add(new.runs);
+            let runs_in_vain = known.runs_in_vain.saturating_add(new.runs_in_vain);
+            let shown = if new.rank() < known.rank() { new } else { known.clone() };
+            *known = MissedStepLine { runs, runs_in_vain, ..shown };
         }
     }
 
-    /// A sentence for each step that has missed, the most frequent first.
-    pub fn missed_in_words(&self) -> Vec<String> {
-        let mut steps = Vec::from_iter(&self.missed_steps);
+    /// A sentence for each step that the author of its scenario should change, the most frequent first. `runs_of` has the number
+    /// of runs of each scenario, by its path.
+    pub fn step_warnings(&self, runs_of: &BTreeMap<&str, u64>) -> Vec<String> {
+        self.steps_in_words(runs_of, |step| step.needs_change(runs_of))
+    }
+
+    /// The same for all other steps that have missed.
+    pub fn step_remarks(&self, runs_of: &BTreeMap<&str, u64>) -> Vec<String> {
+        self.steps_in_words(runs_of, |step| !step.needs_change(runs_of))
+    }
+
+    fn steps_in_words(&self, runs_of: &BTreeMap<&str, u64>, is_meant: impl Fn(&MissedStepLine) -> bool) -> Vec<String> {
+        let mut steps = Vec::from_iter(self.missed_steps.iter().filter(|(_, step)| is_meant(step)));
         steps.sort_stable_by_key(|(place, step)| (Reverse(step.runs), place.len()));
-        let sentence = |(place, MissedStepLine { why, runs, seed }): (&String, &MissedStepLine)| {
-            format!("{place}: the step did not act as written in {}; with seed {seed}, {why}", counted(*runs, "run"))
-        };
+        let sentence =
+            |(place, MissedStepLine { why, cause, runs, scenario, seed, .. }): (&String, &MissedStepLine)| {
+                let result =
+                    if *cause == MissCause::GoalHolds { "had nothing to do" } else { "did not act as written" };
+                match runs_of.get(scenario.as_str()) {
+                    _ if runs_of.values().sum::<u64>() == 1 => format!("{place}: the step {result}: {why}"),
+                    Some(all) => format!(
+                        "{place}: the step {result} in {runs} of {}; with seed {seed}, {why}",
+                        counted(*all, "run")
+                    ),
+                    None => format!("{place}: the step {result} in {}; with seed {seed}, {why}", counted(*runs, "run")),
+                }
+            };
         steps.into_iter().map(sentence).collect()
+    }
+}
+
+impl MissedStepLine {
+    /// Of several lines for one step, the least is shown.
+    fn rank(&self) -> (Reverse<MissCause>, u64, &str) {
+        (Reverse(self.cause), self.seed, &self.why)
+    }
+
+    /// Whether the step was in vain in more than a quarter of its scenario's runs. A few misses may be chance, so these count
+    /// only if the text is the cause, or if the sweep has no other runs.
+    fn needs_change(&self, runs_of: &BTreeMap<&str, u64>) -> bool {
+        let runs = runs_of.get(self.scenario.as_str()).copied().unwrap_or_default();
+        let is_every_run = self.runs_in_vain == runs_of.values().sum::<u64>();
+        let by_chance = if self.cause == MissCause::Text || is_every_run { 0 } else { MISSES_BY_CHANCE };
+        self.runs_in_vain > runs / 4 + by_chance
+    }
+}
+
+/// With this margin, a step that misses in one run of ten gets a warning in about one sweep of a thousand, at the most.
+const MISSES_BY_CHANCE: u64 = 3;
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn is_warned(cause: MissCause, runs_in_vain: u64, runs: u64, other_runs: u64) -> bool {
+        let line = MissedStepLine { why: String::new(), cause, runs, runs_in_vain, scenario: "a".to_owned(), seed: 1 };
+        line.needs_change(&BTreeMap::from([("a", runs), ("b", other_runs)]))
+    }
+
+    #[test]
+    fn a_step_gets_a_warning_only_if_its_misses_are_no_chance() {
+        assert!(is_warned(MissCause::StateOfRun, 1, 1, 0) && !is_warned(MissCause::StateOfRun, 1, 1, 99));
+        assert!(is_warned(MissCause::StateOfRun, 5, 5, 99) && !is_warned(MissCause::StateOfRun, 4, 5, 0));
+        assert!(is_warned(MissCause::StateOfRun, 40, 100, 0) && !is_warned(MissCause::StateOfRun, 20, 100, 0));
+        assert!(is_warned(MissCause::Text, 1, 1, 99) && !is_warned(MissCause::Text, 3, 100, 0));
+        assert!(!is_warned(MissCause::GoalHolds, 0, 100, 0));
     }
 }

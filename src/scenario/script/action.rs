@@ -29,6 +29,8 @@ pub(crate) enum Action {
     Isolate(Target),
     /// Cut the links between groups; nodes not named keep theirs.
     Partition(Vec<Target>),
+    /// Replace all cuts between nodes: two nodes reach each other only if they share a group. Groups may overlap.
+    ConnectOnly(Vec<Target>),
     /// Cut these pairs in both directions.
     Cut(Vec<(Target, Target)>),
     /// Cut these pairs in the direction given.
@@ -59,7 +61,7 @@ pub(crate) enum Action {
     Advertise { nodes: Target, address: Advertised },
     /// One of these, drawn.
     OneOf(Vec<Action>),
-    /// A crash, a kill or a cut with further conditions.
+    /// A crash, a kill, a shutdown or a cut with further conditions.
     Timed {
         action: Box<Action>,
         /// The moment for which a crash or a kill waits.
@@ -81,7 +83,7 @@ impl Action {
             Action::Rot(_) => fault == Fault::Rot,
             Action::Resign(_) => fault == Fault::Resign,
             Action::Isolate(_) => fault == Fault::Isolate,
-            Action::Partition(_) | Action::Cut(_) => fault == Fault::Cut,
+            Action::Partition(_) | Action::ConnectOnly(_) | Action::Cut(_) => fault == Fault::Cut,
             Action::CutOneWay(_) => fault == Fault::CutOneWay,
             Action::Move { .. } => fault == Fault::Move,
             Action::Advertise { .. } => fault == Fault::Advertise,
@@ -139,10 +141,23 @@ impl Action {
     pub fn cuts_or_stops(&self) -> bool {
         match self {
             Action::Crash(_) | Action::Kill(_) | Action::Restart(_) | Action::Heal | Action::HealNodes(_) => true,
-            Action::HealLinks(_) => true,
+            Action::HealLinks(_) | Action::ConnectOnly(_) => true,
             Action::Isolate(_) | Action::Partition(_) | Action::Cut(_) | Action::CutOneWay(_) => true,
             Action::Timed { action, .. } => action.cuts_or_stops(),
             other => other.is_request(),
+        }
+    }
+
+    /// Whether it begins a fault that only a later step ends, or the end of all faults.
+    pub fn is_open_ended(&self) -> bool {
+        match self {
+            Action::Crash(_) | Action::Kill(_) | Action::Shutdown { .. } | Action::Rot(_) => true,
+            Action::Isolate(_) | Action::Partition(_) | Action::Cut(_) | Action::CutOneWay(_) => true,
+            Action::Pause { lasting, .. } => lasting.is_none(),
+            Action::Impair { impairment, .. } | Action::ImpairLinks { impairment, .. } => impairment.lasting.is_none(),
+            Action::Advertise { address, .. } => *address != Advertised::Own,
+            Action::ConnectOnly(groups) => groups.len() > 1,
+            _ => false,
         }
     }
 

@@ -98,7 +98,7 @@ pub enum WatermarkScope {
 /// A condition on the leader.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum LeaderIs {
-    /// All nodes that are up name the same one.
+    /// All nodes that are up and not paused name the same one.
     Agreed,
     /// One of these leads the highest epoch.
     One(Target),
@@ -112,7 +112,7 @@ pub enum Target {
     /// The leader of the highest epoch.
     Leader,
     Voters,
-    /// All voters but the leader.
+    /// All voters but the leader; no node while none leads.
     Followers,
     Observers,
     All,

@@ -14,7 +14,8 @@ use crate::scenario::script::Advertised;
 use crate::sim::HostId;
 use crate::sim::cluster::cluster::view_of;
 use crate::sim::cluster::faults::{Effect, Source};
-use crate::sim::cluster::{Cluster, Hooks};
+use crate::sim::cluster::storage::is_sync;
+use crate::sim::cluster::{Cluster, Hooks, NodeEvent};
 use crate::sim::hosts::{Deferred, State};
 use crate::sim::monitor::coverage::Situation;
 use crate::sim::panics::panic_message;
@@ -24,7 +25,7 @@ use crate::trace::phrase;
 impl Cluster<'_> {
     /// Starts the process of a node.
     pub(crate) fn start(&mut self, hooks: &mut impl Hooks, host: HostId) {
-        self.hosts[host].stays_down = false;
+        self.hosts[host].forget_downtime();
         self.maybe_remove_list(host);
         self.hosts.configure_addresses(host);
         if self.membership.may_change() {
@@ -47,7 +48,7 @@ impl Cluster<'_> {
             let state = &mut self.hosts[host];
             let State::Booting(boot) = &mut state.state else { return };
             if let Some(op) = boot.format.pop_front() {
-                return self.boot_op(host, op);
+                return self.boot_op(hooks, host, op);
             }
             let disk = &state.disk;
             let recovery = boot
@@ -59,7 +60,7 @@ impl Cluster<'_> {
                     recovery.supply(disk.read(range));
                     state.recovery_reads(range);
                 }
-                Ok(Ok(Demand::File(op))) => return self.boot_op(host, op),
+                Ok(Ok(Demand::File(op))) => return self.boot_op(hooks, host, op),
                 Ok(Ok(Demand::Finished)) => {
                     // Most recoveries need fewer repairs than a random death waits for. It then comes after the last one.
                     let death = self.hosts[host].dies_in_boot_after.take_if(|(after, _)| *after > 0);
@@ -83,8 +84,11 @@ impl Cluster<'_> {
         self.inject(hooks, Source::Machine, Effect::ReplaceDisk { host, why: why.to_owned() });
     }
 
-    fn boot_op(&mut self, host: HostId, op: FileOp) {
+    fn boot_op(&mut self, hooks: &mut impl Hooks, host: HostId, op: FileOp) {
         let takes = self.disk_takes(host, &op);
+        if is_sync(&op) {
+            hooks.on_node_event(self, host, NodeEvent::SyncBegins { takes });
+        }
         let state = &mut self.hosts[host];
         state.disk.current = Some(QueuedOp { op, completes: None });
         state.disk_due = self.now + takes;

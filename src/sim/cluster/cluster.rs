@@ -74,6 +74,7 @@ impl<'p> Cluster<'p> {
     pub fn new(plan: &Plan, trace: Trace, foreign_nodes: ForeignNodes<'p>) -> Cluster<'p> {
         let mut plan = plan.clone();
         foreign_nodes.fit_quorum(&mut plan);
+        plan.use_longest_settings();
         let (roster, clients, decider) = (Roster::initial(&plan), ClientHosts::of(&plan), Decider::of(&plan, trace));
         assert!(roster.node_count() <= NODES_MAX, "a world holds at most {NODES_MAX} nodes");
         assert!(clients.operator_number() < CLIENTS_MAX, "a world holds at most {CLIENTS_MAX} clients");
@@ -120,7 +121,7 @@ impl<'p> Cluster<'p> {
         self.now
     }
 
-    /// The plan, as the cores can play it.
+    /// The plan, as the cores can play it. Its `settings` have the longest timeouts of any node.
     pub fn plan(&self) -> &Rc<Plan> {
         &self.plan
     }

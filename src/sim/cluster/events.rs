@@ -51,6 +51,7 @@ impl Cluster<'_> {
             ClusterEvent::Load { host, incarnation, load } => self.load_done(hooks, host, incarnation, load),
             ClusterEvent::Restart { host, incarnation } => self.restart(hooks, host, incarnation),
             ClusterEvent::Continue { host, incarnation } => self.continue_if(hooks, host, incarnation),
+            ClusterEvent::Stall { host, incarnation } => self.stall_process(hooks, host, incarnation),
             ClusterEvent::CutEnds { number } => self.end_cut(number),
             ClusterEvent::ImpairmentEnds { number } => self.impairment_has_lasted(number),
         }
@@ -64,6 +65,7 @@ impl Cluster<'_> {
         self.monitor.record_logs(view_of!(self));
         self.record_faults();
         self.end_courses();
+        self.end_timeline_faults();
     }
 
     /// The earliest event, which stays in the queue.

@@ -9,11 +9,12 @@ use crate::scenario::Fault;
 use crate::scenario::script::Format;
 use crate::sim::HostId;
 use crate::sim::cluster::cluster::view_of;
+use crate::sim::cluster::faults::Source;
 use crate::sim::cluster::{Cluster, Hooks, NodeEvent};
 use crate::sim::context::context;
 use crate::sim::disk::Disk;
 use crate::sim::hosts::config::crash_model;
-use crate::sim::hosts::{Deferred, PlannedRestart, State};
+use crate::sim::hosts::{Deferred, Downtime, PlannedRestart, State};
 use crate::sim::image::lose_power;
 use crate::sim::monitor::coverage::Situation;
 use crate::sim::net::HostState;
@@ -78,7 +79,10 @@ impl Cluster<'_> {
     }
 
     /// Kills a node, replaces its disk by an empty one, and starts it again later.
-    pub(super) fn wipe(&mut self, hooks: &mut impl Hooks, host: HostId) {
+    pub(super) fn wipe(&mut self, hooks: &mut impl Hooks, source: &Source, host: HostId) {
+        if *source == Source::Step {
+            self.hosts[host].forget_downtime();
+        }
         if self.hosts[host].is_started() {
             self.kill(hooks, host);
         }
@@ -103,8 +107,12 @@ impl Cluster<'_> {
         self.network.host_down(context!(self), host, presence);
         self.forget_foreign(host);
         let state = &mut self.hosts[host];
+        state.begin_downtime(self.now);
         state.is_paused = false;
         state.incarnation += 1;
+        if let Downtime::Until(at) = state.downtime {
+            self.restart_after(host, at.since(self.now));
+        }
         self.monitor.on_down(view_of!(self), host, presence);
         hooks.on_node_event(self, host, NodeEvent::Down);
         self.server_went_down(hooks, host);
@@ -144,7 +152,19 @@ impl Cluster<'_> {
     }
 
     /// Asks a node to stop. A process that still reads its log ends at once.
-    pub(super) fn shut_down(&mut self, hooks: &mut impl Hooks, host: HostId, within: Duration) {
+    pub(super) fn shut_down(
+        &mut self,
+        hooks: &mut impl Hooks,
+        host: HostId,
+        within: Duration,
+        restart: PlannedRestart,
+    ) {
+        let state = &mut self.hosts[host];
+        state.downtime = match restart {
+            PlannedRestart::Drawn => state.downtime,
+            PlannedRestart::After(lasting) => Downtime::AfterExit { lasting, due: self.now + within },
+            PlannedRestart::ByStep => Downtime::UntilRestart,
+        };
         if let State::Booting(_) = self.hosts[host].state {
             return self.kill(hooks, host);
         }
@@ -152,18 +172,28 @@ impl Cluster<'_> {
         self.node_step(hooks, host, Input::Shutdown { deadline });
     }
 
-    /// Continues a node that is paused, or starts one that is down.
+    /// Continues a node that is paused, or starts one that is down. A node that a step is shutting down starts as soon as its
+    /// process has ended.
     pub(super) fn run_again(&mut self, hooks: &mut impl Hooks, host: HostId) {
-        self.hosts[host].stays_down = false;
-        match self.hosts[host].is_started() {
-            true => self.resume(hooks, host),
-            false => self.start(hooks, host),
+        let state = &mut self.hosts[host];
+        if !state.is_started() {
+            return self.start(hooks, host);
         }
+        if state.downtime != Downtime::None {
+            state.downtime = Downtime::AfterExit { lasting: Duration::ZERO, due: self.now };
+        }
+        self.resume(hooks, host);
+    }
+
+    /// A step is about to restart these nodes if they have a process, whatever earlier steps have done to them.
+    pub(crate) fn prepare_restart(&mut self, hosts: &[HostId]) {
+        let started = self.hosts.iter_mut().filter(|host| hosts.contains(&host.id) && host.is_started());
+        started.for_each(|host| host.forget_downtime());
     }
 
     pub(super) fn restart(&mut self, hooks: &mut impl Hooks, host: HostId, incarnation: u32) {
         let state = &self.hosts[host];
-        if state.incarnation == incarnation && !state.is_started() {
+        if state.incarnation == incarnation && !state.is_started() && state.may_start(self.now) {
             self.faults.enacted.record_restart(self.now, host);
             self.start(hooks, host);
         }
@@ -183,19 +213,22 @@ impl Cluster<'_> {
         host: HostId,
         restart: PlannedRestart,
     ) -> Option<Duration> {
-        if restart != PlannedRestart::Drawn {
-            self.hosts[host].stays_down = restart == PlannedRestart::ByStep;
-        }
         match restart {
             PlannedRestart::Drawn => Some(self.restart_later(hooks, host)),
-            PlannedRestart::After(lasting) => Some(self.restart_after(host, lasting)),
-            PlannedRestart::ByStep => None,
+            PlannedRestart::After(lasting) => {
+                self.hosts[host].downtime = Downtime::Until(self.now + lasting);
+                Some(self.restart_after(host, lasting))
+            }
+            PlannedRestart::ByStep => {
+                self.hosts[host].downtime = Downtime::UntilRestart;
+                None
+            }
         }
     }
 
     /// A node has stopped by itself. It starts again later, unless a step keeps it down.
     pub(super) fn restart_unless_kept_down(&mut self, hooks: &mut impl Hooks, host: HostId) {
-        if !self.hosts[host].stays_down {
+        if self.hosts[host].downtime == Downtime::None {
             self.restart_later(hooks, host);
         }
     }
@@ -208,7 +241,7 @@ impl Cluster<'_> {
         }
     }
 
-    /// Schedules the start of a host that is down, and returns the time until then.
+    /// Schedules the start of a host that is down, and returns the time until then. The downtime of a step takes precedence.
     pub(super) fn restart_later(&mut self, hooks: &mut impl Hooks, host: HostId) -> Duration {
         let after = hooks.draw_restart(&self.plan, host);
         self.restart_after(host, after)

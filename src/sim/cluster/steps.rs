@@ -6,8 +6,8 @@ use crate::check::event::ObservedEvent;
 use crate::check::step::Inbound;
 use crate::node::Input;
 use crate::node::output::{Output, leading_notes};
-use crate::raft::View;
 use crate::raft::note::Note;
+use crate::raft::{RoleKind, View};
 use crate::sim::HostId;
 use crate::sim::cluster::cluster::view_of;
 use crate::sim::cluster::{Cluster, Hooks, NodeEvent};
@@ -151,6 +151,10 @@ impl Cluster<'_> {
     /// Lets the monitor and the drivers look at a node of any core, after its step.
     pub(super) fn after_step(&mut self, hooks: &mut impl Hooks, host: HostId) {
         let new_role = self.monitor.after_step(view_of!(self), host);
+        if new_role == Some(RoleKind::Leader) {
+            self.add_election(host);
+        }
+        self.maybe_stall_process(host);
         hooks.on_node_event(self, host, NodeEvent::Stepped { new_role });
     }
 

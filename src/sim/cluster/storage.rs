@@ -48,7 +48,7 @@ impl Cluster<'_> {
                 let mut takes = stream.between(least.as_nanos() as u64, most.as_nanos() as u64);
                 if is_calm {
                     // After the faults syncs are fast, so that an election that waits for several of them can succeed.
-                    takes = takes.min(delay_max(&self.plan.settings).as_nanos() as u64);
+                    takes = takes.min(delay_max(&self.plan.shortest_settings()).as_nanos() as u64);
                 }
                 if slow > 0
                     && !is_calm

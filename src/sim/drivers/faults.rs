@@ -5,6 +5,7 @@
 use std::rc::Rc;
 use std::time::Duration;
 
+use crate::outcome::missed::{MissCause, MissedStep};
 use crate::scenario::Fault;
 use crate::scenario::script::{Action, Moment, Target};
 use crate::sim::HostId;
@@ -14,8 +15,9 @@ use crate::sim::drivers::Drivers;
 use crate::sim::drivers::nemesis::choices::Chooser;
 use crate::sim::drivers::nemesis::nemesis::Delayed;
 use crate::sim::drivers::operator::Goal;
+use crate::sim::drivers::planned_crashes::is_of_step;
 use crate::sim::drivers::script::effects::{self, Choice, Timing};
-use crate::sim::drivers::script::missed::MissedStep;
+use crate::sim::drivers::script::targets::Taken;
 use crate::sim::hosts::PlannedRestart;
 
 impl Drivers {
@@ -57,8 +59,9 @@ impl Drivers {
     }
 
     /// The steps that have not done all that the scenario asked for.
-    pub(crate) fn missed_steps(&self) -> &[MissedStep] {
-        self.script.missed.all()
+    pub(crate) fn missed_steps(&self) -> Vec<MissedStep> {
+        let of_operator = self.operator.iter().flat_map(|operator| &operator.dropped_goals);
+        self.script.missed.all().iter().chain(of_operator).cloned().collect()
     }
 
     /// Injects these effects in order. A power loss may follow a random kill.
@@ -70,8 +73,8 @@ impl Drivers {
                 _ => None,
             };
             match effect {
-                Effect::Crash { host, .. } if source == Source::Step => self.script.missed.on_crash(host),
-                Effect::Stop(ref stop) if source == Source::Step => self.script.missed.on_crash(stop.host),
+                Effect::Crash { host, .. } if source == Source::Step => self.script.missed.on_planned_crash(host),
+                Effect::Stop(ref stop) if source == Source::Step => self.script.missed.on_planned_crash(stop.host),
                 _ => {}
             }
             cluster.inject(self, source.clone(), effect);
@@ -89,6 +92,7 @@ impl Drivers {
 
     /// Targets and preconditions depend on the faults before them, so each effect is injected before the next one is chosen.
     fn act(&mut self, cluster: &mut Cluster<'_>, action: &Action) {
+        self.script.missed.on_action(cluster, self.script.present_step(), action);
         match action {
             Action::OneOf(actions) => {
                 let drawn = self.script.draw_one(actions);
@@ -103,8 +107,10 @@ impl Drivers {
                 let mut named = Vec::new();
                 for pair in pairs {
                     let groups = self.script.resolve_pair(cluster, pair, &mut named);
-                    let effect = effects::heal_links(cluster, groups);
-                    self.inject_step(cluster, effect);
+                    match effects::heal_links(cluster, groups) {
+                        Ok(effect) => cluster.inject(self, Source::Step, effect),
+                        Err((cause, why)) => self.script.miss(cluster, cause, why),
+                    }
                 }
             }
             Action::Impair { impairment, nodes } => {
@@ -119,9 +125,11 @@ impl Drivers {
                     self.inject_step(cluster, effect);
                 }
             }
-            Action::Partition(_) | Action::Cut(_) | Action::CutOneWay(_) | Action::Isolate(_) => {
-                self.cut(cluster, action, None)
-            }
+            Action::Partition(_)
+            | Action::ConnectOnly(_)
+            | Action::Cut(_)
+            | Action::CutOneWay(_)
+            | Action::Isolate(_) => self.cut(cluster, action, None),
             Action::AddVoter { nodes, refused } => self.give_goals(cluster, nodes, Goal::Add, *refused),
             Action::RemoveVoter { nodes, refused } => self.give_goals(cluster, nodes, Goal::Remove, *refused),
             Action::UpgradeQuorum { refused } => self.give_goal(cluster, Goal::Upgrade, *refused),
@@ -135,7 +143,10 @@ impl Drivers {
             }
             Action::Move { nodes, to } => self.move_nodes(cluster, nodes, to.as_ref()),
             Action::Timed { action, during, lasting } => match &**action {
-                Action::Kill(target) | Action::Crash(target) | Action::Rot(target) => {
+                Action::Kill(target)
+                | Action::Crash(target)
+                | Action::Rot(target)
+                | Action::Shutdown { target, .. } => {
                     self.act_on_each(cluster, action, target, Timing { during: during.as_ref(), lasting: *lasting });
                 }
                 cut => self.cut(cluster, cut, Some(lasting.unwrap_or_default())),
@@ -155,14 +166,18 @@ impl Drivers {
     fn act_on_each(&mut self, cluster: &mut Cluster<'_>, action: &Action, target: &Target, timing: Timing<'_>) {
         let hosts = self.script.resolve_victims(cluster, target);
         // A crash that waits for its moment may hit a later process.
-        if let Some(why) = effects::finds_none(cluster, action, &hosts).filter(|_| timing.during.is_none()) {
-            self.script.miss(cluster, why);
+        if let Some((cause, why)) = effects::finds_none(cluster, action, &hosts).filter(|_| timing.during.is_none()) {
+            self.script.miss(cluster, cause, why);
+        }
+        if let Action::Advertise { .. } = action {
+            cluster.prepare_restart(&hosts);
         }
         for host in hosts {
-            match timing.during {
-                Some(Moment::Recovery) => self.script.await_recovery(host),
-                Some(_) => self.script.await_crash(host),
-                None => {}
+            if let Some(moment) = timing.during {
+                self.await_moment(cluster, action, host, moment);
+            }
+            if let Action::Shutdown { .. } = action {
+                self.script.missed.await_exit(self.script.present_step(), host);
             }
             let effect =
                 effects::on_node(cluster, self.operator.as_ref(), &mut self.planned_crashes, action, host, timing);
@@ -170,11 +185,28 @@ impl Drivers {
         }
     }
 
+    fn await_moment(&mut self, cluster: &mut Cluster<'_>, action: &Action, host: HostId, moment: &Moment) {
+        let verb = if let Action::Kill(_) = action { "plan to kill" } else { "plan to crash" };
+        cluster.add_act(verb, |hosts| hosts.named(&[host]));
+        let step = self.script.present_step();
+        match moment {
+            Moment::Recovery => self.script.missed.await_recovery(step, host),
+            Moment::Sync | Moment::File(_) => self.script.missed.await_crash(step, host),
+        }
+    }
+
     fn move_nodes(&mut self, cluster: &mut Cluster<'_>, nodes: &Target, to: Option<&Target>) {
         let nodes = self.script.resolve_victims(cluster, nodes);
-        let addresses = to.map(|to| self.script.resolve(cluster, to, &nodes));
+        let addresses = to.map(|to| self.script.resolve(cluster, to, &Taken::all(&nodes)));
         if addresses.as_ref().is_some_and(|addresses| addresses.len() < nodes.len()) {
-            self.script.miss(cluster, "`to` has too few nodes, so a node moves to a new address".to_owned());
+            self.script.miss(
+                cluster,
+                MissCause::Text,
+                "`to` has too few nodes, so a node moves to a new address".to_owned(),
+            );
+        }
+        if effects::may_move(cluster) {
+            cluster.prepare_restart(&nodes);
         }
         for (index, host) in nodes.into_iter().enumerate() {
             let effect = effects::move_node(cluster, host, addresses.as_ref().and_then(|to| to.get(index).copied()));
@@ -194,12 +226,22 @@ impl Drivers {
         };
         match action {
             Action::Partition(groups) => {
-                let groups = self.script.resolve_groups(cluster, groups);
+                let groups = self.script.resolve_partition(cluster, groups);
+                if let Some(why) = effects::earlier_cut_within(cluster, &groups) {
+                    self.script.miss(cluster, MissCause::Text, why);
+                }
                 for (index, group) in groups.iter().enumerate() {
                     groups[index + 1..]
                         .iter()
                         .for_each(|other| cut(self, cluster, Fault::Cut, [group.clone(), other.clone()]));
                 }
+            }
+            Action::ConnectOnly(groups) => {
+                let groups = self.script.resolve_each(cluster, groups, &Taken::default());
+                if groups.iter().any(Vec::is_empty) {
+                    self.script.miss(cluster, MissCause::StateOfRun, "a group has no node at this time".to_owned());
+                }
+                return cluster.inject(self, Source::Step, Effect::ConnectOnly { groups, lasting });
             }
             Action::Cut(pairs) | Action::CutOneWay(pairs) => {
                 let (kind, mut named) =
@@ -224,7 +266,7 @@ impl Drivers {
         match choice {
             Ok(Some(effect)) => cluster.inject(self, Source::Step, effect),
             Ok(None) => {}
-            Err(why_not) => self.script.miss(cluster, why_not),
+            Err(why_not) => self.script.miss(cluster, MissCause::StateOfRun, why_not),
         }
     }
 
@@ -243,14 +285,17 @@ impl Drivers {
     /// A step about voters is recorded even in a world without an operator.
     fn give_goal(&mut self, cluster: &mut Cluster<'_>, goal: Goal, refused: Option<i16>) {
         cluster.record_step(goal.step(refused));
+        cluster.add_act("ask the operator to", |_| goal.to_string());
         match &mut self.operator {
-            Some(operator) => operator.add_goal(cluster, goal, refused),
-            None => self.script.miss(cluster, format!("the run has no operator that could {goal}")),
+            Some(operator) => operator.add_goal_of_step(cluster, self.script.present_step(), goal, refused),
+            None => {
+                self.script.miss(cluster, MissCause::StateOfRun, format!("the run has no operator that could {goal}"))
+            }
         }
     }
 }
 
-/// The driver that has planned a crash. Only the nemesis leaves the restart to chance.
+/// The driver that has planned a crash.
 pub(super) fn source_of(restart: PlannedRestart) -> Source {
-    if restart == PlannedRestart::Drawn { Source::Nemesis } else { Source::Step }
+    if is_of_step(restart) { Source::Step } else { Source::Nemesis }
 }

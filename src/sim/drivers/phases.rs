@@ -150,9 +150,10 @@ impl Drivers {
     /// Ends all faults: heals the links, makes links and disks fast, starts all nodes, and lets the clients finish.
     fn heal_cluster(&mut self, cluster: &mut Cluster<'_>) {
         cluster.note(|| "the faults are over".to_owned());
+        cluster.add_end_of_faults();
         self.ending.judge_leader_changes(cluster, &self.script);
         self.nemesis.stop();
-        self.script.missed.end_waits(cluster.hosts());
+        self.script.missed.on_end_of_faults(cluster);
         cluster.roster().nodes().for_each(|node| self.spot_checks.close(cluster, node));
         let outage = self.ending.draw_outage(cluster, self.operator.as_ref());
         self.heal_all_but(cluster, outage);
@@ -211,4 +212,4 @@ impl Drivers {
 }
 
 /// The time between two checks whether a phase is over.
-const PHASE_POLL: Duration = Duration::from_millis(20);
+pub(super) const PHASE_POLL: Duration = Duration::from_millis(20);

@@ -8,8 +8,9 @@
 //! install a snapshot, so half of the downloads draw a stop of their own, mostly in the install.
 //!
 //! **Invariants**
-//! - a node has at most one planned stop. It stays through restarts of the node, until it hits or the faults end.
-//! - a random stop never replaces that of a step.
+//! - a node has at most one planned stop. It stays through restarts of the node, until it hits or the faults end. So does the
+//!   crash of a step that waits for a sync.
+//! - a random crash never replaces that of a step, and the crash of a step replaces that of an earlier step.
 
 use crate::log::{FileName, FileOp};
 use crate::scenario::Fault;
@@ -27,7 +28,7 @@ use crate::trace::phrase;
 /// The crashes that wait.
 #[derive(Debug)]
 pub(crate) struct PlannedCrashes {
-    /// By node: the crash that waits for a sync of the present process.
+    /// By node: the crash that waits for a sync. A random one is meant for the present process.
     in_sync: Vec<Option<PlannedCrash>>,
     /// By node.
     stops: Vec<Option<PlannedStop>>,
@@ -68,13 +69,20 @@ impl PlannedCrashes {
         PlannedCrashes { in_sync, stops, stream: cluster.decider().stream("stops"), are_drawn: None }
     }
 
-    /// Lets a crash wait for a sync of the present process.
+    /// Lets a crash wait for a sync.
     pub fn plan_in_sync(&mut self, host: HostId, crash: PlannedCrash) {
-        self.in_sync[host.index()] = Some(crash);
+        if is_of_step(crash.restart) {
+            self.forget_crash_of_step(host);
+        }
+        let planned = &mut self.in_sync[host.index()];
+        *planned = planned.filter(|earlier| is_of_step(earlier.restart)).or(Some(crash));
     }
 
     /// Lets a kill or a power loss wait for a moment.
     pub fn plan_stop(&mut self, now: Instant, host: HostId, kind: Fault, moment: FileMoment, restart: PlannedRestart) {
+        if is_of_step(restart) {
+            self.forget_crash_of_step(host);
+        }
         self.stops[host.index()] = Some(PlannedStop { kind, moment, restart, planned_at: now, fitted: 0, last: None });
     }
 
@@ -92,12 +100,13 @@ impl PlannedCrashes {
 
     /// The process of a node has ended.
     pub fn on_down(&mut self, host: HostId) {
-        self.in_sync[host.index()] = None;
+        self.in_sync[host.index()].take_if(|crash| !is_of_step(crash.restart));
     }
 
     /// The faults are over.
     pub fn forget_stops(&mut self) {
         self.stops.fill_with(|| None);
+        self.in_sync.iter_mut().for_each(|planned| _ = planned.take_if(|crash| is_of_step(crash.restart)));
     }
 
     /// The crash that has waited for the sync which this host has just begun.
@@ -166,7 +175,12 @@ impl PlannedCrashes {
     }
 
     fn has_stop_of_step(&self, host: HostId) -> bool {
-        self.stops[host.index()].as_ref().is_some_and(|stop| stop.restart != PlannedRestart::Drawn)
+        self.stops[host.index()].as_ref().is_some_and(|stop| is_of_step(stop.restart))
+    }
+
+    fn forget_crash_of_step(&mut self, host: HostId) {
+        self.in_sync[host.index()].take_if(|crash| is_of_step(crash.restart));
+        self.stops[host.index()].take_if(|stop| is_of_step(stop.restart));
     }
 
     fn draw_moment(&mut self) -> Option<FileMoment> {
@@ -183,6 +197,11 @@ impl PlannedCrashes {
         let task = self.stream.chance(1, once_in).then(|| tasks[self.stream.index(tasks.len())])?;
         Some(task.moment(|least, most| self.stream.between(least, most)))
     }
+}
+
+/// Whether a step has planned a crash. Only the nemesis leaves the restart to chance.
+pub(super) fn is_of_step(restart: PlannedRestart) -> bool {
+    restart != PlannedRestart::Drawn
 }
 
 /// The kind of an operation that is not carried out yet; `None` for the removal of a file that is not there.

@@ -10,7 +10,7 @@ use crate::sim::limits::{delay_max, prompt};
 
 /// Shows the judge the present faults, unless slow links or disks could cause timeouts by themselves.
 pub(super) fn show_reach(cluster: &mut Cluster<'_>, operator: Option<&Operator>) {
-    let settings = &cluster.plan().settings;
+    let settings = &cluster.plan().shortest_settings();
     let is_fast = || settings.latency.1.max(settings.sync.1).max(settings.read.1) <= delay_max(settings);
     if !(cluster.plan().dense.tight_bounds && cluster.plan().has_only_cuts_and_stops() && is_fast()) {
         return;

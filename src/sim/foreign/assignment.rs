@@ -6,7 +6,7 @@ use crate::check::Evidence;
 use crate::log::FileName;
 use crate::scenario::Fault;
 use crate::scenario::core_settings::{CoreSetting, TIMES, settings_of};
-use crate::scenario::drawn::Plan;
+use crate::scenario::drawn::{Plan, Settings};
 use crate::sim::HostId;
 use crate::sim::foreign::answer::{Answer, Prevented};
 use crate::sim::foreign::core::{Core, CoreError};
@@ -403,7 +403,7 @@ impl<'c> ForeignNodes<'c> {
 /// The times of a scenario by the names of the protocol, the settings behind the command of a core, and those that the
 /// seed has drawn for it.
 pub(crate) fn settings_for<'c>(
-    plan: &Plan,
+    settings: &Settings,
     core: &'c str,
     drawn: &'c [(String, CoreSetting)],
 ) -> BTreeMap<&'c str, Setting> {
@@ -412,7 +412,6 @@ pub(crate) fn settings_for<'c>(
         CoreSetting::Switch(is_on) => (name, Setting::Switch(is_on)),
         CoreSetting::Number(number) => (name, Setting::Time(number)),
     });
-    let settings = &plan.settings;
     let times = [
         settings.election_timeout,
         settings.fetch_timeout,

@@ -39,6 +39,7 @@ impl Cores {
         if !hellos.iter().all(|hello| hello.observers) {
             plan.observers = 0;
             plan.cores.retain(|&node, _| roster.is_voter(HostId(node)));
+            plan.node_settings.keep_below(roster.voters().len() as u32);
         }
         plan.datagram &= hellos.iter().all(|hello| faults::takes_datagrams(hello));
         let evidence = self.evidence();
@@ -145,7 +146,7 @@ fn acts_on_leader(action: &Action) -> bool {
         Action::Reformat { nodes, controllers: others, .. } | Action::Move { nodes, to: others } => {
             needs_leader(nodes) || others.iter().any(needs_leader)
         }
-        Action::Partition(groups) => groups.iter().any(needs_leader),
+        Action::Partition(groups) | Action::ConnectOnly(groups) => groups.iter().any(needs_leader),
         Action::Cut(pairs)
         | Action::CutOneWay(pairs)
         | Action::HealLinks(pairs)

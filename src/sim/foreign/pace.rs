@@ -45,8 +45,8 @@ impl Pace {
 impl ForeignNodes<'_> {
     pub(crate) fn pace(&self, plan: &Plan, host: HostId) -> Pace {
         let own_ms = self.core(host).and_then(|core| core.declared.election_timeout_ms);
-        let scenario_ms = plan.settings.election_timeout.as_millis() as u64;
-        Pace { nanos: own_ms.map_or(NANOS_PER_MILLI, |own_ms| (scenario_ms * NANOS_PER_MILLI / own_ms).max(1)) }
+        let scenario_ms = || plan.settings_of(host.0).election_timeout.as_millis() as u64;
+        Pace { nanos: own_ms.map_or(NANOS_PER_MILLI, |own_ms| (scenario_ms() * NANOS_PER_MILLI / own_ms).max(1)) }
     }
 
     /// The scenario's time in which the clocks of all cores advance by at least this time.

@@ -94,7 +94,7 @@ fn value_bytes_max(plan: &Plan) -> usize {
 /// addresses vary, the limit is for the sum. Elsewhere it holds for the probes and for the other connections apart.
 pub(crate) fn connects_max(plan: &Plan) -> u64 {
     let others = Roster::initial(plan).node_count().saturating_sub(1) as u64;
-    let pauses = 1_000_000_000 / plan.settings.retry_backoff.as_nanos().max(1) as u64;
+    let pauses = 1_000_000_000 / plan.shortest_settings().retry_backoff.as_nanos().max(1) as u64;
     let probes = if plan.varies_addresses() { pauses } else { 0 };
     others * ((pauses + probes) * 6 / 5 + CONNECTS_BESIDES)
 }

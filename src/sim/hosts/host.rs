@@ -24,6 +24,7 @@ use crate::sim::hosts::addresses::Addresses;
 use crate::sim::hosts::identity::Identity;
 use crate::sim::hosts::synced_ends::SyncedEnds;
 use crate::sim::hosts::work::WorkCounter;
+use crate::sim::hosts::{Downtime, PauseCause};
 use crate::sim::monitor::marks::Marks;
 use crate::sim::net::HostState;
 use crate::sim::queue::Queue;
@@ -48,14 +49,14 @@ pub(crate) struct Host {
     /// The number of starts.
     pub starts: u32,
     pub is_paused: bool,
+    pub pause_cause: PauseCause,
     /// When it continues by itself.
     pub continues_at: Option<Instant>,
     /// Events that arrived while the process was paused.
     pub waiting: VecDeque<Deferred>,
     /// The earliest timer that is scheduled, in true time.
     pub timer: Option<Instant>,
-    /// Whether only a step may start the next process.
-    pub stays_down: bool,
+    pub downtime: Downtime,
 
     // The disk.
     pub disk: Disk,
@@ -209,6 +210,7 @@ impl Host {
             incarnation: 0,
             starts: 0,
             is_paused: false,
+            pause_cause: PauseCause::default(),
             continues_at: None,
             timer: None,
             stream: decider.stream(&format!("disk {}", id.0)),
@@ -219,7 +221,7 @@ impl Host {
             identity: Identity::new(plan, id),
             addresses: Addresses::first(id),
             task: None,
-            stays_down: false,
+            downtime: Downtime::None,
             background: BackgroundQueue::default(),
             synced_ends: SyncedEnds::default(),
             disk_due: Instant::ZERO,
@@ -338,8 +340,14 @@ impl Host {
     }
 
     /// Pauses the process, for this time if one is given. A later pause takes the place of an earlier one.
-    pub(crate) fn pause(&mut self, queue: &mut Queue<Scheduled>, now: Instant, lasting: Option<Duration>) {
-        self.is_paused = true;
+    pub(crate) fn pause(
+        &mut self,
+        queue: &mut Queue<Scheduled>,
+        now: Instant,
+        lasting: Option<Duration>,
+        cause: PauseCause,
+    ) {
+        (self.is_paused, self.pause_cause) = (true, cause);
         self.continues_at = lasting.map(|lasting| now + lasting);
         if let Some(at) = self.continues_at {
             queue.schedule(at, ClusterEvent::Continue { host: self.id, incarnation: self.incarnation });

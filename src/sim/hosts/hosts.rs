@@ -19,7 +19,7 @@ pub(crate) struct Hosts(Vec<Host>);
 impl Hosts {
     /// The machines of a plan, with empty disks, switched off.
     pub fn new(plan: &Plan, decider: &Decider) -> Hosts {
-        let host = |id| Host::new(plan, decider, id, plan.settings.clone());
+        let host = |id: HostId| Host::new(plan, decider, id, plan.settings_of(id.0));
         Hosts(Roster::initial(plan).nodes().map(host).collect())
     }
 

@@ -10,7 +10,7 @@ use crate::sim::HostId;
 /// The settings of one node of a mixed cluster: each timeout is at least half of the scenario's, and each size an eighth.
 pub(super) fn draw(plan: &Plan, node: HostId) -> Settings {
     let mut prng = Prng::new(plan.seed, Digest::of(format!("settings {}", node.0).as_bytes()));
-    let mut settings = plan.settings.clone();
+    let mut settings = plan.settings_of(node.0);
     for timeout in [&mut settings.election_timeout, &mut settings.fetch_max_wait] {
         *timeout = *timeout * prng.range(4..9) as u32 / 8;
     }

@@ -6,6 +6,7 @@
 //! | `host` | one machine: its disk, its clocks and its process |
 //! | `config` | the first addresses, identities and configurations that a plan gives its nodes |
 //! | `addresses` | the present addresses of the nodes, and the node that a connection reaches |
+//! | `downtime` | the time for which a step keeps a node from running |
 //! | `identity` | the key of a node, the format of its disk, and the configuration with which it starts |
 //! | `mixed_settings` | timeouts and sizes that differ from node to node |
 //! | `synced_ends` | the records whose damage a node has promised to notice |
@@ -13,6 +14,7 @@
 
 pub(crate) mod addresses;
 pub(crate) mod config;
+mod downtime;
 pub(crate) mod host;
 mod hosts;
 mod identity;
@@ -20,5 +22,6 @@ mod mixed_settings;
 mod synced_ends;
 pub(crate) mod work;
 
+pub(crate) use downtime::{Downtime, PauseCause};
 pub(crate) use host::{CrashMoment, Deferred, Host, PlannedRestart, State};
 pub(crate) use hosts::Hosts;

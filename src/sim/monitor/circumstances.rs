@@ -105,7 +105,7 @@ impl Circumstances {
             has_node_moved: false,
             is_wrong_address_advertised: false,
             has_bootstrap_name: plan.quorum.bootstrap_name,
-            is_fetch_wait_long: plan.settings.fetch_max_wait > plan.settings.fetch_timeout * 2 / 5,
+            is_fetch_wait_long: plan.settings.fetch_max_wait > plan.shortest_settings().fetch_timeout * 2 / 5,
         }
     }
 

@@ -256,7 +256,7 @@ impl Monitor {
         let is_to_other = cluster.network.peer(host, connection) != Some(host);
         match frame {
             SnapshotFrame::Request(asked) => {
-                let (request, pause) = (&asked.fetch(), shortest_pause(&cluster.plan.settings));
+                let (request, pause) = (&asked.fetch(), shortest_pause(&cluster.plan.shortest_settings()));
                 if is_to_other {
                     self.show(cluster, Some(host), ObservedEvent::AskedFetchSnapshot { request });
                 }
@@ -323,7 +323,7 @@ impl Monitor {
             if let Request::Fetch(_) = asked.request {
                 self.frame_times.fetches.insert(host, cluster.now);
             }
-            let pause = shortest_pause(&cluster.plan.settings);
+            let pause = shortest_pause(&cluster.plan.shortest_settings());
             self.show_outbound(
                 cluster,
                 host,

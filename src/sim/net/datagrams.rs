@@ -45,6 +45,9 @@ impl Network {
 
     pub(super) fn send_datagram(&mut self, world: &mut Context<'_>, number: u32, lane: usize, parcel: Packet) {
         let (from, to) = self.hosts_of(number, lane);
+        if self.impairment_hits(Fault::Reset, from, to) {
+            return self.reset_by_frame(world, number, lane);
+        }
         let faults = self.faults;
         let is_lost = faults.drop > 0 && self.stream(from, to).chance(faults.drop * 3, 100);
         if is_lost || self.impairment_hits(Fault::Drop, from, to) {

@@ -1,10 +1,21 @@
-//! The time until which resets and delayed packets have touched each host, for the reports of faults to a core.
+//! Resets by a fault, and the time until which resets and delayed packets have touched each host, for the reports of faults to a
+//! core.
 
+use crate::scenario::Fault;
 use crate::sim::HostId;
-use crate::sim::net::Network;
+use crate::sim::context::Context;
+use crate::sim::net::{Network, link_name};
 use crate::time::Instant;
 
 impl Network {
+    /// The fault `reset` has hit a frame in this lane.
+    pub(super) fn reset_by_frame(&mut self, world: &mut Context<'_>, number: u32, lane: usize) {
+        let (from, to) = self.hosts_of(number, lane);
+        let what = || format!("the connection of {} is reset", link_name(self.nodes, from, to));
+        world.fault_counts.add_described(Fault::Reset, what);
+        self.reset(world, number);
+    }
+
     /// A fault between a client and a node counts only for the client.
     pub(super) fn disturb(&mut self, (from, to): (HostId, HostId), until: Instant) {
         let last = from.max(to);

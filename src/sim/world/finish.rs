@@ -5,9 +5,9 @@ use std::time::Duration;
 use crate::check::counter::Counter;
 use crate::compat::plan::script::EnactedAction as ReleasedAction;
 use crate::history::Operation;
+use crate::outcome::missed::MissedStep;
 use crate::outcome::{NOTHING_JUDGED, Outcome, Verdict};
 use crate::scenario::drawn::Decisions;
-use crate::sim::drivers::script::missed::MissedStep;
 use crate::sim::foreign::ForeignNodes;
 use crate::sim::hosts::Host;
 use crate::sim::monitor::Results;
@@ -65,7 +65,7 @@ impl World<'_> {
 
     /// The steps that have not done all that the scenario asked for.
     pub(crate) fn missed_steps(&self) -> Vec<MissedStep> {
-        self.drivers.missed_steps().to_vec()
+        self.drivers.missed_steps()
     }
 
     /// The outcome, without the trace.

@@ -35,6 +35,11 @@ pub(crate) fn stop(last: Option<String>, next: &str) -> String {
     }
 }
 
+/// Whether this is the sentence of the examiner's test of a quiet cluster.
+pub(crate) fn is_drill(text: &str) -> bool {
+    parse(None, text).is_drill()
+}
+
 pub(super) fn parse(kind: Option<FaultKind>, text: &str) -> Fault<'_> {
     let (node, said) = split_node(text).unzip();
     let is_suffix = |rest: &str| rest.is_empty() || rest.starts_with(" for ") || rest.starts_with(": ");
@@ -78,13 +83,17 @@ fn split_node(text: &str) -> Option<(u32, &str)> {
 }
 
 /// The words after the node's name. The first row of a fault is written; a later one is only parsed.
-const NODE_FAULTS: [(NodeFault, &str); 11] = [
+const NODE_FAULTS: [(NodeFault, &str); 14] = [
     (NodeFault::PowerLoss, "loses power"),
     (NodeFault::DiskLoss, "loses its disk"),
     (NodeFault::Corruption, "loses power and synced bytes"),
     (NodeFault::UnorderedLoss, "loses unsynced data, and not in the order of the writes"),
     (NodeFault::Pause, "is paused"),
     (NodeFault::PauseEnd, "continues"),
+    (NodeFault::StopDrill, "is asked by the examiner to stop, in a quiet cluster"),
+    (NodeFault::ResignDrill, "is asked by the examiner to resign, in a quiet cluster"),
+    (NodeFault::IsolationDrill, "is cut off by the examiner from a quiet cluster"),
+    // Results of commit 7589956e and earlier have these words.
     (NodeFault::StopDrill, "is asked to stop, in a quiet cluster"),
     (NodeFault::ResignDrill, "is asked to resign, in a quiet cluster"),
     (NodeFault::IsolationDrill, "is cut off from a quiet cluster"),

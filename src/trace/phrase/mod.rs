@@ -18,7 +18,7 @@ mod states;
 pub(crate) mod topics;
 pub(crate) mod voters;
 
-pub(crate) use faults::stop;
+pub(crate) use faults::{is_drill, stop};
 pub(crate) use files::{AFTER_POWER_LOSS, BELOW_SNAPSHOT, SYNC_NAMES, file_op};
 pub use messages::request;
 pub(crate) use messages::{

@@ -46,10 +46,10 @@ impl Cluster<'_> {
             {
                 nodes.filter_map(|node| Some((node, Condition::CutFromClient(link_of(links, node)?)))).collect()
             }
-            Effect::Cut { .. } | Effect::CutBetween { .. } => {
+            Effect::Cut { .. } | Effect::CutBetween { .. } | Effect::ConnectOnly { .. } => {
                 nodes.map(|node| (node, Condition::CutFrom(self.cut_from(node)))).collect()
             }
-            Effect::Pause { host, .. } => vec![(host, Condition::Paused)],
+            Effect::Pause { host, .. } | Effect::StallProcess { host, .. } => vec![(host, Condition::Paused)],
             Effect::ImpairNode { impairment, host, .. } => vec![(host, Condition::Impaired(impairment.kind))],
             Effect::ImpairLinks { impairment, ref links, .. } => nodes
                 .filter_map(|node| Some((node, Condition::LinkImpaired(impairment.kind, link_of(links, node)?))))

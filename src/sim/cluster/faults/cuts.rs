@@ -6,33 +6,54 @@ use std::time::Duration;
 use crate::scenario::Fault;
 use crate::sim::HostId;
 use crate::sim::cluster::Cluster;
+use crate::sim::cluster::faults::Source;
 use crate::sim::cluster::faults::held::Link;
 use crate::sim::context::context;
 use crate::sim::hosts::Hosts;
 use crate::sim::scheduled::ClusterEvent;
 use crate::time::Instant;
 
-/// The cuts whose end is scheduled.
+/// The cuts of steps and of the nemesis that are in force.
 #[derive(Debug, Default)]
 pub(crate) struct Cuts {
-    /// The directions that each end heals, by its number.
-    ends: BTreeMap<u32, Vec<Link>>,
-    begun: u32,
+    in_force: BTreeMap<u32, Cut>,
+    /// The number of the next cut.
+    pub(super) begun: u32,
+}
+
+#[derive(Debug)]
+struct Cut {
+    /// The directions that no step has healed yet. There is at least one.
+    links: Vec<Link>,
+    is_of_step: bool,
+    has_end: bool,
 }
 
 impl Cuts {
-    /// The number of ends that are scheduled.
+    /// The number of cuts.
     pub fn under_way(&self) -> usize {
-        self.ends.len()
+        self.in_force.len()
+    }
+
+    /// Whether a step has cut this direction of a link.
+    pub fn is_cut_by_step(&self, link: Link) -> bool {
+        self.in_force.values().any(|cut| cut.is_of_step && cut.links.contains(&link))
+    }
+
+    pub(super) fn is_in_force(&self, number: u32) -> bool {
+        self.in_force.contains_key(&number)
+    }
+
+    pub(super) fn has_timed_cut_of_step(&self) -> bool {
+        self.in_force.values().any(|cut| cut.is_of_step && cut.has_end)
     }
 }
 
 impl Cluster<'_> {
-    /// Ends all cuts that would end later.
-    pub(crate) fn end_cuts(&mut self) {
-        while let Some(&number) = self.faults.cuts.ends.keys().next() {
-            self.end_cut(number);
-        }
+    /// Ends all cuts of the nemesis.
+    pub(crate) fn end_random_cuts(&mut self) {
+        let random = self.faults.cuts.in_force.iter().filter(|(_, cut)| !cut.is_of_step).map(|(number, _)| *number);
+        Vec::from_iter(random).into_iter().for_each(|number| self.end_cut(number));
     }
 
     /// Lets the network of a dense run hold back frames of this node until then.
@@ -51,27 +72,52 @@ impl Cluster<'_> {
         links.iter().for_each(|&(from, to)| self.network.cut(from, to));
     }
 
-    pub(super) fn end_cut_after(&mut self, links: &[Link], lasting: Option<Duration>) {
-        let Some(lasting) = lasting else { return };
-        let number = self.faults.cuts.begun;
+    /// Notes links that were just cut, and schedules their healing. The last phases heal their own cuts.
+    pub(super) fn end_cut_after(&mut self, source: &Source, links: &[Link], lasting: Option<Duration>) {
+        let (number, is_of_step) = (self.faults.cuts.begun, *source == Source::Step);
+        if links.is_empty() || (lasting.is_none() && !is_of_step) {
+            return;
+        }
         self.faults.cuts.begun += 1;
-        self.faults.cuts.ends.insert(number, links.to_vec());
-        self.queue.schedule(self.now + lasting, ClusterEvent::CutEnds { number });
+        self.faults.cuts.in_force.insert(number, Cut { links: links.to_vec(), is_of_step, has_end: lasting.is_some() });
+        if let Some(lasting) = lasting {
+            self.queue.schedule(self.now + lasting, ClusterEvent::CutEnds { number });
+        }
     }
 
     pub(in crate::sim::cluster) fn end_cut(&mut self, number: u32) {
-        let Some(links) = self.faults.cuts.ends.remove(&number).filter(|links| !links.is_empty()) else { return };
+        let Some(Cut { links, .. }) = self.faults.cuts.in_force.remove(&number) else { return };
         self.note(|| format!("{} links healed: {}", links.len(), list_links(&links)));
         self.heal(&links);
     }
 
-    /// Heals some directions of links. The scheduled ends forget these, because each would heal a later cut.
+    /// Heals some directions of links. The cuts forget these, because the end of each would heal a later cut.
     pub(super) fn heal_links(&mut self, is_healed: impl Fn(HostId, HostId) -> bool) {
-        for links in self.faults.cuts.ends.values_mut() {
-            links.retain(|&(from, to)| !is_healed(from, to));
-        }
+        self.faults.cuts.in_force.retain(|_, cut| {
+            cut.links.retain(|&(from, to)| !is_healed(from, to));
+            !cut.links.is_empty()
+        });
         self.network.heal_all(context!(self), is_healed);
     }
+
+    /// Replaces the cuts between all nodes, and between nodes and the clients in the groups.
+    pub(super) fn connect_only(&mut self, groups: &[Vec<HostId>], lasting: Option<Duration>) {
+        let named = groups.concat();
+        let clients = (self.hosts.len()..self.hosts.len() + self.clients.len()).map(|index| HostId(index as u32));
+        let hosts = Vec::from_iter(self.roster.nodes().chain(clients.filter(|client| named.contains(client))));
+        self.heal_links(|from, to| hosts.contains(&from) && hosts.contains(&to));
+        let mut links = Vec::from_iter(hosts.iter().flat_map(|&from| hosts.iter().map(move |&to| (from, to))));
+        let is_link = |from: HostId, to: HostId| from != to && from.min(to).index() < self.hosts.len();
+        links
+            .retain(|&(from, to)| is_link(from, to) && !groups.iter().any(|it| it.contains(&from) && it.contains(&to)));
+        self.cut(&links);
+        self.end_cut_after(&Source::Step, &links, lasting);
+    }
+}
+
+/// Groups of hosts, in the words of the trace: `n0 n1 | n2`.
+pub(super) fn groups_in_words(groups: &[Vec<HostId>], hosts: &Hosts) -> String {
+    Vec::from_iter(groups.iter().map(|group| hosts.named(group))).join(" | ")
 }
 
 /// A cut between two groups of hosts, in the words of the trace.

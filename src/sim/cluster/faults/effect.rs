@@ -1,6 +1,7 @@
 //! The one place in which a fault takes effect.
 //!
 //! A new [`Effect`] needs an arm in each of four functions: its kind, its sentence, what it does, and the step that repeats it.
+//! If a step or the nemesis chooses the effect, it also needs its words in `timeline`.
 //! The driver that chooses an effect also checks its preconditions, because the nemesis and the steps have different ones.
 
 use std::sync::Arc;
@@ -13,7 +14,7 @@ use crate::scenario::script::impairment::Impairment;
 use crate::scenario::script::moment::{FileMoment, Operation};
 use crate::scenario::script::{Action, Advertised, Format, Moment, Target};
 use crate::sim::HostId;
-use crate::sim::cluster::faults::cuts::{cut_in_words, list_links};
+use crate::sim::cluster::faults::cuts::{cut_in_words, groups_in_words, list_links};
 use crate::sim::cluster::faults::enacted::{
     dies_in_recovery, nodes, nodes_or_clients, of_clock, of_crash, of_cuts, timed,
 };
@@ -24,7 +25,7 @@ use crate::sim::cluster::{Cluster, Hooks};
 use crate::sim::context::context;
 use crate::sim::foreign::disk_errors::WriteError;
 use crate::sim::foreign::notices::Notice;
-use crate::sim::hosts::{Hosts, PlannedRestart};
+use crate::sim::hosts::{Hosts, PauseCause, PlannedRestart};
 use crate::sim::monitor::coverage::Situation;
 use crate::time::Instant;
 use crate::trace::phrase::NodeFault;
@@ -62,8 +63,10 @@ pub(crate) enum Effect {
     Restart { host: HostId },
     /// Pauses a process for this time, or until a step continues it.
     Pause { host: HostId, lasting: Option<Duration> },
-    /// A graceful stop. After that of a step, only a step starts the node again.
-    Shutdown { host: HostId, within: Duration },
+    /// The fault `task_stall` pauses a process that has no separate tasks.
+    StallProcess { host: HostId, lasting: Duration },
+    /// A graceful stop. The time until the next start counts from the end of the process.
+    Shutdown { host: HostId, within: Duration, restart: PlannedRestart },
     /// Asks the leader to resign.
     Resign { host: HostId },
 
@@ -94,6 +97,8 @@ pub(crate) enum Effect {
     CutBetween { kind: Fault, groups: [Vec<HostId>; 2], links: Vec<Link> },
     /// All links that a step has cut stay so for this time, or until a step heals them.
     CutLasts { links: Vec<Link>, lasting: Option<Duration> },
+    /// Replaces the cuts between nodes, so that only the hosts of one group reach each other.
+    ConnectOnly { groups: Vec<Vec<HostId>>, lasting: Option<Duration> },
     /// Resets the connection with this place among those that stand.
     Reset { place: usize },
     /// Ends the cuts and impairments of these nodes, or of all.
@@ -149,6 +154,7 @@ impl Cluster<'_> {
                 }
                 None => self.note(|| what.clone()),
             }
+            self.add_last_phase(what);
             let event = self.monitor.last_event();
             self.carry_out_fault(hooks, &source, &effect);
             event.into_iter().for_each(|event| self.begin_courses(&effect, event));
@@ -164,6 +170,7 @@ impl Cluster<'_> {
             self.monitor.record_fault(self.now, kind, || what);
         }
         let event = self.monitor.last_event();
+        self.add_to_timeline(&source, &effect);
         let down_for = self.carry_out_fault(hooks, &source, &effect);
         if is_recorded {
             event.into_iter().for_each(|event| self.begin_courses(&effect, event));
@@ -209,7 +216,8 @@ impl Cluster<'_> {
             Effect::Stop(ref stop) => return self.crash(hooks, stop.host, stop.kind, stop.restart),
             Effect::PlanCrashInRecovery { host, kind } => self.hosts[host].dies_in_boot_after = Some((0, kind)),
             Effect::KillTwice { host, repairs } => {
-                self.hosts[host].dies_in_boot_after = Some((repairs, Fault::Kill));
+                // A death that a step has planned keeps its place.
+                self.hosts[host].dies_in_boot_after.get_or_insert((repairs, Fault::Kill));
                 return self.crash(hooks, host, Fault::Kill, PlannedRestart::Drawn);
             }
             Effect::CrashInRecovery { host, kind } => return self.crash(hooks, host, kind, PlannedRestart::Drawn),
@@ -218,15 +226,18 @@ impl Cluster<'_> {
                 return self.plan_restart(hooks, host, restart);
             }
             Effect::Restart { host } => self.run_again(hooks, host),
-            Effect::Pause { host, lasting } => self.hosts[host].pause(&mut self.queue, self.now, lasting),
-            Effect::Shutdown { host, within } => {
-                self.hosts[host].stays_down |= *source == Source::Step;
-                self.shut_down(hooks, host, within);
+            Effect::Pause { host, lasting } => {
+                let cause = if *source == Source::Step { PauseCause::Step } else { PauseCause::RandomFault };
+                self.hosts[host].pause(&mut self.queue, self.now, lasting, cause);
             }
+            Effect::StallProcess { host, lasting } => {
+                self.hosts[host].pause(&mut self.queue, self.now, Some(lasting), PauseCause::TaskStall);
+            }
+            Effect::Shutdown { host, within, restart } => self.shut_down(hooks, host, within, restart),
             Effect::Resign { host } => self.node_step(hooks, host, Input::Resign),
-            Effect::Wipe { host } | Effect::ReplaceDisk { host, .. } => self.wipe(hooks, host),
+            Effect::Wipe { host } | Effect::ReplaceDisk { host, .. } => self.wipe(hooks, source, host),
             Effect::Reformat { host, format, ref controllers } => {
-                self.wipe(hooks, host);
+                self.wipe(hooks, source, host);
                 self.hosts[host].choose_format(&self.plan, format, controllers.clone());
             }
             Effect::Rot { host, restart } => {
@@ -247,10 +258,11 @@ impl Cluster<'_> {
             Effect::WriteError { host, .. } => self.monitor.on_disk_error(host),
             Effect::Cut { ref links, lasting, .. } => {
                 self.cut(links);
-                self.end_cut_after(links, lasting);
+                self.end_cut_after(source, links, lasting);
             }
             Effect::CutBetween { ref links, .. } => self.cut(links),
-            Effect::CutLasts { ref links, lasting } => self.end_cut_after(links, lasting),
+            Effect::CutLasts { ref links, lasting } => self.end_cut_after(source, links, lasting),
+            Effect::ConnectOnly { ref groups, lasting } => self.connect_only(groups, lasting),
             Effect::PauseTask { .. } => {}
             Effect::Reset { place } => _ = self.network.reset_one(context!(self), |_| place),
             Effect::Heal { hosts: None } => self.heal_all(),
@@ -258,16 +270,13 @@ impl Cluster<'_> {
             Effect::HealLinks { ref groups } => self.heal_between(groups),
             Effect::Move { host, to } => self.move_node(hooks, host, to),
             Effect::ChangeAddress { host, ref address } => self.restart_at(hooks, host, address.clone()),
-            Effect::Advertise { host, address } => {
-                self.hosts[host].addresses.advertised = address;
-                self.restart_if_started(hooks, host);
-            }
+            Effect::Advertise { host, address } => self.advertise(hooks, host, address),
             Effect::Drift { host } => {
                 self.faults.counts.add_described(Fault::Drift, || format!("the clock of n{} drifts", host.0));
             }
             Effect::MoveWallClock { host, by_ms, .. } => self.hosts[host].clock.jump(by_ms),
-            Effect::Impair { impairment, ref hosts } => self.impair(hooks, impairment, hosts),
-            Effect::ImpairNode { impairment, number, host } => self.impair_node(impairment, number, host),
+            Effect::Impair { impairment, ref hosts } => self.impair(hooks, source, impairment, hosts),
+            Effect::ImpairNode { impairment, number, host } => self.impair_node(source, impairment, number, host),
             Effect::ImpairLinks { impairment, number, ref links, .. } => self.impair_links(impairment, number, links),
         }
         None
@@ -290,7 +299,10 @@ impl Cluster<'_> {
             Effect::KeepDown { step, .. } => return Vec::from_iter(step),
             Effect::Restart { host } => Action::Restart(id(host)),
             Effect::Pause { host, lasting } => Action::Pause { target: id(host), lasting },
-            Effect::Shutdown { host, within } => Action::Shutdown { target: id(host), within },
+            Effect::Shutdown { host, within, restart } => {
+                let lasting = if let PlannedRestart::After(lasting) = restart { Some(lasting) } else { None };
+                timed(Action::Shutdown { target: id(host), within }, lasting)
+            }
             Effect::Resign { host } => Action::Resign(id(host)),
             Effect::Wipe { host } => Action::Wipe(id(host)),
             Effect::Reformat { host, format, controllers } => {
@@ -299,6 +311,10 @@ impl Cluster<'_> {
             Effect::Rot { host, .. } => timed(Action::Rot(id(host)), down_for),
             Effect::Cut { links, lasting, .. } | Effect::CutLasts { links, lasting } => {
                 return of_cuts(&links, self.hosts.len(), self.clients, lasting);
+            }
+            Effect::ConnectOnly { groups, lasting } => {
+                let groups = groups.iter().filter(|group| !group.is_empty());
+                timed(Action::ConnectOnly(groups.map(|it| nodes_or_clients(it, self.hosts.len())).collect()), lasting)
             }
             Effect::Heal { hosts } => hosts.map_or(Action::Heal, |hosts| Action::HealNodes(nodes(&hosts))),
             Effect::HealLinks { groups: [some, others] } => Action::HealLinks(vec![(
@@ -323,6 +339,7 @@ impl Cluster<'_> {
             | Effect::SyncError { .. }
             | Effect::WriteError { .. }
             | Effect::PauseTask { .. }
+            | Effect::StallProcess { .. }
             | Effect::CutBetween { .. }
             | Effect::Reset { .. }
             | Effect::ChangeAddress { .. }
@@ -350,7 +367,8 @@ impl Effect {
                 Fault::FailedSync
             }
             Effect::StopOnFullDisk { .. } | Effect::WriteError { error: WriteError::NoSpace, .. } => Fault::DiskFull,
-            Effect::PauseTask { .. } => Fault::TaskStall,
+            Effect::PauseTask { .. } | Effect::StallProcess { .. } => Fault::TaskStall,
+            Effect::ConnectOnly { .. } => Fault::Cut,
             Effect::Reset { .. } => Fault::Reset,
             Effect::ChangeAddress { .. } => Fault::Move,
             Effect::Advertise { .. } => Fault::Advertise,
@@ -393,6 +411,7 @@ impl Effect {
                 NodeFault::Pause.lasting(host.0, lasting)
             }
             Effect::Pause { host, .. } => NodeFault::Pause.on(host.0),
+            Effect::StallProcess { host, lasting } => NodeFault::Pause.lasting(host.0, lasting) + ": its task stalls",
             Effect::Shutdown { host, .. } => format!("n{} is asked to stop", host.0),
             Effect::Resign { host } => format!("n{} is asked to resign", host.0),
             Effect::Wipe { host } | Effect::Reformat { host, .. } => NodeFault::DiskLoss.on(host.0),
@@ -412,6 +431,7 @@ impl Effect {
                 format!("{} links cut for {:?}: {}", links.len(), rounded(lasting?), list_links(links))
             }
             Effect::CutBetween { kind, ref groups, .. } => cut_in_words(kind, groups, hosts),
+            Effect::ConnectOnly { ref groups, .. } => format!("connected are only {}", groups_in_words(groups, hosts)),
             Effect::Reset { .. } => "a connection is reset".to_owned(),
             Effect::Heal { hosts: None } => "all links healed".to_owned(),
             Effect::Heal { hosts: Some(ref healed) } => format!("all links of {} healed", hosts.named(healed)),
@@ -471,7 +491,8 @@ mod tests {
             (Effect::CrashInRecovery { host, kind: Fault::Kill }, None),
             (Effect::Restart { host }, None),
             (Effect::Pause { host, lasting: None }, Some(NodeFault::Pause)),
-            (Effect::Shutdown { host, within: Duration::ZERO }, None),
+            (Effect::StallProcess { host, lasting: Duration::ZERO }, Some(NodeFault::Pause)),
+            (Effect::Shutdown { host, within: Duration::ZERO, restart }, None),
             (Effect::Resign { host }, None),
             (Effect::Wipe { host }, Some(NodeFault::DiskLoss)),
             (Effect::ReplaceDisk { host, why: "damage".to_owned() }, None),

@@ -47,6 +47,18 @@ impl Enacted {
         actions.insert(actions.partition_point(|(earlier, _)| *earlier <= at), (at, action));
     }
 
+    /// The faults are over. Random ones end with them, so no step that repeats such a fault may last longer.
+    pub(super) fn end_at(&mut self, now: Instant) {
+        for (at, action) in self.actions.iter_mut().flatten() {
+            let lasting = match action {
+                Action::Timed { lasting, .. } | Action::Pause { lasting, .. } => lasting,
+                Action::Impair { impairment, .. } | Action::ImpairLinks { impairment, .. } => &mut impairment.lasting,
+                _ => continue,
+            };
+            *lasting = lasting.map(|lasting| lasting.min(now.since(*at)));
+        }
+    }
+
     /// Records the start of a node that was asked to stop. After other faults the actions themselves say when nodes start.
     pub(crate) fn record_restart(&mut self, now: Instant, host: HostId) {
         if self.stopped.contains(&host.0) {

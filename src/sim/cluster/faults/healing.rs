@@ -3,13 +3,23 @@
 use crate::scenario::script::Advertised;
 use crate::sim::HostId;
 use crate::sim::cluster::{Cluster, Hooks};
+use crate::sim::hosts::Host;
 use crate::sim::limits::timely;
 
 impl Cluster<'_> {
+    /// Whether a step has begun a fault whose `lasting` is not over.
+    pub(crate) fn has_timed_fault_of_step(&self) -> bool {
+        self.faults.cuts.has_timed_cut_of_step()
+            || self.faults.impaired.has_timed_one_of_step()
+            || self.network.impaired.has_timed_one_of_step()
+            || self.hosts.iter().any(|host| host.has_timed_fault(self.now))
+    }
+
     /// Heals the links, makes links and disks fast, and ends all impairments. Nodes that are down or paused stay so.
     pub(crate) fn end_faults(&mut self) {
         (self.faults.healed_at, self.faults.absent) = (Some(self.now), None);
-        self.hosts.iter_mut().for_each(|host| host.stays_down = false);
+        self.hosts.iter_mut().for_each(Host::forget_downtime);
+        self.faults.enacted.end_at(self.now);
         self.network.calm(timely(&self.plan));
         self.heal_all();
         self.client_machines().into_iter().for_each(|host| self.reconnect_peers(host));

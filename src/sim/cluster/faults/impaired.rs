@@ -62,16 +62,26 @@ impl Cluster<'_> {
         number
     }
 
-    pub(super) fn impair(&mut self, hooks: &mut impl Hooks, impairment: Impairment, hosts: &[HostId]) {
+    /// The number that the next impairment gets.
+    pub(crate) fn next_impairment(&self) -> u32 {
+        self.faults.impaired.begun
+    }
+
+    /// Whether the impairment of a step has hit a frame or an operation.
+    pub(crate) fn impairment_has_hit(&self, number: u32) -> bool {
+        self.faults.impaired.has_hit(number) || self.network.impaired.has_hit(number)
+    }
+
+    pub(super) fn impair(&mut self, hooks: &mut impl Hooks, source: &Source, impairment: Impairment, hosts: &[HostId]) {
         let number = self.number_impairment(&impairment);
         for &host in hosts {
-            self.inject(hooks, Source::Machine, Effect::ImpairNode { impairment, number, host });
+            self.inject(hooks, source.clone(), Effect::ImpairNode { impairment, number, host });
         }
     }
 
-    pub(super) fn impair_node(&mut self, impairment: Impairment, number: u32, host: HostId) {
-        let drift_ppm_before = self.hosts[host].clock.drift_ppm();
-        self.faults.impaired.all.push(Held { number, on: host, impairment, drift_ppm_before });
+    pub(super) fn impair_node(&mut self, source: &Source, impairment: Impairment, number: u32, host: HostId) {
+        let (is_of_step, drift_ppm_before) = (*source == Source::Step, self.hosts[host].clock.drift_ppm());
+        self.faults.impaired.all.push(Held { number, on: host, impairment, is_of_step, drift_ppm_before });
         match impairment.kind {
             Fault::Drift => self.hosts[host].drift(&mut self.queue, self.now, impairment.by.0),
             Fault::Jump => self.hosts[host].clock.jump(impairment.by.0),
@@ -85,7 +95,7 @@ impl Cluster<'_> {
         for &on in links {
             // The list may name a link twice.
             self.network.impaired.take(|held| held.impairment.kind == impairment.kind && held.on == on);
-            self.network.impaired.all.push(Held { number, on, impairment, drift_ppm_before: 0 });
+            self.network.impaired.all.push(Held { number, on, impairment, is_of_step: true, drift_ppm_before: 0 });
         }
     }
 
@@ -119,7 +129,11 @@ impl Cluster<'_> {
     pub(in crate::sim::cluster) fn impairment_hits(&mut self, kind: Fault, host: HostId) -> Option<Impairment> {
         let impairment = self.faults.impaired.of(kind, host)?;
         let (some, all) = impairment.odds;
-        (some == all || self.hosts[host].stream.chance(some, all)).then_some(impairment)
+        let hits = some == all || self.hosts[host].stream.chance(some, all);
+        if hits {
+            self.faults.impaired.note_hit(kind, host);
+        }
+        hits.then_some(impairment)
     }
 
     /// The nanoseconds by which an impairment prolongs a sync of this node.
@@ -156,13 +170,15 @@ impl Cluster<'_> {
 impl Network {
     /// The nanoseconds by which an impairment of this kind delays a frame.
     pub(in crate::sim) fn impairment_delays(&mut self, kind: Fault, from: HostId, to: HostId) -> Option<u64> {
-        let Impairment { by: (least, most), odds, .. } = self.impaired.of(kind, (from.min(to), from.max(to)))?;
+        let link = (from.min(to), from.max(to));
+        let Impairment { by: (least, most), odds, .. } = self.impaired.of(kind, link)?;
         let (least, most) = (least as u64, most as u64);
         let stream = self.stream(from, to);
-        match kind {
+        let more = match kind {
             Fault::Jitter if odds.0 == odds.1 => Some(stream.between(least, most)).filter(|&more| more > 0),
             _ => stream.maybe(odds, least, most),
-        }
+        };
+        more.inspect(|_| self.impaired.note_hit(kind, link))
     }
 
     /// The most by which a step delays each frame of this link.
@@ -173,8 +189,13 @@ impl Network {
 
     /// Whether an impairment of that kind hits a frame.
     pub(in crate::sim) fn impairment_hits(&mut self, kind: Fault, from: HostId, to: HostId) -> bool {
-        let Some(Impairment { odds, .. }) = self.impaired.of(kind, (from.min(to), from.max(to))) else { return false };
-        self.stream(from, to).chance(odds.0, odds.1)
+        let link = (from.min(to), from.max(to));
+        let Some(Impairment { odds, .. }) = self.impaired.of(kind, link) else { return false };
+        let hits = self.stream(from, to).chance(odds.0, odds.1);
+        if hits {
+            self.impaired.note_hit(kind, link);
+        }
+        hits
     }
 }
 

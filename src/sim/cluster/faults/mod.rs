@@ -7,12 +7,13 @@
 //! | file | job |
 //! |---|---|
 //! | `effect` | all effects, and the one function that injects them |
-//! | `cuts` | links that are cut for a time |
+//! | `cuts` | links that are cut |
 //! | [`impaired`], [`held`] | faults that last on single nodes and links, and the list of those in force |
 //! | `moves` | nodes that restart at other addresses |
 //! | `rot`, `skipped_damage` | damage to synced bytes, and that which no recovery reads |
 //! | `healing` | the end of all faults |
 //! | `courses` | from when to when each lasting fault is in force, for stories |
+//! | `timeline` | the steps, random faults and elections that `run` prints |
 //! | [`enacted`] | the faults of a run, as actions that steps can repeat |
 //! | [`fault_counts`] | how many faults of each kind took effect |
 //!
@@ -29,6 +30,7 @@ pub mod impaired;
 mod moves;
 mod rot;
 pub(crate) mod skipped_damage;
+mod timeline;
 
 use crate::scenario::Fault;
 use crate::sim::HostId;
@@ -43,6 +45,7 @@ pub(crate) use effect::{Effect, Source, Stop};
 pub(crate) struct Faults {
     pub cuts: cuts::Cuts,
     courses: courses::OpenCourses,
+    timeline: timeline::Timeline,
     /// Those of links are in the network.
     pub impaired: held::Impaired<HostId>,
     /// Draws which answers to clients are lost.
@@ -67,6 +70,7 @@ impl Faults {
         Faults {
             cuts: cuts::Cuts::default(),
             courses: courses::OpenCourses::default(),
+            timeline: timeline::Timeline::default(),
             impaired: held::Impaired::default(),
             lost_answers: decider.stream("answers"),
             slow_reads_until: Instant::ZERO,

@@ -6,6 +6,7 @@
 
 use std::sync::Arc;
 
+use crate::scenario::script::Advertised;
 use crate::sim::HostId;
 use crate::sim::cluster::faults::{Effect, Source};
 use crate::sim::cluster::{Cluster, Hooks};
@@ -26,6 +27,11 @@ impl Cluster<'_> {
                 self.restart_if_started(hooks, node);
             }
         }
+    }
+
+    pub(super) fn advertise(&mut self, hooks: &mut impl Hooks, host: HostId, address: Advertised) {
+        self.hosts[host].addresses.advertised = address;
+        self.restart_if_started(hooks, host);
     }
 
     pub(super) fn restart_at(&mut self, hooks: &mut impl Hooks, host: HostId, address: Arc<str>) {

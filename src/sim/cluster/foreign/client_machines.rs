@@ -99,7 +99,7 @@ impl Cluster<'_> {
         let long_timeout = workload.long_timeout.max(plan.settings.request_timeout * LONG_REQUEST_TIMEOUTS);
         for host in Vec::from_iter((0..count).map(|client| self.clients.host(client))) {
             self.servers_mut().machines.push(ClientMachine { long_timeout, ..ClientMachine::default() });
-            let mut settings = settings_for(&plan, core, &drawn);
+            let mut settings = settings_for(&plan.settings, core, &drawn);
             self.pace(host).convert(&mut settings, TIMES);
             settings.extend(self.wanted_explanations(host));
             settings.extend(self.facts_of_run(host));

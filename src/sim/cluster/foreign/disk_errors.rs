@@ -47,6 +47,9 @@ impl Cluster<'_> {
     ) -> Result<(), Breach> {
         let node = self.hosts[host].foreign_mut().expect("invariant: only a process has outputs");
         node.write_faults.on_failed(file, error)?;
+        if let WriteError::NoSpace = error {
+            self.faults.impaired.note_hit(Fault::DiskFull, host);
+        }
         self.inject(hooks, Source::Machine, Effect::WriteError { host, file: file.to_owned(), error });
         Ok(())
     }

@@ -50,7 +50,7 @@ impl Cluster<'_> {
     /// Notes that a task or a sync of this node takes this time, if a healthy node would be faster.
     pub(in crate::sim::cluster) fn note_delay(&mut self, host: HostId, lasting: Duration) {
         if let Some(servers) = &mut self.servers
-            && lasting > delay_max(&self.plan.settings)
+            && lasting > delay_max(&self.plan.shortest_settings())
         {
             servers.reports.extend(host, Kind::Delay, self.now + lasting);
         }
@@ -89,7 +89,7 @@ impl Cluster<'_> {
     }
 
     fn network_faults(&self, since: Instant) -> Vec<Touch> {
-        let is_slow = !self.is_healed() && self.plan.settings.latency.1 > delay_max(&self.plan.settings);
+        let is_slow = !self.is_healed() && self.plan.settings.latency.1 > delay_max(&self.plan.shortest_settings());
         let hosts = Vec::from_iter(self.roster.nodes().chain(self.client_machines()));
         let cut_from = |host: HostId| {
             hosts.iter().filter(move |&&peer| self.network.is_cut(host, peer) || self.network.is_cut(peer, host))

@@ -65,7 +65,7 @@ impl Cluster<'_> {
         let mut node = Foreign::new(&config, gateway);
         node.application = self.new_application(host, &config);
         let drawn = self.foreign_nodes.core(host).map(|it| it.declared.draw(plan, &core)).unwrap_or_default();
-        let mut settings = settings_for(plan, &core, &drawn);
+        let mut settings = settings_for(&plan.settings_of(host.0), &core, &drawn);
         add_snapshot_settings(&self.snapshots, &mut settings);
         self.pace(host).convert(&mut settings, TIMES.into_iter().chain(["snapshot_interval_ms", "retention_ms"]));
         self.add_voter_settings(host, &mut settings);

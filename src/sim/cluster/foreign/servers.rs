@@ -193,6 +193,9 @@ impl Cluster<'_> {
         let verb = if since.is_some() { phrase::LEADS } else { phrase::NO_LONGER_LEADS };
         let name = partition.as_deref().map(plain::line);
         self.record_text(host, || name.map_or(verb.to_owned(), |name| format!("{verb}{}{name}", phrase::PARTITION)));
+        if partition.is_none() && since.is_some() {
+            self.add_election(host);
+        }
         let process = self.hosts[host].foreign_mut().expect("invariant: only a process has outputs");
         match (partition, since) {
             (None, _) => process.leads_since = since,
@@ -216,9 +219,7 @@ impl Cluster<'_> {
         let pause = FIRST_PAUSE * (1 << errors.len().min(DOUBLINGS_MAX));
         errors.push(error);
         self.kill(hooks, host);
-        if !self.hosts[host].stays_down {
-            self.restart_after(host, pause);
-        }
+        self.restart_after(host, pause);
     }
 
     /// Whether the cluster has the feature `set_up`, and that request has not succeeded yet.

@@ -31,6 +31,7 @@ use crate::sim::drivers::ending::Ending;
 use crate::sim::foreign::ForeignNodes;
 use crate::sim::foreign::declared::Promise;
 use crate::sim::foreign::own_requests::OwnRequest;
+use crate::sim::hosts::PlannedRestart;
 use crate::sim::limits::{Clocks, SLOW_READ, by_any_clock, prompt};
 use crate::time::Instant;
 use crate::trace::phrase::NodeFault;
@@ -195,7 +196,8 @@ impl Ending {
     ) -> DrillFault {
         let settings = &cluster.plan().settings;
         // The second successor waits this long, each later one twice as long as the one before.
-        let second_waits = settings.election_backoff_max / 2u32.pow(cluster.roster().voters().len() as u32 - 2);
+        let backoff_max = cluster.plan().shortest_settings().election_backoff_max;
+        let second_waits = backoff_max / 2u32.pow(cluster.roster().voters().len() as u32 - 2);
         // A leader that resigns and does not stop ends its epoch after an election timeout, and campaigns as well.
         let others_wait = match stop_within {
             Some(_) => second_waits,
@@ -214,7 +216,9 @@ impl Ending {
         };
         cluster.show(None, ObservedEvent::HandedOver(&handover));
         let (drill, effect) = match stop_within {
-            Some(within) => (NodeFault::StopDrill, Effect::Shutdown { host: leader, within }),
+            Some(within) => {
+                (NodeFault::StopDrill, Effect::Shutdown { host: leader, within, restart: PlannedRestart::Drawn })
+            }
             None => (NodeFault::ResignDrill, Effect::Resign { host: leader }),
         };
         DrillFault { what: drill.on(leader.0), effect, probes: None }

@@ -13,30 +13,23 @@ use crate::sim::monitor::Demand;
 use crate::time::Instant;
 
 impl Ending {
-    /// The faults are over when all steps are done and `until` has come true; without `until`, when their time is over.
+    /// The faults are over when all steps are done, `until` has come true, and no fault of a step still has its `lasting`.
+    /// Without `until`, `duration` takes its place.
     pub(crate) fn faults_are_over(&mut self, cluster: &mut Cluster<'_>, script: &Script) -> bool {
-        let elapsed = cluster.now().since(Instant::ZERO);
-        if let Some(is_true) = script.until_holds(cluster) {
-            if is_true {
-                return true;
-            }
-            let at_most =
-                cluster.plan().until.as_ref().and_then(|until| until.at_most).unwrap_or(cluster.plan().duration);
-            if elapsed >= at_most {
+        let (elapsed, plan) = (cluster.now().since(Instant::ZERO), cluster.plan());
+        self.is_goal_reached |= script.until_holds(cluster).unwrap_or(elapsed >= plan.duration && script.is_done());
+        if self.is_goal_reached {
+            return !cluster.has_timed_fault_of_step();
+        }
+        let missed = match &plan.until {
+            None => script.stuck_step(cluster),
+            Some(until) => Some(until.at_most.unwrap_or(plan.duration)).filter(|owed| elapsed >= *owed).map(|owed| {
                 let lacks_leader = cluster.cores().evidence.has(Evidence::ROLE) && cluster.hosts().leader().is_none();
                 let leader = if lacks_leader { "; no node leads" } else { "" };
-                let kind = Kind::UntilNotTrue {
-                    owed: at_most,
-                    status: script.progress(cluster.history().acknowledged_writes) + leader,
-                };
-                return !miss_condition(cluster, kind);
-            }
-            return false;
-        }
-        if let Some(stuck) = script.stuck_step(cluster) {
-            return !miss_condition(cluster, stuck);
-        }
-        elapsed >= cluster.plan().duration && script.is_done()
+                Kind::UntilNotTrue { owed, status: script.progress(cluster.history().acknowledged_writes) + leader }
+            }),
+        };
+        missed.is_some_and(|kind| !miss_condition(cluster, kind))
     }
 
     /// Lets the monitor compare the number of leader changes with the limits of the scenario.

@@ -35,6 +35,8 @@ pub(crate) struct Ending {
     /// `None` before the first examination.
     pub examiner: Option<Examiner>,
     pub drills: drills::Drills,
+    /// Whether the steps are done, and `until` has held or `duration` has passed.
+    is_goal_reached: bool,
     /// Since when the leader has needed an entry of its epoch.
     without_entry_since: Option<Instant>,
 }
@@ -47,6 +49,7 @@ impl Ending {
             settle: settle::Settle::of(plan),
             examiner: None,
             drills: drills::Drills::new(decider),
+            is_goal_reached: false,
             without_entry_since: None,
         }
     }

@@ -75,7 +75,8 @@ impl Settle {
         // If a fetch may wait longer than a timeout, followers or leaders time out even without faults. The leader that
         // measures the wait may have the slowest clock, and the follower that measures the timeout the fastest.
         let longest_wait = by_any_clock(settings.fetch_max_wait, Clocks::Slow, plan) + limits::prompt(plan);
-        let shortest_timeout = by_any_clock(settings.fetch_timeout.min(settings.request_timeout), Clocks::Fast, plan);
+        let shortest = plan.shortest_settings();
+        let shortest_timeout = by_any_clock(shortest.fetch_timeout.min(shortest.request_timeout), Clocks::Fast, plan);
         let is_restful = longest_wait < shortest_timeout;
         let calm_for = if is_restful && !plan.datagram { settings.fetch_timeout * 2 } else { Duration::ZERO };
         // Late effects of faults, such as a connection whose peer has vanished, are noticed within a timeout.

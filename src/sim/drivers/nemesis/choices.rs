@@ -42,7 +42,7 @@ impl Chooser<'_, '_> {
             Fault::Pause => self.pause(),
             Fault::Wipe => self.wipe(),
             Fault::Rot => self.rot(),
-            Fault::Shutdown => self.running_victim(kind).map(|host| Effect::Shutdown { host, within: SHUTDOWN_WITHIN }),
+            Fault::Shutdown => self.shutdown(),
             Fault::Resign => self.resignation(),
             Fault::Jump => self.jump(),
             Fault::DiskFull => self.full_disk(),
@@ -65,6 +65,11 @@ impl Chooser<'_, '_> {
     /// The same, unless that node still recovers or is paused.
     fn running_victim(&mut self, kind: Fault) -> Option<HostId> {
         self.victim(kind).filter(|&host| self.cluster.hosts()[host].presence() == HostState::Up)
+    }
+
+    /// The same, unless a step has put this kind of fault on that node: the random fault would replace that one.
+    fn unimpaired_victim(&mut self, kind: Fault) -> Option<HostId> {
+        self.victim(kind).filter(|&host| !self.cluster.faults().impaired.has_one_of_step(kind, host))
     }
 
     fn draw_victim(&mut self) -> Option<HostId> {
@@ -125,6 +130,11 @@ impl Chooser<'_, '_> {
         Some(Effect::KillTwice { host, repairs: self.nemesis.stream.between(0, 6) })
     }
 
+    fn shutdown(&mut self) -> Option<Effect> {
+        let host = self.running_victim(Fault::Shutdown)?;
+        Some(Effect::Shutdown { host, within: SHUTDOWN_WITHIN, restart: PlannedRestart::Drawn })
+    }
+
     fn pause(&mut self) -> Option<Effect> {
         let host = self.running_victim(Fault::Pause)?;
         Some(Effect::Pause { host, lasting: Some(self.nemesis.random_duration(self.cluster.plan(), 3)) })
@@ -177,7 +187,7 @@ impl Chooser<'_, '_> {
     }
 
     fn full_disk(&mut self) -> Option<Effect> {
-        let hosts = vec![self.victim(Fault::DiskFull)?];
+        let hosts = vec![self.unimpaired_victim(Fault::DiskFull)?];
         let lasting = Some(self.nemesis.random_duration(self.cluster.plan(), 3));
         Some(Effect::Impair {
             impairment: Impairment { kind: Fault::DiskFull, by: (0, 0), odds: (1, 1), lasting },
@@ -213,7 +223,7 @@ impl Chooser<'_, '_> {
 
     /// The rarer the stalls are, the longer they may be, so that the node still gets its work done.
     fn task_stall(&mut self) -> Option<Effect> {
-        let (hosts, plan) = (vec![self.victim(Fault::TaskStall)?], self.cluster.plan());
+        let (hosts, plan) = (vec![self.unimpaired_victim(Fault::TaskStall)?], self.cluster.plan());
         let lasting = Some(self.nemesis.random_duration(plan, 8));
         let one_in = 1 << self.nemesis.stream.between(2, 7);
         let longest = (plan.settings.election_timeout * one_in / 32).min(Duration::from_secs(60)).as_nanos() as i64;

@@ -55,7 +55,7 @@ impl Chooser<'_, '_> {
         let halves = if self.nemesis.stream.chance(1, 4) != is_dense { 16 } else { 3 };
         // Frequent cuts would pile up until no majority is connected. So most of them are long, and end at the next cut.
         if is_dense && !self.nemesis.stream.chance(1, 8) {
-            self.cluster.end_cuts();
+            self.cluster.end_random_cuts();
         }
         Some(Effect::Cut { kind, links, lasting: Some(self.nemesis.random_duration(self.cluster.plan(), halves)) })
     }

@@ -9,6 +9,7 @@ use crate::client::Output;
 use crate::client::quorum_info::{self, QuorumInfo, Versions};
 use crate::client::voter_changes::{ChangeRequest, ChangeResponse};
 use crate::ids::{DirectoryId, ReplicaId, ReplicaKey};
+use crate::outcome::missed::MissCause;
 use crate::protocol::errors::{self, NONE, REQUEST_TIMED_OUT};
 use crate::protocol::{ConnectionId, Frame};
 use crate::raft::message::{ChangeError, VoterChange};
@@ -155,8 +156,8 @@ impl Operator {
                 self.ask_for(cluster, leader, request, 0)
             }
             Need::Request(_) if matches!(first.goal, Goal::Remove(_)) => {
-                cluster.note(|| format!("the operator does not {}: too few sound voters would remain", first.goal));
-                self.end_wish(cluster, 0);
+                let why = format!("the operator does not {}: too few sound voters would remain", first.goal);
+                self.drop_goal(cluster, MissCause::StateOfRun, why);
             }
             Need::Request(_) => {}
             Need::Commit => {

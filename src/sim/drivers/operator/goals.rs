@@ -11,6 +11,7 @@ use std::time::Duration;
 
 use crate::check::event::{ObservedEvent, Unfinished};
 use crate::ids::ReplicaKey;
+use crate::outcome::missed::{MissCause, MissedStep};
 use crate::prng::Prng;
 use crate::protocol::errors;
 use crate::scenario::script::{Action, Target};
@@ -40,6 +41,7 @@ impl Operator {
             server_draws,
             server_error: None,
             progressed_at: Instant::ZERO,
+            dropped_goals: Vec::new(),
         }
     }
 }
@@ -88,12 +90,32 @@ impl Operator {
     /// Gives the operator a goal, behind its others. With `refusal` it is a mistake, which is sent whatever the budget says, and must
     /// get this error. Any unknown outcome counts as REQUEST_TIMED_OUT, so with that error the request is sent only once.
     pub(crate) fn add_goal(&mut self, cluster: &mut Cluster<'_>, goal: Goal, refusal: Option<i16>) {
-        self.wishes.push_back(Wish { goal, refusal, last_error: None });
+        self.wishes.push_back(Wish { goal, refusal, last_error: None, step: None });
         if self.wishes.len() == 1 && self.call.is_none() {
             self.next_node = None;
             self.wake_after(cluster, |_| Duration::ZERO);
         }
         cluster.note(|| format!("the operator wants to {goal}"));
+    }
+
+    /// The same for the goal of a step.
+    pub(crate) fn add_goal_of_step(
+        &mut self,
+        cluster: &mut Cluster<'_>,
+        step: usize,
+        goal: Goal,
+        refusal: Option<i16>,
+    ) {
+        self.add_goal(cluster, goal, refusal);
+        self.wishes.back_mut().expect("invariant: the goal was just added").step = Some(step);
+    }
+
+    /// Gives up the first goal. If a step has given it, that step has missed.
+    pub(super) fn drop_goal(&mut self, cluster: &mut Cluster<'_>, cause: MissCause, why: String) {
+        cluster.note(|| why.clone());
+        let step = self.wishes.front().and_then(|wish| wish.step);
+        self.dropped_goals.extend(step.map(|step| MissedStep { step, cause, why }));
+        self.end_wish(cluster, 0);
     }
 
     /// Adds a random goal if one is due. The second goal is the last one that waits.

@@ -5,6 +5,7 @@
 
 use crate::check::event::ObservedEvent;
 use crate::check::kinds::voters::nodes;
+use crate::outcome::missed::MissCause;
 use crate::sim::HostId;
 use crate::sim::cluster::Cluster;
 use crate::sim::drivers::operator::calls::pause_between_calls;
@@ -24,15 +25,21 @@ impl Operator {
         };
         match with_goals(&committed, [first]) {
             wanted if wanted == committed && !self.needs_member_change(cluster, first) => {
-                cluster.note(|| format!("the operator has reached its goal to {first}"))
+                cluster.note(|| format!("the operator has reached its goal to {first}"));
+                self.end_wish(cluster, 0);
             }
-            wanted if wanted.is_empty() => cluster.note(|| format!("the operator does not {first}, the last voter")),
+            wanted if wanted.is_empty() => {
+                self.drop_goal(
+                    cluster,
+                    MissCause::StateOfRun,
+                    format!("the operator does not {first}, the last voter"),
+                );
+            }
             _ => {
                 cluster.hosts().leader().into_iter().for_each(|leader| self.ask_leader(cluster, leader, first, second));
-                return self.wake_after(cluster, pause_between_calls);
+                self.wake_after(cluster, pause_between_calls);
             }
         }
-        self.end_wish(cluster, 0);
     }
 
     /// Handles a core's answer to the call of this number. When it asked for these voters, the judge knew so many voter records.

@@ -30,6 +30,7 @@ use std::rc::Rc;
 
 use crate::client::quorum_info::QuorumInfo;
 use crate::client::voter_changes::ChangeRequest;
+use crate::outcome::missed::MissedStep;
 use crate::prng::Prng;
 use crate::protocol::ConnectionId;
 use crate::sim::HostId;
@@ -74,6 +75,8 @@ pub(crate) struct Operator {
     pub server_error: Option<String>,
     /// When a goal last ended, which counts as a successful operation.
     progressed_at: Instant,
+    /// The steps whose goals the operator has given up.
+    pub dropped_goals: Vec<MissedStep>,
 }
 
 /// A goal that is not reached yet.
@@ -83,6 +86,8 @@ struct Wish {
     /// For a mistake, the error with which it must be refused.
     refusal: Option<i16>,
     last_error: Option<i16>,
+    /// The step that has given the goal, if one has.
+    step: Option<usize>,
 }
 
 /// A request under way.

@@ -3,6 +3,7 @@
 //! It works on one goal at a time, and repeats its request until that succeeds. It begins only when every member has been ready once.
 //! A removed node is never added again, because many servers refuse its id for good.
 
+use crate::outcome::missed::MissCause;
 use crate::sim::HostId;
 use crate::sim::cluster::Cluster;
 use crate::sim::cluster::foreign::server_calls::Caller;
@@ -26,8 +27,9 @@ impl Operator {
             Goal::Add(node) if !members.contains(&node) && !servers.node(node).is_removed => ("add_member", node),
             Goal::Remove(node) if members.contains(&node) && members.len() > 1 => ("remove_member", node),
             _ => {
-                cluster.note(|| format!("the operator drops its goal to {goal}"));
-                return self.end_wish(cluster, 0);
+                let holds = goal.node().is_some_and(|node| members.contains(&node) == (goal == Goal::Add(node)));
+                let cause = if holds { MissCause::GoalHolds } else { MissCause::StateOfRun };
+                return self.drop_goal(cluster, cause, format!("the operator drops its goal to {goal}"));
             }
         };
         let have_started = members.iter().all(|&node| servers.node(node).was_ready);

@@ -61,14 +61,13 @@ impl Conditions<'_> {
             && condition.high_watermark_gains.is_none_or(|gain| at_least(armed.high_watermark + gain))
             && condition.high_watermark_times.is_none_or(|times| at_least(Offset(armed.log_end.0 * times)))
             && condition.high_watermark_ahead_of.as_ref().is_none_or(|target| {
-                let hosts = self.resolve_exactly(target);
-                let ahead_of = hosts.iter().map(|host| self.high_watermark_of(*host)).max().unwrap_or_default();
-                over(ahead_of)
+                let largest = |hosts: Vec<HostId>| hosts.iter().map(|host| self.high_watermark_of(*host)).max();
+                self.nodes_of(target).is_some_and(|hosts| over(largest(hosts).unwrap_or_default()))
             })
             && condition.log_start_over.is_none_or(|least| starts_over(Offset(least)))
             && condition.log_start_ahead_of.as_ref().is_none_or(|target| {
-                let ends = self.resolve_exactly(target).into_iter().map(|host| self.script.log_ends[host.index()]);
-                starts_over(ends.max().unwrap_or_default())
+                let largest = |hosts: Vec<HostId>| hosts.iter().map(|host| self.script.log_ends[host.index()]).max();
+                self.nodes_of(target).is_some_and(|hosts| starts_over(largest(hosts).unwrap_or_default()))
             })
             && condition.acknowledged.is_none_or(|least| self.acknowledged_writes - armed.acknowledged_writes >= least)
             && condition.voters.is_none_or(|voters| self.roster.voters().len() as u64 == voters)
@@ -84,18 +83,19 @@ impl Conditions<'_> {
     }
 
     fn holds_on(&self, on: &WatermarkScope, holds: impl Fn(HostId) -> bool) -> bool {
+        // The values of a process that is about to be replaced say nothing about the next one.
+        let is_ready = |host: HostId| holds(host) && !self.hosts[host].is_about_to_restart();
         match on {
-            WatermarkScope::Any => self.roster.nodes().any(holds),
-            // If all nodes are down, or none leads, the condition would hold for none, and so at once.
+            WatermarkScope::Any => self.roster.nodes().any(&holds),
+            // If all nodes are down, the condition would hold for none, and so at once.
             WatermarkScope::All => {
                 let mut started = self.members().filter(|&host| self.hosts[host].is_started()).peekable();
-                started.peek().is_some() && started.all(holds)
+                started.peek().is_some() && started.all(is_ready)
             }
-            WatermarkScope::Target(Target::Leader) => self.leader().is_some_and(holds),
             WatermarkScope::Majority => {
                 self.roster.voters().iter().filter(|&&host| holds(host)).count() >= self.roster.majority()
             }
-            WatermarkScope::Target(target) => self.resolve_exactly(target).into_iter().all(holds),
+            WatermarkScope::Target(target) => self.nodes_of(target).is_some_and(|it| it.into_iter().all(is_ready)),
         }
     }
 
@@ -121,30 +121,29 @@ impl Conditions<'_> {
                     return false;
                 };
                 self.members()
+                    .filter(|&host| !self.hosts[host].is_paused)
                     .filter_map(|host| self.hosts[host].view())
                     .all(|view| self.evidence.is_led_by(&view, &agreed))
             }
             LeaderIs::One(target) => {
-                let hosts = self.resolve_exactly(target);
-                self.leader().is_some_and(|leader| hosts.contains(&leader))
+                self.leader().zip(self.nodes_of(target)).is_some_and(|(it, all)| all.contains(&it))
             }
             LeaderIs::Not(target) => {
-                let hosts = self.resolve_exactly(target);
-                self.leader().is_some_and(|leader| !hosts.contains(&leader))
+                self.leader().zip(self.nodes_of(target)).is_some_and(|(it, all)| !all.contains(&it))
             }
         }
     }
 
-    /// The nodes of a target that needs no draw.
-    pub(super) fn resolve_exactly(&self, target: &Target) -> Vec<HostId> {
+    /// The nodes of a target that needs no draw. `None` if the target needs a leader, and no node leads.
+    pub(super) fn nodes_of(&self, target: &Target) -> Option<Vec<HostId>> {
         let voters = self.roster.voters().iter().copied();
         let nodes = 0..self.hosts.len() as u32;
-        match target {
-            Target::Leader => self.leader().into_iter().collect(),
+        Some(match target {
+            Target::Leader => vec![self.leader()?],
             Target::Voters => voters.collect(),
             Target::Followers => {
-                let leader = self.leader();
-                voters.filter(|&host| Some(host) != leader).collect()
+                let leader = self.leader()?;
+                voters.filter(|&host| host != leader).collect()
             }
             Target::Observers => self.roster.observers().collect(),
             Target::All | Target::Rest => nodes.map(HostId).collect(),
@@ -158,13 +157,13 @@ impl Conditions<'_> {
                 .find(|(known, _)| known == name)
                 .map(|(_, hosts)| hosts.clone())
                 .unwrap_or_default(),
-            Target::List(targets) => targets.iter().flat_map(|target| self.resolve_exactly(target)).collect(),
+            Target::List(targets) => targets.iter().map(|it| self.nodes_of(it)).collect::<Option<Vec<_>>>()?.concat(),
             Target::Clients(numbers) => {
                 let is_meant = |number: &u32| numbers.is_empty() || numbers.contains(number);
                 (0..self.clients as u32).filter(is_meant).map(|number| HostId(nodes.end + number)).collect()
             }
-            Target::Any(from) => self.resolve_exactly(from),
-        }
+            Target::Any(from) => self.nodes_of(from)?,
+        })
     }
 }
 

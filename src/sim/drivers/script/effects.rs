@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use crate::outcome::missed::MissCause;
 use crate::scenario::Fault;
 use crate::scenario::script::impairment::Impairment;
 use crate::scenario::script::{Action, Moment, Target};
@@ -9,11 +10,11 @@ use crate::sim::HostId;
 use crate::sim::cluster::Cluster;
 use crate::sim::cluster::faults::Effect;
 use crate::sim::cluster::faults::cuts::cut_in_words;
-use crate::sim::cluster::faults::enacted::of_crash;
+use crate::sim::cluster::faults::enacted::{of_crash, timed};
 use crate::sim::drivers::budget::Budget;
 use crate::sim::drivers::operator::Operator;
 use crate::sim::drivers::planned_crashes::{PlannedCrash, PlannedCrashes};
-use crate::sim::hosts::{CrashMoment, PlannedRestart, State};
+use crate::sim::hosts::{CrashMoment, Downtime, PlannedRestart, State};
 
 /// The effect of an action, if it has one at this time. The error is a sentence for the trace, which says why it has none.
 pub(in crate::sim::drivers) type Choice = Result<Option<Effect>, String>;
@@ -45,11 +46,13 @@ pub(in crate::sim::drivers) fn on_node(
             (cluster.hosts().leader() == Some(host) && !state.is_paused).then_some(Effect::Resign { host })
         }
         Action::Shutdown { .. } if state.is_paused => return Err(format!("n{} does not stop: it is paused", host.0)),
-        Action::Shutdown { within, .. } if state.is_started() => Some(Effect::Shutdown { host, within }),
+        Action::Shutdown { within, .. } if state.is_started() => {
+            Some(Effect::Shutdown { host, within, restart: timing.restart() })
+        }
         // As after a second kill, this step decides when the node starts.
         Action::Shutdown { within, .. } => {
-            let step = Some(Action::Shutdown { target: Target::Id(host.0), within });
-            Some(Effect::KeepDown { host, restart: PlannedRestart::ByStep, step })
+            let step = Some(timed(Action::Shutdown { target: Target::Id(host.0), within }, timing.lasting));
+            Some(Effect::KeepDown { host, restart: timing.restart(), step })
         }
         Action::Pause { lasting, .. } if state.is_started() => Some(Effect::Pause { host, lasting }),
         Action::Pause { .. } => return Err(format!("n{} is not paused: it is down", host.0)),
@@ -73,13 +76,18 @@ pub(in crate::sim::drivers) fn wipe(
 
 /// Moves a node to the first address of the node `to`, or to a new one.
 pub(in crate::sim::drivers) fn move_node(cluster: &Cluster<'_>, host: HostId, to: Option<HostId>) -> Choice {
-    match cluster.plan().quorum.founders_ask && cluster.ledger().committed().is_empty() {
-        true => Err(format!(
+    match may_move(cluster) {
+        false => Err(format!(
             "n{} keeps its address: the first voters ask each other at the addresses of their format",
             host.0
         )),
-        false => Ok(Some(Effect::Move { host, to })),
+        true => Ok(Some(Effect::Move { host, to })),
     }
+}
+
+/// Whether nodes may get other addresses.
+pub(in crate::sim::drivers) fn may_move(cluster: &Cluster<'_>) -> bool {
+    !cluster.plan().quorum.founders_ask || !cluster.ledger().committed().is_empty()
 }
 
 /// Cuts the links between two groups. If a target is no node, there may be no link.
@@ -97,35 +105,56 @@ pub(in crate::sim::drivers) fn cut_between(cluster: &Cluster<'_>, kind: Fault, g
 }
 
 /// Heals the links between two groups.
-pub(in crate::sim::drivers) fn heal_links(cluster: &Cluster<'_>, groups: [Vec<HostId>; 2]) -> Choice {
-    if !pairs(&groups).any(|(one, other)| cluster.network().has_fault(one, other)) {
-        let why = if pairs(&groups).next().is_none() { "there is no such link" } else { "no such link has a fault" };
-        let [these, those] = groups.map(|group| cluster.hosts().named(&group));
-        return Err(format!("heal between {these} and {those}: {why}"));
+pub(in crate::sim::drivers) fn heal_links(
+    cluster: &Cluster<'_>,
+    groups: [Vec<HostId>; 2],
+) -> Result<Effect, (MissCause, String)> {
+    if pairs(&groups).any(|(one, other)| cluster.network().has_fault(one, other)) {
+        return Ok(Effect::HealLinks { groups });
     }
-    Ok(Some(Effect::HealLinks { groups }))
+    let (cause, why) = match pairs(&groups).next() {
+        None => (MissCause::StateOfRun, "there is no such link"),
+        Some(_) => (MissCause::GoalHolds, "no such link has a fault"),
+    };
+    let [these, those] = groups.map(|group| cluster.hosts().named(&group));
+    Err((cause, format!("heal between {these} and {those}: {why}")))
+}
+
+/// Why the hosts of one group of a partition do not reach each other, if an earlier step is the cause.
+pub(in crate::sim::drivers) fn earlier_cut_within(cluster: &Cluster<'_>, groups: &[Vec<HostId>]) -> Option<String> {
+    let mut links =
+        groups.iter().flat_map(|group| group.iter().flat_map(|&from| group.iter().map(move |&to| (from, to))));
+    let (from, to) = links.find(|link| cluster.faults().cuts.is_cut_by_step(*link))?;
+    let [one, other] = [from, to].map(|host| cluster.hosts().named(&[host]));
+    Some(format!(
+        "{one} and {other} are in one group, but an earlier cut between them stays; `connect_only` replaces earlier cuts"
+    ))
 }
 
 /// Why an action has nothing to do on any of these nodes, although it may name nodes on which it does not act.
-pub(in crate::sim::drivers) fn finds_none(cluster: &Cluster<'_>, action: &Action, hosts: &[HostId]) -> Option<String> {
+pub(in crate::sim::drivers) fn finds_none(
+    cluster: &Cluster<'_>,
+    action: &Action,
+    hosts: &[HostId],
+) -> Option<(MissCause, String)> {
     let runs = |host: &HostId| cluster.hosts()[*host].is_started() && !cluster.hosts()[*host].is_paused;
-    let why = match action {
-        // A node that a step is still shutting down then starts again by itself.
-        Action::Restart(_) if hosts.iter().all(|host| runs(host) && !cluster.hosts()[*host].stays_down) => {
-            "`restart` finds no node that is down or paused"
+    let goes_on = |host: &HostId| runs(host) && cluster.hosts()[*host].downtime == Downtime::None;
+    let (cause, why) = match action {
+        Action::Restart(_) if hosts.iter().all(goes_on) => {
+            (MissCause::GoalHolds, "`restart` finds no node that is down or paused")
         }
         Action::Kill(_) | Action::Shutdown { .. } if !hosts.iter().any(|host| cluster.hosts()[*host].is_started()) => {
-            "the step finds no running process"
+            (MissCause::GoalHolds, "the step finds no running process")
         }
         Action::Crash(_) if hosts.iter().all(|host| matches!(cluster.hosts()[*host].state, State::Dark)) => {
-            "the step finds no machine with power"
+            (MissCause::GoalHolds, "the step finds no machine with power")
         }
         Action::Resign(_) if !cluster.hosts().leader().is_some_and(|it| hosts.contains(&it) && runs(&it)) => {
-            "`resign` finds no running leader"
+            (MissCause::StateOfRun, "`resign` finds no running leader")
         }
         _ => return None,
     };
-    Some(format!("{why} among {}", cluster.hosts().named(hosts))).filter(|_| !hosts.is_empty())
+    (!hosts.is_empty()).then(|| (cause, format!("{why} among {}", cluster.hosts().named(hosts))))
 }
 
 /// Impairs the links between two groups.

@@ -1,16 +1,14 @@
 //! The steps of a run that were due, and did not do all that the scenario asked for.
 
-use crate::sim::HostId;
-use crate::sim::hosts::Hosts;
+use std::collections::BTreeMap;
 
-/// A step whose action found no node or link, was not allowed, or waited in vain for its moment.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct MissedStep {
-    /// The index among the steps of the plan.
-    pub step: usize,
-    /// The first reason, as a sentence.
-    pub why: String,
-}
+use crate::outcome::missed::{MissCause, MissedStep};
+use crate::scenario::Fault;
+use crate::scenario::script::Action;
+use crate::sim::HostId;
+use crate::sim::cluster::Cluster;
+use crate::sim::drivers::phases::PHASE_POLL;
+use crate::time::Instant;
 
 /// Collects them while the steps act.
 #[derive(Debug, Default)]
@@ -20,18 +18,45 @@ pub(crate) struct Missed {
     awaited: Vec<(usize, HostId)>,
     /// The same for the crashes in a recovery, which the cluster carries out by itself.
     in_recovery: Vec<(usize, HostId)>,
+    /// The last step with `shutdown` of each node.
+    shutdowns: BTreeMap<HostId, usize>,
+    /// The impairments that should hit frames or operations, each with its step and its number.
+    impairments: Vec<(usize, Fault, u32)>,
+    /// The last step that has begun a fault without an end, and its time, unless a later action may have ended that fault.
+    open_ended: Option<(usize, Instant)>,
 }
 
 impl Missed {
-    /// Notes a reason, unless the step has one.
-    pub fn add(&mut self, step: usize, why: String) {
-        if self.steps.iter().all(|known| known.step != step) {
-            self.steps.push(MissedStep { step, why });
+    /// Notes a reason, unless the step has one that is at least as grave.
+    pub fn add(&mut self, step: usize, cause: MissCause, why: String) {
+        if !self.has_missed(step, cause) {
+            self.steps.retain(|known| known.step != step);
+            self.steps.push(MissedStep { step, cause, why });
         }
     }
 
-    /// A step has planned a crash of this node.
+    /// A step is about to carry out this action.
+    pub fn on_action(&mut self, cluster: &Cluster<'_>, step: usize, action: &Action) {
+        match action {
+            Action::Impair { impairment, .. } | Action::ImpairLinks { impairment, .. }
+                if impairment.entry().odds.is_some() =>
+            {
+                self.impairments.push((step, impairment.kind, cluster.next_impairment()));
+            }
+            Action::Restart(_) | Action::Heal | Action::HealNodes(_) | Action::HealLinks(_) => self.open_ended = None,
+            _ => {}
+        }
+        if action.is_open_ended() {
+            self.open_ended = Some((step, cluster.now()));
+        }
+    }
+
+    /// A step has planned a crash of this node, in the place of any earlier one.
     pub fn await_crash(&mut self, step: usize, host: HostId) {
+        if let Some((earlier, _)) = self.take_awaited(host) {
+            let why = format!("n{} does not reach the moment in `during` before a later step plans another", host.0);
+            self.add(earlier, MissCause::StateOfRun, why);
+        }
         self.awaited.push((step, host));
     }
 
@@ -41,23 +66,62 @@ impl Missed {
         self.in_recovery.push((step, host));
     }
 
-    /// The crash that was planned last for this node has happened. It has replaced any earlier one.
-    pub fn on_crash(&mut self, host: HostId) {
-        if let Some(last) = self.awaited.iter().rposition(|(_, awaited)| *awaited == host) {
-            self.awaited.remove(last);
+    /// A step asks this node to stop.
+    pub fn await_exit(&mut self, step: usize, host: HostId) {
+        self.shutdowns.insert(host, step);
+    }
+
+    /// The crash that was planned for this node has happened.
+    pub fn on_planned_crash(&mut self, host: HostId) {
+        self.take_awaited(host);
+    }
+
+    /// The faults are over, so no fault that still waits will hit.
+    pub fn on_end_of_faults(&mut self, cluster: &Cluster<'_>) {
+        let hosts = cluster.hosts();
+        self.awaited.extend(self.in_recovery.drain(..).filter(|(_, host)| hosts[*host].dies_in_boot_after.is_some()));
+        for (step, host) in std::mem::take(&mut self.awaited) {
+            let why = format!("n{} does not reach the moment in `during` before the faults end", host.0);
+            self.add(step, MissCause::StateOfRun, why);
+        }
+        for (host, step) in std::mem::take(&mut self.shutdowns) {
+            if hosts[host].is_about_to_restart() {
+                self.add(step, MissCause::StateOfRun, format!("n{} has not stopped when the faults end", host.0));
+            }
+        }
+        if let Some((step, _)) = self.open_ended.filter(|(_, at)| cluster.now().since(*at) <= PHASE_POLL) {
+            let why = "its fault ends at once, because all faults end after the last step; give the action `lasting`";
+            self.add(step, MissCause::Text, why.to_owned());
+        }
+        for (step, kind, number) in std::mem::take(&mut self.impairments) {
+            if !cluster.impairment_has_hit(number) {
+                self.add(step, MissCause::StateOfRun, format!("`{}` hits no {}", kind.name(), victims_of(kind)));
+            }
         }
     }
 
-    /// The faults are over, so no crash that still waits will happen.
-    pub fn end_waits(&mut self, hosts: &Hosts) {
-        self.awaited.extend(self.in_recovery.drain(..).filter(|(_, host)| hosts[*host].dies_in_boot_after.is_some()));
-        for (step, host) in std::mem::take(&mut self.awaited) {
-            self.add(step, format!("n{} does not reach the moment in `during` before the faults end", host.0));
-        }
+    /// Whether the step has a reason that is at least this grave.
+    pub fn has_missed(&self, step: usize, cause: MissCause) -> bool {
+        self.steps.iter().any(|known| known.step == step && known.cause >= cause)
     }
 
     /// All of them so far.
     pub fn all(&self) -> &[MissedStep] {
         &self.steps
+    }
+
+    fn take_awaited(&mut self, host: HostId) -> Option<(usize, HostId)> {
+        let place = self.awaited.iter().position(|(_, awaited)| *awaited == host)?;
+        Some(self.awaited.remove(place))
+    }
+}
+
+/// The things that an impairment hits.
+fn victims_of(kind: Fault) -> &'static str {
+    match kind {
+        Fault::SlowSync | Fault::FailedSync => "sync",
+        Fault::DiskFull => "write that needs space",
+        Fault::TaskStall => "task",
+        _ => "message",
     }
 }

@@ -4,14 +4,17 @@ use std::time::Duration;
 
 use crate::check::kinds::driver::Kind;
 use crate::ids::{Epoch, Offset};
+use crate::outcome::missed::MissCause;
+use crate::plain::rounded;
 use crate::scenario::drawn::Plan;
-use crate::scenario::script::{Action, Step, Target, Trigger};
+use crate::scenario::script::{Action, Step, Target, Trigger, WatermarkScope};
 use crate::sim::HostId;
 use crate::sim::cluster::Cluster;
 use crate::sim::decide::{Decider, Stream};
 use crate::sim::drivers::script::missed::Missed;
-use crate::sim::drivers::script::targets::leaves_out_named;
+use crate::sim::drivers::script::targets::{Taken, turn_of};
 use crate::sim::drivers::workload::servers::patience_with_servers;
+use crate::sim::hosts::{Downtime, Host};
 use crate::sim::roster::Roster;
 use crate::sim::scheduled::Timer;
 use crate::sort::Sort;
@@ -123,20 +126,43 @@ impl Script {
             cluster.set_timer(if is_exact { time } else { cluster.now() + SCRIPT_POLL }, Timer::Script);
             return None;
         }
+        cluster.begin_step(self.next);
+        self.check_trigger(cluster, &step.trigger);
         let first = self.names.len();
         // `any` and `rest` leave out the nodes that have another name, so their turn comes last.
         let mut bind: Vec<(usize, &(String, Target))> = step.bind.iter().enumerate().collect();
-        bind.sort_stable_by_key(|(index, (_, target))| leaves_out_named(target, &step.bind[..*index]));
+        bind.sort_stable_by_key(|(index, (_, target))| turn_of(target, &step.bind[..*index]));
         for (_, (name, target)) in bind {
             let taken: Vec<HostId> = self.names[first..].iter().flat_map(|(_, hosts)| hosts.clone()).collect();
-            let hosts = self.resolve(cluster, target, &taken);
+            let hosts = self.resolve(cluster, target, &Taken::all(&taken));
+            cluster.add_act("let", |all| format!("{name} = {}", all.named(&hosts)));
             self.names.push((name.clone(), hosts));
         }
         Some(step)
     }
 
+    /// Notes if a step acts at another time than its author probably expects.
+    fn check_trigger(&mut self, cluster: &mut Cluster<'_>, trigger: &Trigger) {
+        let is_only_time = trigger.after.is_none() && trigger.when.is_none();
+        if let Some(at) = trigger.at.filter(|at| is_only_time && self.armed.at > Instant::ZERO + *at + SCRIPT_POLL) {
+            let (now, at) = (rounded(cluster.now().since(Instant::ZERO)), rounded(at));
+            let why = format!(
+                "it acts at {now:?}, not at {at:?}, because it waits for the step before it; reorder the steps"
+            );
+            self.miss(cluster, MissCause::Text, why);
+        }
+        let is_on_all = trigger.when.as_ref().is_some_and(|condition| condition.on == WatermarkScope::All);
+        let is_left_out = |host: &&Host| is_on_all && matches!(host.downtime, Downtime::Until(_));
+        if let Some(node) = cluster.hosts().iter().find(is_left_out).map(|host| host.id.0) {
+            let why =
+                format!(r#""on": "all" leaves out n{node}, which is still down; "on": "voters" waits for every voter"#);
+            self.miss(cluster, MissCause::Text, why);
+        }
+    }
+
     /// The actions of that step are carried out. The conditions of the next one count from here.
-    pub(crate) fn end_step(&mut self, cluster: &Cluster<'_>) {
+    pub(crate) fn end_step(&mut self, cluster: &mut Cluster<'_>) {
+        cluster.end_step();
         self.next += 1;
         self.armed = Armed {
             at: cluster.now(),
@@ -147,19 +173,17 @@ impl Script {
     }
 
     /// The present step does not do what it should. Says why in the trace, too.
-    pub(crate) fn miss(&mut self, cluster: &mut Cluster<'_>, why: String) {
+    pub(crate) fn miss(&mut self, cluster: &mut Cluster<'_>, cause: MissCause, why: String) {
         cluster.note(|| why.clone());
-        self.missed.add(self.next, why);
+        if cause == MissCause::StateOfRun && !self.missed.has_missed(self.next, cause) {
+            cluster.add_act("missed:", |_| why.clone());
+        }
+        self.missed.add(self.next, cause, why);
     }
 
-    /// The present step has planned a crash of this node.
-    pub(crate) fn await_crash(&mut self, host: HostId) {
-        self.missed.await_crash(self.next, host);
-    }
-
-    /// The present step has planned a crash in the next recovery of this node.
-    pub(crate) fn await_recovery(&mut self, host: HostId) {
-        self.missed.await_recovery(self.next, host);
+    /// The index of the present step.
+    pub(crate) fn present_step(&self) -> usize {
+        self.next
     }
 
     /// Draws one of these actions.

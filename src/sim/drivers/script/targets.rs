@@ -1,10 +1,33 @@
 //! Which nodes a step means, at the time at which it acts.
 
+use crate::outcome::missed::MissCause;
 use crate::scenario::script::Target;
 use crate::sim::HostId;
 use crate::sim::cluster::Cluster;
 use crate::sim::drivers::script::script::Script;
 use crate::sort::Sort;
+
+/// The nodes that the other parts of an action or of a `let` have named. Only `any` and `rest` leave out any nodes.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Taken {
+    for_any: Vec<HostId>,
+    for_rest: Vec<HostId>,
+}
+
+/// The order in which targets get their nodes, because the later ones leave out the nodes of the earlier ones.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Turn {
+    Fixed,
+    Any,
+    Rest,
+}
+
+impl Taken {
+    /// Both `any` and `rest` leave out these nodes.
+    pub fn all(hosts: &[HostId]) -> Taken {
+        Taken { for_any: hosts.to_vec(), for_rest: hosts.to_vec() }
+    }
+}
 
 impl Script {
     /// The nodes at the two ends of a pair. `named` are those of the pairs before it, which `rest` leaves out. If one end
@@ -12,120 +35,121 @@ impl Script {
     pub(crate) fn resolve_pair(
         &mut self,
         cluster: &mut Cluster<'_>,
-        pair: &(Target, Target),
+        (one, other): &(Target, Target),
         named: &mut Vec<HostId>,
     ) -> [Vec<HostId>; 2] {
-        let (one, other) = pair;
-        let is_any = |end: &Target| matches!(end, Target::Any(_));
-        if (has_rest(one) || is_any(one) && !is_any(other)) && !has_rest(other) {
-            let others = self.resolve_end(cluster, other, &[], named);
-            let some = self.resolve_end(cluster, one, &others, named);
-            return [some, others];
+        let (targets, mut ends) = ([one, other], [Vec::new(), Vec::new()]);
+        for end in if turn_of(one, &[]) > turn_of(other, &[]) { [1, 0] } else { [0, 1] } {
+            let for_any = if ends[1 - end].len() == 1 { ends[1 - end].clone() } else { Vec::new() };
+            ends[end] = self.resolve(cluster, targets[end], &Taken { for_any, for_rest: named.clone() });
+            named.extend(&ends[end]);
         }
-        let some = self.resolve_end(cluster, one, &[], named);
-        let others = self.resolve_end(cluster, other, &some, named);
-        [some, others]
+        ends
     }
 
-    /// The nodes of each group of a partition. A node belongs to the first group that names it. `any` chooses among the
-    /// nodes that are left then, and `rest` takes the others, wherever they stand.
-    pub(crate) fn resolve_groups(&mut self, cluster: &mut Cluster<'_>, groups: &[Target]) -> Vec<Vec<HostId>> {
-        let (mut named, mut resolved) = (Vec::new(), vec![Vec::new(); groups.len()]);
-        let mut turns = Vec::from_iter(groups.iter().enumerate());
-        turns.sort_stable_by_key(|(_, group)| (has_rest(group), leaves_out_named(group, &[])));
-        for (index, group) in turns {
-            let mut hosts = self.resolve(cluster, group, &named);
-            hosts.retain(|host| !named.contains(host));
-            named.extend(&hosts);
-            resolved[index] = hosts;
+    /// The nodes of each group, or of each entry of a list. `any` and `rest` leave out the other groups, wherever they stand.
+    pub(crate) fn resolve_each(
+        &mut self,
+        cluster: &mut Cluster<'_>,
+        targets: &[Target],
+        taken: &Taken,
+    ) -> Vec<Vec<HostId>> {
+        let (mut taken, mut resolved) = (taken.clone(), vec![Vec::new(); targets.len()]);
+        let mut turns = Vec::from_iter(targets.iter().enumerate());
+        turns.sort_stable_by_key(|(_, target)| turn_of(target, &[]));
+        for (index, target) in turns {
+            resolved[index] = self.resolve(cluster, target, &taken);
+            taken.for_any.extend(&resolved[index]);
+            taken.for_rest.extend(&resolved[index]);
         }
         resolved
     }
 
+    /// The nodes of each group of a partition. A node belongs to the first group that has it.
+    pub(crate) fn resolve_partition(&mut self, cluster: &mut Cluster<'_>, targets: &[Target]) -> Vec<Vec<HostId>> {
+        let (mut groups, mut earlier) = (self.resolve_each(cluster, targets, &Taken::default()), Vec::new());
+        for (group, target) in groups.iter_mut().zip(targets) {
+            let twice = self.named_singly(cluster, target).into_iter().find(|host| earlier.contains(host));
+            if let Some(host) = twice {
+                let node = cluster.hosts().named(&[host]);
+                let why =
+                    format!("{node} is in two groups, and counts only in the first; `connect_only` makes a bridge");
+                self.miss(cluster, MissCause::Text, why);
+            }
+            group.retain(|host| !earlier.contains(host));
+            earlier.extend_from_slice(group);
+        }
+        groups
+    }
+
     /// The nodes on which an action acts. Without any, the step has missed.
     pub(crate) fn resolve_victims(&mut self, cluster: &mut Cluster<'_>, target: &Target) -> Vec<HostId> {
-        let hosts = self.resolve(cluster, target, &[]);
+        let hosts = self.resolve(cluster, target, &Taken::default());
         if hosts.is_empty() {
-            self.miss(cluster, "the target of the step is no node at this time".to_owned());
+            self.miss(cluster, MissCause::StateOfRun, "the target of the step is no node at this time".to_owned());
         }
         hosts
     }
 
     /// The nodes of a target, ascending.
     pub(crate) fn resolve_sorted(&mut self, cluster: &mut Cluster<'_>, target: &Target) -> Vec<HostId> {
-        let mut hosts = self.resolve(cluster, target, &[]);
+        let mut hosts = self.resolve(cluster, target, &Taken::default());
         hosts.sort_stable();
-        hosts.dedup();
         hosts
     }
 
-    /// The nodes at one end of a pair, with those at the `opposite` end if they are known.
-    fn resolve_end(
-        &mut self,
-        cluster: &mut Cluster<'_>,
-        end: &Target,
-        opposite: &[HostId],
-        named: &mut Vec<HostId>,
-    ) -> Vec<HostId> {
-        let hosts = match (end, opposite) {
-            _ if has_rest(end) => self.resolve(cluster, end, named),
-            (Target::Any(_), [_]) => self.resolve(cluster, end, opposite),
-            _ => self.resolve(cluster, end, &[]),
-        };
-        named.extend(&hosts);
-        hosts
-    }
-
-    /// The nodes of a target at this time. `named` are those that `rest` leaves out and `any` does not draw.
-    pub(crate) fn resolve(&mut self, cluster: &mut Cluster<'_>, target: &Target, named: &[HostId]) -> Vec<HostId> {
+    /// The nodes of a target at this time, each once, in the order of the text.
+    pub(crate) fn resolve(&mut self, cluster: &mut Cluster<'_>, target: &Target, taken: &Taken) -> Vec<HostId> {
         match target {
             Target::Any(from) => {
-                let mut hosts = self.resolve(cluster, from, named);
-                hosts.retain(|host| !named.contains(host));
+                let mut hosts = self.resolve(cluster, from, taken);
+                hosts.retain(|host| !taken.for_any.contains(host));
                 match hosts.is_empty() {
                     true => hosts,
                     false => vec![hosts[self.stream.index(hosts.len())]],
                 }
             }
-            Target::Rest => cluster.hosts().iter().map(|host| host.id).filter(|host| !named.contains(host)).collect(),
+            Target::Rest => cluster.roster().nodes().filter(|host| !taken.for_rest.contains(host)).collect(),
             Target::List(targets) => {
-                let mut hosts: Vec<HostId> = Vec::new();
-                for target in targets {
-                    let taken: Vec<HostId> = named.iter().chain(&hosts).copied().collect();
-                    let more: Vec<HostId> = self.resolve(cluster, target, &taken);
-                    hosts.extend(more.into_iter().filter(|host| !taken.contains(host) || !named.contains(host)));
+                let mut hosts = Vec::new();
+                for host in self.resolve_each(cluster, targets, taken).concat() {
+                    hosts.extend((!hosts.contains(&host)).then_some(host));
                 }
-                hosts.dedup();
                 hosts
             }
-            Target::Leader if self.conditions(cluster).leader().is_none() => {
-                self.miss(cluster, "the step finds no leader, because no node leads".to_owned());
+            fixed => self.conditions(cluster).nodes_of(fixed).unwrap_or_else(|| {
+                self.miss(cluster, MissCause::StateOfRun, "the step finds no leader, because no node leads".to_owned());
                 Vec::new()
-            }
-            exact => self.conditions(cluster).resolve_exactly(exact),
+            }),
         }
+    }
+
+    /// The nodes that a target has by their ids or names, and not by a word such as `voters`.
+    fn named_singly(&self, cluster: &Cluster<'_>, target: &Target) -> Vec<HostId> {
+        match target {
+            Target::Id(_) | Target::Name(_) | Target::Leader => self.conditions(cluster).nodes_of(target),
+            Target::List(targets) => Some(targets.iter().flat_map(|it| self.named_singly(cluster, it)).collect()),
+            _ => None,
+        }
+        .unwrap_or_default()
     }
 }
 
 /// Whether a target depends on nodes that have a name already. `before` are the names before it in the same `let`.
 pub fn leaves_out_named(target: &Target, before: &[(String, Target)]) -> bool {
-    match target {
-        Target::Any(_) | Target::Rest => true,
-        Target::List(targets) => targets.iter().any(|target| leaves_out_named(target, before)),
-        // A second name for the same nodes gets them after the first one.
-        Target::Name(name) => {
-            (0..before.len()).any(|at| before[at].0 == *name && leaves_out_named(&before[at].1, &before[..at]))
-        }
-        _ => false,
-    }
+    turn_of(target, before) != Turn::Fixed
 }
 
-/// Whether a target has the word `rest` in it.
-fn has_rest(target: &Target) -> bool {
+/// `before` are the names before the target in the same `let`. A target with such a name gets its nodes after that name.
+pub(super) fn turn_of(target: &Target, before: &[(String, Target)]) -> Turn {
     match target {
-        Target::Rest => true,
-        Target::List(targets) => targets.iter().any(has_rest),
-        Target::Any(from) => has_rest(from),
-        _ => false,
+        Target::Rest => Turn::Rest,
+        Target::Any(from) => turn_of(from, before).max(Turn::Any),
+        Target::List(targets) => targets.iter().map(|target| turn_of(target, before)).max().unwrap_or(Turn::Fixed),
+        Target::Name(name) => match before.iter().rposition(|(known, _)| known == name) {
+            Some(at) => turn_of(&before[at].1, &before[..at]),
+            None => Turn::Fixed,
+        },
+        _ => Turn::Fixed,
     }
 }
