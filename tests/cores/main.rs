@@ -9,6 +9,8 @@ mod bugs;
 mod gate;
 #[path = "../support/junit_schema.rs"]
 mod junit_schema;
+#[path = "../support/purposes.rs"]
+mod purposes;
 #[path = "../support/repository.rs"]
 mod repository;
 #[path = "../support/seeds.rs"]

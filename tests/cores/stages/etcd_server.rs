@@ -6,7 +6,12 @@ use std::process::Command;
 use crate::support::adapters::{has_one_digest, keeps_the_protocol};
 use crate::support::findings::{keeps_digests, meets, recognises_causes};
 use crate::support::program::{call, folder, go};
-use crate::{ROOT, seeds};
+use crate::{ROOT, purposes, seeds};
+
+#[test]
+fn each_scenario_of_whole_servers_reaches_its_situation() {
+    purposes::prove(&purposes::scripted("servers/"), Some("etcd-server"), 3);
+}
 
 #[test]
 fn etcd_replays_and_has_its_findings() {

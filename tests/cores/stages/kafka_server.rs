@@ -4,12 +4,17 @@ use std::fs;
 use std::ops::RangeInclusive;
 use std::path::Path;
 
-use crate::seeds;
 use crate::support::debugger::follow_same_run;
 use crate::support::findings::{keeps_digests, meets, recognises_causes};
 use crate::support::patches::{make_checkout, patch};
 use crate::support::program::{call, call_line, folder, printed, read_json};
 use crate::support::tickets::maven;
+use crate::{purposes, seeds};
+
+#[test]
+fn each_scenario_of_whole_kafka_reaches_its_situation() {
+    purposes::prove(&purposes::scripted("brokers/"), Some("kafka-server"), 3);
+}
 
 #[test]
 fn a_run_after_another_replays_in_a_fresh_jvm_with_requests_leaders_and_log_lines() {
