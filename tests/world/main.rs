@@ -19,6 +19,7 @@ mod dialects;
 mod directories;
 mod disks;
 mod embed;
+mod faults;
 mod findings;
 #[path = "../support/folder.rs"]
 mod folder;
@@ -46,6 +47,8 @@ mod plants;
 #[path = "../support/program.rs"]
 mod program;
 mod progress;
+#[path = "../support/purposes.rs"]
+mod purposes;
 mod reading;
 mod readme;
 #[path = "../support/repository.rs"]
@@ -54,6 +57,7 @@ mod rules;
 #[path = "../support/sample.rs"]
 mod sample;
 mod scenarios;
+mod scripted;
 #[path = "../support/seeds.rs"]
 mod seeds;
 mod servers;
@@ -73,6 +77,7 @@ mod terminal;
 #[path = "../support/tested.rs"]
 mod tested;
 mod texts;
+mod timeline;
 mod topics;
 mod upgrades;
 mod voter_scenarios;

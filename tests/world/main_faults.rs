@@ -11,14 +11,14 @@ fn each_kind_of_fault_is_frequent_in_two_of_a_hundred_default_runs() {
     assert_eq!(told.code, 0, "{}", told.stdout);
     let sweep: Value = serde_json::from_str(&desk.read("sim-results/sweep/sweep.json")).expect("JSON");
     let listed = desk.call(&["list", "faults"]).stdout;
-    for kind in listed.lines().filter_map(|line| line.split(' ').next()).filter(|kind| *kind != "task_stall") {
+    for kind in listed.lines().filter_map(|line| line.split(' ').next()) {
         let count = |what: &str| sweep["exercised"][format!("main_fault_{what}:{kind}")].as_u64().unwrap_or(0);
         // A wrong clock counts once for each node. Only some power losses lose sectors or names, and rot waits for repairs.
         let least = if ["drift", "offset", "lost_sectors", "lost_entries", "rot"].contains(&kind) { 6 } else { 10 };
         assert!(count("runs") == 2 && count("times") >= least, "{kind}: {}", told.stdout);
         assert!(told.stdout.contains(&format!(" {kind} 2 ({})", count("times"))), "{kind}: {}", told.stdout);
     }
-    assert!(told.stdout.contains("\nthe main fault of no run: task_stall\n"), "{}", told.stdout);
+    assert!(!told.stdout.contains("the main fault of no run"), "{}", told.stdout);
 }
 
 #[test]

@@ -39,13 +39,22 @@ fn a_healed_pair_leaves_the_other_links_of_its_nodes_cut() {
 }
 
 #[test]
-fn a_heal_of_a_sound_link_and_a_second_kill_are_named() {
+fn a_step_whose_goal_holds_is_only_counted() {
     let steps = [r#"{ "do": [{ "cut": [[0, 2]] }, { "kill": 2 }] }"#, r#"{ "do": { "heal": [[0, 1]] } }"#];
     let desk = with_steps("twice", r#""voters": 3"#, &[steps[0], steps[1], r#"{ "do": { "kill": 2 } }"#]);
     let missed = desk.json(&["run", "a.json"], 0)["missed_steps"].take();
     assert_eq!(missed["a.json:4:1"]["why"], "heal between n0 and n1: no such link has a fault");
     assert_eq!(missed["a.json:5:1"]["why"], "the step finds no running process among n2");
     assert!(missed["a.json:3:1"].is_null());
+    for command in [&["run", "a.json"][..], &["sweep", "a.json", "--seeds", "9"]] {
+        assert!(!desk.call(command).printed.contains("a.json:"), "{command:?}");
+        assert!(
+            desk.call(&[command, &["--verbose"]].concat())
+                .stdout
+                .contains("note: a.json:5:1: the step had nothing to do")
+        );
+    }
+    assert!(!desk.read("sim-results/sweep/index.html").contains("missed step"));
 }
 
 #[test]
@@ -61,7 +70,7 @@ fn a_run_names_each_step_that_missed_and_a_sweep_counts_it() {
     let steps = [
         (r#"{ "do": { "power": "leader", "lasting": "1s" } }"#, "finds no leader"),
         (r#"{ "do": { "drift": { "any": "leader" } } }"#, "finds no leader"),
-        (r#"{ "do": { "restart": 1 } }"#, "finds no node that is down or paused among n1"),
+        (r#"{ "do": { "kill": "followers" } }"#, "finds no leader"),
         (r#"{ "do": { "resign": "all" } }"#, "finds no running leader"),
         (r#"{ "do": { "kill": 0, "during": "install" } }"#, "n0 does not reach the moment"),
         (r#"{ "do": { "kill": 2, "during": "recovery" }, "after": "3s" }"#, "n2 does not reach the moment"),
@@ -70,17 +79,85 @@ fn a_run_names_each_step_that_missed_and_a_sweep_counts_it() {
     let desk = with_steps("missed", r#""voters": 3"#, &steps.map(|(step, _)| step));
     let (run, sweep) =
         (desk.call(&["run", "a.json", "--seed", "1"]), desk.json(&["sweep", "a.json", "--seeds", "3"], 0));
-    assert!(
-        run.stdout
-            .contains("a.json:3:1: the step did not act as written in 1 run; with seed 1, the step finds no leader")
-    );
+    assert!(run.stdout.contains("a.json:3:1: the step did not act as written: the step finds no leader"));
     for (line, (step, why)) in (3..).zip(steps) {
         let missed = &sweep["missed_steps"][format!("a.json:{line}:1")];
         assert!(missed["runs"] == 3 && missed["why"].as_str().is_some_and(|it| it.contains(why)), "{step}: {missed}");
     }
     assert!(
-        desk.read("sim-results/sweep/index.html").contains("a.json:9:1: the step did not act as written in 3 runs")
+        desk.read("sim-results/sweep/index.html")
+            .contains("a.json:9:1: the step did not act as written in 3 of 3 runs")
     );
+}
+
+#[test]
+fn a_step_that_surprises_says_what_came_of_it() {
+    let clients =
+        r#""voters": 3, "quorum": "dynamic", "workload": [{ "clients": 1, "kind": "append", "rate": "20/s" }]"#;
+    let waits = r#""when": { "high_watermark_gains": 3, "on": "all" }, "do": "heal""#;
+    for (first, second, why) in [
+        (
+            r#""do": { "partition": [[0, 1], 2] }"#,
+            r#""do": { "partition": [0, [1, 2]] }"#,
+            "n1 and n2 are in one group",
+        ),
+        (r#""do": "heal""#, r#""do": { "partition": [[0, 1], [1, 2]] }"#, "n1 is in two groups"),
+        (r#""do": { "shutdown": 0, "lasting": "9s" }"#, waits, "leaves out n0, which is still down"),
+        (r#""do": "heal""#, r#""at": "1s", "do": { "kill": 1 }"#, "it acts at 3s, not at 1s"),
+        (r#""do": "heal""#, r#""at": "9s", "do": { "isolate": 1 }"#, "its fault ends at once"),
+        (r#""do": { "wipe": 1 }"#, r#""do": { "remove_voter": 2 }"#, "the operator does not remove n2"),
+        (r#""do": { "kill": 1 }"#, r#""do": { "failed_sync": 1, "lasting": "500ms" }"#, "`failed_sync` hits no sync"),
+    ] {
+        let desk =
+            with_steps("surprise", clients, &[&format!(r#"{{ "at": "3s", {first} }}"#), &format!("{{ {second} }}")]);
+        let told = desk.call(&["run", "a.json"]).stdout;
+        let warning = told.lines().find(|line| line.starts_with("a.json:4:1: the step did not act as written"));
+        assert!(warning.is_some_and(|line| line.contains(why)), "{second}:\n{told}");
+    }
+}
+
+/// The old leader takes longest to stop, and its log may grow meanwhile.
+#[test]
+fn a_rolling_restart_never_has_two_nodes_down() {
+    let clients = r#""voters": 3, "workload": [{ "clients": 3, "kind": "kv", "rate": "40/s" }]"#;
+    for (on, action) in
+        [("all", r#"[{ "shutdown": N }, { "restart": N }]"#), ("voters", r#"{ "shutdown": N, "lasting": "1s" }"#)]
+    {
+        let step = |node| {
+            format!(
+                r#"{{ "when": {{ "high_watermark_gains": 3, "on": "{on}" }}, "do": {} }}"#,
+                action.replace('N', node)
+            )
+        };
+        let desk = with_steps("rolling", clients, &[&step("0"), &step("2"), &step("1")]);
+        let told = desk.call(&["run", "a.json", "--trace"]).stdout;
+        let (before, _) = told.split_once("the faults are over").expect("the run has an end");
+        let turns = before.lines().filter(|line| line.contains("is asked to stop") || line.contains("starts again"));
+        let stops = Vec::from_iter(turns.map(|line| line.contains("is asked to stop")));
+        assert_eq!(stops, [true, false].repeat(3)[..stops.len().max(5)], "{action}");
+        assert!(!told.contains("a.json:"), "{action}");
+    }
+}
+
+#[test]
+fn a_random_fault_that_needs_a_power_loss_gets_a_warning_without_one() {
+    let faults = r#""voters": 3, "faults": { "lost_entries": "strong" }"#;
+    let told = |step| with_steps("power", faults, &[step]).call(&["sweep", "a.json", "--dry-run"]).stderr;
+    assert!(told(r#"{ "do": { "kill": 1 } }"#).contains("`lost_entries` can never act: no node loses power"));
+    assert_eq!(told(r#"{ "do": { "crash": 1 } }"#), "");
+}
+
+#[test]
+fn a_sweep_of_a_projects_folder_says_that_the_shipped_scenarios_are_left_out() {
+    let desk = Desk::new("missed-steps/project");
+    desk.write("scenarios/mine.json", r#"{ "about": "Calm.", "version": 1, "voters": 1, "duration": "1s" }"#);
+    let told = desk.call(&["sweep", "--seeds", "2"]).stdout;
+    let hint =
+        "2 runs of 1 scenario in the folder scenarios; the shipped scenarios are left out, and --shipped adds them";
+    assert!(told.starts_with(hint), "{told}");
+    assert_eq!(desk.call(&["sweep", "--seeds", "2", "--shipped"]).code, 0);
+    let swept = desk.read("sim-results/sweep/sweep.json");
+    assert!(swept.contains("scenarios/mine.json") && swept.contains("scenarios/standard.json"));
 }
 
 #[test]
@@ -114,7 +191,7 @@ fn a_step_that_can_never_act_gets_a_warning_with_its_place() {
 fn no_shipped_scenario_has_a_step_that_can_never_act() {
     let mut scenarios = Library::new(format!("{ROOT}/scenarios")).all().expect("they ship");
     scenarios.retain(|named| named.scenario.cores().next().is_none());
-    let tell = |line: &str| assert!(line.ends_with("cannot have its main fault, `task_stall`"), "{line}");
+    let tell = |line: &str| panic!("{line}");
     kraftbed::campaign::library::play(&mut scenarios, None, &tell).expect("no other core");
 }
 
