@@ -75,6 +75,7 @@ pub(crate) fn fit_to_cores(
         return Err(CoreError::Silent(why));
     }
     let (mut without_observers, mut left_out, mut told) = (0, BTreeSet::new(), LeftOut::default());
+    let are_several = scenarios.len() > 1;
     scenarios.retain(|named| {
         if let Some(why) = main_faults::refusal(&named.scenario) {
             told.scenarios.push(format!("{} is left out: {why}", named.path));
@@ -85,6 +86,11 @@ pub(crate) fn fit_to_cores(
         }
         let (least, most) = named.scenario.observers();
         let plan = named.scenario.draw_with_all_faults(&named.name);
+        if are_several && named.scenario.needs_pre_vote() && runner::lacks_pre_vote(&plan) {
+            let why = "it needs pre-votes, and the core does not promise `harmless_isolation`";
+            told.scenarios.push(format!("{} is left out: {why}", named.path));
+            return false;
+        }
         // A core may take a step's fault only if the voters can change, which the seed may decide.
         let others =
             (2..=SEEDS_FOR_STEPS).filter(|_| !plan.steps.is_empty()).map(|seed| named.scenario.plan(seed, &named.name));

@@ -143,6 +143,11 @@ pub(crate) fn refusal_of_upgrade(plan: &Plan) -> Option<String> {
     Team::take(plan, Choice::Any, &Rc::default()).ok()?.cores.refuse_upgrade()
 }
 
+/// Whether a core of the plan need not have pre-votes.
+pub(crate) fn lacks_pre_vote(plan: &Plan) -> bool {
+    Team::take(plan, Choice::Any, &Rc::default()).is_ok_and(|team| team.cores.lack_pre_vote(plan))
+}
+
 /// Why the cores of a plan cannot play it; `None` if they can.
 pub(crate) fn refusal(plan: &Plan) -> Option<String> {
     plan.all_cores().next()?;

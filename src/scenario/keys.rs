@@ -44,6 +44,7 @@ pub const SCENARIO: &[&str] = &[
     "covers_within",
     "weight",
     "main_fault",
+    "needs_pre_vote",
     "power_loss",
     "decisions",
     "otherwise",

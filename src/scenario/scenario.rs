@@ -287,6 +287,11 @@ impl Scenario {
         self.sweep.main_fault
     }
 
+    /// Whether a correct core without pre-votes would fail the scenario's expectations.
+    pub(crate) fn needs_pre_vote(&self) -> bool {
+        self.sweep.needs_pre_vote
+    }
+
     /// The runs that a sweep gives it.
     pub(crate) fn turns(&self) -> Turns {
         self.sweep.turns

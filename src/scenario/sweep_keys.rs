@@ -1,8 +1,8 @@
-//! The keys that a sweep reads before it draws anything: `seed`, `weight` and `main_fault`.
+//! The keys that a sweep reads before it draws anything: `seed`, `weight`, `main_fault` and `needs_pre_vote`.
 
 use crate::scenario::drawn::Plan;
 use crate::scenario::error::ScenarioError;
-use crate::scenario::json::Value;
+use crate::scenario::json::{Shape, Value};
 use crate::scenario::reader::{Node, Object, Reader, optional};
 use crate::scenario::{Fault, keys};
 
@@ -13,6 +13,7 @@ pub(super) struct SweepKeys {
     pub seed: Option<u64>,
     pub turns: Turns,
     pub main_fault: Option<Fault>,
+    pub needs_pre_vote: bool,
 }
 
 /// The runs that a sweep gives to a scenario.
@@ -43,7 +44,11 @@ impl SweepKeys {
             (None, Some(_)) => Turns::Reserved,
             (None, None) => Turns::Weight(weight),
         };
-        Ok(SweepKeys { seed, turns, main_fault })
+        let needs_pre_vote = optional(&object, "needs_pre_vote", false, |node| match node.value.shape {
+            Shape::Truth(truth) => Ok(truth),
+            _ => Err(reader.wrong(node, "true or false")),
+        })?;
+        Ok(SweepKeys { seed, turns, main_fault, needs_pre_vote })
     }
 }
 

@@ -57,6 +57,8 @@ pub(crate) enum Timer {
     DelayedFault(u32),
     /// The script checks whether its next step is due.
     Script,
+    /// A step's crash may have waited long enough for its moment.
+    OverdueCrash,
     /// The run checks whether its present phase is over.
     Phase,
 }

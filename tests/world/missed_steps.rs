@@ -150,6 +150,7 @@ fn a_random_fault_that_needs_a_power_loss_gets_a_warning_without_one() {
 #[test]
 fn a_sweep_of_a_projects_folder_says_that_the_shipped_scenarios_are_left_out() {
     let desk = Desk::new("missed-steps/project");
+    std::fs::remove_file(desk.folder.join("scenarios")).expect("the link to the shipped scenarios");
     desk.write("scenarios/mine.json", r#"{ "about": "Calm.", "version": 1, "voters": 1, "duration": "1s" }"#);
     let told = desk.call(&["sweep", "--seeds", "2"]).stdout;
     let hint =

@@ -1,5 +1,4 @@
 //! Each shipped scenario with steps proves its purpose. The stages of whole servers do that for `servers` and `brokers`.
-#![expect(clippy::disallowed_methods, reason = "git searches the checkout")]
 
 use std::process::Command;
 

@@ -35,9 +35,19 @@ pub(super) fn text(mut file: Value, about: &str, kept: &Kept) -> String {
 }
 
 fn portable(mut file: Value) -> Value {
-    for key in
-        ["seed", "decisions", "otherwise", "core", "plant", "kept", "weight", "main_fault", "covers_within", "$schema"]
-    {
+    for key in [
+        "seed",
+        "decisions",
+        "otherwise",
+        "core",
+        "plant",
+        "kept",
+        "weight",
+        "main_fault",
+        "needs_pre_vote",
+        "covers_within",
+        "$schema",
+    ] {
         file.take(key);
     }
     for (key, inner) in [("expect", "violates"), ("expect", "within_seeds"), ("upgrade", "to")] {

@@ -144,8 +144,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     let case = run.case(began.elapsed()).with_digests((arguments.expect_digest.unwrap_or(digest), digest));
     let junit = arguments.junit.as_ref().map(|file| write_junit(file, named, &plan, case));
     let say = if as_json { JudgedRun::say_json } else { JudgedRun::say_text };
-    let said = say(&run, arguments, folder.as_deref().ok());
-    unsaid = unsaid.or(said.err());
+    unsaid = unsaid.or(say(&run, arguments, folder.as_deref().ok()).err());
     doubt.into_iter().for_each(remark);
     if let Some(expected) = arguments.expect_digest.filter(|expected| *expected != digest) {
         let (expected, found) = (show::digest(expected), show::digest(digest));

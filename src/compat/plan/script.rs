@@ -215,8 +215,9 @@ impl From<live::Action> for Action {
                     None => (Action::from(*action), None),
                     Some(live::Moment::Sync) => (Action::from(*action), Some(Moment::Sync)),
                     Some(live::Moment::Recovery) => (Action::from(*action), Some(Moment::Recovery)),
-                    Some(live::Moment::File(FileMoment { side, operation, file, nth })) => {
-                        let name = format!("{} {} {nth} {file}", word_for(SIDES, &side), operation.name());
+                    Some(live::Moment::File(FileMoment { side, operation, file, nth, at_most })) => {
+                        let at_most = at_most.map_or(String::new(), |at_most| format!("/{}", at_most.as_nanos()));
+                        let name = format!("{} {} {nth}{at_most} {file}", word_for(SIDES, &side), operation.name());
                         (Action::OneOf(vec![(*action).into(), Action::Restart(Target::Name(name))]), Some(Moment::Sync))
                     }
                 };
@@ -321,7 +322,11 @@ fn unpack_moment(timed: &Action) -> Option<(&Action, FileMoment)> {
     let [action, Action::Restart(Target::Name(text))] = parts.as_slice() else { return None };
     let [side, operation, nth, file] = text.splitn(4, ' ').collect::<Vec<_>>()[..] else { return None };
     let (side, operation) = (value_of(SIDES, side)?, value_of(OPERATIONS, operation)?);
-    Some((action, FileMoment { side, operation, file: file.to_owned(), nth: nth.parse().ok()? }))
+    let (nth, at_most) = match nth.split_once('/') {
+        Some((nth, nanos)) => (nth, Some(std::time::Duration::from_nanos(nanos.parse().ok()?))),
+        None => (nth, None),
+    };
+    Some((action, FileMoment { side, operation, file: file.to_owned(), nth: nth.parse().ok()?, at_most }))
 }
 
 /// Converts every value.

@@ -56,7 +56,7 @@ impl World<'_> {
             }
             Scheduled::Driver(Timer::Nemesis) => ScheduledEvent::Nemesis,
             Scheduled::Driver(Timer::DelayedFault(number)) => ScheduledEvent::Relief { number },
-            Scheduled::Driver(Timer::Script) => ScheduledEvent::Script,
+            Scheduled::Driver(Timer::Script | Timer::OverdueCrash) => ScheduledEvent::Script,
             Scheduled::Driver(Timer::Phase) => ScheduledEvent::Phase,
         };
         let receiver = match released {

@@ -1,9 +1,12 @@
 //! The moment for which a `kill` or a `crash` waits: `"during": "sync"`, `"during": "rename"`.
 
+use std::time::Duration;
+
 use crate::scenario::error::ScenarioError;
 use crate::scenario::json::{Shape, Value};
 use crate::scenario::keys::word_for;
-use crate::scenario::reader::{Node, Reader};
+use crate::scenario::reader::{DAY, Node, Reader};
+use crate::scenario::text::show_duration;
 
 /// A moment in the work of a node, at which it can be most harmful to end its process.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -24,6 +27,8 @@ pub(crate) struct FileMoment {
     pub file: String,
     /// Which of the operations that fit, from 1.
     pub nth: u64,
+    /// The time after which the node is stopped without that operation, which a core may never carry out.
+    pub at_most: Option<Duration>,
 }
 
 /// Whether the operation that a moment names is the first that is not carried out, or the last that is.
@@ -96,11 +101,11 @@ impl Moment {
 impl FileMoment {
     /// A moment in any file.
     pub fn new(side: Side, operation: Operation, nth: u64) -> FileMoment {
-        FileMoment { side, operation, file: String::new(), nth }
+        FileMoment { side, operation, file: String::new(), nth, at_most: None }
     }
 
     fn read<'a>(reader: &Reader<'a>, node: &Node<'a>) -> Result<FileMoment, ScenarioError> {
-        let object = reader.object(node, &["before", "after", "file", "nth"])?;
+        let object = reader.object(node, &["before", "after", "file", "nth", "at_most"])?;
         let (side, operation) = match (object.get("before"), object.get("after")) {
             (Some(operation), None) => (Side::Before, operation),
             (None, Some(operation)) => (Side::After, operation),
@@ -108,7 +113,8 @@ impl FileMoment {
         };
         let file = object.get("file").map(|node| reader.text(&node)).transpose()?.unwrap_or_default().to_owned();
         let nth = object.get("nth").map_or(Ok(1), |node| reader.number(&node, 1, NTH_MAX))?;
-        Ok(FileMoment { side, operation: reader.word(&operation, OPERATIONS)?, file, nth })
+        let at_most = object.get("at_most").map(|node| reader.duration(&node, 1, DAY)).transpose()?;
+        Ok(FileMoment { side, operation: reader.word(&operation, OPERATIONS)?, file, nth, at_most })
     }
 
     /// The moment in the fewest words.
@@ -120,7 +126,8 @@ impl FileMoment {
         }
         let file = (!self.file.is_empty()).then(|| ("file", Value::text(&*self.file)));
         let nth = (self.nth > 1).then(|| ("nth", Value::number(self.nth)));
-        Value::object([(word_for(SIDES, &self.side), operation)].into_iter().chain(file).chain(nth))
+        let at_most = self.at_most.map(|at_most| ("at_most", Value::text(show_duration(at_most))));
+        Value::object([(word_for(SIDES, &self.side), operation)].into_iter().chain(file).chain(nth).chain(at_most))
     }
 }
 

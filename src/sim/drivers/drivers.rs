@@ -81,6 +81,7 @@ impl Drivers {
             Timer::Nemesis => self.nemesis_acts(cluster),
             Timer::DelayedFault(number) => self.inject_delayed(cluster, number),
             Timer::Script => self.script_acts(cluster),
+            Timer::OverdueCrash => self.inject_overdue_crashes(cluster),
             Timer::Phase => self.advance_phase(cluster),
         }
     }

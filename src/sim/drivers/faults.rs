@@ -7,6 +7,7 @@ use std::time::Duration;
 
 use crate::outcome::missed::{MissCause, MissedStep};
 use crate::scenario::Fault;
+use crate::scenario::script::moment::FileMoment;
 use crate::scenario::script::{Action, Moment, Target};
 use crate::sim::HostId;
 use crate::sim::cluster::Cluster;
@@ -19,6 +20,7 @@ use crate::sim::drivers::planned_crashes::is_of_step;
 use crate::sim::drivers::script::effects::{self, Choice, Timing};
 use crate::sim::drivers::script::targets::Taken;
 use crate::sim::hosts::PlannedRestart;
+use crate::sim::scheduled::Timer;
 
 impl Drivers {
     /// Injects one random fault, and schedules the next.
@@ -55,6 +57,19 @@ impl Drivers {
         while let Some(step) = self.script.begin_step(cluster, &plan) {
             step.actions.iter().for_each(|action| self.act(cluster, action));
             self.script.end_step(cluster);
+        }
+    }
+
+    /// Stops the nodes whose moment has not come within its `at_most`.
+    pub(super) fn inject_overdue_crashes(&mut self, cluster: &mut Cluster<'_>) {
+        for host in cluster.roster().nodes() {
+            let Some((kind, restart)) = self.planned_crashes.take_overdue(cluster.now(), host) else { continue };
+            let lasting = if let PlannedRestart::After(lasting) = restart { Some(lasting) } else { None };
+            cluster.note(|| format!("n{} has not reached the moment in `during` within `at_most`", host.0));
+            self.script.missed.on_planned_crash(host);
+            let timing = Timing { during: None, lasting };
+            let effect = effects::crash(cluster, &mut self.planned_crashes, host, kind, timing);
+            self.inject_all(cluster, Source::Step, Vec::from_iter(effect));
         }
     }
 
@@ -103,16 +118,7 @@ impl Drivers {
                 let hosts = Some(self.script.resolve_victims(cluster, target));
                 cluster.inject(self, Source::Step, Effect::Heal { hosts });
             }
-            Action::HealLinks(pairs) => {
-                let mut named = Vec::new();
-                for pair in pairs {
-                    let groups = self.script.resolve_pair(cluster, pair, &mut named);
-                    match effects::heal_links(cluster, groups) {
-                        Ok(effect) => cluster.inject(self, Source::Step, effect),
-                        Err((cause, why)) => self.script.miss(cluster, cause, why),
-                    }
-                }
-            }
+            Action::HealLinks(pairs) => self.heal_links(cluster, pairs),
             Action::Impair { impairment, nodes } => {
                 let hosts = self.script.resolve_victims(cluster, nodes);
                 cluster.inject(self, Source::Step, Effect::Impair { impairment: *impairment, hosts });
@@ -163,6 +169,17 @@ impl Drivers {
         }
     }
 
+    fn heal_links(&mut self, cluster: &mut Cluster<'_>, pairs: &[(Target, Target)]) {
+        let mut named = Vec::new();
+        for pair in pairs {
+            let groups = self.script.resolve_pair(cluster, pair, &mut named);
+            match effects::heal_links(cluster, groups) {
+                Ok(effect) => cluster.inject(self, Source::Step, effect),
+                Err((cause, why)) => self.script.miss(cluster, cause, why),
+            }
+        }
+    }
+
     fn act_on_each(&mut self, cluster: &mut Cluster<'_>, action: &Action, target: &Target, timing: Timing<'_>) {
         let hosts = self.script.resolve_victims(cluster, target);
         // A crash that waits for its moment may hit a later process.
@@ -188,6 +205,9 @@ impl Drivers {
     fn await_moment(&mut self, cluster: &mut Cluster<'_>, action: &Action, host: HostId, moment: &Moment) {
         let verb = if let Action::Kill(_) = action { "plan to kill" } else { "plan to crash" };
         cluster.add_act(verb, |hosts| hosts.named(&[host]));
+        if let Moment::File(FileMoment { at_most: Some(at_most), .. }) = *moment {
+            cluster.set_timer(cluster.now() + at_most, Timer::OverdueCrash);
+        }
         let step = self.script.present_step();
         match moment {
             Moment::Recovery => self.script.missed.await_recovery(step, host),

@@ -52,7 +52,7 @@ impl Drivers {
             if self.ending.settle.is_restful {
                 show_reach(cluster, self.operator.as_ref());
             }
-            if self.ending.faults_are_over(cluster, &self.script) {
+            if self.ending.faults_are_over(cluster, &self.script) && !self.planned_crashes.has_timed_stop() {
                 // Healing.
                 self.heal_cluster(cluster);
             }

@@ -103,6 +103,17 @@ impl PlannedCrashes {
         self.in_sync[host.index()].take_if(|crash| !is_of_step(crash.restart));
     }
 
+    /// Whether a stop waits that has a limit for its waiting.
+    pub fn has_timed_stop(&self) -> bool {
+        self.stops.iter().flatten().any(|stop| stop.moment.at_most.is_some())
+    }
+
+    /// The kind and the restart of this node's stop, if it has waited for its whole `at_most`.
+    pub fn take_overdue(&mut self, now: Instant, host: HostId) -> Option<(Fault, PlannedRestart)> {
+        let is_overdue = |stop: &mut PlannedStop| stop.moment.at_most.is_some_and(|most| now >= stop.planned_at + most);
+        self.stops[host.index()].take_if(is_overdue).map(|stop| (stop.kind, stop.restart))
+    }
+
     /// The faults are over.
     pub fn forget_stops(&mut self) {
         self.stops.fill_with(|| None);

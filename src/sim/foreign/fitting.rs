@@ -9,6 +9,7 @@ use crate::scenario::drawn::{Plan, Work};
 use crate::scenario::fault::STRENGTHS;
 use crate::scenario::script::{Action, Condition, Target};
 use crate::sim::HostId;
+use crate::sim::foreign::declared::Promise;
 use crate::sim::foreign::evidence::{evidence_of, has_facts};
 use crate::sim::foreign::features::Feature;
 use crate::sim::foreign::messages::{Format, Hello};
@@ -90,6 +91,15 @@ impl Cores {
             return Some("the scenario injects a bug into kraftbed's own core, which runs on no node".to_owned());
         }
         self.refuse_steps(plan)
+    }
+
+    /// Whether a core need not have pre-votes: it neither promises them, nor sends Kafka's messages.
+    pub(crate) fn lack_pre_vote(&self, plan: &Plan) -> bool {
+        let promises = |(&node, text): (&u32, &String)| {
+            let core = self.of.get(node as usize).copied().flatten();
+            core.is_none_or(|core| self.cores[core].declared.promises(Promise::HarmlessIsolation, plan, text))
+        };
+        !self.evidence().has(Evidence::WIRE) && !plan.cores.iter().all(promises)
     }
 
     /// Why the cores tell too little for the steps and the expectations of the plan.

@@ -121,10 +121,11 @@ impl Model<'_> {
             Some("sync") => Some("sync"),
             _ => Some("write"),
         };
+        let deadline = time(&action["during"]["at_most"]).map_or(OPEN, |at_most| self.now + at_most);
         for place in self.select(target, &Taken::default()) {
             let planned = &mut self.node(place).planned;
             planned.retain(|earlier| earlier.operation.is_some() != operation.is_some());
-            planned.push(PlannedCrash { operation, completed: 0, lasting });
+            planned.push(PlannedCrash { operation, completed: 0, deadline, lasting });
         }
     }
 

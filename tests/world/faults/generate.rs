@@ -164,7 +164,8 @@ impl Generator {
                 }
                 // The model could not tell the planned crash from a random one.
                 ("during", "crash" | "power" | "kill") if !is_wanted && !self.has_random_faults => {
-                    self.prng.pick(&[json!("sync"), json!({ "before": "write" }), json!("recovery")]).clone()
+                    let bounded = json!({ "before": "write", "at_most": self.time(10, 300) });
+                    self.prng.pick(&[json!("sync"), json!({ "before": "write" }), bounded, json!("recovery")]).clone()
                 }
                 ("within", "shutdown") => self.time(100, 400),
                 ("by", "slow_sync" | "jitter" | "stall" | "jump" | "task_stall") => self.time(10, 80),

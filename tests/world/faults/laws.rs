@@ -36,6 +36,8 @@ struct Follower<'a> {
     /// Since when the condition of the next step may hold. After the last step, the condition is `until`.
     holds_since: Option<Time>,
     has_until_held: bool,
+    /// The last crash that has come at the end of its `at_most`.
+    overdue_at: Option<(Place, Time)>,
     /// By link: the time of the last message that has arrived, and the number of messages that were sent since.
     heard: BTreeMap<(Place, Place), (Time, u32)>,
     /// Whether nothing but the steps of processes stops a node, or keeps it from starting.
@@ -56,6 +58,7 @@ impl<'a> Follower<'a> {
             next: (0, 0),
             holds_since: None,
             has_until_held: false,
+            overdue_at: None,
             heard: BTreeMap::new(),
         }
     }
@@ -102,6 +105,8 @@ impl<'a> Follower<'a> {
             let is_late = now > self.due() + POLL && is_exact(self.condition());
             demand(!is_late, || format!("step {} still waits", self.next.0))?;
         }
+        let mut planned = self.model.nodes.iter().flat_map(|node| &node.planned);
+        demand(planned.all(|crash| now <= crash.deadline), || "a crash waits longer than `at_most`".to_owned())?;
         for (number, node) in self.model.nodes.iter().enumerate().filter(|_| self.are_stops_known) {
             demand(node.must_run_by.is_none_or(|by| now <= by), || format!("n{number} has not started again"))?;
             let is_overdue = node.stopping.is_some_and(|(by, _)| now > by.max(node.paused_until).saturating_add(STOP));
@@ -136,7 +141,8 @@ impl<'a> Follower<'a> {
         let model = &self.model;
         let of_nodes = model.nodes.iter().flat_map(|node| [node.down_until, node.paused_until]);
         let of_links = model.cuts.iter().map(|cut| cut.end).chain(model.impairments.iter().map(|it| it.end));
-        let last_end = of_nodes.chain(of_links).filter(|end| *end != OPEN).max().unwrap_or(0);
+        let of_crashes = model.nodes.iter().flat_map(|node| &node.planned).map(|crash| crash.deadline);
+        let last_end = of_nodes.chain(of_links).chain(of_crashes).filter(|end| *end != OPEN).max().unwrap_or(0);
         demand(last_end <= model.now, || format!("a fault should last until {last_end} ns"))?;
         let waits = |(_, lasting): (Time, Time)| lasting > 0 && lasting != OPEN;
         let mut awake = model.nodes.iter().filter(|node| node.paused_until != OPEN);
@@ -272,6 +278,18 @@ impl<'a> Follower<'a> {
             self.model.node(nodes[0]).is_paused = !what.ends_with(" continues");
         }
         if self.next.1 > 0 {
+            return Ok(());
+        }
+        if what.ends_with("within `at_most`") {
+            let node = self.model.node(nodes[0]);
+            let place = node.planned.iter().position(|crash| crash.deadline == now);
+            let crash = node.planned.remove(place.ok_or_else(|| format!("too early: {what}"))?);
+            node.runs_since = None;
+            self.model.keep_down(nodes[0], now.saturating_add(crash.lasting));
+            self.overdue_at = Some((nodes[0], now));
+            return Ok(());
+        }
+        if nodes.first().is_some_and(|node| self.overdue_at == Some((*node, now))) {
             return Ok(());
         }
         if let Some((kind, _)) = what.split_once(' ').filter(|_| what.ends_with(" ends")) {

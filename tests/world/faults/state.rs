@@ -57,6 +57,8 @@ pub struct PlannedCrash {
     pub operation: Option<&'static str>,
     /// An operation may be under way when the step acts.
     pub completed: u32,
+    /// The end of its `at_most`.
+    pub deadline: Time,
     pub lasting: Time,
 }
 

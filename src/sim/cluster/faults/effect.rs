@@ -226,13 +226,9 @@ impl Cluster<'_> {
                 return self.plan_restart(hooks, host, restart);
             }
             Effect::Restart { host } => self.run_again(hooks, host),
-            Effect::Pause { host, lasting } => {
-                let cause = if *source == Source::Step { PauseCause::Step } else { PauseCause::RandomFault };
-                self.hosts[host].pause(&mut self.queue, self.now, lasting, cause);
-            }
-            Effect::StallProcess { host, lasting } => {
-                self.hosts[host].pause(&mut self.queue, self.now, Some(lasting), PauseCause::TaskStall);
-            }
+            Effect::Pause { host, lasting } if *source == Source::Step => self.pause(host, lasting, PauseCause::Step),
+            Effect::Pause { host, lasting } => self.pause(host, lasting, PauseCause::RandomFault),
+            Effect::StallProcess { host, lasting } => self.pause(host, Some(lasting), PauseCause::TaskStall),
             Effect::Shutdown { host, within, restart } => self.shut_down(hooks, host, within, restart),
             Effect::Resign { host } => self.node_step(hooks, host, Input::Resign),
             Effect::Wipe { host } | Effect::ReplaceDisk { host, .. } => self.wipe(hooks, source, host),
@@ -280,6 +276,10 @@ impl Cluster<'_> {
             Effect::ImpairLinks { impairment, number, ref links, .. } => self.impair_links(impairment, number, links),
         }
         None
+    }
+
+    fn pause(&mut self, host: HostId, lasting: Option<Duration>, cause: PauseCause) {
+        self.hosts[host].pause(&mut self.queue, self.now, lasting, cause);
     }
 
     /// The steps that repeat an effect. `down_for` is the time until its victim starts again.

@@ -6,6 +6,7 @@
 //!
 //! | file | job |
 //! |---|---|
+//! | `state` | the faults of one cluster |
 //! | `effect` | all effects, and the one function that injects them |
 //! | `cuts` | links that are cut |
 //! | [`impaired`], [`held`] | faults that last on single nodes and links, and the list of those in force |
@@ -30,56 +31,8 @@ pub mod impaired;
 mod moves;
 mod rot;
 pub(crate) mod skipped_damage;
+mod state;
 mod timeline;
 
-use crate::scenario::Fault;
-use crate::sim::HostId;
-use crate::sim::decide::{Decider, Stream};
-use crate::sim::monitor::recorder::Trace;
-use crate::time::Instant;
-
 pub(crate) use effect::{Effect, Source, Stop};
-
-/// The faults in force, and the record of those that took effect.
-#[derive(Debug)]
-pub(crate) struct Faults {
-    pub cuts: cuts::Cuts,
-    courses: courses::OpenCourses,
-    timeline: timeline::Timeline,
-    /// Those of links are in the network.
-    pub impaired: held::Impaired<HostId>,
-    /// Draws which answers to clients are lost.
-    pub(super) lost_answers: Stream,
-    /// When the last slow read ends.
-    pub slow_reads_until: Instant,
-    /// Whether every read is slow, for the examiner's very last request.
-    pub(super) reads_slowly: bool,
-    /// When the faults have ended. After an outage, the end of that.
-    pub healed_at: Option<Instant>,
-    /// The node that an outage keeps away.
-    pub absent: Option<HostId>,
-    /// The fault of the drill, which is not counted yet.
-    drill: Option<Fault>,
-    pub enacted: enacted::Enacted,
-    pub counts: fault_counts::FaultCounts,
-}
-
-impl Faults {
-    /// No fault has begun.
-    pub fn new(decider: &Decider, trace: Trace) -> Faults {
-        Faults {
-            cuts: cuts::Cuts::default(),
-            courses: courses::OpenCourses::default(),
-            timeline: timeline::Timeline::default(),
-            impaired: held::Impaired::default(),
-            lost_answers: decider.stream("answers"),
-            slow_reads_until: Instant::ZERO,
-            reads_slowly: false,
-            drill: None,
-            healed_at: None,
-            absent: None,
-            enacted: enacted::Enacted::new(trace),
-            counts: fault_counts::FaultCounts::new(trace == Trace::Recorded),
-        }
-    }
-}
+pub(crate) use state::Faults;

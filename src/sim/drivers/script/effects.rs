@@ -178,7 +178,8 @@ impl Timing<'_> {
     }
 }
 
-fn crash(
+/// The effect of a kill or a power loss, unless it must wait for its moment.
+pub(in crate::sim::drivers) fn crash(
     cluster: &Cluster<'_>,
     planned: &mut PlannedCrashes,
     host: HostId,
