@@ -208,3 +208,29 @@ fn an_outage_counts_as_a_fault_and_stands_in_the_story() {
     assert_eq!(swept.code, 1, "{}", swept.printed);
     assert!(swept.stdout.contains("kill ×1") && swept.stdout.contains(" stays down"), "{}", swept.stdout);
 }
+
+#[test]
+fn a_crash_with_at_most_comes_without_its_moment() {
+    let step =
+        r#"{ "at": "3s", "do": { "kill": 1, "during": { "before": "remove", "at_most": "2s" }, "lasting": "1s" } }"#;
+    let told = with_steps("at-most", r#""voters": 3"#, &[step]).call(&["run", "a.json", "--seed", "1"]).stdout;
+    assert!(told.contains("5.000s  as planned: kill n1 until 6.000s") && !told.contains("a.json:"), "{told}");
+}
+
+#[test]
+fn a_shutdown_that_never_ends_has_missed() {
+    let step = r#"{ "at": "3s", "do": [{ "shutdown": "leader", "lasting": "1s" }, { "pause": "all" }] }, { "at": "4s", "do": "heal" }"#;
+    let told = with_steps("unended", r#""voters": 3"#, &[step]).call(&["run", "a.json", "--seed", "1"]).stdout;
+    assert!(told.contains("has not stopped when the faults end"), "{told}");
+}
+
+#[test]
+fn a_sweep_leaves_out_a_scenario_that_needs_pre_votes_for_a_core_without_them() {
+    let desk = Desk::new("missed-steps/pre-vote");
+    desk.write("a.json", r#"{ "about": "Calm.", "version": 1, "voters": 3, "needs_pre_vote": true }"#);
+    let is_left_out = |words: &[&str]| {
+        desk.call(&[&["sweep", "--dry-run", "a.json"], words].concat()).printed.contains("a.json is left out: it needs")
+    };
+    assert!(is_left_out(&["light", "--core", "toy"]));
+    assert!(!is_left_out(&["light"]) && !is_left_out(&["--core", "toy"]));
+}

@@ -7,7 +7,7 @@ fn timeline(name: &str, keys: &str, flags: &[&str]) -> Vec<String> {
     let desk = Desk::new(&format!("timeline/{name}"));
     desk.write("a.json", format!(r#"{{ "about": "Steps.", "version": 1, "voters": 3, {keys} }}"#));
     let answer = desk.call(&[&["run", "a.json", "--seed", "1"], flags].concat());
-    assert!(answer.code == 0 && !answer.printed.contains("a.json:"), "{}", answer.printed);
+    assert_eq!(answer.code, 0, "{}", answer.printed);
     let (_, rest) = answer.stdout.split_once("timeline:\n").expect("a timeline");
     rest.lines().take_while(|line| line.starts_with(' ')).map(|line| line.trim().to_owned()).collect()
 }
@@ -23,7 +23,8 @@ fn a_step_has_its_nodes_its_end_and_the_links_after_it() {
         { "at": "3s", "do": { "connect_only": [[0, 1], [1, 2]] } },
         { "at": "4s", "do": { "connect_only": [0, "rest"], "lasting": "9s" } },
         { "at": "5s", "do": ["heal", { "cut_one_way": [[2, 1]], "lasting": "1s" }] },
-        { "at": "7s", "let": { "late": 2 }, "do": [{ "kill": "late", "lasting": "8s" }, { "pause": 1, "lasting": "1s" }] }
+        { "at": "7s", "let": { "late": 2 }, "do": [{ "kill": "late", "lasting": "8s" }, { "pause": 1, "lasting": "1s" }] },
+        { "at": "6s", "do": [{ "pause": 2, "lasting": "1s" }, { "stall": [[0, 1]], "by": "30ms", "lasting": "1s" }] }
     ]"#;
     let lines = timeline("steps", steps, &[]);
     for line in [
@@ -31,6 +32,7 @@ fn a_step_has_its_nodes_its_end_and_the_links_after_it() {
         "4.000s  step 2: connect_only n0 | n1 n2 until 5.000s ⇒ connected: n0 | n1 n2",
         "5.000s  step 3: heal all; cut_one_way n2 → n1 until 6.000s ⇒ connected: n0 n1 n2, but not n2 → n1",
         "7.000s  step 4: let late = n2; kill n2 until 15.000s; pause n1 until 8.000s ⇒ connected: n0; paused: n1; down: n2",
+        "7.000s  step 5: missed: n2 is not paused: it is down; stall between n0 and n1 by 30ms until 8.000s",
         "15.000s  the faults end",
         " is elected in epoch 1",
     ] {

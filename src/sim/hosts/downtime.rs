@@ -57,13 +57,18 @@ impl Host {
         matches!(self.downtime, Downtime::AfterExit { .. })
     }
 
+    /// Whether the process shuts down, and the `lasting` of that step is still to begin.
+    pub fn owes_downtime(&self) -> bool {
+        matches!(self.downtime, Downtime::AfterExit { lasting, .. } if !lasting.is_zero())
+    }
+
     /// Whether the `lasting` of a step that has stopped or paused this node is not over.
     pub fn has_timed_fault(&self, now: Instant) -> bool {
         let is_down = match self.downtime {
             Downtime::Until(_) => true,
-            Downtime::AfterExit { lasting, due } => {
+            Downtime::AfterExit { due, .. } => {
                 let is_paused_for_good = self.is_paused && self.continues_at.is_none();
-                !lasting.is_zero() && now < due + EXIT_PATIENCE && !is_paused_for_good
+                self.owes_downtime() && now < due + EXIT_PATIENCE && !is_paused_for_good
             }
             Downtime::None | Downtime::UntilRestart => false,
         };

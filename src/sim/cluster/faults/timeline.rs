@@ -7,6 +7,7 @@ use std::collections::BTreeSet;
 
 use crate::scenario::Fault;
 use crate::scenario::keys::{ADVERTISED, word_for};
+use crate::scenario::script::impairment::Impairment;
 use crate::sim::HostId;
 use crate::sim::cluster::Cluster;
 use crate::sim::cluster::faults::cuts::groups_in_words;
@@ -45,6 +46,15 @@ impl Cluster<'_> {
     pub(crate) fn add_act(&mut self, verb: &'static str, object: impl FnOnce(&Hosts) -> String) {
         let Some(step) = self.faults.timeline.step else { return };
         self.faults.timeline.entries[step].acts.push(Act { verb, object: object(&self.hosts), end: End::None });
+    }
+
+    /// Adds why that step has missed, unless it has a reason already.
+    pub(crate) fn add_miss(&mut self, why: &str) {
+        const VERB: &str = "missed:";
+        let Timeline { entries, step, .. } = &self.faults.timeline;
+        if step.is_some_and(|step| entries[step].acts.iter().all(|act| act.verb != VERB)) {
+            self.add_act(VERB, |_| why.to_owned());
+        }
     }
 
     /// That step has acted.
@@ -157,11 +167,11 @@ impl Cluster<'_> {
             }
             Effect::MoveWallClock { host, kind, .. } => (kind.name(), node(host), None),
             Effect::ImpairNode { impairment, number, host } => {
-                (impairment.kind.name(), node(host), Some(Lasts::Impairment(number)))
+                (impairment.kind.name(), node(host) + &size(&impairment), Some(Lasts::Impairment(number)))
             }
             Effect::ImpairLinks { impairment, number, groups: ref ends, .. } => {
                 let object = format!("between {} and {}", self.hosts.named(&ends[0]), self.hosts.named(&ends[1]));
-                (impairment.kind.name(), object, Some(Lasts::Impairment(number)))
+                (impairment.kind.name(), object + &size(&impairment), Some(Lasts::Impairment(number)))
             }
             _ => return None,
         })
@@ -195,4 +205,9 @@ impl Cluster<'_> {
             cut: cut.map(|(from, to)| (from.0, to.0)).collect(),
         }
     }
+}
+
+/// ` by 200ms`, or nothing for a fault without a size.
+fn size(impairment: &Impairment) -> String {
+    if impairment.by == (0, 0) { String::new() } else { format!(" by {}", impairment.size()) }
 }

@@ -29,8 +29,8 @@ pub(crate) struct Missed {
 impl Missed {
     /// Notes a reason, unless the step has one that is at least as grave.
     pub fn add(&mut self, step: usize, cause: MissCause, why: String) {
-        if !self.has_missed(step, cause) {
-            self.steps.retain(|known| known.step != step);
+        self.steps.retain(|known| known.step != step || known.cause >= cause);
+        if self.steps.iter().all(|known| known.step != step) {
             self.steps.push(MissedStep { step, cause, why });
         }
     }
@@ -85,7 +85,7 @@ impl Missed {
             self.add(step, MissCause::StateOfRun, why);
         }
         for (host, step) in std::mem::take(&mut self.shutdowns) {
-            if hosts[host].is_about_to_restart() {
+            if hosts[host].owes_downtime() {
                 self.add(step, MissCause::StateOfRun, format!("n{} has not stopped when the faults end", host.0));
             }
         }
@@ -98,11 +98,6 @@ impl Missed {
                 self.add(step, MissCause::StateOfRun, format!("`{}` hits no {}", kind.name(), victims_of(kind)));
             }
         }
-    }
-
-    /// Whether the step has a reason that is at least this grave.
-    pub fn has_missed(&self, step: usize, cause: MissCause) -> bool {
-        self.steps.iter().any(|known| known.step == step && known.cause >= cause)
     }
 
     /// All of them so far.

@@ -175,8 +175,8 @@ impl Script {
     /// The present step does not do what it should. Says why in the trace, too.
     pub(crate) fn miss(&mut self, cluster: &mut Cluster<'_>, cause: MissCause, why: String) {
         cluster.note(|| why.clone());
-        if cause == MissCause::StateOfRun && !self.missed.has_missed(self.next, cause) {
-            cluster.add_act("missed:", |_| why.clone());
+        if cause == MissCause::StateOfRun {
+            cluster.add_miss(&why);
         }
         self.missed.add(self.next, cause, why);
     }

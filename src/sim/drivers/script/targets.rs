@@ -118,7 +118,8 @@ impl Script {
                 hosts
             }
             fixed => self.conditions(cluster).nodes_of(fixed).unwrap_or_else(|| {
-                self.miss(cluster, MissCause::StateOfRun, "the step finds no leader, because no node leads".to_owned());
+                let why = r#"the step finds no leader; to wait for one, add "when": {"leader": "agreed"}"#;
+                self.miss(cluster, MissCause::StateOfRun, why.to_owned());
                 Vec::new()
             }),
         }
