@@ -37,7 +37,7 @@ pub fn scripted(folder: &str) -> Vec<(Named, Value)> {
 /// scenario's main fault.
 pub fn prove(scenarios: &[(Named, Value)], core: Option<&str>, seeds: u64) {
     let mut unproven = Vec::new();
-    for (named, text) in scenarios {
+    for (named, text) in scenarios.iter().filter(|(named, _)| core.is_none() || is_playable(named, core)) {
         let row = PURPOSES.iter().find(|(name, _)| *name == named.name).map(|(_, purpose)| *purpose);
         let mut text = text.clone();
         text["faults"]["examined"] = json!(false);
@@ -55,6 +55,13 @@ pub fn prove(scenarios: &[(Named, Value)], core: Option<&str>, seeds: u64) {
         unproven.extend((shown < most).then(|| format!("{}: {row:?} in {shown} of {seeds} runs", named.path)));
     }
     assert!(unproven.is_empty(), "{}", unproven.join("\n"));
+}
+
+/// Whether a sweep with this core has the scenario. A core may lack the scenario's main fault.
+fn is_playable(named: &Named, core: Option<&str>) -> bool {
+    let mut kept = vec![named.clone()];
+    kraftbed::campaign::play(&mut kept, core, &|_| ()).expect("the core starts");
+    !kept.is_empty()
 }
 
 fn play(named: &Named, text: &Value, core: Option<&str>, seed: u64) -> Outcome {
@@ -182,7 +189,11 @@ const PURPOSES: &[(&str, Purpose)] = &[
     ("server_pauses", Reaches("fault:pause")),
     ("server_quiet", Reaches("stopped_before:write|stopped_before:sync")),
     ("server_restarts", Reaches("fault:task_stall fault:kill|fault:power")),
-    ("server_swarm", Reaches("fault:kill|fault:power fault:cut|fault:cut_one_way|fault:isolate|fault:reset")),
+    // Each seed of a swarm turns on only some kinds.
+    (
+        "server_swarm",
+        Reaches("fault:kill|fault:power|fault:pause|fault:cut|fault:cut_one_way|fault:isolate|fault:reset"),
+    ),
     // brokers
     ("kafka_controller", Reaches("fault:kill|fault:shutdown|fault:isolate|fault:pause")),
     ("kafka_defaults", Reaches("fault:power|fault:shutdown|fault:isolate")),
