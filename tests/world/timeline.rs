@@ -1,4 +1,4 @@
-//! `run` shows what has happened: each step with its nodes and its end, who reaches whom, and each election.
+//! The timeline of `run` has each step with its nodes and its end, the links that work after the step, and each election.
 
 use crate::program::Desk;
 
@@ -8,6 +8,8 @@ fn timeline(name: &str, keys: &str, flags: &[&str]) -> Vec<String> {
     desk.write("a.json", format!(r#"{{ "about": "Steps.", "version": 1, "voters": 3, {keys} }}"#));
     let answer = desk.call(&[&["run", "a.json", "--seed", "1"], flags].concat());
     assert_eq!(answer.code, 0, "{}", answer.printed);
+    let (warnings, misses) = (answer.printed.matches("a.json:").count(), answer.stdout.matches(" missed: ").count());
+    assert_eq!(warnings, misses, "only a step that has missed gets a warning:\n{}", answer.printed);
     let (_, rest) = answer.stdout.split_once("timeline:\n").expect("a timeline");
     rest.lines().take_while(|line| line.starts_with(' ')).map(|line| line.trim().to_owned()).collect()
 }
