@@ -216,6 +216,8 @@ only_plants {
     OutdatedJoinSent "outdated_join_sent": "a request to join waits for its connection, and leaves although the node has joined meanwhile",
     ShortMembershipMissed "short_membership_missed": "a node that learns of its addition and its removal at once joins again",
     RecoveryPointWaitsForBytes "recovery_point_waits_for_bytes": "a node advances its recovery point only after enough bytes, however long that takes",
+    // Damage.
+    DamageCleansLog "damage_cleans_log": "a node removes a segment with a damaged index or record, and all older segments",
 }
 }
 

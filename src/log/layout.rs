@@ -21,13 +21,15 @@
 //! writes the mark after its batches, and overwrites the previous mark. This needs no additional operation.
 //!
 //! Index files do not follow these rules: they are written when a segment is sealed or closed, and recovery rebuilds
-//! them. They are synced before a snapshot lets recovery skip their segment. `snapshots` has the operations on snapshots.
+//! them. They are synced before a snapshot lets recovery skip their segment. `snapshots` has the operations on snapshots,
+//! and `damage` those after damage.
 //!
 //! An ordinary append is one write and one sync of the active segment. Only a small one copies its records.
 
+pub(in crate::log) mod damage;
 pub(in crate::log) mod snapshots;
 
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use bytes::Bytes;
 
@@ -61,6 +63,8 @@ pub struct Layout {
     rolls_next: bool,
     /// The `.index` files that were read last, the newest one first.
     indexes: VecDeque<(FileName, Bytes)>,
+    /// The segments with damaged records, which the next recovery must not skip.
+    distrusted: BTreeSet<Offset>,
     kept: Vec<FileName>,
     planned: Option<DiskSeq>,
 }
@@ -160,6 +164,7 @@ impl Layout {
             snapshots,
             rolls_next,
             indexes,
+            distrusted: BTreeSet::new(),
             kept,
             planned,
         }
@@ -218,10 +223,15 @@ impl Layout {
         self.segment_at(from)?.index_file().filter(|range| self.index(range.file).is_none())
     }
 
-    /// Keeps the content of an `.index` file for the next reads.
-    pub(crate) fn keep_index(&mut self, file: FileName, bytes: Bytes) {
-        self.indexes.truncate(INDEXES_MAX - 1);
-        self.indexes.push_front((file, bytes));
+    /// Keeps the content of an `.index` file for the next reads. Returns false if the file is damaged, or its segment is gone.
+    pub(crate) fn keep_index(&mut self, file: FileName, bytes: Bytes) -> bool {
+        let FileName::Index(base) = file else { return false };
+        let is_plausible = self.segment_at(base).is_some_and(|segment| segment.admits_index(&bytes));
+        if is_plausible {
+            self.indexes.truncate(INDEXES_MAX - 1);
+            self.indexes.push_front((file, bytes));
+        }
+        is_plausible
     }
 
     /// Tells the sizes of its structures.

@@ -6,7 +6,7 @@
 //! ranges and returns [`Recovered`], with a reason for every byte that it removes.
 //!
 //! `file` defines the names of the files ([`FileName`]) and the operations on them. `snapshot` has the format of snapshots, and
-//! `retention` their settings.
+//! `retention` their settings. `verification` finds damage in the segments of a running node.
 //!
 //! ```text
 //!  raft ── DiskOp{seq} ──▶ layout ── FileOp… ──▶ driver ── completion ──▶ DiskDone{seq} ──▶ raft
@@ -27,6 +27,7 @@ pub mod recovery;
 mod retention;
 mod segment;
 pub(crate) mod snapshot;
+pub(crate) mod verification;
 
 pub use epochs::{EpochIndex, EpochStart};
 pub use file::{FileName, FileOp, FileRange};
@@ -42,6 +43,7 @@ pub use recovery::{Cut, Demand, Recovered, Recovery, RecoveryError};
 pub(crate) use layout::snapshots::SnapshotOp;
 pub(crate) use recovery::snapshots::{Discarded, FoundSnapshots};
 pub(crate) use retention::{Cleaning, Cleanup, SnapshotFile, SnapshotSettings};
+pub(crate) use segment::FirstBatch;
 
 use std::fmt;
 use std::sync::Arc;

@@ -423,7 +423,7 @@ impl Recovery {
             return Ok(Some(range));
         }
         self.check_beginning()?;
-        self.begin_scan(Offset::ZERO);
+        self.begin_scan(self.scan.start());
         self.phase = Phase::Skip(Skip::default());
         Ok(None)
     }

@@ -26,10 +26,12 @@ pub(crate) struct SnapshotSettings {
     pub chunk_bytes: usize,
     /// The most bytes of a state in one record of a snapshot, 256 KiB.
     pub piece_bytes: usize,
-    /// Recovery reads this many bytes of a segment at a time, 1 MiB. So does the later verification of those that it has skipped.
+    /// Recovery reads this many bytes of a segment at a time, 1 MiB. So does the verification of a running node.
     pub verify_bytes: usize,
-    /// The pause before each of these reads, 250 ms.
+    /// The pause before each read of that verification, 250 ms.
     pub verify_pause: Duration,
+    /// The pause before the verification begins again at the start of the log, 1 h.
+    pub verify_round_pause: Duration,
     pub plants: Plants,
 }
 
@@ -70,6 +72,7 @@ impl Default for SnapshotSettings {
             piece_bytes: PIECE_BYTES,
             verify_bytes: 1 << 20,
             verify_pause: Duration::from_millis(250),
+            verify_round_pause: Duration::from_secs(3600),
             plants: Plants::NONE,
         }
     }

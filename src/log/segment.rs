@@ -22,7 +22,7 @@ use bytes::{Buf, BufMut, Bytes, BytesMut};
 
 use crate::ids::Offset;
 use crate::log::{FileName, FileRange};
-use crate::record::RecordBatch;
+use crate::record::{HEADER_BYTES, RecordBatch};
 
 /// A file of batches, from its base offset on.
 #[derive(Clone, Debug)]
@@ -57,6 +57,27 @@ struct OffsetEntry {
 struct TimeEntry {
     timestamp: i64,
     last_offset: u32,
+}
+
+/// The batch with which the bytes of a read must begin. The checksum does not cover its offset.
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum FirstBatch {
+    BeginsAt(Offset),
+    /// An index entry names only the last offset of a batch.
+    EndsAt(Offset),
+}
+
+impl FirstBatch {
+    /// Whether these bytes begin with the header of another batch.
+    pub fn is_contradicted_by(self, bytes: &[u8]) -> bool {
+        let Some(header) = bytes.get(..HEADER_BYTES) else { return false };
+        let base = (&header[..8]).get_u64();
+        let last_offset_delta = u64::from((&header[23..27]).get_u32());
+        match self {
+            FirstBatch::BeginsAt(expected) => base != expected.0,
+            FirstBatch::EndsAt(expected) => base.checked_add(last_offset_delta + 1) != Some(expected.0),
+        }
+    }
 }
 
 impl Segment {
@@ -183,6 +204,31 @@ impl Segment {
         (at, later.get(beyond).map_or(self.bytes, position).saturating_sub(at))
     }
 
+    /// The batch at a position that [`Segment::locate`] has returned, or [`Segment::locate_by`] with this index.
+    pub fn batch_at(&self, position: u64, index: &[u8]) -> FirstBatch {
+        if let Ok(found) = self.places.binary_search_by_key(&position, |place| place.position.into()) {
+            return FirstBatch::BeginsAt(self.base + u64::from(self.places[found].offset));
+        }
+        let (entries, _) = index.as_chunks::<{ INDEX_ENTRY_BYTES as usize }>();
+        match entries.binary_search_by_key(&position, |entry| OffsetEntry::parse(entry).position.into()) {
+            Ok(found) => FirstBatch::EndsAt(self.base + u64::from(OffsetEntry::parse(&entries[found]).last_offset) + 1),
+            Err(_) => FirstBatch::BeginsAt(self.base),
+        }
+    }
+
+    /// Whether these bytes may be the `.index` file: the length is right, and the entries ascend within the segment. Another
+    /// index could make one read as large as the segment.
+    pub fn admits_index(&self, index: &[u8]) -> bool {
+        let (entries, _) = index.as_chunks::<{ INDEX_ENTRY_BYTES as usize }>();
+        let mut before = OffsetEntry { last_offset: 0, position: 0 };
+        let ascends = entries.iter().map(OffsetEntry::parse).all(|entry| {
+            let is_later = entry.last_offset > before.last_offset && entry.position > before.position;
+            before = entry;
+            is_later
+        });
+        self.index_bytes == Some(index.len() as u64) && ascends && u64::from(before.position) < self.bytes
+    }
+
     /// The content of the `.index` file.
     pub fn offset_index(&self) -> Bytes {
         let mut out = BytesMut::with_capacity(self.offsets.len() * 8);
@@ -210,6 +256,12 @@ impl Segment {
     fn next_time(&self) -> Option<TimeEntry> {
         let last = self.times.last().map_or(NO_TIMESTAMP, |entry| entry.timestamp);
         self.newest.filter(|newest| newest.timestamp > last)
+    }
+}
+
+impl OffsetEntry {
+    fn parse(entry: &[u8; INDEX_ENTRY_BYTES as usize]) -> OffsetEntry {
+        OffsetEntry { last_offset: (&entry[..4]).get_u32(), position: (&entry[4..]).get_u32() }
     }
 }
 

@@ -20,11 +20,12 @@ use bytes::Bytes;
 
 use crate::ids::{ReplicaId, ReplicaKey};
 use crate::log::snapshot::Snapshot;
-use crate::log::{DiskSeq, FileName, FileOp, Layout, LoadId, QueuedOp, Recovered, Stored};
+use crate::log::{DiskSeq, FileOp, Layout, QueuedOp, Recovered};
 use crate::node::applied::AppliedState;
 use crate::node::connection_limiter::RequestSource;
 use crate::node::inbound::InboundConnections;
 use crate::node::metrics::Metrics;
+use crate::node::node::loads::Loads;
 use crate::node::node::maintenance::MaintenanceCaller;
 use crate::node::node::plants::plant_bugs;
 use crate::node::node::voters::SentChanges;
@@ -65,8 +66,7 @@ pub struct Node {
     next_ticket: Ticket,
     metrics: Metrics,
     duplicate_ids: DuplicateIds,
-    /// Loads that first read this `.index` file.
-    locating: Vec<(LoadId, FileName, Stored)>,
+    loads: Loads,
     sent_changes: SentChanges,
     /// The report that the replica owed at the last step, and its `kraft.version`.
     standing: Option<Standing>,
@@ -132,7 +132,7 @@ impl Node {
             next_ticket: Ticket(0),
             metrics: Metrics::default(),
             duplicate_ids: DuplicateIds::default(),
-            locating: Vec::new(),
+            loads: Loads::default(),
             sent_changes: SentChanges::default(),
             standing: None,
             planted_snapshot: None,
@@ -446,11 +446,12 @@ impl Node {
                 out.push(Output::RaiseRecoveryPoint(self.layout.raise_recovery_point(point)));
             }
             Effect::Load { load, what } => self.load(load, what, out),
+            Effect::Verify { load, piece } => self.verify(load, piece, out),
             Effect::Apply { batches } => self.apply(batches, out),
             Effect::TakeSnapshot(id) => self.take_snapshot(now, id),
             Effect::RestoreSnapshot(snapshot) => self.restore(&snapshot, out),
-            Effect::MayClean { needed, damaged } => {
-                let cleaning = self.layout.cleaning(self.replica.snapshot_settings(), needed, damaged, now.wall);
+            Effect::MayClean { needed } => {
+                let cleaning = self.layout.cleaning(self.replica.snapshot_settings(), needed, now.wall);
                 self.inbox.push_back(step::Input::Clean(cleaning));
             }
             Effect::Stopped => {

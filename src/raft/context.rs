@@ -28,6 +28,7 @@ use crate::raft::routes::Routes;
 use crate::raft::shutdown::stage::ShutdownStage;
 use crate::raft::snapshots::state::Snapshots;
 use crate::raft::step::Effect;
+use crate::raft::verification::{self, state::Verification};
 use crate::raft::{
     CallId, Config, Destination, ErrorCode, Note, Refusal, Request, Response, SnapshotNote, Ticket, TicketResponse,
     Voter, VoterHistory, VoterNote, VoterSet,
@@ -75,6 +76,7 @@ pub(super) struct Context {
     pub committed: Offset,
     pub applier: Applier,
     pub snapshots: Snapshots,
+    pub verification: Verification,
     pub vote_recovery: VoteRecovery,
     pub shutdown: ShutdownStage,
     /// Voters that did not answer the last request, with the number of unanswered requests in a row. Whether one of
@@ -313,6 +315,7 @@ impl Context {
             self.membership.has_news = true;
         }
         self.recovery_point.lower(end);
+        verification::forget_from(self, end);
         self.disk(DiskOp::Truncate { end, epochs: self.log.epochs().entries().to_vec() });
         // The bytes of a load may be older than the truncation, so they are requested again.
         if self.applier.forget_load() {
@@ -348,10 +351,15 @@ impl Context {
 
     /// Reads any stored bytes from the disk.
     pub fn load_stored(&mut self, what: Stored) -> LoadId {
-        self.load_seq += 1;
-        let load = LoadId(self.load_seq);
+        let load = self.next_load();
         self.emit(Effect::Load { load, what });
         load
+    }
+
+    /// The id of a new read.
+    pub fn next_load(&mut self) -> LoadId {
+        self.load_seq += 1;
+        LoadId(self.load_seq)
     }
 
     /// Sends a request to a peer that has no unanswered one.

@@ -60,6 +60,7 @@
 //! | `apply`, `loaded` | passes committed batches to the state machine; finds batches in the bytes of a load |
 //! | `recovering` | withholds the vote of a replica that has lost data (R11) |
 //! | `snapshots` | takes and installs snapshots, and cleans the log |
+//! | `verification` | searches the files for damage (R27) |
 //! | `membership` | the replica's own key, and the changes with which it joins the voters |
 //! | `probes`, `routes` | ask which replica answers at an address; the addresses to try beside the recorded ones |
 //! | `shutdown` | hands leadership over, and closes the log |
@@ -94,6 +95,7 @@
 //! | R24: a key that may have forgotten promises is never used again | `recovering.rs` |
 //! | R25: a leader records an address only if that voter answers there | `probes.rs`, `role/leader/updates.rs` |
 //! | R26: a replica also looks for voters at other addresses than the recorded ones | `routes.rs`, `role/search.rs` |
+//! | R27: a replica removes no record because of damage, and rebuilds the files that follow from its records | `verification.rs` |
 //!
 //! A vote request may contain the end of the log in memory, although R2 is strict about fetches. The reason is that the
 //! candidate writes its own vote after all appends (R1), and the request waits for that vote (R5).
@@ -202,6 +204,7 @@ mod shutdown;
 mod snapshots;
 pub(crate) mod step;
 mod transition;
+mod verification;
 pub mod view;
 pub mod voters;
 

@@ -67,9 +67,12 @@ pub(crate) enum SnapshotNote {
     Cleaned { start: Offset },
     /// The follower refuses an offered snapshot, because it would remove records and cleaning is off.
     KeepsLog { id: SnapshotId },
-    /// The record at this offset, which lies below a snapshot, cannot be read. Cleaning removes its segment; without
-    /// cleaning, the next start repairs the log.
+    /// The record at this offset is damaged, or the disk does not return it. The next start repairs the log (R27).
     Damaged { from: Offset },
+    /// The newest snapshot is damaged. The replica takes a new one, unless the snapshot is Kafka's.
+    DamagedSnapshot { id: SnapshotId, is_kafkas: bool },
+    /// An index file of the segment with this base offset did not fit its records. The replica writes both files again.
+    IndexesRebuilt { base: Offset },
 }
 
 /// An event about the voters, their addresses, or this replica's key.

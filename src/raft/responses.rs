@@ -19,8 +19,9 @@ use crate::raft::role::campaign::Ballot;
 use crate::raft::role::candidate::Candidate;
 use crate::raft::role::next::Transition;
 use crate::raft::role::prospective::Prospective;
-use crate::raft::snapshots::verifying;
-use crate::raft::{CallError, CallId, ErrorCode, Note, Replica, Response, membership, recovering, transition};
+use crate::raft::{
+    CallError, CallId, ErrorCode, Note, Replica, Response, membership, recovering, transition, verification,
+};
 
 impl Replica {
     /// Handles a response or a failure. Only the answer to the current request counts (R4).
@@ -84,12 +85,12 @@ impl Replica {
         let ctx = &mut self.ctx;
         if ctx.applier.awaits(load) {
             if ctx.applier.on_loaded(bytes, &ctx.log, ctx.committed, ctx.config.fetch_bytes_max, &mut ctx.out) {
-                ctx.apply();
+                return ctx.apply();
             }
-            return;
+            return verification::on_unreadable(ctx, ctx.applier.applied());
         }
-        if ctx.snapshots.awaits(load) {
-            return verifying::on_loaded(ctx, bytes);
+        if ctx.verification.awaits(load) {
+            return verification::on_loaded(ctx, bytes);
         }
         // The loads of an earlier leadership were forgotten with it.
         if let Role::Leader(leader) = &mut self.role {

@@ -4,7 +4,6 @@
 //! |---|---|
 //! | `saving` | takes a snapshot and gives it its name (R13); cleans (R14) |
 //! | `installing` | fetches a snapshot and replaces the log by it (R16, R17) |
-//! | `verifying` | reads the segments that recovery has skipped |
 //! | `role/leader/snapshots.rs` | offers and serves snapshots (R15) |
 //!
 //! **Invariants**
@@ -15,10 +14,10 @@
 pub(super) mod installing;
 pub(super) mod saving;
 pub(super) mod state;
-pub(super) mod verifying;
 
 use crate::raft::context::Context;
 use crate::raft::role::Role;
+use crate::raft::verification;
 
 /// Ends an install that is durable, also in a replica that stops.
 pub(super) fn on_disk_done(role: &mut Role, ctx: &mut Context) {
@@ -34,7 +33,7 @@ pub(super) fn on_disk_done(role: &mut Role, ctx: &mut Context) {
 pub(super) fn poll(ctx: &mut Context) {
     if ctx.snapshots.settings.is_some() && !ctx.snapshots.is_installing() {
         saving::poll(ctx);
-        verifying::poll(ctx);
+        verification::poll(ctx);
     }
 }
 

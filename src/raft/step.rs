@@ -6,6 +6,7 @@ use bytes::Bytes;
 
 use crate::ids::{DirectoryId, Epoch, Offset};
 use crate::log::snapshot::Snapshot;
+use crate::log::verification::Verified;
 use crate::log::{Cleaning, DiskOp, DiskSeq, Gone, LoadId, MetaProperties, SnapshotId, SnapshotOp, Stored};
 use crate::raft::message::{ChangeOutcome, FetchSnapshotRequest, FetchSnapshotResponse, ProbeAnswer, VoterChange};
 use crate::raft::{
@@ -42,6 +43,8 @@ pub(crate) enum Input {
     DiskDone { seq: DiskSeq },
     /// The bytes of a load: batches in order, of which the first begins at or before the requested offset.
     Loaded { load: LoadId, bytes: Result<Bytes, Gone> },
+    /// The end of an [`Effect::Verify`], with the result if the whole segment is verified.
+    Verified { load: LoadId, result: Option<Box<Verified>> },
     /// The content of the file that [`Effect::TakeSnapshot`] has asked for.
     SnapshotTaken { id: SnapshotId, bytes: Bytes },
     /// The driver's choice after each [`Effect::MayClean`]; `None` if all files stay.
@@ -77,14 +80,16 @@ pub(crate) enum Effect {
     RaiseRecoveryPoint(Offset),
     /// Read these bytes from the disk, at any time.
     Load { load: LoadId, what: Stored },
+    /// Read and verify a piece of a segment or of its indexes, and report [`Input::Verified`].
+    Verify { load: LoadId, piece: Piece },
     /// Apply committed records. They come in order, once in each incarnation, with the control batches.
     Apply { batches: Vec<RecordBatch> },
     /// Encode the state after the records that were applied so far.
     TakeSnapshot(SnapshotId),
     /// Replace the applied state by this one. The next records to apply are those after it.
     RestoreSnapshot(Box<Snapshot>),
-    /// Choose the files to remove, if any. The snapshot `needed` must stay, and the record at `damaged` should go.
-    MayClean { needed: SnapshotId, damaged: Option<Offset> },
+    /// Choose the files to remove, if any. The snapshot `needed` must stay.
+    MayClean { needed: SnapshotId },
     /// The replica has stopped. Drop it.
     Stopped,
     /// An event about roles, votes or the log, for the server's log and for checkers.
@@ -93,6 +98,15 @@ pub(crate) enum Effect {
     SnapshotNote(SnapshotNote),
     /// The same about the voters.
     VoterNote(VoterNote),
+}
+
+/// The part of a segment that an [`Effect::Verify`] is about.
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum Piece {
+    /// The beginning of the segment with the record at `from`. The check ends at `flushed` at the latest.
+    First { from: Offset, flushed: Offset },
+    /// The part after the last piece.
+    Next,
 }
 
 impl Effect {

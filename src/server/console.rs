@@ -118,13 +118,7 @@ impl Display for Sentence<'_> {
                  has made up for it"
             ),
             Note::Unreadable { from } => {
-                write!(
-                    f,
-                    "The disk did not give back committed records from offset {from} on, so neither clients nor other nodes get \
-                     them from this node. If files of its log were moved, deleted or compressed, put them back. If not, and if it is \
-                     not the only voter, start it again: it then copies them from another node. Until it votes again, start no \
-                     other voter again"
-                )
+                write!(f, "The disk did not return the records from offset {from} on. This node verifies their segment")
             }
             Note::Recovered => write!(f, "Recovered what was missing: this node votes again"),
             other => write!(f, "{other}"),

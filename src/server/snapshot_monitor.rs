@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use crate::ids::Offset;
-use crate::log::SnapshotId;
+use crate::log::{FileName, SnapshotId};
 use crate::raft::note::SnapshotNote;
 use crate::server::console::{Console, Level};
 use crate::time::Instant;
@@ -99,10 +99,26 @@ fn sentence(note: &SnapshotNote) -> (Level, String) {
         }
         SnapshotNote::Damaged { from } => {
             let what = format!(
-                "The log is damaged at or after offset {from}, below its snapshot. Restart this node while all other voters run: \
-                 it then repairs its log. A lone voter has no other copy, and its next start says how to go on"
+                "The log is damaged at offset {from}, so neither clients nor other nodes get the records there from this node. \
+                 If a file of the log was moved or compressed, put the file back. Otherwise restart this node while all other \
+                 voters run: the node then fetches the records again. The only voter has no other copy, and will refuse to start \
+                 until the file is restored from a backup; that refusal also says how to go on without the file"
             );
             (Level::Error, what)
+        }
+        SnapshotNote::DamagedSnapshot { id, is_kafkas: false } => {
+            (Level::Warn, format!("The {} is damaged or missing. This node takes a new snapshot", at(id)))
+        }
+        SnapshotNote::DamagedSnapshot { id, is_kafkas: true } => {
+            let advice = "Put the file back, or restart this node while all other voters run";
+            (Level::Error, format!("Kafka's {} is damaged or missing. {advice}", at(id)))
+        }
+        SnapshotNote::IndexesRebuilt { base } => {
+            let file = FileName::Segment(*base);
+            (
+                Level::Warn,
+                format!("Rebuilt the index files of {file}, which did not fit its records. The records are intact"),
+            )
         }
     }
 }

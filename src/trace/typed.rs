@@ -178,6 +178,8 @@ pub(crate) enum SnapshotEvent {
     Cleaned,
     KeepsLog,
     Damaged,
+    DamagedSnapshot,
+    IndexesRebuilt,
 }
 
 /// The voters that a node has.

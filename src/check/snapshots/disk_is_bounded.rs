@@ -14,7 +14,6 @@ use crate::check::event::StoredBytes;
 use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::snapshots::Kind;
 use crate::check::{BuiltIn, Description, Detailed, Evidence, ExercisedBy, Interests, of_node};
-use crate::ids::Offset;
 use crate::log::{FileName, FileOp};
 use crate::raft::note::SnapshotNote;
 
@@ -95,7 +94,6 @@ impl DiskIsBounded {
             ObservedEvent::SnapshotNoted(SnapshotNote::Saved { .. } | SnapshotNote::Restored { .. }) => {
                 *unsaved = Unsaved::default()
             }
-            ObservedEvent::SnapshotNoted(SnapshotNote::Damaged { .. }) => retention.expired_below = Offset(u64::MAX),
             ObservedEvent::FileOperation { op: &FileOp::Remove { file }, files } if runs => {
                 return retention.on_removal(settings, files, file);
             }

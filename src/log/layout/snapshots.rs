@@ -6,9 +6,9 @@ use crate::ids::Offset;
 use crate::log::file::{Directory, Replaced};
 use crate::log::layout::remove_segment;
 use crate::log::segment::Segment;
+use crate::log::verification::IndexFiles;
 use crate::log::{
-    Cleaning, Cleanup, DiskSeq, EpochIndex, FileName, FileOp, Layout, SnapshotFile, SnapshotId, SnapshotSettings,
-    checkpoint,
+    Cleaning, DiskSeq, EpochIndex, FileName, FileOp, Layout, SnapshotFile, SnapshotId, SnapshotSettings, checkpoint,
 };
 use crate::plant::{Plant, Plants};
 use crate::time::Timestamp;
@@ -26,8 +26,10 @@ pub(crate) enum SnapshotOp {
     Install { id: SnapshotId, file: SnapshotFile },
     /// Remove older segments and snapshots.
     Clean(Cleaning),
-    /// Make the next recovery read the whole segment with this offset.
+    /// Make the next recovery read the whole segment with this base offset.
     Distrust(Offset),
+    /// Replace the index files of a segment. No snapshot may be under way.
+    RebuildIndexes(Box<IndexFiles>),
 }
 
 impl Layout {
@@ -53,31 +55,21 @@ impl Layout {
             }
             SnapshotOp::Install { id, file } => self.install(id, file, out),
             SnapshotOp::Clean(cleaning) => self.clean(cleaning, plants, out),
-            SnapshotOp::Distrust(offset) => {
-                let file = self.segment_at(offset).map(|segment| FileName::TimeIndex(segment.base()));
-                let file = file.filter(|_| !plants.contains(Plant::DamageKeepsIndex));
-                out.extend(file.map(|file| FileOp::Remove { file }).into_iter().chain([SYNC_NAMES]));
+            SnapshotOp::Distrust(base) => {
+                if !plants.contains(Plant::DamageKeepsIndex) {
+                    self.distrust(base, out);
+                }
+                out.push(SYNC_NAMES);
             }
+            SnapshotOp::RebuildIndexes(files) => self.rebuild_indexes(*files, out),
         }
     }
 
-    /// The result of the next step of cleaning; `None` if it would remove nothing. The snapshot `needed` stays. The segment with
-    /// the record at `damaged` goes, whatever the retention.
-    pub(crate) fn cleaning(
-        &self,
-        settings: &SnapshotSettings,
-        needed: SnapshotId,
-        damaged: Option<Offset>,
-        now: Timestamp,
-    ) -> Option<Cleaning> {
+    /// The result of the next step of cleaning; `None` if it would remove nothing. The snapshot `needed` stays.
+    pub(crate) fn cleaning(&self, settings: &SnapshotSettings, needed: SnapshotId, now: Timestamp) -> Option<Cleaning> {
         let segments: Vec<_> = self.segments.iter().map(|segment| (segment.base(), segment.bytes())).collect();
         let up_to = |start| Some(Cleaning { start, oldest: *self.snapshots.keys().find(|id| id.end >= start)? });
-        let after_damage =
-            segments.iter().find(|(base, _)| damaged.is_some_and(|damaged| damaged < *base && *base <= needed.end));
-        let cleaning = match after_damage.filter(|_| settings.cleanup == Cleanup::Delete) {
-            Some(&(start, _)) => up_to(start)?,
-            None => settings.cleaning(&segments, &self.snapshots, needed, now)?,
-        };
+        let cleaning = settings.cleaning(&segments, &self.snapshots, needed, now)?;
         if let Some(&(start, _)) = segments.get(CLEANED_SEGMENTS_MAX).filter(|(base, _)| *base < cleaning.start) {
             return up_to(start);
         }
@@ -93,10 +85,15 @@ impl Layout {
     fn leave_to_indexes(&mut self, end: Offset, out: &mut Vec<FileOp>) {
         for segment in self.segments.iter_mut().filter(|segment| segment.end() < end && segment.has_places()) {
             let (index, time_index) = (FileName::Index(segment.base()), FileName::TimeIndex(segment.base()));
-            if segment.time_index().is_empty() {
-                out.push(FileOp::Write { file: time_index, at: 0, bytes: Vec::new() });
+            if self.distrusted.contains(&segment.base()) {
+                // The segment may have been sealed since its damage was found.
+                out.push(FileOp::Remove { file: time_index });
+            } else {
+                if segment.time_index().is_empty() {
+                    out.push(FileOp::Write { file: time_index, at: 0, bytes: Vec::new() });
+                }
+                out.push(FileOp::Sync { file: time_index });
             }
-            out.push(FileOp::Sync { file: time_index });
             segment.forget_places();
             out.extend(segment.index_file().map(|_| FileOp::Sync { file: index }));
         }

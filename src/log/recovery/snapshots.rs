@@ -1,24 +1,30 @@
 //! Finds the newest valid snapshot, and decides whether the log continues it (R16).
 //!
-//! | the log | `delete` | `keep` |
+//! | the log | with other voters | the only voter |
 //! |---|---|---|
 //! | begins at the snapshot's end, or has its last record | stays | stays |
-//! | is damaged only in segments below the snapshot | loses these segments | is cut at the damage, unless no recovery point was ever written |
-//! | ends below the snapshot, or differs from it | is replaced by an empty one at the snapshot's end | the same, unless it begins at 0 and a leader can refill it |
-//! | begins above 0, and no valid snapshot reaches its start | is removed: synced data is missing | stays |
+//! | has lost synced records below the snapshot | goes back to an older snapshot or to offset 0, and is cut at the damage | refuses to start |
+//! | the same, and the damage lies below every snapshot of a cleaned log | loses the segments up to the damage | refuses to start |
+//! | is damaged below the snapshot, and has no recovery point | loses the segments up to the damage | the same |
+//! | otherwise ends below the snapshot, or differs from it | is replaced by an empty log at the snapshot's end | the same |
+//! | is cleaned, and no valid snapshot reaches its start | is removed: synced data is missing | refuses to start |
+//!
+//! A node that goes back fetches the later records from the leader again. Going on after the newest snapshot would be faster, but
+//! consumers would lose the older records as soon as that node leads.
 
 use std::collections::BTreeMap;
+use std::ops::RangeInclusive;
 
-use bytes::{Buf, Bytes};
+use bytes::Bytes;
 use litemap::LiteMap;
 
 use crate::ids::{DirectoryId, Offset};
 use crate::log::recovery::scan::Scan;
-use crate::log::recovery::{Recovery, RecoveryError};
+use crate::log::recovery::{Phase, Recovery, RecoveryError};
 use crate::log::snapshot::{FORMAT_VERSION, Snapshot};
 use crate::log::{Cleanup, FileName, FileRange, SnapshotFile, SnapshotId, SnapshotSettings};
 use crate::plant::Plant;
-use crate::record::{ControlRecord, DecodeError, HEADER_BYTES};
+use crate::record::{ControlRecord, DecodeError, RecordBatch};
 use crate::time::Timestamp;
 
 /// The snapshots of a node after recovery.
@@ -57,6 +63,8 @@ pub(super) struct Search {
     pub discarded: Vec<Discarded>,
     /// Whether all segments are removed.
     pub replaces_log: bool,
+    /// The result of the first search while a second one looks for an older snapshot, and the reason for that.
+    going_back: Option<(FoundSnapshots, String)>,
 }
 
 /// The reason why synced data is missing although the log reaches the recovery point.
@@ -75,7 +83,7 @@ impl Search {
             bootstrap: Vec::new(),
             former_directories: Vec::new(),
         };
-        Search { unread, found, discarded: Vec::new(), replaces_log: false }
+        Search { unread, found, discarded: Vec::new(), replaces_log: false, going_back: None }
     }
 
     /// Takes the bytes of the last requested range, and requests the next one. Of the snapshots before the newest valid one,
@@ -87,7 +95,10 @@ impl Search {
                 self.found.files.insert(id, SnapshotFile { bytes: length, written });
             }
         }
-        let most = if self.found.newest.is_some() { HEADER_BYTES as u64 } else { u64::MAX };
+        if self.unread.is_empty() {
+            self.end_going_back();
+        }
+        let most = if self.found.newest.is_some() { FIRST_BATCH_BYTES_MAX } else { u64::MAX };
         let range = |&(id, length): &(SnapshotId, u64)| FileRange {
             file: FileName::Snapshot(id),
             at: 0,
@@ -97,8 +108,9 @@ impl Search {
     }
 
     fn read(&mut self, id: SnapshotId, bytes: &Bytes) -> Result<Option<Timestamp>, RecoveryError> {
-        if self.found.newest.is_some() {
-            return Ok(Some(Timestamp(bytes.get(MAX_TIMESTAMP).map_or(0, |mut field| field.get_i64()))));
+        if let Some(later) = self.found.files.values().next() {
+            // A damaged time must not make cleaning remove records that the retention keeps.
+            return Ok(Some(RecordBatch::parse(bytes).map_or(later.written, |first| first.header.max_timestamp)));
         }
         let file = FileName::Snapshot(id);
         match Snapshot::verify(id, bytes, self.found.settings.plants) {
@@ -123,6 +135,31 @@ impl Search {
 
     fn discard(&mut self, files: impl Iterator<Item = FileName>, reason: &str, is_damaged: bool) {
         self.discarded.extend(files.map(|file| Discarded { file, reason: reason.to_owned(), is_damaged }));
+    }
+
+    /// Begins to search among the snapshots that end in this range. Returns false if there is none.
+    fn go_back(&mut self, ends: RangeInclusive<Offset>, newest: SnapshotId, reason: &str) -> bool {
+        let older = self.found.files.range(..newest).filter(|(id, _)| ends.contains(&id.end));
+        self.unread = older.map(|(id, file)| (*id, file.bytes)).collect();
+        if self.unread.is_empty() {
+            return false;
+        }
+        self.going_back = Some((self.found.clone(), reason.to_owned()));
+        (self.found.newest, self.found.files) = (None, BTreeMap::new());
+        true
+    }
+
+    /// Discards the snapshots after the older one, or returns to them if no older snapshot is valid.
+    fn end_going_back(&mut self) {
+        let Some((mut before, reason)) = self.going_back.take() else { return };
+        before.files.retain(|id, _| self.discarded.iter().all(|damaged| damaged.file != FileName::Snapshot(*id)));
+        match self.found.newest.as_ref().map(|older| older.id) {
+            Some(older) => {
+                let later = before.files.into_keys().filter(|id| *id > older);
+                self.discard(later.map(FileName::Snapshot), &reason, true);
+            }
+            None => self.found = before,
+        }
     }
 
     /// Goes on without any snapshot. Those of Kafka stay in the directory.
@@ -188,23 +225,34 @@ impl Recovery {
             return false;
         };
         let (is_kept, point) = (search.found.settings.cleanup == Cleanup::Keep, self.texts.recovery_point);
+        let (start, end) = (self.scan.start(), self.scan.end());
+        let is_loss = point.is_some_and(|point| end < point);
+        if is_loss && (is_only_voter || self.scan.continues(id)) {
+            return false;
+        }
+        let reason = format!("the log ends at {end}, and does not have the last record of snapshot {id}");
+        let fetches_again = is_loss && !search.found.is_kafkas && segments_in(&self.files).next().is_some();
+        if fetches_again && search.go_back(start..=end, id, &reason) {
+            self.phase = Phase::Snapshots;
+            return true;
+        }
+        let has_had_records = end.max(point.unwrap_or_default()) > Offset::ZERO;
+        // Kafka replaces such a log. If all its voters have one, no leader could refill it.
+        let is_left_by_kafka = search.found.is_kafkas && point.is_none();
+        let may_refill = fetches_again || (is_kept && has_had_records && !is_only_voter && !is_left_by_kafka);
+        let refills_from_zero = may_refill && start == Offset::ZERO;
         if let Some((next, why)) = self.scan.next_after_damage().filter(|(next, _)| *next <= id.end)
-            && (!is_kept || point.is_none())
+            && (point.is_none() || !is_kept && !refills_from_zero)
         {
-            let is_below = |base: &Offset| (self.scan.start()..next).contains(base);
             let why = format!("snapshot {id} replaces it ({why})");
-            search.discard(segments_in(&self.files).filter(is_below).map(FileName::Segment), &why, true);
+            let below = segments_in(&self.files).filter(|base| (start..next).contains(base));
+            search.discard(below.map(FileName::Segment), &why, true);
             self.begin_scan(next);
             return true;
         }
-        let has_had_records = self.scan.end().max(point.unwrap_or_default()) > Offset::ZERO;
-        let can_refill = is_kept && self.scan.start() == Offset::ZERO && has_had_records && !is_only_voter;
-        // Kafka replaces such a log. If all its voters have one, no leader could refill it.
-        let is_left_by_kafka = search.found.is_kafkas && point.is_none();
-        if self.scan.continues(id) || !can_refill || is_left_by_kafka {
+        if self.scan.continues(id) || !refills_from_zero {
             return false;
         }
-        let reason = format!("the log ends at {}, and does not have the last record of snapshot {id}", self.scan.end());
         if id.end > self.scan.end() && self.texts.marker.is_none() {
             self.missing = Some((FileName::Snapshot(id), reason.clone()));
         }
@@ -279,5 +327,5 @@ fn segments_in(files: &LiteMap<FileName, u64>) -> impl Iterator<Item = Offset> {
     files.keys().filter_map(|file| if let FileName::Segment(base) = file { Some(*base) } else { None })
 }
 
-/// The place of the largest timestamp in the header of a batch.
-const MAX_TIMESTAMP: std::ops::Range<usize> = 35..43;
+/// Of an older snapshot only the first batch is read, which has the time and the voters.
+const FIRST_BATCH_BYTES_MAX: u64 = 64 << 10;

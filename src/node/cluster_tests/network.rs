@@ -254,5 +254,7 @@ fn words(note: SnapshotNote) -> String {
         SnapshotNote::Cleaned { start } => format!("cleans below {start}"),
         SnapshotNote::KeepsLog { id } => format!("refuses {id}, and keeps its log"),
         SnapshotNote::Damaged { from } => format!("finds damage at {from}"),
+        SnapshotNote::DamagedSnapshot { id, .. } => format!("finds damage in snapshot {id}"),
+        SnapshotNote::IndexesRebuilt { base } => format!("rebuilds the indexes of {base}.log"),
     }
 }

@@ -2,32 +2,83 @@
 
 use bytes::Bytes;
 
-use crate::log::{Gone, LoadId, Stored};
+use crate::log::verification::SegmentCheck;
+use crate::log::{FileName, FirstBatch, Gone, LoadId, Stored};
 use crate::node::node::Node;
 use crate::node::output::Output;
-use crate::raft::step::Input;
+use crate::raft::step::{Input, Piece};
+
+/// The reads whose bytes the node looks at before the replica does.
+#[derive(Debug, Default)]
+pub(super) struct Loads {
+    under_way: Vec<(LoadId, Reading)>,
+    /// The verification of a segment, between two of its reads.
+    check: Option<Box<SegmentCheck>>,
+}
+
+#[derive(Debug)]
+enum Reading {
+    /// The index that locates this data.
+    Index(FileName, Stored),
+    Batches(FirstBatch),
+    Check(Box<SegmentCheck>),
+}
+
+impl Loads {
+    /// The number of these reads.
+    pub fn count(&self) -> usize {
+        self.under_way.len()
+    }
+}
 
 impl Node {
     pub(super) fn load(&mut self, load: LoadId, what: Stored, out: &mut Vec<Output>) {
         if let Some(range) = self.layout.missing_index(&what) {
-            self.locating.push((load, range.file, what));
+            self.loads.under_way.push((load, Reading::Index(range.file, what)));
             return out.push(Output::Load { load, range });
         }
-        match self.layout.locate(&what) {
-            Some(range) => out.push(Output::Load { load, range }),
-            None => self.inbox.push_back(Input::Loaded { load, bytes: Err(Gone) }),
-        }
+        let Some(range) = self.layout.locate(&what) else {
+            return self.inbox.push_back(Input::Loaded { load, bytes: Err(Gone) });
+        };
+        self.loads.under_way.extend(self.layout.first_batch(range).map(|first| (load, Reading::Batches(first))));
+        out.push(Output::Load { load, range });
+    }
+
+    /// Reads the next piece of a segment that the replica verifies.
+    pub(super) fn verify(&mut self, load: LoadId, piece: Piece, out: &mut Vec<Output>) {
+        let unfinished = self.loads.check.take();
+        let check = match piece {
+            Piece::First { from, flushed } => {
+                Box::new(self.layout.begin_check(from, flushed, self.replica.snapshot_settings().verify_bytes))
+            }
+            Piece::Next => unfinished.expect("invariant: a check goes on only after a read without a result"),
+        };
+        out.push(Output::Load { load, range: check.next_read() });
+        self.loads.under_way.push((load, Reading::Check(check)));
     }
 
     /// Passes the result of a read to the replica. If it is an index, the read of the records follows with the same id.
     pub(super) fn on_loaded(&mut self, load: LoadId, bytes: Result<Bytes, Gone>, out: &mut Vec<Output>) {
-        let locating = self.locating.extract_if(.., |(known, ..)| *known == load).next();
-        match (locating, bytes) {
-            (Some((_, file, what)), Ok(index)) => {
-                self.layout.keep_index(file, index);
-                self.load(load, what, out);
-            }
-            (_, bytes) => self.inbox.push_back(Input::Loaded { load, bytes }),
+        let reading = self.loads.under_way.extract_if(.., |(known, _)| *known == load).next();
+        let bytes = match reading.map(|(_, reading)| reading) {
+            Some(Reading::Index(file, what)) => match bytes.is_ok_and(|index| self.layout.keep_index(file, index)) {
+                true => return self.load(load, what, out),
+                false => Err(Gone),
+            },
+            Some(Reading::Batches(first)) => bytes.ok().filter(|bytes| !first.is_contradicted_by(bytes)).ok_or(Gone),
+            Some(Reading::Check(check)) => return self.continue_check(load, check, bytes),
+            None => bytes,
+        };
+        self.inbox.push_back(Input::Loaded { load, bytes });
+    }
+
+    fn continue_check(&mut self, load: LoadId, mut check: Box<SegmentCheck>, bytes: Result<Bytes, Gone>) {
+        // The replica gives a check up when it truncates its log.
+        if !self.replica.is_verifying(load) {
+            return;
         }
+        let result = self.layout.continue_check(&mut check, bytes).map(Box::new);
+        self.loads.check = result.is_none().then_some(check);
+        self.inbox.push_back(Input::Verified { load, result });
     }
 }

@@ -9,6 +9,6 @@ impl Node {
         self.replica.measure(tell);
         self.layout.measure(tell);
         self.inbound.measure(connections, tell);
-        tell("reads of an index", self.locating.len(), reads);
+        tell("reads of segments and indexes", self.loads.count(), reads);
     }
 }

@@ -25,7 +25,7 @@ use crate::raft::message::SnapshotChunk;
 use crate::raft::snapshots::saving;
 use crate::raft::snapshots::state::{Download, Install, StoredSnapshot};
 use crate::raft::step::Effect;
-use crate::raft::{Note, SnapshotNote, recovering};
+use crate::raft::{Note, SnapshotNote, recovering, verification};
 
 /// Begins to fetch an offered snapshot. Returns whether the answer has brought the replica further.
 pub(in crate::raft) fn on_offer(ctx: &mut Context, id: SnapshotId) -> Result<bool, &'static str> {
@@ -100,7 +100,7 @@ fn begin_install(ctx: &mut Context, snapshot: Snapshot, bytes: u64) {
     let id = snapshot.id;
     ctx.snapshots.download = None;
     saving::abandon(ctx);
-    (ctx.snapshots.verify_at, ctx.snapshots.verifying) = (None, None);
+    verification::forget_from(ctx, Offset::ZERO);
     ctx.applier.forget_load();
     ctx.note_snapshot(SnapshotNote::Installing { id });
     if ctx.log.end() >= id.end && !ctx.plants().contains(Plant::InstallSkipsTruncation) {

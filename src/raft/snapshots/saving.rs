@@ -11,11 +11,10 @@ use bytes::Bytes;
 use crate::ids::Offset;
 use crate::log::{Cleaning, Cleanup, FileName, SnapshotFile, SnapshotId, SnapshotOp, SnapshotSettings};
 use crate::plant::Plant;
-use crate::raft::SnapshotNote;
 use crate::raft::context::Context;
-use crate::raft::recovery_point;
 use crate::raft::snapshots::state::{CleaningStep, Saving, StoredSnapshot};
 use crate::raft::step::Effect;
+use crate::raft::{SnapshotNote, recovery_point, verification};
 
 pub(super) fn poll(ctx: &mut Context) {
     let is_done = |step: &mut CleaningStep| matches!(*step, CleaningStep::Removing { done } if done <= ctx.disk_done);
@@ -30,6 +29,8 @@ pub(super) fn poll(ctx: &mut Context) {
         }
         &Some(Saving::Naming { id, file, done }) if done <= ctx.disk_done => {
             ctx.snapshots.saving = None;
+            // The snapshot may replace a damaged one with the same id.
+            ctx.snapshots.named.retain(|named| named.id != id);
             ctx.snapshots.named.push(StoredSnapshot { id, bytes: file.bytes, requested: None });
             ctx.note_snapshot(SnapshotNote::Saved { id, bytes: file.bytes });
             offer_cleaning(ctx);
@@ -42,24 +43,29 @@ pub(super) fn poll(ctx: &mut Context) {
     }
     // Snapshots grow old, and requests for them end.
     let snapshots = &mut ctx.snapshots;
-    let has_work = snapshots.named.len() > 1 || snapshots.damaged >= Some(ctx.log.start());
-    if has_work && snapshots.settings().cleanup == Cleanup::Delete && !snapshots.is_kafkas {
+    if snapshots.named.len() > 1 && snapshots.settings().cleanup == Cleanup::Delete && !snapshots.is_kafkas {
         snapshots.clean_at.get_or_insert(ctx.now.monotonic + CLEANING_PERIOD);
     }
 }
 
-/// Asks the driver for the applied state, when enough bytes or enough time have passed. (Kafka: `SnapshotGenerator`.)
+/// Asks the driver for the applied state, when enough bytes or enough time have passed, or the newest snapshot is damaged. (Kafka:
+/// `SnapshotGenerator`.)
 fn try_begin(ctx: &mut Context) {
+    if ctx.snapshots.is_kafkas {
+        return;
+    }
+    let replaces_damaged = verification::take_damaged_snapshot(ctx);
     let (now, applied_bytes) = (ctx.instant(), ctx.applier.applied_bytes());
     let snapshots = &mut ctx.snapshots;
     let new_bytes = applied_bytes - snapshots.saved_at_bytes;
-    if new_bytes == 0 || snapshots.is_kafkas {
+    if new_bytes == 0 && !replaces_damaged {
         return;
     }
     let SnapshotSettings { snapshot_interval, plants, .. } = *snapshots.settings();
     let interval = snapshot_interval.filter(|_| !plants.contains(Plant::SnapshotIntervalIgnored));
     snapshots.save_at = snapshots.save_at.or_else(|| Some(now + interval?));
-    if new_bytes < snapshots.settings().snapshot_bytes && snapshots.save_at.is_none_or(|at| now < at) {
+    let is_due = new_bytes >= snapshots.settings().snapshot_bytes || snapshots.save_at.is_some_and(|at| at <= now);
+    if !is_due && !replaces_damaged {
         return;
     }
     (snapshots.saving, snapshots.save_at, snapshots.saved_at_bytes) = (Some(Saving::Requested), None, applied_bytes);
@@ -113,7 +119,7 @@ pub(super) fn offer_cleaning(ctx: &mut Context) {
     ctx.snapshots.clean_at = None;
     if let Some(needed) = needed(ctx).filter(|_| !ctx.snapshots.is_kafkas && ctx.snapshots.cleaning.is_none()) {
         ctx.snapshots.cleaning = Some(CleaningStep::Offered);
-        ctx.emit(Effect::MayClean { needed, damaged: ctx.snapshots.damaged.filter(|at| *at >= ctx.log.start()) });
+        ctx.emit(Effect::MayClean { needed });
     }
 }
 

@@ -1,13 +1,11 @@
 //! The state of a replica's snapshots. Only the files in `snapshots/` change it, and the leader notes requests.
 
-use std::ops::Range;
 use std::time::Duration;
 
 use bytes::Bytes;
 
-use crate::ids::Offset;
 use crate::log::snapshot::Snapshot;
-use crate::log::{DiskSeq, FoundSnapshots, LoadId, SnapshotFile, SnapshotId, SnapshotSettings};
+use crate::log::{DiskSeq, FoundSnapshots, SnapshotFile, SnapshotId, SnapshotSettings};
 use crate::time::Instant;
 
 /// The default is a replica whose snapshots are off.
@@ -17,7 +15,7 @@ pub(in crate::raft) struct Snapshots {
     /// The durable snapshots, oldest first.
     pub named: Vec<StoredSnapshot>,
     /// Whether the newest snapshot is Kafka's. The replica then takes none, because its own would lack Kafka's metadata.
-    pub(super) is_kafkas: bool,
+    pub is_kafkas: bool,
     pub(super) saving: Option<Saving>,
     /// The applier's count of bytes at the last snapshot.
     pub(super) saved_at_bytes: u64,
@@ -27,12 +25,6 @@ pub(in crate::raft) struct Snapshots {
     pub(super) cleaning: Option<CleaningStep>,
     pub(super) download: Option<Download>,
     pub(super) install: Option<Install>,
-    /// The records that recovery has skipped, and that were not read since.
-    pub(super) unverified: Range<Offset>,
-    /// The last record that was found damaged. Verification rests while the log has it.
-    pub(super) damaged: Option<Offset>,
-    pub(super) verify_at: Option<Instant>,
-    pub(super) verifying: Option<LoadId>,
 }
 
 /// A snapshot whose file has its final name.
@@ -92,8 +84,8 @@ pub(super) struct Install {
 }
 
 impl Snapshots {
-    /// The state after recovery, for a log that begins at `start`.
-    pub fn new(found: &FoundSnapshots, start: Offset) -> Snapshots {
+    /// The state after recovery.
+    pub fn new(found: &FoundSnapshots) -> Snapshots {
         Snapshots {
             settings: Some(found.settings),
             named: found
@@ -102,7 +94,6 @@ impl Snapshots {
                 .map(|(&id, file)| StoredSnapshot { id, bytes: file.bytes, requested: None })
                 .collect(),
             is_kafkas: found.is_kafkas,
-            unverified: start..found.skipped_end,
             ..Snapshots::default()
         }
     }
@@ -145,13 +136,13 @@ impl Snapshots {
         self.download.as_ref().map(|download| (download.id, download.bytes.len() as u64))
     }
 
-    /// Whether the bytes of this load are verified.
-    pub fn awaits(&self, load: LoadId) -> bool {
-        self.verifying == Some(load)
+    /// Whether a snapshot is being written.
+    pub fn is_saving(&self) -> bool {
+        self.saving.is_some()
     }
 
-    /// When the next snapshot, cleaning or verification is due.
+    /// When the next snapshot or cleaning is due.
     pub fn deadline(&self) -> Option<Instant> {
-        Instant::earliest([self.save_at, self.clean_at, self.verify_at])
+        Instant::earliest([self.save_at, self.clean_at])
     }
 }

@@ -34,6 +34,8 @@ impl Cluster<'_> {
             SnapshotNote::Cleaned { .. } => E::Cleaned,
             SnapshotNote::KeepsLog { .. } => E::KeepsLog,
             SnapshotNote::Damaged { .. } => E::Damaged,
+            SnapshotNote::DamagedSnapshot { .. } => E::DamagedSnapshot,
+            SnapshotNote::IndexesRebuilt { .. } => E::IndexesRebuilt,
         };
         self.monitor.count(Situation::Snapshot(event));
         match event {
@@ -107,6 +109,7 @@ pub(super) fn snapshot_settings(plan: &Plan, cores: &ForeignNodes<'_>) -> Snapsh
         piece_bytes: if plan.dense.mixed_settings { 512 / divisor(5) as usize } else { PIECE_BYTES },
         verify_bytes: (8 << 10) / divisor(5) as usize,
         verify_pause: Duration::from_secs(1) / divisor(4),
+        verify_round_pause: SnapshotSettings::default().verify_round_pause,
         plants: plan.plants,
     }
 }
@@ -118,7 +121,10 @@ fn details(note: &SnapshotNote) -> String {
         N::Saved { id, bytes } | N::Installed { id, bytes } => format!("{}, {bytes} bytes", named(*id)),
         N::Abandoned { id, why } => format!("{}: {why}", named(*id)),
         N::Downloading { id } | N::Installing { id } | N::Restored { id, .. } | N::KeepsLog { id } => named(*id),
-        N::Cleaned { start: offset } | N::Damaged { from: offset } => offset.to_string(),
+        N::Cleaned { start: offset } | N::Damaged { from: offset } | N::IndexesRebuilt { base: offset } => {
+            offset.to_string()
+        }
+        N::DamagedSnapshot { id, .. } => named(*id),
     }
 }
 

@@ -105,6 +105,8 @@ fn stored_states_are_read() {
         ("cleans its log below 120", snapshot(SnapshotEvent::Cleaned)),
         ("keeps its log instead of snapshot 120@3", snapshot(SnapshotEvent::KeepsLog)),
         ("finds damage in its log at 120", snapshot(SnapshotEvent::Damaged)),
+        ("finds damage in snapshot 120@3", snapshot(SnapshotEvent::DamagedSnapshot)),
+        ("rebuilds the indexes of the segment at 120", snapshot(SnapshotEvent::IndexesRebuilt)),
         ("has the voters n0, n1 (former disk), n2, from offset 12", voters(&[0, 1, 2], Some(Offset(12)))),
         ("has the voters n3", voters(&[3], None)),
         ("knows no voters", voters(&[], None)),

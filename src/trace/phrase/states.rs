@@ -113,7 +113,7 @@ pub(super) fn parse(text: &str) -> State {
 }
 
 /// The name and the words of each event, in the order of declaration.
-const SNAPSHOT_EVENTS: [(SnapshotEvent, &str, &str); 9] = [
+const SNAPSHOT_EVENTS: [(SnapshotEvent, &str, &str); 11] = [
     (SnapshotEvent::Saved, "saved", "has saved snapshot"),
     (SnapshotEvent::Downloading, "downloading", "downloads snapshot"),
     (SnapshotEvent::Abandoned, "abandoned", "abandons snapshot"),
@@ -123,6 +123,8 @@ const SNAPSHOT_EVENTS: [(SnapshotEvent, &str, &str); 9] = [
     (SnapshotEvent::Cleaned, "log_cleaned", "cleans its log below"),
     (SnapshotEvent::KeepsLog, "log_kept", "keeps its log instead of snapshot"),
     (SnapshotEvent::Damaged, "damage_found", "finds damage in its log at"),
+    (SnapshotEvent::DamagedSnapshot, "damaged_snapshot_found", "finds damage in snapshot"),
+    (SnapshotEvent::IndexesRebuilt, "indexes_rebuilt", "rebuilds the indexes of the segment at"),
 ];
 
 const STORY_EVENT: &str = "story event ";

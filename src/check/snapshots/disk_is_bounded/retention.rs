@@ -1,7 +1,7 @@
 //! Cleaning removes nothing that the retention keeps.
 //!
 //! The oldest snapshot and the segments below the next one may go if the log and the snapshots together are larger than the retention, or
-//! if that snapshot is older. A log that is kept has two snapshots. An install and a damaged segment end these promises.
+//! if that snapshot is older. A log that is kept has two snapshots. Only an install ends these promises.
 
 use crate::check::files::Files;
 use crate::check::kinds::snapshots::Kind;

@@ -9,7 +9,7 @@ use crate::raft::context::Context;
 use crate::raft::message::{FetchSnapshotRequest, SnapshotChunk};
 use crate::raft::role::leader::Leader;
 use crate::raft::role::leader::loads::Loading;
-use crate::raft::{ErrorCode, Ticket};
+use crate::raft::{ErrorCode, Ticket, verification};
 
 /// A FetchSnapshot that waits for the disk.
 #[derive(Clone, Copy, Debug)]
@@ -35,6 +35,9 @@ impl Leader {
         let Some(position) = request.position.filter(|position| *position < size) else {
             return ctx.respond_chunk(ticket, ErrorCode::None, SnapshotChunk::OutOfRange);
         };
+        if position == 0 {
+            verification::on_snapshot_requested(ctx);
+        }
         let bytes_max = request.max_bytes.min(ctx.snapshots.settings().chunk_bytes);
         self.load(ctx, Loading::Chunk(ParkedChunk { ticket, id, size, position, bytes_max }));
     }
