@@ -218,6 +218,8 @@ only_plants {
     RecoveryPointWaitsForBytes "recovery_point_waits_for_bytes": "a node advances its recovery point only after enough bytes, however long that takes",
     // Damage.
     DamageCleansLog "damage_cleans_log": "a node removes a segment with a damaged index or record, and all older segments",
+    OnlyVoterCutsLog "only_voter_cuts_log": "the only voter of a dynamic quorum cuts its log at a damaged record, and waits for a leader",
+    CutsWithoutCopy "cuts_without_copy": "recovery removes the segments after a damaged record, and does not set them aside",
 }
 }
 

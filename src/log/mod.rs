@@ -41,6 +41,8 @@ pub use quorum_state::QuorumState;
 pub use recovery::{Cut, Demand, Recovered, Recovery, RecoveryError};
 
 pub(crate) use layout::snapshots::SnapshotOp;
+pub(crate) use recovery::advice::{Advice, COPY_FROM_VOTER, Refused};
+pub(crate) use recovery::aside::{Aside, Kept};
 pub(crate) use recovery::snapshots::{Discarded, FoundSnapshots};
 pub(crate) use retention::{Cleaning, Cleanup, SnapshotFile, SnapshotSettings};
 pub(crate) use segment::FirstBatch;

@@ -1,7 +1,9 @@
 //! Turns any state of a data directory into a valid log, with a reason for every byte that is removed (R11, R12).
 //!
 //! Recovery reads the small files and the newest snapshot (`snapshots`), passes over the segments below it (`skip`), reads
-//! every batch of the others (`scan`), and decides where the log ends (`loss`). Only then does it repair the directory (`repair`), one file operation at a time. It may be interrupted between any two
+//! every batch of the others (`scan`), and decides where the log ends (`loss`), and whether another voter has the rest (`voters`).
+//! Then it either refuses with `advice`, or lists the files to keep (`aside`) and repairs the directory (`repair`), one file
+//! operation at a time. It may be interrupted between any two
 //! operations and start again: no repair destroys the data that the decision depends on, so the second attempt decides
 //! the same.
 //!
@@ -21,11 +23,14 @@
 //! missing bytes, and the records that a leader has sent since may never have been synced. Then `flushed` starts at the
 //! start of the log.
 
+pub(in crate::log) mod advice;
+pub(in crate::log) mod aside;
 mod loss;
 mod repair;
 mod scan;
 mod skip;
 pub(in crate::log) mod snapshots;
+mod voters;
 
 use std::collections::VecDeque;
 use std::fmt;
@@ -36,14 +41,17 @@ use litemap::LiteMap;
 use crate::ids::{Epoch, Offset, uuid_to_text};
 use crate::log::checkpoint::{self, TextError};
 use crate::log::layout::{Found, Settings};
+use crate::log::recovery::advice::{Advice, COPY_FROM_VOTER, Refused};
 use crate::log::recovery::repair::Indexes;
 use crate::log::recovery::scan::Scan;
 use crate::log::recovery::skip::Skip;
 use crate::log::recovery::snapshots::{FoundSnapshots, Missing, Search};
+use crate::log::recovery::voters::{Survey, VoterEvidence};
 use crate::log::{
     EpochIndex, FileName, FileOp, FileRange, Layout, MetaProperties, ProducerTable, QuorumState, SnapshotFile,
     SnapshotId, SnapshotSettings,
 };
+use crate::plant::Plants;
 use crate::record::{ControlRecord, RecordBatch};
 use crate::time::Timestamp;
 
@@ -153,6 +161,7 @@ pub struct Recovery {
     search: Option<Search>,
     missing: Missing,
     scan: Scan,
+    voters: VoterEvidence,
     cuts: Vec<Cut>,
     recovering: Option<Epoch>,
 }
@@ -166,6 +175,7 @@ enum Phase {
     Skip(Skip),
     /// Reads the batches.
     Scan,
+    Survey(Survey),
     /// Compares the index files with the batches.
     Indexes(Indexes),
     /// Repairs the directory.
@@ -201,6 +211,7 @@ impl Recovery {
             demanded: None,
             supplied: None,
             texts: Texts::default(),
+            voters: VoterEvidence::default(),
             cuts: Vec::new(),
             recovering: None,
         }
@@ -219,6 +230,11 @@ impl Recovery {
 
     /// The next step for the driver.
     pub fn demand(&mut self) -> Result<Demand, RecoveryError> {
+        self.next_demand().map_err(|refused| refused.error)
+    }
+
+    /// As [`Recovery::demand`], with the advice of a refusal.
+    pub(crate) fn next_demand(&mut self) -> Result<Demand, Refused> {
         let unanswered = self.demanded.is_some() && self.supplied.is_none();
         assert!(!unanswered, "a range that was demanded is supplied before the next demand");
         self.demanded = None;
@@ -231,6 +247,13 @@ impl Recovery {
                 Phase::Snapshots => self.on_snapshots()?,
                 Phase::Skip(_) => self.on_skip(),
                 Phase::Scan => self.on_scan()?,
+                Phase::Survey(survey) => {
+                    let range = survey.next(self.supplied.take(), &mut self.voters);
+                    if range.is_none() {
+                        self.phase = Phase::Scan;
+                    }
+                    range
+                }
                 Phase::Indexes(indexes) => match indexes.next(self.supplied.take()) {
                     Some(range) => Some(range),
                     None => {
@@ -261,9 +284,8 @@ impl Recovery {
         self.scan.gap().filter(|(from, _)| self.texts.recovery_point.is_some_and(|point| *from < point))
     }
 
-    /// The parts of files that the repairs remove. They are known before the first repair.
-    pub(crate) fn cuts(&self) -> &[Cut] {
-        &self.cuts
+    fn plants(&self) -> Plants {
+        self.search.as_ref().map_or(Plants::NONE, |search| search.found.settings.plants)
     }
 
     /// The result of [`Recovery::with_snapshots`], after [`Demand::Finished`].
@@ -338,7 +360,7 @@ impl Recovery {
     }
 
     /// Reads a small file, or moves on to the next one.
-    fn on_text(&mut self, index: usize) -> Result<Option<FileRange>, RecoveryError> {
+    fn on_text(&mut self, index: usize) -> Result<Option<FileRange>, Refused> {
         let Some(&file) = TEXTS.get(index) else {
             self.phase = Phase::Snapshots;
             return Ok(None);
@@ -347,7 +369,7 @@ impl Recovery {
         let Some(&length) = self.files.get(&file) else {
             if file == FileName::MetaProperties {
                 let reason = "expected a formatted directory, found no such file".to_string();
-                return Err(RecoveryError { file, at: 0, reason });
+                return Err(self.refuse_to_guess(file, TextError { at: 0, reason }));
             }
             return Ok(None);
         };
@@ -359,10 +381,9 @@ impl Recovery {
         Ok(None)
     }
 
-    fn read_text(&mut self, file: FileName, bytes: &Bytes) -> Result<(), RecoveryError> {
-        let refuse = |error: TextError| RecoveryError { file, at: error.at, reason: error.reason };
+    fn read_text(&mut self, file: FileName, bytes: &Bytes) -> Result<(), Refused> {
+        let refuse = |error: TextError| self.refuse_to_guess(file, error);
         match file {
-            // The ids of this node and its vote must not be guessed.
             FileName::MetaProperties => {
                 self.texts.meta = Some(checkpoint::read_meta(bytes).map_err(refuse)?);
                 self.search
@@ -391,14 +412,36 @@ impl Recovery {
         Ok(())
     }
 
+    /// The ids of this node and its vote must not be guessed. Only the recovery of a node says what an operator can do.
+    fn refuse_to_guess(&self, file: FileName, TextError { at, reason }: TextError) -> Refused {
+        let (words, advice) = match file {
+            _ if self.search.is_none() => return RecoveryError { file, at, reason }.into(),
+            FileName::QuorumState => (
+                format!(
+                    "Delete {file}: the node then keeps its records, and votes only when it cannot vote twice in an epoch"
+                ),
+                vec![Advice::Delete(file)],
+            ),
+            _ => (
+                format!("Put {file} back. If it is lost, and the other voters have a leader, {COPY_FROM_VOTER}"),
+                vec![Advice::PutBack, Advice::CopyFromVoter],
+            ),
+        };
+        RecoveryError { file, at, reason: format!("{reason}. {words}") }.advising(advice)
+    }
+
     /// The node must not append to the log of another topic. (Kafka: `InconsistentTopicIdException`.) An unreadable
     /// file names no topic, and is written again.
-    fn read_topic(&mut self, bytes: &[u8]) -> Result<(), RecoveryError> {
+    fn read_topic(&mut self, bytes: &[u8]) -> Result<(), Refused> {
         let file = FileName::PartitionMetadata;
         match checkpoint::read_partition_metadata(bytes) {
             Ok((topic_id, at)) if topic_id != self.options.topic_id => {
                 let [ours, found] = [self.options.topic_id, topic_id].map(uuid_to_text);
-                Err(RecoveryError { file, at, reason: format!("expected topic_id: {ours}, found {found}") })
+                let mut reason = format!("expected topic_id: {ours}, found {found}");
+                if self.search.is_some() {
+                    reason += &format!(". If the log is this quorum's, delete {file}: the node writes it again");
+                }
+                Err(RecoveryError { file, at, reason }.advising([Advice::Delete(file)]))
             }
             Ok(_) => {
                 self.texts.is_topic_named = true;
@@ -416,12 +459,13 @@ impl Recovery {
         self.cuts.push(unreadable(file, bytes, error, "the node assumes that synced data is missing"));
     }
 
-    fn on_snapshots(&mut self) -> Result<Option<FileRange>, RecoveryError> {
+    fn on_snapshots(&mut self) -> Result<Option<FileRange>, Refused> {
         if let Some(search) = &mut self.search
             && let Some(range) = search.next(self.supplied.take())?
         {
             return Ok(Some(range));
         }
+        self.note_voters();
         self.check_beginning()?;
         self.begin_scan(self.scan.start());
         self.phase = Phase::Skip(Skip::default());
@@ -445,10 +489,14 @@ impl Recovery {
         None
     }
 
-    fn on_scan(&mut self) -> Result<Option<FileRange>, RecoveryError> {
+    fn on_scan(&mut self) -> Result<Option<FileRange>, Refused> {
         let range = self.scan.step(self.supplied.take(), self.texts.checkpoint.as_ref())?;
-        if range.is_some() || self.scans_again() {
+        if range.is_some() {
             return Ok(range);
+        }
+        self.note_voters();
+        if self.begins_survey() || self.scans_again() {
+            return Ok(None);
         }
         self.judge()?;
         self.fit_log_to_snapshot();

@@ -1,13 +1,14 @@
 //! Decides whether synced data is missing (R11), and whether a node may start without it.
 
 use crate::ids::{Epoch, Offset};
+use crate::log::recovery::advice::{Advice, COPY_FROM_VOTER, Refused};
 use crate::log::recovery::{Cut, Recovery, RecoveryError};
 use crate::log::{Cleanup, EpochIndex, FileName};
 
 impl Recovery {
     /// Refuses a log whose first segments were removed by hand. The epoch checkpoint then begins before them. After cleaning it
     /// does, too, but then a snapshot has their records.
-    pub(super) fn check_beginning(&self) -> Result<(), RecoveryError> {
+    pub(super) fn check_beginning(&self) -> Result<(), Refused> {
         let first = self.texts.checkpoint.as_ref().and_then(|epochs| epochs.entries().first());
         let start = self.scan.start();
         let Some(first) = first.filter(|first| first.start < start) else { return Ok(()) };
@@ -33,11 +34,13 @@ impl Recovery {
             first.start,
             FileName::LeaderEpochCheckpoint
         );
-        Err(RecoveryError { file: FileName::Segment(start), at: 0, reason })
+        let copy = (!copy.is_empty()).then_some(Advice::CopyFromVoter);
+        let advice = [Some(Advice::PutBack), copy, Some(Advice::AcceptLoss(FileName::LeaderEpochCheckpoint))];
+        Err(RecoveryError { file: FileName::Segment(start), at: 0, reason }.advising(advice.into_iter().flatten()))
     }
 
     /// Decides whether synced data is missing.
-    pub(super) fn judge(&mut self) -> Result<(), RecoveryError> {
+    pub(super) fn judge(&mut self) -> Result<(), Refused> {
         // The records after a snapshot are removed if the log differs from the snapshot. An install lowers the recovery point first.
         let differing =
             self.newest_snapshot().map(|it| it.id).filter(|&id| id.end <= self.scan.end() && !self.scan.continues(id));
@@ -78,12 +81,11 @@ impl Recovery {
                 Some(newest) => format!("after snapshot {}, without the damaged segments", newest.id),
                 None => format!("with the records below offset {end}, and removes all others, undamaged ones too"),
             };
-            let reason = format!(
-                "synced data is missing and no other voter has it: {}. If you delete {evidence}, the node goes on {then}. Copy the \
-                 directory before that",
-                cut.reason
-            );
-            return Err(RecoveryError { file: cut.file, at: cut.at, reason });
+            let reason = format!("synced data is missing and no other voter has it: {}", cut.reason);
+            let last_resort =
+                format!("If you delete {evidence}, the node goes on {then}. Copy the directory before that");
+            let error = RecoveryError { file: cut.file, at: cut.at, reason };
+            return Err(self.refuse_alone(error, &last_resort, evidence));
         }
         self.recovering = match is_missing {
             true => Some(self.newest_epoch()),
@@ -93,29 +95,44 @@ impl Recovery {
     }
 
     /// Notes a loss that only the snapshots show.
-    fn judge_snapshots(&mut self) -> Result<(), RecoveryError> {
+    fn judge_snapshots(&mut self) -> Result<(), Refused> {
         let (start, end) = (self.scan.start(), self.scan.end());
         if let Some((file, reason)) = self.lacks_snapshot().or(self.missing.take()) {
             if self.is_only_voter() {
-                let reason = format!(
-                    "{reason}. No other voter has them. With kraftbed.log.cleanup=keep and without {}, the node goes on with the \
-                     records from offset {start} on",
-                    FileName::LeaderEpochCheckpoint
+                let epochs = FileName::LeaderEpochCheckpoint;
+                let last_resort = format!(
+                    "With kraftbed.log.cleanup=keep and without {epochs}, the node goes on with the records from offset {start} on"
                 );
-                return Err(RecoveryError { file, at: 0, reason });
+                let error = RecoveryError { file, at: 0, reason: format!("{reason}. No other voter has them") };
+                return Err(self.refuse_alone(error, &last_resort, epochs));
             }
             self.cuts.push(Cut { file, at: 0, bytes: 0, end, reason, below_recovery_point: true });
         }
         let is_known = self.texts.marker.is_some() || self.cuts.iter().any(|cut| cut.below_recovery_point);
         if let Some((file, reason)) = self.lacks_covered_records().filter(|_| !is_known) {
             if self.is_only_voter() {
-                let reason =
-                    format!("{reason}. If you move the file away, the node uses these offsets again for new records");
-                return Err(RecoveryError { file, at: 0, reason });
+                let last_resort = "If you move the file away, the node uses these offsets again for new records";
+                return Err(self.refuse_alone(RecoveryError { file, at: 0, reason }, last_resort, file));
             }
             self.cuts.push(Cut { file, at: 0, bytes: 0, end, reason, below_recovery_point: true });
         }
         Ok(())
+    }
+
+    /// The refusal of a node that knows of no other voter. Its last resort is to go on without the file `deleted`.
+    fn refuse_alone(&self, mut error: RecoveryError, last_resort: &str, deleted: FileName) -> Refused {
+        let mut advice = vec![Advice::PutBack];
+        if self.search.is_some() {
+            error.reason += ". If you have a copy of the damaged or missing file, put it back";
+        }
+        // The damaged record may be the only one that names another voter.
+        if self.is_dynamic() {
+            error.reason += &format!(". If the quorum does have other voters, {COPY_FROM_VOTER}");
+            advice.push(Advice::CopyFromVoter);
+        }
+        error.reason += &format!(". {last_resort}");
+        advice.push(Advice::AcceptLoss(deleted));
+        error.advising(advice)
     }
 
     /// The highest epoch that this directory knows. Removed batches do not count: the checksum does not cover their

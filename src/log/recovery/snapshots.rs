@@ -19,6 +19,7 @@ use bytes::Bytes;
 use litemap::LiteMap;
 
 use crate::ids::{DirectoryId, Offset};
+use crate::log::recovery::advice::{Advice, Refused};
 use crate::log::recovery::scan::Scan;
 use crate::log::recovery::{Phase, Recovery, RecoveryError};
 use crate::log::snapshot::{FORMAT_VERSION, Snapshot};
@@ -178,30 +179,18 @@ impl Recovery {
     }
 
     /// Reads the first voters of a dynamic quorum. A node that guessed them could lead alone.
-    pub(super) fn read_bootstrap(&mut self, bytes: &Bytes) -> Result<(), RecoveryError> {
+    pub(super) fn read_bootstrap(&mut self, bytes: &Bytes) -> Result<(), Refused> {
         let (id, Some(search)) = (SnapshotId::BOOTSTRAP, &mut self.search) else { return Ok(()) };
         let checkpoint = Snapshot::parse(id, bytes).map_err(|DecodeError { at, what, expected, found, .. }| {
             let reason = format!(
                 "{what}: expected {expected}, found {found}. This file names the first voters. If the quorum has had a leader, \
                  delete it: the log names the voters then"
             );
-            RecoveryError { file: FileName::Snapshot(id), at: at as u64, reason }
+            let file = FileName::Snapshot(id);
+            RecoveryError { file, at: at as u64, reason }.advising([Advice::Delete(file)])
         })?;
         search.found.bootstrap = checkpoint.controls;
         Ok(())
-    }
-
-    /// Whether neither the configuration nor the files that were read so far name another node.
-    pub(super) fn is_only_voter(&self) -> bool {
-        let Some((search, own)) = self.search.as_ref().zip(self.texts.meta.as_ref()) else {
-            return self.options.is_only_voter;
-        };
-        let snapshot = search.found.newest.iter().flat_map(|newest| &newest.controls);
-        let controls = search.found.bootstrap.iter().chain(snapshot).chain(self.scan.controls.iter().map(|(_, it)| it));
-        let mut sets =
-            controls.filter_map(|it| if let ControlRecord::Voters(voters) = it { Some(voters) } else { None });
-        self.options.is_only_voter
-            && sets.next_back().is_none_or(|last| last.iter().all(|voter| voter.id == own.node_id))
     }
 
     pub(super) fn newest_snapshot(&self) -> Option<&Snapshot> {

@@ -8,16 +8,15 @@
 //! | [`start`] | formats an empty directory, checks that it belongs to the configuration, and recovers the node |
 //! | `voters` | compares the voters in the directory with the configured ones |
 //! | `recover` | carries out the reads and repairs of recovery |
-//! | `snapshots` | sets aside the files that recovery removes, and keeps our snapshots out of Kafka's directories |
+//! | `snapshots` | keeps our snapshots out of Kafka's directories |
 //! | [`storage`], [`release`] | `storage format` and `storage info`; the metadata versions and features that they accept |
 //! | `background` | the thread that raises the recovery point |
-//! | `cuts` | copies of the bytes that recovery cuts off the log |
+//! | `stray` | sets aside the files that recovery removes or cuts |
 //! | `initial_voters` | the flags of `storage format` for dynamic quorums |
 //! | [`allow_vote`] | `storage allow-vote`: lets a node vote although the nodes that it waits for are lost |
 
 pub mod allow_vote;
 mod background;
-mod cuts;
 pub mod disk;
 pub mod files;
 pub(crate) mod initial_voters;
@@ -26,5 +25,6 @@ pub mod release;
 mod snapshots;
 pub mod start;
 pub mod storage;
+mod stray;
 pub(crate) mod voters;
 mod zeros;

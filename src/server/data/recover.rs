@@ -6,7 +6,7 @@ use crate::ids::{Offset, ReplicaKey};
 use crate::log::file::Directory;
 use crate::log::recovery::RecoveryOptions;
 use crate::log::{
-    Cleanup, Demand, Discarded, FileName, FileOp, FoundSnapshots, Layout, Recovered, Recovery, SnapshotSettings,
+    Aside, Demand, FileName, FileOp, FoundSnapshots, Kept, Layout, Recovered, Recovery, SnapshotSettings,
 };
 use crate::node::Config;
 use crate::node::applied::AppliedState;
@@ -14,9 +14,8 @@ use crate::node::settings::ServerSettings;
 use crate::raft::{VoterSet, voters_found};
 use crate::server::console::Console;
 use crate::server::data::files::{DataDirectory, list_files, read_range};
-use crate::server::data::snapshots::{self, Keeps};
 use crate::server::data::start::StartError;
-use crate::server::data::{allow_vote, cuts};
+use crate::server::data::{allow_vote, snapshots, stray};
 
 /// Recovers a directory. If the snapshots have another state machine and the log is whole, the node goes on without them, so that
 /// its machine gets every record.
@@ -35,16 +34,11 @@ pub(super) fn recover(
         return Ok((first, found, layout));
     }
     let reason = "it has another kraftbed.machine, so the node applies the whole log";
-    let other = |&id| Discarded { file: FileName::Snapshot(id), reason: reason.into(), is_damaged: false };
-    let others: Vec<Discarded> = found.files.keys().map(other).collect();
-    snapshots::set_aside(&others, Keeps::All, directory, console)?;
-    for operation in others
-        .iter()
-        .map(|other| FileOp::Remove { file: other.file })
-        .chain([FileOp::SyncDirectory(Directory::Partition)])
-    {
-        directory.perform(&operation)?;
-    }
+    let other = |&id| Aside { file: FileName::Snapshot(id), kept: Kept::Whole, reason: reason.into() };
+    let others: Vec<Aside> = found.files.keys().map(other).collect();
+    let mut removals: Vec<FileOp> = others.iter().map(|other| FileOp::Remove { file: other.file }).collect();
+    removals.push(FileOp::SyncDirectory(Directory::Partition));
+    stray::repair(&others, &removals, directory, console)?;
     let (mut recovered, found, layout) = recover_once(config, segment_bytes, settings, directory, console)?;
     recovered.cuts.splice(..0, first.cuts);
     Ok((recovered, found, layout))
@@ -59,12 +53,8 @@ fn recover_once(
     console: &Console,
 ) -> Result<(Recovered, FoundSnapshots, Layout), StartError> {
     let files = directory.list()?;
-    // Without a recovery point, the files are Kafka's.
-    let has_cleaned =
-        settings.cleanup == Cleanup::Delete && files.iter().any(|(file, _)| *file == FileName::RecoveryPoint);
-    let keeps = if has_cleaned { Keeps::Damaged } else { Keeps::All };
     let mut recovery = Recovery::with_snapshots(&files, options(config, segment_bytes), settings);
-    let mut is_first = true;
+    let (mut aside, mut repairs) = (None, Vec::new());
     loop {
         match recovery.demand()? {
             Demand::Read(range) => recovery.supply(directory.read(range)?.unwrap_or_default()),
@@ -74,15 +64,13 @@ fn recover_once(
                 if let Some((from, next)) = recovery.missing_file() {
                     return Err(StartError::MissingFile { file: FileName::Segment(from), next });
                 }
-                if std::mem::take(&mut is_first) {
-                    snapshots::set_aside(recovery.discarded(), keeps, directory, console)?;
-                    cuts::set_aside(recovery.cuts(), directory, console);
-                }
-                directory.perform(&operation)?;
+                aside.get_or_insert_with(|| recovery.aside());
+                repairs.push(operation);
             }
             Demand::Finished => break,
         }
     }
+    stray::repair(&aside.unwrap_or_default(), &repairs, directory, console)?;
     let has_lost_segments = recovery.discarded().iter().any(|gone| matches!(gone.file, FileName::Segment(_)));
     let (mut recovered, found, layout) = recovery.finish_with_snapshots();
     let own = ReplicaKey { id: config.raft.id, directory: Some(recovered.meta.directory_id) };
@@ -101,8 +89,9 @@ fn recover_once(
 /// The voters that the files of a directory name; `None` for a static quorum, and if the files cannot be read. Changes nothing.
 pub(crate) fn recorded_voters(ServerSettings { config, snapshots, .. }: &ServerSettings) -> Option<VoterSet> {
     let root = Path::new(&config.log_dir);
-    let options = RecoveryOptions { is_only_voter: false, ..options(&config.node, config.segment_bytes) };
+    let options = options(&config.node, config.segment_bytes);
     let mut recovery = Recovery::with_snapshots(&list_files(root).ok()?, options, *snapshots);
+    recovery.assume_other_voters();
     loop {
         match recovery.demand().ok()? {
             Demand::Read(range) => recovery.supply(read_range(root, range).ok()?.unwrap_or_default()),

@@ -1,0 +1,50 @@
+//! The files that a driver must keep elsewhere before the repairs remove or cut them.
+//!
+//! Recovery can only guess which records other nodes have. If it guesses wrongly, the kept files have the only copy.
+
+use crate::log::recovery::Recovery;
+use crate::log::{Cleanup, FileName};
+use crate::plant::Plant;
+
+/// A file that the repairs remove or cut.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Aside {
+    pub file: FileName,
+    pub kept: Kept,
+    pub reason: String,
+}
+
+/// The part of a file that is set aside.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Kept {
+    /// The whole file. The node must not go on if that fails.
+    Whole,
+    /// The unfinished write from this byte on, which any crash may leave. A node with a full disk goes on without the copy.
+    Tail { at: u64 },
+    /// Nothing: the file is a leftover of an install or of cleaning.
+    Nothing,
+}
+
+impl Recovery {
+    /// The segments and snapshots that the repairs remove or cut. The list is complete before the first repair.
+    pub(crate) fn aside(&self) -> Vec<Aside> {
+        // Without a recovery point, the files are Kafka's.
+        let cleans = self.search.as_ref().is_some_and(|search| search.found.settings.cleanup == Cleanup::Delete);
+        let has_cleaned = cleans && self.files.contains_key(&FileName::RecoveryPoint);
+        let is_damaged = self.recovering.is_some() || self.discarded().iter().any(|discarded| discarded.is_damaged);
+        let kept = if has_cleaned && !is_damaged { Kept::Nothing } else { Kept::Whole };
+        let discarded = self.discarded().iter().map(|it| Aside { file: it.file, kept, reason: it.reason.clone() });
+        let mut aside: Vec<Aside> = discarded.collect();
+        let lost: Vec<FileName> = self.lost_segments().collect();
+        for cut in self.cuts.iter().filter(|cut| matches!(cut.file, FileName::Segment(_)) && cut.bytes > 0) {
+            let is_removed = lost.contains(&cut.file);
+            let is_listed = self.discarded().iter().any(|discarded| discarded.file == cut.file);
+            if is_listed || is_removed && self.plants().contains(Plant::CutsWithoutCopy) {
+                continue;
+            }
+            let kept = if is_removed || cut.below_recovery_point { Kept::Whole } else { Kept::Tail { at: cut.at } };
+            aside.push(Aside { file: cut.file, kept, reason: cut.reason.clone() });
+        }
+        aside
+    }
+}
