@@ -220,6 +220,7 @@ only_plants {
     DamageCleansLog "damage_cleans_log": "a node removes a segment with a damaged index or record, and all older segments",
     OnlyVoterCutsLog "only_voter_cuts_log": "the only voter of a dynamic quorum cuts its log at a damaged record, and waits for a leader",
     CutsWithoutCopy "cuts_without_copy": "recovery removes the segments after a damaged record, and does not set them aside",
+    DamagedLeaderStays "damaged_leader_stays": "a leader that cannot read its log goes on leading, although another voter has all records",
 }
 }
 

@@ -190,6 +190,20 @@ pub(super) fn forget_from(ctx: &mut Context, end: Offset) {
     state.damaged.retain(|base, _| *base < end);
 }
 
+/// Whether a leader must hand over as soon as another voter can lead.
+pub(super) fn must_hand_over(ctx: &Context) -> bool {
+    let state = &ctx.verification;
+    let has_damage = !state.damaged.is_empty() || state.damaged_snapshot.is_some() && ctx.snapshots.is_kafkas;
+    has_damage && state.next_handover <= ctx.instant() && !ctx.plants().contains(Plant::DamagedLeaderStays)
+}
+
+/// If all voters are damaged, each hands over to the next. So the pause after a handover doubles.
+pub(super) fn on_handover(ctx: &mut Context) {
+    let factor = FIRST_PAUSE_TIMEOUTS << ctx.verification.handovers.min(DOUBLINGS_MAX);
+    ctx.verification.next_handover = ctx.instant() + ctx.fetch_timeout() * factor;
+    ctx.verification.handovers += 1;
+}
+
 /// Whether a new snapshot must replace the newest one. Returns true once for each finding.
 pub(super) fn take_damaged_snapshot(ctx: &mut Context) -> bool {
     let newest = ctx.snapshots.newest();
@@ -204,3 +218,9 @@ fn clean_below(ctx: &mut Context, start: Offset) {
         saving::on_clean(ctx, Some(Cleaning { start, oldest }));
     }
 }
+
+/// The pause after the first handover, in fetch timeouts.
+const FIRST_PAUSE_TIMEOUTS: u32 = 4;
+
+/// With Kafka's fetch timeout, the longest pause is 34 minutes.
+const DOUBLINGS_MAX: u32 = 8;

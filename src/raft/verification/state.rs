@@ -27,6 +27,10 @@ pub(in crate::raft) struct Verification {
     /// The segments with damaged records: the base offset of each, and the end of the records that were to be verified.
     pub(super) damaged: BTreeMap<Offset, Offset>,
     pub(super) damaged_snapshot: Option<SnapshotId>,
+    /// The number of leaderships that this process has given up because of damage.
+    pub(super) handovers: u32,
+    /// The earliest time of the next one.
+    pub(super) next_handover: Instant,
 }
 
 /// The file that is being verified.
