@@ -221,6 +221,7 @@ only_plants {
     OnlyVoterCutsLog "only_voter_cuts_log": "the only voter of a dynamic quorum cuts its log at a damaged record, and waits for a leader",
     CutsWithoutCopy "cuts_without_copy": "recovery removes the segments after a damaged record, and does not set them aside",
     DamagedLeaderStays "damaged_leader_stays": "a leader that cannot read its log goes on leading, although another voter has all records",
+    EpochCheckpointTrusted "epoch_checkpoint_trusted": "recovery takes intact records for damaged if leader-epoch-checkpoint contradicts them",
 }
 }
 

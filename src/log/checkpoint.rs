@@ -178,7 +178,12 @@ pub(crate) fn read_meta(bytes: &[u8]) -> Result<MetaProperties, TextError> {
 pub(in crate::log) fn complete_meta(bytes: &[u8], id: DirectoryId) -> Option<String> {
     let text = std::str::from_utf8(bytes).ok()?;
     let complete = format!("{}\ndirectory.id={id}\n", text.trim_end_matches(['\r', '\n']));
-    (read_meta(bytes).is_err() && read_meta(complete.as_bytes()).is_ok()).then_some(complete)
+    // An unknown key may be a damaged `directory.id`. With a new id, the node would no longer be a voter.
+    let is_known = |key: &str| ["version", "broker.id", "node.id", "cluster.id"].contains(&key.trim());
+    let is_comment = |line: &&str| line.trim_start().starts_with(['#', '!']);
+    let mut keys = text.lines().filter(|line| !is_comment(line)).filter_map(|line| Some(line.split_once('=')?.0));
+    let lacks_only_id = keys.all(is_known) && !text.contains("directory.id");
+    (lacks_only_id && read_meta(complete.as_bytes()).is_ok()).then_some(complete)
 }
 
 /// Escapes a value of a properties file as `java.util.Properties.store` does.

@@ -1,7 +1,7 @@
 //! Turns any state of a data directory into a valid log, with a reason for every byte that is removed (R11, R12).
 //!
 //! Recovery reads the small files and the newest snapshot (`snapshots`), passes over the segments below it (`skip`), reads
-//! every batch of the others (`scan`), and decides where the log ends (`loss`), and whether another voter has the rest (`voters`).
+//! every batch of the others (`scan`, `epochs`), and decides where the log ends (`loss`), and whether another voter has the rest (`voters`).
 //! Then it either refuses with `advice`, or lists the files to keep (`aside`) and repairs the directory (`repair`), one file
 //! operation at a time. It may be interrupted between any two
 //! operations and start again: no repair destroys the data that the decision depends on, so the second attempt decides
@@ -25,6 +25,7 @@
 
 pub(in crate::log) mod advice;
 pub(in crate::log) mod aside;
+mod epochs;
 mod loss;
 mod repair;
 mod scan;
@@ -42,6 +43,7 @@ use crate::ids::{Epoch, Offset, uuid_to_text};
 use crate::log::checkpoint::{self, TextError};
 use crate::log::layout::{Found, Settings};
 use crate::log::recovery::advice::{Advice, COPY_FROM_VOTER, Refused};
+use crate::log::recovery::epochs::Dispute;
 use crate::log::recovery::repair::Indexes;
 use crate::log::recovery::scan::Scan;
 use crate::log::recovery::skip::Skip;
@@ -161,6 +163,7 @@ pub struct Recovery {
     search: Option<Search>,
     missing: Missing,
     scan: Scan,
+    dispute: Dispute,
     voters: VoterEvidence,
     cuts: Vec<Cut>,
     recovering: Option<Epoch>,
@@ -211,6 +214,7 @@ impl Recovery {
             demanded: None,
             supplied: None,
             texts: Texts::default(),
+            dispute: Dispute::None,
             voters: VoterEvidence::default(),
             cuts: Vec::new(),
             recovering: None,
@@ -491,7 +495,7 @@ impl Recovery {
 
     fn on_scan(&mut self) -> Result<Option<FileRange>, Refused> {
         let range = self.scan.step(self.supplied.take(), self.texts.checkpoint.as_ref())?;
-        if range.is_some() {
+        if range.is_some() || self.disputes_checkpoint() {
             return Ok(range);
         }
         self.note_voters();

@@ -75,6 +75,12 @@ impl Recovery {
             let cut = self.cuts.iter().find(|cut| cut.below_recovery_point);
             let cut = cut.or_else(|| self.cuts.iter().find(is_evidence));
             let cut = cut.expect("invariant: missing data has a cut, and lost evidence an unreadable file");
+            if self.is_whole_without_checkpoint() {
+                let epochs = FileName::LeaderEpochCheckpoint;
+                let reason =
+                    format!("{}. Delete {epochs}: the node then rebuilds it, and keeps every record", cut.reason);
+                return Err(RecoveryError { file: cut.file, at: cut.at, reason }.advising([Advice::Delete(epochs)]));
+            }
             // Without this file, recovery treats the end of the log as one that a power loss has left.
             let evidence = if cut.below_recovery_point { FileName::RecoveryPoint } else { cut.file };
             let then = match self.newest_snapshot().filter(|newest| newest.id.end > end) {

@@ -15,6 +15,7 @@ use litemap::LiteMap;
 
 use crate::ids::Offset;
 use crate::log::layout::END_MARK;
+use crate::log::recovery::epochs::EpochRuns;
 use crate::log::recovery::{Cut, RecoveryError, RecoveryOptions};
 use crate::log::segment::Segment;
 use crate::log::snapshot::Snapshot;
@@ -36,6 +37,8 @@ pub(super) struct Scan {
     /// Bytes that are no batch. They are harmless if they are reserved space.
     suspect: Option<Suspect>,
     stop: Option<Stop>,
+    /// Whether the batch at which the log ends is valid except for its epoch.
+    has_epoch_conflict: bool,
     tail_bytes: usize,
     tail_bytes_max: usize,
     producers_max: usize,
@@ -46,6 +49,7 @@ pub(super) struct Scan {
 
     pub segments: Vec<Segment>,
     pub epochs: EpochIndex,
+    pub runs: EpochRuns,
     pub producers: ProducerTable,
     pub tail: VecDeque<RecordBatch>,
     pub cold: Vec<Offset>,
@@ -98,6 +102,7 @@ impl Scan {
             window: Window::default(),
             suspect: None,
             stop: None,
+            has_epoch_conflict: false,
             tail_bytes: 0,
             tail_bytes_max: options.tail_bytes_max,
             producers_max: options.producers_max,
@@ -105,6 +110,7 @@ impl Scan {
             controls_from: Offset::ZERO,
             segments: Vec::new(),
             epochs: EpochIndex::default(),
+            runs: EpochRuns::default(),
             producers: ProducerTable::new(options.producers_max),
             tail: VecDeque::new(),
             cold: Vec::new(),
@@ -162,6 +168,11 @@ impl Scan {
         let stop = self.stop.as_ref()?;
         let why = format!("{} byte {}: {}", FileName::Segment(self.files[stop.file].0), stop.at, stop.reason);
         Some((self.files.get(self.segments.len()).map_or(Offset(u64::MAX), |(base, _)| *base), why))
+    }
+
+    /// The reason why the log ends, if that is the epoch of a batch.
+    pub fn epoch_conflict(&self) -> Option<&str> {
+        self.stop.as_ref().filter(|_| self.has_epoch_conflict).map(|stop| &*stop.reason)
     }
 
     /// The offset of the first record. A log that does not begin at 0 follows a snapshot.
@@ -281,7 +292,11 @@ impl Scan {
                 return Ok(self.suspect(format!("{}: expected {}, found {}", error.what, error.expected, error.found)));
             }
         };
-        if let Some(reason) = self.contradiction(&batch, checkpoint) {
+        if let Some(reason) = self.wrong_place(&batch) {
+            return Ok(Next::Stop(reason));
+        }
+        if let Some(reason) = self.wrong_epoch(&batch, checkpoint) {
+            self.has_epoch_conflict = true;
             return Ok(Next::Stop(reason));
         }
         self.keep(batch)?;
@@ -289,22 +304,23 @@ impl Scan {
     }
 
     /// Why a batch with a valid checksum does not belong here (R11).
-    fn contradiction(&self, batch: &RecordBatch, checkpoint: Option<&EpochIndex>) -> Option<String> {
-        let (base, epoch) = (batch.base_offset(), batch.leader_epoch());
-        if base != self.end() {
-            return Some(format!("offset: expected {}, found {base}", self.end()));
-        }
-        if let Some(last) = self.epochs.last().filter(|last| epoch < last.epoch) {
-            return Some(format!("epoch: expected {} or above, found {epoch}", last.epoch));
-        }
-        // Before its first entry the checkpoint contains nothing, because Kafka shortens it when it takes a snapshot.
-        let named = checkpoint.and_then(|epochs| epochs.epoch_at(base)).filter(|&named| named != epoch);
-        if let Some(named) = named {
-            return Some(format!("epoch at {base}: leader-epoch-checkpoint says {named}, the batch {epoch}"));
+    fn wrong_place(&self, batch: &RecordBatch) -> Option<String> {
+        if batch.base_offset() != self.end() {
+            return Some(format!("offset: expected {}, found {}", self.end(), batch.base_offset()));
         }
         let segment = self.segments.last().expect("invariant: a batch is read in a segment");
         (!segment.can_hold(batch))
             .then(|| "offset or position: expected 31 bits within a segment, found more".to_string())
+    }
+
+    fn wrong_epoch(&self, batch: &RecordBatch, checkpoint: Option<&EpochIndex>) -> Option<String> {
+        let (base, epoch) = (batch.base_offset(), batch.leader_epoch());
+        if let Some(last) = self.epochs.last().filter(|last| epoch < last.epoch) {
+            return Some(format!("epoch: expected {} or above, found {epoch}", last.epoch));
+        }
+        // Before its first entry the checkpoint contains nothing, because Kafka shortens it when it takes a snapshot.
+        let named = checkpoint.and_then(|epochs| epochs.epoch_at(base)).filter(|&named| named != epoch)?;
+        Some(format!("epoch at {base}: leader-epoch-checkpoint says {named}, the batch {epoch}"))
     }
 
     fn keep(&mut self, batch: RecordBatch) -> Result<(), RecoveryError> {
@@ -315,7 +331,10 @@ impl Scan {
                 reason: format!("{}: expected {}, found {}", error.what, error.expected, error.found),
             })?;
             let offsets = (batch.base_offset().0..).map(Offset);
+            self.runs.add(batch.leader_epoch(), &controls);
             self.controls.extend(offsets.zip(controls).filter(|(offset, _)| *offset >= self.controls_from));
+        } else {
+            self.runs.add(batch.leader_epoch(), &[]);
         }
         self.epochs.begin(batch.leader_epoch(), batch.base_offset());
         if batch.base_offset() >= self.producers_from {

@@ -197,14 +197,15 @@ impl Recovery {
         self.search.as_ref()?.found.newest.as_ref()
     }
 
-    /// Begins to read the segments from `start` on.
-    pub(super) fn begin_scan(&mut self, start: Offset) {
-        let read_bytes = self.scan.read_bytes;
-        self.scan = Scan::new(&self.files, start, &self.options);
-        self.scan.read_bytes = read_bytes;
-        let Some(search) = &mut self.search else { return };
-        search.found.skipped_end = self.scan.start();
-        self.scan.follow(search.found.newest.as_ref(), self.texts.checkpoint.as_ref());
+    /// Begins to read the segments from `start` on. Returns the scan before.
+    pub(super) fn begin_scan(&mut self, start: Offset) -> Scan {
+        let before = std::mem::replace(&mut self.scan, Scan::new(&self.files, start, &self.options));
+        self.scan.read_bytes = before.read_bytes;
+        if let Some(search) = &mut self.search {
+            search.found.skipped_end = self.scan.start();
+            self.scan.follow(search.found.newest.as_ref(), self.texts.checkpoint.as_ref());
+        }
+        before
     }
 
     /// Begins another scan if this one has shown that another start or no snapshot is needed. Returns whether it has.
