@@ -222,6 +222,7 @@ only_plants {
     CutsWithoutCopy "cuts_without_copy": "recovery removes the segments after a damaged record, and does not set them aside",
     DamagedLeaderStays "damaged_leader_stays": "a leader that cannot read its log goes on leading, although another voter has all records",
     EpochCheckpointTrusted "epoch_checkpoint_trusted": "recovery takes intact records for damaged if leader-epoch-checkpoint contradicts them",
+    RaiseOvertakesLowering "raise_overtakes_lowering": "an earlier raise of the recovery point reaches the disk after the lowering for a truncation",
 }
 }
 

@@ -19,7 +19,7 @@ use crate::client::quorum_info::QuorumInfo;
 use crate::history::operation::Operation;
 use crate::ids::{Epoch, Listener, Offset, ReplicaId, ReplicaKey};
 use crate::log::snapshot::Snapshot;
-use crate::log::{Discarded, FileName, FileOp, Recovered, SnapshotId};
+use crate::log::{Advice, Discarded, FileName, FileOp, Recovered, SnapshotId};
 use crate::raft::message::{Request, Response, VoterChange};
 use crate::raft::note::{Note, SnapshotNote};
 use crate::raft::view::{Progress, View};
@@ -44,6 +44,19 @@ pub(crate) struct Observation<'a> {
 impl Observation<'_> {
     /// The `node` of an observation that happened on none.
     pub const NO_NODE: usize = usize::MAX;
+}
+
+/// What becomes of damage that a fault has done to the files of kraftbed's own node.
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum DamageEvent<'a> {
+    /// A start has seen the damage, and goes on. `waits_alone`: it waits for lost records, although it is the only voter.
+    Seen { waits_alone: bool },
+    /// A start refuses because of this file, and gives this advice. `is_derived`: the file follows from the log.
+    Refuses { file: FileName, is_derived: bool, advice: &'a [Advice] },
+    /// A start removes intact records of this segment. `is_kept`: the node has set the whole file aside.
+    Removes { file: FileName, is_kept: bool },
+    /// This file is still damaged so long after the faults, although the operator has followed all advice.
+    Stays { file: FileName, since: Duration },
 }
 
 /// An event that the judge sees. It borrows all large payloads, because the judge gets several for each step.
@@ -234,8 +247,7 @@ pub(crate) enum ObservedEvent<'a> {
         op: &'a FileOp,
         files: &'a dyn Files,
     },
-    /// This segment of the running process is damaged, and its recovery has skipped it; `None` when that has ended.
-    SkippedDamage(Option<FileName>),
+    Damage(DamageEvent<'a>),
     /// A recovery has found damage that no fault has caused.
     Discarded(&'a Discarded),
     /// After the faults, a snapshot or a cleaning needs one more sync for a segment, which takes this long at most.

@@ -44,6 +44,7 @@ const PROPERTIES: &[Entry] = &[
     entry::<storage::completed_is_durable::CompletedIsDurable>(),
     entry::<storage::dependencies_are_durable::DependenciesAreDurable>(),
     entry::<storage::files_are_in_order::FilesAreInOrder>(),
+    entry::<storage::damage_costs_no_record::DamageCostsNoRecord>(),
     entry::<storage::recovery_keeps_durable::RecoveryKeepsDurable>(),
     entry::<election::restarts_keep_roles::RestartsKeepRoles>(),
     entry::<election::leaders_are_heeded::LeadersAreHeeded>(),

@@ -16,8 +16,7 @@ use crate::lab::members::{ExitedNode, Members, Plan, QuorumKind, Signal, SystemE
 use crate::node::Properties;
 use crate::node::settings::VoterSource;
 use crate::server::data::files::{DataDirectory, FileError};
-use crate::server::data::recover::recorded_voters;
-use crate::server::data::start::trace_of_use;
+use crate::server::data::start::{recorded_voters, trace_of_use};
 use crate::server::data::storage::random_uuid;
 use crate::server::run::read_properties;
 use crate::server::signals::Signals;

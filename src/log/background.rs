@@ -47,3 +47,36 @@ impl BackgroundQueue {
         matches!(op, FileOp::Write { file: FileName::Temporary(Replaced::RecoveryPoint), .. })
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn raise(point: &str) -> Vec<FileOp> {
+        let mut operations = Vec::new();
+        Replaced::RecoveryPoint.replace(point.to_owned(), &mut operations);
+        operations
+    }
+
+    #[test]
+    fn a_raise_that_has_begun_is_finished_and_only_the_newest_one_follows() {
+        let mut queue = BackgroundQueue::default();
+        queue.push(raise("10"));
+        let first = queue.take();
+        queue.push(raise("20"));
+        queue.push(raise("30"));
+        let taken: Vec<FileOp> = first.into_iter().chain(std::iter::from_fn(|| queue.take())).collect();
+        assert_eq!(taken, [raise("10"), raise("30")].concat());
+        assert!(queue.is_empty());
+    }
+
+    #[test]
+    fn only_the_first_operation_of_a_lowering_waits() {
+        let waits =
+            |operations: Vec<FileOp>| Vec::from_iter(operations.iter().map(BackgroundQueue::must_finish_before));
+        assert_eq!(waits(raise("5")), [true, false, false, false]);
+        let mut other = Vec::new();
+        Replaced::QuorumState.replace(String::new(), &mut other);
+        assert_eq!(waits(other), [false; 4]);
+    }
+}

@@ -43,6 +43,7 @@ use crate::ids::{Epoch, Offset, uuid_to_text};
 use crate::log::checkpoint::{self, TextError};
 use crate::log::layout::{Found, Settings};
 use crate::log::recovery::advice::{Advice, COPY_FROM_VOTER, Refused};
+use crate::log::recovery::aside::Aside;
 use crate::log::recovery::epochs::Dispute;
 use crate::log::recovery::repair::Indexes;
 use crate::log::recovery::scan::Scan;
@@ -166,6 +167,7 @@ pub struct Recovery {
     dispute: Dispute,
     voters: VoterEvidence,
     cuts: Vec<Cut>,
+    aside: Vec<Aside>,
     recovering: Option<Epoch>,
 }
 
@@ -217,6 +219,7 @@ impl Recovery {
             dispute: Dispute::None,
             voters: VoterEvidence::default(),
             cuts: Vec::new(),
+            aside: Vec::new(),
             recovering: None,
         }
     }
@@ -261,6 +264,7 @@ impl Recovery {
                 Phase::Indexes(indexes) => match indexes.next(self.supplied.take()) {
                     Some(range) => Some(range),
                     None => {
+                        self.aside = self.plan_aside();
                         self.phase = Phase::Repair(self.plan_repairs());
                         None
                     }
@@ -427,7 +431,10 @@ impl Recovery {
                 vec![Advice::Delete(file)],
             ),
             _ => (
-                format!("Put {file} back. If it is lost, and the other voters have a leader, {COPY_FROM_VOTER}"),
+                format!(
+                    "Put {file} back. If it is lost, and the other voters have a leader, {COPY_FROM_VOTER}. The only voter keeps \
+                     its records if you delete the file, run `storage format --no-initial-controllers`, and then `storage allow-vote`"
+                ),
                 vec![Advice::PutBack, Advice::CopyFromVoter],
             ),
         };

@@ -1,9 +1,9 @@
-//! Runs the scripts in `tests/golden/snapshots` and `tests/golden/voters`: whole nodes on simulated disks, with a network that takes no
+//! Runs the scripts in the folders `damage`, `snapshots` and `voters` of `tests/golden`: whole nodes on simulated disks, with a network that takes no
 //! time. It is part of the crate, because the public entry points start a node without snapshots and changes of voters.
 //!
 //! | command | what it does |
 //! |---|---|
-//! | `cluster voters=3 cleanup=keep snapshot_bytes=… retention_bytes=… chunk_bytes=… plant=…` | starts new nodes, and waits until node 1 leads |
+//! | `cluster voters=3 cleanup=keep snapshot_bytes=… retention_bytes=… chunk_bytes=… round_pause=… plant=…` | starts new nodes, and waits until node 1 leads |
 //! | `cluster … observers=2 quorum=dynamic` | the same with a bootstrap checkpoint; with `quorum=asking` the voters have no quorum-state |
 //! | `cleanup 3 keep`, `set 3 auto_join` | changes a setting for the next start of a node; also `broker`, `pinned`, `listener`, `no_host`, `bootstrap_name`, `servers_twice`, `slow_requests` |
 //! | `move 3 13`, `listen 3 13`, `advertise 3 13` | the node gets this port in all files; listens there, too; only advertises it |
@@ -31,7 +31,9 @@
 //! | `kills 3` | kills a recovery after each repair, and shows what the next one skips, and which of these files are not synced |
 
 mod addresses;
+mod damage;
 mod disk;
+mod harms;
 mod network;
 mod voters;
 
@@ -44,19 +46,23 @@ use std::time::Duration;
 use goldenscript::{ArgumentConsumer, Command, Context, Runner};
 
 use crate::ids::{Endpoint, Listener, ReplicaId, ReplicaKey};
-use crate::log::{Cleanup, FileName, SnapshotSettings};
+use crate::log::{Aside, Cleanup, FileName, SnapshotSettings};
 use crate::node::cluster_tests::disk::{Directory, directory_id};
 use crate::node::cluster_tests::network::Network;
+use crate::node::node::kafka::KafkaWrites;
+use crate::node::settings::VoterSource;
+use crate::node::start::{Decision, Refusal, StartSettings};
 use crate::node::{Config, Node};
 use crate::plant::{Plant, Plants};
-use crate::prng::Prng;
 use crate::raft::{self, KRAFT_VERSIONS, Voter, VoterSet, VoterSettings};
 use crate::record::VoterRecord;
 
 #[test]
 fn scripts() {
     let folder = |name| Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/golden").join(name);
-    for entry in ["snapshots", "voters"].into_iter().flat_map(|name| folder(name).read_dir().expect("a folder")) {
+    for entry in
+        ["damage", "snapshots", "voters"].into_iter().flat_map(|name| folder(name).read_dir().expect("a folder"))
+    {
         let script = entry.expect("an entry").path();
         goldenscript::run(&mut Stage::default(), &script)
             .unwrap_or_else(|error| panic!("{}: {error}", script.display()));
@@ -79,6 +85,32 @@ struct Host {
     voters: VoterSettings,
     /// All keys that it has had, the first one first.
     keys: Vec<ReplicaKey>,
+}
+
+impl Host {
+    fn settings(&self) -> StartSettings {
+        let mut config = self.config.clone();
+        config.raft.listeners.clone_from(&config.advertised);
+        StartSettings {
+            source: if config.raft.voters.is_empty() { VoterSource::Log } else { VoterSource::List },
+            config,
+            snapshots: self.directory.settings,
+            voters: self.voters,
+            kafka_writes: KafkaWrites::Warn,
+            root: String::new(),
+            segment_bytes: 1 << 20,
+            preallocate_bytes: 0,
+            names_cluster: true,
+            directory_id: None,
+            is_staggered: false,
+        }
+    }
+}
+
+/// The result of a start.
+struct Started {
+    aside: Vec<Aside>,
+    has_lost_records: bool,
 }
 
 type Outcome<T = ()> = Result<T, Box<dyn Error>>;
@@ -108,10 +140,12 @@ impl Runner for Stage {
 
 impl Stage {
     fn run_on(&mut self, id: u32, name: &str, args: &mut ArgumentConsumer<'_>) -> Outcome {
-        let Host { config, directory, voters, keys, .. } = self.hosts.get_mut(&id).ok_or("no such node")?;
+        let host = self.hosts.get_mut(&id).ok_or("no such node")?;
+        let settings = host.settings();
+        let Host { config, directory, voters, keys, .. } = host;
         match name {
             "cleanup" => directory.settings.cleanup = cleanup(args.next_pos()),
-            "start" => self.start(id)?,
+            "start" => drop(self.start(id)),
             "kill" => self.kill(id),
             "wipe" => {
                 keys.push(directory.wipe(keys.len(), &config.raft.voters));
@@ -169,8 +203,8 @@ impl Stage {
             "flip" => directory.flip(file(args)?, args.next_pos().ok_or("which byte?")?.parse()?),
             "remove" => directory.remove(file(args)?),
             "trace" => directory.begin_trace(),
-            "crashes" => self.shown += &directory.crashes(),
-            "kills" => self.shown += &directory.kills(),
+            "crashes" => self.shown += &directory.crashes(&settings),
+            "kills" => self.shown += &directory.kills(&settings),
             other => return Err(format!("no such command: {other}").into()),
         }
         Ok(())
@@ -189,15 +223,22 @@ impl Stage {
                 .parse()?,
             retention_bytes: Some(args.take_key("retention_bytes").unwrap_or("0").parse()?),
             chunk_bytes: args.take_key("chunk_bytes").unwrap_or("1000").parse()?,
+            verify_round_pause: Duration::from_millis(args.take_key("round_pause").unwrap_or("3600000").parse()?),
             plants: plant.map_or(Plants::NONE, |plant| Plants::NONE.and(plant)),
             ..SnapshotSettings::default()
         };
+        *self = Stage::of(voters, nodes, quorum, settings);
+        Ok(())
+    }
+
+    /// Starts new nodes, and waits until node 1 leads.
+    fn of(voters: u32, nodes: u32, quorum: &str, settings: SnapshotSettings) -> Stage {
         let voter = |id| Voter { key: ReplicaKey::of(ReplicaId(id)), endpoints: vec![listener(id)] };
         let record = |id| {
             let (id, endpoints) = (ReplicaId(id), vec![listener(id)]);
             VoterRecord { id, directory: directory_id(id, 0), endpoints, kraft_versions: KRAFT_VERSIONS }
         };
-        *self = Stage::default();
+        let mut stage = Stage::default();
         for id in 1..=nodes {
             let listed = (1..=voters).map(voter).filter(|_| quorum == "static");
             let mut raft = raft::Config::new(ReplicaId(id), VoterSet::new(listed.collect()));
@@ -206,34 +247,32 @@ impl Stage {
             // The node with the lowest id campaigns first.
             raft.election_timeout = Duration::from_millis(100 * 3u64.pow(id));
             raft.fetch_timeout += raft.election_timeout;
-            let mut directory = Directory::new(ReplicaId(id), nodes == 1, settings);
+            let mut directory = Directory::new(ReplicaId(id), settings);
             directory.first_voters.extend((1..=voters).map(record).filter(|_| quorum != "static" && id <= voters));
             directory.format((quorum != "asking").then_some(0));
             let (config, keys) = (Config::new(raft), vec![record(id).key()]);
-            self.hosts.insert(
+            stage.hosts.insert(
                 id,
                 Host { config, directory, node: None, ports: vec![id as u16], voters: VoterSettings::default(), keys },
             );
         }
-        (1..=nodes).try_for_each(|id| self.start(id))?;
-        self.wait(Duration::from_secs(1));
-        self.shown.clear();
-        Ok(())
+        (1..=nodes).for_each(|id| drop(stage.start(id).expect("a new directory")));
+        stage.wait(Duration::from_secs(1));
+        stage.shown.clear();
+        stage
     }
 
-    fn start(&mut self, id: u32) -> Outcome {
-        let (host, now) = (self.hosts.get_mut(&id).ok_or("no such node")?, self.network.clock());
+    /// Starts a node, and returns the repairs that it has made.
+    fn start(&mut self, id: u32) -> Result<Started, Refusal> {
+        let (host, now) = (self.hosts.get_mut(&id).expect("a node"), self.network.clock());
         let mut lines = String::new();
-        let started = host.directory.recover(&mut lines);
-        lines.lines().try_for_each(|line| writeln!(self.shown, "n{id} {line}"))?;
-        if let Some((recovered, found, layout)) = started {
-            let (prng, mut out) = (Prng::new(id.into(), 1), Vec::new());
-            let features = raft::Features { found, voters: host.voters };
-            host.config.raft.listeners.clone_from(&host.config.advertised);
-            host.node = Some(Node::new(host.config.clone(), recovered, Some(features), layout, prng, now, &mut out));
-            self.carry_out(id, out);
-        }
-        Ok(())
+        let decided = host.directory.start(&host.settings(), now.wall, &mut lines);
+        self.shown.extend(lines.lines().map(|line| format!("n{id} {line}\n")));
+        let (Decision { repairs, ready }, mut out) = (decided?, Vec::new());
+        let has_lost_records = ready.recovered.recovering.is_some();
+        host.node = Some(ready.into_node(now, &mut out));
+        self.carry_out(id, out);
+        Ok(Started { aside: repairs.aside, has_lost_records })
     }
 
     fn kill(&mut self, id: u32) {
@@ -266,9 +305,12 @@ fn cleanup(name: Option<&str>) -> Cleanup {
     if name == Some("keep") { Cleanup::Keep } else { Cleanup::Delete }
 }
 
-/// A file of the partition, whose name may lack its leading zeros: `4.log`, `7-1.checkpoint`, `quorum-state`.
+/// A file of a node, whose name may lack its leading zeros: `4.log`, `7-1.checkpoint`, `quorum-state`.
 fn file(args: &mut ArgumentConsumer<'_>) -> Outcome<FileName> {
     let name = args.next_pos().ok_or("which file?")?;
+    if let Some(in_root) = FileName::parse(name) {
+        return Ok(in_root);
+    }
     let name = match name.split_once('.').map(|(stem, suffix)| (stem, stem.split_once('-'), suffix)) {
         Some((_, Some((end, epoch)), suffix)) => format!("{end:0>20}-{epoch:0>10}.{suffix}"),
         Some((base, None, suffix)) => format!("{base:0>20}.{suffix}"),

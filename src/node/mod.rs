@@ -10,6 +10,7 @@
 //! | part | job |
 //! |---|---|
 //! | [`node`], `output` | one step: passes an [`Input`] on, and turns the replica's effects into [`Output`]s |
+//! | `start/` | from a directory to a node: formatting, recovery, and the refusals |
 //! | `applied` | the state machine and the other state that a snapshot saves |
 //! | `inbound`, [`connection_limiter`] | connections from other hosts: admission and backpressure |
 //! | `serve/` | the Kafka API: from a request to an input of the replica, and from its answer to a response |
@@ -30,6 +31,7 @@ pub(crate) mod output;
 pub(crate) mod peer;
 pub(crate) mod serve;
 pub mod settings;
+pub(crate) mod start;
 pub mod vote_right;
 pub(crate) mod wire;
 

@@ -7,6 +7,7 @@
 //! **Invariants**
 //! - Every ticket stays in `waiting` until the replica answers it, even if its connection is lost.
 
+pub(crate) mod kafka;
 mod loads;
 mod maintenance;
 mod memory;
@@ -21,10 +22,11 @@ use bytes::Bytes;
 use crate::ids::{ReplicaId, ReplicaKey};
 use crate::log::snapshot::Snapshot;
 use crate::log::{DiskSeq, FileOp, Layout, QueuedOp, Recovered};
-use crate::node::applied::AppliedState;
+use crate::node::applied::{AppliedState, print_values};
 use crate::node::connection_limiter::RequestSource;
 use crate::node::inbound::InboundConnections;
 use crate::node::metrics::Metrics;
+use crate::node::node::kafka::KafkaGuard;
 use crate::node::node::loads::Loads;
 use crate::node::node::maintenance::MaintenanceCaller;
 use crate::node::node::plants::plant_bugs;
@@ -66,6 +68,7 @@ pub struct Node {
     next_ticket: Ticket,
     metrics: Metrics,
     duplicate_ids: DuplicateIds,
+    kafka: KafkaGuard,
     loads: Loads,
     sent_changes: SentChanges,
     /// The report that the replica owed at the last step, and its `kraft.version`.
@@ -132,6 +135,7 @@ impl Node {
             next_ticket: Ticket(0),
             metrics: Metrics::default(),
             duplicate_ids: DuplicateIds::default(),
+            kafka: KafkaGuard::default(),
             loads: Loads::default(),
             sent_changes: SentChanges::default(),
             standing: None,
@@ -178,6 +182,7 @@ impl Node {
         self.admit_postponed(now, out);
         self.admit_waiting(now, out);
         self.begin_serving(out);
+        self.warn_of_kafka(out);
         if self.inbound.is_serving() && !self.is_stopped {
             self.exchange_listeners(now, out);
             self.exchange_changes(now, out);
@@ -288,7 +293,7 @@ impl Node {
         if served.is_ok() && !self.inbound.admits(connection, self.request_source(api, &served), frame, out) {
             return self.hold_or_resume(connection, out);
         }
-        match served {
+        match served.map(|handled| self.guard_write(now, caller, handled, out)) {
             // The replica has checks that come before this one.
             Ok(Handled::Reply(reply @ OutgoingResponse::Frame(_, errors::VOTER_NOT_FOUND))) => {
                 self.on_voter_update(now, caller, frame, reply, out)
@@ -575,17 +580,5 @@ fn supported(frame: &[u8]) -> Result<(Api, RequestStart), String> {
     match offer.serves(start.version) || api == Api::ApiVersions {
         true => Ok((api, start)),
         false => Err(format!("{api} has versions {} to {} here, not {}", offer.served_from, offer.max, start.version)),
-    }
-}
-
-/// The lines for `verbose=true`: one for each record, without control records.
-fn print_values(batch: &RecordBatch, lines: &mut Vec<String>) {
-    if batch.is_control() {
-        return;
-    }
-    for record in batch.records().flatten() {
-        let offset = batch.base_offset() + u64::from(record.offset_delta);
-        let value = record.value.as_deref().map(String::from_utf8_lossy);
-        lines.push(format!("{offset}: {}", value.as_deref().unwrap_or("null")));
     }
 }

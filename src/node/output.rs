@@ -37,6 +37,8 @@ pub(crate) enum Output {
     /// A line for the server's log, such as the reason for refusing a client's records, or the limit that makes a
     /// client wait. The driver does not print all of them.
     Complaint { about: &'static str, line: String },
+    /// A warning for the operator, which the node gives once.
+    Warning(String),
     /// An event about roles, votes or the log, for the trace.
     Note(Note),
     /// The same about a snapshot.

@@ -1,4 +1,5 @@
 //! The keys of `faults` that make a run dense: how often random faults come, what they aim at, and which one outlasts the others.
+//! Further switches of `faults` stand here too.
 //!
 //! `scenarios/schema.json` explains each.
 
@@ -28,6 +29,12 @@ pub(crate) struct DenseKeys {
     pub ends_early: bool,
     /// Whether `service_is_steady` judges the time of the faults.
     pub tight_bounds: bool,
+    /// Whether `staggered` is false: no node draws a fetch timeout of its own.
+    pub equal_timeouts: bool,
+    /// Whether `rot` also damages the files of a node that goes on running.
+    pub rot_while_running: bool,
+    /// Whether the operator of the only voter has a backup, so that `rot` may hit that voter.
+    pub backup: bool,
 }
 
 impl DenseKeys {
@@ -46,6 +53,9 @@ impl DenseKeys {
             mixed_settings: is_on("mixed_settings", false)?,
             ends_early: !is_on("examined", true)?,
             tight_bounds: is_on("tight_bounds", false)?,
+            equal_timeouts: !is_on("staggered", true)?,
+            rot_while_running: is_on("rot_while_running", false)?,
+            backup: is_on("backup", false)?,
         })
     }
 
@@ -61,16 +71,21 @@ impl DenseKeys {
             ("outage", truth(self.outage)),
             ("mixed_settings", truth(self.mixed_settings)),
             ("tight_bounds", truth(self.tight_bounds)),
+            ("rot_while_running", truth(self.rot_while_running)),
+            ("backup", truth(self.backup)),
+            ("staggered", self.equal_timeouts.then(|| Value::new(Shape::Truth(false)))),
             ("examined", self.ends_early.then(|| Value::new(Shape::Truth(false)))),
         ];
         members.into_iter().filter_map(|(name, value)| Some((name, value?))).collect()
     }
 
     /// All keys at their defaults, and then each one.
-    pub fn simpler(self) -> [DenseKeys; 8] {
+    pub fn simpler(self) -> [DenseKeys; 10] {
         [
             DenseKeys::default(),
             DenseKeys { ends_early: false, ..self },
+            DenseKeys { equal_timeouts: false, ..self },
+            DenseKeys { rot_while_running: false, ..self },
             DenseKeys { outage: false, ..self },
             DenseKeys { spot_checks: None, ..self },
             DenseKeys { mixed_settings: false, ..self },

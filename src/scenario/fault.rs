@@ -137,7 +137,7 @@ faults! {
         LostEntries: "lost_entries", Disk, Ambient, Nothing, "a power loss undoes a create, rename or removal";
         SlowSync: "slow_sync", Disk, Ambient, Nothing, "syncs take long";
         FailedSync: "failed_sync", Disk, Ambient, Nothing, "a sync fails and the node must stop";
-        Rot: "rot", Disk, Nemesis, ThreeVoters, "synced bytes below the recovery point are damaged or gone";
+        Rot: "rot", Disk, Nemesis, ThreeVoters, "synced bytes of a file are damaged, gone or unreadable";
         Kill: "kill", Process, Nemesis, Nothing, "the process dies; its files keep everything that it wrote";
         Power: "power", Process, Nemesis, Nothing, "the power fails: the disk may lose data that was not synced";
         KillInRecovery: "kill_in_recovery", Process, Nemesis, Nothing, "the process dies during recovery";

@@ -61,8 +61,21 @@ pub(crate) const UPGRADE: &[&str] = &["to", "after"];
 pub const WORK: &[&str] = &["clients", "kind", "operations", "rate", "value_bytes", "reads", "acks"];
 
 /// The keys of `faults` that are not kinds of fault.
-pub const SWARM: &[&str] =
-    &["swarm", "odds", "every", "aimed", "held", "spot_checks", "outage", "mixed_settings", "examined", "tight_bounds"];
+pub const SWARM: &[&str] = &[
+    "swarm",
+    "odds",
+    "every",
+    "aimed",
+    "held",
+    "spot_checks",
+    "outage",
+    "mixed_settings",
+    "examined",
+    "tight_bounds",
+    "staggered",
+    "rot_while_running",
+    "backup",
+];
 
 /// One entry of `steps`.
 pub const STEP: &[&str] = &["at", "after", "when", "leader_of", "let", "do"];

@@ -352,12 +352,13 @@ pub(super) fn read(reader: &Reader<'_>, root: &Value) -> Result<Plan, ScenarioEr
     }
     let workload = optional(&object, "workload", Vec::new(), |node| read_workload(reader, node, datagram))?;
     let clients = workload.iter().map(|work| work.clients).sum();
+    let section = |name| object.get(name).map(|node| reader.open_object(&node)).transpose();
+    let dense = section("faults")?.map(|it| DenseKeys::read(reader, &it)).transpose()?.unwrap_or_default();
     // A dynamic quorum may grow, so only its run can tell whether a disk may be lost.
-    let takes_losses = beyond_budget || QuorumKeys::is_always_dynamic(reader, &object)?;
+    let takes_losses = beyond_budget || dense.backup || QuorumKeys::is_always_dynamic(reader, &object)?;
     let cluster = ClusterTraits { voters, voters_most, clients, datagram, beyond_budget: takes_losses };
     let roles = optional(&object, "roles", Vec::new(), |node| roles::read(reader, node, voters + observers))?;
     let mut script = ScriptReader::new(reader, cluster, voters + observers).with_roles(&roles);
-    let section = |name| object.get(name).map(|node| reader.open_object(&node)).transpose();
     let settings = optional(&object, "settings", Settings::default(), |node| read_settings(reader, node))?;
     let own_settings = |node: Node<'_>| NodeSettings::read(reader, &node, &settings, voters + observers);
     let mut plan = Plan {
@@ -377,7 +378,7 @@ pub(super) fn read(reader: &Reader<'_>, root: &Value) -> Result<Plan, ScenarioEr
         workload,
         operator: OperatorKeys::read(reader, &object)?,
         faults: optional(&object, "faults", BTreeMap::new(), |node| read_faults(reader, node, cluster))?,
-        dense: section("faults")?.map(|it| DenseKeys::read(reader, &it)).transpose()?.unwrap_or_default(),
+        dense,
         power_loss: optional(&object, "power_loss", PowerLoss::default(), |node| PowerLoss::read(reader, node))?,
         steps: optional(&object, "steps", Vec::new(), |node| script.read_steps(node))?,
         duration: optional(&object, "duration", DURATION, |node| reader.duration(node, 1, DAY))?,

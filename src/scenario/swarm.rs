@@ -35,6 +35,9 @@ impl ClusterTraits {
             Needs::Datagrams if !self.datagram => {
                 Some(r#"it together with "datagram": true; a stream loses nothing but its connection"#)
             }
+            Needs::ThreeVoters if self.voters == 1 && !self.beyond_budget && kind == Fault::Rot => {
+                Some(r#"at least 3 voters in every draw, or "backup": true in faults, or "beyond_budget": true"#)
+            }
             Needs::ThreeVoters if self.voters < 3 && !self.beyond_budget => {
                 Some(r#"at least 3 voters in every draw, or "beyond_budget": true"#)
             }

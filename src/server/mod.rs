@@ -17,7 +17,7 @@
 //! | [`run`] | the loop, and `serve`: from a properties file to exit |
 //! | `config_file`, `providers` | reads the properties of a node; replaces variables such as `${env:NAME}` in properties |
 //! | `net/` | sockets, host names, and the limits of connections |
-//! | `data/` | the data directory: formatting it, starting from it, file operations, and `storage allow-vote` |
+//! | `data/` | the data directory: the system calls of a start, reads and file operations, and `storage allow-vote` |
 //! | [`clock`], [`entropy`], [`signals`] | clocks, random numbers, SIGTERM and Ctrl-C |
 //! | [`console`], [`metrics`], [`vote_right_monitor`], `snapshot_monitor`, `voter_monitor`, `bootstrap_monitor` | the log, the metrics, the reason why a node does not vote, the news of snapshots and voters, and the lack of a leader |
 //! | [`admin`], [`client_config`] | questions to a running quorum, and changes of its voters; the properties of clients |

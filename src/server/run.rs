@@ -4,7 +4,7 @@
 //! step the node with the completed disk operations. Frames leave before the disk is touched, so a commit takes one round trip
 //! *beside* one flush instead of after it; the node itself holds back messages that must wait for the disk.
 
-use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 use std::io;
 use std::path::{Path, PathBuf};
@@ -13,7 +13,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
 use crate::ids::{DirectoryId, Endpoint, Listener};
-use crate::log::{DiskSeq, FileRange, Gone, LoadId};
+use crate::log::{DiskSeq, Gone};
 use crate::node::output::Output;
 use crate::node::settings::{ServerConfig, ServerSettings};
 use crate::node::{Config, Input, Node};
@@ -27,6 +27,7 @@ use crate::server::console::{Console, Level, Log};
 use crate::server::data::allow_vote;
 use crate::server::data::disk::Disk;
 use crate::server::data::files::{DataDirectory, FileError};
+use crate::server::data::reader::Reader;
 use crate::server::data::start::{StartError, start};
 use crate::server::entropy;
 use crate::server::load::myself::{Plan, SelfLoad};
@@ -63,6 +64,7 @@ pub struct Server {
     node: Node,
     network: Network,
     disk: Disk,
+    reader: Reader,
     clock: Clock,
     console: Console,
     signals: Signals,
@@ -78,8 +80,6 @@ pub struct Server {
     allowed: Option<PathBuf>,
     /// Reused by every step.
     outputs: Vec<Output>,
-    /// Ranges to read once the frames of the turn have left.
-    loads: VecDeque<(LoadId, FileRange)>,
     /// Connections that are being made, since when, and where they lead.
     connecting: BTreeMap<ConnectionId, (Instant, Endpoint)>,
     /// Endpoints that could not be reached, with each reason that the log has.
@@ -183,11 +183,13 @@ impl Server {
         listeners.iter().try_for_each(check_free)?;
         let node = start(settings, options.directory_id, &mut directory, &console, &clock, &mut outputs)?;
         is_starting.store(false, Ordering::SeqCst);
+        let reader = Reader::start(directory.root().to_owned(), network.waker())?;
         let disk = Disk::start(directory, network.waker())?;
         let mut server = Server {
             node,
             network,
             disk,
+            reader,
             clock,
             console,
             signals,
@@ -200,7 +202,6 @@ impl Server {
             failure: None,
             allowed,
             outputs,
-            loads: VecDeque::new(),
             connecting: BTreeMap::new(),
             unreachable: BTreeSet::new(),
             durable: Vec::new(),
@@ -296,7 +297,7 @@ impl Server {
 
     /// How long the poll may sleep.
     fn patience(&self) -> Option<Duration> {
-        if self.disk.has_work() || !self.loads.is_empty() || self.life == ServerPhase::Stopped {
+        if self.disk.has_work() || self.reader.has_work() || self.life == ServerPhase::Stopped {
             return Some(Duration::ZERO);
         }
         let load = self.self_load.as_ref().and_then(SelfLoad::deadline);
@@ -378,16 +379,12 @@ impl Server {
 
     /// Reads and writes what was asked for, after the frames of the turn have left.
     fn work_disk(&mut self) -> Result<(), ServeError> {
-        // A read may take long. Meanwhile the disk thread writes and syncs new records.
-        if self.has_followers() {
-            self.disk.hand_over();
-        }
-        // Loads that follow from these wait for the next turn: a long log that is read back must not delay other connections.
-        for _ in 0..self.loads.len() {
-            let Some((load, range)) = self.loads.pop_front() else { break };
-            // On a slow disk, a request may have been answered without records before its turn.
-            let is_needed = self.node.replica().awaits_load(load);
-            let bytes = if is_needed { self.disk.read(range)?.ok_or(Gone) } else { Err(Gone) };
+        while let Some((load, result)) = self.reader.advance(|load| self.node.replica().awaits_load(load)) {
+            // The node treats a read that fails like one of a damaged file.
+            let bytes = result.unwrap_or_else(|error| {
+                self.network.hits().add("failed reads", self.clock.monotonic(), error);
+                Err(Gone)
+            });
             self.step(Input::Loaded { load, bytes });
             // The answer with these records must not wait for a sync.
             self.network.flush();
@@ -456,11 +453,12 @@ impl Server {
             Output::Resume { connection } => self.network.resume(connection),
             Output::File(operation) => self.disk.push(operation),
             Output::RaiseRecoveryPoint(operations) => self.disk.raise_recovery_point(operations),
-            Output::Load { load, range } => self.loads.push_back((load, range)),
+            Output::Load { load, range } => self.reader.push(load, range),
             // Only the checkers of the simulator need it.
             Output::Applied { .. } => {}
             Output::Printed(line) => self.console.print(&line),
             Output::Complaint { about, line } => self.network.hits().add(about, self.clock.monotonic(), line),
+            Output::Warning(line) => self.console.log(Level::Warn, "RaftManager", line),
             Output::Note(note) => self.on_note(note),
             Output::SnapshotNote(note) => {
                 self.snapshots.log(&note, self.node.replica().view().log_end, self.clock.monotonic(), &self.console);

@@ -100,9 +100,10 @@ fn sentence(note: &SnapshotNote) -> (Level, String) {
         SnapshotNote::Damaged { from } => {
             let what = format!(
                 "The log is damaged at offset {from}, so neither clients nor other nodes get the records there from this node. \
-                 A leader hands over to another voter. If a file of the log was moved or compressed, put the file back. Otherwise restart this node while all other \
-                 voters run: the node then fetches the records again. The only voter has no other copy, and will refuse to start \
-                 until the file is restored from a backup; that refusal also says how to go on without the file"
+                 A leader hands over to another voter. If a file of the log was moved or compressed, put the file back. Otherwise \
+                 restart this node while all other voters run and vote: the node then fetches the records again. Restart no other \
+                 node until this one logs that it votes again, or the quorum may lose records. The only voter has no other copy, and \
+                 will refuse to start until the file is restored from a backup; that refusal also says how to go on without the file"
             );
             (Level::Error, what)
         }

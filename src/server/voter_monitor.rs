@@ -7,7 +7,7 @@ use crate::protocol::errors;
 use crate::raft::message::VoterChange;
 use crate::raft::{Replica, VoterNote};
 use crate::server::console::{Console, Level};
-use crate::server::data::voters::listed;
+use crate::server::data::initial_voters::voters_as_flag;
 
 #[derive(Debug)]
 pub(in crate::server) struct VoterMonitor {
@@ -31,7 +31,7 @@ impl VoterMonitor {
                 let voters = replica.voters();
                 let role = if voters.contains(replica.view().key) { "a voter" } else { "an observer" };
                 let since = offset.map(|offset| format!(" from offset {offset} on")).unwrap_or_default();
-                let list = if voters.is_empty() { "unknown".into() } else { listed(voters) };
+                let list = if voters.is_empty() { "unknown".into() } else { voters_as_flag(voters) };
                 let what =
                     format_args!("The voters{since} are {list} (kraft.version {kraft_version}). This node is {role}");
                 console.log(Level::Info, SOURCE, what);

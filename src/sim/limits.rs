@@ -2,11 +2,18 @@
 
 use std::time::Duration;
 
+use crate::node::start::longest_fetch_timeout;
 use crate::scenario::drawn::{Plan, Settings};
 
 /// The limit for an answer in a quiet cluster: a few round trips and a few syncs.
 pub(crate) fn prompt(plan: &Plan) -> Duration {
     (timely(plan).1 * 12 + plan.settings.sync.1 * 12).max(PROMPT_AT_LEAST)
+}
+
+/// The longest fetch timeout of any node. kraftbed's own nodes draw theirs, unless the scenario forbids that.
+pub(crate) fn fetch_timeout_max(plan: &Plan) -> Duration {
+    let is_staggered = !plan.dense.equal_timeouts && plan.common_core().is_none();
+    if is_staggered { longest_fetch_timeout(plan.settings.fetch_timeout) } else { plan.settings.fetch_timeout }
 }
 
 /// The latency of links after the faults.

@@ -114,6 +114,8 @@ pub(crate) enum NodeFault {
     DiskLoss,
     /// A power loss that also damages synced bytes.
     Corruption,
+    /// Synced bytes are damaged while the process runs.
+    SilentCorruption,
     /// A power loss has kept a later unsynced write and lost an earlier one.
     UnorderedLoss,
     Pause,
@@ -234,8 +236,9 @@ impl fmt::Display for Text<'_> {
 impl Fault<'_> {
     /// Whether this node loses synced data, or unsynced writes other than the last ones.
     pub fn loses_data(&self, node: u64) -> bool {
+        use NodeFault::{Corruption, DiskLoss, SilentCorruption, UnorderedLoss};
         self.node.map(u64::from) == Some(node)
-            && matches!(self.effect, Some(NodeFault::DiskLoss | NodeFault::Corruption | NodeFault::UnorderedLoss))
+            && matches!(self.effect, Some(DiskLoss | Corruption | SilentCorruption | UnorderedLoss))
     }
 
     /// Whether this node stops between two file operations.

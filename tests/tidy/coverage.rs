@@ -15,7 +15,9 @@ const NOTE_WORDS: &[(&str, &str)] = &[
     ("restored", "restores its state"),
     ("cleaned", "cleans below"),
     ("keeps_log", "refuses"),
-    ("damaged", "finds damage"),
+    ("damaged", "finds damage at"),
+    ("damaged_snapshot", "finds damage in snapshot"),
+    ("indexes_rebuilt", "rebuilds the indexes"),
     ("changed", "has the voters"),
     ("new_key", "takes the new key"),
     ("needs_new_key", "needs a new key"),
@@ -37,7 +39,9 @@ pub fn notes_are_shown(notes: &Source, scripts: &[(String, String)]) -> Vec<Brea
         scripts.flat_map(|(_, text)| text.lines()).any(|line| !line.starts_with('#') && begins(line))
     };
     let has_words = |name: &str| {
-        NOTE_WORDS.iter().any(|(known, words)| *known == name && follows(&["/snapshots/", "/voters/"], " ", words))
+        NOTE_WORDS
+            .iter()
+            .any(|(known, words)| *known == name && follows(&["/damage/", "/snapshots/", "/voters/"], " ", words))
     };
     let plain = variants(notes, "pub enum Note {").into_iter().filter(|(_, name)| !follows(&[""], "note: ", name));
     let heads = ["pub(crate) enum SnapshotNote {", "pub(crate) enum VoterNote {"];

@@ -7,6 +7,22 @@ use crate::ids::{Epoch, Offset, ReplicaId};
 use crate::log::FileName;
 
 kinds! { on node;
+    // damage_costs_no_record
+    RemovedWithoutCopy "removed_without_copy" { file: FileName }
+        ("node {node} removes intact records of {file} because of damage, and has not set that file aside")
+        [rule: "A node that cuts or removes a segment because of damage first sets the whole file aside."]
+    OnlyVoterGivesUp "only_voter_gives_up_records" {}
+        ("node {node} gives up damaged records and waits for a leader, although it is the only voter")
+        [rule: "The only voter has no leader from which it could fetch records, so it removes none, and refuses to start."]
+        [remedy: "node {node} changes no file, and says what the operator can do"]
+    HarmfulAdvice "harmful_advice" { file: FileName }
+        ("node {node} refuses to start because {file} is damaged, and does not advise a way that keeps every record")
+        [rule: "A node that refuses to start names a way to go on without a loss. If the damaged file follows from the log, that way \
+                is to delete it."]
+    DamagedLeaderStays "damaged_leader_stays" { damaged_offset: Offset }
+        ("node {node} has found damage at offset {damaged_offset}, and goes on leading although another voter has all records")
+        [rule: "A leader that cannot read its log hands over, if another voter can lead."]
+        [remedy: "node {node} resigns"]
     // said_only_durable
     EpochNotDurable "epoch_not_durable" { epoch: Epoch, disk_epoch: Epoch }
         ("node {node} sends a message of epoch {epoch}, but has epoch {disk_epoch} on disk")
@@ -95,6 +111,9 @@ kinds! { on node;
                 log."]
 
     // dependencies_are_durable
+    RecoveryPointTooHigh "recovery_point_too_high" { point_offset: Offset, durable_offset: Offset }
+        ("node {node} writes the recovery point {point_offset}, but its durable log ends at {durable_offset}")
+        [rule: "All records below the recovery point are durable. Otherwise the next start takes an ordinary log for a damaged one."]
     DependencyNotDurable "dependency_not_durable" { action: &'static str, file: FileName, unsynced_file: FileName }
         ("node {node} {action} {file}, while a power loss could undo the last change of {unsynced_file}")
         [rule: "A file is durable, with its name, before a file that depends on it is created or changed, and before a file that it \
@@ -116,9 +135,9 @@ kinds! { on node;
         [rule: "A node that starts reports a loss of synced data only if such data is missing."]
         [remedy: "node {node} starts as an ordinary voter, because no synced data is missing"]
     DamageUnnoticed "damage_unnoticed" { file: FileName, late: Duration }
-        ("node {node} has damage in {file}, which its recovery has skipped; its next read or the removal of the index was due {late:?} ago")
-        [rule: "A node reads the segments that its recovery has skipped. If one is damaged, the node removes that segment or its \
-                time index, so that the next recovery reads it."]
+        ("node {node} still has damage in {file} {late:?} after the faults, although the operator has followed its advice")
+        [rule: "A running node reads all its segments, indexes and its snapshot again. It repairs a damaged one, or advises a restart \
+                that repairs it."]
     DamageFound "damage_without_fault" { file: FileName, reason: String }
         ("recovery of node {node} discards {file}, although no fault has damaged its disk: {reason}")
         [rule: "A kill or a power loss at any moment leaves no damaged snapshot, and no hole between the segments of a log."]

@@ -53,9 +53,13 @@ impl BuiltIn for DependenciesAreDurable {
             }
             _ if seen.state().is_none() => return Ok(()),
             FileOp::Rename { from, to: to @ FileName::RecoveryPoint } => {
-                let durable_end = seen.observation.disks.of(seen.observation.node).map(|disk| disk.durable_end());
-                let is_above = Some(files.recovery_point_in(from)) > durable_end;
-                ("renames a file to", to, unsynced(files, &is_segment).filter(|_| is_above))
+                let Some(disk) = seen.observation.disks.of(seen.observation.node) else { return Ok(()) };
+                let (point_offset, durable_offset) = (files.recovery_point_in(from), disk.durable_end());
+                match unsynced(files, &is_segment) {
+                    _ if point_offset <= durable_offset => return Ok(()),
+                    None => return self.violated(seen, Kind::RecoveryPointTooHigh { point_offset, durable_offset }),
+                    segment => ("renames a file to", to, segment),
+                }
             }
             FileOp::Rename { to, .. } => ("renames a file to", to, before_rename(files, to)),
             FileOp::Write { file: file @ FileName::Segment(_), .. } => match files.exists(file) {
@@ -134,23 +138,29 @@ mod tests {
     use crate::check::Violation;
     use crate::check::fixture::Stage;
     use crate::log::SnapshotId;
+    use crate::log::file::Replaced;
     use crate::time::Timestamp;
 
-    /// A disk on which all is durable but the removal of this file.
+    /// A disk on which all is durable but the last change of this name. The file of the recovery point has `point`.
     #[derive(Debug)]
-    struct JustRemoved(FileName);
+    struct JustChanged {
+        file: FileName,
+        is_removed: bool,
+        point: Offset,
+        durable_point: Offset,
+    }
 
-    impl Files for JustRemoved {
+    impl Files for JustChanged {
         fn listing(&self) -> Vec<(FileName, u64)> {
             Vec::new()
         }
 
         fn exists(&self, file: FileName) -> bool {
-            file != self.0
+            file != self.file || !self.is_removed
         }
 
         fn unsynced_name(&self, is_wanted: &dyn Fn(FileName) -> bool) -> Option<FileName> {
-            Some(self.0).filter(|&file| is_wanted(file))
+            Some(self.file).filter(|&file| is_wanted(file))
         }
 
         fn unsynced_bytes(&self, _: &dyn Fn(FileName) -> bool) -> Option<FileName> {
@@ -158,11 +168,11 @@ mod tests {
         }
 
         fn recovery_point_in(&self, _: FileName) -> Offset {
-            Offset::ZERO
+            self.point
         }
 
         fn durable_recovery_point(&self) -> Offset {
-            Offset::ZERO
+            self.durable_point
         }
 
         fn written(&self, _: SnapshotId) -> Option<Timestamp> {
@@ -172,8 +182,37 @@ mod tests {
 
     fn removes_segment_after(removed: FileName) -> Result<(), Violation> {
         let op = FileOp::Remove { file: FileName::Segment(Offset(20)) };
-        let what = ObservedEvent::FileOperation { op: &op, files: &JustRemoved(removed) };
-        Stage::led(DependenciesAreDurable::default()).see(0, what)
+        judge(&op, &JustChanged { file: removed, is_removed: true, point: Offset(30), durable_point: Offset(30) })
+    }
+
+    fn judge(op: &FileOp, files: &JustChanged) -> Result<(), Violation> {
+        Stage::led(DependenciesAreDurable::default()).see(0, ObservedEvent::FileOperation { op, files })
+    }
+
+    /// The recovery point has just moved from offset 30 to this one.
+    fn with_point(point: u64) -> JustChanged {
+        JustChanged {
+            file: FileName::RecoveryPoint,
+            is_removed: false,
+            point: Offset(point),
+            durable_point: Offset(30),
+        }
+    }
+
+    #[test]
+    fn a_truncation_waits_for_a_lowered_recovery_point_and_not_for_a_raised_one() {
+        let op = FileOp::Truncate { file: FileName::Segment(Offset(20)), length: 0 };
+        judge(&op, &with_point(40)).unwrap();
+        let message = judge(&op, &with_point(20)).unwrap_err().message;
+        assert!(message.ends_with("the last change of recovery-point-offset-checkpoint"), "{message}");
+    }
+
+    #[test]
+    fn the_recovery_point_is_not_above_the_durable_log() {
+        let op = FileOp::Rename { from: FileName::Temporary(Replaced::RecoveryPoint), to: FileName::RecoveryPoint };
+        judge(&op, &with_point(0)).unwrap();
+        let message = judge(&op, &with_point(40)).unwrap_err().message;
+        assert!(message.contains("writes the recovery point 40"), "{message}");
     }
 
     #[test]

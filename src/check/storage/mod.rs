@@ -2,6 +2,7 @@
 
 mod claimed_log;
 pub(super) mod completed_is_durable;
+pub(super) mod damage_costs_no_record;
 pub(super) mod dependencies_are_durable;
 pub(super) mod files_are_in_order;
 pub(super) mod flushed_is_durable;

@@ -11,7 +11,7 @@
 //! - no snapshot is damaged, and the segments have no hole, unless a fault has caused it;
 //! - the recovered quorum-state is at least the durable one.
 //!
-//! `verification` judges the search for damage in the segments that a recovery has skipped.
+//! Damage that a recovery has skipped is found while the node runs, and is repaired at the latest by the next start.
 //!
 //! Another core reads its files itself, and is judged by its files and its first view after each start:
 //! - its repairs cut no durable batch, and keep none that was never written;
@@ -23,19 +23,15 @@
 //! Source: rules R11 and R12 of [`crate::raft`]; `UnifiedLog`'s recovery, where Java's recovery can lose committed
 //! data silently.
 
-mod verification;
-
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use crate::check::allowances::Allowance;
-use crate::check::event::{Observation, ObservedEvent, Seen};
+use crate::check::event::{DamageEvent, Observation, ObservedEvent, Seen};
 use crate::check::kinds::storage::Kind;
 use crate::check::{BatchMark, BuiltIn, Damage, Description, Detailed, DiskView, Evidence, Interests, Ledger};
 use crate::ids::{Epoch, Offset};
 use crate::log::{EpochStart, Recovered};
 use crate::record::RecordBatch;
-
-use verification::Unfound;
 
 #[derive(Debug, Default)]
 pub struct RecoveryKeepsDurable {
@@ -47,7 +43,6 @@ pub struct RecoveryKeepsDurable {
     closed: BTreeSet<usize>,
     /// Nodes that have named a snapshot.
     with_snapshot: BTreeSet<usize>,
-    unfound: BTreeMap<usize, Unfound>,
     recoveries: u64,
 }
 
@@ -102,19 +97,6 @@ impl RecoveryKeepsDurable {
             }
             None => epochs_fit_batches(disk, recovered, self.with_snapshot.contains(&seen.observation.node)),
         }
-    }
-
-    fn follow_verification(&mut self, seen: &Seen<'_>) -> Option<Kind> {
-        let node = seen.observation.node;
-        match seen.observation.what {
-            ObservedEvent::SkippedDamage(Some(file)) => _ = self.unfound.insert(node, Unfound::new(file)),
-            ObservedEvent::Step(step) if seen.state().is_some() => {
-                let unfound = self.unfound.get_mut(&node)?;
-                return unfound.on_step(&seen.ledger.node(node)?.time, step, seen.ledger.snapshots?.verify_pause);
-            }
-            _ => _ = self.unfound.remove(&node),
-        }
-        None
     }
 
     /// A node that closed its log knows how far it is durable.
@@ -241,8 +223,7 @@ impl BuiltIn for RecoveryKeepsDurable {
     };
 
     fn interests(&self) -> Interests {
-        Interests::STEP
-            | Interests::SKIPPED_DAMAGE
+        Interests::DAMAGE
             | Interests::STARTED
             | Interests::AUDITED
             | Interests::LOG
@@ -252,10 +233,12 @@ impl BuiltIn for RecoveryKeepsDurable {
     }
 
     fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
-        if seen.kinds.overlap(Interests::STEP | Interests::SKIPPED_DAMAGE) {
-            return self.follow_verification(seen).map_or(Ok(()), |kind| self.violated(seen, kind));
-        }
         match seen.observation.what {
+            ObservedEvent::Damage(DamageEvent::Stays { file, since }) => {
+                return self.violated(seen, Kind::DamageUnnoticed { file, late: since });
+            }
+            // A damaged file may be the one that has recorded the stop.
+            ObservedEvent::Damage(DamageEvent::Seen { .. }) => _ = self.closed.remove(&seen.observation.node),
             ObservedEvent::Discarded(found) => {
                 return self.violated(seen, Kind::DamageFound { file: found.file, reason: found.reason.clone() });
             }

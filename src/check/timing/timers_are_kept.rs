@@ -19,7 +19,7 @@
 //! begins anew (R17).
 //!
 //! A follower or an unattached node that may not campaign (R21) has no timer. A voter record restarts the leader's timer (R20), and a
-//! leader that has removed itself resigns in the step that commits its removal.
+//! leader that has removed itself resigns in the step that commits its removal. A leader with a damaged log may resign at any time.
 //!
 //! Source: Kafka's `QuorumState`; KIP-595 (the waits of successors); KIP-996 (check-quorum and pre-votes).
 
@@ -59,6 +59,8 @@ struct Timers {
     /// Whether the leader of this epoch has told the node that it resigned.
     is_leader_gone: bool,
     is_installing: bool,
+    /// Whether it may hand over at any time (R27).
+    has_found_damage: bool,
     /// The connection of a follower's unanswered Fetch.
     fetching_on: Option<u64>,
     /// For a leader, when each voter has fetched last. Its own entry is [`NEVER`].
@@ -110,7 +112,7 @@ impl BuiltIn for TimersAreKept {
             ObservedEvent::Step(step) => timers.on_step(mirror, node, step.input),
             ObservedEvent::Noted(&Note::Became { role, epoch, .. }) => {
                 self.roles += 1;
-                if role == RoleKind::Resigned && is_removed(seen, mirror) {
+                if role == RoleKind::Resigned && (is_removed(seen, mirror) || timers.has_found_damage) {
                     timers.step.earliest_before = mirror.time.now.monotonic;
                 }
                 timers.on_became(mirror, node, role, epoch)
@@ -326,6 +328,7 @@ impl Timers {
     fn on_snapshot(&mut self, time: &NodeTime, note: &SnapshotNote) {
         let now = time.now.monotonic;
         match note {
+            SnapshotNote::Damaged { .. } => self.has_found_damage = true,
             SnapshotNote::Installing { .. } => self.is_installing = true,
             SnapshotNote::Installed { .. } => {
                 self.is_installing = false;

@@ -58,6 +58,9 @@ quorum.voters.
       (numbers by key). After a change it replays the log, or begins empty if that was cleaned.
   kraftbed.producers.max [100000]
       The idempotent producers that the node remembers.
+  kraftbed.protect.kafka.log [false]
+      With true, the node refuses Produce requests if Kafka has written its log, or a voter is Kafka's. Set it on every
+      voter: a follower copies all records that its leader has accepted.
 
 These have no effect: metadata.log.segment.ms, metadata.max.idle.interval.ms, controller.quorum.append.linger.ms,
 log.retention.* and log.cleanup.policy.";

@@ -54,6 +54,7 @@ impl Output {
             output::Output::Applied { batches, end, machine } => Output::Applied { batches, end, machine },
             output::Output::Printed(line) => Output::Printed(line),
             output::Output::Complaint { about, line } => Output::Complaint { about, line },
+            output::Output::Warning(line) => Output::Complaint { about: "warnings", line },
             output::Output::Note(note) => Output::Note(note),
             output::Output::Stopped => Output::Stopped,
             output::Output::SnapshotNote(_) | output::Output::VoterNote(_) | output::Output::Adopted { .. } => {

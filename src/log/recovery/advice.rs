@@ -36,4 +36,5 @@ impl From<RecoveryError> for Refused {
 
 /// The words for [`Advice::CopyFromVoter`], after a condition.
 pub(crate) const COPY_FROM_VOTER: &str = "move the log directory away and start this node with an empty one, so that it copies the \
-    log from the leader. Keep the old directory until the node votes again";
+    log from the leader. In a dynamic quorum, then run the commands that `quorum describe --replication` shows. Keep the old \
+    directory until the node votes again";

@@ -27,7 +27,11 @@ pub(crate) enum Kept {
 
 impl Recovery {
     /// The segments and snapshots that the repairs remove or cut. The list is complete before the first repair.
-    pub(crate) fn aside(&self) -> Vec<Aside> {
+    pub(crate) fn aside(&self) -> &[Aside] {
+        &self.aside
+    }
+
+    pub(super) fn plan_aside(&self) -> Vec<Aside> {
         // Without a recovery point, the files are Kafka's.
         let cleans = self.search.as_ref().is_some_and(|search| search.found.settings.cleanup == Cleanup::Delete);
         let has_cleaned = cleans && self.files.contains_key(&FileName::RecoveryPoint);

@@ -4,40 +4,46 @@
 //! record and nowhere else. One damaged epoch field breaks that rule, unless its batch is the only one of its epoch. The checkpoint
 //! must confirm such an epoch.
 
-use crate::ids::{Epoch, Offset};
+use std::ops::Range;
+
+use crate::ids::Offset;
 use crate::log::recovery::scan::Scan;
 use crate::log::recovery::{Cut, Recovery};
-use crate::log::{EpochIndex, FileName};
+use crate::log::{EpochIndex, EpochStart, FileName};
 use crate::plant::Plant;
-use crate::record::ControlRecord;
+use crate::record::{ControlRecord, RecordBatch};
 
 /// The epochs of the batches of one scan.
 #[derive(Debug, Default)]
 pub(super) struct EpochRuns {
-    /// Each epoch, and the number of its batches.
-    runs: Vec<(Epoch, u64)>,
+    /// The start of each epoch, and the number of its batches.
+    runs: Vec<(EpochStart, u64)>,
     is_irregular: bool,
 }
 
 impl EpochRuns {
     /// Adds the next batch, which has these control records.
-    pub fn add(&mut self, epoch: Epoch, controls: &[ControlRecord]) {
+    pub fn add(&mut self, batch: &RecordBatch, controls: &[ControlRecord]) {
         let begins_epoch = matches!(controls.first(), Some(ControlRecord::LeaderChange { .. }));
         match self.runs.last_mut() {
-            Some((last, batches)) if *last == epoch => {
+            Some((last, batches)) if last.epoch == batch.leader_epoch() => {
                 *batches += 1;
                 self.is_irregular |= begins_epoch;
             }
             last => {
                 self.is_irregular |= last.is_some() && !begins_epoch;
-                self.runs.push((epoch, 1));
+                self.runs.push((EpochStart { epoch: batch.leader_epoch(), start: batch.base_offset() }, 1));
             }
         }
     }
 
-    fn are_confirmed(&self, checkpoint: &EpochIndex, end: Offset) -> bool {
-        let is_listed = |epoch| checkpoint.entries().iter().any(|entry| entry.epoch == epoch && entry.start < end);
-        !self.is_irregular && self.runs.iter().all(|&(epoch, batches)| batches > 1 || is_listed(epoch))
+    /// Whether the first disputed batch has the right epoch. The batches end at `disputed.end`.
+    fn confirm(&self, disputed: Range<Offset>, checkpoint: &EpochIndex) -> bool {
+        let Some(&(run, batches)) = self.runs.iter().rfind(|(run, _)| run.start <= disputed.start) else {
+            return false;
+        };
+        let is_listed = checkpoint.entries().iter().any(|entry| entry.epoch == run.epoch && entry.start < disputed.end);
+        !disputed.is_empty() && !self.is_irregular && (batches > 1 || is_listed)
     }
 }
 
@@ -70,7 +76,7 @@ impl Recovery {
             Dispute::Open { first, checkpoint, skipped_end } => {
                 let end = self.scan.end();
                 self.dispute = Dispute::Decided { end_by_batches: end };
-                if end > first.end() && self.scan.runs.are_confirmed(&checkpoint, end) {
+                if self.scan.runs.confirm(first.end()..end, &checkpoint) {
                     let conflict = first.epoch_conflict().unwrap_or_default();
                     let reason =
                         format!("{conflict}. The batches confirm each other, so the file is rebuilt from them");

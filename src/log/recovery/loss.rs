@@ -83,13 +83,14 @@ impl Recovery {
             }
             // Without this file, recovery treats the end of the log as one that a power loss has left.
             let evidence = if cut.below_recovery_point { FileName::RecoveryPoint } else { cut.file };
-            let then = match self.newest_snapshot().filter(|newest| newest.id.end > end) {
-                Some(newest) => format!("after snapshot {}, without the damaged segments", newest.id),
-                None => format!("with the records below offset {end}, and removes all others, undamaged ones too"),
+            let reason = match cut.below_recovery_point || self.search.is_none() {
+                true => format!("synced data is missing and no other voter has it: {}", cut.reason),
+                false => format!("the only voter cannot tell whether records are missing: {}", cut.reason),
             };
-            let reason = format!("synced data is missing and no other voter has it: {}", cut.reason);
-            let last_resort =
-                format!("If you delete {evidence}, the node goes on {then}. Copy the directory before that");
+            let last_resort = format!(
+                "If you delete {evidence}, the node goes on {}. Copy the directory before that",
+                self.remains(end)
+            );
             let error = RecoveryError { file: cut.file, at: cut.at, reason };
             return Err(self.refuse_alone(error, &last_resort, evidence));
         }
@@ -109,7 +110,8 @@ impl Recovery {
                 let last_resort = format!(
                     "With kraftbed.log.cleanup=keep and without {epochs}, the node goes on with the records from offset {start} on"
                 );
-                let error = RecoveryError { file, at: 0, reason: format!("{reason}. No other voter has them") };
+                let error =
+                    RecoveryError { file, at: 0, reason: format!("{reason}. No other voter has the earlier records") };
                 return Err(self.refuse_alone(error, &last_resort, epochs));
             }
             self.cuts.push(Cut { file, at: 0, bytes: 0, end, reason, below_recovery_point: true });
@@ -125,11 +127,29 @@ impl Recovery {
         Ok(())
     }
 
+    /// The records with which a node goes on that has no recovery point, if its valid log ends here.
+    fn remains(&self, end: Offset) -> String {
+        let next_segment = self.scan.next_after_damage().map(|(next, _)| next);
+        match (self.newest_snapshot().map(|newest| newest.id).filter(|id| id.end > end), next_segment) {
+            (Some(id), Some(next)) if next <= id.end => {
+                format!("with the records from offset {next} on, and sets aside all earlier ones, undamaged ones too")
+            }
+            (Some(id), _) => format!("with the state of snapshot {id}, and sets aside all records, undamaged ones too"),
+            (None, None) if self.search.is_some() => format!("with all records that it has, which end at offset {end}"),
+            (None, _) => format!("with the records below offset {end}, and removes all others, undamaged ones too"),
+        }
+    }
+
     /// The refusal of a node that knows of no other voter. Its last resort is to go on without the file `deleted`.
     fn refuse_alone(&self, mut error: RecoveryError, last_resort: &str, deleted: FileName) -> Refused {
         let mut advice = vec![Advice::PutBack];
         if self.search.is_some() {
-            error.reason += ". If you have a copy of the damaged or missing file, put it back";
+            let has_lost_end = self.texts.recovery_point.is_some_and(|point| self.scan.end() < point);
+            let file = match has_lost_end {
+                true => format!("segment that had the record at offset {}", self.scan.end()),
+                false => "damaged or missing file".to_owned(),
+            };
+            error.reason += &format!(". If you have a copy of the {file}, put it back");
         }
         // The damaged record may be the only one that names another voter.
         if self.is_dynamic() {

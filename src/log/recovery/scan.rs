@@ -331,10 +331,10 @@ impl Scan {
                 reason: format!("{}: expected {}, found {}", error.what, error.expected, error.found),
             })?;
             let offsets = (batch.base_offset().0..).map(Offset);
-            self.runs.add(batch.leader_epoch(), &controls);
+            self.runs.add(&batch, &controls);
             self.controls.extend(offsets.zip(controls).filter(|(offset, _)| *offset >= self.controls_from));
         } else {
-            self.runs.add(batch.leader_epoch(), &[]);
+            self.runs.add(&batch, &[]);
         }
         self.epochs.begin(batch.leader_epoch(), batch.base_offset());
         if batch.base_offset() >= self.producers_from {

@@ -19,7 +19,7 @@ pub(super) struct VoterEvidence {
     newest: Option<VoterList>,
     is_surveyed: bool,
     /// Whether the caller only wants to read the directory, and takes other voters for granted.
-    pub assumes_others: bool,
+    assumes_others: bool,
 }
 
 /// The voters that one record lists.
@@ -57,7 +57,8 @@ pub(super) struct Survey {
 impl Survey {
     /// Takes the bytes of the last requested range, and requests the next one.
     pub fn next(&mut self, supplied: Option<Bytes>, evidence: &mut VoterEvidence) -> Option<FileRange> {
-        if let Some((bytes, rest)) = supplied.zip(self.unread.pop()) {
+        if let Some(bytes) = supplied {
+            let rest = self.unread.pop().expect("invariant: the bytes of a file that was asked for");
             let is_last = (bytes.len() as u64) < WINDOW_BYTES || rest.length <= WINDOW_BYTES;
             // A batch that begins in the first half of the window ends in the window.
             let until = if is_last { bytes.len() } else { bytes.len() / 2 };
@@ -104,6 +105,11 @@ impl Recovery {
         self.voters.assumes_others = true;
     }
 
+    /// Whether [`Recovery::assume_other_voters`] was called.
+    pub(crate) fn assumes_other_voters(&self) -> bool {
+        self.voters.assumes_others
+    }
+
     /// Notes the voters that the bootstrap checkpoint, the newest snapshot and the valid part of the log list.
     pub(super) fn note_voters(&mut self) {
         let Some(search) = &self.search else { return };
@@ -147,7 +153,8 @@ impl Recovery {
         let Some(own) = self.texts.meta.as_ref().map(|meta| meta.node_id).filter(|_| self.is_dynamic()) else {
             return self.options.is_only_voter;
         };
-        if self.plants().contains(Plant::OnlyVoterCutsLog) {
+        // The recovery that wrote the marker knew of another voter, and may have cut the record that names it.
+        if self.texts.marker.is_some() || self.plants().contains(Plant::OnlyVoterCutsLog) {
             return false;
         }
         let leader = self.texts.quorum.as_ref().and_then(|state| Some((state.leader?, state.epoch)));

@@ -1,16 +1,20 @@
 //! The data directory of a node in a script, and the states in which a power loss can leave it.
 
-use std::fmt::Write;
+use std::collections::BTreeMap;
 
-use crate::ids::{DirectoryId, Epoch, ReplicaId, ReplicaKey, uuid_to_text};
-use crate::log::recovery::RecoveryOptions;
+use bytes::Bytes;
+
+use crate::ids::{DirectoryId, Endpoint, Epoch, ReplicaId, ReplicaKey, uuid_to_text};
 use crate::log::{
-    CLUSTER_METADATA_ID, Demand, FileName, FileOp, FoundSnapshots, Layout, MetaProperties, QuorumState, Recovered,
-    Recovery, SnapshotSettings, file,
+    Aside, CLUSTER_METADATA_ID, FileName, FileOp, FileRange, Kept, Layout, MetaProperties, QuorumState,
+    SnapshotSettings, file,
 };
+use crate::node::start::{self, Decision, Machine, Refusal, StartSettings};
+use crate::prng::Prng;
 use crate::raft::VoterSet;
 use crate::record::VoterRecord;
 use crate::sim::disk::Disk;
+use crate::time::Timestamp;
 
 pub(super) struct Directory {
     pub disk: Disk,
@@ -18,7 +22,6 @@ pub(super) struct Directory {
     /// The voters in its bootstrap checkpoint.
     pub first_voters: Vec<VoterRecord>,
     meta: MetaProperties,
-    is_only_voter: bool,
     /// All operations so far.
     history: Vec<FileOp>,
     /// The first of them that was traced.
@@ -26,14 +29,14 @@ pub(super) struct Directory {
 }
 
 impl Directory {
-    pub(super) fn new(node_id: ReplicaId, is_only_voter: bool, settings: SnapshotSettings) -> Directory {
+    pub(super) fn new(node_id: ReplicaId, settings: SnapshotSettings) -> Directory {
         let meta = MetaProperties {
             cluster_id: uuid_to_text([0; 16]).into(),
             node_id,
             directory_id: directory_id(node_id, 0),
         };
         let (disk, history) = (Disk::default(), Vec::new());
-        Directory { disk, settings, first_voters: Vec::new(), meta, is_only_voter, history, traced: None }
+        Directory { disk, settings, first_voters: Vec::new(), meta, history, traced: None }
     }
 
     /// Another disk with the same files.
@@ -42,7 +45,7 @@ impl Directory {
     }
 
     fn copy_after(&self, operations: usize) -> Directory {
-        let mut copy = Directory::new(self.meta.node_id, self.is_only_voter, self.settings);
+        let mut copy = Directory::new(self.meta.node_id, self.settings);
         self.history[..operations].iter().for_each(|op| drop(copy.carry_out(op.clone())));
         copy
     }
@@ -87,36 +90,46 @@ impl Directory {
         (self.traced.is_some() && !line.ends_with("index") && !line.ends_with(".tmp")).then(|| format!("    {line}"))
     }
 
-    /// Recovers, and describes the result.
-    pub(super) fn recover(&mut self, lines: &mut String) -> Option<(Recovered, FoundSnapshots, Layout)> {
-        let options = RecoveryOptions {
-            topic_id: CLUSTER_METADATA_ID,
-            tail_bytes_max: 1 << 20,
-            producers_max: 1_000,
-            segment_bytes: 1 << 20,
-            preallocate_bytes: 0,
-            is_only_voter: self.is_only_voter,
-        };
-        let mut recovery = Recovery::with_snapshots(&self.disk.listing(), options, self.settings);
-        loop {
-            match recovery.demand() {
-                Ok(Demand::Read(range)) => recovery.supply(self.disk.read(range)),
-                Ok(Demand::File(op)) => drop(self.carry_out(op)),
-                Ok(Demand::Finished) => break,
-                Err(error) => return writeln!(lines, "does not start: {error}").ok().and(None),
-            }
+    /// Starts as a driver does, and describes the result. The repairs that it returns are carried out.
+    pub(super) fn start(
+        &mut self,
+        settings: &StartSettings,
+        wall: Timestamp,
+        lines: &mut String,
+    ) -> Result<Decision, Refusal> {
+        let (files, prng) = (self.disk.listing(), Prng::new(self.meta.node_id.0.into(), 1));
+        let (completion, _) = start::prepare(settings, self.meta.directory_id, &files, self);
+        completion.into_iter().for_each(|op| drop(self.carry_out(op)));
+        let decided = start::decide(settings.clone(), &self.disk.listing(), self, prng, wall);
+        let decision = decided.inspect_err(|refusal| *lines += &format!("does not start: {refusal}\n"))?;
+        let (repairs, recovered, found) =
+            (&decision.repairs, &decision.ready.recovered, &decision.ready.features.found);
+        repairs.operations.iter().for_each(|op| drop(self.carry_out(op.clone())));
+        for Aside { file, kept, reason } in
+            repairs.aside.iter().filter(|aside| !matches!(aside.kept, Kept::Tail { .. }))
+        {
+            let verb = if *kept == Kept::Whole { "sets aside" } else { "discards" };
+            *lines += &format!("{verb} {}: {reason}\n", short(*file));
         }
-        for discarded in recovery.discarded() {
-            writeln!(lines, "discards {}: {}", short(discarded.file), discarded.reason).ok()?;
-        }
-        let (recovered, found, layout) = recovery.finish_with_snapshots();
-        write!(lines, "starts with log {}..{}", recovered.start, recovered.end).ok()?;
-        found.newest.iter().try_for_each(|newest| write!(lines, ", snapshot {}", newest.id)).ok()?;
+        *lines += &format!("starts with log {}..{}", recovered.start, recovered.end);
+        lines.extend(found.newest.iter().map(|newest| format!(", snapshot {}", newest.id)));
         if found.skipped_end > recovered.start {
-            write!(lines, ", not read below {}", found.skipped_end).ok()?;
+            *lines += &format!(", not read below {}", found.skipped_end);
         }
         lines.push_str(if recovered.recovering.is_some() { ", and has lost records\n" } else { "\n" });
-        Some((recovered, found, layout))
+        Ok(decision)
+    }
+
+    /// The content of each file.
+    pub(super) fn contents(&self) -> BTreeMap<FileName, Vec<u8>> {
+        self.disk.names.iter().map(|(&file, &number)| (file, self.disk.files[number].cache.clone())).collect()
+    }
+
+    /// Gives a file this content, durably.
+    pub(super) fn replace(&mut self, file: FileName, content: &[u8]) {
+        self.remove(file);
+        self.carry_out(FileOp::Write { file, at: 0, bytes: vec![Bytes::copy_from_slice(content)] });
+        self.carry_out(FileOp::Sync { file });
     }
 
     pub(super) fn files(&self) -> String {
@@ -148,7 +161,7 @@ impl Directory {
 
     /// Recovers from a power loss after each traced operation. It keeps each subset of the unsynced changes of names, with and
     /// without the unsynced bytes. Returns the different results, in the order in which they first occur.
-    pub(super) fn crashes(&mut self) -> String {
+    pub(super) fn crashes(&mut self, settings: &StartSettings) -> String {
         let traced = self.traced.take().expect("a trace has begun");
         let (mut disk, mut results) = (Disk::default(), Vec::new());
         for (index, op) in self.history.iter().enumerate() {
@@ -159,14 +172,14 @@ impl Directory {
                 let mut names = disk.durable_names.clone();
                 let kept = changes.iter().enumerate().filter(|(bit, _)| choice >> (bit + 1) & 1 == 1);
                 kept.for_each(|(_, change)| change.apply(&mut names));
-                let mut left = Directory::new(self.meta.node_id, self.is_only_voter, self.settings);
+                let mut left = Directory::new(self.meta.node_id, self.settings);
                 for (&file, &number) in names.iter() {
                     let content = &disk.files[number];
                     let bytes = if choice & 1 == 1 { content.cache.clone() } else { content.durable().into_owned() };
                     left.carry_out(FileOp::Write { file, at: 0, bytes: vec![bytes.into()] });
                 }
                 let mut lines = String::new();
-                left.recover(&mut lines);
+                drop(left.start(settings, Timestamp(0), &mut lines));
                 let result = format!("{}\n", lines.lines().last().expect("recovery has a result"));
                 results.extend((!results.contains(&result)).then_some(result));
             }
@@ -175,12 +188,13 @@ impl Directory {
     }
 
     /// Recovers a copy from a kill after each repair. Returns the different results, with the skipped files that are not synced.
-    pub(super) fn kills(&self) -> String {
+    pub(super) fn kills(&self, settings: &StartSettings) -> String {
         let (mut repaired, mut results) = (self.copy(), Vec::new());
-        repaired.recover(&mut String::new());
+        drop(repaired.start(settings, Timestamp(0), &mut String::new()));
         for operations in self.history.len()..=repaired.history.len() {
             let (mut left, mut lines) = (repaired.copy_after(operations), String::new());
-            let (_, found, _) = left.recover(&mut lines).expect("a kill loses nothing");
+            let found =
+                left.start(settings, Timestamp(0), &mut lines).expect("a kill loses nothing").ready.features.found;
             for (&file, &number) in left.disk.names.iter() {
                 if let FileName::Segment(base) | FileName::Index(base) | FileName::TimeIndex(base) = file
                     && base < found.skipped_end
@@ -193,6 +207,20 @@ impl Directory {
         }
         results.dedup();
         results.concat()
+    }
+}
+
+impl Machine for Directory {
+    fn read(&mut self, range: FileRange) -> Result<Bytes, String> {
+        Ok(self.disk.read(range))
+    }
+
+    fn has_file(&self, _: &str) -> bool {
+        false
+    }
+
+    fn resolves(&self, _: &Endpoint) -> bool {
+        true
     }
 }
 

@@ -20,7 +20,7 @@
 use std::rc::Rc;
 
 use bytes::{Buf, Bytes};
-use kafka_protocol::messages::{ApiVersionsRequest, ApiVersionsResponse};
+use kafka_protocol::messages::{ApiKey, ApiVersionsRequest, ApiVersionsResponse};
 use kafka_protocol::protocol::StrBytes;
 
 use crate::ids::{Endpoint, ReplicaId, ReplicaKey};
@@ -82,6 +82,8 @@ pub struct Peers {
     correlation: i32,
     /// The last ApiVersions response with its version and its result. Nearly all connections get the same one.
     negotiated: Option<(i16, Bytes, Common)>,
+    /// Whether a peer has offered a request that only Kafka's controllers serve.
+    has_met_kafka: bool,
     /// The range of `kraft.version` that this node reports with its listeners.
     pub(crate) kraft_versions: (i16, i16),
 }
@@ -109,6 +111,7 @@ impl Peers {
             next_connection: ConnectionId::FIRST_OUTBOUND,
             correlation,
             negotiated: None,
+            has_met_kafka: false,
             kraft_versions: (0, 0),
         }
     }
@@ -260,6 +263,11 @@ impl Peers {
         self.peers.iter_mut().filter(is_to).for_each(|peer| peer.close(out));
     }
 
+    /// Whether a peer was one of Kafka's controllers.
+    pub fn has_met_kafka(&self) -> bool {
+        self.has_met_kafka
+    }
+
     /// Handles the response to an ApiVersions of this version. `rest` begins after the correlation id. `None` if it is
     /// malformed, or has an error that no other version avoids.
     fn on_versions(
@@ -277,6 +285,8 @@ impl Peers {
                 let (shape, response) = (&schema::API_VERSIONS_RESPONSE, Bytes::copy_from_slice(&rest));
                 let theirs: ApiVersionsResponse =
                     codec::decode_response(Api::ApiVersions, shape, version, rest).ok()?;
+                self.has_met_kafka |=
+                    theirs.api_keys.iter().any(|api| api.api_key == ApiKey::BrokerRegistration as i16);
                 match theirs.error_code {
                     0 => self.negotiated.insert((version, response, Common::of(&theirs))).2,
                     UNSUPPORTED_VERSION if version > 0 => {

@@ -113,6 +113,14 @@ fn propose(
     }
 }
 
+/// Refuses a Produce that would have become a proposal. Kafka answers a write to an internal topic with the same error, which no
+/// client retries.
+pub(crate) fn forbid(cx: &Context<'_>, handled: Handled, why: String) -> Handled {
+    let Handled::Wait(PendingResponse::Produce { response, place, is_silent }, _) = handled else { return handled };
+    let refusal = refused(cx, response, place, Refused::new(errors::INVALID_TOPIC_EXCEPTION, why));
+    if is_silent { refusal.silenced() } else { refusal }
+}
+
 /// The only batch for a partition, checked record by record. (Kafka from Produce 3 on:
 /// `ProduceRequest.validateRecords`, one batch per partition.)
 fn batch(cx: &Context<'_>, records: Bytes, frame_bytes: usize) -> Result<RecordBatch, Refused> {

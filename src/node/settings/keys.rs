@@ -78,6 +78,7 @@ const KEYS: &[&str] = &[
     "kraftbed.log.cleanup",
     "kraftbed.machine",
     "kraftbed.producers.max",
+    "kraftbed.protect.kafka.log",
     "kraftbed.recovery.point.bytes",
     "kraftbed.topic",
     "kraftbed.topic.id",

@@ -3,10 +3,12 @@
 use std::sync::Arc;
 
 use crate::log::SnapshotSettings;
+use crate::node::node::kafka::{KafkaWrites, PROTECT_KEY};
 use crate::node::settings::listeners::Listening;
 use crate::node::settings::properties::Properties;
 use crate::node::settings::roles::Roles;
 use crate::node::settings::{ServerConfig, Settings, SettingsError};
+use crate::node::start::StartSettings;
 use crate::raft::VoterSettings;
 
 #[derive(Clone, Debug)]
@@ -14,6 +16,7 @@ pub(crate) struct ServerSettings {
     pub config: ServerConfig,
     pub snapshots: SnapshotSettings,
     pub membership: Membership,
+    pub kafka_writes: KafkaWrites,
 }
 
 /// The settings for the node's place in the quorum.
@@ -41,7 +44,26 @@ impl ServerSettings {
     pub fn of(properties: &Properties) -> Result<ServerSettings, SettingsError> {
         let (mut config, membership) = ServerConfig::with_membership(properties)?;
         let snapshots = Settings { properties }.snapshots(&mut config.warnings)?;
-        Ok(ServerSettings { config, snapshots, membership })
+        let refuses = Settings { properties }.is_on(PROTECT_KEY)?;
+        let kafka_writes = if refuses { KafkaWrites::Refuse } else { KafkaWrites::Warn };
+        Ok(ServerSettings { config, snapshots, membership, kafka_writes })
+    }
+
+    /// The settings for the start of this node.
+    pub fn for_start(&self) -> StartSettings {
+        StartSettings {
+            config: self.config.node.clone(),
+            snapshots: self.snapshots,
+            voters: self.membership.voters,
+            source: self.membership.source,
+            kafka_writes: self.kafka_writes,
+            root: self.config.log_dir.clone(),
+            segment_bytes: self.config.segment_bytes,
+            preallocate_bytes: PREALLOCATE_BYTES,
+            names_cluster: self.config.names_cluster,
+            directory_id: None,
+            is_staggered: true,
+        }
     }
 }
 
@@ -54,7 +76,7 @@ impl From<ServerConfig> for ServerSettings {
             source: if is_listed { VoterSource::List } else { VoterSource::Log },
             name_for_peers: config.listeners.first().map(|at| at.name.clone()).unwrap_or_default(),
         };
-        ServerSettings { config, snapshots: SnapshotSettings::default(), membership }
+        ServerSettings { config, snapshots: SnapshotSettings::default(), membership, kafka_writes: KafkaWrites::Warn }
     }
 }
 
@@ -74,5 +96,8 @@ impl Settings<'_> {
         Ok(Membership { voters, source, name_for_peers: own.name_for_peers.clone() })
     }
 }
+
+/// Space reserved ahead of the log's end, 16 MiB.
+const PREALLOCATE_BYTES: u64 = 16 << 20;
 
 const AUTO_JOIN: &str = "controller.quorum.auto.join.enable";

@@ -10,7 +10,7 @@
 //! **Such a node waits longer before it campaigns.** Otherwise records can be lost needlessly: (1) The disks of nodes 1
 //! and 2 are lost, node 3 has every record; (2) the operator lets both vote, as their logs suggest; (3) node 1
 //! campaigns first, with an empty log, and node 2 votes for it; (4) node 3 follows, and truncates the only copy. So the
-//! command leaves a file, `FILE`, in the directory. A node that starts with it has a longer election timeout, and removes
+//! command leaves a file, `ALLOWED_FILE`, in the directory. A node that starts with it has a longer election timeout, and removes
 //! the file when it has all records of a leader.
 //!
 //! **The clock gives such a node its next epoch.** A node that was given up may have led epochs that this one does not know, and
@@ -28,21 +28,21 @@ use std::io;
 use std::os::unix::ffi::OsStrExt;
 use std::path::{Path, PathBuf};
 
-use crate::ids::{DirectoryId, Epoch, ReplicaId};
+use crate::ids::{DirectoryId, ReplicaId};
 use crate::log::file::Directory;
-use crate::log::{DiskOp, DiskSeq, FileName, FileOp, Layout, MetaProperties, QuorumState};
+use crate::log::{DiskOp, DiskSeq, FileName, FileOp, Layout, MetaProperties};
 use crate::node::Node;
-use crate::node::settings::ServerSettings;
+use crate::node::start::{
+    ALLOWED_FILE, Repaired, SKIPPED_EPOCHS, StartSettings, after_unknown_epochs, check_owner, owner, recover,
+};
 use crate::plain;
 use crate::raft::note::Note;
 use crate::server::clock::wall;
 use crate::server::console::{Console, Level, Log};
 use crate::server::data::files::DataDirectory;
-use crate::server::data::recover::{recorded_voters, recover};
-use crate::server::data::start::{StartError, check_owner, owner};
+use crate::server::data::start::{RealMachine, StartError, recorded_voters, repair};
 use crate::server::data::storage::proof_of_use;
 use crate::server::run::{ServeError, read_properties};
-use crate::time::Timestamp;
 
 /// Whether the user accepts that records may be lost.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -79,7 +79,7 @@ pub(crate) fn allow_as(
     named: Option<DirectoryId>,
     consent: DataLossConsent,
 ) -> Result<(Allowed, Option<DirectoryId>), ServeError> {
-    let mut read = read_properties(file, overrides)?;
+    let read = read_properties(file, overrides)?;
     let (node, root) = (read.config.node.raft.id, PathBuf::from(&read.config.log_dir));
     // A directory that this user may not read is reported when it is opened.
     if !root.join(FileName::MetaProperties.to_string()).try_exists().unwrap_or(true) {
@@ -88,7 +88,7 @@ pub(crate) fn allow_as(
         return Err(ServeError::Configuration(why));
     }
     let mut directory = DataDirectory::open(&root).map_err(StartError::File)?;
-    let (files, meta) = (directory.list().map_err(StartError::File)?, owner(&directory).map_err(StartError::File)?);
+    let (files, meta) = (directory.list().map_err(StartError::File)?, owner(&mut RealMachine(&root)));
     let voters = recorded_voters(&read).unwrap_or_else(|| read.config.node.raft.voters.clone());
     let (entry, can_vote) = (voters.find(node), read.membership.voters.can_vote);
     if voters.is_empty() && named.is_none() && can_vote {
@@ -108,33 +108,33 @@ pub(crate) fn allow_as(
         let named = named.map(|id| format!(" --replica-directory-id={id}")).unwrap_or_default();
         return Ok((Allowed::Asked { node, command: format!("{}{named} {ACCEPT}", command(file, overrides)) }, taken));
     }
+    let mut settings = read.for_start();
     if let Some(meta) = meta {
-        if !read.config.names_cluster {
-            read.config.node.cluster_id = meta.cluster_id.clone();
-        }
-        check_owner(&read.config.node, None, &meta)?;
+        check_owner(&mut settings, &meta).map_err(StartError::from)?;
     }
-    rewrite(&read, &files, taken, &mut directory).map(|()| (Allowed::Done { node }, taken))
+    rewrite(&settings, &files, taken, &mut directory).map(|()| (Allowed::Done { node }, taken))
 }
 
 /// Makes the directory that of a voter, with the directory id `taken`.
 fn rewrite(
-    ServerSettings { config, snapshots, .. }: &ServerSettings,
+    settings: &StartSettings,
     files: &[(FileName, u64)],
     taken: Option<DirectoryId>,
     directory: &mut DataDirectory,
 ) -> Result<(), ServeError> {
-    let console = Console::new(config.node.raft.id, Log(Level::Warn));
-    let (recovered, found, mut layout) = recover(&config.node, config.segment_bytes, *snapshots, directory, &console)?;
+    let console = Console::new(settings.config.raft.id, Log(Level::Warn));
+    let (repairs, Repaired { recovered, found, mut layout }) =
+        recover(settings, files, &mut RealMachine(directory.root()), wall()).map_err(StartError::from)?;
+    repair(&repairs, directory, &console).map_err(StartError::File)?;
     // This file is durable first: a crash must not leave a node that may vote and campaigns without the longer wait.
-    fs::write(directory.root().join(FILE), TEXT).map_err(ServeError::System)?;
+    fs::write(directory.root().join(ALLOWED_FILE), TEXT).map_err(ServeError::System)?;
     directory.perform(&FileOp::SyncDirectory(Directory::Root)).map_err(StartError::File)?;
     let in_log = recovered.epochs.last().map(|entry| entry.epoch);
     // Without the file, recovery may have made a state, which has such an epoch already.
     let in_file = recovered.quorum.filter(|_| has(files, FileName::QuorumState)).map(|state| state.epoch);
     let known = in_log.max(recovered.recovering).max(in_file);
     // The node must also forget its leader. Otherwise it would campaign after the fetch timeout, which is as short as for others.
-    let state = after_unknown_epochs(known.unwrap_or_default());
+    let state = after_unknown_epochs(known.unwrap_or_default(), wall());
     let mut operations = Vec::new();
     layout.plan(DiskSeq(1), DiskOp::QuorumState(state), &mut operations);
     layout.plan(DiskSeq(2), DiskOp::Recovering(None), &mut operations);
@@ -178,21 +178,6 @@ impl fmt::Display for Allowed {
     }
 }
 
-/// The quorum-state of a voter that goes on without nodes that may have used later epochs than the last one that it knows.
-pub(in crate::server) fn after_unknown_epochs(known: Epoch) -> QuorumState {
-    QuorumState { epoch: unused_epoch(known, wall()), ..QuorumState::NEW_VOTER }
-}
-
-/// An epoch that no node of the quorum has used: the time in units of ten seconds. If the known epoch is later, the clock is wrong,
-/// and a million epochs are skipped.
-fn unused_epoch(known: Epoch, now: Timestamp) -> Epoch {
-    let by_clock = u32::try_from(now.0 / MILLIS_PER_EPOCH).unwrap_or_default();
-    // A clock that was never set counts from 1970.
-    let is_right = by_clock > known.0.max(EPOCHS_SKIPPED);
-    let epoch = if is_right { by_clock } else { known.0 + EPOCHS_SKIPPED };
-    Epoch(epoch.min(i32::MAX as u32))
-}
-
 /// The command that lets this node vote, as a shell takes it. It asks before it changes anything.
 pub fn command(file: &Path, overrides: &[(String, String)]) -> String {
     let program = std::env::current_exe().unwrap_or_else(|_| PathBuf::from("kraftbed"));
@@ -215,16 +200,16 @@ pub(in crate::server) fn command_for_any_folder(file: &Path, overrides: &[(Strin
 
 /// Whether the node of this directory was allowed to vote, and has not had a leader's records since.
 pub(in crate::server) fn was_allowed(root: &Path) -> bool {
-    root.join(FILE).exists()
+    root.join(ALLOWED_FILE).exists()
 }
 
-/// Removes `FILE` once this node's log has a record of its leader's epoch, and with it all earlier ones. Returns
+/// Removes `ALLOWED_FILE` once this node's log has a record of its leader's epoch, and with it all earlier ones. Returns
 /// whether it did.
 pub(in crate::server) fn on_note(root: &Path, note: &Note, node: &Node) -> io::Result<bool> {
     let view = node.replica().view();
     let has_all = matches!(note, Note::HighWatermark { .. }) && view.leader.is_some() && view.last_epoch == view.epoch;
     if has_all {
-        fs::remove_file(root.join(FILE))?;
+        fs::remove_file(root.join(ALLOWED_FILE))?;
     }
     Ok(has_all)
 }
@@ -235,45 +220,16 @@ const STAKES: &str = "If it votes now, the quorum goes on without the nodes that
 const UNKNOWN_KEY: &str = "The log directory names no voters, so give the directory id by which they know this node, with \
     --replica-directory-id. `storage info` shows it on a voter that still has its disk. Nothing was changed.";
 
-/// Explains the large epoch of [`after_unknown_epochs`] to the operator.
-pub(in crate::server) const SKIPPED_EPOCHS: &str = "The node cannot know which epochs the quorum has used, and no epoch may be used twice. So it takes \
-    the epoch from the clock: the time since 1970 in units of ten seconds, or a million more than its last epoch if the clock is \
-    behind that. This does no harm.";
-
 /// The flag by which the user accepts the loss.
 const ACCEPT: &str = "--accept-data-loss";
 
-/// The file in `log.dirs` that marks a node which was allowed to vote and may lack records that others have.
-const FILE: &str = "vote-allowed";
-
-/// The content of `FILE`.
+/// The content of `ALLOWED_FILE`.
 const TEXT: &str =
     "This node was allowed to vote by `storage allow-vote`. It removes this file when it has a leader's records.\n";
-
-/// No quorum elects leaders faster than this for long, and the 31 bits of an epoch last until the year 2650.
-const MILLIS_PER_EPOCH: i64 = 10_000;
-
-/// How many epochs are skipped if the clock is wrong.
-const EPOCHS_SKIPPED: u32 = 1 << 20;
-
-/// The factor by which the election timeout of such a node is longer.
-pub(in crate::server) const TIMEOUT_FACTOR: u32 = 5;
 
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn a_second_loss_leads_to_later_epochs() {
-        // Both times, the directory is empty.
-        let lost_at = |millis: i64| unused_epoch(Epoch::ZERO, Timestamp(millis));
-        let (first, a_day_later) = (lost_at(1_800_000_000_000), lost_at(1_800_086_400_000));
-        assert_eq!((first, a_day_later), (Epoch(180_000_000), Epoch(180_008_640)));
-        for millis in [0, 600_000] {
-            let epoch = unused_epoch(Epoch(7), Timestamp(millis));
-            assert_eq!(epoch, Epoch(7 + EPOCHS_SKIPPED), "the clock is wrong");
-        }
-    }
 
     #[test]
     fn a_command_can_be_pasted() {

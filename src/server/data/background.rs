@@ -96,3 +96,62 @@ impl Background {
 
 /// The least time between two raises. They share the disk with the appends, and a busy node asks for a hundred in a second.
 const PAUSE: Duration = Duration::from_millis(100);
+
+#[cfg(test)]
+#[expect(clippy::disallowed_methods, reason = "a real directory is looked at")]
+mod tests {
+    use std::{env, fs, process, thread};
+
+    use mio::{Poll, Token};
+
+    use super::*;
+    use crate::log::FileName;
+    use crate::log::file::{Directory, Replaced};
+
+    const TEMPORARY: FileName = FileName::Temporary(Replaced::RecoveryPoint);
+
+    fn write(point: &'static str) -> Vec<FileOp> {
+        let (file, bytes) = (TEMPORARY, vec![point.into()]);
+        let rename = FileOp::Rename { from: file, to: FileName::RecoveryPoint };
+        vec![FileOp::Write { file, at: 0, bytes }, rename, FileOp::SyncDirectory(Directory::Root)]
+    }
+
+    /// Runs a test beside the thread. Returns the file of the recovery point after the thread has ended.
+    fn beside_thread(name: &str, test: impl FnOnce(&Background, &mut DataDirectory)) -> String {
+        let root = env::temp_dir().join(format!("kraftbed-{name}-{}", process::id()));
+        let (mut directory, background) = (DataDirectory::open(&root).unwrap(), Background::default());
+        let (poll, twin) = (Poll::new().unwrap(), directory.twin());
+        let waker = Waker::new(poll.registry(), Token(0)).unwrap();
+        thread::scope(|scope| {
+            scope.spawn(|| background.serve(twin, &waker));
+            test(&background, &mut directory);
+            background.close();
+        });
+        let point = fs::read_to_string(root.join(FileName::RecoveryPoint.to_string())).unwrap_or_default();
+        fs::remove_dir_all(root).unwrap();
+        point
+    }
+
+    #[test]
+    fn no_raise_overtakes_a_lowering() {
+        let last = beside_thread("lowering", |background, directory| {
+            background.push(write("20"));
+            background.await_turn(&write("10")[0]).unwrap();
+            // The thread pauses after a raise, so this one still waits when the lowering comes.
+            background.push(write("30"));
+            background.await_turn(&write("10")[0]).unwrap();
+            assert_eq!(fs::read(directory.root().join(FileName::RecoveryPoint.to_string())).unwrap(), b"30");
+            directory.perform_all(&write("10")).unwrap();
+        });
+        assert_eq!(last, "10");
+    }
+
+    #[test]
+    fn nothing_follows_a_failed_operation() {
+        let last = beside_thread("failed-raise", |background, _| {
+            background.push([&write("20")[1..2], &write("20")].concat());
+            assert_eq!(background.await_turn(&write("10")[0]).unwrap_err().operation, "rename");
+        });
+        assert_eq!(last, "");
+    }
+}

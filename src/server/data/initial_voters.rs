@@ -7,7 +7,7 @@
 use crate::ids::{DirectoryId, Endpoint, Listener, ReplicaId};
 use crate::node::Config;
 use crate::node::settings::{ServerSettings, VoterSource};
-use crate::raft::KRAFT_VERSIONS;
+use crate::raft::{KRAFT_VERSIONS, VoterSet};
 use crate::record::VoterRecord;
 use crate::server::data::start::random_directory_id;
 use crate::server::data::storage::{FormatOptions, StorageError, Voter};
@@ -130,4 +130,14 @@ fn parse(list: &str, read: &ServerSettings) -> Result<Vec<VoterRecord>, String> 
     }
     voters.sort_stable_by_key(|voter| voter.id);
     Ok(voters)
+}
+
+/// The voters as `--initial-controllers` takes them: `id@host:port:directory,…`.
+pub(in crate::server) fn voters_as_flag(voters: &VoterSet) -> String {
+    let entries = voters.iter().map(|voter| {
+        let at = voters.endpoint(voter.key.id).map(|at| format!("@{at}")).unwrap_or_default();
+        let directory = voter.key.directory.map(|id| format!(":{id}")).unwrap_or_default();
+        format!("{}{at}{directory}", voter.key.id)
+    });
+    entries.collect::<Vec<_>>().join(",")
 }

@@ -5,10 +5,8 @@
 //! | [`files`] | locks, lists and reads the directory, and carries out one file operation |
 //! | `zeros` | says where zeros are written ahead of appends, so that syncs take less time |
 //! | [`disk`] | carries out the operations of a running node in order, on its thread or on the disk thread |
-//! | [`start`] | formats an empty directory, checks that it belongs to the configuration, and recovers the node |
-//! | `voters` | compares the voters in the directory with the configured ones |
-//! | `recover` | carries out the reads and repairs of recovery |
-//! | `snapshots` | keeps our snapshots out of Kafka's directories |
+//! | `reader` | the thread that reads for a running node |
+//! | [`start`] | the system calls of a start |
 //! | [`storage`], [`release`] | `storage format` and `storage info`; the metadata versions and features that they accept |
 //! | `background` | the thread that raises the recovery point |
 //! | `stray` | sets aside the files that recovery removes or cuts |
@@ -20,11 +18,9 @@ mod background;
 pub mod disk;
 pub mod files;
 pub(crate) mod initial_voters;
-pub(crate) mod recover;
+pub(super) mod reader;
 pub mod release;
-mod snapshots;
 pub mod start;
 pub mod storage;
 mod stray;
-pub(crate) mod voters;
 mod zeros;

@@ -18,14 +18,13 @@ use crate::log::{FileName, FileOp, Layout, SnapshotId};
 use crate::node::Config;
 use crate::node::settings::properties::Properties;
 use crate::node::settings::{ServerConfig, ServerSettings, VoterSource};
+use crate::node::start::{meta_of, trace_of_use};
 use crate::plain;
 use crate::server::console::{Console, Level, Log};
 use crate::server::data::files::{DataDirectory, FileError, format_without_log, has_log_besides};
-use crate::server::data::initial_voters::{Founding, InitialVoters};
-use crate::server::data::recover::recorded_voters;
+use crate::server::data::initial_voters::{Founding, InitialVoters, voters_as_flag};
 use crate::server::data::release::Bootstrap;
-use crate::server::data::start::{self, StartError};
-use crate::server::data::voters;
+use crate::server::data::start::{self, RealMachine, StartError, recorded_voters};
 use crate::server::run::{ServeError, read_properties};
 use crate::sort::Sort;
 
@@ -208,7 +207,7 @@ fn format_empty(
             format_metadata_directory(config, founding, wishes.voter)?;
             founding.kind
         } else if read_meta(directory)?.is_none() {
-            let meta = start::meta_of(&config.node, start::random_directory_id().map_err(StorageError::Start)?);
+            let meta = meta_of(&config.node, start::random_directory_id().map_err(StorageError::Start)?);
             format_without_log(directory, &write_meta(&meta))?;
             "data"
         } else {
@@ -231,9 +230,9 @@ fn format_metadata_directory(config: &ServerConfig, founding: &Founding, voter: 
     }
     let mut files = directory.list()?;
     files.retain(|(file, _)| *file != BOOTSTRAP);
-    let (meta, topic) = (start::meta_of(&config.node, founding.directory), config.node.topic_id);
+    let (meta, topic) = (meta_of(&config.node, founding.directory), config.node.topic_id);
     // Without its meta.properties, a directory may still hold votes, and those of a new voter would replace them.
-    if let Some(file) = start::trace_among(files, &directory)? {
+    if let Some(file) = trace_of_use(&files, &mut RealMachine(directory.root())) {
         if voter == Voter::New || !founding.voters.is_empty() {
             return Err(StorageError::Used { directory: directory.root().into(), file });
         }
@@ -322,7 +321,7 @@ pub(crate) fn info_with_voters(file: &Path, warn: &dyn Fn(&str)) -> Result<(Info
         info.metadata = Some(format!("{{{}}}", pairs.collect::<Vec<_>>().join(", ")));
     }
     let recorded = (read.membership.source != VoterSource::List).then(|| recorded_voters(&read)).flatten();
-    Ok((info, recorded.as_ref().map(voters::listed)))
+    Ok((info, recorded.as_ref().map(voters_as_flag)))
 }
 
 /// The `meta.properties` of a directory, or the problem with it in Kafka's words.
@@ -399,7 +398,7 @@ fn read_meta(root: &Path) -> Result<Option<Properties>, StorageError> {
 }
 
 /// The checkpoint with the initial voters.
-pub(super) const BOOTSTRAP: FileName = FileName::Snapshot(SnapshotId::BOOTSTRAP);
+const BOOTSTRAP: FileName = FileName::Snapshot(SnapshotId::BOOTSTRAP);
 /// The file that makes a directory a formatted one.
 const META: &str = "meta.properties";
 /// The possible keys, in the order in which they are printed.

@@ -112,4 +112,4 @@ fn place(file: FileName, folder: &Path, suffix: &str) -> PathBuf {
 const BLOCK_BYTES: u64 = 64 << 10;
 
 /// The source that the log lines name.
-pub(super) const SOURCE: &str = "LogRecovery";
+const SOURCE: &str = "LogRecovery";

@@ -1,21 +1,18 @@
-//! The start of a node: its directory is formatted, recovery reads and repairs it, and the node takes its first step.
+//! The start of a node: [`crate::node::start`] decides, the disk carries out the repairs, and the node takes its first step.
 //!
 //! Every repair is a separate event, so a node can die between two repairs.
 
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
-use crate::check::Damage;
 use crate::check::event::ObservedEvent;
-use crate::log::recovery::Demand;
-use crate::log::{Cleanup, FileOp, QueuedOp, Recovery};
-use crate::node::Node;
-use crate::raft::{Features, VoterSettings};
-use crate::scenario::script::Advertised;
+use crate::log::{Cleanup, FileOp, QueuedOp};
+use crate::node::start::{self, Decision};
 use crate::sim::HostId;
 use crate::sim::cluster::cluster::view_of;
 use crate::sim::cluster::faults::{Effect, Source};
 use crate::sim::cluster::storage::is_sync;
 use crate::sim::cluster::{Cluster, Hooks, NodeEvent};
+use crate::sim::hosts::hidden_damage::SimulatedMachine;
 use crate::sim::hosts::{Deferred, State};
 use crate::sim::monitor::coverage::Situation;
 use crate::sim::panics::panic_message;
@@ -42,46 +39,44 @@ impl Cluster<'_> {
     }
 
     fn boot_step(&mut self, hooks: &mut impl Hooks, host: HostId) {
-        let options = self.hosts[host].recovery_options(&self.plan);
-        let (is_only_voter, snapshots) = (options.is_only_voter, self.snapshots);
-        loop {
-            let state = &mut self.hosts[host];
-            let State::Booting(boot) = &mut state.state else { return };
-            if let Some(op) = boot.format.pop_front() {
-                return self.boot_op(hooks, host, op);
-            }
-            let disk = &state.disk;
-            let recovery = boot
-                .recovery
-                .get_or_insert_with(|| Recovery::with_snapshots(&disk.listing(), options.clone(), snapshots));
-            match catch_unwind(AssertUnwindSafe(|| recovery.demand())) {
-                Err(panic) => return self.node_panicked(hooks, host, &panic_message(&*panic)),
-                Ok(Ok(Demand::Read(range))) => {
-                    recovery.supply(disk.read(range));
-                    state.recovery_reads(range);
-                }
-                Ok(Ok(Demand::File(op))) => return self.boot_op(hooks, host, op),
-                Ok(Ok(Demand::Finished)) => {
-                    // Most recoveries need fewer repairs than a random death waits for. It then comes after the last one.
-                    let death = self.hosts[host].dies_in_boot_after.take_if(|(after, _)| *after > 0);
-                    return match death {
-                        Some((_, kind)) => self.inject(hooks, Source::Machine, Effect::CrashInRecovery { host, kind }),
-                        None => self.boot_finished(hooks, host),
-                    };
-                }
-                Ok(Err(error)) => return self.refuses_to_start(hooks, host, is_only_voter, &error.to_string()),
-            }
+        let state = &mut self.hosts[host];
+        let State::Booting(boot) = &mut state.state else { return };
+        if let Some(op) = boot.format.pop_front() {
+            return self.boot_op(hooks, host, op);
+        }
+        if state.decision.is_none() {
+            return self.decide_start(hooks, host);
+        }
+        // Most recoveries need fewer repairs than a random death waits for. It then comes after the last one.
+        match state.dies_in_boot_after.take_if(|(after, _)| *after > 0) {
+            Some((_, kind)) => self.inject(hooks, Source::Machine, Effect::CrashInRecovery { host, kind }),
+            None => self.boot_finished(hooks, host),
         }
     }
 
-    /// A single voter that has lost synced bytes must refuse to start (R11), because no other replica can restore them.
-    /// It gets a new disk. No other node may refuse to start.
-    fn refuses_to_start(&mut self, hooks: &mut impl Hooks, host: HostId, is_only_voter: bool, why: &str) {
-        let is_right = is_only_voter && self.hosts[host].marks.damage == Damage::Rotten;
-        if !is_right {
-            return self.node_panicked(hooks, host, &format!("the node refuses to start: {why}"));
+    /// Lets the node read its directory, and begins the operations that follow from that.
+    fn decide_start(&mut self, hooks: &mut impl Hooks, host: HostId) {
+        let state = &self.hosts[host];
+        let settings = state.start_settings(&self.plan, self.snapshots);
+        let (mut machine, files) = SimulatedMachine::of(state);
+        let (mut operations, _) = start::prepare(&settings, state.identity.directory, &files, &mut machine);
+        if operations.is_empty() {
+            let (prng, wall) = (state.incarnation_prng(&self.plan), state.clock.read(self.now).wall);
+            let decided = catch_unwind(AssertUnwindSafe(|| start::decide(settings, &files, &mut machine, prng, wall)));
+            let has_seen_damage = machine.has_shown_damage;
+            let mut decision = match decided {
+                Err(panic) => return self.node_panicked(hooks, host, &panic_message(&*panic)),
+                Ok(Err(refusal)) => return self.refuses_to_start(hooks, host, &refusal),
+                Ok(Ok(decision)) => Box::new(decision),
+            };
+            self.hosts[host].repairs_damage = has_seen_damage && self.reveal_damage(host, &decision);
+            operations = std::mem::take(&mut decision.repairs.operations);
+            self.hosts[host].decision = Some(decision);
         }
-        self.inject(hooks, Source::Machine, Effect::ReplaceDisk { host, why: why.to_owned() });
+        if let State::Booting(boot) = &mut self.hosts[host].state {
+            boot.format = operations.into();
+        }
+        self.boot_step(hooks, host);
     }
 
     fn boot_op(&mut self, hooks: &mut impl Hooks, host: HostId, op: FileOp) {
@@ -115,6 +110,7 @@ impl Cluster<'_> {
         if self.stops_before(hooks, host, &op) || self.impairment_fails(hooks, host, &op) {
             return;
         }
+        self.show_removal(host, &op);
         self.carry_out(hooks, host, &op);
         self.boot_step(hooks, host);
     }
@@ -122,27 +118,13 @@ impl Cluster<'_> {
     fn boot_finished(&mut self, hooks: &mut impl Hooks, host: HostId) {
         let now = self.hosts[host].clock.read(self.now);
         let state = &mut self.hosts[host];
-        let prng = state.incarnation_prng(&self.plan);
-        let State::Booting(boot) = std::mem::replace(&mut state.state, State::Down) else { return };
-        let recovery = boot.recovery.expect("invariant: recovery has finished");
-        let discarded = recovery.discarded().to_vec();
-        let (recovered, found, layout) = recovery.finish_with_snapshots();
-        self.monitor.count(Situation::Recovered(&recovered.cuts));
-        self.hosts[host].identity.starts_with(&recovered.meta);
-        let config = self.hosts[host].config(&self.plan);
-        self.monitor.show_start(view_of!(self), host, now, &config);
-        let features = Features {
-            found,
-            voters: VoterSettings {
-                auto_join: self.plan.quorum.auto_join,
-                is_host_guessed: self.hosts[host].addresses.advertised == Advertised::NoHost,
-                ..VoterSettings::default()
-            },
-        };
-        let outputs = &mut self.outputs;
-        let shown = recovered.clone();
-        let node =
-            catch_unwind(AssertUnwindSafe(|| Node::new(config, recovered, Some(features), layout, prng, now, outputs)));
+        let Decision { repairs, ready } = *state.decision.take().expect("invariant: the start has decided");
+        let (shown, discarded) = (ready.recovered.clone(), repairs.discarded);
+        state.state = State::Down;
+        state.identity.starts_with(&shown.meta);
+        self.monitor.count(Situation::Recovered(&shown.cuts));
+        self.monitor.show_start(view_of!(self), host, now, &ready.config);
+        let node = catch_unwind(AssertUnwindSafe(|| ready.into_node(now, &mut self.outputs)));
         match node {
             Err(panic) => return self.node_panicked(hooks, host, &panic_message(&*panic)),
             Ok(node) => self.hosts[host].state = State::Up(Box::new(node)),
@@ -159,7 +141,6 @@ impl Cluster<'_> {
             let what = ObservedEvent::Started { view: &view, recovered: &shown };
             self.monitor.show(view_of!(self), Some(host), what);
         }
-        self.show_skipped_damage(host);
         self.execute_leading_notes(hooks, host);
         self.execute(hooks, host);
         self.after_step(hooks, host);

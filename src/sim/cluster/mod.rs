@@ -9,7 +9,7 @@
 //! | `cluster` | the state, and the parts of it that drivers may read |
 //! | `hooks` | the calls from the cluster to the drivers |
 //! | `events` | takes the next event from the queue, and handles it |
-//! | `boot` | starts of nodes: formatting, recovery, the first step |
+//! | `boot` | starts of nodes: the shared start, its repairs, the first step |
 //! | `steps` | the steps of kraftbed's own nodes, and their outputs |
 //! | `processes` | the ends, pauses and restarts of processes |
 //! | `frames` | packets that reach a host, and frames that leave one |

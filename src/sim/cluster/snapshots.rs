@@ -11,7 +11,9 @@ use crate::log::snapshot::PIECE_BYTES;
 use crate::log::{Cleanup, FileName, FileOp, SnapshotId, SnapshotSettings};
 use crate::prng::Prng;
 use crate::raft::SnapshotNote;
+use crate::scenario::Fault;
 use crate::scenario::drawn::Plan;
+use crate::scenario::script::Action;
 use crate::scenario::script::moment::Task;
 use crate::sim::HostId;
 use crate::sim::cluster::Cluster;
@@ -44,6 +46,7 @@ impl Cluster<'_> {
             E::Installed | E::Abandoned => self.hosts[host].task = None,
             _ => {}
         }
+        self.follow_damage_note(host, event);
         self.record_text(host, || event.text(&details(&note)));
         self.monitor.show_snapshot_note(view_of!(self), host, &note);
     }
@@ -99,6 +102,9 @@ pub(super) fn snapshot_settings(plan: &Plan, cores: &ForeignNodes<'_>) -> Snapsh
     // With `mixed_settings`, the thresholds that no setting has are drawn too, so that small snapshots and logs pass them.
     let mut prng = Prng::new(plan.seed, Digest::of(b"thresholds"));
     let mut divisor = |bits: u64| if plan.dense.mixed_settings { 1u32 << prng.below(bits + 1) } else { 1 };
+    // A run waits until the nodes have found all damage.
+    let may_rot =
+        plan.faults.contains_key(&Fault::Rot) || plan.actions().any(|action| matches!(action, Action::Rot(_)));
     SnapshotSettings {
         cleanup: if cleans { Cleanup::Delete } else { Cleanup::Keep },
         snapshot_bytes: keys.snapshot_bytes(plan.duration),
@@ -108,8 +114,11 @@ pub(super) fn snapshot_settings(plan: &Plan, cores: &ForeignNodes<'_>) -> Snapsh
         chunk_bytes: keys.chunk_bytes as usize,
         piece_bytes: if plan.dense.mixed_settings { 512 / divisor(5) as usize } else { PIECE_BYTES },
         verify_bytes: (8 << 10) / divisor(5) as usize,
-        verify_pause: Duration::from_secs(1) / divisor(4),
-        verify_round_pause: SnapshotSettings::default().verify_round_pause,
+        verify_pause: if may_rot { SHORT_VERIFY_PAUSE } else { Duration::from_secs(1) / divisor(4) },
+        verify_round_pause: match may_rot && plan.dense.rot_while_running {
+            true => SHORT_ROUND_PAUSE,
+            false => SnapshotSettings::default().verify_round_pause,
+        },
         plants: plan.plants,
     }
 }
@@ -131,3 +140,6 @@ fn details(note: &SnapshotNote) -> String {
 fn named(id: SnapshotId) -> String {
     format!("{}@{}", id.end, id.epoch)
 }
+
+const SHORT_VERIFY_PAUSE: Duration = Duration::from_millis(10);
+const SHORT_ROUND_PAUSE: Duration = Duration::from_secs(3);

@@ -126,7 +126,7 @@ impl Cluster<'_> {
                 self.network.hold(context!(self), host, connection, FlowControl::Resume);
             }
             Output::File(op) => self.hosts[host].disk.push(op, self.monitor.cause()),
-            Output::RaiseRecoveryPoint(ops) => self.hosts[host].background.push(ops),
+            Output::RaiseRecoveryPoint(ops) => self.raise_recovery_point(host, ops),
             Output::Load { load, range } => self.begin_load(host, load, range),
             Output::Applied { batches, end, machine } => {
                 let what = ObservedEvent::Applied { batches: &batches, end, machine };
@@ -135,7 +135,7 @@ impl Cluster<'_> {
             Output::Note(note) => self.noted(hooks, host, note),
             Output::SnapshotNote(note) => self.snapshot_noted(host, note),
             Output::VoterNote(note) => self.voters_noted(host, note),
-            Output::Printed(_) | Output::Complaint { .. } => {}
+            Output::Printed(_) | Output::Complaint { .. } | Output::Warning(_) => {}
             Output::Stopped => self.node_stopped(hooks, host),
         }
     }

@@ -6,6 +6,7 @@ use crate::check::{Damage, IdleReason};
 use crate::log::{DiskSeq, FileName, FileOp, FileRange, LoadId, QueuedOp};
 use crate::node::Input;
 use crate::plain::rounded;
+use crate::plant::Plant;
 use crate::scenario::Fault;
 use crate::sim::HostId;
 use crate::sim::cluster::cluster::view_of;
@@ -35,6 +36,14 @@ impl Cluster<'_> {
         state.disk_due = self.now + takes;
         let incarnation = state.incarnation;
         self.queue.schedule(self.now + takes, ClusterEvent::Disk { host, incarnation });
+    }
+
+    /// Adds a raise of the recovery point. The plant carries it out again after the next truncation, as if it had been late.
+    pub(super) fn raise_recovery_point(&mut self, host: HostId, raise: Vec<FileOp>) {
+        if self.plan.plants.contains(Plant::RaiseOvertakesLowering) {
+            self.hosts[host].planted_raise.clone_from(&raise);
+        }
+        self.hosts[host].background.push(raise);
     }
 
     /// The duration of a disk operation.
@@ -97,6 +106,9 @@ impl Cluster<'_> {
                 state.synced_ends.note(state.clock.read(self.now).monotonic, state.marks.view().durable_end());
                 let has_recovered = was_damaged && state.marks.damage == Damage::None;
                 let has_cut_log = std::mem::take(&mut state.has_cut_log);
+                if has_cut_log && !state.planted_raise.is_empty() {
+                    state.background.push(std::mem::take(&mut state.planted_raise));
+                }
                 if has_cut_log || has_recovered {
                     // A node that has made up for its losses must not find them again when it starts.
                     self.maybe_audit(hooks, host, if has_recovered { 1 } else { TRUNCATIONS_BETWEEN_AUDITS });
@@ -116,7 +128,6 @@ impl Cluster<'_> {
 
     pub(super) fn carry_out(&mut self, hooks: &mut impl Hooks, host: HostId, op: &FileOp) {
         self.monitor.show_file_operation(view_of!(self), host, op);
-        self.follow_skipped_damage(host, op);
         let state = &mut self.hosts[host];
         self.monitor.count(Situation::FileOperation(op, &state.disk));
         let remark =
@@ -129,6 +140,7 @@ impl Cluster<'_> {
         let committed = self.monitor.ledger().committed();
         state.marks.follow_snapshots(&state.disk, committed);
         state.marks.share(committed);
+        self.follow_damage(host, op);
         self.monitor.record_file_op(view_of!(self), host, op, remark);
         self.follow_entries(host, op);
         self.monitor.record_log(view_of!(self), host);
@@ -161,6 +173,8 @@ impl Cluster<'_> {
         let number = state.loads.begin(load, range);
         let drawn = Duration::from_nanos(state.stream.between(least.as_nanos() as u64, most.as_nanos() as u64));
         let takes = match () {
+            // A node searches for damage all the time, so the cluster must not wait for these reads.
+            () if state.is_verifying(load) => drawn.min(FAST_READ),
             () if self.faults.reads_slowly => SLOW_READ,
             () if self.faults.healed_at.is_some() => drawn.min(FAST_READ),
             () => drawn,

@@ -13,7 +13,7 @@ use crate::raft::message::VoterChange;
 use crate::sim::HostId;
 use crate::sim::cluster::Cluster;
 use crate::sim::drivers::operator::Operator;
-use crate::sim::hosts::Hosts;
+use crate::sim::hosts::{Host, Hosts};
 use crate::sim::roster::Roster;
 use crate::sort::Sort;
 
@@ -32,7 +32,8 @@ impl<'a> Budget<'a> {
 
 impl Hosts {
     fn damages(&self, list: &Roster) -> impl Iterator<Item = Damage> {
-        list.voters().iter().map(|&voter| self[voter].marks.damage)
+        let damage = |host: &Host| if host.hidden_damage.is_some() { Damage::Rotten } else { host.marks.damage };
+        list.voters().iter().map(move |&voter| damage(&self[voter]))
     }
 }
 
@@ -47,12 +48,15 @@ impl Budget<'_> {
 
     /// Whether synced bytes of this node may rot. In a static quorum no voter may be wiped, and the damaged voters must stay a
     /// minority. Then every node that can be elected has all committed records: each majority that commits shares an undamaged
-    /// voter with each majority that elects.
+    /// voter with each majority that elects. The only voter needs a backup.
     pub(super) fn may_rot(&self, victim: HostId) -> bool {
-        self.may_harm(victim, |list| {
-            self.cluster.hosts().damages(list).all(|damage| damage != Damage::Wiped)
-                && self.cluster.hosts().damages(list).filter(|&damage| damage != Damage::None).count() < list.minority()
-        })
+        let has_backup = self.cluster.plan().dense.backup && self.cluster.has_no_other_voter(victim);
+        has_backup
+            || self.may_harm(victim, |list| {
+                self.cluster.hosts().damages(list).all(|damage| damage != Damage::Wiped)
+                    && self.cluster.hosts().damages(list).filter(|&damage| damage != Damage::None).count()
+                        < list.minority()
+            })
     }
 
     /// Whether the operator may send this request. A sound voter more, or a dead one less, costs no majority.
@@ -132,6 +136,7 @@ impl Budget<'_> {
         let disk = self.cluster.hosts()[host].marks.view();
         self.cluster.faults().absent != Some(host)
             && disk.damage == Damage::None
+            && self.cluster.hosts()[host].hidden_damage.is_none()
             && (disk.quorum.is_some() || self.cluster.cores().hello(host).is_some())
     }
 

@@ -96,6 +96,10 @@ impl Drivers {
     }
 
     fn follow_settling(&mut self, cluster: &mut Cluster<'_>) {
+        if cluster.has_hidden_damage() {
+            cluster.tend_damage(self);
+            self.ending.settle.begin_anew(cluster);
+        }
         if let Some(operator) = &mut self.operator {
             operator.replace_dead_keys(cluster);
             operator.admit_next_node(cluster);

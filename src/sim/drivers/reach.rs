@@ -6,7 +6,7 @@ use crate::sim::HostId;
 use crate::sim::cluster::Cluster;
 use crate::sim::drivers::operator::Operator;
 use crate::sim::foreign::declared::Promise;
-use crate::sim::limits::{delay_max, prompt};
+use crate::sim::limits::{delay_max, fetch_timeout_max, prompt};
 
 /// Shows the judge the present faults, unless slow links or disks could cause timeouts by themselves.
 pub(super) fn show_reach(cluster: &mut Cluster<'_>, operator: Option<&Operator>) {
@@ -37,7 +37,8 @@ pub(super) fn show_reach(cluster: &mut Cluster<'_>, operator: Option<&Operator>)
 /// The first voter that misses the leader may be refused by those that have not yet, and asks again after an election timer.
 fn bounds(cluster: &Cluster<'_>) -> Bounds {
     let (settings, slack) = (&cluster.plan().settings, prompt(cluster.plan()) + cluster.cores().rounding());
-    let (election, fetch, request) = (settings.election_timeout, settings.fetch_timeout, settings.request_timeout);
+    let (election, fetch, request) =
+        (settings.election_timeout, fetch_timeout_max(cluster.plan()), settings.request_timeout);
     let contact = request + election * 3 + slack;
     if cluster.cores().keeps_kafkas_timers() {
         return Bounds {

@@ -49,7 +49,6 @@ pub(crate) fn node_config_with(plan: &Plan, settings: &Settings, id: HostId) -> 
     let has_little_memory = settings.log_tail_bytes < LITTLE_MEMORY_BYTES;
     raft.unflushed_bytes_max = unflushed_bytes_max(settings);
     if has_little_memory {
-        raft.loads_max = 1;
         // The fetches of all replicas and of the examiner wait at the same time.
         raft.parked_max = roster.node_count() + 2;
     }

@@ -9,6 +9,7 @@ use litemap::LiteMap;
 
 use crate::log::{BackgroundQueue, FileName, FileOp, FileRange, Gone, LoadId, QueuedOp, Recovery};
 use crate::node::Node;
+use crate::node::start::Decision;
 use crate::prng::Prng;
 use crate::raft::{RoleKind, View};
 use crate::scenario::Fault;
@@ -16,11 +17,11 @@ use crate::scenario::drawn::{Plan, Settings};
 use crate::scenario::script::moment::Task;
 use crate::sim::HostId;
 use crate::sim::clock::Clock;
-use crate::sim::cluster::faults::skipped_damage::SkippedDamage;
 use crate::sim::decide::{Decider, Stream};
 use crate::sim::disk::Disk;
 use crate::sim::foreign::Foreign;
 use crate::sim::hosts::addresses::Addresses;
+use crate::sim::hosts::hidden_damage::HiddenDamage;
 use crate::sim::hosts::identity::Identity;
 use crate::sim::hosts::synced_ends::SyncedEnds;
 use crate::sim::hosts::work::WorkCounter;
@@ -75,7 +76,14 @@ pub(crate) struct Host {
     pub task: Option<Task>,
     /// The reads of the running process.
     pub loads: Loads,
-    pub skipped_damage: Option<SkippedDamage>,
+    pub hidden_damage: Option<HiddenDamage>,
+    /// The last raise of the recovery point, for the plant that lets it follow a truncation.
+    pub planted_raise: Vec<FileOp>,
+
+    /// The decision of a start whose repairs are under way.
+    pub decision: Option<Box<Decision>>,
+    /// Whether that start has seen a damaged segment.
+    pub repairs_damage: bool,
 
     /// The number of repairs in recovery after which the process dies, and how: by a kill or a power loss.
     pub dies_in_boot_after: Option<(u64, Fault)>,
@@ -127,9 +135,9 @@ pub enum State {
 /// A process between its start and its first step.
 #[derive(Debug, Default)]
 pub struct Boot {
-    /// The operations that format an empty directory.
+    /// The next operations: those that format an empty directory, and then the repairs.
     pub format: VecDeque<FileOp>,
-    /// Recovery, once the directory is formatted.
+    /// The simulator does not use this released field.
     pub recovery: Option<Recovery>,
     /// Repairs carried out so far.
     pub repairs: u64,
@@ -179,6 +187,11 @@ impl Loads {
         self.early.remove(&number)
     }
 
+    /// The reads under way.
+    pub(crate) fn ids(&self) -> impl Iterator<Item = LoadId> {
+        self.running.values().map(|(load, _)| *load)
+    }
+
     /// The number of reads under way.
     pub fn count(&self) -> usize {
         self.running.len()
@@ -215,7 +228,10 @@ impl Host {
             timer: None,
             stream: decider.stream(&format!("disk {}", id.0)),
             wipes: 0,
-            skipped_damage: None,
+            hidden_damage: None,
+            planted_raise: Vec::new(),
+            decision: None,
+            repairs_damage: false,
             work: WorkCounter::default(),
             settings,
             identity: Identity::new(plan, id),
@@ -286,6 +302,11 @@ impl Host {
         self.is_up() || matches!(self.state, State::Booting(_))
     }
 
+    /// Whether this read belongs to the node's search for damage, for which no request waits.
+    pub(crate) fn is_verifying(&self, load: LoadId) -> bool {
+        self.node().is_some_and(|node| node.replica().is_verifying(load))
+    }
+
     /// The next file operation of the running process.
     pub fn next_file_op(&mut self) -> Option<QueuedOp> {
         let must_wait = || self.disk.queue.peek().is_none_or(BackgroundQueue::must_finish_before);
@@ -309,7 +330,8 @@ impl Host {
         self.loads = Loads::default();
         self.waiting.clear();
         self.disk.forget_queue();
-        (self.background, self.synced_ends) = Default::default();
+        (self.background, self.synced_ends, self.planted_raise, self.decision) = Default::default();
+        self.hidden_damage.iter_mut().for_each(|damage| damage.is_reported = false);
         let mut boot = Boot::default();
         if !self.disk.names.contains_key(&FileName::MetaProperties) {
             boot.format = self.format(plan).into();

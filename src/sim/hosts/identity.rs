@@ -6,12 +6,15 @@
 
 use crate::ids::{DirectoryId, Offset, ReplicaId, ReplicaKey};
 use crate::log::recovery::RecoveryOptions;
-use crate::log::{CLUSTER_METADATA_ID, FileOp, Layout, MetaProperties};
+use crate::log::{CLUSTER_METADATA_ID, FileOp, Layout, MetaProperties, SnapshotSettings};
 use crate::node;
-use crate::raft::{KRAFT_VERSIONS, Voter, VoterSet};
+use crate::node::node::kafka::KafkaWrites;
+use crate::node::settings::VoterSource;
+use crate::node::start::StartSettings;
+use crate::raft::{KRAFT_VERSIONS, Voter, VoterSet, VoterSettings};
 use crate::record::control::VoterRecord;
 use crate::scenario::drawn::Plan;
-use crate::scenario::script::Format;
+use crate::scenario::script::{Advertised, Format};
 use crate::sim::HostId;
 use crate::sim::hosts::Host;
 use crate::sim::hosts::config::{client_listener, listener, meta_of, node_config_with};
@@ -98,7 +101,25 @@ impl Host {
         config
     }
 
-    /// The options with which the node recovers.
+    /// The settings with which the node starts.
+    pub fn start_settings(&self, plan: &Plan, snapshots: SnapshotSettings) -> StartSettings {
+        let is_host_guessed = self.addresses.advertised == Advertised::NoHost;
+        StartSettings {
+            config: self.config(plan),
+            snapshots,
+            voters: VoterSettings { auto_join: plan.quorum.auto_join, is_host_guessed, ..VoterSettings::default() },
+            source: if self.identity.has_list { VoterSource::List } else { VoterSource::Log },
+            kafka_writes: KafkaWrites::Warn,
+            root: String::new(),
+            segment_bytes: self.settings.segment_bytes,
+            preallocate_bytes: self.settings.preallocate_bytes,
+            names_cluster: true,
+            directory_id: None,
+            is_staggered: !plan.dense.equal_timeouts,
+        }
+    }
+
+    /// The options with which an audit recovers a copy of the disk.
     pub fn recovery_options(&self, plan: &Plan) -> RecoveryOptions {
         let roster = Roster::initial(plan);
         RecoveryOptions {
@@ -130,13 +151,12 @@ impl Host {
         (identity.format, identity.controllers) = (format, controllers);
     }
 
-    /// The operations that format the empty disk of kraftbed's own node.
+    /// The operations of `storage format` for the empty disk of kraftbed's own node.
     pub(super) fn format(&self, plan: &Plan) -> Vec<FileOp> {
         if self.identity.has_list {
-            // The first disk is formatted as that of a new voter. A replacement is not, because the voter may have
-            // voted before.
-            let format = if self.wipes == 0 { Layout::format_new_voter } else { Layout::format };
-            return format(&self.meta(plan), CLUSTER_METADATA_ID);
+            // The first disk is formatted as that of a new voter. The node itself formats a replacement.
+            let is_first = self.wipes == 0;
+            return if is_first { Layout::format_new_voter(&self.meta(plan), CLUSTER_METADATA_ID) } else { Vec::new() };
         }
         let meta = MetaProperties { directory_id: self.identity.directory, ..self.meta(plan) };
         let format =

@@ -7,6 +7,7 @@
 //! | `config` | the first addresses, identities and configurations that a plan gives its nodes |
 //! | `addresses` | the present addresses of the nodes, and the node that a connection reaches |
 //! | `downtime` | the time for which a step keeps a node from running |
+//! | `hidden_damage` | damage that no start has seen, and the reads that return it |
 //! | `identity` | the key of a node, the format of its disk, and the configuration with which it starts |
 //! | `mixed_settings` | timeouts and sizes that differ from node to node |
 //! | `synced_ends` | the records whose damage a node has promised to notice |
@@ -15,6 +16,7 @@
 pub(crate) mod addresses;
 pub(crate) mod config;
 mod downtime;
+pub(crate) mod hidden_damage;
 pub(crate) mod host;
 mod hosts;
 mod identity;

@@ -63,12 +63,13 @@ impl Monitor {
             }
             _ => self.read_input(cluster, host, input),
         };
+        let ended = if let Input::Loaded { load, .. } = input { Some(*load) } else { None };
         let step = Step {
             now,
             input: shown,
             was_paused: state.is_paused || state.work.has_just_continued(cluster.now),
             is_writing: !state.disk.is_idle(),
-            is_reading: state.loads.count() > 0 || matches!(input, Input::Loaded { .. }),
+            is_reading: state.loads.ids().chain(ended).any(|load| !state.is_verifying(load)),
         };
         self.show(cluster, Some(host), ObservedEvent::Step(&step));
         let shows_progress = matches!(input, Input::Tick) && self.digest.events.is_multiple_of(TICKS_BETWEEN_LOOKS);

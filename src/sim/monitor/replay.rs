@@ -20,6 +20,7 @@ use crate::scenario::drawn::Plan;
 use crate::sim::HostId;
 use crate::sim::hosts::Host;
 use crate::sim::hosts::config::machine_kind;
+use crate::sim::limits::fetch_timeout_max;
 use crate::sim::monitor::marks::Finding;
 use crate::sim::monitor::{ClusterView, Monitor};
 use crate::time::Timestamp;
@@ -154,7 +155,7 @@ impl Monitor {
             bytes,
             bytes_max: settings.retention_bytes.filter(|_| settings.cleanup == Cleanup::Delete),
             now: now.monotonic,
-            needed_until: node.replica().snapshot_requested_at().map(|at| at + 2 * cluster.plan.settings.fetch_timeout),
+            needed_until: node.replica().snapshot_requested_at().map(|at| at + 2 * fetch_timeout_max(cluster.plan)),
         })
     }
 }

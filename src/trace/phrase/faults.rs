@@ -83,10 +83,11 @@ fn split_node(text: &str) -> Option<(u32, &str)> {
 }
 
 /// The words after the node's name. The first row of a fault is written; a later one is only parsed.
-const NODE_FAULTS: [(NodeFault, &str); 14] = [
+const NODE_FAULTS: [(NodeFault, &str); 15] = [
     (NodeFault::PowerLoss, "loses power"),
     (NodeFault::DiskLoss, "loses its disk"),
     (NodeFault::Corruption, "loses power and synced bytes"),
+    (NodeFault::SilentCorruption, "loses synced bytes while it runs"),
     (NodeFault::UnorderedLoss, "loses unsynced data, and not in the order of the writes"),
     (NodeFault::Pause, "is paused"),
     (NodeFault::PauseEnd, "continues"),

@@ -50,6 +50,7 @@ fn stored_faults_are_read() {
         ("n2 loses power", NodeFault::PowerLoss),
         ("n2 loses its disk", NodeFault::DiskLoss),
         ("n2 loses power and synced bytes: Bit", NodeFault::Corruption),
+        ("n2 loses synced bytes while it runs: quorum-state is missing", NodeFault::SilentCorruption),
         ("n2 loses unsynced data, and not in the order of the writes", NodeFault::UnorderedLoss),
         ("n2 is paused for 1.5s", NodeFault::Pause),
         ("n2 stands still for 1.5s", NodeFault::Pause),

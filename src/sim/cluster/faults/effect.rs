@@ -20,11 +20,12 @@ use crate::sim::cluster::faults::enacted::{
 };
 use crate::sim::cluster::faults::held::Link;
 use crate::sim::cluster::faults::impaired::in_words;
-use crate::sim::cluster::faults::rot::Rotted;
+use crate::sim::cluster::faults::rot::damage_in_words;
 use crate::sim::cluster::{Cluster, Hooks};
 use crate::sim::context::context;
 use crate::sim::foreign::disk_errors::WriteError;
 use crate::sim::foreign::notices::Notice;
+use crate::sim::hosts::hidden_damage::Harm;
 use crate::sim::hosts::{Hosts, PauseCause, PlannedRestart};
 use crate::sim::monitor::coverage::Situation;
 use crate::time::Instant;
@@ -75,11 +76,13 @@ pub(crate) enum Effect {
     /// A wipe, after which the disk is formatted in this way.
     Reformat { host: HostId, format: Format, controllers: Option<Vec<HostId>> },
     /// A wipe of a node that refuses to start.
-    ReplaceDisk { host: HostId, why: String },
+    ReplaceDisk { host: HostId },
     /// A power loss, followed by `Corrupt` if synced bytes are left for that.
     Rot { host: HostId, restart: PlannedRestart },
+    /// `Corrupt` without a power loss.
+    RotWhileRunning { host: HostId },
     /// The disk has got this damage.
-    Corrupt { host: HostId, rotted: Rotted },
+    Corrupt { host: HostId, harms: Vec<Harm> },
     /// A file of a whole server has got this damage.
     DamageFile { host: HostId, what: String },
     /// The data of the sync must be considered lost, and the node stops (R9).
@@ -231,7 +234,7 @@ impl Cluster<'_> {
             Effect::StallProcess { host, lasting } => self.pause(host, Some(lasting), PauseCause::TaskStall),
             Effect::Shutdown { host, within, restart } => self.shut_down(hooks, host, within, restart),
             Effect::Resign { host } => self.node_step(hooks, host, Input::Resign),
-            Effect::Wipe { host } | Effect::ReplaceDisk { host, .. } => self.wipe(hooks, source, host),
+            Effect::Wipe { host } | Effect::ReplaceDisk { host } => self.wipe(hooks, source, host),
             Effect::Reformat { host, format, ref controllers } => {
                 self.wipe(hooks, source, host);
                 self.hosts[host].choose_format(&self.plan, format, controllers.clone());
@@ -240,7 +243,8 @@ impl Cluster<'_> {
                 self.rot(hooks, host);
                 return self.plan_restart(hooks, host, restart);
             }
-            Effect::Corrupt { host, rotted } => self.follow_corruption(host, rotted),
+            Effect::RotWhileRunning { host } => self.rot_while_running(hooks, host),
+            Effect::Corrupt { host, ref harms } => self.hide_damage(host, harms.clone()),
             Effect::DamageFile { host, .. } => self.note_damaged_server(host),
             Effect::FailSync { host } => {
                 self.power_off(hooks, host);
@@ -309,6 +313,7 @@ impl Cluster<'_> {
                 Action::Reformat { nodes: id(host), format, controllers: controllers.as_deref().map(nodes) }
             }
             Effect::Rot { host, .. } => timed(Action::Rot(id(host)), down_for),
+            Effect::RotWhileRunning { host } => Action::Rot(id(host)),
             Effect::Cut { links, lasting, .. } | Effect::CutLasts { links, lasting } => {
                 return of_cuts(&links, self.hosts.len(), self.clients, lasting);
             }
@@ -377,6 +382,7 @@ impl Effect {
             | Effect::KeepDown { .. }
             | Effect::Restart { .. }
             | Effect::Rot { .. }
+            | Effect::RotWhileRunning { .. }
             | Effect::CutLasts { .. }
             | Effect::Heal { .. }
             | Effect::HealLinks { .. }
@@ -414,10 +420,12 @@ impl Effect {
             Effect::StallProcess { host, lasting } => NodeFault::Pause.lasting(host.0, lasting) + ": its task stalls",
             Effect::Shutdown { host, .. } => format!("n{} is asked to stop", host.0),
             Effect::Resign { host } => format!("n{} is asked to resign", host.0),
-            Effect::Wipe { host } | Effect::Reformat { host, .. } => NodeFault::DiskLoss.on(host.0),
-            Effect::ReplaceDisk { host, ref why } => format!("n{} refuses to start and gets a new disk: {why}", host.0),
-            Effect::Corrupt { host, rotted } => {
-                NodeFault::Corruption.detailed(host.0, format!("{:?}", rotted.corruption))
+            Effect::Wipe { host } | Effect::Reformat { host, .. } | Effect::ReplaceDisk { host } => {
+                NodeFault::DiskLoss.on(host.0)
+            }
+            Effect::Corrupt { host, ref harms } => {
+                let fault = if hosts[host].is_up() { NodeFault::SilentCorruption } else { NodeFault::Corruption };
+                fault.detailed(host.0, damage_in_words(harms))
             }
             Effect::DamageFile { host, ref what } => NodeFault::Corruption.detailed(host.0, what),
             Effect::PauseTask { host, lasting, ref place } => {
@@ -454,6 +462,7 @@ impl Effect {
             | Effect::KeepDown { .. }
             | Effect::Restart { .. }
             | Effect::Rot { .. }
+            | Effect::RotWhileRunning { .. }
             | Effect::CutLasts { .. }
             | Effect::Move { .. }
             | Effect::Drift { .. }
@@ -495,7 +504,7 @@ mod tests {
             (Effect::Shutdown { host, within: Duration::ZERO, restart }, None),
             (Effect::Resign { host }, None),
             (Effect::Wipe { host }, Some(NodeFault::DiskLoss)),
-            (Effect::ReplaceDisk { host, why: "damage".to_owned() }, None),
+            (Effect::ReplaceDisk { host }, Some(NodeFault::DiskLoss)),
             (Effect::StopOnFullDisk { host }, None),
             (Effect::ChangeAddress { host, address: "elsewhere".into() }, None),
             (Effect::Advertise { host, address: Advertised::NoHost }, None),

@@ -28,7 +28,6 @@ impl Cluster<'_> {
     /// Ends the faults that wait in one node, and continues it if it is paused.
     pub(crate) fn end_faults_of(&mut self, hooks: &mut impl Hooks, host: HostId) {
         self.hosts[host].dies_in_boot_after = None;
-        self.end_skipped_damage(host);
         self.resume(hooks, host);
         self.end_rare_pauses(host);
         self.reconnect_peers(host);

@@ -11,7 +11,7 @@
 //! | `cuts` | links that are cut |
 //! | [`impaired`], [`held`] | faults that last on single nodes and links, and the list of those in force |
 //! | `moves` | nodes that restart at other addresses |
-//! | `rot`, `skipped_damage` | damage to synced bytes, and that which no recovery reads |
+//! | `rot`, `corruption`, `advice` | damage to synced bytes, its kinds, and the operator who follows the node's advice |
 //! | `healing` | the end of all faults |
 //! | `courses` | from when to when each lasting fault is in force, for stories |
 //! | `timeline` | the steps, random faults and elections that `run` prints |
@@ -20,6 +20,8 @@
 //!
 //! [`crate::scenario::fault`] lists the kinds of fault, and says how to add one.
 
+mod advice;
+mod corruption;
 mod courses;
 pub(crate) mod cuts;
 mod effect;
@@ -30,7 +32,6 @@ pub(crate) mod held;
 pub mod impaired;
 mod moves;
 mod rot;
-pub(crate) mod skipped_damage;
 mod state;
 mod timeline;
 

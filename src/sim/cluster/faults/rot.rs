@@ -1,57 +1,28 @@
-//! Rot: a power loss, after which bytes that were synced are damaged or gone.
+//! Rot: bytes that were synced are damaged, gone or unreadable, after a power loss or under a running node.
 //!
-//! A node must notice the damage, and recover (R11). So only those records are damaged for which it has promised that: the
-//! records below its recovery point, and all that it synced a second ago. Damage of newer records looks like a torn write.
+//! A node must notice the damage (R11, R27). So only those records are damaged for which it has promised that: the records below its
+//! recovery point, and all that it synced a second ago. Damage of newer records looks like a torn write.
 //!
-//! The newest snapshot may be damaged, too. Damage loses nothing if an older snapshot and the log make up for it, or if a
-//! snapshot replaces the damaged segment. `skipped_damage` has the damage that no recovery reads.
-//! `foreign/file_damage.rs` has the damage of whole servers.
+//! `corruption` draws the damage. It stays [hidden](crate::sim::hosts::hidden_damage) from the judge until a start sees it, and
+//! `advice` has the operator who deals with it. `foreign/file_damage.rs` has the damage of whole servers.
+
+use bytes::Bytes;
 
 use crate::check::Damage;
+use crate::check::event::{DamageEvent, ObservedEvent};
 use crate::ids::Offset;
-use crate::log::snapshot::Snapshot;
-use crate::log::{FileName, SnapshotId};
-use crate::record::Batches;
+use crate::log::{FileName, FileOp, FileRange, Kept};
+use crate::node::start::Decision;
+use crate::record::RecordBatch;
 use crate::sim::HostId;
-use crate::sim::cluster::faults::skipped_damage::{SkippedDamage, is_skipped};
+use crate::sim::cluster::faults::corruption::Victim;
 use crate::sim::cluster::faults::{Effect, Source};
 use crate::sim::cluster::{Cluster, Hooks};
-use crate::sim::decide::Stream;
 use crate::sim::disk::Disk;
 use crate::sim::hosts::Host;
-use crate::sim::image::SECTOR_BYTES;
+use crate::sim::hosts::hidden_damage::{Harm, HarmKind, HiddenDamage};
 use crate::sim::monitor::marks::{DamagePoint, Marks};
-
-/// The kinds of damage to synced bytes.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Corruption {
-    /// A bit of a batch is flipped.
-    Flip,
-    /// A segment ends inside a batch.
-    Cut,
-    /// A sector reads as zeros.
-    Zeros,
-    /// A segment is missing. If it is the first, all are.
-    Segment,
-    /// A batch has a lower epoch than the one before it, and `leader-epoch-checkpoint` is missing.
-    Epoch,
-    /// A batch has a later epoch than `leader-epoch-checkpoint` says. No checksum covers the epoch.
-    LaterEpoch,
-    /// The recovery point itself cannot be read.
-    RecoveryPoint,
-    /// The quorum-state is missing, and with it the node's votes.
-    QuorumState,
-    /// The newest snapshot has a flipped bit, is cut short, or is missing.
-    Snapshot,
-}
-
-/// The damage that a disk has got.
-#[derive(Clone, Copy, Debug)]
-pub(crate) struct Rotted {
-    pub(super) corruption: Corruption,
-    /// Where damaged bytes of the log begin.
-    point: Option<DamagePoint>,
-}
+use crate::trace::phrase::SnapshotEvent;
 
 impl Cluster<'_> {
     /// Whether a node runs with a sound disk that has synced bytes, and must notice their damage.
@@ -60,8 +31,14 @@ impl Cluster<'_> {
             return self.may_damage_server(host);
         }
         let state = &self.hosts[host];
-        let is_sound = state.marks.damage == Damage::None && !state.marks.has_rot && state.skipped_damage.is_none();
+        let is_sound = state.marks.damage == Damage::None && !state.marks.has_rot && state.hidden_damage.is_none();
         self.may_vote_later(host) && state.is_started() && is_sound && can_rot(state, self.promised_end(host))
+    }
+
+    /// Whether `rot` may leave the process of such a node running.
+    pub(crate) fn may_rot_while_running(&self, host: HostId) -> bool {
+        let is_installing = self.monitor.ledger().is_installing(host.index());
+        self.plan.dense.rot_while_running && self.hosts[host].node().is_some() && !is_installing
     }
 
     /// The end of the records that the node synced a second ago, by its own clock. The promise does not hold while the disk has
@@ -81,37 +58,129 @@ impl Cluster<'_> {
         if self.servers.is_some() {
             return self.damage_server(hooks, host);
         }
-        let state = &mut self.hosts[host];
         // The power loss may have finished a step of cleaning or of an install.
-        if !can_rot(state, promised) {
-            return;
+        if can_rot(&self.hosts[host], promised) {
+            self.corrupt(hooks, host, self.hosts[host].disk.durable_recovery_point().max(promised));
         }
-        let below = batches_below(&state.marks, state.disk.durable_recovery_point().max(promised));
-        let newest = state.marks.valid_snapshots().pop();
-        let (corruption, point) = match newest.filter(|_| below <= state.marks.cleaned() || state.stream.chance(1, 3)) {
-            Some(id) => (corrupt_snapshot(&mut state.disk, &mut state.marks, id, &mut state.stream), None),
-            None => corrupt(&mut state.disk, &state.marks, below, &mut state.stream, &mut state.skipped_damage),
-        };
-        self.inject(hooks, Source::Machine, Effect::Corrupt { host, rotted: Rotted { corruption, point } });
     }
 
-    /// Tells the marks and the judge what a node has lost by this damage.
-    pub(super) fn follow_corruption(&mut self, host: HostId, Rotted { corruption, point }: Rotted) {
-        let (state, committed) = (&mut self.hosts[host], self.monitor.ledger().committed());
-        if state.skipped_damage.is_some() {
-            return;
+    /// Damages the files of a node that goes on running. It may still truncate uncommitted records.
+    pub(super) fn rot_while_running(&mut self, hooks: &mut impl Hooks, host: HostId) {
+        let below = self.hosts[host].disk.durable_recovery_point().min(self.committed_end_of(host));
+        self.corrupt(hooks, host, below);
+    }
+
+    /// The end of the committed records in the log of this node.
+    fn committed_end_of(&self, host: HostId) -> Offset {
+        let (log, committed) = (self.hosts[host].marks.view().log, self.monitor.ledger().committed());
+        let shared = log.partition_point(|mark| committed.at(mark.base).as_ref() == Some(mark));
+        shared.checked_sub(1).map_or(Offset::ZERO, |last| log[last].end)
+    }
+
+    fn corrupt(&mut self, hooks: &mut impl Hooks, host: HostId, below: Offset) {
+        let (committed_end, is_running) = (self.committed_end_of(host), self.hosts[host].is_up());
+        let Host { disk, marks, stream, .. } = &mut self.hosts[host];
+        let victim = Victim { disk, marks, batches: batches_below(marks, below), committed_end, is_running };
+        let harms = victim.draw(stream);
+        if !harms.is_empty() {
+            self.inject(hooks, Source::Machine, Effect::Corrupt { host, harms });
         }
-        match is_made_up_for(&state.marks, &state.disk, corruption, point) {
+    }
+
+    pub(super) fn hide_damage(&mut self, host: HostId, harms: Vec<Harm>) {
+        self.hosts[host].hidden_damage = Some(HiddenDamage { harms, is_reported: false });
+    }
+
+    /// Follows a file operation of the node, which may remove or replace a damaged file.
+    pub(in crate::sim::cluster) fn follow_damage(&mut self, host: HostId, op: &FileOp) {
+        let state = &mut self.hosts[host];
+        let Some(first) = state.harms().first().cloned() else { return };
+        state.follow_harms(op);
+        // No node reads the content of a snapshot once it has a later one, unless that is lost too.
+        if let FileName::Snapshot(id) = first.file
+            && (Offset(1)..state.marks.covered()).contains(&id.end)
+            && state.hidden_damage.take().is_some()
+        {
+            state.marks.distrust(id);
+            // The file keeps the size that the node counts for its retention.
+            let bytes = vec![0; state.disk.read(FileRange { file: first.file, at: 0, length: u64::MAX }).len()];
+            Harm { kind: HarmKind::Overwritten { at: 0, bytes }, ..first }.write_to(&mut state.disk);
+        }
+    }
+
+    /// Follows a note of the node about its log.
+    pub(in crate::sim::cluster) fn follow_damage_note(&mut self, host: HostId, event: SnapshotEvent) {
+        let state = &mut self.hosts[host];
+        match event {
+            SnapshotEvent::Damaged => state.hidden_damage.iter_mut().for_each(|damage| damage.is_reported = true),
+            // The install lowers the recovery point, after which damage would look like a torn write, and removes all segments.
+            SnapshotEvent::Installing => state.retain_harms(|harm| !matches!(harm.file, FileName::Segment(_))),
+            _ => {}
+        }
+    }
+
+    /// A start has seen the damage, and goes on. Tells the marks and the judge what the node has lost. Returns whether a segment is
+    /// damaged.
+    pub(in crate::sim::cluster) fn reveal_damage(&mut self, host: HostId, decision: &Decision) -> bool {
+        let has_lost_records = decision.ready.recovered.recovering.is_some();
+        let waits_alone = has_lost_records && self.has_no_other_voter(host);
+        self.show(Some(host), ObservedEvent::Damage(DamageEvent::Seen { waits_alone }));
+        let (state, committed) = (&mut self.hosts[host], self.monitor.ledger().committed());
+        let Some(HiddenDamage { harms, .. }) = state.hidden_damage.take_if(|it| !it.harms[0].is_derived()) else {
+            return false;
+        };
+        // A killed process may have named a snapshot that the marks do not know yet.
+        write_back(&mut state.disk);
+        state.marks.reread(&state.disk, committed);
+        harms.iter().for_each(|harm| harm.write_to(&mut state.disk));
+        write_back(&mut state.disk);
+        let first = &harms[0];
+        let given_up = decision.repairs.discarded.iter().filter(|discarded| discarded.is_damaged);
+        for file in given_up.map(|discarded| discarded.file).chain([first.file]) {
+            if let FileName::Snapshot(id) = file {
+                state.marks.distrust(id);
+            }
+        }
+        let point = match first.file {
+            FileName::Segment(segment) => Some(DamagePoint { segment, at: first.wrong_bytes().start }),
+            _ => None,
+        };
+        // A node may prefer to fetch the records that a snapshot makes up for.
+        match is_made_up_for(first, &state.marks, &state.disk) && !(has_lost_records && point.is_some()) {
             true => state.marks.rot_harmlessly(&state.disk, point, committed),
             false => state.marks.rot(&state.disk, point, committed),
         }
         let writes_no_marker = self.roster.is_only_voter(host) || self.membership.may_change();
-        if writes_no_marker && corruption == Corruption::QuorumState {
+        if writes_no_marker && first.file == FileName::QuorumState {
             // The log is whole. A lone voter has no other to ask, and a node of a dynamic quorum takes a new key (R24). Neither
             // writes a marker. So the damage ends as after a wipe: when the node has a quorum-state again.
             state.marks.damage = Damage::Wiped;
         }
         self.see_damage(host);
+        point.is_some()
+    }
+
+    /// Shows the judge a repair that takes intact records out of a damaged log.
+    pub(in crate::sim::cluster) fn show_removal(&mut self, host: HostId, op: &FileOp) {
+        let state = &self.hosts[host];
+        let (file, from) = match *op {
+            FileOp::Remove { file: file @ FileName::Segment(_) } if state.repairs_damage => (file, 0),
+            FileOp::Truncate { file, length } if state.repairs_damage => (file, length as usize),
+            _ => return,
+        };
+        let Some((&number, decision)) = state.disk.names.get(&file).zip(state.decision.as_ref()) else { return };
+        let bytes = Bytes::copy_from_slice(&state.disk.files[number].cache);
+        let has_batch_at =
+            |at: usize| bytes.get(at + MAGIC_AT) == Some(&2) && RecordBatch::parse_from(&bytes, at).is_ok();
+        if (from..bytes.len()).any(has_batch_at) {
+            let is_kept = decision.repairs.aside.iter().any(|aside| aside.file == file && aside.kept == Kept::Whole);
+            self.show(Some(host), ObservedEvent::Damage(DamageEvent::Removes { file, is_kept }));
+        }
+    }
+
+    /// Whether the node is the only voter for the whole run.
+    pub(crate) fn has_no_other_voter(&self, host: HostId) -> bool {
+        self.roster.is_only_voter(host) && (self.roster.node_count() == 1 || !self.membership.may_change())
     }
 
     /// Whether the node is a voter, or may become one. Only then it must notice damage.
@@ -126,45 +195,27 @@ fn can_rot(Host { marks, disk, .. }: &Host, promised: Offset) -> bool {
     batches_below(marks, point) > 0 && point >= marks.covered()
 }
 
-/// Whether the node loses no record by this damage.
-fn is_made_up_for(marks: &Marks, disk: &Disk, corruption: Corruption, rotten: Option<DamagePoint>) -> bool {
-    let Some(DamagePoint { segment, .. }) = rotten else {
-        return corruption == Corruption::Snapshot && disk.log_start() <= marks.covered();
-    };
-    let is_next =
-        |file: &FileName| matches!(*file, FileName::Segment(base) if segment < base && base <= marks.covered());
-    !marks.keeps_log && disk.names.keys().any(is_next)
-}
-
-fn corrupt_snapshot(disk: &mut Disk, marks: &mut Marks, id: SnapshotId, stream: &mut Stream) -> Corruption {
-    let file = FileName::Snapshot(id);
-    let number = disk.names[&file];
-    let mut bytes = disk.files[number].cache.clone();
-    let at = stream.index(bytes.len());
-    match stream.index(4) {
-        0 => bytes.truncate(at),
-        1 => disk.names.retain(|name, _| *name != file),
-        2 => {
-            let batches = Batches::of(&bytes.clone().into())
-                .map_while(Result::ok)
-                .map(|batch| batch.size_bytes())
-                .collect::<Vec<_>>();
-            let from: usize = batches[..at % batches.len().max(1)].iter().sum();
-            bytes[from + at / 8 % UNCHECKED_BYTES] ^= 1 << stream.index(8);
+/// Whether the node need not lose a record or a vote by this damage.
+fn is_made_up_for(harm: &Harm, marks: &Marks, disk: &Disk) -> bool {
+    match harm.file {
+        FileName::Segment(segment) => {
+            let is_next =
+                |file: &FileName| matches!(*file, FileName::Segment(base) if segment < base && base <= marks.covered());
+            !marks.keeps_log && disk.names.keys().any(is_next)
         }
-        _ => bytes[at] ^= 1 << stream.index(8),
+        FileName::Snapshot(_) => disk.log_start() <= marks.covered(),
+        FileName::RecoveryPoint => harm.kind == HarmKind::Missing,
+        _ => false,
     }
-    // No checksum covers the epoch of a batch, which no reader of a snapshot needs.
-    if !disk.names.contains_key(&file) || Snapshot::parse(id, &bytes.clone().into()).is_err() {
-        marks.distrust(id);
-    }
-    disk.files[number].settle(bytes);
-    settle_names(disk);
-    Corruption::Snapshot
 }
 
-/// Makes the fault's changes durable.
-fn settle_names(disk: &mut Disk) {
+/// Makes all that the cache has durable, as a kernel does after some time.
+fn write_back(disk: &mut Disk) {
+    for (_, file) in disk.files.iter_mut().filter(|(_, file)| file.is_dirty()) {
+        let cached = std::mem::take(&mut file.cache);
+        file.settle(cached);
+    }
+    disk.pending.clear();
     disk.durable_names.clone_from(&disk.names);
     if disk.is_ordered() {
         disk.begin_journal();
@@ -176,100 +227,26 @@ fn batches_below(marks: &Marks, point: Offset) -> usize {
     marks.view().log.partition_point(|mark| mark.base < point)
 }
 
-/// Damages one of the first `below` batches, or the files that describe them. Returns the kind of damage, and where
-/// damaged bytes of the log begin. Damage that recovery would skip goes to `skipped` instead of the disk.
-fn corrupt(
-    disk: &mut Disk,
-    marks: &Marks,
-    below: usize,
-    stream: &mut Stream,
-    skipped: &mut Option<SkippedDamage>,
-) -> (Corruption, Option<DamagePoint>) {
-    let log = marks.view().log;
-    // Other nodes may lack the newest batches, so half of the time one of those is chosen.
-    let least = if stream.chance(1, 2) { below.saturating_sub(NEWEST) } else { 0 }.max(marks.cleaned());
-    let index = stream.between(least as u64, below as u64 - 1) as usize;
-    let (segment, from, to) = marks.place(index);
-    let number = disk.names[&FileName::Segment(segment)];
-    let mut bytes = disk.files[number].cache.clone();
-    let at = from + stream.index(to - from);
-    let corruption = match draw_corruption(stream, bytes[at], lower_epoch(marks, index)) {
-        Corruption::RecoveryPoint if !disk.names.contains_key(&FileName::RecoveryPoint) => Corruption::Flip,
-        drawn => drawn,
+/// The damage in words, for the trace.
+pub(super) fn damage_in_words(harms: &[Harm]) -> String {
+    let words = |Harm { file, kind }: &Harm| {
+        let path = file.to_string();
+        let name = path.rsplit('/').next().unwrap_or(&path);
+        match kind {
+            HarmKind::Overwritten { at, .. } => format!("{name} is changed at byte {at}"),
+            HarmKind::Cut { length } => format!("{name} ends at byte {length}"),
+            HarmKind::Missing => format!("{name} is missing"),
+            HarmKind::Unreadable { at } => format!("{name} cannot be read at byte {at}"),
+        }
     };
-    match corruption {
-        // Half of the flips hit the few bytes that the checksum does not cover.
-        Corruption::Flip if at.is_multiple_of(2) => bytes[from + at / 2 % UNCHECKED_BYTES] ^= 1 << stream.index(8),
-        Corruption::Flip => bytes[at] ^= 1 << stream.index(8),
-        Corruption::Cut => bytes.truncate(at),
-        Corruption::Zeros => {
-            let sector = at / SECTOR_BYTES * SECTOR_BYTES;
-            let end = (sector + SECTOR_BYTES).min(bytes.len());
-            bytes[sector..end].fill(0);
-        }
-        Corruption::Segment => {
-            let is_first = segment == disk.log_start();
-            disk.names.retain(|name, _| match name {
-                FileName::Segment(base) => *base != segment && !is_first,
-                _ => true,
-            });
-            bytes.clear();
-        }
-        Corruption::Epoch => {
-            let epoch = lower_epoch(marks, index).expect("invariant: the arm above asked");
-            bytes[from + 12..from + 16].copy_from_slice(&epoch.to_be_bytes());
-            disk.names.remove(&FileName::LeaderEpochCheckpoint);
-        }
-        Corruption::LaterEpoch => {
-            let epoch = log[index].epoch.0 + 1;
-            bytes[from + 12..from + 16].copy_from_slice(&epoch.to_be_bytes());
-        }
-        Corruption::RecoveryPoint => disk.files[disk.names[&FileName::RecoveryPoint]].settle(b"rot".to_vec()),
-        Corruption::QuorumState => disk.names.retain(|name, _| *name != FileName::QuorumState),
-        Corruption::Snapshot => unreachable!("only a segment is chosen here"),
-    }
-    let before = &disk.files[number].cache;
-    let changed = before.iter().zip(&bytes).position(|(before, after)| before != after);
-    let is_shorter = bytes.len() < before.len();
-    let rotten = changed.or(is_shorter.then_some(bytes.len())).map(|at| DamagePoint { segment, at });
-    let is_in_place = matches!(corruption, Corruption::Flip | Corruption::Zeros | Corruption::LaterEpoch);
-    if let Some(point) = rotten.filter(|&point| is_in_place && is_skipped(disk, point, marks.covered())) {
-        *skipped = Some(SkippedDamage { point, bytes: bytes.into() });
-        return (corruption, None);
-    }
-    disk.files[number].settle(bytes);
-    settle_names(disk);
-    (corruption, rotten)
-}
-
-/// Zeros need a byte that is not zero, and a lower epoch needs one.
-fn draw_corruption(stream: &mut Stream, byte: u8, lower_epoch: Option<u32>) -> Corruption {
-    match stream.index(8) {
-        0 => Corruption::Flip,
-        1 => Corruption::Cut,
-        2 if byte != 0 => Corruption::Zeros,
-        2 => Corruption::Cut,
-        3 => Corruption::Segment,
-        4 if lower_epoch.is_some() => Corruption::Epoch,
-        4 => Corruption::Flip,
-        5 => Corruption::RecoveryPoint,
-        6 => Corruption::LaterEpoch,
-        _ => Corruption::QuorumState,
+    match harms {
+        [first, _, _, ..] => format!("{}, and {} more files", words(first), harms.len() - 1),
+        _ => harms.iter().map(words).collect::<Vec<_>>().join(", and "),
     }
 }
 
-/// An epoch that no batch at this place of the log can have.
-fn lower_epoch(marks: &Marks, index: usize) -> Option<u32> {
-    let log = marks.view().log;
-    let before = log.get(index.checked_sub(1).filter(|before| *before >= marks.cleaned())?)?;
-    before.epoch.0.checked_sub(1)
-}
-
-/// The first bytes of a batch: its base offset, length, epoch and magic byte.
-const UNCHECKED_BYTES: usize = 17;
-
-/// The number of batches that count as the newest.
-const NEWEST: usize = 8;
+/// The position of the magic byte in a batch.
+const MAGIC_AT: usize = 16;
 
 #[cfg(test)]
 mod tests {
@@ -293,11 +270,10 @@ mod tests {
         }"#;
         let scenario = Scenario::parse("lone.json", text, &["acked_writes_survive"]).expect("a scenario");
         let mut lost_states = 0;
-        for seed in 1..=24 {
+        for seed in 1..=40 {
             let options = RunOptions { trace: Trace::Recorded, ..RunOptions::default() };
             let outcome = run(&scenario.plan(seed, "lone"), options).outcome;
-            let is_loss =
-                |event: &Event| matches!(&event.kind, EventKind::Fault { what, .. } if what.ends_with("QuorumState"));
+            let is_loss = |event: &Event| matches!(&event.kind, EventKind::Fault { what, .. } if what.ends_with("quorum-state is missing"));
             lost_states += usize::from(outcome.trace.iter().any(is_loss));
             if let Verdict::Violated(violation) = outcome.verdict {
                 // If records are lost, the log begins again, which other properties notice.

@@ -85,6 +85,12 @@ impl Cluster<'_> {
         self.add_entry(|| EntryKind::LastPhase(sentence.to_owned()));
     }
 
+    /// Adds a result of an earlier fault to the timeline.
+    pub(super) fn add_consequence(&mut self, verb: &'static str, object: impl FnOnce() -> String) {
+        let Some(entry) = self.add_entry(|| EntryKind::Consequence) else { return };
+        self.faults.timeline.entries[entry].acts.push(Act { verb, object: object(), end: End::None });
+    }
+
     /// Adds an effect that is about to be carried out.
     pub(super) fn add_to_timeline(&mut self, source: &Source, effect: &Effect) {
         let Some((verb, object, lasts)) = self.monitor.is_recording().then(|| self.describe(effect)).flatten() else {
@@ -140,13 +146,14 @@ impl Cluster<'_> {
             Effect::KillTwice { host, .. } => stops("kill", host),
             Effect::KeepDown { host, .. } => stops("keep down", host),
             Effect::Shutdown { host, .. } => stops("shutdown", host),
-            Effect::Wipe { host } | Effect::ReplaceDisk { host, .. } => stops("wipe", host),
+            Effect::Wipe { host } | Effect::ReplaceDisk { host } => stops("wipe", host),
             Effect::Reformat { host, .. } => stops("reformat", host),
             Effect::Rot { host, .. } => stops("rot", host),
             Effect::FailSync { host } => stops("a failed sync stops", host),
             Effect::StopOnFullDisk { host } => stops("a full disk stops", host),
             Effect::Restart { host } => ("restart", node(host), None),
             Effect::Pause { host, .. } => ("pause", node(host), Some(Lasts::Paused(host))),
+            Effect::RotWhileRunning { host } => ("rot", node(host), None),
             Effect::Resign { host } => ("resign", node(host), None),
             Effect::Cut { kind, ref links, .. } => (kind.name(), self.links_in_words(kind, links), cut),
             Effect::CutBetween { kind: Fault::Isolate, groups: [ref one, _], .. } => {

@@ -32,7 +32,7 @@ use crate::sim::foreign::ForeignNodes;
 use crate::sim::foreign::declared::Promise;
 use crate::sim::foreign::own_requests::OwnRequest;
 use crate::sim::hosts::PlannedRestart;
-use crate::sim::limits::{Clocks, SLOW_READ, by_any_clock, prompt};
+use crate::sim::limits::{Clocks, SLOW_READ, by_any_clock, fetch_timeout_max, prompt};
 use crate::time::Instant;
 use crate::trace::phrase::NodeFault;
 
@@ -122,7 +122,7 @@ impl ForeignNodes<'_> {
             true => (settings.election_timeout * 2 + settings.election_backoff_max) * ELECTIONS * 2,
             false => settings.election_timeout * 2 * ELECTIONS,
         };
-        by_any_clock(settings.fetch_timeout + rounds, Clocks::Slow, plan) + prompt(plan)
+        by_any_clock(fetch_timeout_max(plan) + rounds, Clocks::Slow, plan) + prompt(plan)
     }
 }
 
@@ -250,7 +250,7 @@ impl Ending {
         let others: Vec<HostId> = cluster.roster().voters().iter().copied().filter(|&voter| voter != leader).collect();
         let node = others[self.drills.stream.index(others.len())];
         let lasts = if cluster.cores().keeps_kafkas_timers() {
-            cluster.plan().settings.fetch_timeout
+            fetch_timeout_max(cluster.plan())
         } else {
             notices_within(cluster.plan())
         };
@@ -326,7 +326,7 @@ impl Ending {
 /// Check-quorum gives a leader one and a half fetch timeouts after the last fetch. (Kafka:
 /// `LeaderState.CHECK_QUORUM_TIMEOUT_FACTOR`.)
 fn resigns_within(plan: &Plan) -> Duration {
-    by_any_clock(plan.settings.fetch_timeout * 3 / 2, Clocks::Slow, plan) + prompt(plan)
+    by_any_clock(fetch_timeout_max(plan) * 3 / 2, Clocks::Slow, plan) + prompt(plan)
 }
 
 /// The time within which a node with its own timers notices that it is cut off.

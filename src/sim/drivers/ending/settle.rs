@@ -70,7 +70,7 @@ pub(crate) enum Calm {
 impl Settle {
     /// The state at the start of a run.
     pub(crate) fn of(plan: &Plan) -> Settle {
-        let round = plan.settings.election_timeout * 2 + plan.settings.fetch_timeout;
+        let round = plan.settings.election_timeout * 2 + limits::fetch_timeout_max(plan);
         let settings = &plan.settings;
         // If a fetch may wait longer than a timeout, followers or leaders time out even without faults. The leader that
         // measures the wait may have the slowest clock, and the follower that measures the timeout the fastest.
@@ -149,6 +149,11 @@ impl Settle {
         // Faults may have delayed some packets for minutes.
         let last_arrival = cluster.network().connections.last_arrival().unwrap_or_default();
         self.late_until = last_arrival.max(cluster.faults().slow_reads_until);
+    }
+
+    /// A disk is still damaged, so the time after the faults has not begun.
+    pub(crate) fn begin_anew(&mut self, cluster: &Cluster<'_>) {
+        (self.began, self.quiet_since, self.lacked) = (Some(cluster.now()), None, (u64::MAX, cluster.now()));
     }
 
     /// Requires the cluster to become quiet anew.
@@ -287,6 +292,9 @@ impl Ending {
     /// was sent during the faults, and no slow read is under way.
     fn agrees(&self, cluster: &Cluster<'_>) -> bool {
         if cluster.network().has_late_packets(cluster.now()) || cluster.now() < cluster.faults().slow_reads_until {
+            return false;
+        }
+        if cluster.has_hidden_damage() {
             return false;
         }
         let evidence = cluster.cores().evidence;

@@ -162,7 +162,10 @@ impl Chooser<'_, '_> {
         let host = self.victim(Fault::Rot)?;
         let may_rot = || self.cluster.can_rot(host) && Budget::of(self.cluster, self.operator).may_rot(host);
         self.nemesis.records_hit += self.affordable_loss(host).filter(|_| may_rot())?;
-        Some(Effect::Rot { host, restart: PlannedRestart::Drawn })
+        match self.cluster.may_rot_while_running(host) && self.nemesis.stream.chance(1, 2) {
+            true => Some(Effect::RotWhileRunning { host }),
+            false => Some(Effect::Rot { host, restart: PlannedRestart::Drawn }),
+        }
     }
 
     /// The records that a node must copy again if it loses its log; `None` if random faults have made nodes copy too many. Without

@@ -203,7 +203,8 @@ pub(in crate::sim::drivers) fn crash(
 
 fn rot(cluster: &Cluster<'_>, operator: Option<&Operator>, host: HostId, restart: PlannedRestart) -> Choice {
     if cluster.can_rot(host) && Budget::of(cluster, operator).may_rot(host) {
-        return Ok(Some(Effect::Rot { host, restart }));
+        let goes_on = restart == PlannedRestart::ByStep && cluster.may_rot_while_running(host);
+        return Ok(Some(if goes_on { Effect::RotWhileRunning { host } } else { Effect::Rot { host, restart } }));
     }
     let why = match cluster.hosts()[host].is_started() {
         false => "it is down",

@@ -1,74 +1,65 @@
 //! Compares the voters in a directory with the configured ones, at the start of a node.
 
 use std::collections::BTreeSet;
-use std::net::ToSocketAddrs;
 use std::path::Path;
 
 use crate::ids::ReplicaId;
 use crate::log::{FileName, FoundSnapshots, Recovered};
-use crate::node::settings::{Membership, VoterSource};
+use crate::node::settings::VoterSource;
+use crate::node::start::{Line, Machine, Refusal, Severity, StartSettings};
 use crate::raft::{self, VoterSet, voters_found};
-use crate::server::console::{Console, Level};
-use crate::server::data::start::StartError;
 
 /// Refuses a static list that has changed too much. If the files name the voters, a node is not its own static list, and
 /// bootstrap servers count beside a list.
 pub(super) fn check(
-    config: &mut raft::Config,
-    membership: &Membership,
+    settings: &mut StartSettings,
     recovered: &Recovered,
     found: &FoundSnapshots,
-    root: &Path,
-    console: &Console,
-) -> Result<(), StartError> {
+    lines: &mut Vec<Line>,
+) -> Result<(), Refusal> {
+    let config = &mut settings.config.raft;
     if voters_found(config, recovered, found).kraft_version() > 0 {
-        if membership.source == VoterSource::Alone {
+        if settings.source == VoterSource::Alone {
             config.voters = VoterSet::default();
         }
         return Ok(());
     }
-    if membership.source == VoterSource::List {
+    if settings.source == VoterSource::List {
         config.bootstrap.clear();
     }
     let before = recovered.quorum.as_ref().map_or(&[][..], |file| &file.voters);
     let now: Vec<ReplicaId> = config.voters.iter().map(|voter| voter.key.id).collect();
     // An observer elects no leader, so it may start after any number of changes.
     if now.contains(&config.id) && changes(before, &now) > 1 {
-        let (found, configured, file) = (named(before), named(&now), root.join(FileName::QuorumState.to_string()));
-        return Err(StartError::OtherVoters { found, configured, file, is_alone: now.len() == 1 });
+        let file = Path::new(&settings.root).join(FileName::QuorumState.to_string());
+        let (found, configured) = (named(before), named(&now));
+        return Err(Refusal::OtherVoters { found, configured, file, is_alone: now.len() == 1 });
     }
-    if let Some(what) = other_voters(before, &now) {
-        console.log(Level::Warn, SOURCE, what);
-    }
-    match membership.source {
-        VoterSource::Alone => console.log(Level::Info, SOURCE, ALONE),
-        VoterSource::Log if before.contains(&config.id) => console.log(Level::Warn, SOURCE, LIST_IS_GONE),
-        VoterSource::Log if membership.voters.can_vote => console.log(Level::Info, SOURCE, OBSERVES),
-        VoterSource::Log | VoterSource::List => {}
-    }
+    lines.extend(other_voters(before, &now).map(|what| Severity::Warn.line(SOURCE, what)));
+    lines.extend(match settings.source {
+        VoterSource::Alone => Some(Severity::Info.line(SOURCE, ALONE)),
+        VoterSource::Log if before.contains(&config.id) => Some(Severity::Warn.line(SOURCE, LIST_IS_GONE)),
+        VoterSource::Log if settings.voters.can_vote => Some(Severity::Info.line(SOURCE, OBSERVES)),
+        VoterSource::Log | VoterSource::List => None,
+    });
     Ok(())
 }
 
 /// Whether the voters have this node under a name that has no address, such as that of a former container.
-pub(super) fn is_recorded_host_gone(config: &raft::Config, recovered: &Recovered, found: &FoundSnapshots) -> bool {
+pub(super) fn is_recorded_host_gone(
+    config: &raft::Config,
+    recovered: &Recovered,
+    found: &FoundSnapshots,
+    machine: &impl Machine,
+) -> bool {
     let voters = voters_found(config, recovered, found);
     let recorded = voters.last().endpoint(config.id).filter(|_| voters.kraft_version() > 0);
-    recorded.is_some_and(|at| (&*at.host, at.port).to_socket_addrs().is_err())
-}
-
-/// The voters as `--initial-controllers` takes them: `id@host:port:directory,…`.
-pub(in crate::server) fn listed(voters: &VoterSet) -> String {
-    let entries = voters.iter().map(|voter| {
-        let at = voters.endpoint(voter.key.id).map(|at| format!("@{at}")).unwrap_or_default();
-        let directory = voter.key.directory.map(|id| format!(":{id}")).unwrap_or_default();
-        format!("{}{at}{directory}", voter.key.id)
-    });
-    entries.collect::<Vec<_>>().join(",")
+    recorded.is_some_and(|endpoint| !machine.resolves(endpoint))
 }
 
 /// How many voters were added or removed since the last start. After one change, each majority of the new voters shares a node with
-/// each majority of the old ones. After more, the new voters may elect a leader that lacks acknowledged records. (Kafka accepts no
-/// change at all: `QuorumState.initialize`.)
+/// each majority of the old ones. After more, the new voters may elect a leader that lacks acknowledged records. (Kafka 4.3.1 has
+/// no such check.)
 fn changes(before: &[ReplicaId], now: &[ReplicaId]) -> usize {
     let before: BTreeSet<ReplicaId> = before.iter().copied().collect();
     let now: BTreeSet<ReplicaId> = now.iter().copied().collect();

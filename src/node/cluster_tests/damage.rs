@@ -1,0 +1,331 @@
+//! Tries every case of damage once: each harm of each file, for one voter and for three, static and dynamic, with and without cleaning.
+//!
+//! Each case must keep the rule of [`crate::node::start`], and each advice of a refusal is followed. `tests/golden/damage.txt` has the
+//! ending of each case, and `tests/server/damage.rs` compares real processes with it. The test takes a sample, unless
+//! `KRAFTBED_ALL_CASES=1`. With `UPDATE_GOLDENFILES=1` too, it writes that file.
+#![expect(clippy::disallowed_methods, reason = "the environment chooses the cases, and a file has their endings")]
+
+use std::collections::BTreeMap;
+use std::panic::catch_unwind;
+use std::path::Path;
+use std::time::Duration;
+use std::{env, fs};
+
+use bytes::Bytes;
+
+use crate::ids::{Offset, ReplicaId};
+use crate::log::{Advice, Cleanup, FileName, Kept, SnapshotId, SnapshotSettings};
+use crate::node::cluster_tests::harms::{Harm, harms_of};
+use crate::node::cluster_tests::{Stage, Started};
+use crate::node::start::Refusal;
+use crate::raft::RoleKind;
+use crate::record::{Batches, RecordBatch};
+use crate::sim::panics::panic_message;
+
+#[test]
+fn no_damage_costs_an_intact_record() {
+    let is_on = |name| env::var(name).as_deref() == Ok("1");
+    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/golden/damage.txt");
+    let (expected, step) =
+        (fs::read_to_string(&path).unwrap_or_default(), if is_on("KRAFTBED_ALL_CASES") { 1 } else { 41 });
+    let mut endings: BTreeMap<String, Vec<String>> = BTreeMap::new();
+    let mut broken = Vec::new();
+    for (setup, role, file, harm) in cases().into_iter().step_by(step) {
+        let case = format!("{} | {role}", setup.name());
+        match catch_unwind(|| Case::damaged(setup, file, &harm).ending(&harm)) {
+            Ok(ending) => endings.entry(format!("{case} | {ending} |")).or_default().push(harm.0),
+            Err(panic) => broken.push(format!("{case} | {}: {}", harm.0, panic_message(&*panic))),
+        }
+    }
+    assert!(broken.is_empty(), "{} cases break the rule:\n{}", broken.len(), broken.join("\n"));
+    if step == 1 && is_on("UPDATE_GOLDENFILES") {
+        let lines = endings.iter().map(|(start, harms)| format!("{start} {}\n", harms.join(" ")));
+        return fs::write(&path, lines.collect::<String>()).expect("a golden file");
+    }
+    for (start, harms) in endings {
+        let listed = expected.lines().find_map(|line| line.strip_prefix(&start)).unwrap_or_default();
+        let unlisted: Vec<&String> = harms.iter().filter(|harm| listed.split(' ').all(|it| it != *harm)).collect();
+        assert!(unlisted.is_empty(), "{} lacks {start} {unlisted:?}", path.display());
+    }
+}
+
+#[derive(Clone, Copy, Debug)]
+struct Setup {
+    voters: u32,
+    quorum: &'static str,
+    cleanup: Cleanup,
+}
+
+fn cases() -> Vec<(Setup, String, FileName, Harm)> {
+    let mut cases = Vec::new();
+    for (voters, quorum) in [(1, "static"), (1, "dynamic"), (3, "static"), (3, "dynamic")] {
+        for setup in [Cleanup::Keep, Cleanup::Delete].map(|cleanup| Setup { voters, quorum, cleanup }) {
+            let files = setup.stopped().intact;
+            for (&file, content) in files.iter().filter(|(_, content)| !content.is_empty()) {
+                let role = role_of(file, &files);
+                cases.extend(harms_of(file, content).into_iter().map(|harm| (setup, role.clone(), file, harm)));
+            }
+        }
+    }
+    cases
+}
+
+/// A name for a file that does not depend on its offset: `first log`, `last checkpoint`, `quorum-state`.
+fn role_of(file: FileName, files: &BTreeMap<FileName, Vec<u8>>) -> String {
+    let path = file.to_string();
+    let name = path.rsplit('/').next().unwrap_or_default();
+    let is_alike = |other: &&FileName| {
+        std::mem::discriminant(*other) == std::mem::discriminant(&file)
+            && **other != FileName::Snapshot(SnapshotId::BOOTSTRAP)
+    };
+    let alike: Vec<&FileName> = files.keys().filter(is_alike).collect();
+    let place = match alike.iter().position(|other| **other == file) {
+        _ if !name.starts_with('0') => return name.to_owned(),
+        None => "bootstrap",
+        Some(index) if index + 1 == alike.len() => "last",
+        Some(index) => ["first", "second", "third", "fourth"][index],
+    };
+    format!("{place} {}", name.rsplit('.').next().unwrap_or_default())
+}
+
+impl Setup {
+    fn name(self) -> String {
+        format!("{} {} {}", self.voters, self.quorum, if self.cleanup == Cleanup::Keep { "keep" } else { "delete" })
+    }
+
+    /// A quorum with two epochs, several segments and two snapshots. Its last voter has stopped.
+    fn stopped(self) -> Case {
+        let settings = SnapshotSettings {
+            cleanup: self.cleanup,
+            // A log that is kept begins a segment at every third snapshot.
+            snapshot_bytes: if self.cleanup == Cleanup::Keep { 4_000 } else { 12_000 },
+            retention_bytes: Some(RETENTION_BYTES),
+            verify_pause: Duration::from_millis(1),
+            ..SnapshotSettings::default()
+        };
+        let mut case = Case {
+            setup: self,
+            stage: Stage::of(self.voters, self.voters, self.quorum, settings),
+            intact: BTreeMap::new(),
+        };
+        case.append(15);
+        case.stop(1);
+        case.stage.start(1).expect("an intact directory");
+        case.stage.wait(SETTLES_WITHIN);
+        case.append(6);
+        case.stop(self.voters);
+        case.intact = case.files();
+        case
+    }
+}
+
+struct Case {
+    setup: Setup,
+    stage: Stage,
+    /// The files of the last voter before their damage.
+    intact: BTreeMap<FileName, Vec<u8>>,
+}
+
+impl Case {
+    fn damaged(setup: Setup, file: FileName, harm: &Harm) -> Damaged {
+        let mut case = setup.stopped();
+        case.set(file, harm.1.as_deref());
+        Damaged { case, file }
+    }
+
+    fn set(&mut self, file: FileName, content: Option<&[u8]>) {
+        let directory = &mut self.stage.hosts.get_mut(&self.setup.voters).expect("a node").directory;
+        match content {
+            Some(content) => directory.replace(file, content),
+            None => directory.remove(file),
+        }
+    }
+
+    fn files(&self) -> BTreeMap<FileName, Vec<u8>> {
+        self.stage.hosts[&self.setup.voters].directory.contents()
+    }
+
+    fn leader(&self) -> u32 {
+        let leads =
+            |id: &u32| self.stage.hosts[id].node.as_ref().is_some_and(|it| it.replica().role() == RoleKind::Leader);
+        (1..=self.setup.voters).find(leads).unwrap_or_else(|| panic!("no leader after:\n{}", self.stage.shown))
+    }
+
+    fn append(&mut self, batches: usize) {
+        for _ in 0..batches {
+            self.stage.network.produce(self.leader(), 20);
+            self.stage.settle();
+        }
+    }
+
+    fn stop(&mut self, id: u32) {
+        self.stage.network.stop(id);
+        self.stage.settle();
+        self.stage.kill(id);
+    }
+
+    /// Starts the last voter. A refusal must change no file, and a start must set aside each intact batch that it removes.
+    fn start(&mut self) -> Result<Started, Refusal> {
+        let before = self.files();
+        self.stage.shown.clear();
+        let started = self.stage.start(self.setup.voters);
+        let after = self.files();
+        let started = started.inspect_err(|_| assert!(after == before, "a refusal has changed a file"))?;
+        for (file, content) in before.iter().filter(|(file, _)| matches!(file, FileName::Segment(_))) {
+            let is_unchanged = after.get(file).is_some_and(|left| left.starts_with(content));
+            let is_aside = started.aside.iter().any(|aside| aside.file == *file && aside.kept != Kept::Nothing);
+            assert!(is_unchanged || is_aside || content.iter().all(|byte| *byte == 0), "{file} is destroyed");
+        }
+        self.stage.wait(SETTLES_WITHIN);
+        Ok(started)
+    }
+
+    /// The node must be a voter again, and take part in a commit.
+    fn assert_serves(&mut self) {
+        self.append(1);
+        let view = |id| self.stage.hosts[&id].node.as_ref().expect("a running node").replica().view();
+        let (own, leader) = (view(self.setup.voters), view(self.leader()));
+        let is_voter = leader.voters.find(ReplicaId(self.setup.voters)).is_some_and(|voter| voter.key.admits(own.key));
+        let has_all = own.log_end == leader.log_end && leader.high_watermark == Some(leader.log_end);
+        assert!(is_voter && has_all && !own.is_recovering && !own.is_unsure, "{own:?}\n{}", self.stage.shown);
+    }
+
+    /// The first offset from which on the node has all its former batches again.
+    fn restored_from(&self) -> Offset {
+        let (former, present) = (batches_in(&self.intact), batches_in(&self.files()));
+        // No checksum covers the epoch, which is no part of a record.
+        let is_same =
+            |one: &RecordBatch, other: &RecordBatch| (one.end(), one.header.crc) == (other.end(), other.header.crc);
+        let lost = former.iter().rfind(|batch| !present.iter().any(|it| is_same(it, batch)));
+        lost.map_or(Offset::ZERO, RecordBatch::end)
+    }
+}
+
+fn batches_in(files: &BTreeMap<FileName, Vec<u8>>) -> Vec<RecordBatch> {
+    let segments = files.iter().filter(|(file, _)| matches!(file, FileName::Segment(_)));
+    let parse =
+        |content: &Vec<u8>| Batches::of(&Bytes::copy_from_slice(content)).map_while(Result::ok).collect::<Vec<_>>();
+    segments.flat_map(|(_, content)| parse(content)).collect()
+}
+
+/// A case whose file has its damage.
+struct Damaged {
+    case: Case,
+    file: FileName,
+}
+
+impl Damaged {
+    /// Starts the node, and again if it advises that. Returns the words for that advice too.
+    fn start_as_advised(&mut self) -> (Result<Started, Refusal>, &'static str) {
+        let started = self.case.start();
+        if started.is_err() || !self.case.stage.shown.contains("finds damage at") {
+            return (started, "");
+        }
+        self.case.stop(self.case.setup.voters);
+        (self.case.start(), "advises a restart, and then ")
+    }
+
+    fn ending(mut self, harm: &Harm) -> String {
+        let (started, advised) = self.start_as_advised();
+        let ending = match started {
+            Ok(started) => {
+                let lacks = self.assert_is_repaired();
+                format!("{}{lacks}", if started.has_lost_records { "fetches again" } else { "goes on" })
+            }
+            Err(refusal) => {
+                let ways = refusal.advice().into_iter().map(|advice| self.follow(advice, &refusal, harm));
+                format!("refuses: {}", ways.collect::<Vec<_>>().join(", or "))
+            }
+        };
+        format!("{advised}{ending}")
+    }
+
+    /// Returns further words if the node lacks old records, which only a node that cleans its log may.
+    fn assert_is_repaired(&mut self) -> &'static str {
+        self.case.assert_serves();
+        let restored_from = self.case.restored_from();
+        let snapshots = self
+            .case
+            .files()
+            .into_keys()
+            .filter_map(|file| if let FileName::Snapshot(id) = file { Some(id.end) } else { None });
+        let may_lack_below = snapshots.max().filter(|_| self.case.setup.cleanup == Cleanup::Delete);
+        assert!(restored_from <= may_lack_below.unwrap_or_default(), "lacks records below {restored_from}");
+        self.case.stop(self.case.setup.voters);
+        let (again, advised) = self.start_as_advised();
+        let is_sound = again.is_ok_and(|started| !started.has_lost_records) && advised.is_empty();
+        assert!(
+            is_sound && !self.case.stage.shown.contains("rebuilds"),
+            "the damage is left:\n{}",
+            self.case.stage.shown
+        );
+        if restored_from > Offset::ZERO { " without its oldest records" } else { "" }
+    }
+
+    /// Follows one advice in a new run of this case, and returns its name.
+    fn follow(&self, advice: Advice, refusal: &Refusal, harm: &Harm) -> String {
+        let mut run = Case::damaged(self.case.setup, self.file, harm);
+        assert!(run.start_as_advised().0.is_err(), "a case replays");
+        let name = |file: FileName| role_of(file, &self.case.intact);
+        let words = match advice {
+            Advice::PutBack => {
+                run.case.set(self.file, Some(&self.case.intact[&self.file]));
+                "put it back".to_owned()
+            }
+            // The advice is only for a quorum with other voters.
+            Advice::CopyFromVoter if self.case.setup.voters == 1 => return "copy from another voter".to_owned(),
+            Advice::CopyFromVoter => {
+                run.replace_directory();
+                "copy from the leader".to_owned()
+            }
+            Advice::Delete(file) | Advice::AcceptLoss(file) => {
+                let text = refusal.to_string();
+                assert!(text.contains(&file.to_string()), "{text}");
+                run.case.set(file, None);
+                let directory = &mut run.case.stage.hosts.get_mut(&self.case.setup.voters).expect("a node").directory;
+                if text.contains("kraftbed.log.cleanup=keep") {
+                    directory.settings.cleanup = Cleanup::Keep;
+                }
+                format!(
+                    "{} {}",
+                    if advice == Advice::Delete(file) { "delete" } else { "accept a loss without" },
+                    name(file)
+                )
+            }
+        };
+        run.start_as_advised().0.unwrap_or_else(|again| panic!("after {advice:?}: {again}"));
+        match advice {
+            Advice::AcceptLoss(_) => {
+                assert_keeps_what_it_says(&refusal.to_string(), &run.case.stage.shown);
+                run.case.assert_serves();
+            }
+            _ => drop(run.assert_is_repaired()),
+        }
+        words
+    }
+
+    /// Gives the last voter an empty directory. In a dynamic quorum, its new key replaces the old one by itself.
+    fn replace_directory(&mut self) {
+        let host = self.case.stage.hosts.get_mut(&self.case.setup.voters).expect("a node");
+        host.keys.push(host.directory.wipe(1, &host.config.raft.voters));
+        host.voters.auto_join = true;
+    }
+}
+
+/// The offsets that a last resort names must be those with which the node then starts.
+fn assert_keeps_what_it_says(advice: &str, started: &str) {
+    let number_after =
+        |words: &str| advice.split_once(words).map(|(_, rest)| rest.split([' ', ',', '.']).next().unwrap_or_default());
+    let log =
+        started.split("starts with log ").nth(1).and_then(|rest| rest.split([',', '\n']).next()?.split_once(".."));
+    let (start, end) = log.expect("a start");
+    assert!(number_after("records from offset ").is_none_or(|said| said == start), "{advice}\n{started}");
+    let said_end = number_after("records below offset ").or(number_after("which end at offset "));
+    assert!(said_end.is_none_or(|said| said == end), "{advice}\n{started}");
+}
+
+/// The log is cleaned, and keeps three segments.
+const RETENTION_BYTES: u64 = 42_000;
+
+/// The time for an election, a recovery, and the verification of the log.
+const SETTLES_WITHIN: Duration = Duration::from_secs(12);

@@ -1,0 +1,132 @@
+//! Joins the steps of a start, and fixes the timeouts and limits of the process.
+
+use std::time::Duration;
+
+use crate::log::{FileName, FileRange, Layout, Recovered, SnapshotId};
+use crate::node::node::kafka::KafkaWrites;
+use crate::node::output::Output;
+use crate::node::start::recover::Repaired;
+use crate::node::start::{Machine, Refusal, Repairs, StartSettings, check_owner, owner, recover, voters};
+use crate::node::{Config, Node};
+use crate::plant::Plant;
+use crate::prng::Prng;
+use crate::raft::{Features, VoterSettings};
+use crate::record::Batches;
+use crate::time::{Now, Timestamp};
+
+/// How a node starts.
+#[derive(Debug)]
+pub(crate) struct Decision {
+    pub repairs: Repairs,
+    pub ready: Ready,
+}
+
+/// All that a node needs once its directory is repaired.
+#[derive(Debug)]
+pub(crate) struct Ready {
+    pub config: Config,
+    pub recovered: Recovered,
+    pub features: Features,
+    layout: Layout,
+    kafka_writes: KafkaWrites,
+    prng: Prng,
+}
+
+/// Reads a formatted directory with these files, and decides whether and how its node starts.
+pub(crate) fn decide(
+    mut settings: StartSettings,
+    files: &[(FileName, u64)],
+    machine: &mut impl Machine,
+    prng: Prng,
+    wall: Timestamp,
+) -> Result<Decision, Refusal> {
+    if let Some(meta) = owner(machine) {
+        check_owner(&mut settings, &meta)?;
+    }
+    let (mut repairs, Repaired { recovered, mut found, mut layout }) = recover(&settings, files, machine, wall)?;
+    voters::check(&mut settings, &recovered, &found, &mut repairs.lines)?;
+    let StartSettings { mut config, voters, kafka_writes, .. } = settings;
+    // After a new loss, the replica moves to an epoch without a leader, and it must not do so again at each start.
+    if let Some(epoch) = recovered.recovering.filter(|_| !config.raft.quirks.contains(Plant::RecoveringIsForgotten)) {
+        repairs.operations.extend(layout.record_loss(epoch));
+    }
+    // Kafka would load a snapshot of this node in place of the records, and lose its metadata.
+    found.is_kafkas |= found.newest.is_none() && was_formatted_by_kafka(machine);
+    if settings.is_staggered {
+        // The draw uses a copy, so that the node's other random numbers do not depend on this setting.
+        config.raft.fetch_timeout = staggered(config.raft.fetch_timeout, &mut prng.clone());
+    }
+    // One thread reads the files. So more reads at once would only wait, and a large one would keep the others waiting.
+    config.raft.loads_max = 1;
+    config.raft.load_bytes_max = config.raft.load_bytes_max.min(LOAD_BYTES_MAX);
+    if machine.has_file(ALLOWED_FILE) {
+        config.raft.election_timeout = config.raft.election_timeout.saturating_mul(ALLOWED_TIMEOUT_FACTOR);
+    }
+    let is_host_guessed =
+        voters.is_host_guessed && !voters::is_recorded_host_gone(&config.raft, &recovered, &found, machine);
+    let voters = VoterSettings {
+        is_key_pinned: voters.is_key_pinned || settings.directory_id.is_some(),
+        is_host_guessed,
+        ..voters
+    };
+    let ready = Ready { config, recovered, features: Features { found, voters }, layout, kafka_writes, prng };
+    Ok(Decision { repairs, ready })
+}
+
+impl Ready {
+    /// Starts the node. Its timers count from `now`, so the time of the reads and repairs must be over.
+    pub fn into_node(self, now: Now, out: &mut Vec<Output>) -> Node {
+        let Ready { config, recovered, features, layout, kafka_writes, prng } = self;
+        let mut node = Node::new(config, recovered, Some(features), layout, prng, now, out);
+        node.protect_kafka(kafka_writes, out);
+        node
+    }
+}
+
+/// Kafka's tool writes the first metadata records to one of two files.
+fn was_formatted_by_kafka(machine: &mut impl Machine) -> bool {
+    let file = FileName::Snapshot(SnapshotId::BOOTSTRAP);
+    let bootstrap = machine.read(FileRange { file, at: 0, length: u64::MAX }).unwrap_or_default();
+    let has_records = Batches::of(&bootstrap).map_while(Result::ok).any(|batch| !batch.is_control());
+    has_records || machine.has_file("bootstrap.checkpoint")
+}
+
+/// A timeout that is this node's own, up to a tenth longer than the configured one.
+///
+/// Followers of a leader that dies have had its last answer within the same millisecond. If their patience ended alike they would
+/// vote for themselves at the same moment, and the election would have to be held again after a second or two. (Kafka's do.)
+fn staggered(timeout: Duration, prng: &mut Prng) -> Duration {
+    let most = u64::try_from((longest_fetch_timeout(timeout) - timeout).as_nanos()).unwrap_or(u64::MAX);
+    timeout + Duration::from_nanos(prng.below(most.max(1)))
+}
+
+/// The longest fetch timeout that a node draws, if this one is configured.
+pub(crate) fn longest_fetch_timeout(configured: Duration) -> Duration {
+    configured.saturating_add(configured / 10)
+}
+
+/// The file in `log.dirs` that marks a node which was allowed to vote and may lack records that others have.
+pub(crate) const ALLOWED_FILE: &str = "vote-allowed";
+
+/// The factor by which the election timeout of such a node is longer.
+const ALLOWED_TIMEOUT_FACTOR: u32 = 5;
+
+/// The most bytes of one read of the log, 2 MiB. A disk that reads 20 MB in a second needs a tenth of a second for them.
+/// Consumers may ask for 50 MiB.
+const LOAD_BYTES_MAX: usize = 2 << 20;
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn patience_is_a_node_s_own_and_at_most_a_tenth_longer() {
+        let (most, least) = (Duration::from_millis(2200), Duration::from_millis(2000));
+        let mut drawn: Vec<Duration> = (0..50).map(|seed| staggered(least, &mut Prng::new(seed, 0))).collect();
+        assert!(drawn.iter().all(|timeout| (least..most).contains(timeout)));
+        drawn.sort();
+        drawn.dedup();
+        assert_eq!(drawn.len(), 50);
+        assert_eq!(staggered(Duration::ZERO, &mut Prng::new(1, 0)), Duration::ZERO);
+    }
+}

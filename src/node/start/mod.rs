@@ -1,0 +1,92 @@
+//! The start of a node: every decision between finding a directory and serving. Both drivers call it, and it changes no file.
+//!
+//! 1. [`prepare`] returns the operations that format an empty directory. The driver carries them out.
+//! 2. [`decide`] reads the directory. It returns a [`Refusal`] with advice, or a [`Decision`].
+//! 3. The driver sets the files of the decision aside, carries out its [`Repairs`], and calls [`decision::Ready::into_node`].
+//!
+//! **The rule for damage.** A node never destroys an intact record because another byte is damaged or a file is missing. It rebuilds
+//! what follows from the log, and fetches lost records from the leader. Otherwise it changes nothing, and says what the operator
+//! can do.
+//!
+//! | file | job |
+//! |---|---|
+//! | `format` | recognises an unused directory, formats it, and checks the owner of any other |
+//! | `recover` | drives [`crate::log::recovery`], and records a loss |
+//! | `voters` | compares the voters in the directory with the configured ones |
+//! | `decision` | joins these steps, and fixes the timeouts and limits of the process |
+//! | `refusal` | the reasons why a node does not start |
+
+mod decision;
+mod format;
+mod recover;
+mod refusal;
+mod voters;
+
+use bytes::Bytes;
+
+use crate::ids::{DirectoryId, Endpoint};
+use crate::log::{FileRange, SnapshotSettings};
+use crate::node::Config;
+use crate::node::node::kafka::KafkaWrites;
+use crate::node::settings::VoterSource;
+use crate::raft::VoterSettings;
+
+pub(crate) use decision::{ALLOWED_FILE, Decision, decide, longest_fetch_timeout};
+pub(crate) use format::{check_owner, meta_of, owner, prepare, trace_of_use};
+pub(crate) use recover::{Repaired, Repairs, SKIPPED_EPOCHS, after_unknown_epochs, recorded_voters, recover};
+pub(crate) use refusal::Refusal;
+
+/// The questions that a start asks of its machine.
+pub(crate) trait Machine {
+    /// Reads a range of a file. A missing file has no bytes. The error is the operating system's, in words.
+    fn read(&mut self, range: FileRange) -> Result<Bytes, String>;
+
+    /// Whether the log directory has this file, which is none of a node's own.
+    fn has_file(&self, name: &str) -> bool;
+
+    /// Whether the host of this endpoint has an address.
+    fn resolves(&self, endpoint: &Endpoint) -> bool;
+}
+
+/// The settings with which a node starts.
+#[derive(Clone, Debug)]
+pub(crate) struct StartSettings {
+    pub config: Config,
+    pub snapshots: SnapshotSettings,
+    pub voters: VoterSettings,
+    pub source: VoterSource,
+    pub kafka_writes: KafkaWrites,
+    /// The log directory, for messages.
+    pub root: String,
+    pub segment_bytes: u64,
+    /// The space to reserve after the end of the log.
+    pub preallocate_bytes: u64,
+    /// Whether the user has set `cluster.id`. If not, the id in the directory counts.
+    pub names_cluster: bool,
+    /// The directory id that the user has chosen.
+    pub directory_id: Option<DirectoryId>,
+    /// Whether the node draws a fetch timeout of its own.
+    pub is_staggered: bool,
+}
+
+/// A line for the operator's log.
+#[derive(Clone, Debug)]
+pub(crate) struct Line {
+    pub severity: Severity,
+    /// Kafka's name for the part that logs such a line.
+    pub source: &'static str,
+    pub text: String,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Severity {
+    Info,
+    Warn,
+    Error,
+}
+
+impl Severity {
+    fn line(self, source: &'static str, text: impl Into<String>) -> Line {
+        Line { severity: self, source, text: text.into() }
+    }
+}

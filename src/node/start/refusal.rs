@@ -1,0 +1,131 @@
+//! The reasons why a node does not start, and what the operator can do about each.
+
+use std::fmt;
+use std::path::PathBuf;
+
+use crate::ids::{DirectoryId, Offset, ReplicaId};
+use crate::log::{Advice, COPY_FROM_VOTER, FileName, FileRange, RecoveryError, Refused};
+
+/// Why a node does not start. It has changed no file.
+#[derive(Clone, Debug)]
+pub(crate) enum Refusal {
+    OtherNode {
+        found: ReplicaId,
+        configured: ReplicaId,
+    },
+    OtherCluster {
+        found: String,
+        configured: String,
+    },
+    OtherDirectory {
+        found: DirectoryId,
+        configured: DirectoryId,
+    },
+    /// Several voters were added or removed since this voter last wrote its quorum-state, which is this file. `is_alone`: it is
+    /// the only voter that is left.
+    OtherVoters {
+        found: String,
+        configured: String,
+        file: PathBuf,
+        is_alone: bool,
+    },
+    /// A file of the log is missing, and the log goes on at offset `next`.
+    MissingFile {
+        file: FileName,
+        next: Offset,
+    },
+    Recovery(Refused),
+}
+
+impl Refusal {
+    /// The disk has answered a read of this range with an error.
+    pub(super) fn unreadable(FileRange { file, at, .. }: FileRange, error: &str) -> Refusal {
+        let reason = format!(
+            "{error}. If this user may read the file, the disk is faulty: put the file back from a backup. If there is none, and the \
+             other voters have a leader, {COPY_FROM_VOTER}"
+        );
+        let advice = vec![Advice::PutBack, Advice::CopyFromVoter];
+        Refusal::Recovery(Refused { error: RecoveryError { file, at, reason }, advice })
+    }
+
+    /// The ways to go on that the text names, the least harmful first.
+    pub fn advice(&self) -> Vec<Advice> {
+        match self {
+            Refusal::OtherNode { .. } | Refusal::OtherCluster { .. } | Refusal::OtherDirectory { .. } => {
+                vec![Advice::PutBack]
+            }
+            Refusal::OtherVoters { .. } => vec![Advice::Delete(FileName::QuorumState)],
+            Refusal::MissingFile { .. } => {
+                vec![Advice::PutBack, Advice::CopyFromVoter, Advice::AcceptLoss(FileName::RecoveryPoint)]
+            }
+            Refusal::Recovery(refused) => refused.advice.clone(),
+        }
+    }
+}
+
+impl fmt::Display for Refusal {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Refusal::OtherNode { found, configured } => {
+                write!(
+                    f,
+                    "the log directory belongs to node {found}, but this node is configured as {configured}. {OTHER_OWNER}"
+                )
+            }
+            Refusal::OtherCluster { found, configured } => {
+                write!(f, "the log directory belongs to cluster {found}, but cluster.id is {configured}. {OTHER_OWNER}")
+            }
+            Refusal::OtherDirectory { found, configured } => {
+                write!(f, "the log directory has id {found}, but --replica-directory-id is {configured}. {OTHER_OWNER}")
+            }
+            Refusal::OtherVoters { found, configured, file, is_alone } => {
+                // Voters without a quorum-state ask each other before they vote. If the others are new, all of them find that
+                // there was no election, and elect a leader without records.
+                let way_out = match is_alone {
+                    true => "To go on with the records that this node has",
+                    false => "If the other voters already have a leader, and only then",
+                };
+                write!(
+                    f,
+                    "the voters were {found} when this node last wrote its quorum-state, and are {configured} now. \
+                     Acknowledged records can be lost if more than one voter is added or removed at a time: change one, start \
+                     all nodes, and wait for a leader before the next change. {way_out}, delete {}",
+                    file.display()
+                )
+            }
+            Refusal::MissingFile { file, next } => {
+                write!(
+                    f,
+                    "{file} is missing, but the log goes on at offset {next}. If the file was moved, compressed or emptied, put it \
+                     back. If it is lost, and another voter runs, start this node with an empty log directory, so that it copies the \
+                     log from there. In a dynamic quorum, then run the commands that `quorum describe --replication` shows. Keep the old \
+                     directory until the node votes again. If no voter has the file, never empty all \
+                     directories, because that begins a new log. Copy them, and delete {}: this node then goes on with the records \
+                     before the missing ones, and removes all later ones. If it has a snapshot after the missing records, it keeps the \
+                     later ones instead",
+                    FileName::RecoveryPoint
+                )
+            }
+            Refusal::Recovery(refused) => write!(f, "cannot recover the log directory: {}", refused.error),
+        }
+    }
+}
+
+const OTHER_OWNER: &str =
+    "If the directory and the configuration are the right ones, meta.properties is damaged: put it back";
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_a_lone_voter_goes_on_without_a_leader() {
+        let told = |configured: &str, is_alone| {
+            let (found, configured, file) = ("1, 2, 3".to_owned(), configured.to_owned(), PathBuf::from("state"));
+            Refusal::OtherVoters { found, configured, file, is_alone }.to_string()
+        };
+        assert!(told("1", true).ends_with(" To go on with the records that this node has, delete state"));
+        let several = told("1, 2, 4", false);
+        assert!(several.ends_with(" already have a leader, and only then, delete state"), "{several}");
+    }
+}
