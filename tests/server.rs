@@ -15,6 +15,8 @@ mod folder;
 mod founding;
 #[path = "server/kafka_files.rs"]
 mod kafka_files;
+#[path = "server/kafka_logs.rs"]
+mod kafka_logs;
 #[path = "support/quorum.rs"]
 mod quorum;
 #[path = "support/repository.rs"]

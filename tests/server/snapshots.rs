@@ -164,9 +164,9 @@ fn damage_below_the_snapshot_is_found_while_the_node_runs() {
     let mut quorum = Quorum::start_as("old-damage", 1, start);
     fill(&quorum, 1, 0..3000);
     assert!(quorum.terminate(1).success());
-    damage(&files(&quorum, 1, "log")[0]);
+    damage(&files(&quorum, 1, "log")[1]);
     quorum.launch(1);
-    await_line(&quorum, 1, "The log is damaged at or after offset");
+    await_line(&quorum, 1, "The log is damaged at offset");
     quorum.terminate(1);
     quorum.launch(1);
     assert_eq!(quorum.await_end(1).code(), Some(1));
