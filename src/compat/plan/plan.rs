@@ -133,8 +133,7 @@ impl Plan {
             plan.actions().any(Action::is_about_voters) || plan.conditions().any(|it| it.voters.is_some());
         plan.quorum.is_dynamic = is_incomplete(&plan) && plan.settings.old_voters == 0 && is_about_voters;
         // The same holds for `rot` at the only voter, which needs a backup.
-        let rots =
-            plan.faults.contains_key(&Fault::Rot) || plan.actions().any(|action| matches!(action, Action::Rot(_)));
+        let rots = plan.faults.contains_key(&Fault::Rot) || plan.actions().any(|action| action.injects(Fault::Rot));
         plan.dense.backup = is_incomplete(&plan) && plan.voters == 1 && rots;
         plan
     }

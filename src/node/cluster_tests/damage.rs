@@ -112,7 +112,7 @@ impl Setup {
         case.stop(1);
         case.stage.start(1).expect("an intact directory");
         case.stage.wait(SETTLES_WITHIN);
-        case.append(6);
+        case.append(if self.cleanup == Cleanup::Keep { 6 } else { 12 });
         case.stop(self.voters);
         case.intact = case.files();
         case

@@ -13,7 +13,6 @@ use crate::prng::Prng;
 use crate::raft::SnapshotNote;
 use crate::scenario::Fault;
 use crate::scenario::drawn::Plan;
-use crate::scenario::script::Action;
 use crate::scenario::script::moment::Task;
 use crate::sim::HostId;
 use crate::sim::cluster::Cluster;
@@ -103,8 +102,7 @@ pub(super) fn snapshot_settings(plan: &Plan, cores: &ForeignNodes<'_>) -> Snapsh
     let mut prng = Prng::new(plan.seed, Digest::of(b"thresholds"));
     let mut divisor = |bits: u64| if plan.dense.mixed_settings { 1u32 << prng.below(bits + 1) } else { 1 };
     // A run waits until the nodes have found all damage.
-    let may_rot =
-        plan.faults.contains_key(&Fault::Rot) || plan.actions().any(|action| matches!(action, Action::Rot(_)));
+    let may_rot = plan.faults.contains_key(&Fault::Rot) || plan.actions().any(|action| action.injects(Fault::Rot));
     SnapshotSettings {
         cleanup: if cleans { Cleanup::Delete } else { Cleanup::Keep },
         snapshot_bytes: keys.snapshot_bytes(plan.duration),
