@@ -46,7 +46,7 @@ impl Observation<'_> {
     pub const NO_NODE: usize = usize::MAX;
 }
 
-/// What becomes of damage that a fault has done to the files of kraftbed's own node.
+/// The reaction of kraftbed's own node to a file that a fault has damaged.
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum DamageEvent<'a> {
     /// A start has seen the damage, and goes on. `waits_alone`: it waits for lost records, although it is the only voter.

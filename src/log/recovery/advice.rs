@@ -1,4 +1,4 @@
-//! What an operator can do about a directory from which a node does not start.
+//! The advice for the operator of a node that refuses to start.
 
 use crate::log::{FileName, RecoveryError};
 

@@ -11,7 +11,7 @@ use crate::log::{FileName, FileRange, SnapshotId};
 use crate::plant::Plant;
 use crate::record::{ControlRecord, HEADER_BYTES, RecordBatch};
 
-/// What the records that were read so far say about the voters.
+/// The newest list of voters in the records that recovery has read so far.
 #[derive(Debug, Default)]
 pub(super) struct VoterEvidence {
     /// Whether there is a KRAFT_VOTERS record.

@@ -4,9 +4,9 @@
 //! 2. [`decide`] reads the directory. It returns a [`Refusal`] with advice, or a [`Decision`].
 //! 3. The driver sets the files of the decision aside, carries out its [`Repairs`], and calls [`decision::Ready::into_node`].
 //!
-//! **The rule for damage.** A node never destroys an intact record because another byte is damaged or a file is missing. It rebuilds
-//! what follows from the log, and fetches lost records from the leader. Otherwise it changes nothing, and says what the operator
-//! can do.
+//! **The rule for damage.** A node never destroys an intact record because another byte is damaged or a file is missing. The node
+//! rebuilds indexes and epochs from the log, and fetches lost records from the leader. Otherwise the node changes no file, and gives
+//! the operator advice.
 //!
 //! | file | job |
 //! |---|---|
