@@ -37,7 +37,7 @@ pub fn word(word: impl AsRef<[u8]>) -> String {
     let bytes = word.as_ref();
     match str::from_utf8(bytes) {
         Ok(text) if is_bare(text) => text.to_owned(),
-        Ok(text) if line(text) == text => format!("'{}'", text.replace('\'', r"'\''")),
+        Ok(text) if line(text) == text && !text.contains(FRAGILE) => format!("'{}'", text.replace('\'', r"'\''")),
         _ => printed(bytes),
     }
 }
@@ -152,7 +152,7 @@ fn printed(word: &[u8]) -> String {
         for letter in chunk.valid().chars() {
             // A dash could begin an option of printf; some shells look for `!` even between quotes.
             let is_safe = !r#"'\%!"$`"#.contains(letter) && (letter != '-' || !text.is_empty());
-            match is_safe && line(letter) == letter.to_string() {
+            match is_safe && !FRAGILE.contains(&letter) && line(letter) == letter.to_string() {
                 true => text.push(letter),
                 false => text.push_str(&octal(letter.encode_utf8(&mut [0; 4]).as_bytes())),
             }
@@ -166,6 +166,9 @@ fn printed(word: &[u8]) -> String {
 fn octal(bytes: &[u8]) -> String {
     bytes.iter().map(|byte| format!("\\{byte:03o}")).collect()
 }
+
+/// A browser copies a no-break space as a space, and XML cannot spell the other two.
+const FRAGILE: [char; 3] = ['\u{a0}', '\u{fffe}', '\u{ffff}'];
 
 /// Characters that change the direction of writing, or that some terminals take for a line end.
 const TURNS: [RangeInclusive<char>; 5] = [

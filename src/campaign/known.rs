@@ -28,6 +28,7 @@ use crate::campaign::known::met::{LastRun, MetFinding, Recognised};
 use crate::campaign::known::versions::Versions;
 use crate::campaign::{Named, library};
 use crate::check::{self, Details, Fact, Violation, kinds};
+use crate::digest::Digest;
 use crate::foreign::lists::{self, ShippedList, Version};
 use crate::outcome::{Outcome, Verdict};
 use crate::plain::counted;
@@ -61,6 +62,8 @@ pub(crate) struct FindingList {
     /// The value of `--known` that chose this list.
     #[serde(skip)]
     pub asked: Option<PathBuf>,
+    #[serde(skip)]
+    pub text_hash: Option<u64>,
 }
 
 /// A finding that is known.
@@ -494,11 +497,13 @@ fn is(fact: &Fact, expected: &Value) -> bool {
 
 /// The list in this file, whatever encoding it was saved in; an empty one for `none`.
 fn read(file: &Path) -> Result<FindingList, String> {
-    let list = match file == Path::new("none") {
-        true => FindingList::default(),
-        false => parse(&file.display().to_string(), &library::read(file).map_err(|error| error.to_string())?)?,
-    };
-    Ok(FindingList { asked: Some(file.to_owned()), ..list })
+    let asked = Some(file.to_owned());
+    if file == Path::new("none") {
+        return Ok(FindingList { asked, ..FindingList::default() });
+    }
+    let text = library::read(file).map_err(|error| error.to_string())?;
+    let text_hash = Some(Digest::of(text.as_bytes()));
+    Ok(FindingList { asked, text_hash, ..parse(&file.display().to_string(), &text)? })
 }
 
 fn shipped(list: &ShippedList) -> Result<FindingList, String> {

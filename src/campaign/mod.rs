@@ -4,9 +4,10 @@
 //! callback and returns plain data; printing is the business of `cli`.
 
 pub(crate) mod admission;
-mod attempts;
+pub(crate) mod attempts;
 pub mod coverage;
 pub mod findings;
+pub(crate) mod flags;
 pub(crate) mod general_sweep;
 pub mod hunt;
 mod judged;
@@ -24,6 +25,7 @@ pub(crate) mod shared_state;
 pub(crate) mod shrinker;
 pub(crate) mod store;
 pub mod sweep;
+pub(crate) mod verdict;
 mod workers;
 
 pub(crate) use known::FindingList;

@@ -21,6 +21,10 @@ pub(super) fn record(
     options: &SweepSettings,
     report: &dyn Fn(Update<'_>),
 ) -> Option<NodeStates> {
+    #[cfg(test)]
+    if options.made_up.is_some() {
+        return None;
+    }
     let plan = plan_for(&failure.named, failure.seed, options.plants);
     runner::end_used_processes(&plan);
     let Played { finished, states, .. } = runner::play_in_time(&plan, recorded(options))?;

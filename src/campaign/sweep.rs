@@ -9,6 +9,7 @@
 //! A core that is silent for five seconds leaves all its runs undecided, up to 16; the first has its standard error.
 #![expect(clippy::disallowed_types, reason = "campaigns bring threads and clocks")]
 
+use std::borrow::Cow;
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
@@ -32,8 +33,9 @@ use crate::foreign::{self, builds, runner};
 use crate::outcome::missed::MissedStep;
 use crate::outcome::{Exit, Outcome, Verdict};
 use crate::plant::Plants;
-use crate::report::index::baseline::Baseline;
+use crate::report::index::baseline::{Baseline, LaterScenario};
 use crate::report::index::{Run, RunFailure, count_pairs, digest_of};
+use crate::report::schema::flags::RunFlags;
 use crate::report::schema::sweep::KnownViolation;
 use crate::scenario::FaultKind;
 use crate::scenario::drawn::Plan;
@@ -67,12 +69,16 @@ pub(crate) struct SweepSettings {
     pub plants: Plants,
     /// Findings of the core that are counted apart.
     pub known: FindingList,
+    /// The options of the command, for results and printed commands.
+    pub flags: RunFlags,
     /// An earlier sweep. Failures like its own do not count for `failures_max`, and are recorded last.
     pub baseline: Option<Baseline>,
     /// This share of passing runs is run twice: numerator and denominator.
     pub check_determinism: (u64, u64),
     /// Record every run and write its folder below this one; otherwise only failures are recorded, and none is written.
     pub keep_all_below: Option<PathBuf>,
+    #[cfg(test)]
+    pub made_up: Option<crate::campaign::attempts::MadeUpRuns>,
 }
 
 impl SweepSettings {
@@ -83,17 +89,18 @@ impl SweepSettings {
     }
 
     /// How many runs take turns on a thread. A foreign core answers the questions of several runs at once. Where all
-    /// results are kept, each run is alone, because otherwise the core's standard error would mix the runs. So is each run of
-    /// kept failures, which end at the first that fails.
+    /// results are kept, each run is alone, because otherwise the core's standard error would mix the runs.
     fn worlds_each(&self) -> u64 {
-        let scenarios = self.scenarios.iter().filter(|it| it.scenario.kept.is_none() && self.keep_all_below.is_none());
+        let scenarios = self.scenarios.iter().filter(|_| self.keep_all_below.is_none());
         let cores = BTreeSet::from_iter(scenarios.flat_map(|named| named.scenario.cores()));
         builds::worlds_at_once(cores, WORLDS_EACH)
     }
 
     /// Whether the baseline has a failure like that of this run.
-    fn is_in_baseline(&self, run: &Run) -> bool {
-        self.baseline.as_ref().zip(run.trouble.as_deref()).is_some_and(|(baseline, failure)| baseline.has(failure))
+    pub fn is_in_baseline(&self, run: &Run) -> bool {
+        let Some((baseline, failure)) = self.baseline.as_ref().zip(run.trouble.as_deref()) else { return false };
+        let Named { path, scenario, .. } = &self.scenarios[run.scenario];
+        baseline.has(failure, LaterScenario { path, hash: scenario.hash(), is_kept: scenario.kept.is_some() })
     }
 
     /// The runs of all shares. They are fewer than `seeds` if every scenario pins its seed.
@@ -223,6 +230,8 @@ pub(crate) enum Update<'a> {
     Progress(Progress),
     /// Neither the scenario nor the baseline expects this failure.
     Failed(&'a Named, u64, &'a RunFailure),
+    /// The run has met known findings, and this is the scenario with their workarounds.
+    Cured(&'a Named, u64),
     Warned(&'a Named, u64, &'a [Detailed]),
     /// Steps of this seed did not do all that they should.
     Missed(&'a Named, u64, &'a [MissedStep]),
@@ -262,14 +271,11 @@ pub(crate) fn run_sweep(
         next: AtomicU64::new(0),
         failed_anew: AtomicU64::new(0),
         has_misfit: AtomicBool::new(false),
-        is_stopped: options.scenarios.iter().map(|_| AtomicBool::new(false)).collect(),
-        skipped: AtomicU64::new(0),
         shared: &shared,
     };
     let limit = options.time_limit.and_then(|limit| began.checked_add(limit));
     // A thread that panicked has noted its run.
     on_threads(0..threads, limit, &|_, admission| in_turn((0..sweeper.worlds).map(|_| sweeper.work(admission))));
-    let total = total - sweeper.skipped.into_inner();
     let (mut sweep, failures) = shared.into_inner().expect("invariant: no run panics while it counts");
     let (failures, mildest) = in_order(failures, &sweep.made, options);
     sweep.failures = failures;
@@ -296,9 +302,6 @@ struct Sweeper<'a> {
     failed_anew: AtomicU64,
     /// Whether an adapter does not fit the build of its core.
     has_misfit: AtomicBool,
-    /// By scenario: whether it is a kept failure that has failed again, so that its other runs are skipped.
-    is_stopped: Vec<AtomicBool>,
-    skipped: AtomicU64,
     shared: &'a Shared,
 }
 
@@ -312,10 +315,6 @@ impl Sweeper<'_> {
             if self.is_over(&lock().0) {
                 lock().0.partial = true;
                 return;
-            }
-            if self.is_stopped[scenario].load(Ordering::Relaxed) {
-                self.skipped.fetch_add(1, Ordering::Relaxed);
-                continue;
             }
             let named = &self.options.scenarios[scenario];
             let _underway = RunUnderway { named, seed, shared: self.shared };
@@ -349,6 +348,9 @@ impl Sweeper<'_> {
         if made.digests.is_some() && sweep.nondeterminism.is_none() {
             (self.report)(Update::Nondeterministic(&named, made.outcome.seed));
         }
+        if let Cow::Owned(cured) = &named {
+            (self.report)(Update::Cured(cured, made.outcome.seed));
+        }
         if !made.missed_steps.is_empty() {
             (self.report)(Update::Missed(&named, made.outcome.seed, &made.missed_steps));
         }
@@ -361,7 +363,6 @@ impl Sweeper<'_> {
         let has_failed_anew = sweep.failed > failed && !self.options.is_in_baseline(&entry);
         if let Some(failure) = entry.trouble.as_deref().filter(|_| has_failed_anew) {
             self.failed_anew.fetch_add(1, Ordering::Relaxed);
-            self.is_stopped[scenario].store(named.scenario.kept.is_some(), Ordering::Relaxed);
             (self.report)(Update::Failed(&named, entry.seed, failure));
         } else if foreign::misfit(&made.outcome).is_some() {
             self.has_misfit.store(true, Ordering::Relaxed);
@@ -466,7 +467,7 @@ fn note_failure(failures: &mut Groups, named: &Named, outcome: &Outcome) {
 }
 
 /// The entry of a run in the index.
-fn run_made(scenario: usize, outcome: &Outcome, known: Vec<KnownViolation>, wall_ms: u64) -> Run {
+pub(crate) fn run_made(scenario: usize, outcome: &Outcome, known: Vec<KnownViolation>, wall_ms: u64) -> Run {
     let trouble = match &outcome.verdict {
         Verdict::Passed => None,
         Verdict::Violated(violation) => Some((Some(violation.property.to_owned()), violation.message.clone())),

@@ -3,6 +3,7 @@
 use std::fmt;
 use std::sync::atomic::AtomicBool;
 
+use crate::campaign::FindingList;
 use crate::campaign::Named;
 use crate::campaign::hunt::{HuntOptions, PlantHunt, hunt_plants};
 use crate::campaign::sweep::plan_for;
@@ -12,6 +13,7 @@ use crate::compat::known::Known;
 use crate::foreign::runner;
 use crate::outcome::Outcome;
 use crate::plant::{Plant, Plants, Quirk};
+use crate::report::schema::flags::RunFlags;
 use crate::sim::RunOptions;
 
 impl Quirk {
@@ -114,7 +116,7 @@ pub fn parse_plant(text: &str) -> Result<Quirk, String> {
 
 /// The one line that replays a run.
 pub fn replay(named: &Named, seed: u64, quirks: &[Quirk], known: &Known, events_max: Option<u64>) -> String {
-    show::replay(named, seed, &plants_of(quirks), &known.list(), events_max)
+    show::replay(named, seed, &flags_of(&plants_of(quirks), &known.list(), events_max))
 }
 
 /// Makes a run that ended in a known finding again with its cure. `None` where the run ended in no known finding.
@@ -127,7 +129,14 @@ pub fn run_cured(
     known.finding(named, outcome)?;
     let all = plants.iter().copied().fold(Plants::NONE, Plants::and);
     let play = |named: &Named| runner::play(&plan_for(named, seed, all), options);
-    known_run::play(&known, named, play, |named| show::replay(named, seed, &plants, &known, options.events_max)).known
+    let flags = flags_of(&plants, &known, options.events_max);
+    known_run::play(&known, named, play, |named| show::replay(named, seed, &flags)).known
+}
+
+/// The options that the released functions take.
+pub(super) fn flags_of(plants: &[Plant], known: &FindingList, events_max: Option<u64>) -> RunFlags {
+    let plant = plants.iter().map(Plant::to_string).collect();
+    RunFlags { plant, events_max, ..RunFlags::default() }.with_known(known)
 }
 
 fn plants_of(quirks: &[Quirk]) -> Vec<Plant> {

@@ -14,7 +14,19 @@ pub(crate) mod index {
 }
 
 pub(crate) mod index_html {
-    pub use crate::report::index::run_text::{class, command, replay, sign};
+    use crate::report::index::commands::FlagsOfSweep;
+    pub use crate::report::index::run_text::{class, sign};
+    use crate::report::index::{Index, Run};
+
+    /// The command that repeats a run. Another build, or another scenario file, says that it is one.
+    pub fn replay(index: &Index, run: &Run) -> String {
+        FlagsOfSweep::default().replay(index, run)
+    }
+
+    /// The command that repeats a run as it was without cures.
+    pub fn command(index: &Index, run: &Run) -> String {
+        FlagsOfSweep::default().replay_without_workarounds(index, run)
+    }
 }
 
 pub(crate) mod story_chapters {

@@ -11,6 +11,7 @@ use crate::cli::shared::detail::Detail;
 use crate::cli::shared::stdout::Unwritten;
 use crate::cli::simulate::known;
 use crate::compat::known::Known;
+use crate::compat::plants::flags_of;
 use crate::plant::Plants;
 use crate::report::index::Index;
 use crate::report::schema::sweep::KnownFinding;
@@ -46,7 +47,9 @@ pub struct SweepOptions {
 
 impl SweepOptions {
     fn settings(&self) -> SweepSettings {
+        let known = self.known.list();
         SweepSettings {
+            flags: flags_of(&Vec::from_iter(self.quirks.each()), &known, self.events_max),
             seed_base: self.seed_base,
             jobs: self.jobs,
             partition: self.partition,
@@ -54,7 +57,7 @@ impl SweepOptions {
             failures_max: self.failures_max,
             events_max: self.events_max,
             plants: self.quirks,
-            known: self.known.list(),
+            known,
             check_determinism: self.check_determinism,
             keep_all_below: self.keep_all_below.clone(),
             ..SweepSettings::new(self.scenarios.clone(), self.seeds)

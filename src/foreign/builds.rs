@@ -6,7 +6,7 @@ use std::sync::{Mutex, PoisonError};
 
 use serde_json::Value;
 
-use crate::foreign::name::{Kafka, is_command, with_patch};
+use crate::foreign::name::is_command;
 use crate::outcome::core_build::CoreBuild;
 use crate::plain;
 use crate::scenario::drawn::Plan;
@@ -66,16 +66,6 @@ pub(crate) fn node_of_workload(plan: &Plan) -> u32 {
 /// The shell commands among these cores, each once.
 pub(crate) fn commands<Core: AsRef<str>>(cores: impl IntoIterator<Item = Core>) -> Vec<String> {
     without_switches(cores).into_iter().filter(|core| is_command(core)).collect()
-}
-
-/// The options `--core` and `--core-patch` of a replay line. `chosen` is the core that takes the place of the scenario's.
-pub(crate) fn core_options<'a>(chosen: Option<&'a str>, cores: impl IntoIterator<Item = &'a str>) -> String {
-    // Without `--core`, a patch is for every Kafka of the scenario.
-    let patched: Vec<&str> = chosen.map_or_else(|| cores.into_iter().collect(), |chosen| vec![chosen]);
-    let patches: BTreeSet<_> = patched.into_iter().filter_map(Kafka::parse).map(|kafka| kafka.patch).collect();
-    let patch = patches.first().copied().flatten().filter(|_| patches.len() == 1);
-    let core = chosen.map(|core| format!(" --core {}", plain::word(with_patch(core, None))));
-    core.into_iter().chain(patch.map(|patch| format!(" --core-patch {}", plain::word(patch)))).collect()
 }
 
 /// The options of a replay line that name the commands which its scenario file starts, and the builds of all these cores.

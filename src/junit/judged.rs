@@ -10,8 +10,9 @@ use crate::digest::Digest;
 use crate::junit::results::{Results, RunResult, Verdict};
 use crate::junit::run::{CALM, Outcome};
 use crate::outcome::Exit;
-use crate::report::index::baseline::{Baseline, Comparison};
+use crate::report::index::baseline::{Baseline, Comparison, LaterScenario};
 use crate::report::index::join::{Unjoinable, join};
+use crate::report::index::json::Additions;
 use crate::report::index::{Index, Run, RunFailure, Shard, SweepOrigin, Swept};
 use crate::report::schema::baseline::Status;
 
@@ -31,7 +32,7 @@ impl Judged {
     /// Old failures count as passed.
     pub fn new(results: Results, baseline: Option<&Baseline>) -> Judged {
         let index = results.index();
-        let mut comparison = baseline.map(|baseline| baseline.compare(&index));
+        let mut comparison = baseline.map(|baseline| baseline.compare(&index, &Additions::default()));
         let (mut old, mut new) = (BTreeSet::new(), BTreeMap::<_, BTreeSet<_>>::new());
         let (mut runs, mut gravest) = (index.runs.iter(), Verdict::Skipped);
         for (name, test) in &results.tests {
@@ -139,8 +140,13 @@ pub(crate) fn failure(test: &str, seed: u64, run: &RunResult, verdict: Verdict) 
     Some(RunFailure { property, details: Some(details), message: kind, signature, replay: String::new() })
 }
 
+/// A test in the place of a scenario.
+pub(crate) fn as_scenario(test: &str) -> LaterScenario<'_> {
+    LaterScenario { path: test, hash: Digest::of(test.as_bytes()), is_kept: false }
+}
+
 fn swept(name: &str) -> Swept {
-    let (path, hash) = (name.to_owned(), Digest::of(name.as_bytes()));
+    let (path, hash) = (name.to_owned(), as_scenario(name).hash);
     Swept { name: path.clone(), path, hash, is_pinned: false, covers_within: 0, expects: None }
 }
 

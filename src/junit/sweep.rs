@@ -279,7 +279,8 @@ impl Sweep<'_> {
         if run.outcome == Outcome::Skipped && seed == CALM {
             test.skip_reason.clone_from(&run.message);
         }
-        let is_old = |failure| self.settings.baseline.is_some_and(|baseline| baseline.has(&failure));
+        let scenario = judged::as_scenario(&name);
+        let is_old = |failure| self.settings.baseline.is_some_and(|baseline| baseline.has(&failure, scenario));
         let has_failed_anew = run.outcome.is_failure()
             && test.verdict <= Verdict::AlwaysFails
             && !judged::failure(&name, seed, &test.runs[&seed], test.verdict).is_some_and(is_old);

@@ -3,7 +3,8 @@
 //! The type of a failure is the property. Undecided and missing runs are errors. Failures that the baseline has too are
 //! skipped.
 //!
-//! The properties of a case are `digest`, `events`, `verdict`, and for a violation `kind` and `facts`.
+//! The properties of a case are `digest`, `events`, `verdict`, and for a violation `kind` and `facts`. A case whose text
+//! has no command has the property `replay`. A suite names its `options`, and in `waived` each waiver of a flag or of its scenario.
 
 use std::fmt::Write;
 use std::time::Duration;
@@ -11,6 +12,7 @@ use std::time::Duration;
 use crate::check::{Details, kinds};
 use crate::outcome::{Exit, Outcome, Verdict};
 use crate::report::index::baseline::Comparison;
+use crate::report::index::commands::FlagsOfSweep;
 use crate::report::index::{Index, Nondeterminism, Run, Swept, not_caught};
 use crate::report::schema;
 use crate::report::schema::baseline::RisenFinding;
@@ -69,7 +71,8 @@ impl Case {
             }
         };
         let wall_ms = u64::try_from(wall.as_millis()).unwrap_or(u64::MAX);
-        let properties = facts(outcome.digest, outcome.events, outcome.exit(), outcome.details.as_ref());
+        let mut properties = facts(outcome.digest, outcome.events, outcome.exit(), outcome.details.as_ref());
+        properties.extend(problem.is_none().then(|| ("replay", replay.to_owned())));
         Case { seed: outcome.seed, wall_ms, properties, problem }
     }
 
@@ -120,11 +123,7 @@ impl Problem {
     /// Missing runs, and marks that no run reached, if the command ends with [`Exit::Missed`] because of them. Runs are
     /// missing after a panic or a signal, too.
     pub(crate) fn of_gaps(index: &Index, exit: Exit) -> Option<Problem> {
-        let is_lacking = match exit {
-            Exit::Missed | Exit::Panicked => true,
-            Exit::Interrupted | Exit::Terminated => index.is_partial(),
-            _ => false,
-        };
+        let is_lacking = matches!(exit, Exit::Missed | Exit::Panicked | Exit::Interrupted | Exit::Terminated);
         if !is_lacking || !index.escaped().is_empty() {
             return None;
         }
@@ -139,14 +138,15 @@ impl Problem {
 
 /// The runs of an index as suites, without those of scenarios that had no run. The command that made them ends with `exit`.
 pub fn suites(index: &Index, exit: Exit) -> Vec<Suite> {
-    compared_suites(index, exit, None)
+    compared_suites(index, &FlagsOfSweep::default(), exit, None)
 }
 
 /// The same, where a run with an old failure is skipped.
-pub(crate) fn compared_suites(index: &Index, exit: Exit, comparison: Option<&Comparison>) -> Vec<Suite> {
+fn compared_suites(index: &Index, flags: &FlagsOfSweep, exit: Exit, comparison: Option<&Comparison>) -> Vec<Suite> {
     let of = |swept: &Swept| {
         let core = index.maker.core.iter().map(|core| ("core", core.clone()));
-        properties(&swept.path, swept.hash, &index.maker.version).into_iter().chain(core).collect()
+        let options = flags.of_scenario(index, swept).properties();
+        properties(&swept.path, swept.hash, &index.maker.version).into_iter().chain(core).chain(options).collect()
     };
     // Build servers tell cases apart by their names, and scenarios of different folders may have the same one.
     let name = |swept: &Swept| match index.scenarios.iter().filter(|other| other.name == swept.name).count() {
@@ -169,9 +169,11 @@ pub(crate) fn compared_suites(index: &Index, exit: Exit, comparison: Option<&Com
             true => (None, problem.map(|problem| (OLD, format!("{}: {}", problem.kind, problem.message)))),
             false => (problem, None),
         };
+        let replay = problem.is_none().then(|| ("replay", flags.replay(index, run)));
         let problem = problem.or_else(|| nondeterminism(index, run));
         let details = run.trouble.as_deref().and_then(|trouble| trouble.details.as_ref());
-        let properties = facts(run.digest, run.events, run.exit, details).into_iter().chain(old).collect();
+        let properties =
+            facts(run.digest, run.events, run.exit, details).into_iter().chain(old).chain(replay).collect();
         suites[run.scenario].cases.push(Case { seed: run.seed, wall_ms: run.wall_ms, properties, problem });
     }
     // A planted bug that no run caught concerns all runs: the last one reports it.
@@ -183,7 +185,7 @@ pub(crate) fn compared_suites(index: &Index, exit: Exit, comparison: Option<&Com
         last.into_iter().for_each(|case| case.problem = Some(Problem::of_escape(property, runs, *within)));
     }
     comparison.into_iter().for_each(|comparison| report_risen(&mut suites, index, &comparison.report.more_frequent));
-    report_risen(&mut suites, index, &index.risen_since_release());
+    report_risen(&mut suites, index, &index.risen_since_release(flags));
     suites.retain(|suite| !suite.cases.is_empty());
     // Missing runs and marks concern the whole sweep: its last passed case reports them.
     let last = suites.iter_mut().flat_map(|suite| &mut suite.cases).rfind(|case| case.problem.is_none());
@@ -230,11 +232,11 @@ fn nondeterminism(index: &Index, run: &Run) -> Option<Problem> {
 }
 
 /// The document of a sweep, whose command ends with `exit`.
-pub(crate) fn of_sweep(index: &Index, exit: Exit, comparison: Option<&Comparison>) -> String {
+pub(crate) fn of_sweep(index: &Index, flags: &FlagsOfSweep, exit: Exit, comparison: Option<&Comparison>) -> String {
     if index.runs.is_empty() && index.is_partial() {
         xml::unfinished()
     } else {
-        document(&compared_suites(index, exit, comparison))
+        document(&compared_suites(index, flags, exit, comparison))
     }
 }
 

@@ -46,7 +46,7 @@ impl Kept {
             .with_members(counts.map(|(key, it)| (key, Value::number(it))))
     }
 
-    /// The runs that a sweep gives the scenario, unless one fails.
+    /// The runs that a sweep gives the scenario.
     pub fn sweep_runs(&self) -> u64 {
         self.runs.unwrap_or(RUNS_WITHOUT_PROMISE)
     }

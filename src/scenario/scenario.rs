@@ -235,11 +235,6 @@ impl Scenario {
         self.power_loss = Some(model);
     }
 
-    /// The model that was set instead of that of the text.
-    pub(crate) fn power_loss(&self) -> Option<PowerLoss> {
-        self.power_loss
-    }
-
     /// Whether every seed keeps metadata in order.
     pub(crate) fn is_always_ordered(&self) -> bool {
         self.power_loss.unwrap_or(self.least.power_loss) == PowerLoss::Ordered

@@ -49,7 +49,7 @@ fn a_kept_failure_fails_for_new_seeds_and_passes_without_its_bug() {
     let worth = format!("-2.json: 0 of {runs} runs fail; {failed} of {tried} did when this was kept\n");
     assert!(call(&desk, "sweep tests", 0).stdout.contains(&worth));
     let told = call(&desk, &format!("sweep tests --seed-base 500 --jobs 1 {PLANT}"), 1).stdout;
-    assert!(told.contains(" 2 failed in one way, 0 undecided;"), "each file stops at its first failure: {told}");
+    assert_eq!(told.matches(&format!(" of {runs} runs fail; ")).count(), 2, "each file has all its runs: {told}");
 }
 
 #[test]
@@ -116,7 +116,7 @@ fn the_failure_of_another_core_is_kept_after_its_code_has_changed() {
         !text.contains("./core") && !text.contains("answers_are_right"),
         "no command, and no waiver of this core: {text}"
     );
-    assert!(call(&desk, "sweep kept --core ./core --jobs 1", 1).stdout.contains(" 1 failed in one way"));
+    assert!(call(&desk, "sweep kept --core ./core --jobs 1 --max-fail 1", 1).stdout.contains(" failed in one way"));
     call(&desk, "sweep kept --core toy", 0);
     assert!(call(&desk, "sweep kept", 0).stdout.contains("but with toy, and this sweep tests kraftbed's own node"));
 }
@@ -134,6 +134,24 @@ fn shards_share_the_runs_of_kept_files_beside_those_of_other_scenarios() {
     assert!(merged.contains("kept/old.json: 0 of 9 runs fail; 14 of 60 did when this was kept\n13 runs "), "{merged}");
     assert!(merged.contains(digest) && desk.read("junit.xml").contains("<testsuite name=\"old\""), "{merged}");
     assert!(call(&desk, "sweep kept --seeds 20", 0).stdout.contains(": 0 of 20 runs fail;"));
+}
+
+#[test]
+fn an_empty_folder_of_kept_files_is_named() {
+    let desk = desk("empty");
+    desk.write("kept/.gitkeep", "");
+    assert!(call(&desk, "sweep kills.json kept --seeds 1", 0).stderr.contains("no scenario is in kept"));
+}
+
+#[test]
+fn shrink_and_keep_take_the_options_of_a_result() {
+    let desk = desk("options");
+    let result = failure(&desk, &format!("{PLANT} --known none --core-timeout 7s --waive no_busy_loop"));
+    let shrunk = call(&desk, &format!("shrink {result} --events-max 1"), 0).stdout;
+    assert!(shrunk.contains("smaller.json --known none --core-timeout 7s\n"), "{shrunk}");
+    let kept = call(&desk, &format!("keep {result} --runs-max 90 --core-timeout 9s"), 0).stdout;
+    assert!(kept.ends_with(&format!(" sweep kept --known none {PLANT} --core-timeout 9s\n")), "{kept}");
+    assert!(desk.read("kept/leaders_are_elected.json").contains("no_busy_loop"));
 }
 
 #[test]

@@ -11,7 +11,7 @@ use crate::seeds;
 use crate::swarm::SCENARIO;
 
 /// A list of findings as users write it, for the toy that votes twice.
-const KNOWN: &str = r#"{
+pub const KNOWN: &str = r#"{
     "about": "What the toy does, and is known.",
     "findings": [{
         "name": "votes_twice",

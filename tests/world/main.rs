@@ -44,6 +44,7 @@ mod namesakes;
 mod outputs;
 mod places;
 mod plants;
+mod printed_commands;
 #[path = "../support/program.rs"]
 mod program;
 mod progress;

@@ -8,13 +8,15 @@ use crate::campaign::store::files::WriteError;
 use crate::campaign::store::stored::{self, Stored};
 use crate::campaign::store::{build, evidence, files};
 use crate::campaign::sweep::{Sweep, SweepSettings, plan_for};
-use crate::campaign::{Failure, Named, coverage};
+use crate::campaign::{Failure, Named, coverage, flags};
 use crate::outcome::core_build::CoreBuild;
-use crate::outcome::fault_counts;
+use crate::outcome::{Exit, fault_counts};
 use crate::report::index::baseline::Comparison;
+use crate::report::index::join::join_with_flags;
 use crate::report::index::json::Additions;
 use crate::report::index::{self, Index, Nondeterminism, Shard, SweepOrigin, Swept, Totals, html, json};
 use crate::report::schema::mildest::MildestKey;
+use crate::report::schema::shards::Stop;
 use crate::trace::states::NodeStates;
 
 /// The file for machines.
@@ -82,8 +84,24 @@ fn is_interrupted(result: &Sweep, options: &SweepSettings) -> bool {
     // A sweep begins no run that may take longer than the time left.
     let slowest = Duration::from_millis(result.made.iter().map(|run| run.wall_ms).max().unwrap_or(0));
     let is_late = options.time_limit.is_some_and(|limit| result.wall + slowest >= limit);
-    let has_failed_enough = options.failures_max.is_some_and(|most| result.failed >= most);
-    result.panicked.is_some() || result.partial && !is_late && !has_failed_enough
+    match stop_of(result, options) {
+        Some(Stop::Panic) => true,
+        Some(Stop::MaxFail) => false,
+        None => result.partial && !is_late,
+    }
+}
+
+/// The reason why a sweep has ended early, unless that was its time limit or a signal.
+pub(crate) fn stop_of(result: &Sweep, options: &SweepSettings) -> Option<Stop> {
+    if result.panicked.is_some() {
+        return Some(Stop::Panic);
+    }
+    let is_unexpected = |run: &&index::Run| {
+        let violated = run.trouble.as_ref().and_then(|trouble| trouble.property.as_ref());
+        violated.is_some() && violated != options.scenarios[run.scenario].scenario.expect().violates.as_ref()
+    };
+    let failed_anew = result.made.iter().filter(is_unexpected).filter(|run| !options.is_in_baseline(run));
+    (result.partial && options.failures_max? <= failed_anew.count() as u64).then_some(Stop::MaxFail)
 }
 
 fn maker(options: &SweepSettings) -> SweepOrigin {
@@ -95,7 +113,7 @@ fn maker(options: &SweepSettings) -> SweepOrigin {
         version: build::VERSION.to_owned(),
         commit: build::commit().to_owned(),
         program: build::sources(),
-        plants: options.plants.each().map(|plant| plant.name().to_owned()).collect(),
+        plants: flags::names_of(options.plants),
         events_max: options.events_max,
         known_file: options.known.asked.as_ref().map(|file| file.to_string_lossy().into_owned()),
         core: options.scenarios.iter().find_map(core),
@@ -127,25 +145,37 @@ pub fn name_folders(index: &mut Index, folders: &BTreeMap<String, PathBuf>, from
 
 /// Writes both files into a folder. `merge` may read them at any time, and a job may be killed at any time.
 pub fn write(index: &Index, folder: &Path) -> Result<(), WriteError> {
-    write_files(index, &Additions::default(), None, folder)
+    write_files(index, &Additions::default(), None, index.exit(), folder)
 }
 
-/// The same, with the additions and the comparison with a baseline.
+/// The same, with the additions, the comparison with a baseline, and the exit code of the command.
 pub(crate) fn write_files(
     index: &Index,
     additions: &Additions,
     comparison: Option<&Comparison>,
+    exit: Exit,
     folder: &Path,
 ) -> Result<(), WriteError> {
-    let (json, page) = (json::file_text(index, additions, comparison), html::render(index, additions, comparison));
+    let json = json::file_text(index, additions, comparison, exit);
+    let page = html::render(index, additions, comparison, exit);
     Stored::SCENARIOS.write(folder, [&json, &page])
 }
 
-/// The additions of these shards together. Folders are named as seen from `seen_from`.
-pub(crate) fn additions_of(shards: &[PathBuf], seen_from: &Path) -> Result<Additions, String> {
+/// Reads and joins these files of shards. Errors use the shards' `names`. Folders are named as seen from `seen_from`.
+pub(crate) fn join(names: Vec<String>, shards: &[PathBuf], seen_from: &Path) -> Result<(Index, Additions), String> {
+    let mut parts = Vec::new();
+    for (name, file) in names.into_iter().zip(shards) {
+        parts.push((name, read(file, seen_from)?, files::keys_in(file)));
+    }
+    let (joined, flags) = join_with_flags(parts).map_err(|error| error.to_string())?;
+    Ok((joined, Additions { flags, ..additions_of(shards, seen_from)? }))
+}
+
+fn additions_of(shards: &[PathBuf], seen_from: &Path) -> Result<Additions, String> {
     let kept = shards.first().map(|file| files::keys_in(file)).unwrap_or_default();
     let mut all = Additions { builds: builds_of(shards)?, kept, ..Additions::default() };
     for file in shards {
+        all.shards.join(files::keys_in(file));
         all.warnings.join(files::keys_in(file));
         let MildestKey { mut mildest } = files::keys_in(file);
         for folder in mildest.iter_mut().filter_map(|line| line.folder.as_mut()) {

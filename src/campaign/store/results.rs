@@ -37,6 +37,7 @@ use crate::plain;
 use crate::report;
 use crate::report::result::Core;
 use crate::report::schema::disks::{Disks, OrderedRun};
+use crate::report::schema::flags::{FlagsOfRun, RunFlags};
 use crate::report::schema::run::{CuredRun, RunVerdict};
 use crate::report::schema::{self, Hexadecimal, Joined};
 use crate::report::story::threads;
@@ -58,6 +59,8 @@ pub(crate) struct Remarks<'a> {
     pub until: Option<Instant>,
     /// The command that repeats the run. Without it, the result names its resolved scenario.
     pub replay: Option<&'a str>,
+    /// The options of the command.
+    pub flags: Option<&'a RunFlags>,
     /// The known findings in which the run ended.
     pub known: Option<CuredRun>,
     /// The same run with metadata in order.
@@ -78,7 +81,7 @@ pub(crate) fn write_run(
 ) -> Result<PathBuf, WriteError> {
     let source = Source { name: &plan.name, file: &named.path, hash: plan.hash };
     let (folder, _claimed) = place::claim(root, source, &run_name(plan, remarks.until), finished.outcome.digest)?;
-    fill(folder, Some(&named.path), plan, finished, remarks)
+    fill(folder, Some(named), plan, finished, remarks)
 }
 
 pub(crate) fn run_name(plan: &Plan, until: Option<Instant>) -> String {
@@ -88,16 +91,19 @@ pub(crate) fn run_name(plan: &Plan, until: Option<Instant>) -> String {
 /// Writes the files of a result into its folder.
 pub(crate) fn fill(
     folder: PathBuf,
-    scenario_file: Option<&str>,
+    named: Option<&Named>,
     plan: &Plan,
     finished: &Finished,
-    Remarks { replay, known, ordered, earlier, states, .. }: Remarks<'_>,
+    Remarks { replay, flags, known, ordered, earlier, states, .. }: Remarks<'_>,
 ) -> Result<PathBuf, WriteError> {
     let (outcome, states) = (&finished.outcome, states.unwrap_or(NodeStates::NONE));
     let (core_builds, cores) = (builds::of(plan.all_cores()), builds::replay_options(plan.all_cores(), None));
-    let replay = replay.map_or_else(|| replay_of(&folder) + &cores + &build::argument(), str::to_owned);
+    let flags = flags.zip(named).map(|(flags, named)| flags.of_run(&named.scenario)).unwrap_or_default();
+    let of_folder = || replay_of(&folder) + &flags.options.beside_resolved_file().words() + &cores + &build::argument();
+    let replay = replay.map_or_else(of_folder, str::to_owned);
+    let scenario_file = named.map(|named| named.path.as_str());
     let verdict = RunVerdict { known, ..verdict(plan, finished, scenario_file, &replay) };
-    let verdict = Joined { file: verdict, keys: Disks::of(plan, ordered) };
+    let verdict = Joined { file: verdict, keys: Joined { file: Disks::of(plan, ordered), keys: flags } };
     let cannot_apply = check::inapplicable(&plan.waive, evidence_of(plan));
     let verdict = schema::pretty(&Joined { file: verdict, keys: StoredBuilds { core_builds, cannot_apply } }) + "\n";
     put_at_once(&folder.join(VERDICT), verdict.as_bytes())?;
@@ -155,6 +161,11 @@ pub(crate) fn folder_of(file: &Path) -> Option<&Path> {
 /// The verdict of the result whose resolved or smaller scenario this file is.
 pub(crate) fn verdict_beside(file: &Path) -> Option<RunVerdict> {
     [SCENARIO, SMALLER].iter().any(|name| file.ends_with(name)).then(|| keys_in(&file.with_file_name(VERDICT)))?
+}
+
+/// The options that the result of this resolved or smaller scenario has stored.
+pub(crate) fn flags_beside(file: &Path) -> Option<RunFlags> {
+    verdict_beside(file).map(|_| keys_in::<FlagsOfRun>(&file.with_file_name(VERDICT)).options)
 }
 
 /// The verdict of the result that a run of this plan will replace.

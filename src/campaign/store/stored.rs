@@ -3,9 +3,13 @@
 use std::path::{Path, PathBuf};
 
 use crate::campaign::store::files::{self, WriteError, put_at_once};
+use crate::outcome::Exit;
 use crate::report::index::Index;
+use crate::report::index::absence::Absences;
 use crate::report::index::baseline::Baseline;
+use crate::report::index::json::Additions;
 use crate::report::schema::baseline::StoredBaseline;
+use crate::report::schema::flags::RunFlags;
 
 /// The place of the results of one kind of sweep.
 #[derive(Clone, Copy)]
@@ -58,32 +62,62 @@ impl Stored {
         files.try_for_each(|file| std::fs::remove_file(&file).map_err(|error| WriteError::new(&file, error)))
     }
 
-    /// Reads the earlier sweep in this file or folder, for a command that writes its own result to `output`.
-    ///
-    /// If that replaces the baseline, a copy stays beside it, and the next such command takes the copy too. Otherwise a new
-    /// failure would be old as soon as the command is repeated.
-    pub fn read_baseline(self, asked: &Path, read: Reader<'_>, output: &Path) -> Result<Baseline, String> {
-        let is_output = |file: &Path| files::is_same(&output.join(self.file), file);
-        // A sweep that was killed has set the baseline aside.
-        let is_aside = is_output(asked) || self.places(asked).iter().any(|file| is_output(file));
-        let earlier = Some(self.earlier(output)).filter(|file| is_aside && file.is_file());
-        let mut file = if asked.is_file() {
-            asked.to_owned()
-        } else {
-            self.find(asked).or_else(|why| earlier.clone().ok_or(why))?
-        };
-        let mut index = read(&file)?;
-        if is_output(&file) || earlier.as_ref() == Some(&file) {
-            let text = std::fs::read_to_string(&file).map_err(|error| format!("{}: {error}", file.display()))?;
-            let stored = serde_json::from_str::<StoredBaseline>(&text).ok();
-            let copy = Path::new(self.file).with_extension("baseline.json");
-            file = output.join(&copy);
-            match stored.is_some_and(|stored| Path::new(&stored.baseline.file).ends_with(copy)) && file.is_file() {
-                true => index = read(&file)?,
-                false => put_at_once(&file, text.as_bytes()).map_err(|error| error.to_string())?,
+    /// Reads the earlier sweep in this file or folder, for a command with these options that writes its own result to `output`.
+    pub fn read_baseline(
+        self,
+        asked: &Path,
+        read: Reader<'_>,
+        output: &Path,
+        flags: &RunFlags,
+    ) -> Result<Baseline, String> {
+        let (result, copy) = (output.join(self.file), output.join(self.copy_name()));
+        let names_result = |file: &Path| files::is_same(&result, file);
+        // The command has set that result aside, or a killed command has.
+        let previous = [result.clone(), self.earlier(output)].into_iter().find(|file| file.is_file());
+        for file in [asked.to_owned()].into_iter().chain(self.places(asked)) {
+            match &previous {
+                Some(previous) if names_result(&file) => return self.read_in_place(previous, read, &copy, flags),
+                _ if file.is_file() => return baseline_in(&file, read, flags),
+                _ => {}
             }
         }
-        Ok(Baseline::new(file.display().to_string(), &index))
+        baseline_in(&self.find(asked)?, read, flags)
+    }
+
+    /// Reads a baseline that the command overwrites. A copy stays beside it, and the next such command takes the copy too.
+    /// Otherwise a new failure would be old as soon as the command is repeated.
+    fn read_in_place(
+        self,
+        previous: &Path,
+        read: Reader<'_>,
+        copy: &Path,
+        flags: &RunFlags,
+    ) -> Result<Baseline, String> {
+        let index = read(previous)?;
+        let text = std::fs::read_to_string(previous).map_err(|error| format!("{}: {error}", previous.display()))?;
+        let StoredBaseline { baseline } =
+            serde_json::from_str(&text).map_err(|error| format!("{}: {error}", previous.display()))?;
+        let counted = match baseline.filter(|stored| Path::new(&stored.file).ends_with(self.copy_name())) {
+            Some(stored) if copy.is_file() => stored.absences,
+            Some(stored) if stored.verdict != Exit::Passed => {
+                return Err(format!(
+                    "{} is missing, and the last result has not passed against it; restore that file, or leave out \
+                     --baseline once to record a new baseline",
+                    copy.display()
+                ));
+            }
+            _ => {
+                put_at_once(copy, text.as_bytes()).map_err(|error| error.to_string())?;
+                Vec::new()
+            }
+        };
+        let mut baseline = baseline_in(copy, read, flags)?;
+        baseline.absences = Some(Absences::new(counted, &index));
+        Ok(baseline)
+    }
+
+    fn copy_name(self) -> PathBuf {
+        Path::new(self.file).with_extension("baseline.json")
     }
 
     fn places(self, folder: &Path) -> [PathBuf; 2] {
@@ -94,6 +128,11 @@ impl Stored {
     fn earlier(self, folder: &Path) -> PathBuf {
         folder.join(self.file).with_extension("earlier.json")
     }
+}
+
+fn baseline_in(file: &Path, read: Reader<'_>, later: &RunFlags) -> Result<Baseline, String> {
+    let additions = Additions { kept: files::keys_in(file), flags: files::keys_in(file), ..Additions::default() };
+    Ok(Baseline::new(file.display().to_string(), &read(file)?, &additions, later))
 }
 
 /// The file for people.

@@ -85,7 +85,7 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
 
 /// The command with these words, for this code.
 pub(super) fn replay_line(subject: &Subject, words: &str) -> String {
-    format!("{} junit {words}{}{}", show::program(), subject.options(), core_limits::replay_options())
+    format!("{} junit {words}{}{}", show::program(), subject.options(), core_limits::current_flags().words())
 }
 
 fn list(arguments: &Arguments, selected: &Selected) -> Result<(), Unwritten> {

@@ -12,11 +12,13 @@ use crate::junit::results::{Results, Verdict};
 use crate::junit::{reports, saved, story};
 use crate::plain;
 use crate::report::index::baseline::Baseline;
+use crate::report::schema::flags::RunFlags;
 use crate::sort::Sort;
 
 /// The results that `--baseline` names, for a command that writes its own results to this folder.
 pub(crate) fn read_baseline(asked: &baseline::Arguments, folder: &Path) -> Result<Option<Baseline>, String> {
-    asked.read_as(Stored::TESTS, &|file| saved::read(file).map(|results: Results| results.index()), folder)
+    let reader = |file: &Path| saved::read(file).map(|results: Results| results.index());
+    asked.read_as(Stored::TESTS, &reader, folder, &RunFlags::default())
 }
 
 /// Writes `tests.json` and the page to the folder, and a JUnit report if the user has asked for one.

@@ -36,13 +36,18 @@ impl Interrupted {
                     Some(_) => std::process::exit(128 + signal),
                     None => first = Some(now),
                 }
-                caught.signal.store(signal, Ordering::Relaxed);
-                caught.flag.store(true, Ordering::Relaxed);
+                caught.note(signal);
                 limits::interrupt();
                 complain(format_args!("kraftbed: interrupted; what was found so far follows"));
             }
         });
         Ok(interrupted)
+    }
+
+    /// Records that this signal has come.
+    pub(crate) fn note(&self, signal: i32) {
+        self.signal.store(signal, Ordering::Relaxed);
+        self.flag.store(true, Ordering::Relaxed);
     }
 
     /// Set as soon as a signal comes.

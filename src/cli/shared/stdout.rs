@@ -32,6 +32,10 @@ pub fn complain(text: impl Display) {
 
 /// The same for a text of several lines. Users' texts in it must be escaped with [`plain::line`].
 pub(crate) fn complain_lines(text: impl Display) {
+    // The harness of the unit tests captures only the output of the macros.
+    if cfg!(test) {
+        return eprintln!("{text}");
+    }
     let _pause = progress::pause();
     let _ = writeln!(stderr(), "{}", plain::lines(text));
 }
@@ -57,6 +61,10 @@ pub fn say_lines(text: impl Display) -> Result<(), Unwritten> {
 }
 
 fn write(text: String) -> Result<(), Unwritten> {
+    if cfg!(test) {
+        println!("{text}");
+        return Ok(());
+    }
     let (_pause, mut out) = (progress::pause(), stdout().lock());
     match writeln!(out, "{text}").and_then(|()| out.flush()) {
         Err(error) if error.kind() != ErrorKind::BrokenPipe => Err(Unwritten(error)),

@@ -4,13 +4,14 @@ use std::path::{Path, PathBuf};
 
 use crate::campaign::store::index;
 use crate::campaign::store::stored::{Reader, Stored};
+use crate::campaign::verdict::JudgedSweep;
 use crate::cli::shared::detail::Detail;
-use crate::cli::shared::stdout::{Unwritten, say_folded, say_lines};
+use crate::cli::shared::stdout::{Unwritten, remark, say_folded, say_lines};
 use crate::cli::simulate::show;
 use crate::plain;
-use crate::report::index::Index;
 use crate::report::index::baseline::{Baseline, Comparison};
 use crate::report::schema::baseline::{ComparedFailure, Status};
+use crate::report::schema::flags::RunFlags;
 
 /// The earlier sweep.
 #[derive(Debug, clap::Args)]
@@ -23,14 +24,21 @@ pub(crate) struct Arguments {
 }
 
 impl Arguments {
-    /// `output` is the folder that gets the index of this command.
-    pub fn read(&self, output: &Path) -> Result<Option<Baseline>, String> {
-        self.read_as(Stored::SCENARIOS, &|file| index::read(file, output), output)
+    /// `output` is the folder that gets the index of this command, and `flags` has the options of its runs.
+    pub fn read(&self, output: &Path, flags: &RunFlags) -> Result<Option<Baseline>, String> {
+        self.read_as(Stored::SCENARIOS, &|file| index::read(file, output), output, flags)
     }
 
     /// The same for any kind of sweep.
-    pub fn read_as(&self, stored: Stored, reader: Reader<'_>, output: &Path) -> Result<Option<Baseline>, String> {
-        let read = |asked| stored.read_baseline(asked, reader, output).map_err(|why| format!("--baseline: {why}"));
+    pub fn read_as(
+        &self,
+        stored: Stored,
+        reader: Reader<'_>,
+        output: &Path,
+        flags: &RunFlags,
+    ) -> Result<Option<Baseline>, String> {
+        let read =
+            |asked| stored.read_baseline(asked, reader, output, flags).map_err(|why| format!("--baseline: {why}"));
         self.baseline.as_deref().map(read).transpose()
     }
 }
@@ -55,14 +63,19 @@ pub(crate) fn new_text(signature: &str, comparison: Option<&Comparison>, replay:
 }
 
 /// Says the known findings that have become more frequent, and the failures that are gone.
-pub(crate) fn say_changes(index: &Index, comparison: Option<&Comparison>) -> Result<(), Unwritten> {
-    let since_baseline = comparison.into_iter().flat_map(|comparison| &comparison.report.more_frequent);
-    for risen in index.risen_since_release().iter().chain(since_baseline) {
+pub(crate) fn say_changes(JudgedSweep { index, additions, comparison, .. }: &JudgedSweep) -> Result<(), Unwritten> {
+    let since_baseline = comparison.iter().flat_map(|comparison| &comparison.report.more_frequent);
+    for risen in index.risen_since_release(&additions.flags).iter().chain(since_baseline) {
         say_folded(format_args!("FAILED: {}", plain::line(risen.words())))?;
         say_lines(format_args!("replay: {}\n", plain::line(&risen.replay)))?;
     }
-    let mut gone = comparison.into_iter().flat_map(Comparison::gone);
+    let mut gone = comparison.iter().flat_map(Comparison::gone);
     gone.try_for_each(|failure| say_folded(format_args!("GONE {}: {}", failure.signature, failure.reason)))
+}
+
+/// Says why the release of a changed core could not serve as the baseline of its known findings.
+pub(super) fn say_uncompared(why: &str) {
+    remark(format_args!("the known findings were not compared with the release: {why}"));
 }
 
 fn text(failure: &ComparedFailure) -> String {

@@ -19,7 +19,7 @@ use crate::foreign::{builds, cache};
 use crate::plain;
 
 /// The answer that a user gives in advance.
-#[derive(Debug, clap::Args)]
+#[derive(Clone, Debug, clap::Args)]
 #[group(skip)]
 pub(crate) struct Arguments {
     /// Whether to start a command, a kafka:PATH, an etcd:PATH or a patch that a scenario or a list of findings names as its core. Use no

@@ -24,6 +24,8 @@ use crate::foreign::name::{self, Kafka, Origin};
 use crate::foreign::{self, builds, jvm_kit};
 use crate::outcome::Exit;
 use crate::plain::{self, counted};
+use crate::report::index::commands::run_words;
+use crate::report::schema::flags::{KnownFlag, RunFlags};
 use crate::scenario::Scenario;
 use crate::sim::foreign::CoreError;
 use crate::sim::foreign::answer::Prevented;
@@ -174,8 +176,9 @@ fn run_check(core: &str, known: &known::Arguments, detail: Detail) -> Result<Exi
             unwritten = unwritten.take().or(say_lines(plain::folded(&result.to_string())).err());
         }
         if let RuleResult::Failed { scenario, core, .. } = result {
-            let (program, core) = (show::program(), builds::core_options(Some(core), []));
-            let line = format!("replay  {program} run {scenario} --seed {SEED}{core} --known none");
+            let flags = RunFlags { known: Some(KnownFlag::NoFindings), ..core_limits::current_flags() };
+            let words = run_words(scenario, Some(SEED), &flags.with_cores(Some(core), []));
+            let line = format!("replay  {} {words}", show::program());
             unwritten = unwritten.take().or(say(line).err());
         }
     })?;

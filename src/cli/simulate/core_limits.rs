@@ -4,9 +4,10 @@ use std::time::Duration;
 
 use crate::cli::shared::numbers;
 use crate::foreign::limits::Limits;
+use crate::report::schema::flags::RunFlags;
 
 /// The limits of another core's process.
-#[derive(Debug, clap::Args)]
+#[derive(Clone, Debug, clap::Args)]
 #[group(skip)]
 pub(crate) struct Arguments {
     /// Wait this long for an answer of the core; the run is then undecided. [default: 2m]
@@ -18,18 +19,37 @@ pub(crate) struct Arguments {
 }
 
 impl Arguments {
+    /// Takes each limit that is not given from a stored result.
+    pub fn fall_back_on(&mut self, stored: &RunFlags) {
+        self.core_timeout = self.core_timeout.or(stored.core_timeout_ns.map(Duration::from_nanos));
+        self.core_memory = self.core_memory.or(stored.core_memory_bytes);
+    }
+
     /// Applies to the processes that start from here on.
     pub fn set(&self) {
-        let answer_timeout = self.core_timeout.unwrap_or(Limits::DEFAULT.answer_timeout);
-        Limits { answer_timeout, memory_bytes_max: self.core_memory.unwrap_or(Limits::DEFAULT.memory_bytes_max) }.set();
+        self.limits().set();
+    }
+
+    /// The given limits, or else the defaults.
+    pub fn limits(&self) -> Limits {
+        Limits {
+            answer_timeout: self.core_timeout.unwrap_or(Limits::DEFAULT.answer_timeout),
+            memory_bytes_max: self.core_memory.unwrap_or(Limits::DEFAULT.memory_bytes_max),
+        }
     }
 }
 
-/// The options of a replay line that give it the same limits.
-pub(crate) fn replay_options() -> String {
-    let Limits { answer_timeout: timeout, memory_bytes_max: bytes } = Limits::current();
-    let timeout =
-        (timeout != Limits::DEFAULT.answer_timeout).then(|| format!(" --core-timeout {}s", timeout.as_secs_f64()));
-    let memory = (bytes != Limits::DEFAULT.memory_bytes_max).then(|| format!(" --core-memory {bytes}"));
-    timeout.into_iter().chain(memory).collect()
+/// The options that give these limits.
+pub(crate) fn flags_of(Limits { answer_timeout, memory_bytes_max }: Limits) -> RunFlags {
+    let timeout_ns = u64::try_from(answer_timeout.as_nanos()).unwrap_or(u64::MAX);
+    RunFlags {
+        core_timeout_ns: (answer_timeout != Limits::DEFAULT.answer_timeout).then_some(timeout_ns),
+        core_memory_bytes: (memory_bytes_max != Limits::DEFAULT.memory_bytes_max).then_some(memory_bytes_max),
+        ..RunFlags::default()
+    }
+}
+
+/// The options that give the limits of this process.
+pub(crate) fn current_flags() -> RunFlags {
+    flags_of(Limits::current())
 }

@@ -10,6 +10,7 @@ use crate::cli::simulate::{consent, core_limits};
 use crate::foreign::name::{CoreName, Kafka, KafkaPart, is_command, with_patch};
 use crate::foreign::shipped::Shipped;
 use crate::foreign::{builds, built_in, lists};
+use crate::report::schema::flags::RunFlags;
 use crate::scenario::core_settings::{CoreSetting, NUMBER_MAX, TIMES, settings_of};
 use crate::scenario::nearest;
 use crate::sim::foreign::CoreError;
@@ -17,7 +18,7 @@ use crate::sim::foreign::core::{split_settings, with_setting};
 use crate::sim::foreign::features::Feature;
 
 /// The core that plays the nodes.
-#[derive(Debug, clap::Args)]
+#[derive(Clone, Debug, clap::Args)]
 #[group(skip)]
 pub struct Arguments {
     /// Run another core on the nodes: one of `kraftbed list cores`, such as kafka-server, etcd or toy,
@@ -38,7 +39,7 @@ pub struct Arguments {
 }
 
 /// The user's changes to Kafka.
-#[derive(Debug, clap::Args)]
+#[derive(Clone, Debug, clap::Args)]
 #[group(skip)]
 pub(crate) struct Patch {
     /// Put the .java, .scala and .class files of this folder in front of Kafka's classes. `kraftbed core source` fetches a
@@ -66,6 +67,12 @@ impl Patch {
 }
 
 impl Arguments {
+    /// These options as a result stores them.
+    pub(super) fn flags(&self) -> RunFlags {
+        let Arguments { core, upgrade_to, patch: Patch { core_patch }, limits, consent: _ } = self.clone();
+        RunFlags { core, upgrade_to, core_patch, ..core_limits::flags_of(limits.limits()) }
+    }
+
     /// Starts the cores that play these scenarios, and takes out the scenarios that they cannot play. With brief output, it names
     /// those only if no scenario remains.
     pub(crate) fn fit(&self, scenarios: &mut Vec<Named>, detail: Detail) -> Result<LeftOut, CoreError> {

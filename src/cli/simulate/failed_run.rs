@@ -8,10 +8,10 @@ use crate::campaign::sweep::plan_for;
 use crate::campaign::{FindingList, Library, Named};
 use crate::cli::shared::detail::Detail;
 use crate::cli::shared::stdout::{Unwritten, complain_lines, say_lines};
-use crate::cli::simulate::{core_name, environment, known, known_run, origin, overrides, show};
+use crate::cli::simulate::{environment, known_run, origin, run_flags, show};
 use crate::foreign::runner;
 use crate::outcome::Verdict;
-use crate::plant::{Plant, Plants};
+use crate::report::schema::flags::RunFlags;
 use crate::scenario::drawn::Plan;
 use crate::sim::RunOptions;
 
@@ -24,17 +24,10 @@ pub(super) struct Arguments {
     /// The seed: decimal, 0x…, or a git hash. 1 unless the scenario pins one.
     #[arg(long, short = 's', value_parser = show::parse_seed, allow_hyphen_values = true)]
     seed: Option<u64>,
-    /// Inject this bug of `kraftbed list plants`, in addition to the scenario's.
-    #[arg(long, value_parser = show::parse_plant)]
-    pub plant: Vec<Plant>,
     #[command(flatten)]
-    pub core: core_name::Arguments,
-    #[command(flatten)]
-    overrides: overrides::Arguments,
+    pub flags: run_flags::Arguments,
     #[command(flatten)]
     origin: origin::Arguments,
-    #[command(flatten)]
-    known: known::Arguments,
     /// The number of parallel runs. Without it, one for each processor.
     #[arg(long, short = 'j', value_parser = show::parse_jobs, allow_hyphen_values = true)]
     jobs: Option<usize>,
@@ -46,14 +39,27 @@ pub(super) struct Arguments {
     output: String,
 }
 
+/// The run that the arguments name.
+pub(super) struct FailedRun {
+    pub named: Named,
+    pub plan: Plan,
+    pub known: FindingList,
+    /// The given options, and those that a result has stored beside its scenario.
+    pub flags: RunFlags,
+}
+
 impl Arguments {
-    /// Starts the cores, and returns the scenario, the plan and the known findings of the run. Errors name the command.
+    /// Starts the cores, and finds the run. Errors name the command.
     ///
     /// If the seed fails although workarounds act, the plan has these workarounds, as in `run`. A result has its own already.
-    pub fn find(&self, command: &str) -> Result<(Named, Plan, FindingList), Box<dyn Error>> {
-        let mut named = scenario(self, command)?;
-        let known = self.known.list_for(std::slice::from_ref(&named))?;
-        let (seed, plants) = (seed(self, &named)?, self.plant.iter().copied().fold(Plants::NONE, Plants::and));
+    pub fn find(&self, command: &str) -> Result<FailedRun, Box<dyn Error>> {
+        let mut found = self.library().find(&self.scenario)?;
+        let stored = found.first().and_then(|named| results::flags_beside(Path::new(&named.path)));
+        let given = self.flags.with_those_of_result(&stored.unwrap_or_default());
+        self.origin.check_commands(&found, &given.core)?;
+        let (_, known) = given.apply(&mut found, Detail::Brief)?;
+        let mut named = only_scenario(self, found, command)?;
+        let (seed, plants) = (seed(self, &named)?, given.plants());
         if !known.findings.is_empty() && results::verdict_beside(Path::new(&named.path)).is_none() {
             let play = |named: &Named| runner::run_packed(&plan_for(named, seed, plants), RunOptions::default());
             let shown = known_run::play(&known, &named, play, |_| String::new());
@@ -63,7 +69,7 @@ impl Arguments {
         }
         let mut plan = plan_for(&named, seed, plants);
         plan.name = results::original_name(&named).unwrap_or(plan.name);
-        Ok((named, plan, known))
+        Ok(FailedRun { named, plan, flags: given.flags().with_known(&known), known })
     }
 
     /// Whether the output is for programs.
@@ -93,13 +99,8 @@ impl Arguments {
     }
 }
 
-/// The one scenario that the arguments name, with their core and their kind of power loss.
-fn scenario(arguments: &Arguments, command: &str) -> Result<Named, Box<dyn Error>> {
+fn only_scenario(arguments: &Arguments, mut found: Vec<Named>, command: &str) -> Result<Named, Box<dyn Error>> {
     let wanted = &arguments.scenario;
-    let mut found = arguments.library().find(wanted)?;
-    arguments.origin.check_commands(&found, &arguments.core)?;
-    arguments.core.fit(&mut found, Detail::Brief)?;
-    arguments.overrides.apply(&mut found);
     let named = match found.len() {
         0 => return Err(format!("the core cannot run \"{wanted}\"").into()),
         1 => found.remove(0),

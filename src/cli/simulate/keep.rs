@@ -8,17 +8,19 @@ use std::time::Duration;
 use crate::campaign::keeper::{Budget, Failure, KeepOptions, KeptFile, keep};
 use crate::campaign::shrinker::trials::Failed;
 use crate::campaign::store::{files, results};
-use crate::campaign::{FindingList, Named};
+use crate::campaign::{FindingList, Named, flags};
 use crate::check;
 use crate::cli::shared::numbers;
 use crate::cli::shared::signals::Interrupted;
 use crate::cli::shared::stdout::{Unwritten, complain, remark, say, say_folded, say_lines};
+use crate::cli::simulate::failed_run::FailedRun;
 use crate::cli::simulate::{failed_run, show};
 use crate::foreign::{self, runner};
 use crate::outcome::{Exit, Verdict};
 use crate::plain::{self, counted};
 use crate::progress::Task;
 use crate::report::schema;
+use crate::report::schema::flags::RunFlags;
 use crate::report::schema::run::RunVerdict;
 use crate::report::schema::searches::KeepOutput;
 use crate::scenario::core_settings::split_settings;
@@ -41,13 +43,16 @@ pub(crate) struct Arguments {
     /// every machine.
     #[arg(long, value_name = "RUNS", value_parser = numbers::whole(1..=u64::MAX), conflicts_with = "time_limit")]
     runs_max: Option<u64>,
+    /// The limit of events that the failed run had, as in its `replay:` line. [default: 100000000]
+    #[arg(long, value_parser = numbers::whole(1..=u64::MAX))]
+    events_max: Option<u64>,
 }
 
 /// Runs it.
 pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     results::silence_panics();
     let interrupted = Interrupted::catch()?;
-    let (named, plan, known) = arguments.run.find("keep")?;
+    let FailedRun { named, plan, known, flags } = arguments.run.find("keep")?;
     let Some(failure) = failure_of(arguments, &named, &plan, &known)? else {
         complain(format_args!(
             "kraftbed: {} with seed {} does not fail; `keep` needs the code with the bug",
@@ -66,7 +71,6 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
             Some(cost) => format!("a failure now takes {cost} events"),
         });
     };
-    let list = known.asked.clone();
     let options =
         KeepOptions { jobs: arguments.run.jobs()?, budget, known, interrupted: interrupted.flag(), report: &report };
     let file = keep(&failure, options);
@@ -81,7 +85,7 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     let path = files::put_new(&arguments.to, &failure.property, file.text.as_bytes());
     arguments.run.say_scenario(&file.text, path.as_deref().ok())?;
     let Kept { failed, tried, runs, .. } = file.kept;
-    let test = sweep_line(&arguments.to, &file, &plan, list.as_deref());
+    let test = sweep_line(&arguments.to, &file, &plan, flags);
     let output = KeepOutput { failed, file: path?.display().to_string(), runs, test, tried };
     if arguments.run.is_json() { say_lines(schema::pretty(&output)) } else { say_kept(&output, budget) }?;
     Ok(if runs.is_some() { Exit::Passed } else { Exit::Undecided })
@@ -95,7 +99,8 @@ fn failure_of(
     known: &FindingList,
 ) -> Result<Option<Failure>, String> {
     let _task = runner::task_of(plan);
-    let outcome = runner::run(plan, RunOptions::default()).outcome;
+    let limits = RunOptions { events_max: arguments.events_max, ..RunOptions::default() };
+    let outcome = runner::run(plan, limits).outcome;
     foreign::misfit(&outcome).map_or(Ok(()), Err)?;
     let stored = results::verdict_beside(Path::new(&named.path));
     let is_same = |property: &str| stored.as_ref().and_then(|it| it.property.as_ref()).is_none_or(|it| it == property);
@@ -120,7 +125,9 @@ fn failure_of(
         None => Some(named.clone()),
     };
     // The text of the scenario would bring back the faults that are left out.
-    let original = original.filter(|_| named.scenario.without.is_empty()).map(|it| it.scenario.root);
+    let stored_flags = results::flags_beside(Path::new(&named.path)).unwrap_or_default();
+    let has_all_faults = named.scenario.without.is_empty() && stored_flags.without.is_empty();
+    let original = original.filter(|_| has_all_faults).map(|it| it.scenario.root);
     let (name, seed) = stored.as_ref().map_or((&named.name, plan.seed), |it| (&it.scenario, it.seed));
     let message = stored.as_ref().and_then(|it| it.message.as_deref()).or(outcome.verdict.message());
     let about = format!("Kept from {name} with seed {seed}: {}", show::headline(message.unwrap_or_default()));
@@ -151,12 +158,13 @@ fn say_kept(KeepOutput { failed, file, runs, test, tried }: &KeepOutput, budget:
 }
 
 /// The command that sweeps the folder with the code that has failed.
-fn sweep_line(folder: &Path, file: &KeptFile, plan: &Plan, known: Option<&Path>) -> String {
-    let path = |path: &Path| plain::path_word(path.as_os_str().as_bytes());
-    let mut line = format!("{} sweep {}", show::program(), path(folder));
-    line.extend(file.core.iter().map(|core| format!(" --core {}", plain::word(core))));
-    line.extend(plan.upgrade.iter().map(|it| format!(" --upgrade-to {}", plain::word(split_settings(&it.to).0))));
-    line.extend(known.map(|list| format!(" --known {}", path(list))));
-    line.extend(plan.plants.each().map(|plant| format!(" --plant {plant}")));
-    line
+fn sweep_line(folder: &Path, file: &KeptFile, plan: &Plan, flags: RunFlags) -> String {
+    // The scenario of the failed run may have named that code itself.
+    let of_code = RunFlags {
+        upgrade_to: plan.upgrade.as_ref().map(|upgrade| split_settings(&upgrade.to).0.to_owned()),
+        plant: flags::names_of(plan.plants),
+        ..flags.with_cores(file.core.as_deref(), [])
+    };
+    let folder = plain::path_word(folder.as_os_str().as_bytes());
+    format!("{} sweep {folder}{}", show::program(), of_code.beside_kept_file().words())
 }

@@ -1,6 +1,8 @@
 //! Chooses the list of known findings, and prints those of a sweep.
 
 use std::collections::BTreeSet;
+use std::ffi::OsStr;
+use std::os::unix::ffi::OsStrExt;
 use std::path::{Path, PathBuf};
 
 use crate::campaign::known::spelling::Names;
@@ -13,13 +15,13 @@ use crate::foreign::{builds, lists};
 use crate::outcome::{Exit, Outcome, Verdict};
 use crate::plain;
 use crate::plain::counted;
-use crate::plant::Plant;
+use crate::report::schema::flags::{KnownFlag, RunFlags};
 use crate::report::schema::run::CuredRun;
 use crate::report::schema::sweep::KnownFinding;
 use crate::sort::Sort;
 
 /// The arguments about known findings.
-#[derive(Debug, clap::Args)]
+#[derive(Clone, Debug, clap::Args)]
 #[group(skip)]
 pub struct Arguments {
     /// The known findings of the core: a file, or none. Their workarounds keep them from failing a run; none shows
@@ -29,6 +31,21 @@ pub struct Arguments {
 }
 
 impl Arguments {
+    /// Takes the list of a stored result, unless one is given.
+    pub(super) fn fall_back_on(&mut self, stored: &RunFlags) {
+        let Some(flag) = stored.known.as_ref().filter(|_| self.known.is_none()) else { return };
+        let file = Path::new(OsStr::from_bytes(flag.value()));
+        match *flag == KnownFlag::NoFindings || file.is_file() {
+            true => self.known = Some(file.to_owned()),
+            false => remark(format_args!("the run was made with --known {}, which is not here", file.display())),
+        }
+    }
+
+    /// The option as a result stores it, before the list has been read.
+    pub(super) fn flag(&self) -> Option<KnownFlag> {
+        self.known.as_ref().map(|file| KnownFlag::new(file.as_os_str().as_bytes(), None))
+    }
+
     /// The findings that are known of the cores of these scenarios.
     pub(crate) fn list_for(&self, scenarios: &[Named]) -> Result<FindingList, String> {
         self.of_cores(scenarios.iter().flat_map(|named| named.scenario.cores()).collect(), scenarios)
@@ -79,7 +96,6 @@ fn note_misspelt(known: &mut FindingList, cores: &BTreeSet<&str>, scenarios: &[N
 
 /// The known findings of a sweep, by name.
 pub(crate) fn seen(result: &Sweep, options: &SweepSettings) -> Vec<KnownFinding> {
-    let plants: Vec<Plant> = options.plants.each().collect();
     let line = |finding: &ListedFinding| {
         let seen = result.known.seen.get(&finding.name)?;
         let (seed, scenario) = seen.smallest.clone();
@@ -87,8 +103,7 @@ pub(crate) fn seen(result: &Sweep, options: &SweepSettings) -> Vec<KnownFinding>
         Some(KnownFinding {
             message: seen.message.clone() + finding.effect_note(),
             name: finding.name.clone(),
-            replay: named
-                .map_or(String::new(), |named| show::replay(named, seed, &plants, &options.known, options.events_max)),
+            replay: named.map_or(String::new(), |named| show::replay(named, seed, &options.flags)),
             runs: seen.runs,
             scenario,
             seed,

@@ -3,10 +3,11 @@
 use std::error::Error;
 use std::path::{Path, PathBuf};
 
-use crate::campaign::store::files::WriteError;
+use crate::campaign::release;
 use crate::campaign::store::linked_runs::LinkedRuns;
 use crate::campaign::store::stored::Stored;
 use crate::campaign::store::{files, index};
+use crate::campaign::verdict::JudgedSweep;
 use crate::check::kinds;
 use crate::cli::junit::summary;
 use crate::cli::shared::detail::Detail;
@@ -20,12 +21,10 @@ use crate::outcome::Exit;
 use crate::plain;
 use crate::plain::counted;
 use crate::report::index::baseline::Comparison;
-use crate::report::index::join::join;
-use crate::report::index::json::Additions;
 use crate::report::index::scenarios_run::ScenariosRun;
 use crate::report::index::{Index, Nondeterminism};
-use crate::report::junit;
 use crate::report::schema::mildest::MildestKey;
+use crate::report::schema::shards::Stop;
 use crate::sort::Sort;
 
 /// Arguments of `merge`.
@@ -58,31 +57,50 @@ pub struct Arguments {
 pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     warn_of_format(Some(&arguments.output));
     arguments.junit.iter().for_each(|file| files::void_junit(file));
+    set_earlier_result_aside(arguments);
     let has = |stored: Stored| arguments.shards.iter().any(|shard| stored.find(shard).is_ok());
     if has(Stored::TESTS) && !has(Stored::SCENARIOS) {
         return merge_tests(arguments);
     }
     let (names, files) = find_shards(arguments, Stored::SCENARIOS)?;
-    let parts: Result<Vec<_>, _> = files.iter().map(|file| index::read(file, &arguments.output)).collect();
-    let mut joined = join(names.into_iter().zip(parts?).collect())?;
-    let mut additions = index::additions_of(&files, &arguments.output)?;
+    let (mut joined, mut additions) = index::join(names, &files, &arguments.output)?;
+    note_absent_shards(arguments, Stored::SCENARIOS, &joined)?;
     let linked = LinkedRuns::relink(&mut joined, &mut additions.mildest, &arguments.output);
     let written = [index::JSON, index::HTML].map(|file| arguments.output.join(file));
     written.iter().try_for_each(|file| files::apart(file, &files))?;
     if let Some(junit) = &arguments.junit {
         files::apart(junit, &[&files[..], &written].concat())?;
     }
-    let comparison = arguments.baseline.read(&arguments.output)?.map(|baseline| baseline.compare(&joined));
-    let comparison = comparison.as_ref();
-    let exit = match comparison.map_or_else(|| joined.exit(), |comparison| comparison.report.verdict) {
-        Exit::Passed if arguments.complete && joined.is_partial() => Exit::Missed,
-        exit => exit,
-    };
-    let unwritten = write(arguments, &joined, &additions, comparison, exit).and(linked.copy()).err();
+    let baseline = arguments.baseline.read(&arguments.output, &additions.flags.of_command(&joined))?;
+    // As in an undivided sweep, a baseline replaces the comparison with the release, and a failed sweep needs none.
+    if baseline.is_some() || joined.failed() > 0 {
+        joined.forget_release();
+    } else if let Some(repeated) = &additions.shards.with_release {
+        release::compare_joined(&mut joined, repeated).unwrap_or_else(|why| baseline::say_uncompared(&why));
+    }
+    let mut judged = JudgedSweep::new(joined, additions, baseline.as_ref());
+    if arguments.complete {
+        judged.demand_all_runs();
+    }
+    let unwritten = judged.write(&arguments.output, arguments.junit.as_deref()).and(linked.copy()).err();
     let page = arguments.output.join(index::HTML);
-    let said = print(&joined, &additions, comparison, exit, unwritten.is_none().then_some(&*page));
-    let exit = show::unless_unwritten(exit, unwritten);
+    let said = print(&judged, unwritten.is_none().then_some(&*page));
+    let exit = show::unless_unwritten(judged.exit, unwritten);
     Ok(show::unless_unwritten(exit, said.err()))
+}
+
+/// If this command refuses its shards or is killed, no earlier result may pass for its own. A shard's own result stays.
+fn set_earlier_result_aside(arguments: &Arguments) {
+    let shards_with = |stored: Stored| Vec::from_iter(arguments.shards.iter().flat_map(|shard| stored.find(shard)));
+    let kinds = [Stored::SCENARIOS, Stored::TESTS].map(|stored| (stored, shards_with(stored)));
+    let is_kind_unknown = kinds.iter().all(|(_, shards)| shards.is_empty());
+    for (stored, shards) in kinds.iter().filter(|(_, shards)| is_kind_unknown || !shards.is_empty()) {
+        let earlier = arguments.output.join(stored.file);
+        if earlier.is_file() && files::apart(&earlier, shards).is_ok() {
+            // If the folder cannot be changed, the command says so when it writes its own result.
+            let _ = stored.set_aside(&arguments.output);
+        }
+    }
 }
 
 fn merge_tests(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
@@ -90,6 +108,7 @@ fn merge_tests(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     arguments.junit.iter().try_for_each(|junit| files::apart(junit, &files))?;
     let parts: Result<Vec<_>, _> = files.iter().map(|file| saved::read(file)).collect();
     let results = Results::join(names.into_iter().zip(parts?).collect())?;
+    note_absent_shards(arguments, Stored::TESTS, &results.index())?;
     let baseline = summary::read_baseline(&arguments.baseline, &arguments.output)?;
     let mut judged = Judged::new(results, baseline.as_ref());
     if arguments.complete {
@@ -102,37 +121,40 @@ fn merge_tests(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
 
 /// The names of the shards that have a result, and their files.
 fn find_shards(arguments: &Arguments, stored: Stored) -> Result<(Vec<String>, Vec<PathBuf>), String> {
-    let (mut names, mut files) = (Vec::new(), Vec::new());
-    let found: Vec<_> = arguments.shards.iter().map(|shard| (shard, stored.find(shard))).collect();
-    let is_any = found.iter().any(|(_, file)| file.is_ok());
-    for (shard, file) in found {
-        // A job that was killed while it wrote has left a folder without a result. Its share is missing.
-        if let Err(why) = &file
-            && is_any
-            && shard.is_dir()
-        {
-            complain(format_args!("kraftbed: {why}; the others are joined"));
-            continue;
-        }
-        files.push(file?);
-        names.push(shard.display().to_string());
+    let with_result = |shard: &PathBuf| stored.find(shard).map(|file| (shard.display().to_string(), file));
+    let found = Vec::from_iter(arguments.shards.iter().map(with_result));
+    match found.iter().any(Result::is_ok) {
+        true => Ok(found.into_iter().flatten().unzip()),
+        false => found.into_iter().collect(),
     }
-    Ok((names, files))
+}
+
+/// A killed job leaves a folder without a result, or no folder. If no share is missing, a path that is no folder is a mistake.
+fn note_absent_shards(arguments: &Arguments, stored: Stored, joined: &Index) -> Result<(), String> {
+    for shard in &arguments.shards {
+        match stored.find(shard) {
+            Ok(_) => {}
+            Err(why) if !shard.is_dir() && joined.missing_shares().is_empty() => return Err(why),
+            Err(why) => complain(format_args!("kraftbed: {why}; the others are joined")),
+        }
+    }
+    Ok(())
 }
 
 /// Prints the result, and where its page is.
-fn print(
-    joined: &Index,
-    additions: &Additions,
-    comparison: Option<&Comparison>,
-    exit: Exit,
-    page: Option<&Path>,
-) -> Result<(), Unwritten> {
+fn print(judged: &JudgedSweep, page: Option<&Path>) -> Result<(), Unwritten> {
+    let JudgedSweep { index: ref joined, ref additions, ref comparison, exit } = *judged;
+    let (comparison, flags) = (comparison.as_ref(), additions.flags.of_command(joined));
     say_failures(joined, &additions.mildest, comparison)?;
+    baseline::say_changes(judged)?;
     warnings::say_all(&additions.warnings, &joined.runs_by_path(), Detail::Brief)?;
     say_undecided(joined)?;
     say_gaps(joined)?;
-    additions.kept.lines(joined, &additions.builds).try_for_each(say_folded)?;
+    for share in additions.shards.stopped_by(Stop::MaxFail).iter().filter(|_| exit == Exit::Missed) {
+        say(format_args!("{share} has stopped at --max-fail for old failures; give --baseline to the shards, too"))?;
+    }
+    flags.waive.iter().try_for_each(|name| say(format_args!("{name} is waived, so no run was checked for it")))?;
+    additions.kept.lines(joined, &additions.builds, &flags).into_iter().try_for_each(say_folded)?;
     let failed = joined.failed();
     let (runs, passed, undecided) = (counted(joined.runs.len(), "run"), joined.count(Exit::Passed), joined.undecided());
     let caught = show::caught(joined.caught());
@@ -152,23 +174,7 @@ fn print(
     say(exit.word().to_uppercase())
 }
 
-/// Writes the joined index, and JUnit's XML where it is asked for.
-fn write(
-    arguments: &Arguments,
-    joined: &Index,
-    additions: &Additions,
-    comparison: Option<&Comparison>,
-    exit: Exit,
-) -> Result<(), WriteError> {
-    let indexed = index::write_files(joined, additions, comparison, &arguments.output);
-    match &arguments.junit {
-        None => indexed,
-        // The report may go to another disk.
-        Some(file) => files::put(file, junit::of_sweep(joined, exit, comparison).as_bytes()).and(indexed),
-    }
-}
-
-/// Says each unexpected failure by its mildest run, the mildest first, and those of the baseline that are gone.
+/// Says each unexpected failure by its mildest run, the mildest first.
 fn say_failures(joined: &Index, mildest: &MildestKey, comparison: Option<&Comparison>) -> Result<(), Unwritten> {
     let unexpected = joined.ways().into_iter().filter(|way| !way.is_as_expected);
     let mut ways =
@@ -192,7 +198,7 @@ fn say_failures(joined: &Index, mildest: &MildestKey, comparison: Option<&Compar
         });
         say_lines(format!("{rule}replay: {}\n{runs}{new}", plain::line(replay)).trim_end())?;
     }
-    baseline::say_changes(joined, comparison)
+    Ok(())
 }
 
 /// Says what the runs have not exercised or caught, and the shares that are not whole.

@@ -22,9 +22,9 @@ mod left_out;
 pub mod list;
 pub mod merge;
 pub mod origin;
-mod overrides;
 pub mod report;
 pub mod run;
+mod run_flags;
 mod selection;
 pub mod shards;
 pub mod show;
@@ -35,4 +35,6 @@ mod sweep_log;
 mod sweep_summary;
 pub(super) mod sweeps;
 mod ticket;
+#[cfg(test)]
+mod verdict_laws;
 mod warnings;

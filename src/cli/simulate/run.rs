@@ -17,13 +17,13 @@ use crate::cli::shared::detail::{self, Detail};
 use crate::cli::shared::numbers;
 use crate::cli::shared::stdout::{Unwritten, complain, remark, say, say_folded, say_lines};
 use crate::cli::simulate::known_run::{self, Shown};
-use crate::cli::simulate::{core_name, debug, environment, known, origin, overrides, show, warnings};
+use crate::cli::simulate::{debug, environment, known, origin, run_flags, show, warnings};
 use crate::foreign::{self, runner};
 use crate::outcome::{Exit, Outcome, Verdict};
 use crate::plain::{self, counted};
-use crate::plant::{Plant, Plants};
 use crate::report::junit::{self, Case, Suite};
 use crate::report::schema::disks::{Disks, OrderedRun};
+use crate::report::schema::flags::RunFlags;
 use crate::report::schema::run::{CuredRun, RunEvidence, RunOutput, TimelineKey, TimelineLine};
 use crate::report::schema::warnings::WarningsKey;
 use crate::report::schema::{self, Joined};
@@ -59,15 +59,8 @@ pub struct Arguments {
     expect_digest: Option<u64>,
     #[command(flatten)]
     origin: origin::Arguments,
-    /// Inject this bug of `kraftbed list plants`, in addition to the scenario's.
-    #[arg(long, value_parser = show::parse_plant)]
-    plant: Vec<Plant>,
     #[command(flatten)]
-    core: core_name::Arguments,
-    #[command(flatten)]
-    overrides: overrides::Arguments,
-    #[command(flatten)]
-    known: known::Arguments,
+    flags: run_flags::Arguments,
     #[command(flatten)]
     debug: debug::Arguments,
     #[command(flatten)]
@@ -93,7 +86,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     arguments.junit.iter().for_each(|file| files::void_junit(file));
     let Some((named, known)) = prepare(arguments)? else { return Ok(Exit::NothingSelected) };
     let (named, seed) = (&named, seed_of(arguments, &named)?);
-    let quirks = arguments.plant.iter().copied().fold(Plants::NONE, Plants::and);
+    let quirks = arguments.flags.plants();
     let plan = plan_for(named, seed, quirks);
     let as_json = arguments.output == "json";
     // The run is made and judged even if its output is on a full disk.
@@ -110,11 +103,16 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
         debugger.take().into_iter().for_each(|debugger| debugger.end(&played.finished.outcome));
         played
     };
-    let replay_of = |named: &Named| show::replay(named, seed, &arguments.plant, &known, events_max);
+    let flags = RunFlags { events_max, until_ns: until.map(|at| at.0), ..arguments.flags.flags() }.with_known(&known);
+    let replay_of = |named: &Named| show::replay(named, seed, &flags);
     let Shown { named, played, first_digest, known: again } = known_run::play(&known, named, play, replay_of);
     let (named, Played { finished, earlier, states, warnings, missed_steps, timeline, .. }) = (&named, &played);
     foreign::misfit(&finished.outcome).map_or(Ok(()), Err)?;
     let plan = plan_for(named, seed, quirks);
+    // A violation has ended the run before `--until` did, so its line also serves `shrink` and `keep`.
+    let is_violated = matches!(finished.outcome.verdict, Verdict::Violated(_));
+    let flags = RunFlags { until_ns: flags.until_ns.filter(|_| !is_violated), ..flags };
+    let replay_of = |named: &Named| show::replay(named, seed, &flags);
     let (replay, mut warnings) = (replay_of(named), warnings::of_run(named, seed, warnings, replay_of));
     warnings.join(warnings::of_steps(named, seed, missed_steps));
     let ordered = ordered::compare(&plan, &finished.outcome, options);
@@ -126,6 +124,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
         finished,
         earlier,
         again: again.as_ref(),
+        flags: &flags,
         replay,
         warnings,
         evidence,
@@ -134,15 +133,13 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
         ordered,
         detail,
     };
-    let (replay, earlier, states) = (Some(&*run.replay), Some(earlier), Some(states));
-    let remarks = Remarks { until, replay, earlier, states, known: run.cured(), ordered: run.ordered.clone() };
     let has_passed =
         finished.outcome.verdict == Verdict::Passed && until.is_none() && arguments.expect_digest.is_none();
     let doubt = has_passed.then(|| arguments.origin.doubt_of_pass(named, &plan, &run.warnings)).flatten();
-    let folder = results::write_run(named, &show::results_root(), &plan, finished, remarks);
+    let folder = results::write_run(named, &show::results_root(), &plan, finished, run.remarks(until));
     let digest = if arguments.expect_digest == Some(first_digest) { first_digest } else { finished.outcome.digest };
     let case = run.case(began.elapsed()).with_digests((arguments.expect_digest.unwrap_or(digest), digest));
-    let junit = arguments.junit.as_ref().map(|file| write_junit(file, named, &plan, case));
+    let junit = arguments.junit.as_ref().map(|file| run.write_junit(file, case));
     let say = if as_json { JudgedRun::say_json } else { JudgedRun::say_text };
     unsaid = unsaid.or(say(&run, arguments, folder.as_deref().ok()).err());
     doubt.into_iter().for_each(remark);
@@ -167,6 +164,7 @@ struct JudgedRun<'a> {
     earlier: &'a PackedEvents,
     /// The known findings that the seed has met, and the result of its last run.
     again: Option<&'a known::Again>,
+    flags: &'a RunFlags,
     replay: String,
     warnings: WarningsKey,
     evidence: String,
@@ -183,6 +181,28 @@ impl JudgedRun<'_> {
         self.again.map(|again| again.result.clone()).filter(|cured| !cured.findings.is_empty())
     }
 
+    fn remarks(&self, until: Option<Instant>) -> Remarks<'_> {
+        Remarks {
+            until,
+            replay: Some(&self.replay),
+            flags: Some(self.flags),
+            earlier: Some(self.earlier),
+            states: Some(self.states),
+            known: self.cured(),
+            ordered: self.ordered.clone(),
+        }
+    }
+
+    /// Writes JUnit's report, which says what the exit code says.
+    fn write_junit(&self, file: &Path, case: Case) -> Result<(), WriteError> {
+        let Named { name, path, scenario } = self.named;
+        let mut properties = junit::properties(path, scenario.hash(), build::name());
+        properties.extend((!self.plan.cores.is_empty()).then(|| ("core", self.plan.all_core_words())));
+        properties.extend(self.flags.of_run(scenario).properties());
+        let suite = Suite { name: name.clone(), properties, cases: vec![case] };
+        files::put(file, junit::document(&[suite]).as_bytes())
+    }
+
     fn case(&self, took: Duration) -> Case {
         let replay = self.again.map_or(&self.replay, |again| &again.result.replay);
         Case::of(self.last_outcome(), &self.plan.expect, took, replay, &self.evidence)
@@ -194,11 +214,12 @@ impl JudgedRun<'_> {
 
     fn say_json(&self, arguments: &Arguments, folder: Option<&Path>) -> Result<(), Unwritten> {
         let judged = results::judged_words(self.plan, self.last_outcome());
-        let judged = judged.filter(|_| arguments.core.consent.notices.are_wanted());
+        let judged = judged.filter(|_| arguments.flags.core.consent.notices.are_wanted());
         judged.iter().for_each(|judged| complain(format_args!("kraftbed: {judged}")));
         let output = show::run_output(&self.finished.outcome, &self.plan.expect, &self.replay);
         let file = Joined { file: RunOutput { known: self.cured(), ..output }, keys: &self.warnings };
         let file = Joined { file, keys: Disks::of(self.plan, self.ordered.clone()) };
+        let file = Joined { file, keys: self.flags.of_run(&self.named.scenario) };
         let numbers = self.named.scenario.numbers_of_steps(self.plan.seed);
         let timeline = self.timeline.iter().map(|it| TimelineLine { at_nanoseconds: it.at.0, what: it.text(&numbers) });
         let file = Joined { file, keys: TimelineKey { timeline: timeline.collect() } };
@@ -295,13 +316,10 @@ fn prepare(arguments: &Arguments) -> Result<Option<(Named, FindingList)>, Box<dy
     let mut found = Library::choose(arguments.library.as_deref()).find(&arguments.scenario)?;
     found.iter_mut().for_each(results::name_replay);
     let is_any = !found.is_empty();
-    arguments.origin.check_commands(&found, &arguments.core)?;
-    arguments.debug.begin(&arguments.core);
-    arguments
-        .core
-        .fit(&mut found, if arguments.output == "json" { Detail::Verbose } else { arguments.detail.detail() })?;
-    arguments.overrides.apply(&mut found);
-    let known = arguments.known.list_for(&found)?;
+    arguments.origin.check_commands(&found, &arguments.flags.core)?;
+    arguments.debug.begin(&arguments.flags.core);
+    let detail = if arguments.output == "json" { Detail::Verbose } else { arguments.detail.detail() };
+    let (_, known) = arguments.flags.apply(&mut found, detail)?;
     if found.is_empty() && is_any {
         return Ok(None);
     }
@@ -311,12 +329,6 @@ fn prepare(arguments: &Arguments) -> Result<Option<(Named, FindingList)>, Box<dy
     let [named] = <[Named; 1]>::try_from(found).map_err(several)?;
     arguments.origin.compare(&named);
     Ok(Some((named, known)))
-}
-
-/// Writes JUnit's report, which says what the exit code says.
-fn write_junit(file: &Path, named: &Named, plan: &Plan, case: Case) -> Result<(), WriteError> {
-    let suite = Suite { name: named.name.clone(), properties: properties(named, plan), cases: vec![case] };
-    files::put(file, junit::document(&[suite]).as_bytes())
 }
 
 /// The seed that was asked for, or that the scenario pins.
@@ -330,13 +342,6 @@ fn seed_of(arguments: &Arguments, named: &Named) -> Result<u64, Box<dyn Error>> 
         pinned => pinned,
     };
     Ok(chosen.unwrap_or(1))
-}
-
-/// The properties of the run in a JUnit report.
-fn properties(named: &Named, plan: &Plan) -> Vec<(&'static str, String)> {
-    let core = (!plan.cores.is_empty()).then(|| ("core", plan.all_core_words()));
-    let properties = junit::properties(&named.path, named.scenario.hash(), build::name());
-    properties.into_iter().chain(core).collect()
 }
 
 /// Says so if the run has not caught the planted bug of its scenario.

@@ -5,18 +5,21 @@ use std::error::Error;
 use crate::campaign::{Library, Named};
 use crate::cli::simulate::core_name;
 
-/// The scenarios that the arguments of a sweep name.
-pub(super) fn named(library: &Library, names: &[String]) -> Result<Vec<Named>, Box<dyn Error>> {
-    let mut scenarios = Vec::new();
+/// The scenarios that the arguments of a sweep name, and the named folders that have none.
+pub(super) fn named(library: &Library, names: &[String]) -> Result<(Vec<Named>, Vec<String>), Box<dyn Error>> {
+    let (mut scenarios, mut empty_folders) = (Vec::new(), Vec::new());
     for wanted in names {
         let mut found = library.find(wanted)?;
+        if found.is_empty() {
+            empty_folders.push(wanted.clone());
+        }
         // Scenarios that are named one by one take equal turns.
         if let [single] = &mut found[..] {
             single.scenario.ignore_weight();
         }
         scenarios.extend(not_among(&scenarios, found));
     }
-    Ok(scenarios)
+    Ok((scenarios, empty_folders))
 }
 
 /// The shipped scenarios of the default sweep with this core. Whole servers have a folder of their own.

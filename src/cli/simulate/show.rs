@@ -7,17 +7,18 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use crate::campaign::store::{build, files, results};
-use crate::campaign::{FindingList, Named, ordered};
+use crate::campaign::{Named, ordered};
 use crate::check::counter::Counter;
 use crate::check::{self, Evidence, kinds};
 use crate::cli::shared::detail::Detail;
 use crate::cli::shared::stdout::complain;
-use crate::cli::simulate::core_limits;
 use crate::foreign::builds;
 use crate::outcome::{Exit, Outcome, Verdict};
 use crate::plain;
 use crate::plant::Plant;
+use crate::report::index::commands::run_words;
 use crate::report::schema::disks::OrderedRun;
+use crate::report::schema::flags::RunFlags;
 use crate::report::schema::run::RunOutput;
 use crate::report::schema::{self, Hexadecimal};
 use crate::scenario::drawn::{Expect, Plan};
@@ -89,40 +90,17 @@ pub fn default_jobs() -> usize {
     std::thread::available_parallelism().map_or(1, usize::from)
 }
 
-/// The one line that replays a run. A scenario that pins its seed takes no other. By the commit and the hash of the scenario,
-/// `run` notices another build and another file. `known` is the list of findings that the run was judged with, and `events_max` the
-/// limit that it had.
-pub(crate) fn replay(
-    named: &Named,
-    seed: u64,
-    plants: &[Plant],
-    known: &FindingList,
-    events_max: Option<u64>,
-) -> String {
-    let seed = match named.scenario.seed() {
-        None => format!(" --seed {seed}"),
-        Some(_) => String::new(),
-    };
-    let core = builds::core_options(named.scenario.core(), named.scenario.cores());
-    let known = known.asked.as_ref().map(|file| format!(" --known {}", plain::path_word(file.as_os_str().as_bytes())));
-    let plants: String = plants.iter().map(|plant| format!(" --plant {plant}")).collect();
-    let disks = named.scenario.power_loss().map_or(String::new(), |model| format!(" --power-loss {}", model.name()));
-    let waived: String = named.scenario.waived().iter().map(|property| format!(" --waive {property}")).collect();
-    let without: String = named.scenario.without.iter().map(|it| format!(" --without {}", it.name())).collect();
-    let strict = if named.scenario.strict { " --strict" } else { "" };
-    let chosen = named.scenario.chosen_upgrade();
-    let upgrade = chosen.map_or(String::new(), |core| format!(" --upgrade-to {}", plain::word(core)));
-    let cores = builds::replay_options(named.scenario.cores(), named.scenario.core().into_iter().chain(chosen));
-    let limit =
-        events_max.map_or(String::new(), |most| format!(" --events-max {most}")) + &core_limits::replay_options();
-    format!(
-        "{} run {}{seed}{core}{upgrade}{}{plants}{disks}{without}{strict}{waived}{limit}{cores}{} --scenario-hash {}",
-        program(),
-        plain::path_word(&named.path),
-        known.unwrap_or_default(),
-        build::argument(),
-        digest(named.scenario.hash())
-    )
+/// The one line that replays a run of a command with these options. `named` is the scenario as the run has played it.
+pub(crate) fn replay(named: &Named, seed: u64, flags: &RunFlags) -> String {
+    replay_with(named, seed, &flags.as_played(&named.scenario))
+}
+
+/// The same with the options of that very run. By the commit and the hash of the scenario, `run` notices another build and another
+/// file.
+pub(super) fn replay_with(Named { path, scenario, .. }: &Named, seed: u64, flags: &RunFlags) -> String {
+    let words = run_words(path, scenario.seed().is_none().then_some(seed), flags);
+    let cores = builds::replay_options(scenario.cores(), scenario.core().into_iter().chain(scenario.chosen_upgrade()));
+    format!("{} {words}{cores}{} --scenario-hash {}", program(), build::argument(), digest(scenario.hash()))
 }
 
 /// This program as it was called, so that a printed line can be pasted into the shell it came from.

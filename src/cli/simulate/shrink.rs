@@ -19,6 +19,7 @@ use crate::cli::shared::numbers;
 use crate::cli::shared::paths::warn_of_format;
 use crate::cli::shared::signals::Interrupted;
 use crate::cli::shared::stdout::{Unwritten, complain, say, say_lines};
+use crate::cli::simulate::failed_run::FailedRun;
 use crate::cli::simulate::{failed_run, show};
 use crate::foreign::{self, builds};
 use crate::junit::saved;
@@ -27,11 +28,11 @@ use crate::plain;
 use crate::plain::counted;
 use crate::progress::Task;
 use crate::report::schema;
+use crate::report::schema::flags::RunFlags;
 use crate::report::schema::searches::{Limit, ShrinkOutput};
 use crate::scenario::drawn::Plan;
 use crate::sim::runner::Played;
 use crate::sim::{Finished, RunOptions};
-use crate::trace::states::NodeStates;
 
 /// Arguments of `shrink`.
 #[derive(Debug, clap::Args)]
@@ -60,11 +61,11 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
         if arguments.run.is_json() {
             return Err("a run of `kraftbed junit` is shrunk only with --output-format text".into());
         }
-        arguments.run.core.limits.set();
+        arguments.run.flags.core.limits.set();
         let search = Search { folder, file: arguments.file.clone(), time_limit, interrupted: &interrupted };
-        return search.run(&arguments.run.core.consent);
+        return search.run(&arguments.run.flags.core.consent);
     }
-    let ((named, plan, known), jobs) = (arguments.run.find("shrink")?, arguments.run.jobs()?);
+    let (FailedRun { named, plan, flags, .. }, jobs) = (arguments.run.find("shrink")?, arguments.run.jobs()?);
     let named = &named;
     let options = ShrinkOptions { jobs, events_max: arguments.events_max.unwrap_or(usual_events_max(&plan)) };
     let began = Instant::now();
@@ -73,12 +74,15 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
         Err(why) => return say_not_shrunk(arguments, named, &plan, why),
     };
     let is_late = began.elapsed() >= time_limit;
-    let replay = show::replay(named, plan.seed, &arguments.run.plant, &known, None);
-    let file = write_original(named, &plan, (&shrunk.original.finished, &shrunk.original.states), &replay)
+    let replay = show::replay(named, plan.seed, &flags);
+    let (replay, states) = (Some(&*replay), Some(&shrunk.original.states));
+    let remarks = Remarks { replay, flags: Some(&flags), states, ..Remarks::default() };
+    let file = write_original(named, &plan, &shrunk.original.finished, remarks)
         .and_then(|folder| write_smaller(&shrunk.text, &folder, arguments.file.as_deref()));
     arguments.run.say_scenario(&shrunk.text, file.as_deref().ok())?;
     let is_spent = shrunk.progress.events >= options.events_max;
-    let output = output(&shrunk, &file?, is_late.then_some(Limit::Time).or(is_spent.then_some(Limit::Events)));
+    let limit = is_late.then_some(Limit::Time).or(is_spent.then_some(Limit::Events));
+    let output = output(&shrunk, &file?, &flags, limit);
     if arguments.run.is_json() { say_lines(schema::pretty(&output)) } else { say_shrunk(&shrunk, &output, &options) }?;
     Ok(interrupted.exit().unwrap_or(Exit::Passed))
 }
@@ -108,7 +112,7 @@ fn say_not_shrunk(arguments: &Arguments, named: &Named, plan: &Plan, why: NotShr
 }
 
 /// The result of a search whose smaller scenario is in this file.
-fn output(shrunk: &Shrunk, file: &Path, limit: Option<Limit>) -> ShrinkOutput {
+fn output(shrunk: &Shrunk, file: &Path, flags: &RunFlags, limit: Option<Limit>) -> ShrinkOutput {
     let Played { finished, states, .. } = &shrunk.played;
     let ordered = ordered::compare(&shrunk.plan, &finished.outcome, RunOptions::default());
     ShrinkOutput {
@@ -117,7 +121,7 @@ fn output(shrunk: &Shrunk, file: &Path, limit: Option<Limit>) -> ShrinkOutput {
         left: parts_in_words(&shrunk.plan),
         limit,
         message: finished.outcome.verdict.message().unwrap_or_default().to_owned(),
-        replay: replay_of(file) + &builds::replay_options(shrunk.plan.all_cores(), None),
+        replay: replay_of_smaller(file, flags, shrunk.plan.all_cores()),
         runs: shrunk.progress.runs,
     }
 }
@@ -170,15 +174,14 @@ pub(crate) fn search_smaller(
 pub(crate) fn write_original(
     named: &Named,
     plan: &Plan,
-    (run, states): (&Finished, &NodeStates),
-    replay: &str,
+    run: &Finished,
+    remarks: Remarks<'_>,
 ) -> Result<PathBuf, WriteError> {
     if let Some(folder) = results::folder_of(Path::new(&named.path)) {
         return Ok(folder.to_owned());
     }
     let ordered = ordered::compare(plan, &run.outcome, RunOptions::default());
-    let remarks = Remarks { replay: Some(replay), ordered, states: Some(states), ..Remarks::default() };
-    results::write_run(named, &show::results_root(), plan, run, remarks)
+    results::write_run(named, &show::results_root(), plan, run, Remarks { ordered, ..remarks })
 }
 
 /// Writes the smaller scenario to `file`, or else into the folder of the original run, and returns its path.
@@ -191,6 +194,12 @@ pub(crate) fn write_smaller(text: &str, folder: &Path, file: Option<&Path>) -> R
 /// The line that runs a smaller scenario.
 pub fn replay_of(file: &Path) -> String {
     format!("{} run {}", show::program(), plain::path_word(file.as_os_str().as_bytes()))
+}
+
+/// The same, with these cores and with the options of the original run. The search has not applied that run's limit of events.
+pub(super) fn replay_of_smaller<'a>(file: &Path, flags: &RunFlags, cores: impl Iterator<Item = &'a str>) -> String {
+    let flags = RunFlags { events_max: None, ..flags.beside_resolved_file() };
+    replay_of(file) + &flags.words() + &builds::replay_options(cores, None)
 }
 
 /// The events of one search, unless a flag says otherwise: one to two minutes of a processor.

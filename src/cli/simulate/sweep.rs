@@ -14,6 +14,7 @@ use crate::campaign::store::results::Remarks;
 use crate::campaign::store::stored::Stored;
 use crate::campaign::store::{files, index, results};
 use crate::campaign::sweep::{Mildest, Update, plan_for, run_sweep};
+use crate::campaign::verdict::{self, JudgedSweep};
 use crate::campaign::{Failure, Library, Named, Sweep, SweepSettings, ordered, release};
 use crate::cli::shared::detail::{self, Detail};
 use crate::cli::shared::numbers;
@@ -24,7 +25,7 @@ use crate::cli::simulate::shards::{self, Share};
 use crate::cli::simulate::shown_failures::{self, ShownFailure};
 use crate::cli::simulate::sweep_log::{self, Caller, SweepLog};
 use crate::cli::simulate::sweep_summary::{KeptFailure, Summary, replay, replay_of};
-use crate::cli::simulate::{baseline, core_name, environment, known, left_out, overrides, selection, show, shrink};
+use crate::cli::simulate::{baseline, environment, left_out, run_flags, selection, show, shrink};
 use crate::foreign::kafka_build::adapter;
 use crate::foreign::{builds, pool};
 use crate::outcome::Exit;
@@ -32,14 +33,14 @@ use crate::outcome::core_build::CoreBuild;
 use crate::outcome::coverage::CoverageKey;
 use crate::plain;
 use crate::plain::counted;
-use crate::plant::{Plant, Plants};
+use crate::plant::Plant;
 use crate::report::index::Index;
 use crate::report::index::baseline::Comparison;
 use crate::report::index::json::Additions;
 use crate::report::index::kept::KeptKey;
-use crate::report::junit;
+use crate::report::schema::flags::RunFlags;
 use crate::report::schema::mildest::MildestKey;
-use crate::sim::foreign::core::is_misfit;
+use crate::report::schema::shards::ShardKeys;
 use crate::trace::states::NodeStates;
 use crate::usage::{cpu_time, descendants_cpu_time};
 
@@ -70,15 +71,8 @@ pub struct Arguments {
     /// Stop a run after this many events; it is then undecided. [default: 100000000]
     #[arg(long, value_parser = numbers::whole(1..=u64::MAX))]
     events_max: Option<u64>,
-    /// Inject this bug of `kraftbed list plants` in every run.
-    #[arg(long, value_parser = show::parse_plant)]
-    plant: Vec<Plant>,
     #[command(flatten)]
-    core: core_name::Arguments,
-    #[command(flatten)]
-    overrides: overrides::Arguments,
-    #[command(flatten)]
-    known: known::Arguments,
+    flags: run_flags::Arguments,
     #[command(flatten)]
     baseline: baseline::Arguments,
     #[command(flatten)]
@@ -120,6 +114,9 @@ pub struct Arguments {
     /// Run the shipped scenarios of the default sweep, too. Otherwise a folder `scenarios` takes their place.
     #[arg(long)]
     shipped: bool,
+    #[cfg(test)]
+    #[arg(skip)]
+    pub(super) made_up: Option<crate::campaign::attempts::MadeUpRuns>,
 }
 
 /// A sweep whose cores have started.
@@ -165,9 +162,7 @@ pub(super) fn run_for(
     let (mut result, states, mildest, log) = run_with_progress(caller, arguments, &options, interrupted);
     let cpu = (cpu_time() + descendants_cpu_time()).saturating_sub(building);
     let (coverage, unmeasured) = write_coverage(measurement.as_ref(), interrupted);
-    if let Err(why) = release::compare(&mut result, &options, interrupted.flag(), &|line| remark(line)) {
-        remark(format_args!("the known findings were not compared with the release: {why}"));
-    }
+    let shards = keys_for_merge(&mut result, &options, interrupted);
     let mut unkept = None;
     let all_states = states.iter().chain(std::iter::repeat(NodeStates::NONE));
     let kept = keep(&options, result.failures.iter().zip(all_states), &mut unkept);
@@ -176,34 +171,36 @@ pub(super) fn run_for(
     let mut index = index_of(&index_folder, &options, (&result, &states), &kept, &log);
     let mut mildest = shown_failures::key(&shown, &index, &options, &index_folder);
     let linked = linked_runs(arguments, &mut index, &mut mildest);
-    let comparison = options.baseline.as_ref().map(|baseline| baseline.compare(&index));
-    let comparison = comparison.as_ref();
-    let verdict = verdict(arguments, &result, &index, comparison);
-    let additions = Additions { builds: builds_of(&options), warnings: log.warnings.clone(), kept: tests, mildest };
-    let unindexed = write(arguments, &additions, &index, comparison, interrupted.exit().unwrap_or(verdict)).err();
+    let (warnings, flags) = (log.warnings.clone(), log.flags.clone());
+    let additions = Additions { builds: builds_of(&options), warnings, kept: tests, mildest, flags, shards };
+    let mut judged = JudgedSweep::new(index, additions, options.baseline.as_ref());
+    // A folder that cannot be written ends the sweep early, which no limit asked for.
+    if arguments.complete || result.unwritten.is_some() {
+        judged.demand_all_runs();
+    }
+    judged.end_with(interrupted.exit().unwrap_or(judged.exit));
+    let unindexed = judged.write(&index_folder, arguments.junit.as_deref()).err();
     unkept = unkept.or(linked.copy().err());
     // The search takes minutes. If the job is killed meanwhile, the result of the sweep is there.
     if arguments.shrink && unkept.is_none() {
-        unkept = make_smaller(&options, &shown, comparison, interrupted).and_then(|()| linked.copy()).err();
+        unkept =
+            make_smaller(&options, &shown, judged.comparison.as_ref(), interrupted).and_then(|()| linked.copy()).err();
     }
     // A signal may have come meanwhile.
-    let exit = interrupted.exit().unwrap_or(verdict);
+    judged.end_with(interrupted.exit().unwrap_or(judged.exit));
     let summary = Summary {
         options: &options,
         result: &result,
-        index: &index,
+        judged: &judged,
         shown: &shown,
-        additions: &additions,
         log: &log,
-        comparison,
         coverage: &coverage,
         cpu,
-        exit,
         detail,
     };
     let page = unindexed.is_none().then(|| index_folder.join(index::HTML));
     let said = say_result(arguments, &summary, &left_out, page.as_deref());
-    let exit = show::unless_unwritten(exit, result.unwritten.take().or(log.unwritten).or(unkept).or(unindexed));
+    let exit = show::unless_unwritten(judged.exit, result.unwritten.take().or(log.unwritten).or(unkept).or(unindexed));
     Ok(show::unless_unwritten(show::unless_unwritten(exit, unmeasured), unannounced.or(said.err())))
 }
 
@@ -245,7 +242,7 @@ fn run_with_progress<'a>(
     options: &'a SweepSettings,
     interrupted: &Interrupted,
 ) -> (Sweep, Vec<NodeStates>, Vec<Mildest>, SweepLog<'a>) {
-    let log = Mutex::new(SweepLog::new(caller, options, arguments.core.consent.notices));
+    let log = Mutex::new(SweepLog::new(caller, options, arguments.flags.core.consent.notices));
     let task = sweep_log::task_of(options);
     let report = |update: Update<'_>| log.lock().unwrap_or_else(PoisonError::into_inner).on_update(update, &task);
     let (mut result, states, mut mildest) = run_sweep(options, interrupted.flag(), &report);
@@ -257,16 +254,13 @@ fn run_with_progress<'a>(
     (result, states, mildest, log)
 }
 
-/// How the command ends, unless a signal comes or its results cannot be written.
-fn verdict(arguments: &Arguments, result: &Sweep, index: &Index, comparison: Option<&Comparison>) -> Exit {
-    // A folder that cannot be written ends the sweep early, which no limit asked for.
-    let must_be_complete = arguments.complete || result.unwritten.is_some();
-    match comparison.map_or_else(|| index.exit(), |comparison| comparison.report.verdict) {
-        _ if result.panicked.is_some() => Exit::Panicked,
-        _ if misfit(index).is_some() => Exit::Usage,
-        Exit::Passed if must_be_complete && result.partial => Exit::Missed,
-        verdict => verdict,
-    }
+/// Compares the known findings with the release, and notes why the sweep has stopped.
+fn keys_for_merge(result: &mut Sweep, options: &SweepSettings, interrupted: &Interrupted) -> ShardKeys {
+    let with_release = release::compare(result, options, interrupted.flag(), &|line| remark(line));
+    let with_release = with_release.inspect_err(|why| baseline::say_uncompared(why)).unwrap_or_default();
+    let (share, shares) = options.partition;
+    let stop = index::stop_of(result, options).map(|reason| (format!("slice:{share}/{shares}"), reason));
+    ShardKeys { stopped_shares: stop.into_iter().collect(), with_release }
 }
 
 /// Prints the result in the format that was asked for, and then the error of an adapter that does not fit.
@@ -276,13 +270,13 @@ fn say_result(
     left_out: &LeftOut,
     page: Option<&Path>,
 ) -> Result<(), Unwritten> {
-    let index = summary.index;
+    let index = &summary.judged.index;
     let misfit = misfit(index);
     let said = match arguments.output.as_str() {
         _ if misfit.is_some() && summary.result.failed == 0 => Ok(()),
         "json" => {
-            let judged = index.judged_words().filter(|_| arguments.core.consent.notices.are_wanted());
-            let remarks = [summary.log.unfinished_words(), index.unchecked_words(summary.exit), judged];
+            let judged = index.judged_words().filter(|_| arguments.flags.core.consent.notices.are_wanted());
+            let remarks = [summary.log.unfinished_words(), index.unchecked_words(summary.judged.exit), judged];
             remarks.into_iter().flatten().for_each(|words| complain(format_args!("kraftbed: {words}")));
             summary.log.other_replays.iter().for_each(complain_lines);
             say_lines(summary.json())
@@ -305,8 +299,7 @@ fn index_folder(arguments: &Arguments) -> PathBuf {
 
 /// The error of an adapter that does not fit the build of its core, and the line that shows it again.
 fn misfit(index: &Index) -> Option<String> {
-    let mut undecided = index.runs.iter().filter_map(|run| run.trouble.as_deref()).filter(|it| it.property.is_none());
-    let found = undecided.find(|trouble| is_misfit(&trouble.message))?;
+    let found = verdict::misfit(index)?;
     Some(format!("kraftbed: {}\nreplay: {}", plain::line(&found.message), plain::line(&found.replay)))
 }
 
@@ -350,8 +343,8 @@ fn index_of(
     log: &SweepLog<'_>,
 ) -> Index {
     let mut index = index::of(result, states, options, &|named, seed| {
-        let cures = result.known.cures.get(&(named.path.clone(), seed)).into_iter().flatten();
-        replay_of(&options.known.with_cures(named, cures.map(String::as_str)), seed, options)
+        let cured = log.flags.with_workarounds(&named.path, seed);
+        cured.map_or_else(|| replay_of(named, seed, options), |flags| show::replay_with(named, seed, flags))
     });
     // As in the index, unexpected failures replace expected ones with the same signature.
     let folders = kept.iter().rev().filter_map(|it| Some((it.failure.signature.clone(), it.folder.clone()?))).collect();
@@ -370,28 +363,13 @@ fn linked_runs(arguments: &Arguments, index: &mut Index, mildest: &mut MildestKe
     }
 }
 
-/// Writes the index, and JUnit's XML where it is asked for.
-fn write(
-    arguments: &Arguments,
-    additions: &Additions,
-    index: &Index,
-    comparison: Option<&Comparison>,
-    exit: Exit,
-) -> Result<(), WriteError> {
-    let indexed = index::write_files(index, additions, comparison, &index_folder(arguments));
-    match &arguments.junit {
-        None => indexed,
-        // The report may go to another disk.
-        Some(file) => files::put(file, junit::of_sweep(index, exit, comparison).as_bytes()).and(indexed),
-    }
-}
-
 fn prepare(caller: Caller, arguments: &Arguments, index_folder: &Path) -> Result<Prepared, Box<dyn Error>> {
     let session = if arguments.dry_run { None } else { arguments.coverage.begin() };
-    let baseline = arguments.baseline.read(index_folder)?;
+    let flags = RunFlags { events_max: arguments.events_max, ..arguments.flags.flags() };
+    let baseline = arguments.baseline.read(index_folder, &flags)?;
     let library = Library::choose(arguments.library.as_deref());
-    let mut scenarios = if arguments.scenarios.is_empty() {
-        library.sound()?
+    let (mut scenarios, empty_folders) = if arguments.scenarios.is_empty() {
+        (library.sound()?, Vec::new())
     } else {
         selection::named(&library, &arguments.scenarios)?
     };
@@ -405,17 +383,18 @@ fn prepare(caller: Caller, arguments: &Arguments, index_folder: &Path) -> Result
     let jobs = chosen_jobs.unwrap_or_else(show::default_jobs);
     adapter::expect_runs(seeds / arguments.partition.share.1 / jobs.max(1) as u64);
     if arguments.scenarios.is_empty()
-        && let Some(folder) = arguments.core.folder_of_scenarios()?
+        && let Some(folder) = arguments.flags.core.folder_of_scenarios()?
     {
         scenarios = library.in_folder(folder)?.unwrap_or(scenarios);
     }
     if arguments.shipped {
-        let shipped = selection::shipped(&arguments.core)?;
+        let shipped = selection::shipped(&arguments.flags.core)?;
         scenarios.extend(selection::not_among(&scenarios, shipped));
     }
-    let left_out = arguments.core.fit(&mut scenarios, detail)?;
-    arguments.overrides.apply(&mut scenarios);
-    let known = arguments.known.list_for(&scenarios)?;
+    if !empty_folders.is_empty() && !scenarios.is_empty() {
+        remark(format_args!("no scenario is in {}; the sweep runs only the others", empty_folders.join(", ")));
+    }
+    let (left_out, known) = arguments.flags.apply(&mut scenarios, detail)?;
     let seed_base = environment::SEED.or_flag(arguments.seed_base, show::parse_seed)?;
     let check_determinism = environment::CHECK_DETERMINISM.or_flag(arguments.check_determinism, parse_ratio)?;
     let mut settings = SweepSettings {
@@ -427,11 +406,14 @@ fn prepare(caller: Caller, arguments: &Arguments, index_folder: &Path) -> Result
         failures_max: arguments.max_fail,
         time_limit: environment::TIME_LIMIT.or_flag(arguments.time_limit, parse_limit)?,
         events_max: arguments.events_max,
-        plants: arguments.plant.iter().copied().fold(Plants::NONE, Plants::and),
+        plants: arguments.flags.plants(),
+        flags: flags.with_known(&known),
         known,
         baseline,
         check_determinism: check_determinism.unwrap_or((5, 100)),
         keep_all_below: (arguments.keep == "all").then(show::results_root),
+        #[cfg(test)]
+        made_up: arguments.made_up.clone(),
     };
     let measurement = session.map(|session| Measurement::prepare(session, index_folder)).transpose()?;
     if caller == Caller::Test {
@@ -453,8 +435,13 @@ fn keep<'a>(
         let folder = failure.finished.as_ref().filter(|_| unwritten.is_none()).and_then(|finished| {
             let plan = plan_for(&failure.named, failure.seed, options.plants);
             let replay = replay(failure, options);
-            let remarks =
-                Remarks { replay: Some(&replay), ordered: ordered.clone(), states: Some(states), ..Remarks::default() };
+            let remarks = Remarks {
+                replay: Some(&replay),
+                flags: Some(&options.flags),
+                ordered: ordered.clone(),
+                states: Some(states),
+                ..Remarks::default()
+            };
             let written = results::write_run(&failure.named, &show::results_root(), &plan, finished, remarks);
             written.map_err(|error| *unwritten = Some(error)).ok()
         });
@@ -500,16 +487,16 @@ fn notes(arguments: &Arguments, options: &SweepSettings, index: &Index) -> Vec<S
 
 /// The scenarios that are made for the bugs of this sweep, as far as they are not part of it.
 fn hints(arguments: &Arguments, options: &SweepSettings) -> Vec<String> {
-    if arguments.plant.is_empty() {
+    if options.plants.is_empty() {
         return Vec::new();
     }
     let planted = Library::choose(arguments.library.as_deref()).planted().unwrap_or_default();
-    let made_for = |plant: &Plant| {
-        let is_for = |named: &&Named| named.scenario.quirks().contains(*plant);
-        planted.iter().find(is_for).map(|named| (named.path.clone(), *plant))
+    let made_for = |plant: Plant| {
+        let is_for = |named: &&Named| named.scenario.quirks().contains(plant);
+        planted.iter().find(is_for).map(|named| (named.path.clone(), plant))
     };
     let is_new = |(path, _): &(String, Plant)| options.scenarios.iter().all(|named| named.path != *path);
-    let found = arguments.plant.iter().filter_map(made_for).filter(is_new);
+    let found = options.plants.each().filter_map(made_for).filter(is_new);
     found.map(|(path, plant)| format!("nothing failed; {path} is made for {plant}")).collect()
 }
 

@@ -17,6 +17,7 @@ use crate::cli::simulate::{show, warnings};
 use crate::outcome::{Exit, Verdict};
 use crate::plain::{self, counted};
 use crate::progress::Task;
+use crate::report::index::commands::FlagsOfSweep;
 use crate::report::schema::warnings::WarningsKey;
 use crate::sim::Finished;
 use crate::trace::states::NodeStates;
@@ -45,6 +46,7 @@ pub(super) struct SweepLog<'a> {
     /// The seeds of the runs that were stopped, by the name of their scenario.
     unfinished: BTreeMap<String, BTreeSet<u64>>,
     pub warnings: WarningsKey,
+    pub flags: FlagsOfSweep,
     pub unwritten: Option<WriteError>,
 }
 
@@ -61,6 +63,7 @@ impl SweepLog<'_> {
             other_replays,
             unfinished,
             warnings,
+            flags: flags_of(options),
             is_difference_named: false,
             unwritten: None,
         }
@@ -81,6 +84,10 @@ impl SweepLog<'_> {
                     let property = failure.property.as_deref().unwrap_or_default();
                     self.print(named, seed, &format!("fails {property}: {}", plain::without_stacks(&failure.message)));
                 }
+            }
+            Update::Cured(named, seed) => {
+                let runs = self.flags.options_with_workarounds.entry(named.path.clone()).or_default();
+                runs.insert(seed, self.options.flags.as_played(&named.scenario));
             }
             Update::Warned(named, seed, found) => {
                 self.warnings.join(warnings::of_run(named, seed, found, |named| replay_of(named, seed, self.options)));
@@ -138,7 +145,8 @@ impl SweepLog<'_> {
     fn write(&mut self, named: &Named, finished: &Finished, states: &NodeStates) -> String {
         let seed = finished.outcome.seed;
         let (plan, replay) = (plan_for(named, seed, self.options.plants), replay_of(named, seed, self.options));
-        let remarks = Remarks { replay: Some(&replay), states: Some(states), ..Remarks::default() };
+        let flags = Some(&self.options.flags);
+        let remarks = Remarks { replay: Some(&replay), flags, states: Some(states), ..Remarks::default() };
         let written = results::write_run(named, &show::results_root(), &plan, finished, remarks);
         let folder = written.map_err(|error| self.unwritten = Some(error));
         folder.map(|folder| format!("\nfiles: {}", plain::line(folder.display()))).unwrap_or_default()
@@ -161,6 +169,16 @@ impl SweepLog<'_> {
         let runs = Vec::from_iter(runs);
         (!runs.is_empty())
             .then(|| format!("{}, not counted: {}", counted(runs.len(), "unfinished run"), runs.join(", ")))
+    }
+}
+
+fn flags_of(options: &SweepSettings) -> FlagsOfSweep {
+    let waivers = options.scenarios.iter().map(|named| (named.path.clone(), named.scenario.least.waive.clone()));
+    FlagsOfSweep {
+        called_as: Some(show::program()),
+        options: Some(options.flags.clone()),
+        options_with_workarounds: BTreeMap::new(),
+        waived_by_scenarios: waivers.filter(|(_, waived)| !waived.is_empty()).collect(),
     }
 }
 

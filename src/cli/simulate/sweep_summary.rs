@@ -6,6 +6,7 @@ use std::time::Duration;
 
 use crate::campaign::store::{evidence, files};
 use crate::campaign::sweep::plan_for;
+use crate::campaign::verdict::JudgedSweep;
 use crate::campaign::{Failure, Named, Sweep, SweepSettings, coverage, main_faults, shared_state};
 use crate::check;
 use crate::cli::shared::detail::Detail;
@@ -18,13 +19,12 @@ use crate::outcome::coverage::CoverageKey;
 use crate::outcome::{Exit, fault_counts};
 use crate::plain;
 use crate::plain::counted;
-use crate::plant::Plant;
 use crate::report::index::baseline::Comparison;
-use crate::report::index::json::Additions;
 use crate::report::index::scenarios_run::ScenariosRun;
 use crate::report::index::{Index, Run};
 use crate::report::schema::baseline::BaselineKey;
 use crate::report::schema::disks::OrderedRun;
+use crate::report::schema::flags::RunFlags;
 use crate::report::schema::sweep::{FailureOutput, NondeterminismLine, SweepOutput, UndecidedRun};
 use crate::report::schema::{self, Hexadecimal, Joined};
 use crate::sim::RunOptions;
@@ -35,16 +35,13 @@ use crate::trace::states::NodeStates;
 pub(super) struct Summary<'a> {
     pub options: &'a SweepSettings,
     pub result: &'a Sweep,
-    pub index: &'a Index,
+    pub judged: &'a JudgedSweep,
     /// The failures of `result`, in the order of the output.
     pub shown: &'a [ShownFailure<'a>],
-    pub additions: &'a Additions,
     pub log: &'a SweepLog<'a>,
-    pub comparison: Option<&'a Comparison>,
     pub coverage: &'a CoverageKey,
     /// The processor time of the runs, with that of the cores' processes.
     pub cpu: Duration,
-    pub exit: Exit,
     pub detail: Detail,
 }
 
@@ -71,17 +68,19 @@ impl KeptFailure<'_> {
 impl Summary<'_> {
     /// The output for programs.
     pub fn json(&self) -> String {
-        let keys = BaselineKey { baseline: self.comparison.map(|comparison| &comparison.report) };
-        let keys = Joined { file: keys, keys: Joined { file: &self.additions.warnings, keys: &self.additions.kept } };
-        let keys = Joined { file: keys, keys: Joined { file: self.coverage, keys: &self.additions.mildest } };
-        let keys = Joined { file: keys, keys: ScenariosRun::of(self.index) };
-        schema::pretty(&Joined { file: output(self.result, self.options, self.exit, self.cpu), keys })
+        let JudgedSweep { index, additions, comparison, exit } = self.judged;
+        let keys = BaselineKey { baseline: comparison.as_ref().map(|comparison| &comparison.report) };
+        let keys = Joined { file: keys, keys: Joined { file: &additions.warnings, keys: &additions.kept } };
+        let keys = Joined { file: keys, keys: Joined { file: self.coverage, keys: &additions.mildest } };
+        let keys = Joined { file: keys, keys: Joined { file: ScenariosRun::of(index), keys: &additions.flags } };
+        schema::pretty(&Joined { file: output(self.result, self.options, *exit, self.cpu), keys })
     }
 
     /// Prints the output for people. The notes, and the counts of what was judged, stand before the verdict.
     pub fn say(&self, page: Option<&Path>, notes: &[String], counts: Option<String>) -> Result<(), Unwritten> {
+        let JudgedSweep { index, additions, comparison, exit } = self.judged;
         self.say_failures()?;
-        warnings::say_all(&self.additions.warnings, &self.index.runs_by_path(), self.detail)?;
+        warnings::say_all(&additions.warnings, &index.runs_by_path(), self.detail)?;
         say_unsettled(self.result, self.options, self.log)?;
         known::say_seen(self.result, self.options, self.detail)?;
         for what in coverage::missing_marks(self.result, self.options) {
@@ -91,26 +90,27 @@ impl Summary<'_> {
         if self.log.caller == Caller::User {
             assertions::lines(&self.result.exercised, self.detail).into_iter().try_for_each(say_folded)?;
         }
-        self.additions.kept.lines(self.index, &self.additions.builds).try_for_each(say_folded)?;
+        additions.kept.lines(index, &additions.builds, &self.options.flags).into_iter().try_for_each(say_folded)?;
         self.coverage.coverage.iter().flat_map(code_coverage::brief).try_for_each(say_folded)?;
-        say_totals(self.result, self.index, self.cpu)?;
+        say_totals(self.result, index, self.cpu)?;
         if self.detail == Detail::Verbose {
             say_details(self.result, self.options, self.cpu)?;
         }
         page.map_or(Ok(()), |page| say(format_args!("page: {}", page.display())))?;
         say(format_args!("digest {}", show::digest(self.result.digest)))?;
         notes.iter().try_for_each(say_folded)?;
-        self.index.unchecked_words(self.exit).map_or(Ok(()), say_folded)?;
+        index.unchecked_words(*exit).map_or(Ok(()), say_folded)?;
         counts.map_or(Ok(()), say)?;
-        self.comparison.map(Comparison::words).map_or(Ok(()), say_folded)?;
-        say(self.exit.word().to_uppercase())
+        comparison.as_ref().map(Comparison::words).map_or(Ok(()), say_folded)?;
+        say(exit.word().to_uppercase())
     }
 
     /// Says each failure, and those of the baseline that are gone.
     fn say_failures(&self) -> Result<(), Unwritten> {
+        let JudgedSweep { index, comparison, .. } = self.judged;
         for shown in self.shown {
             let failure = shown.run.failure;
-            let comparison = self.comparison.filter(|_| !failure.is_as_expected);
+            let comparison = comparison.as_ref().filter(|_| !failure.is_as_expected);
             if failure.is_as_expected && self.detail == Detail::Brief {
                 let (word, property, runs) = (show::word_of(true), &failure.property, counted(failure.count, "run"));
                 say_folded(format_args!(
@@ -121,10 +121,10 @@ impl Summary<'_> {
                 say_lines(old.trim_end())?;
             } else {
                 let new = baseline::new_text(&failure.signature, comparison, &replay(failure, self.options));
-                say_lines(failure_text(shown, self.index, self.options, self.detail) + &new)?;
+                say_lines(failure_text(shown, index, self.options, self.detail) + &new)?;
             }
         }
-        baseline::say_changes(self.index, self.comparison)
+        baseline::say_changes(self.judged)
     }
 }
 
@@ -244,12 +244,14 @@ fn failure_text(shown: &ShownFailure<'_>, index: &Index, options: &SweepSettings
     };
     let (count, seed) = (group.count, failure.seed);
     let smaller = folder.map(|folder| folder.join(files::SMALLER)).filter(|file| file.exists());
-    let cores = builds::replay_options(failure.named.scenario.cores(), None);
-    let smaller = smaller.map_or(String::new(), |file| format!("smaller: {}{cores}\n", shrink::replay_of(&file)));
+    let scenario = &failure.named.scenario;
+    let smaller = smaller.map(|file| shrink::replay_of_smaller(&file, &options.flags, scenario.cores()));
+    let smaller = smaller.map_or(String::new(), |command| format!("smaller: {command}\n"));
     let (runs, verb) = (counted(index.runs.len(), "run"), if count == 1 { "fails" } else { "fail" });
     let kind = failure.details.as_ref().map_or(String::new(), |details| format!("kind: {}\n", details.kind));
     let keep = folder.filter(|_| failure.named.scenario.kept.is_none()).map_or(String::new(), |folder| {
-        let core = builds::core_options(failure.named.scenario.core(), failure.named.scenario.cores());
+        // The result has stored the other options. The core is named, so that `keep` need not ask for consent.
+        let core = RunFlags::default().with_cores(scenario.core(), scenario.cores()).words();
         format!("keep it: {} keep {}{core}\n", show::program(), plain::path_word(folder.as_os_str().as_bytes()))
     });
     let milder = mildest.filter(|mildest| mildest.failure.count < count);
@@ -265,8 +267,7 @@ pub(super) fn replay(failure: &Failure, options: &SweepSettings) -> String {
 
 /// The command that repeats a run of the sweep.
 pub(super) fn replay_of(named: &Named, seed: u64, options: &SweepSettings) -> String {
-    let plants: Vec<Plant> = options.plants.each().collect();
-    show::replay(named, seed, &plants, &options.known, options.events_max)
+    show::replay(named, seed, &options.flags)
 }
 
 fn settle_times(result: &Sweep) -> Option<[f64; 3]> {

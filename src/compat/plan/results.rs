@@ -68,7 +68,8 @@ pub fn write_smaller(
     shrunk: &Shrunk,
     (replay, file): (&str, Option<&Path>),
 ) -> Result<PathBuf, WriteError> {
-    let folder = shrink::write_original(named, &plan.live(), (&shrunk.original, NodeStates::NONE), replay)?;
+    let remarks = Remarks { replay: Some(replay), ..Remarks::default() };
+    let folder = shrink::write_original(named, &plan.live(), &shrunk.original, remarks)?;
     shrink::write_smaller(&shrunk.text, &folder, file)
 }
 

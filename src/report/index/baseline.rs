@@ -2,8 +2,14 @@
 //!
 //! A changed core makes other runs from the same seeds, so seeds and numbers say nothing. Two failures are *alike* if they
 //! have the same signature, role and request; stored signatures are computed anew. Two bugs can still look alike. So
-//! a failure is *old* only if the baseline has one like it, and it has not become more frequent than chance explains.
-//! A new bug can also look like a known finding, so those must not become more frequent either.
+//! a failure is *old* only if all of this holds:
+//!
+//! - The baseline has a failure like it. For a kept file, the baseline has that failure in the same file.
+//! - The failure has not left the baseline: see `absence.rs`.
+//! - The failure has not become more frequent than chance explains. `Tally::pairings` lists the rates that are compared.
+//!
+//! A new bug can also look like a known finding, so those must not become more frequent either. No limit depends on how the
+//! later runs have ended, so a further failure never excuses another one.
 //!
 //! Panics are told apart by their words and by the function or file that they name, without values and line numbers.
 //! Baselines of earlier releases work, too; the oldest are compared only by property.
@@ -13,8 +19,14 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::check::{Details, kinds};
 use crate::outcome::Exit;
 use crate::plain::counted;
+use crate::report::index::absence::{Absences, Evidence};
+use crate::report::index::json::Additions;
+use crate::report::index::rate::{ONE_IN, Rate};
+use crate::report::index::tally::{Alike, ByScenario, Pairing, Tally, unexpected_failure};
 use crate::report::index::{Index, Run, RunFailure};
-use crate::report::schema::baseline::{BaselineReport, ComparedFailure, RisenFinding, Status};
+use crate::report::schema::baseline::{Absence, BaselineReport, ComparedFailure, RisenFinding, Scope, Status};
+use crate::report::schema::flags::{KnownFlag, RunFlags};
+use crate::report::schema::sweep::KnownFinding;
 
 /// The failures of an earlier sweep.
 #[derive(Debug)]
@@ -22,9 +34,14 @@ pub(crate) struct Baseline {
     file: String,
     /// False for results that have only the property and a message.
     has_details: bool,
-    /// False after `--known none`, where known findings were failures.
-    counts_findings: bool,
+    /// False for results that have only some of their options.
+    has_options: bool,
+    /// The [`RunFlags::conditions`] of the baseline, and those of the later sweep.
+    conditions: RunFlags,
+    later_conditions: RunFlags,
     tally: Tally,
+    /// `None` unless the later sweep overwrites the baseline.
+    pub absences: Option<Absences>,
 }
 
 /// A sweep as its baseline makes it look.
@@ -35,77 +52,74 @@ pub(crate) struct Comparison {
     old_runs: BTreeSet<(usize, u64)>,
 }
 
-/// The runs of a sweep by the name of their scenario, and its unexpected failures by [`Baseline::likeness`].
-#[derive(Debug, Default)]
-struct Tally {
-    runs: ByScenario,
-    failures: BTreeMap<String, Alike>,
-    /// The runs that met each known finding.
-    findings: BTreeMap<String, ByScenario>,
-}
-
-/// Numbers of runs, by the name of their scenario.
-type ByScenario = BTreeMap<String, u64>;
-
-/// Failures that are alike.
-#[derive(Debug)]
-struct Alike {
-    /// The failure of the smallest seed.
-    smallest: (u64, RunFailure),
-    runs: ByScenario,
-}
-
-/// Failed runs among all runs.
-#[derive(Clone, Copy, Debug)]
-pub(super) struct Rate {
-    pub failed: u64,
-    pub of: u64,
+/// The scenario of a run in the later sweep.
+#[derive(Clone, Copy)]
+pub(crate) struct LaterScenario<'a> {
+    pub path: &'a str,
+    pub hash: u64,
+    pub is_kept: bool,
 }
 
 impl Baseline {
-    /// `file` is where the index was read from.
-    pub fn new(file: String, index: &Index) -> Baseline {
-        let has_details = failures(index).all(|(_, failure)| failure.details.is_some());
-        let counts_findings = index.maker.known_file.as_deref() != Some("none");
-        let mut baseline = Baseline { file, has_details, counts_findings, tally: Tally::default() };
-        baseline.tally = baseline.tally(index);
+    /// `file` is where the index was read from, and `later` has the options of the sweep that is compared with it.
+    pub fn new(file: String, index: &Index, additions: &Additions, later: &RunFlags) -> Baseline {
+        let mut failures = index.runs.iter().filter_map(|run| unexpected_failure(index, run));
+        let mut baseline = Baseline {
+            file,
+            has_details: failures.all(|failure| failure.details.is_some()),
+            has_options: additions.flags.options.is_some(),
+            conditions: additions.flags.of_command(index).conditions(),
+            later_conditions: later.conditions(),
+            tally: Tally::default(),
+            absences: None,
+        };
+        baseline.tally = Tally::of(index, &additions.kept, |failure| baseline.likeness(failure));
         baseline
     }
 
-    /// Whether the baseline has a failure like this one, however rare.
-    pub fn has(&self, failure: &RunFailure) -> bool {
-        self.like(failure).is_some()
+    /// Whether this failure is old, unless it turns out to have become more frequent.
+    pub fn has(&self, failure: &RunFailure, scenario: LaterScenario<'_>) -> bool {
+        self.like(failure).is_some_and(|(likeness, _)| self.why_unseen(likeness, scenario).is_none())
     }
 
-    /// Whether a run of this scenario has failed in the baseline.
-    pub fn has_failure_in(&self, scenario: &str) -> bool {
-        self.tally.failures.values().any(|alike| alike.runs.contains_key(scenario))
+    /// Whether the baseline has a failure in the scenario with this path.
+    pub fn has_failure_in(&self, path: &String) -> bool {
+        let mut failures = self.tally.failures.iter().filter(|(_, alike)| alike.runs.contains_key(path));
+        failures.any(|(likeness, _)| !self.departures(likeness).any(|absence| absence.scope.covers(Some(path))))
     }
 
     /// Sorts the failures of a later sweep into old and new.
-    pub fn compare(&self, index: &Index) -> Comparison {
-        let now = self.tally(index);
-        let present = now.failures.iter().map(|(likeness, alike)| (likeness, self.judge(alike, &now)));
+    pub fn compare(&self, index: &Index, additions: &Additions) -> Comparison {
+        let now = Tally::of(index, &additions.kept, |failure| self.likeness(failure));
+        let pairings = self.tally.pairings(&now);
+        let present = now.failures.iter().map(|(likeness, alike)| (likeness, self.judge(alike, &now, &pairings)));
         let present: BTreeMap<&String, ComparedFailure> = present.collect();
         let is_old = |failure| present[&self.likeness(failure)].status == Status::Old;
-        let old = failures(index).filter(|(_, failure)| is_old(failure));
-        let old_runs: BTreeSet<(usize, u64)> = old.map(|(run, _)| (run.scenario, run.seed)).collect();
+        let old = index.runs.iter().filter(|run| unexpected_failure(index, run).is_some_and(is_old));
+        let old_runs: BTreeSet<(usize, u64)> = old.map(|run| (run.scenario, run.seed)).collect();
         let mut rest = index.clone();
         for run in rest.runs.iter_mut().filter(|run| old_runs.contains(&(run.scenario, run.seed))) {
             (run.exit, run.trouble) = (Exit::Passed, None);
         }
-        let matched = BTreeSet::from_iter(now.failures.values().filter_map(|it| Some(self.like(&it.smallest.1)?.0)));
-        let absent = self.tally.failures.iter().filter(|(likeness, _)| !matched.contains(likeness));
-        let gone = absent.filter_map(|(_, alike)| self.gone(alike, &now));
-        let more_frequent = self.risen_findings(index, &now);
+        let absences = self.absences.as_ref().map_or(Vec::new(), |absences| {
+            let evidence = Evidence { has_new_failure: rest.failed() > 0, ..self.evidence(index, absences) };
+            absences.after(&evidence, &self.tally, &self.later_conditions)
+        });
+        let matched = BTreeSet::from_iter(now.failures.values().filter_map(|it| Some(self.like(it.example())?.0)));
+        let absent = self.tally.failures.keys().filter(|likeness| !matched.contains(likeness));
+        let gone = absent.filter_map(|likeness| self.gone(likeness, &now, &absences));
+        let more_frequent = self.risen_findings(index.known_findings(&additions.flags), &now, &pairings);
         let is_risen = !more_frequent.is_empty() && !matches!(rest.exit(), Exit::Nondeterminism);
+        let has_other_options = self.has_options && self.conditions != self.later_conditions;
         let report = BaselineReport {
             more_frequent,
             failures: present.into_values().chain(gone).collect(),
+            absences,
             file: self.file.clone(),
             new: rest.failed(),
             old: old_runs.len() as u64,
-            runs: self.tally.runs.values().sum(),
+            other_options: has_other_options.then(|| self.conditions.clone()),
+            runs: self.tally.runs(),
             verdict: if is_risen { Exit::Violated } else { rest.exit() },
         };
         Comparison { report, old_runs }
@@ -119,10 +133,10 @@ impl Baseline {
         find(failure).or_else(|| find(&unsplit()?))
     }
 
-    fn judge(&self, alike: &Alike, now: &Tally) -> ComparedFailure {
-        let (failure, runs) = (&alike.smallest.1, alike.runs.values().sum());
-        let Some((_, then)) = self.like(failure) else {
-            let is_near = self.tally.failures.values().any(|then| then.smallest.1.signature == failure.signature);
+    fn judge(&self, alike: &Alike, now: &Tally, pairings: &[Pairing<'_>]) -> ComparedFailure {
+        let (failure, runs) = (alike.example(), alike.runs.values().sum());
+        let Some((likeness, then)) = self.like(failure) else {
+            let is_near = self.tally.failures.values().any(|then| then.example().signature == failure.signature);
             let reason = match is_near {
                 true => "the baseline has this kind of failure only with another role or request",
                 false => "the baseline has no failure like this",
@@ -130,62 +144,109 @@ impl Baseline {
             return compared(failure, Status::New, reason.to_owned(), [0, runs]);
         };
         let counts = [then.runs.values().sum(), runs];
-        if let Some(rates) = self.rise((&then.runs, &alike.runs), now, ONE_IN) {
-            return compared(failure, Status::New, format!("it has become more frequent: {rates}"), counts);
+        for path in alike.runs.keys() {
+            let counted = &now.scenarios[path];
+            let scenario = LaterScenario { path, hash: counted.hash, is_kept: counted.is_kept };
+            if let Some(reason) = self.why_unseen(likeness, scenario) {
+                return compared(alike.example_in([path]), Status::New, reason, counts);
+            }
         }
-        let before = Rate { failed: counts[0], of: self.tally.runs.values().sum() }.words();
+        // Each failure of the baseline is one more opportunity for chance.
+        let one_in = ONE_IN * self.tally.failures.len().div_ceil(FAILURES_PER_LIMIT) as u64;
+        for pairing in pairings {
+            if let Some(rates) = pairing.rise((&self.tally, &then.runs), (now, &alike.runs), one_in) {
+                let example = alike.example_in(pairing.later.iter().copied());
+                return compared(example, Status::New, format!("it has become more frequent: {rates}"), counts);
+            }
+        }
+        let before = Rate { failed: counts[0], of: self.tally.runs() }.words();
         let how = if self.has_details { "" } else { "; the baseline names only the property" };
         compared(failure, Status::Old, format!("{before} of the baseline failed like this{how}"), counts)
     }
 
-    fn risen_findings(&self, index: &Index, now: &Tally) -> Vec<RisenFinding> {
-        // Each finding is one more opportunity for chance.
-        let (never, one_in) = (ByScenario::new(), ONE_IN * now.findings.len() as u64);
-        let risen = index.known().into_iter().filter(|_| self.counts_findings).filter_map(|found| {
-            let then = self.tally.findings.get(&found.name).unwrap_or(&never);
-            let rates = self.rise((then, now.findings.get(&found.name)?), now, one_in)?;
-            Some(RisenFinding { name: found.name, rates, replay: found.replay })
-        });
-        risen.collect()
-    }
-
-    /// Both rates in words, if the later runs are more than chance explains: in all scenarios that both sweeps ran, or in one.
-    fn rise(&self, (before, after): (&ByScenario, &ByScenario), now: &Tally, one_in: u64) -> Option<String> {
-        let common: Vec<&String> = now.runs.keys().filter(|name| self.tally.runs.contains_key(*name)).collect();
-        let rates = |names: &[&String]| (self.tally.rate(before, names), now.rate(after, names));
-        // Each scenario is one more opportunity for chance, so its limit is stricter.
-        let each = common.iter().map(|name| (format!(" of {name}"), rates(&[*name]), one_in * common.len() as u64));
-        let mut trials = [(String::new(), rates(&common), one_in)].into_iter().chain(each);
-        let (place, (before, after), _) = trials.find(|(_, rates, one_in)| has_risen(*rates, *one_in))?;
-        Some(format!("{}{place}, and {} in the baseline", after.words(), before.words()))
-    }
-
-    /// `None` if this sweep has made no run of the scenarios that had the failure.
-    fn gone(&self, then: &Alike, now: &Tally) -> Option<ComparedFailure> {
-        let names: Vec<&String> = then.runs.keys().collect();
-        let runs = Some(now.rate(&then.runs, &names).of).filter(|runs| *runs > 0)?;
-        let (before, runs) = (self.tally.rate(&then.runs, &names), counted(runs, "run"));
-        let reason =
-            format!("in its scenarios, {} of the baseline failed like this, and none of {runs} here", before.words());
-        Some(compared(&then.smallest.1, Status::Gone, reason, [before.failed, 0]))
-    }
-
-    fn tally(&self, index: &Index) -> Tally {
-        let mut tally = Tally::default();
-        let name = |run: &Run| index.scenarios[run.scenario].name.clone();
-        index.runs.iter().for_each(|run| *tally.runs.entry(name(run)).or_default() += 1);
-        for (run, found) in index.runs.iter().flat_map(|run| run.known.iter().map(move |found| (run, found))) {
-            *tally.findings.entry(found.name.clone()).or_default().entry(name(run)).or_default() += 1;
+    /// The reason why a failure of the baseline excuses not even one run of this scenario.
+    fn why_unseen(&self, likeness: &str, LaterScenario { path, hash, is_kept }: LaterScenario<'_>) -> Option<String> {
+        let counterpart = self.tally.counterpart(path, hash);
+        if let Some(absence) = self.departures(likeness).find(|absence| absence.scope.covers(counterpart)) {
+            let runs = counted(absence.runs_since(), "run");
+            return Some(format!("the failure is back in {path}; it had left the baseline after {runs} without it"));
         }
-        for (run, failure) in failures(index) {
-            let first = || Alike { smallest: (run.seed, failure.clone()), runs: BTreeMap::new() };
-            let alike = tally.failures.entry(self.likeness(failure)).or_insert_with(first);
-            *alike.runs.entry(name(run)).or_default() += 1;
-            if run.seed < alike.smallest.0 {
-                alike.smallest = (run.seed, failure.clone());
+        match counterpart {
+            _ if !is_kept => None,
+            Some(earlier) if self.tally.failures[likeness].runs.contains_key(earlier) => None,
+            Some(_) => Some(format!("the kept file {path} did not fail like this in the baseline")),
+            None => Some(format!("the baseline has no run of the kept file {path}")),
+        }
+    }
+
+    /// The scopes that a failure has left, under the options of the baseline or under those of the later sweep.
+    fn departures(&self, likeness: &str) -> impl Iterator<Item = &Absence> {
+        let all = self.absences.iter().flat_map(|absences| &absences.counted);
+        all.filter(move |absence| self.is_departure(absence, likeness))
+    }
+
+    fn is_departure(&self, absence: &Absence, likeness: &str) -> bool {
+        let applies = absence.options == self.conditions || absence.options == self.later_conditions;
+        absence.has_left && absence.failure == likeness && applies
+    }
+
+    fn evidence(&self, index: &Index, absences: &Absences) -> Evidence<'_> {
+        let mut evidence = Evidence::default();
+        for run in index.runs.iter().filter(|run| !matches!(run.exit, Exit::Undecided | Exit::NothingSelected)) {
+            let swept = &index.scenarios[run.scenario];
+            let place = self.tally.counterpart(&swept.path, swept.hash);
+            evidence.seeds.extend(place.map(|path| (path, run.seed)));
+            absences.count(evidence.runs.entry(place).or_default(), index, run);
+            if let Some((likeness, _)) = unexpected_failure(index, run).and_then(|failure| self.like(failure)) {
+                absences.count(evidence.failures.entry(likeness).or_default().entry(place).or_default(), index, run);
             }
         }
-        tally
+        evidence
+    }
+
+    /// Most findings need a certain scenario, so a new scenario may meet them at any rate.
+    fn risen_findings(&self, found: Vec<KnownFinding>, now: &Tally, pairings: &[Pairing<'_>]) -> Vec<RisenFinding> {
+        // After `--known none`, the baseline has the known findings as failures.
+        if self.conditions.known == Some(KnownFlag::NoFindings) {
+            return Vec::new();
+        }
+        // Each finding of the baseline is one more opportunity for chance.
+        let (never, one_in) = (ByScenario::new(), ONE_IN * self.tally.findings.len().max(1) as u64);
+        let risen = |KnownFinding { name, replay, .. }| {
+            let earlier = (&self.tally, self.tally.findings.get(&name).unwrap_or(&never));
+            let later = (now, now.findings.get(&name)?);
+            let mut common = pairings.iter().filter(|pairing| !pairing.is_new);
+            let rates = common.find_map(|pairing| pairing.rise(earlier, later, one_in))?;
+            Some(RisenFinding { name, rates, replay })
+        };
+        found.into_iter().filter_map(risen).collect()
+    }
+
+    /// `None` if this sweep could not have shown the failure, or if the failure has left the baseline before.
+    fn gone(&self, likeness: &str, now: &Tally, absences: &[Absence]) -> Option<ComparedFailure> {
+        let then = &self.tally.failures[likeness];
+        let failure = then.example();
+        let had_failure = |path, hash| self.tally.counterpart(path, hash).is_some_and(|it| then.runs.contains_key(it));
+        let scenarios = now.scenarios.iter().filter(|(path, scenario)| had_failure(path, scenario.hash));
+        let runs: u64 = scenarios.map(|(_, scenario)| scenario.runs).sum();
+        let mut names = failure.property.iter().chain(failure.details.iter().map(|details| &details.kind));
+        let is_waived = names.any(|name| self.later_conditions.waive.contains(name));
+        let is_whole = |absence: &Absence| absence.scope == Scope::AllScenarios && self.is_departure(absence, likeness);
+        if runs == 0 || is_waived || self.departures(likeness).any(is_whole) {
+            return None;
+        }
+        let before = self.tally.rate(&then.runs, then.runs.keys());
+        let consequence = match &self.absences {
+            None => "",
+            Some(_) if absences.iter().any(is_whole) => "; the failure leaves the baseline",
+            Some(_) => "; the failure stays in the baseline until its absence exceeds chance",
+        };
+        let reason = format!(
+            "in its scenarios, {} of the baseline failed like this, and none of {} here{consequence}",
+            before.words(),
+            counted(runs, "run")
+        );
+        Some(compared(failure, Status::Gone, reason, [before.failed, 0]))
     }
 
     /// A text that is equal for failures that are alike.
@@ -221,11 +282,16 @@ impl Comparison {
 
     /// The result in a line.
     pub fn words(&self) -> String {
-        let BaselineReport { file, new, old, runs, more_frequent, .. } = &self.report;
+        let BaselineReport { file, new, old, runs, more_frequent, other_options, .. } = &self.report;
         let risen: String =
             more_frequent.iter().map(|finding| format!("; {} is more frequent", finding.name)).collect();
+        let options = match other_options.as_ref().map(RunFlags::words).as_deref() {
+            None => String::new(),
+            Some("") => ", made without the options of this sweep".to_owned(),
+            Some(words) => format!(", made with other options:{words}"),
+        };
         format!(
-            "{} with a new failure, {old} with an old one{risen}; the baseline is {file}, of {}",
+            "{} with a new failure, {old} with an old one{risen}; the baseline is {file}, of {}{options}",
             counted(*new, "run"),
             counted(*runs, "run")
         )
@@ -239,25 +305,6 @@ impl RisenFinding {
     }
 }
 
-impl Tally {
-    fn rate(&self, failed: &ByScenario, scenarios: &[&String]) -> Rate {
-        let sum = |runs: &ByScenario| scenarios.iter().filter_map(|name| runs.get(*name)).sum();
-        Rate { failed: sum(failed), of: sum(&self.runs) }
-    }
-}
-
-impl Rate {
-    fn words(self) -> String {
-        format!("{} of {}", self.failed, counted(self.of, "run"))
-    }
-}
-
-/// The violations that no scenario expects.
-fn failures(index: &Index) -> impl Iterator<Item = (&Run, &RunFailure)> {
-    let failed = index.runs.iter().filter(|run| matches!(index.judged(run), Exit::Violated | Exit::NoProgress));
-    failed.filter_map(|run| Some((run, run.trouble.as_deref()?)))
-}
-
 fn compared(failure: &RunFailure, status: Status, reason: String, [baseline_runs, runs]: [u64; 2]) -> ComparedFailure {
     let RunFailure { message, replay, signature, .. } = failure.clone();
     ComparedFailure { baseline_runs, message, reason, replay, runs, signature: signature.unwrap_or_default(), status }
@@ -268,27 +315,8 @@ fn subjects(details: &Details) -> Vec<&str> {
     SUBJECTS.into_iter().filter_map(|name| details.facts.get(name)?.text()).collect()
 }
 
-/// Whether chance gives the later sweep so many of the failures less often than once in `one_in` times. This is Fisher's
-/// exact test, one-sided. Each weight is the probability of a split of the failures, relative to the observed split.
-pub(super) fn has_risen((before, after): (Rate, Rate), one_in: u64) -> bool {
-    let weights = |from: Rate, to: Rate| {
-        let (mut weight, mut sum) = (OBSERVED, 0);
-        for moved in 0..from.failed.min(to.of - to.failed) {
-            let more = u128::from(from.failed - moved) * u128::from(to.of - to.failed - moved);
-            let less = u128::from(to.failed + moved + 1) * u128::from(from.of - from.failed + moved + 1);
-            weight = (weight.saturating_mul(more) / less).min(OBSERVED * OBSERVED);
-            sum += weight;
-        }
-        sum
-    };
-    (OBSERVED + weights(before, after)).saturating_mul(u128::from(one_in - 1)) < weights(after, before)
-}
-
-/// The weight of the observed split. A split that is this many times as likely decides the test alone.
-const OBSERVED: u128 = 1 << 32;
-
-/// A failure has become more frequent if chance explains its count in fewer than one of so many sweeps.
-const ONE_IN: u64 = 100;
-
 /// The facts whose values are words from a fixed set.
 const SUBJECTS: [&str; 4] = ["role", "request", "field", "what"];
+
+/// So many failures of a baseline share one limit of chance. Then chance makes any of them rise in at most 4 of 100 sweeps.
+const FAILURES_PER_LIMIT: usize = 2;

@@ -11,6 +11,7 @@ use crate::outcome::Exit;
 use crate::outcome::core_build::CoreBuild;
 use crate::report::html::{escaped_text, filled, hash};
 use crate::report::index::baseline::Comparison;
+use crate::report::index::commands::FlagsOfSweep;
 use crate::report::index::json::Additions;
 use crate::report::index::numbers::{digits, grouped};
 use crate::report::index::scenarios_run::ScenariosRun;
@@ -24,18 +25,17 @@ pub use crate::compat::report::index_html::*;
 
 /// The page as the text of an HTML file.
 pub fn page(index: &Index) -> String {
-    render(index, &Additions::default(), None)
+    render(index, &Additions::default(), None, index.exit())
 }
 
-/// The same, with the additions and the comparison with a baseline.
-pub(crate) fn render(index: &Index, additions: &Additions, comparison: Option<&Comparison>) -> String {
+/// The same, with the additions, the comparison with a baseline, and the exit code of the command.
+pub(crate) fn render(index: &Index, additions: &Additions, comparison: Option<&Comparison>, exit: Exit) -> String {
     let policy = format!(
         "default-src 'none'; script-src '{}'; style-src '{}'; base-uri 'none'; form-action 'none'",
         hash(SCRIPT),
         hash(STYLE)
     );
-    let exit = comparison.map_or_else(|| index.exit(), |comparison| comparison.report.verdict);
-    let risen = index.risen_since_release().into_iter().map(|risen| risen.words());
+    let risen = index.risen_since_release(&additions.flags).into_iter().map(|risen| risen.words());
     let compared = risen.chain(comparison.map(Comparison::words)).map(|words| format!("; {}", escaped_text(&words)));
     let parts = [
         ("policy", policy),
@@ -45,12 +45,12 @@ pub(crate) fn render(index: &Index, additions: &Additions, comparison: Option<&C
         ("sentence", sentence(index) + &String::from_iter(compared)),
         ("facts", facts(index, additions)),
         ("properties", property_tables::section(index)),
-        ("ways", failures(index, &additions.mildest, comparison)),
+        ("ways", failures(index, additions, comparison)),
         ("unrun", not_run(index)),
-        ("heat", heat::map(index)),
+        ("heat", heat::map(index, &additions.flags)),
         ("pairs", table::pairs(index)),
         ("marks", table::marks(index)),
-        ("slowest", slowest(index)),
+        ("slowest", slowest(index, &additions.flags)),
     ];
     filled(PAGE, &parts)
 }
@@ -108,6 +108,8 @@ fn facts(index: &Index, additions: &Additions) -> String {
     facts.extend(index.maker.core.iter().map(|core| ("core", core.clone())));
     facts.extend(additions.builds.iter().map(CoreBuild::fact));
     facts.extend((!index.maker.plants.is_empty()).then(|| ("injected", index.maker.plants.join(", "))));
+    let conditions = additions.flags.of_command(index).conditions().words();
+    facts.extend((!conditions.is_empty()).then(|| ("options", conditions.trim_start().to_owned())));
     facts.extend(index.never_exercised().into_iter().map(|mark| ("never exercised", mark.to_owned())));
     facts.extend(index.escapes().into_iter().map(|told| ("not caught", told)));
     facts.extend(additions.warnings.step_warnings(&index.runs_by_path()).into_iter().map(|step| ("missed step", step)));
@@ -143,14 +145,14 @@ fn shard(shard: &crate::report::index::Shard) -> String {
 }
 
 /// The section with the groups of failures and the known findings; empty if there are none.
-fn failures(index: &Index, mildest: &MildestKey, comparison: Option<&Comparison>) -> String {
+fn failures(index: &Index, additions: &Additions, comparison: Option<&Comparison>) -> String {
     let groups: String = index
         .ways()
         .iter()
         .enumerate()
-        .map(|(number, way)| way_to_fail(index, number, way, mildest, comparison))
+        .map(|(number, way)| way_to_fail(index, number, way, &additions.mildest, comparison))
         .collect();
-    match groups + &known(index) + &comparison.map_or(String::new(), gone) {
+    match groups + &known(index, &additions.flags) + &comparison.map_or(String::new(), gone) {
         articles if articles.is_empty() => articles,
         articles => {
             format!("<section id=\"failures\">\n<h2>Failures, by what they have in common</h2>\n{articles}</section>")
@@ -159,7 +161,7 @@ fn failures(index: &Index, mildest: &MildestKey, comparison: Option<&Comparison>
 }
 
 /// The known findings, which fail no run.
-fn known(index: &Index) -> String {
+fn known(index: &Index, flags: &FlagsOfSweep) -> String {
     let article = |(number, found): (usize, KnownFinding)| {
         let KnownFinding { message, name, replay, runs, seed, ticket, scenario } = found;
         let [message, name, replay, scenario] = [message, name, replay, scenario].map(|text| escaped_text(&text));
@@ -172,7 +174,7 @@ fn known(index: &Index) -> String {
              <dt>replay</dt><dd><code>{replay}</code></dd>\n</dl>\n</article>\n"
         )
     };
-    index.known().into_iter().enumerate().map(article).collect()
+    index.known_findings(flags).into_iter().enumerate().map(article).collect()
 }
 
 /// The failures that only the baseline has.
@@ -287,7 +289,7 @@ fn link(folder: &str) -> String {
     format!(": <a href=\"./{address}/report.html\">the page of this run</a>, in {}", escaped_text(folder))
 }
 
-fn slowest(index: &Index) -> String {
+fn slowest(index: &Index, flags: &FlagsOfSweep) -> String {
     let mut runs: Vec<&Run> = index.runs.iter().collect();
     runs.sort_stable_by_key(|run| (std::cmp::Reverse(run.wall_ms), run.scenario, run.seed));
     let row = |run: &&Run| {
@@ -300,7 +302,7 @@ fn slowest(index: &Index) -> String {
             run.exit.word(),
             escaped_text(&index.scenarios[run.scenario].name),
             run.seed,
-            escaped_text(&replay(index, run))
+            escaped_text(&flags.replay(index, run))
         )
     };
     runs.iter().take(SLOWEST_SHOWN).map(row).collect()

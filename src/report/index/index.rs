@@ -7,7 +7,8 @@ use crate::check::{self, Evidence};
 use crate::digest::Digest;
 use crate::outcome::Exit;
 use crate::plain::counted;
-use crate::report::index::{FailureGroup, Index, Run, Swept, run_text};
+use crate::report::index::commands::FlagsOfSweep;
+use crate::report::index::{FailureGroup, Index, Run, Swept};
 use crate::report::schema::sweep::{KnownFinding, KnownViolation};
 use crate::sort::Sort;
 
@@ -187,6 +188,11 @@ impl Index {
 
     /// The known findings in which runs ended, by name.
     pub fn known(&self) -> Vec<KnownFinding> {
+        self.known_findings(&FlagsOfSweep::default())
+    }
+
+    /// The same, with all options of the sweep in the commands.
+    pub(crate) fn known_findings(&self, flags: &FlagsOfSweep) -> Vec<KnownFinding> {
         let mut findings: BTreeMap<&str, (u64, &Run, &KnownViolation)> = BTreeMap::new();
         for run in &self.runs {
             for known in &run.known {
@@ -201,7 +207,7 @@ impl Index {
         let line = |(runs, run, violation): (u64, &Run, &KnownViolation)| KnownFinding {
             message: violation.message.clone(),
             name: violation.name.clone(),
-            replay: run_text::command(self, run),
+            replay: flags.replay_without_workarounds(self, run),
             runs,
             scenario: self.scenarios[run.scenario].path.clone(),
             seed: run.seed,
@@ -217,7 +223,7 @@ impl Index {
         let escaped_to = |exit| escaped.iter().any(|(_, _, judged)| *judged == exit);
         match () {
             () if !self.nondeterminism.is_empty() => Exit::Nondeterminism,
-            () if came_to(Exit::Violated) || !self.risen_since_release().is_empty() => Exit::Violated,
+            () if came_to(Exit::Violated) || self.has_risen_since_release() => Exit::Violated,
             () if came_to(Exit::NoProgress) => Exit::NoProgress,
             () if self.runs.is_empty() || came_to(Exit::NothingSelected) => Exit::NothingSelected,
             () if escaped_to(Exit::Missed) => Exit::Missed,

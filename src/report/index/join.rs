@@ -3,12 +3,13 @@
 use std::collections::BTreeMap;
 use std::fmt;
 
+use crate::report::index::commands::FlagsOfSweep;
 use crate::report::index::{Index, Run, RunFailure, Shard};
 
 /// Why two indexes cannot be joined. Each variant has the paths that both were read from.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Unjoinable {
-    /// The shards were made differently: by version, program, plants or limit.
+    /// The shards were made differently: by version, program or options.
     Maker { what: &'static str, one: (String, String), other: (String, String) },
     /// A scenario file has different contents.
     Scenario { path: String, one: (String, u64), other: (String, u64) },
@@ -54,16 +55,25 @@ impl std::error::Error for Unjoinable {}
 /// Joins indexes, each with the path that it was read from. The folders of failures must already be relative to the
 /// place of the joined index.
 pub fn join(parts: Vec<(String, Index)>) -> Result<Index, Unjoinable> {
+    let parts = parts.into_iter().map(|(from, index)| (from, index, FlagsOfSweep::default()));
+    join_with_flags(parts.collect()).map(|(whole, _)| whole)
+}
+
+/// The same, with the options of each shard.
+pub(crate) fn join_with_flags(parts: Vec<(String, Index, FlagsOfSweep)>) -> Result<(Index, FlagsOfSweep), Unjoinable> {
     let mut parts = parts.into_iter();
-    let Some((first, mut whole)) = parts.next() else { return Ok(Index::default()) };
+    let Some((first, mut whole, mut all_flags)) = parts.next() else { return Ok(Default::default()) };
     whole.is_joined = true;
     // The shard that ran each seed of each scenario, and the shard with each share.
     let mut ran: BTreeMap<(usize, u64), String> =
         whole.runs.iter().map(|run| ((run.scenario, run.seed), first.clone())).collect();
     let mut brought: BTreeMap<(u64, u64), String> =
         whole.shards.iter().map(|shard| (shard.partition, first.clone())).collect();
-    for (from, part) in parts {
-        same_maker((&first, &whole), (&from, &part))?;
+    for (from, part, flags) in parts {
+        let mut facts = shared_facts(&whole, &all_flags).into_iter().zip(shared_facts(&part, &flags));
+        if let Some(((what, one), (_, other))) = facts.find(|(one, other)| one != other) {
+            return Err(Unjoinable::Maker { what, one: (first, one), other: (from, other) });
+        }
         same_scenarios((&first, &whole), (&from, &part))?;
         same_sweep((&first, &whole), (&from, &part))?;
         // A sweep may run a seed twice by itself, when it is asked to.
@@ -82,37 +92,20 @@ pub fn join(parts: Vec<(String, Index)>) -> Result<Index, Unjoinable> {
         ran.extend(part.runs.iter().map(|run| ((run.scenario, run.seed), from.clone())));
         brought.extend(part.shards.iter().map(|shard| (shard.partition, from.clone())));
         add(&mut whole, part);
+        all_flags.join(flags);
     }
     whole.sort();
-    Ok(whole)
+    Ok((whole, all_flags))
 }
 
-fn same_maker((first, whole): (&str, &Index), (from, part): (&str, &Index)) -> Result<(), Unjoinable> {
-    let (one, other) = (&whole.maker, &part.maker);
-    let plants = |plants: &[String]| if plants.is_empty() { "none".to_owned() } else { plants.join(", ") };
-    let core = |core: &Option<String>| core.clone().unwrap_or_else(|| "kraftbed's own".to_owned());
-    let most = |most: Option<u64>| most.map_or("the default".to_owned(), |most| most.to_string());
-    // Each machine may have the file at a path of its own.
-    let known = |known: &Option<String>| match known.as_deref() {
-        None => "the default".to_owned(),
-        Some("none") => "none".to_owned(),
-        Some(_) => "a file".to_owned(),
-    };
-    let facts = [
-        ("the version of kraftbed", one.version.clone(), other.version.clone()),
-        ("the commit of kraftbed", one.commit.clone(), other.commit.clone()),
-        ("the program's digest", format!("0x{:016x}", one.program), format!("0x{:016x}", other.program)),
-        ("the list of injected bugs", plants(&one.plants), plants(&other.plants)),
-        ("--events-max", most(one.events_max), most(other.events_max)),
-        ("--known", known(&one.known_file), known(&other.known_file)),
-        ("the core", core(&one.core), core(&other.core)),
+/// The program and the options, which all shards must share.
+fn shared_facts(index: &Index, flags: &FlagsOfSweep) -> Vec<(&'static str, String)> {
+    let program = vec![
+        ("the version of kraftbed", index.maker.version.clone()),
+        ("the commit of kraftbed", index.maker.commit.clone()),
+        ("the program's digest", format!("0x{:016x}", index.maker.program)),
     ];
-    match facts.into_iter().find(|(_, one, other)| one != other) {
-        None => Ok(()),
-        Some((what, one, other)) => {
-            Err(Unjoinable::Maker { what, one: (first.to_owned(), one), other: (from.to_owned(), other) })
-        }
-    }
+    [program, flags.of_command(index).shared_by_shards()].concat()
 }
 
 /// Runs are dealt in turn over the scenarios, so their order counts, too.

@@ -17,6 +17,7 @@ use crate::compat::outcome::older::signature_of;
 use crate::outcome::Exit;
 use crate::outcome::core_build::{CoreBuild, StoredBuilds};
 use crate::report::index::baseline::Comparison;
+use crate::report::index::commands::FlagsOfSweep;
 use crate::report::index::kept::KeptKey;
 use crate::report::index::scenarios_run::ScenariosRun;
 use crate::report::index::{
@@ -25,6 +26,7 @@ use crate::report::index::{
 use crate::report::schema::baseline::BaselineKey;
 use crate::report::schema::mildest::MildestKey;
 use crate::report::schema::read::{Misfit, read as read_as};
+use crate::report::schema::shards::ShardKeys;
 use crate::report::schema::sweep::{FailureLine, NondeterminismLine, RunLine, ScenarioLine, ShardLine, SweepFile};
 use crate::report::schema::warnings::WarningsKey;
 use crate::report::schema::{Hexadecimal, Joined, details_of, facts_of, kind_of};
@@ -34,7 +36,7 @@ pub const VERSION: u64 = 1;
 
 /// The index as the text of a file.
 pub fn write(index: &Index) -> String {
-    file_text(index, &Additions::default(), None)
+    file_text(index, &Additions::default(), None, index.exit())
 }
 
 /// The parts of a sweep's result that the released [`Index`] cannot hold.
@@ -45,15 +47,22 @@ pub(crate) struct Additions {
     pub warnings: WarningsKey,
     pub kept: KeptKey,
     pub mildest: MildestKey,
+    pub flags: FlagsOfSweep,
+    pub shards: ShardKeys,
 }
 
-/// The same, with the additions and the comparison with a baseline.
-pub(crate) fn file_text(index: &Index, additions: &Additions, comparison: Option<&Comparison>) -> String {
+/// The same, with the additions, the comparison with a baseline, and the exit code of the command.
+pub(crate) fn file_text(index: &Index, additions: &Additions, comparison: Option<&Comparison>, exit: Exit) -> String {
     let mut out = Vec::new();
     let mut serializer = Serializer::with_formatter(&mut out, Lines::default());
     let cannot_apply = check::inapplicable(&index.maker.unjudged, index.evidence());
-    let file =
-        Joined { file: file_of(index), keys: StoredBuilds { core_builds: additions.builds.clone(), cannot_apply } };
+    let mut file = file_of(index, &additions.flags);
+    // A signal or `--complete` can fail a command all of whose runs have passed.
+    if index.exit() == Exit::Passed {
+        file.verdict = exit.word().to_owned();
+    }
+    let file = Joined { file, keys: Joined { file: &additions.flags, keys: &additions.shards } };
+    let file = Joined { file, keys: StoredBuilds { core_builds: additions.builds.clone(), cannot_apply } };
     let file = Joined { file, keys: Joined { file: &additions.warnings, keys: &additions.kept } };
     let file = Joined { file, keys: Joined { file: &additions.mildest, keys: ScenariosRun::of(index) } };
     let file = Joined { file, keys: BaselineKey { baseline: comparison.map(|comparison| &comparison.report) } };
@@ -62,7 +71,7 @@ pub(crate) fn file_text(index: &Index, additions: &Additions, comparison: Option
     String::from_utf8(out).expect("invariant: JSON is written in UTF-8")
 }
 
-fn file_of(index: &Index) -> SweepFile {
+fn file_of(index: &Index, flags: &FlagsOfSweep) -> SweepFile {
     let maker = &index.maker;
     SweepFile {
         version: VERSION,
@@ -98,7 +107,7 @@ fn file_of(index: &Index) -> SweepFile {
         runs: index.runs.iter().map(|made| run(index, made)).collect(),
         core: maker.core.clone(),
         unjudged: maker.unjudged.clone(),
-        known: index.known(),
+        known: index.known_findings(flags),
     }
 }
 
@@ -229,7 +238,11 @@ fn index_of(told: &SweepFile) -> Result<Index, Misfit> {
 
 /// Refuses a file whose sums differ from those of its runs.
 fn check_counts(told: &SweepFile, index: &Index) -> Result<(), String> {
-    let mut counted = file_of(index);
+    let mut counted = file_of(index, &FlagsOfSweep::default());
+    // The runs do not show why a command without a failed run has not passed.
+    if index.exit() == Exit::Passed && told.failed == 0 {
+        counted.verdict.clone_from(&told.verdict);
+    }
     // Another version may have written the same command in another way.
     counted.known.iter_mut().zip(&told.known).for_each(|(known, told)| known.replay.clone_from(&told.replay));
     let [told, counted] = [told, &counted].map(|file| serde_json::to_value(file).unwrap_or_default());
@@ -446,7 +459,9 @@ mod tests {
     fn the_command_of_a_run_has_the_options_of_the_sweep() {
         let mut index = read(OF_COMMIT_50809FA).expect("an index");
         (index.maker.known_file, index.maker.events_max) = (Some("my known.json".to_owned()), Some(7));
-        let command = crate::report::index::run_text::command(&index, &index.runs[0]);
+        index.runs[0].trouble = None;
+        index.runs[0].exit = Exit::Passed;
+        let command = FlagsOfSweep::default().replay(&index, &index.runs[0]);
         assert!(command.contains(" --known 'my known.json' ") && command.contains(" --events-max 7"), "{command}");
         assert_eq!(read(&write(&index)).map(|read| read.maker), Ok(index.maker));
     }

@@ -8,6 +8,7 @@ use crate::outcome::Exit;
 use crate::outcome::core_build::CoreBuild;
 use crate::plain::{self, counted};
 use crate::report::index::Index;
+use crate::report::schema::flags::RunFlags;
 use crate::scenario::kept::Kept;
 
 /// The kept failures that a sweep was asked for, also those that its core cannot run.
@@ -36,15 +37,17 @@ impl From<Kept> for Measurement {
 
 impl KeptKey {
     /// A line for each file.
-    pub fn lines(&self, index: &Index, builds: &[CoreBuild]) -> impl Iterator<Item = String> {
-        self.kept.iter().map(|(path, then)| plain::line(format_args!("{path}: {}", then.worth(path, index, builds))))
+    pub fn lines(&self, index: &Index, builds: &[CoreBuild], flags: &RunFlags) -> Vec<String> {
+        let line =
+            |(path, then): (&String, &Measurement)| format!("{path}: {}", then.worth(path, index, builds, flags));
+        self.kept.iter().map(line).map(plain::line).collect()
     }
 }
 
 impl Measurement {
-    fn worth(&self, path: &str, index: &Index, builds: &[CoreBuild]) -> String {
+    fn worth(&self, path: &str, index: &Index, builds: &[CoreBuild], flags: &RunFlags) -> String {
         let Some(scenario) = index.scenarios.iter().position(|swept| swept.path == path) else {
-            return "not tested, because this core cannot run it".to_owned();
+            return "not tested, because this core cannot run it, or --without leaves it out".to_owned();
         };
         let runs = index.runs.iter().filter(|run| run.scenario == scenario);
         let signatures = Vec::from_iter(runs.clone().filter_map(|run| run.trouble.as_ref()?.signature.as_ref()));
@@ -56,7 +59,7 @@ impl Measurement {
             _ if signatures.contains(&&self.failure) => String::new(),
             _ if !signatures.is_empty() => ", in another way".to_owned(),
             _ if then != now => format!(", but with {then}, and this sweep tests {now}; see --core"),
-            _ if index.maker.unjudged.iter().any(is_unjudged) => {
+            _ if index.maker.unjudged.iter().chain(&flags.waive).any(is_unjudged) => {
                 ", but this sweep does not check for that failure".to_owned()
             }
             None => ", which is too rare: a pass proves nothing".to_owned(),

@@ -11,7 +11,9 @@
 //! the digest, the failure groups, the number of passed runs. So the joined index of all shards equals that of a single sweep,
 //! and a file that was changed by hand contradicts itself.
 
+pub(crate) mod absence;
 pub(crate) mod baseline;
+pub(crate) mod commands;
 mod heat;
 pub mod html;
 pub mod index;
@@ -21,10 +23,12 @@ pub(crate) mod kept;
 mod numbers;
 pub(crate) mod properties;
 mod property_tables;
+mod rate;
 pub(crate) mod release;
 pub(crate) mod run_text;
 pub(crate) mod scenarios_run;
 mod table;
+mod tally;
 
 pub use index::{count_pairs, digest_of, not_caught};
 

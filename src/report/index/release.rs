@@ -1,13 +1,14 @@
 //! The known findings that a checkout or patch shows far more often than its release. They fail a sweep.
 //!
-//! `campaign/release.rs` counts them. The counts are marks in [`Index::exercised`], so `merge` adds up those of the shards.
+//! `campaign/release.rs` counts them. The counts are marks in [`Index::exercised`].
 
 use std::collections::BTreeMap;
 
 use crate::check::counter::Counter;
 use crate::plain::counted;
 use crate::report::index::Index;
-use crate::report::index::baseline::{Rate, has_risen};
+use crate::report::index::commands::FlagsOfSweep;
+use crate::report::index::rate::{Rate, has_risen};
 use crate::report::schema::baseline::RisenFinding;
 use crate::report::schema::sweep::KnownFinding;
 
@@ -38,16 +39,27 @@ impl Frequency {
 }
 
 impl Index {
-    pub(crate) fn risen_since_release(&self) -> Vec<RisenFinding> {
+    /// Removes the result of an earlier comparison.
+    pub(crate) fn forget_release(&mut self) {
+        self.exercised.retain(|mark, _| COUNTERS.iter().all(|counter| counter.name_in(mark).is_none()));
+    }
+
+    pub(super) fn has_risen_since_release(&self) -> bool {
+        Counter::RisenTo.counts(&self.exercised).next().is_some()
+    }
+
+    pub(crate) fn risen_since_release(&self, flags: &FlagsOfSweep) -> Vec<RisenFinding> {
         let risen = |KnownFinding { name, replay, .. }| {
             let [runs, changed, released] = marks_of(&name).map(|mark| self.exercised.get(&mark).copied());
             let rates = format!("{} of {}, and {} with the release", changed?, counted(runs?, "run"), released?);
             Some(RisenFinding { name, rates, replay })
         };
-        self.known().into_iter().filter_map(risen).collect()
+        self.known_findings(flags).into_iter().filter_map(risen).collect()
     }
 }
 
 fn marks_of(finding: &str) -> [String; 3] {
-    [Counter::RisenAmong, Counter::RisenTo, Counter::RisenFrom].map(|counter| counter.mark(finding))
+    COUNTERS.map(|counter| counter.mark(finding))
 }
+
+const COUNTERS: [Counter; 3] = [Counter::RisenAmong, Counter::RisenTo, Counter::RisenFrom];

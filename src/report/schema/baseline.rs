@@ -3,6 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use crate::outcome::Exit;
+use crate::report::schema::flags::RunFlags;
 
 /// The key. A sweep without a baseline lacks it.
 #[derive(Serialize)]
@@ -14,6 +15,9 @@ pub(crate) struct BaselineKey<'a> {
 /// A sweep compared with an earlier one.
 #[derive(Debug, Serialize)]
 pub(crate) struct BaselineReport {
+    /// For the next sweep, if this one has overwritten its baseline.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub absences: Vec<Absence>,
     /// The failures of this sweep, and then those that are gone.
     pub failures: Vec<ComparedFailure>,
     /// The earlier sweep's `sweep.json`.
@@ -25,6 +29,9 @@ pub(crate) struct BaselineReport {
     pub new: u64,
     /// The number of runs with an old failure.
     pub old: u64,
+    /// The baseline's options that can hide a bug, if those of this sweep differ.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub other_options: Option<RunFlags>,
     /// The number of the baseline's runs.
     pub runs: u64,
     /// The verdict if old failures count as passed.
@@ -67,16 +74,56 @@ pub(crate) enum Status {
     Gone,
 }
 
+/// The runs in which a failure of the baseline has not occurred. `report/index/absence.rs` counts them.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub(crate) struct Absence {
+    /// The text that is equal for failures that are alike.
+    pub failure: String,
+    /// Whether the absence has exceeded chance. From then on, the failure is new in this scope.
+    pub has_left: bool,
+    /// Only sweeps with these options count.
+    pub options: RunFlags,
+    pub scenarios: Vec<AbsenceCount>,
+    pub scope: Scope,
+    /// The number of sweeps that have had the failure, including the baseline.
+    pub sightings: u64,
+}
+
+/// The scenarios from which a failure is absent.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub(crate) enum Scope {
+    AllScenarios,
+    /// With its path in the baseline.
+    Scenario(String),
+    /// Those that the baseline lacks.
+    NewScenarios,
+}
+
+/// The runs of one scenario, up to the last sweep with the failure and after it.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub(crate) struct AbsenceCount {
+    /// So many of the `runs` had the failure.
+    pub failed: u64,
+    pub runs: u64,
+    pub runs_since: u64,
+    /// The path in the baseline; null for the scenarios that the baseline lacks.
+    pub scenario: Option<String>,
+}
+
 /// The part of a stored `sweep.json` that names its baseline.
 #[derive(Debug, Deserialize)]
 pub(crate) struct StoredBaseline {
-    pub baseline: BaselineFile,
+    pub baseline: Option<StoredComparison>,
 }
 
-/// See [`BaselineReport::file`].
+/// The fields of [`BaselineReport`] that the next sweep reads.
 #[derive(Debug, Deserialize)]
-pub(crate) struct BaselineFile {
+pub(crate) struct StoredComparison {
+    #[serde(default)]
+    pub absences: Vec<Absence>,
     pub file: String,
+    pub verdict: Exit,
 }
 
 impl Status {

@@ -16,6 +16,8 @@
 //! Results with another core have two further keys. `core_builds` has the name, version, runtime and libraries of each
 //! core. `cannot_apply` lists the unchecked properties that are about other kinds of core.
 //! The key `warnings` has each kind of warning, with its `message`, `property`, `replay`, `runs` and `seed`.
+//! `src/report/schema/flags.rs` and `src/report/index/commands.rs` describe the key `options`, and the keys with waivers.
+//! `src/report/schema/shards.rs` describes the keys that shards store for `merge`.
 //! `src/report/schema/mildest.rs` describes the key `mildest` of a sweep that has failed.
 //! `src/report/index/scenarios_run.rs` describes the keys `scenarios_run`, `scenarios_selected` and `scenarios_not_run` of a sweep.
 //! `src/report/schema/run.rs` describes the keys `causes` and `folder` of `run`.
@@ -32,6 +34,7 @@
 pub(crate) mod baseline;
 pub mod bench;
 pub(crate) mod disks;
+pub(crate) mod flags;
 pub mod history;
 pub mod hunt;
 pub(crate) mod list;
@@ -41,6 +44,7 @@ pub mod read;
 pub mod run;
 pub(crate) mod searches;
 mod seeds;
+pub(crate) mod shards;
 pub mod sweep;
 pub mod torture;
 pub(crate) mod warnings;

@@ -28,7 +28,7 @@ pub struct SweepFile {
     /// The value of `--known`, a path or `none`; absent without that flag.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub known_file: Option<String>,
-    /// The word of the exit code.
+    /// The word of the exit code. Here old failures count too; the key `baseline` has the verdict without them.
     pub verdict: String,
     /// The digest of all runs, which does not depend on their order.
     pub digest: Hexadecimal,

@@ -136,6 +136,7 @@ async function walk(file, folder) {
   assert.match(await page.locator('#badge').innerText(), /VIOLATED/)
   assert.match(await page.locator('h1').innerText(), /node \d leads epoch \d+ again, after a restart/)
   assert.match(await page.locator('#rule').innerText(), /leaders_are_elected.*A leader that restarts does not lead the same epoch again/)
+  assert.equal(await page.locator('#command').evaluate(code => getComputedStyle(code).whiteSpace), 'pre-wrap')
   assert.match(await page.locator('#command').innerText(), / run \S+restarts_as_leader\.json --seed 1 --commit [0-9a-f]+\+? --scenario-hash 0x[0-9a-f]{16}$/)
   const steps = await page.locator('#causes .step').allInnerTexts()
   assert.match(steps.at(-1), /VIOLATED/)

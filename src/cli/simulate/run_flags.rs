@@ -1,17 +1,28 @@
-//! The flags of `run`, `sweep`, `shrink` and `keep` that override keys of a scenario: `--power-loss`, `--without`, `--waive` and `--strict`.
+//! The flags of `run`, `sweep`, `shrink` and `keep` that change a run or its verdict. Results store them as [`RunFlags`].
 
 use std::collections::BTreeSet;
+use std::error::Error;
 
-use crate::campaign::Named;
+use crate::campaign::library::LeftOut;
+use crate::campaign::{FindingList, Named, flags};
 use crate::check;
+use crate::cli::shared::detail::Detail;
 use crate::cli::shared::stdout::remark;
+use crate::cli::simulate::{core_name, known, show};
+use crate::plant::{Plant, Plants};
+use crate::report::schema::flags::RunFlags;
 use crate::scenario::power_loss::PowerLoss;
 use crate::scenario::{Fault, nearest};
 
 /// The arguments.
-#[derive(Debug, clap::Args)]
+#[derive(Clone, Debug, clap::Args)]
 #[group(skip)]
 pub(crate) struct Arguments {
+    /// Inject this bug of `kraftbed list plants`, in addition to the scenario's.
+    #[arg(long, value_parser = show::parse_plant)]
+    plant: Vec<Plant>,
+    #[command(flatten)]
+    pub core: core_name::Arguments,
     /// The model of a power loss: posix (all that POSIX allows) or ordered (metadata stays in order, close to ext4 and XFS).
     /// [default: that of the scenario, or else posix]
     #[arg(long, value_name = "MODEL", value_parser = PowerLoss::parse)]
@@ -26,14 +37,53 @@ pub(crate) struct Arguments {
     /// Fail at a warning: a harmless departure of your core from the Raft paper. The cores of kraftbed always fail there.
     #[arg(long)]
     strict: bool,
+    #[command(flatten)]
+    known: known::Arguments,
 }
 
 impl Arguments {
-    /// Gives the values of the flags to these scenarios.
-    pub fn apply(&self, scenarios: &mut Vec<Named>) {
+    /// The same flags, and those options of a stored result that its scenario file does not hold. A given flag counts first.
+    pub fn with_those_of_result(&self, stored: &RunFlags) -> Arguments {
+        let mut all = self.clone();
+        all.core.limits.fall_back_on(stored);
+        all.known.fall_back_on(stored);
+        all
+    }
+
+    /// The options as a result stores them. `--events-max` and `--until` differ between the commands, which add them.
+    pub fn flags(&self) -> RunFlags {
+        let Arguments { plant: _, core, power_loss, without: _, waive, strict, known } = self;
+        RunFlags {
+            known: known.flag(),
+            plant: flags::names_of(self.plants()),
+            power_loss: power_loss.map(|model| model.name().to_owned()),
+            strict: *strict,
+            waive: waive.iter().map(|&name| name.to_owned()).collect(),
+            without: self.faults_left_out().iter().map(|fault| fault.name().to_owned()).collect(),
+            ..core.flags()
+        }
+    }
+
+    /// The bugs to inject.
+    pub fn plants(&self) -> Plants {
+        self.plant.iter().copied().fold(Plants::NONE, Plants::and)
+    }
+
+    /// Starts the cores, gives the flags to these scenarios, and takes out the scenarios that cannot be played with them.
+    pub fn apply(&self, scenarios: &mut Vec<Named>, detail: Detail) -> Result<(LeftOut, FindingList), Box<dyn Error>> {
+        let left_out = self.core.fit(scenarios, detail)?;
+        self.override_keys(scenarios);
+        Ok((left_out, self.known.list_for(scenarios)?))
+    }
+
+    fn faults_left_out(&self) -> BTreeSet<Fault> {
         // These two kinds cut the power themselves.
         let of_power = [Fault::Torn, Fault::LostSectors].iter().filter(|_| self.without.contains(&Fault::Power));
-        for &fault in BTreeSet::from_iter(self.without.iter().chain(of_power)) {
+        self.without.iter().chain(of_power).copied().collect()
+    }
+
+    fn override_keys(&self, scenarios: &mut Vec<Named>) {
+        for fault in self.faults_left_out() {
             let skipped = Vec::from_iter(scenarios.extract_if(.., |it| it.scenario.needs(fault)).map(|it| it.name));
             if !skipped.is_empty() {
                 remark(format_args!(
