@@ -30,7 +30,8 @@ pub use crate::compat::campaign::coverage::*;
 pub fn expected(scenarios: &[Named], seed_base: u64) -> BTreeSet<String> {
     let mut expected = BTreeSet::new();
     for named in scenarios.iter().filter(|named| !has_own_runs(named)) {
-        let drawn = (0..DRAWS).map(|draw| plan_for(named, seed_base.wrapping_add(draw), Plants::NONE));
+        let drawn = (0..named.scenario.sample_size(DRAWS))
+            .map(|draw| plan_for(named, seed_base.wrapping_add(draw), Plants::NONE));
         let drawn: Vec<Plan> = drawn.collect();
         let (mut faults, mut properties) = (BTreeSet::new(), BTreeSet::new());
         for plan in &drawn {

@@ -12,11 +12,12 @@ use serde_json::Value;
 
 use crate::bundle;
 use crate::campaign::main_faults;
-use crate::campaign::store::files;
+use crate::campaign::store::{files, results};
 use crate::check;
 use crate::encoding;
 use crate::foreign;
 use crate::foreign::runner;
+use crate::limited;
 use crate::scenario::drawn::Plan;
 use crate::scenario::{Fault, Scenario, ScenarioError};
 use crate::sim::foreign::CoreError;
@@ -92,8 +93,8 @@ pub(crate) fn fit_to_cores(
             return false;
         }
         // A core may take a step's fault only if the voters can change, which the seed may decide.
-        let others =
-            (2..=SEEDS_FOR_STEPS).filter(|_| !plan.steps.is_empty()).map(|seed| named.scenario.plan(seed, &named.name));
+        let seeds = (2..=named.scenario.sample_size(SEEDS_FOR_STEPS)).filter(|_| !plan.steps.is_empty());
+        let others = seeds.map(|seed| named.scenario.plan(seed, &named.name));
         let refusal = |plan: Plan| runner::refusal(&Plan { observers: least, ..plan });
         if let Some(why) = std::iter::once(plan.clone()).chain(others).find_map(refusal) {
             told.scenarios.push(format!("{} is left out: {why}", named.path));
@@ -321,12 +322,18 @@ impl File {
     fn load(&self) -> Result<Named, LoadError> {
         let text = match self.text {
             Some(text) => text.to_owned(),
+            // A long run has written all its random choices into the scenario of its result.
+            None if results::verdict_beside(&self.path).is_some() => read_at_most(&self.path, u64::MAX)?,
             None => read(&self.path)?,
         };
         let properties = check::all();
         let known: Vec<&str> =
             properties.iter().map(|(name, _)| *name).chain(check::OF_SCENARIOS.map(|(name, _)| name)).collect();
-        let shown = self.path.display().to_string();
+        // Results and printed commands have the path as text.
+        let Some(shown) = self.path.to_str().map(str::to_owned) else {
+            let why = "found a path that is not UTF-8, expected one that is; rename the file or its folder";
+            return Err(LoadError::Io { path: self.path.clone(), error: io::Error::other(why) });
+        };
         let scenario = Scenario::parse(&shown, &text, &known).map_err(LoadError::Scenario)?;
         Ok(Named { name: self.name(), path: shown, scenario })
     }
@@ -361,7 +368,11 @@ fn holds_a_scenario(path: &Path) -> bool {
 }
 
 fn is_scenario(path: &Path) -> bool {
-    let Ok(bytes) = std::fs::read(path) else { return true };
+    let bytes = match limited::read(path, FILE_MEBIBYTES_MAX) {
+        Ok(bytes) => bytes,
+        // Such a file is more likely the data of another program.
+        Err(error) => return error.kind() != io::ErrorKind::FileTooLarge,
+    };
     let text = encoding::decode(&bytes).unwrap_or_default();
     match serde_json::from_slice::<Value>(&text) {
         Ok(value) => value.get(ABOUT).is_some(),
@@ -379,8 +390,12 @@ fn without_json(path: &Path) -> PathBuf {
 
 /// The text of a file, whatever encoding it was saved in.
 pub fn read(path: &Path) -> Result<String, LoadError> {
+    read_at_most(path, FILE_MEBIBYTES_MAX)
+}
+
+fn read_at_most(path: &Path, mebibytes_max: u64) -> Result<String, LoadError> {
     let fail = |error| LoadError::Io { path: path.to_owned(), error };
-    let bytes = std::fs::read(path).map_err(fail)?;
+    let bytes = limited::read(path, mebibytes_max).map_err(fail)?;
     let text = encoding::decode(&bytes).map_err(|garbled| {
         let line = garbled.before.matches('\n').count() + 1;
         fail(io::Error::new(io::ErrorKind::InvalidData, format!("line {line}: {garbled}")))
@@ -424,6 +439,9 @@ fn nearest(wanted: &str, files: &[File]) -> Option<String> {
     let known: Vec<&str> = names.iter().map(String::as_str).collect();
     crate::scenario::nearest(wanted, &known).map(str::to_owned)
 }
+
+/// The largest scenario or list of findings. Reading takes up to a hundred times this memory.
+const FILE_MEBIBYTES_MAX: u64 = 8;
 
 /// The key that every scenario has, and files of other programs rarely.
 const ABOUT: &str = "about";

@@ -66,6 +66,14 @@ pub(crate) fn set_time_limit(at: Option<Instant>) {
     TIME_LIMIT.set(at);
 }
 
+/// Does the work under a time limit of this thread, which begins now.
+pub(crate) fn within<T>(limit: Option<Duration>, work: impl FnOnce() -> T) -> T {
+    let before = TIME_LIMIT.replace(limit.and_then(|limit| Instant::now().checked_add(limit)));
+    let result = work();
+    TIME_LIMIT.set(before);
+    result
+}
+
 /// The longest wait for a core, once a signal has come or the time limit has passed.
 pub(super) fn short_wait() -> Option<Duration> {
     let is_late = || TIME_LIMIT.get().is_some_and(|limit| Instant::now() >= limit);

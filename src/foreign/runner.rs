@@ -38,10 +38,22 @@ pub(crate) fn play(plan: &Plan, options: RunOptions) -> Played {
 /// The same for a run that only explains a result. `None` if a signal leaves no time for it.
 pub(crate) fn play_in_time(plan: &Plan, options: RunOptions) -> Option<Played> {
     let _task = Task::begin(format_args!("repeating {} with seed {}, to explain its result", plan.name, plan.seed));
-    let is_wanted = || !limits::is_overdue();
-    let runner = Runner { is_wanted: &is_wanted, ..Runner::new(options) };
-    let played = is_wanted().then(|| wait(take_turns(plan, runner, &Rc::default())));
-    played.filter(|played| is_wanted() || !played.finished.outcome.is_stopped)
+    let played = (!limits::is_overdue()).then(|| play_until_overdue(plan, options));
+    played.filter(|played| !limits::is_overdue() || !played.finished.outcome.is_stopped)
+}
+
+/// The same as [`play`], but a signal or the thread's time limit leaves the run undecided. For a run that is expected to fail.
+pub(crate) fn play_until_overdue(plan: &Plan, options: RunOptions) -> Played {
+    let runner = Runner { is_wanted: &|| !limits::is_overdue(), packs_events: true, ..Runner::new(options) };
+    let mut played = wait(take_turns(plan, runner, &Rc::default()));
+    if !played.try_unpack() {
+        (played.earlier, played.states.changes) = Default::default();
+    }
+    let outcome = &mut played.finished.outcome;
+    if outcome.is_stopped && outcome.verdict == Verdict::Passed && limits::is_overdue() {
+        outcome.verdict = Verdict::Undecided("the time limit or a signal has stopped the run".to_owned());
+    }
+    played
 }
 
 /// Ends the processes of those cores of a plan that ask for `fresh_replays`, so that its next run gets new ones.

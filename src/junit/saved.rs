@@ -7,6 +7,7 @@ use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
 use crate::campaign::store::files::{self, WriteError};
+use crate::campaign::store::place::folder_name;
 use crate::foreign::junit_build::subject::Subject;
 use crate::junit::jvm::Request;
 use crate::junit::results::VERSION;
@@ -43,7 +44,7 @@ impl Saved {
         let name = self.test.name().replace('#', ".").replace(']', "");
         let name = name.replace(|letter: char| !letter.is_alphanumeric() && !"._".contains(letter), "-");
         let start = (name.len().saturating_sub(NAME_BYTES_MAX)..).find(|at| name.is_char_boundary(*at));
-        root.join(&name[start.unwrap_or_default()..]).join(self.seed.to_string())
+        root.join(folder_name(&name[start.unwrap_or_default()..])).join(self.seed.to_string())
     }
 
     /// Writes this file, and beside it the story, the log and the threads.

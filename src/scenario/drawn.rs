@@ -73,6 +73,8 @@ pub(crate) struct Plan {
     pub otherwise: DefaultDraw,
     /// The number of seeds after which a sweep fails if some event that this scenario can reach never occurred.
     pub covers_within: u64,
+    /// The amount of data at which a run is undecided, if it is not the default.
+    pub data_bytes_max: Option<u64>,
 }
 
 impl Plan {

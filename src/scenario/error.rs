@@ -34,6 +34,10 @@ impl std::error::Error for ScenarioError {}
 
 /// The known word nearest to a misspelt one, if one is near: at most a third of its letters are wrong.
 pub fn nearest<'a>(word: &str, known: &[&'a str]) -> Option<&'a str> {
+    // The comparison takes the product of both lengths.
+    if word.len() > WORD_BYTES_MAX {
+        return None;
+    }
     let near = known.iter().map(|&candidate| (edits(word, candidate), candidate));
     let (distance, candidate) = near.min_by_key(|&(distance, _)| distance)?;
     (distance * 3 <= candidate.chars().count().max(3)).then_some(candidate)
@@ -71,6 +75,9 @@ pub(crate) fn edits(from: &str, to: &str) -> usize {
     }
     table[from.len()][to.len()]
 }
+
+/// No longer word is a misspelt name.
+const WORD_BYTES_MAX: usize = 100;
 
 #[cfg(test)]
 mod tests {

@@ -3,13 +3,15 @@
 //! Such a scenario is not refused, because earlier releases ran it. An action that lacks its nodes only in some runs is found
 //! by those runs (`sim::drivers::script::missed`).
 
+use std::collections::BTreeMap;
+
 use crate::scenario::Fault;
 use crate::scenario::drawn::Plan;
 use crate::scenario::script::{Action, Condition, LeaderIs, Step, Target, WatermarkScope};
 
 /// Why a part of each step can never act, with the index of the step. The plan has the most of every range.
 pub(super) fn all(plan: &Plan) -> Vec<(usize, &'static str)> {
-    let mut finder = Finder { plan, empty_names: Vec::new() };
+    let mut finder = Finder { plan, empty_names: BTreeMap::new() };
     plan.steps.iter().enumerate().filter_map(|(index, step)| Some((index, finder.step(step)?))).collect()
 }
 
@@ -28,7 +30,7 @@ pub(super) fn random_faults(plan: &Plan) -> Vec<(Fault, &'static str)> {
 struct Finder<'a> {
     plan: &'a Plan,
     /// The names that stand for no node, with the reason.
-    empty_names: Vec<(&'a str, &'static str)>,
+    empty_names: BTreeMap<&'a str, &'static str>,
 }
 
 impl<'a> Finder<'a> {
@@ -36,7 +38,7 @@ impl<'a> Finder<'a> {
         let of_condition = step.trigger.when.as_ref().and_then(|condition| self.condition(condition));
         for (name, target) in &step.bind {
             let why = self.target(target);
-            self.empty_names.retain(|(known, _)| known != name);
+            self.empty_names.remove(name.as_str());
             self.empty_names.extend(why.map(|why| (name.as_str(), why)));
         }
         step.actions.iter().find_map(|action| self.action(action)).or(of_condition)
@@ -123,7 +125,7 @@ impl<'a> Finder<'a> {
             Target::Clients(_) if self.plan.workload.iter().all(|work| work.clients == 0) => {
                 Some("the workload has no clients")
             }
-            Target::Name(name) => self.empty_names.iter().find(|(known, _)| known == name).map(|(_, why)| *why),
+            Target::Name(name) => self.empty_names.get(name.as_str()).copied(),
             Target::Any(of) => self.target(of),
             Target::List(targets) => targets.iter().map(|it| self.target(it)).reduce(Option::and).flatten(),
             _ => None,

@@ -42,6 +42,7 @@ pub const SCENARIO: &[&str] = &[
     "expect",
     "kept",
     "covers_within",
+    "data_bytes_max",
     "weight",
     "main_fault",
     "needs_pre_vote",

@@ -34,4 +34,4 @@ impl PowerLoss {
     }
 }
 
-const ALL: [PowerLoss; 2] = [PowerLoss::Posix, PowerLoss::Ordered];
+pub(crate) const ALL: [PowerLoss; 2] = [PowerLoss::Posix, PowerLoss::Ordered];

@@ -309,7 +309,7 @@ impl<'a> Reader<'a> {
         expected: impl Into<String>,
     ) -> ScenarioError {
         let file = self.file.to_string();
-        ScenarioError { file, at, key: key.into(), found: found.into(), expected: expected.into() }
+        ScenarioError { file, at, key: shortened(key), found: shortened(&found.into()), expected: expected.into() }
     }
 }
 
@@ -321,6 +321,11 @@ pub(super) fn optional<'a, T>(
     read: impl FnOnce(&Node<'a>) -> Result<T, ScenarioError>,
 ) -> Result<T, ScenarioError> {
     object.get(name).map_or(Ok(default), |node| read(&node))
+}
+
+/// The beginning of a text from the scenario. The error has its place.
+fn shortened(text: &str) -> String {
+    text.char_indices().nth(QUOTED_CHARS_MAX).map_or_else(|| text.to_owned(), |(end, _)| format!("{}…", &text[..end]))
 }
 
 fn nanos_within(node: &Node<'_>, least: u64, most: u64) -> Option<(u64, u64)> {
@@ -335,6 +340,8 @@ fn duration_words(least: u64, most: u64) -> String {
 fn nearest_or_all(text: &str, words: &[&str]) -> String {
     nearest(text, words).map_or_else(|| either(words), |near| format!("{near:?}"))
 }
+
+const QUOTED_CHARS_MAX: usize = 200;
 
 const RATE_COUNT_MAX: u64 = 1_000_000;
 

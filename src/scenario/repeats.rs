@@ -1,12 +1,22 @@
 //! Steps that repeat: `{"repeat": 8, "steps": […]}`. A plan has every repetition as steps of its own, with draws of their own.
 
 use crate::scenario::error::ScenarioError;
+use crate::scenario::json::Value;
 use crate::scenario::keys;
 use crate::scenario::reader::{Node, Reader};
 
 /// The single steps of a list, in the order in which they are carried out.
 pub(super) fn unroll<'a>(reader: &Reader<'a>, list: &Node<'a>) -> Result<Vec<Node<'a>>, ScenarioError> {
     unroll_counting(reader, list, &mut 0)
+}
+
+/// The bytes of text that the repetitions of a scenario add.
+pub(super) fn added_bytes<'a>(reader: &Reader<'a>, root: &'a Value) -> Result<usize, ScenarioError> {
+    let mut added = 0;
+    if let Some(list) = reader.open_object(&Node { path: String::new(), value: root })?.get("steps") {
+        unroll_counting(reader, &list, &mut added)?;
+    }
+    Ok(added)
 }
 
 /// `added_bytes` counts the text that repetitions add. It bounds the work also where steps are large, or a list has none.
@@ -19,6 +29,10 @@ fn unroll_counting<'a>(
     for entry in reader.list(list, "a list of steps")? {
         let object = reader.open_object(&entry)?;
         if keys::REPEAT.iter().all(|key| object.get(key).is_none()) {
+            if steps.len() == STEPS_MAX {
+                let found = format!("{} steps", STEPS_MAX + 1);
+                return Err(reader.refuse(&entry, found, format!("at most {STEPS_MAX} with all repetitions")));
+            }
             steps.push(entry);
             continue;
         }

@@ -26,7 +26,7 @@ use crate::scenario::swarm::{ClusterTraits, read_faults};
 use crate::scenario::sweep_keys::{SweepKeys, Turns};
 use crate::scenario::upgrade::{Upgrade, WrittenUpgrade};
 use crate::scenario::workload::read_workload;
-use crate::scenario::{Fault, core_settings, keys, voter_rules};
+use crate::scenario::{Fault, core_settings, keys, repeats, voter_rules};
 
 pub use crate::scenario::workload::{CLIENTS_MAX, OPERATIONS_MAX, VALUE_BYTES_MAX};
 
@@ -44,6 +44,8 @@ pub struct Scenario {
     pub(crate) least: Plan,
     /// The most observers that a seed gives it.
     observers_most: u32,
+    /// The length of its text, with all repetitions of steps.
+    bytes: usize,
     sweep: SweepKeys,
     pub(crate) kept: Option<Kept>,
     /// The core of all nodes to which the text gives none.
@@ -86,6 +88,7 @@ impl Scenario {
         core_settings::read(&Reader { file, draws: Draws::Least, properties }, &root)?;
         let written_upgrade = WrittenUpgrade::read(&Reader { file, draws: Draws::Least, properties }, &root)?.to;
         let kept = Kept::read(&Reader { file, draws: Draws::Least, properties }, &root)?;
+        let bytes = text.len() + repeats::added_bytes(&Reader { file, draws: Draws::Most, properties }, &root)?;
         let properties = properties.iter().map(|name| name.to_string()).collect();
         Ok(Scenario {
             file: file.into(),
@@ -94,6 +97,7 @@ impl Scenario {
             properties,
             least,
             observers_most,
+            bytes,
             sweep,
             kept,
             core: None,
@@ -135,6 +139,11 @@ impl Scenario {
         self.overridden(plan)
     }
 
+    /// The number of plans to draw for an overview of all seeds. Each plan reads the whole text, so a huge scenario gets fewer.
+    pub(crate) fn sample_size(&self, usual: u64) -> u64 {
+        ((SAMPLE_BYTES_MAX / self.bytes) as u64).clamp(1, usual)
+    }
+
     /// The name of its file, without folder and extension.
     pub(crate) fn name(&self) -> String {
         Path::new(&self.file).file_stem().unwrap_or_default().to_string_lossy().into_owned()
@@ -169,7 +178,7 @@ impl Scenario {
         plan.faults.extend(&self.least.faults);
         // Seed 1 may have left out an action that has odds.
         plan.steps.extend(self.least.steps.iter().cloned());
-        for other in (2..=SEEDS_FOR_FAULTS).map(|seed| self.plan(seed, name)) {
+        for other in (2..=self.sample_size(SEEDS_FOR_FAULTS)).map(|seed| self.plan(seed, name)) {
             plan.faults.extend(other.faults);
             plan.datagram |= other.datagram;
         }
@@ -328,13 +337,7 @@ pub(super) fn read(reader: &Reader<'_>, root: &Value) -> Result<Plan, ScenarioEr
     let root = Node { path: String::new(), value: root };
     let object = reader.object(&root, keys::SCENARIO)?;
     let about = read_about(reader, &object)?;
-    if let Some(node) = object.get("$schema") {
-        reader.text(&node)?;
-    }
-    let version = reader.require(&object, "version")?;
-    if version.as_number() != Some(VERSION) {
-        return Err(reader.wrong(&version, format!("{VERSION}, the only version of the language")));
-    }
+    check_version(reader, &object)?;
     let voters = reader.number(&reader.require(&object, "voters")?, 1, VOTERS_MAX)? as u32;
     let observers = optional(&object, "observers", 0, |node| reader.number(node, 0, OBSERVERS_MAX))? as u32;
     let datagram = optional(&object, "datagram", false, |node| reader.truth(node))?;
@@ -388,10 +391,22 @@ pub(super) fn read(reader: &Reader<'_>, root: &Value) -> Result<Plan, ScenarioEr
         decisions: optional(&object, "decisions", Decisions::new(), |node| read_decisions(reader, node))?,
         otherwise: optional(&object, "otherwise", DefaultDraw::Seed, |node| reader.word(node, OTHERWISE))?,
         covers_within: optional(&object, "covers_within", COVERS_WITHIN, |node| reader.number(node, 1, u64::MAX))?,
+        data_bytes_max: object.get("data_bytes_max").map(|node| reader.number(&node, 1, u64::MAX)).transpose()?,
     };
     check_whole(reader, &object, &plan)?;
     voter_rules::check(reader, &object, &mut plan)?;
     Ok(plan)
+}
+
+fn check_version(reader: &Reader<'_>, object: &Object<'_>) -> Result<(), ScenarioError> {
+    if let Some(node) = object.get("$schema") {
+        reader.text(&node)?;
+    }
+    let version = reader.require(object, "version")?;
+    if version.as_number() != Some(VERSION) {
+        return Err(reader.wrong(&version, format!("{VERSION}, the only version of the language")));
+    }
+    Ok(())
 }
 
 /// Rules that bind several keys.
@@ -577,6 +592,8 @@ pub const NODES_MAX: u32 = 16;
 pub const VOTERS_MAX: u64 = 9;
 
 const OBSERVERS_MAX: u64 = 16;
+
+const SAMPLE_BYTES_MAX: usize = 4 << 20;
 
 /// The number of seeds whose plans show the faults that need more voters than the fewest, or datagrams.
 const SEEDS_FOR_FAULTS: u64 = 32;

@@ -48,6 +48,7 @@ impl<'a, 'r> ScriptReader<'a, 'r> {
     }
 
     fn step(&mut self, node: &Node<'a>) -> Result<Step, ScenarioError> {
+        check_size(self.reader, node, "a step")?;
         let object = self.reader.object(node, keys::STEP)?;
         let duration = |name| object.get(name).map(|node| self.reader.duration(&node, 0, reader::DAY)).transpose();
         let (at, after) = (duration("at")?, duration("after")?);
@@ -87,6 +88,7 @@ impl<'a, 'r> ScriptReader<'a, 'r> {
     }
 
     pub(crate) fn read_condition(&self, node: &Node<'a>) -> Result<Condition, ScenarioError> {
+        check_size(self.reader, node, "a condition")?;
         let object = self.reader.object(node, keys::CONDITION)?;
         let number = |name, most| object.get(name).map(|node| self.reader.number(&node, 0, most)).transpose();
         let duration = |name| object.get(name).map(|node| self.reader.duration(&node, 0, reader::DAY)).transpose();
@@ -432,6 +434,15 @@ impl<'a, 'r> ScriptReader<'a, 'r> {
     }
 }
 
+/// The parts of a step are compared with each other, and a run checks a condition again and again.
+fn check_size(reader: &Reader<'_>, node: &Node<'_>, what: &str) -> Result<(), ScenarioError> {
+    let bytes = node.value.to_line().len();
+    if bytes > STEP_BYTES_MAX {
+        return Err(reader.refuse(node, format!("{what} of {bytes} bytes"), format!("at most {STEP_BYTES_MAX}")));
+    }
+    Ok(())
+}
+
 /// Refuses a name that cannot stand for nodes in a step.
 pub(super) fn check_name(reader: &Reader<'_>, name: &str, value: &Node<'_>) -> Result<(), ScenarioError> {
     if name.starts_with(|first: char| first.is_ascii_lowercase()) && is_switch(name) && !keys::TARGETS.contains(&name) {
@@ -496,6 +507,8 @@ const CLIENTS: &str = r#""clients", or {"clients": [0, 2]} with the numbers of s
 
 /// How long a graceful stop may take unless the scenario says otherwise. (Kafka: the budget of its drivers, 5 s.)
 pub const GRACE: Duration = Duration::from_secs(5);
+
+const STEP_BYTES_MAX: usize = 16 << 10;
 
 /// No run writes more records than this.
 const OFFSETS: u64 = 1 << 40;

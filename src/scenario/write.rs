@@ -103,6 +103,7 @@ impl Plan {
             ("expect", expect(&self.expect)),
             ("covers_within", Value::number(self.covers_within)),
         ]);
+        members.extend(self.data_bytes_max.map(|most| ("data_bytes_max", Value::number(most))));
         members.extend(self.strict.then(|| ("strict", truth(true))));
         if self.power_loss != PowerLoss::default() {
             members.push(("power_loss", Value::text(self.power_loss.name())));

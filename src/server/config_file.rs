@@ -1,9 +1,8 @@
 //! Reads the properties file of a node: applies the overrides, replaces variables, and converts the result.
 
-#![expect(clippy::disallowed_methods, reason = "the one file that is read before there is a data directory")]
-
 use std::path::Path;
 
+use crate::limited;
 use crate::log::FileName;
 use crate::node::settings::properties::{Properties, Property};
 use crate::node::settings::{Controller, ServerSettings, has_effect};
@@ -11,8 +10,7 @@ use crate::server::providers::{Providers, Variable};
 
 /// The configuration in a file, which is read only once, because it may be a pipe. An error does not name the file.
 pub(in crate::server) fn read(file: &Path, overrides: &[(String, String)]) -> Result<ServerSettings, String> {
-    let bytes = std::fs::read(file).map_err(|error| error.to_string())?;
-    let mut properties = Properties::parse(&bytes).map_err(|error| error.to_string())?;
+    let mut properties = read_properties(file)?;
     for (key, value) in overrides {
         properties.set_override(key, value);
     }
@@ -24,6 +22,12 @@ pub(in crate::server) fn read(file: &Path, overrides: &[(String, String)]) -> Re
     config.warnings.extend(providers.unsupported());
     config.warnings.extend(literal);
     Ok(settings)
+}
+
+/// The properties in a user's file. An error does not name the file.
+pub(crate) fn read_properties(file: &Path) -> Result<Properties, String> {
+    let bytes = limited::read(file, FILE_MEBIBYTES_MAX).map_err(|error| error.to_string())?;
+    Properties::parse(&bytes).map_err(|error| error.to_string())
 }
 
 /// The controller that these properties describe.
@@ -67,6 +71,9 @@ fn literal_directory(properties: &Properties) -> Option<String> {
         )
     })
 }
+
+/// The largest file of properties, and the largest file that a config provider reads.
+pub(in crate::server) const FILE_MEBIBYTES_MAX: u64 = 1;
 
 /// The keys that name directories. The first one that is set names the directory of the log.
 const DIRECTORY_KEYS: [&str; 3] = ["metadata.log.dir", "log.dirs", "log.dir"];

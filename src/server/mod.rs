@@ -30,7 +30,7 @@ mod bootstrap_monitor;
 pub mod client;
 pub mod client_config;
 pub mod clock;
-mod config_file;
+pub(crate) mod config_file;
 pub mod console;
 pub(crate) mod data;
 pub mod entropy;

@@ -12,15 +12,16 @@
 #![expect(clippy::disallowed_methods, reason = "providers read the environment and files")]
 
 use std::cmp::Reverse;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
-use std::fs;
 use std::path::{Component, Path, PathBuf};
 
 use regex_lite::Regex;
 
+use crate::limited;
 use crate::node::settings::is_provider_key;
 use crate::node::settings::properties::Properties;
+use crate::server::config_file::FILE_MEBIBYTES_MAX;
 use crate::sort::Sort;
 
 /// The providers of one configuration, and the values that they have supplied. These may be secrets, so there is no
@@ -28,6 +29,8 @@ use crate::sort::Sort;
 pub(crate) struct Providers {
     /// `config.providers` and the keys below it.
     definitions: BTreeMap<String, String>,
+    /// The names in `config.providers`.
+    names: BTreeSet<String>,
     supplied: Vec<Supplied>,
 }
 
@@ -51,8 +54,10 @@ impl Providers {
     /// The providers that these keys and values define.
     pub(crate) fn new<'a>(properties: impl Iterator<Item = (&'a String, &'a String)>) -> Providers {
         let definitions = properties.filter(|(key, _)| is_provider_key(key));
-        let definitions = definitions.map(|(key, value)| (key.clone(), value.trim().to_owned())).collect();
-        Providers { definitions, supplied: Vec::new() }
+        let definitions = BTreeMap::from_iter(definitions.map(|(key, value)| (key.clone(), value.trim().to_owned())));
+        let list = definitions.get("config.providers").map_or("", String::as_str);
+        let names = list.split(',').map(str::trim).filter(|name| !name.is_empty()).map(str::to_owned).collect();
+        Providers { definitions, names, supplied: Vec::new() }
     }
 
     /// The value of the property `key`, with its variables replaced. As in Kafka, the variable of a provider that is not
@@ -62,6 +67,9 @@ impl Providers {
         while let Some((before, variable, after)) = Variable::find(rest) {
             replaced.push_str(before);
             if self.is_listed(variable) {
+                if self.supplied.len() == VARIABLES_MAX {
+                    return Err(format!("{key}: found more than {VARIABLES_MAX} variables, expected at most so many"));
+                }
                 let value = self.look_up(variable).map_err(|why| format!("{key}: cannot replace {variable}: {why}"))?;
                 replaced.push_str(&value);
                 self.supplied.push(Supplied { key: key.to_owned(), variable: variable.to_string(), value });
@@ -75,13 +83,13 @@ impl Providers {
 
     /// The first variable in this value whose provider is not in `config.providers`.
     pub(crate) fn unlisted<'a>(&self, value: &'a str) -> Option<Variable<'a>> {
-        let (_, variable, after) = Variable::find(value)?;
-        if self.is_listed(variable) { self.unlisted(after) } else { Some(variable) }
+        let found = std::iter::successors(Variable::find(value), |(_, _, after)| Variable::find(after));
+        found.map(|(_, variable, _)| variable).find(|variable| !self.is_listed(*variable))
     }
 
     /// One sentence for each listed provider that cannot supply values here.
     pub(crate) fn unsupported(&self) -> Vec<String> {
-        self.names().filter_map(|name| self.class(name).err()).collect()
+        self.names.iter().filter_map(|name| self.class(name).err()).collect()
     }
 
     /// A message about properties, with each supplied value replaced by its variable. A message may quote a value in
@@ -117,13 +125,8 @@ impl Providers {
         hidden
     }
 
-    fn names(&self) -> impl Iterator<Item = &str> {
-        let list = self.definitions.get("config.providers").map_or("", String::as_str);
-        list.split(',').map(str::trim).filter(|name| !name.is_empty())
-    }
-
     fn is_listed(&self, variable: Variable<'_>) -> bool {
-        self.names().any(|name| name == variable.provider)
+        self.names.contains(variable.provider)
     }
 
     fn class(&self, provider: &str) -> Result<Class, String> {
@@ -199,13 +202,17 @@ enum Class {
 impl<'a> Variable<'a> {
     /// The first variable in a value, with the text before and after it. (Kafka: `ConfigTransformer.DEFAULT_PATTERN`.)
     pub(crate) fn find(value: &'a str) -> Option<(&'a str, Variable<'a>, &'a str)> {
-        value.match_indices("${").find_map(|(start, _)| {
+        let mut unread = value;
+        loop {
+            let start = value.len() - unread.len() + unread.find("${")?;
             let (inner, after) = value[start + 2..].split_once('}')?;
-            let (provider, rest) = inner.split_once(':')?;
-            let (path, name) = rest.split_once(':').unwrap_or(("", rest));
-            let text = &value[start..value.len() - after.len()];
-            Some((&value[..start], Variable { text, provider, path, name }, after))
-        })
+            if let Some((provider, rest)) = inner.split_once(':') {
+                let (path, name) = rest.split_once(':').unwrap_or(("", rest));
+                let text = &value[start..value.len() - after.len()];
+                return Some((&value[..start], Variable { text, provider, path, name }, after));
+            }
+            unread = after;
+        }
     }
 
     /// The name of its provider.
@@ -239,7 +246,8 @@ fn file_of_directory(directory: &Path, name: &str) -> Result<String, String> {
 }
 
 fn read(file: &Path) -> Result<String, String> {
-    fs::read_to_string(file).map_err(|error| format!("{}: {error}", file.display()))
+    let bytes = limited::read(file, FILE_MEBIBYTES_MAX).map_err(|error| format!("{}: {error}", file.display()))?;
+    String::from_utf8(bytes).map_err(|error| format!("{}: {}", file.display(), error.utf8_error()))
 }
 
 /// The path without `..`. Links are not followed, as in Java's `Path.normalize`.
@@ -260,5 +268,8 @@ fn is_word_at(text: &str, at: usize, word: &str) -> bool {
         |left: &str, right: &str| left.ends_with(char::is_alphanumeric) && right.starts_with(char::is_alphanumeric);
     text[at..].strip_prefix(word).is_some_and(|after| !is_joined(&text[..at], word) && !is_joined(word, after))
 }
+
+/// Each variable may read a file.
+const VARIABLES_MAX: usize = 100;
 
 const PACKAGE: &str = "org.apache.kafka.common.config.provider.";

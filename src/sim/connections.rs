@@ -163,9 +163,9 @@ impl Connections {
         self.places.iter().flatten().filter(is_half_open).count()
     }
 
-    /// The frames on their way from the openers of connections.
-    pub(crate) fn requests_under_way(&self) -> impl Iterator<Item = &Bytes> {
-        let packets = self.places.iter().flatten().flat_map(|connection| &connection.lanes[0].in_flight);
+    /// The frames on their way in one direction. Lane 0 leads from the openers of connections.
+    pub(crate) fn frames_in(&self, lane: usize) -> impl Iterator<Item = &Bytes> {
+        let packets = self.places.iter().flatten().flat_map(move |connection| &connection.lanes[lane].in_flight);
         packets.filter_map(Packet::frame)
     }
 

@@ -185,6 +185,11 @@ impl Files {
         self.held.len()
     }
 
+    /// Their bytes, with those that a power loss could bring back.
+    pub(super) fn bytes(&self) -> u64 {
+        self.held.iter().map(|(_, file)| file.cache.len().max(file.platter_length) as u64).sum()
+    }
+
     /// All of them, to be changed.
     pub fn iter_mut(&mut self) -> impl Iterator<Item = (FileNumber, &mut File)> {
         self.held.iter_mut().map(|(number, file)| (*number, file))
@@ -337,12 +342,13 @@ impl Disk {
 
     /// Whether an operation makes a file, or makes one longer.
     pub fn needs_space(&self, op: &FileOp) -> bool {
-        let (file, length) = match op {
-            FileOp::Write { file, at, bytes } => (file, at + bytes.iter().map(|part| part.len() as u64).sum::<u64>()),
-            FileOp::Preallocate { file, length } => (file, *length),
-            _ => return false,
-        };
-        self.names.get(file).is_none_or(|&number| (self.files[number].cache.len() as u64) < length)
+        reach_of(op).is_some_and(|(file, _)| !self.names.contains_key(file) || self.growth_by(op) > 0)
+    }
+
+    /// The bytes by which an operation makes its file longer.
+    pub(super) fn growth_by(&self, op: &FileOp) -> u64 {
+        let Some((file, length)) = reach_of(op) else { return 0 };
+        length.saturating_sub(self.names.get(file).map_or(0, |&number| self.files[number].cache.len() as u64))
     }
 
     /// The files a process would find, with their lengths.
@@ -535,6 +541,15 @@ impl EntryChange {
                 names.remove(&name);
             }
         }
+    }
+}
+
+/// The file to which an operation adds bytes, and the length that the file has at least afterwards.
+fn reach_of(op: &FileOp) -> Option<(&FileName, u64)> {
+    match op {
+        FileOp::Write { file, at, bytes } => Some((file, at + bytes.iter().map(|part| part.len() as u64).sum::<u64>())),
+        FileOp::Preallocate { file, length } => Some((file, *length)),
+        _ => None,
     }
 }
 

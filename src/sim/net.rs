@@ -10,6 +10,7 @@ mod datagrams;
 mod disturbances;
 mod holds;
 mod ports;
+mod under_way;
 
 use std::time::Duration;
 
@@ -90,6 +91,8 @@ pub(crate) struct Network {
     disturbed_until: Vec<Option<Instant>>,
     /// Frames handed to their receiver.
     pub delivered: u64,
+    /// The bytes of all frames that were sent.
+    pub sent_bytes: u64,
 }
 
 /// The strength of each network fault; 0 is off.
@@ -166,6 +169,7 @@ impl Network {
             impaired: Impaired::default(),
             disturbed_until: vec![None; hosts],
             delivered: 0,
+            sent_bytes: 0,
         }
     }
 
@@ -205,6 +209,7 @@ impl Network {
     /// reset.
     pub fn send(&mut self, world: &mut Context<'_>, from: HostId, id: ConnectionId, parcel: Packet) {
         let Some(&(number, side)) = self.tables[from.index()].get(&id) else { return };
+        self.sent_bytes += parcel.frame().map_or(0, |frame| frame.len() as u64);
         match self.is_datagram && self.is_between_nodes(number) {
             true => self.send_datagram(world, number, side, parcel),
             false => self.put(world, number, side, parcel),
@@ -226,12 +231,6 @@ impl Network {
     /// Whether a packet that a fault has delayed is still under way.
     pub fn has_late_packets(&self, now: Instant) -> bool {
         self.connections.last_arrival().is_some_and(|at| at > now + self.latency.1)
-    }
-
-    /// The frames on their way from the openers of connections, datagrams included.
-    pub(crate) fn requests_under_way(&self) -> impl Iterator<Item = &bytes::Bytes> {
-        let datagrams = self.datagrams.iter().flatten().filter(|(_, lane, _)| *lane == 0);
-        datagrams.filter_map(|(.., packet)| packet.frame()).chain(self.connections.requests_under_way())
     }
 
     /// The number of connections that this host has opened or accepted, and not yet seen closed.

@@ -1,5 +1,7 @@
 //! Runs a plan to its end, or until the caller stops it.
 
+use std::cell::Cell;
+
 use crate::check::Detailed;
 use crate::check::property::Property;
 use crate::outcome::Verdict;
@@ -45,7 +47,8 @@ pub(crate) struct Played {
     pub finished: Finished,
     /// The faults of the nemesis and the steps of the script, if the run was recorded.
     pub actions: Vec<TimedAction>,
-    /// The events before the trace of the outcome. After a violation there are none, because its story needs the whole trace.
+    /// The events before the trace of the outcome. A story needs the whole trace, so after a violation the
+    /// trace has all events, or none if they are too many.
     pub earlier: PackedEvents,
     pub states: NodeStates,
     /// The violations that cures of its cores have prevented.
@@ -89,15 +92,20 @@ impl<'r> Runner<'r> {
         }
         world.begin();
         let most = self.options.events_max.unwrap_or(EVENTS_MAX);
-        loop {
+        // A step that has found the run unwanted may have left its work half done.
+        let is_stopped = Cell::new(false);
+        let is_wanted = || {
+            is_stopped.set(is_stopped.get() || !(self.is_wanted)());
+            !is_stopped.get()
+        };
+        for step in 0u64.. {
             let has_questions = world.cluster.cores().have_questions();
             if has_questions {
                 world.await_answers().await;
             }
             // A single answer of another core can take long.
-            let is_due = has_questions || world.events().is_multiple_of(EVENTS_BETWEEN_CALLS);
-            let is_wanted = !is_due || (self.is_wanted)();
-            if world.events() >= most || !is_wanted || !world.step(self.options.until) {
+            let is_due = has_questions || is_stopped.get() || step.is_multiple_of(STEPS_BETWEEN_CALLS);
+            if world.events() >= most || (is_due && !is_wanted()) || !world.step_while(self.options.until, &is_wanted) {
                 break;
             }
         }
@@ -105,18 +113,34 @@ impl<'r> Runner<'r> {
         let (is_spent, actions) = (world.events() >= most, world.cluster.faults().enacted.actions().to_vec());
         let (warnings, missed_steps) = (world.cluster.monitor().warnings(), world.missed_steps());
         let timeline = world.cluster.take_timeline();
-        let (mut finished, mut earlier, states) = world.finish_packed();
-        if earlier.count() > 0 && matches!(finished.outcome.verdict, Verdict::Violated(_)) {
-            finished.outcome.trace = std::mem::take(&mut earlier).followed_by(&finished.outcome.trace).collect();
-        }
+        let (mut finished, earlier, states) = world.finish_packed();
         if is_spent && finished.outcome.is_stopped {
             finished.outcome.verdict = Verdict::Undecided(format!("after {most} events it is not over"));
         }
-        Played { finished, actions, earlier, states, prevented: Vec::new(), warnings, missed_steps, timeline }
+        let mut played =
+            Played { finished, actions, earlier, states, prevented: Vec::new(), warnings, missed_steps, timeline };
+        if matches!(played.finished.outcome.verdict, Verdict::Violated(_)) {
+            played.try_unpack();
+        }
+        played
     }
 }
 
 impl Played {
+    /// Moves all events into the trace of the outcome. If they are too many, it packs all of them instead, and returns false.
+    pub fn try_unpack(&mut self) -> bool {
+        let (earlier, trace) = (&mut self.earlier, &mut self.finished.outcome.trace);
+        if earlier.count() == 0 {
+            return true;
+        }
+        let fits = earlier.count() + trace.len() <= STORY_EVENTS_MAX;
+        match fits {
+            true => *trace = std::mem::take(earlier).followed_by(trace).collect(),
+            false => earlier.take_all(trace),
+        }
+        fits
+    }
+
     /// The result of a run that could not begin because of its cores.
     pub fn not_begun(plan: &Plan, error: CoreError) -> Played {
         let mut world = World::of(plan, Trace::Digest, ForeignNodes::none());
@@ -136,5 +160,8 @@ pub(crate) fn run(plan: &Plan, options: RunOptions) -> Finished {
 /// The limit of events, after which a run counts as endless: a thousand times what the longest scenario needs.
 const EVENTS_MAX: u64 = 100_000_000;
 
-/// The number of events between two calls of `is_wanted`. They take a few milliseconds.
-const EVENTS_BETWEEN_CALLS: u64 = 4096;
+/// The number of steps between two calls of `is_wanted`. A step with large values takes milliseconds.
+const STEPS_BETWEEN_CALLS: u64 = 64;
+
+/// The most events for which a failure gets a story and a page. Both need all events in memory.
+const STORY_EVENTS_MAX: usize = 1_000_000;

@@ -18,10 +18,15 @@ impl PackedEvents {
     /// Takes all events out of the list if they fill a block.
     pub fn take_block(&mut self, events: &mut Vec<Event>) {
         if events.len() >= BLOCK_EVENTS {
-            self.blocks.push(compress_to_vec(&codec::encode(events), 1).into());
-            self.count += events.len();
-            events.clear();
+            self.take_all(events);
         }
+    }
+
+    /// Takes all events out of the list.
+    pub fn take_all(&mut self, events: &mut Vec<Event>) {
+        self.blocks.push(compress_to_vec(&codec::encode(events), 1).into());
+        self.count += events.len();
+        events.clear();
     }
 
     /// The number of events.

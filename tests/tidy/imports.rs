@@ -41,7 +41,8 @@ pub const MODULES: &[(&str, &str)] = &[
         "time prng plant record log protocol raft machine node history client examiner check scenario trace outcome \
          compat::plan compat::sim",
     ),
-    ("server", "time prng plant record log protocol raft machine node client history"),
+    ("limited", ""),
+    ("server", "time prng plant record log protocol raft machine node client history limited"),
     ("bundle", ""),
     ("usage", ""),
     ("progress", ""),
@@ -51,7 +52,7 @@ pub const MODULES: &[(&str, &str)] = &[
     (
         "campaign",
         "time prng plant raft history client check scenario trace outcome report sim bundle foreign usage progress \
-         recorded",
+         recorded limited",
     ),
     ("junit", "outcome trace::threads report foreign progress campaign::store campaign::admission check sim::foreign"),
     (

@@ -26,12 +26,44 @@ fn help_shows_every_command_once_under_its_job() {
     let completions = desk.call(&["completions", "fish"]).stdout;
     let offered =
         completions.lines().filter_map(|line| line.split_once("needs_command\" -f -a \"")?.1.split('"').next());
-    let mut offered: Vec<&str> = offered.filter(|name| !["help", "bench-floor", "sweeps"].contains(name)).collect();
+    let mut offered: Vec<&str> = offered.filter(|name| *name != "help").collect();
     listed.sort_unstable();
     offered.sort_unstable();
     assert_eq!(listed, offered);
     for command in listed {
         assert!(desk.folder.join(format!("pages/kraftbed-{command}.1")).is_file(), "{command} has no manual page");
+    }
+}
+
+#[test]
+fn shells_offer_the_values_of_options_and_nothing_hidden() {
+    let desk = Desk::new("completions");
+    for shell in ["bash", "zsh", "fish", "elvish", "powershell"] {
+        let answer = desk.call(&["completions", shell]);
+        assert!(answer.code == 0 && answer.stdout.contains("seed-base"), "{shell}: {}", answer.stderr);
+        for hidden in ["bench-floor", "--parent", "-l parent", "Builds the core that runs the instances"] {
+            assert!(!answer.stdout.contains(hidden), "{shell} offers {hidden}");
+        }
+    }
+    let script = desk.call(&["completions", "bash"]).stdout;
+    for (command, option) in [
+        ("export", "--output-format"),
+        ("torture", "--fault"),
+        ("check", "--model"),
+        ("check", "--input-format"),
+        ("run", "--plant"),
+        ("sweep", "--power-loss"),
+        ("shrink", "--waive"),
+        ("keep", "--without"),
+    ] {
+        let of_command = script.split_once(&format!("        kraftbed__subcmd__{command})\n")).expect(command).1;
+        let of_option =
+            of_command.split_once(&format!(" {option})\n")).expect(option).1.lines().next().expect("a line");
+        let values = of_option.split_once("-W \"").and_then(|(_, rest)| rest.split('"').next()).expect(option);
+        for value in crate::cases::sample(2, values.split(' ')) {
+            // The parser of the option runs before help is printed.
+            assert_eq!(desk.call(&[command, option, value, "--help"]).code, 0, "{option} {value}");
+        }
     }
 }
 

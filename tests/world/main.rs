@@ -34,6 +34,7 @@ mod kafka_builds;
 mod kafka_histories;
 mod kept;
 mod known_lists;
+mod large_inputs;
 mod library;
 mod limits;
 mod main_faults;

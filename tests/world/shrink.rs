@@ -3,6 +3,7 @@
 
 use serde_json::Value;
 
+use crate::cases;
 use crate::program::Desk;
 
 fn read(desk: &Desk, file: &str) -> Value {
@@ -118,6 +119,51 @@ fn a_condition_that_does_not_come_true_can_be_made_smaller() {
     let answer = desk.call(&["shrink", "goes_on.json", "--plant", "resigned_forever"]);
     assert_eq!(answer.code, 0, "{}", answer.stderr);
     assert_eq!(read(&desk, "sim-results/goes_on/1/smaller.json")["expect"]["violates"], "until");
+}
+
+/// Shrinks the failure of an injected bug, and runs the smaller scenario without that bug. Returns the violated property.
+fn assert_needs_its_bug(desk: &Desk, words: &[&str], events_max: &str) -> Value {
+    let answer = desk.call(&[&["shrink"], words, &["--events-max", events_max, "-o", "small.json"]].concat());
+    assert_eq!(answer.code, 0, "{words:?}: {}", answer.stderr);
+    let mut small = read(desk, "small.json");
+    small.as_object_mut().and_then(|keys| keys.remove("plant")).expect("an injected bug");
+    let violated = small["expect"].as_object_mut().and_then(|keys| keys.remove("violates")).expect("a property");
+    desk.write("fixed.json", small.to_string());
+    let fixed = desk.call(&["run", "fixed.json"]);
+    assert_eq!(fixed.code, 0, "{words:?}: {small}\n{}{}", fixed.stdout, fixed.stderr);
+    violated
+}
+
+#[test]
+fn a_smaller_scenario_keeps_all_that_its_own_demands_need() {
+    let desk = Desk::new("shrink demands");
+    let writer = r#""voters": 3, "workload": [{ "clients": 1, "kind": "append", "rate": "50/s" }]"#;
+    let failover = r#""steps": [{ "at": "3s", "do": { "kill": "leader" } }], "duration": "12s",
+        "until": { "high_watermark_gains": 150, "at_most": "12s" }"#;
+    let with_jitter = format!(r#"{failover}, "faults": {{ "jitter": "weak" }}"#);
+    let resigns = r#""steps": [{ "at": "3s", "do": { "resign": "leader" } }], "duration": "3500ms",
+        "expect": { "leader_changes": { "at_least": 1 } }, "waive": ["timers_are_kept"]"#;
+    for (keys, plant, property) in [
+        (failover, "appends_wake_nobody", "until"),
+        (&with_jitter, "appends_wake_nobody", "until"),
+        (resigns, "succession_ignored", "leader_changes"),
+    ] {
+        desk.write("large.json", format!(r#"{{ "about": "Demands.", "version": 1, {writer}, {keys} }}"#));
+        assert_eq!(assert_needs_its_bug(&desk, &["large.json", "--plant", plant], "300000"), property, "{keys}");
+    }
+}
+
+/// A search that ends at its limit leaves a scenario that is only partly simplified.
+#[test]
+fn the_smaller_scenario_of_each_injected_bug_passes_without_it() {
+    let desk = Desk::new("shrink plants");
+    let planted = kraftbed::campaign::Library::built_in().planted().expect("the scenarios of the program");
+    let injected = planted.iter().filter(|named| named.scenario.cores().next().is_none());
+    for (named, events_max) in cases::sample(4, injected.zip(["20000", "100000", "300000"].into_iter().cycle())) {
+        let sweep = desk.json(&["sweep", &named.path, "--seeds", "3", "--check-determinism", "0"], 0);
+        let Some(seed) = sweep["failures"][0]["seed"].as_u64() else { continue };
+        assert_needs_its_bug(&desk, &[&named.path, "--seed", &seed.to_string()], events_max);
+    }
 }
 
 /// Its decisions are those of the seed, which it pins.

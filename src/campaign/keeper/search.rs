@@ -11,6 +11,7 @@ use crate::campaign::keeper::proposals::{PASSES, Pass, dense};
 use crate::campaign::keeper::rate::Rate;
 use crate::campaign::keeper::sampler::Sampler;
 use crate::campaign::keeper::{conditions, file};
+use crate::campaign::shrinker::demands::{drop_waivers_of_cores, is_demand, waive_demands};
 use crate::campaign::shrinker::simplifications::round;
 use crate::campaign::shrinker::trials::Failed;
 use crate::campaign::shrinker::{ShrinkOptions, shrink};
@@ -18,7 +19,7 @@ use crate::campaign::sweep::plan_for;
 use crate::campaign::workers::Workers;
 use crate::campaign::{FindingList, Named, SweepSettings};
 use crate::check::{self, Subject};
-use crate::foreign::{builds, runner};
+use crate::foreign::builds;
 use crate::scenario::core_settings::{split_settings, with_setting};
 use crate::scenario::drawn::{Decisions, Plan};
 use crate::scenario::json::Value;
@@ -121,7 +122,7 @@ impl Search<'_> {
 
     /// A changed scenario could miss its own conditions with any core.
     fn is_demand_of_scenario(&self) -> bool {
-        check::OF_SCENARIOS.iter().any(|(name, _)| *name == self.failure.property)
+        is_demand(&self.failure.property)
     }
 
     /// The fallback comes first.
@@ -169,9 +170,7 @@ impl Search<'_> {
             let words = given.chain(drawn.map(|(name, value)| format!("{name}={value}")));
             *core = words.fold(command.to_owned(), |core, word| with_setting(&core, &word));
         }
-        if let Some(evidence) = runner::evidence(plan) {
-            general.waive.retain(|name| check::unjudged(evidence).all(|unjudged| unjudged != name));
-        }
+        drop_waivers_of_cores(&mut general);
         // The judge leaves these out where a scenario expects another violation.
         let implied = check::judging(Subject::Steps)
             .filter(|it| self.failure.plan.expect.violates.as_ref().is_some_and(|name| name != it));
@@ -183,9 +182,7 @@ impl Search<'_> {
     fn candidate(&self, mut plan: Plan) -> Option<Candidate> {
         if !self.is_demand_of_scenario() {
             (plan.until, plan.expect.leader_changes) = (None, None);
-            plan.waive.retain(|name| name != check::UNTIL);
-            let waits = plan.conditions().next().is_some();
-            plan.waive.extend(waits.then(|| check::UNTIL.to_owned()));
+            waive_demands(&mut plan);
         }
         Some(Candidate { named: self.sampler.open(&file::of_plan(&plan))?, plan: Some(plan), rate: Rate::default() })
     }

@@ -4,8 +4,11 @@
 //! still fails in the same way takes the place of the one before. A simpler scenario has other random choices, so [`trials`]
 //! run it with several seeds. In the end, most scenarios need no random choices at all (`"otherwise": "neutral"`).
 //!
+//! Correct code must pass the smaller scenario. [`demands`] has the rules for that.
+//!
 //! The result depends on the failure alone, not on time or the number of threads.
 
+pub(crate) mod demands;
 pub(crate) mod options;
 pub(crate) mod search;
 pub(crate) mod simplifications;

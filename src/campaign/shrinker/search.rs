@@ -2,9 +2,10 @@
 
 use std::sync::atomic::AtomicBool;
 
+use crate::campaign::shrinker::demands::{drop_waivers_of_cores, is_demand, may_need_faults, waive_demands};
 use crate::campaign::shrinker::options::{Progress, ShrinkOptions};
 use crate::campaign::shrinker::simplifications::{
-    PASSES, PASSES_WITH_ROLES, Pass, as_steps, count_parts, usual_features,
+    PASSES, PASSES_FOR_DEMANDS, PASSES_WITH_ALL_FAULTS, PASSES_WITH_ROLES, Pass, as_steps, count_parts, usual_features,
 };
 use crate::campaign::shrinker::trials::{Failed, Trials, read};
 use crate::foreign::runner;
@@ -48,32 +49,25 @@ pub(crate) fn shrink(
     report: &dyn Fn(Progress),
 ) -> Result<Shrunk, NotShrunk> {
     let recorded = RunOptions { trace: Trace::Recorded, ..RunOptions::default() };
-    let original = runner::play(plan, recorded);
-    let Some(first) = Failed::of(&original.finished.outcome) else {
+    let original = runner::play_until_overdue(plan, recorded);
+    let outcome = &original.finished.outcome;
+    let (Some(first), Verdict::Violated(violation)) = (Failed::of(outcome), &outcome.verdict) else {
         return Err(NotShrunk::Passed(Box::new(original.finished)));
     };
-    let actions = original.actions.clone();
     let mut trials = Trials::new(options, interrupted, &first).with_runs_max(runs_max.unwrap_or(u64::MAX));
-    let (mut best, mut failed) =
-        with_faults_as_steps(&mut trials, plan, actions, &first).unwrap_or_else(|| (plan.clone(), first.clone()));
-    let passes = if plan.roles.is_empty() { PASSES } else { PASSES_WITH_ROLES };
-    loop {
-        report(trials.progress(count_parts(&best)));
-        while let Some(found) = trials.first_failing(&usual_features(&best), TRIES_WITH_USUAL_FEATURES) {
-            (best, failed) = found;
-        }
-        let before = best.clone();
-        for Pass { propose, tries } in passes {
-            while let Some(found) = trials.first_failing(&propose(&best, &failed), *tries) {
-                (best, failed) = found;
-                report(trials.progress(count_parts(&best)));
-            }
-            report(trials.progress(count_parts(&best)));
-        }
-        if best == before || trials.is_over() {
-            break;
-        }
-    }
+    let mut start = plan.clone();
+    drop_waivers_of_cores(&mut start);
+    let best = if is_demand(violation.property) {
+        let passes = if may_need_faults(plan) { PASSES_WITH_ALL_FAULTS } else { PASSES_FOR_DEMANDS };
+        simplify(&mut trials, (start, first.clone()), passes.iter(), report)
+    } else {
+        let stepped = with_faults_as_steps(&mut trials, &start, original.actions.clone(), &first);
+        let passes = if plan.roles.is_empty() { PASSES } else { PASSES_WITH_ROLES };
+        let passes = [&USUAL_FEATURES].into_iter().chain(passes);
+        let mut best = simplify(&mut trials, stepped.unwrap_or((start, first.clone())), passes, report);
+        waive_demands(&mut best);
+        best
+    };
     let progress = trials.progress(count_parts(&best));
     let text = file_of(best, &original.finished);
     let scenario = read(&text).map_err(|error| NotShrunk::Unreadable(error.to_string()))?;
@@ -82,6 +76,29 @@ pub(crate) fn shrink(
     match Failed::of(&played.finished.outcome) {
         Some(again) if again.signature == first.signature => Ok(Shrunk { text, plan, played, original, progress }),
         _ => Err(NotShrunk::Unstable(text)),
+    }
+}
+
+/// Repeats the passes until none of them finds a simpler plan, or until no more runs may be made.
+fn simplify<'a>(
+    trials: &mut Trials<'_>,
+    (mut best, mut failed): (Plan, Failed),
+    passes: impl Iterator<Item = &'a Pass> + Clone,
+    report: &dyn Fn(Progress),
+) -> Plan {
+    loop {
+        let before = best.clone();
+        for Pass { propose, tries } in passes.clone() {
+            report(trials.progress(count_parts(&best)));
+            while let Some(found) = trials.first_failing(&propose(&best, &failed), *tries) {
+                (best, failed) = found;
+                report(trials.progress(count_parts(&best)));
+            }
+        }
+        if best == before || trials.is_over() {
+            report(trials.progress(count_parts(&best)));
+            return best;
+        }
     }
 }
 
@@ -109,7 +126,6 @@ fn file_of(mut plan: Plan, original: &Finished) -> String {
     let (scenario, seed) = (&original.outcome.scenario, original.outcome.seed);
     plan.about = format!("The violation of {} by {scenario} with seed {seed}, made smaller.", violation.property);
     let is_planted = plan.plants.each().any(|plant| !plant.is_harmless());
-    // The search has removed the expected changes of leadership, unless they are what is violated.
     let violates = (is_planted || plan.expect.violates.is_some()).then(|| violation.property.to_owned());
     plan.expect = Expect { violates, within_seeds: None, leader_changes: plan.expect.leader_changes };
     plan.covers_within = COVERS_WITHIN;
@@ -119,5 +135,5 @@ fn file_of(mut plan: Plan, original: &Finished) -> String {
 /// Seeds with which the faults as steps are tried.
 const TRIES_AS_STEPS: u64 = 50;
 
-/// Seeds with which usual keys about snapshots, voters and dense faults are tried.
-const TRIES_WITH_USUAL_FEATURES: u64 = 8;
+/// Usual keys about snapshots, voters and dense faults.
+const USUAL_FEATURES: Pass = Pass { propose: |plan, _| usual_features(plan), tries: 8 };

@@ -47,6 +47,13 @@ pub(crate) const PASSES_WITH_ROLES: &[Pass] = &[
     Pass { propose: fewer_authored_operations, tries: 1 },
 ];
 
+/// The kinds for a missed demand of the scenario. A run without some random faults is one that the scenario allows, too.
+pub(crate) const PASSES_FOR_DEMANDS: &[Pass] =
+    &[Pass { propose: no_decisions, tries: 1 }, Pass { propose: fewer_faults, tries: 8 }];
+
+/// The kinds for a missed demand that may need the random faults.
+pub(crate) const PASSES_WITH_ALL_FAULTS: &[Pass] = &[Pass { propose: seed_for_decisions, tries: 1 }];
+
 /// The size of a scenario: its nodes, clients, faults, actions and decisions together.
 pub(crate) fn count_parts(plan: &Plan) -> u64 {
     parts(plan).iter().map(|(count, _)| count).sum()
@@ -141,6 +148,10 @@ fn no_decisions(plan: &Plan, _: &Failed) -> Vec<Plan> {
     vec![undecided(DefaultDraw::Neutral), undecided(DefaultDraw::Seed)]
 }
 
+fn seed_for_decisions(plan: &Plan, failed: &Failed) -> Vec<Plan> {
+    no_decisions(plan, failed).into_iter().filter(|plan| plan.otherwise == DefaultDraw::Seed).collect()
+}
+
 /// Faults end when the run has failed, and nothing else is expected of it.
 fn shorter(plan: &Plan, failed: &Failed) -> Vec<Plan> {
     let seconds = |time: Duration| Duration::from_secs(time.as_millis().div_ceil(1000) as u64);
@@ -149,7 +160,6 @@ fn shorter(plan: &Plan, failed: &Failed) -> Vec<Plan> {
         changed(plan, |plan| plan.duration = plan.duration.min(seconds(plan.duration / 2))),
         changed(plan, |plan| plan.until = None),
         changed(plan, |plan| plan.expect.leader_changes = None),
-        changed(plan, |plan| plan.waive.clear()),
         changed(plan, |plan| (plan.datagram, plan.shuffle_ties, plan.beyond_budget) = (false, false, false)),
     ];
     changes.into_iter().flatten().filter(|plan| !plan.duration.is_zero()).collect()
@@ -167,7 +177,8 @@ pub(crate) fn fewer_steps(plan: &Plan, failed: &Failed) -> Vec<Plan> {
     let is_late = |step: &Step| step.trigger.at.is_some_and(|at| at > failed.at);
     let mut proposals: Vec<Plan> = changed(plan, |plan| plan.steps.retain(|step| !is_late(step))).into_iter().collect();
     let mut size = count;
-    while size > 0 {
+    let size_least = if count > STEPS_SINGLY_MAX { count / PARTS_OF_LONG_SCRIPT } else { 1 };
+    while size >= size_least {
         for from in (0..count).step_by(size) {
             proposals.extend(changed(plan, |plan| _ = plan.steps.drain(from..(from + size).min(count))));
         }
@@ -201,7 +212,7 @@ fn earlier(plan: &Plan, _: &Failed) -> Vec<Plan> {
     let times: Vec<Duration> = plan.steps.iter().filter_map(|step| step.trigger.at).collect();
     let mut proposals = Vec::new();
     let mut before = Duration::ZERO;
-    for (index, time) in times.into_iter().enumerate() {
+    for (index, time) in times.into_iter().enumerate().take(steps_changed_singly(plan)) {
         let gap = time.saturating_sub(before);
         before = time;
         for less in [gap, gap * 3 / 4, gap / 2].into_iter().filter(|less| *less >= GAP_LEAST) {
@@ -427,7 +438,7 @@ fn rounder_times(plan: &Plan, _: &Failed) -> Vec<Plan> {
     for unit in UNITS {
         proposals.extend(changed(plan, |plan| plan.steps.iter_mut().for_each(|step| round(step, unit))));
     }
-    for index in 0..plan.steps.len() {
+    for index in 0..steps_changed_singly(plan) {
         for unit in UNITS {
             let waits = changed(plan, |plan| {
                 round_one(plan, index, unit);
@@ -440,6 +451,11 @@ fn rounder_times(plan: &Plan, _: &Failed) -> Vec<Plan> {
         }
     }
     proposals
+}
+
+/// The number of steps that get proposals of their own.
+fn steps_changed_singly(plan: &Plan) -> usize {
+    if plan.steps.len() > STEPS_SINGLY_MAX { 0 } else { plan.steps.len() }
 }
 
 /// Rounds the times of one step, but not to a time before those of the steps ahead of it.
@@ -489,6 +505,11 @@ const UNITS: [Duration; 5] = [
     Duration::from_millis(1),
     Duration::from_micros(100),
 ];
+
+/// Each proposal is a copy of all steps. So a longer script only loses whole parts, until it is this short.
+const STEPS_SINGLY_MAX: usize = 200;
+
+const PARTS_OF_LONG_SCRIPT: usize = 32;
 
 /// Steps are not moved by less.
 const GAP_LEAST: Duration = Duration::from_millis(100);

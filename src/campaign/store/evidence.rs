@@ -29,7 +29,9 @@ pub(crate) fn of_failure(plan: &Plan, finished: &Finished, states: &NodeStates) 
         return String::new();
     };
     if trace.is_empty() {
-        return String::new();
+        // Only a recorded run has decisions.
+        let is_too_long = !finished.decisions.is_empty();
+        return if is_too_long { TOO_LONG.to_owned() } else { String::new() };
     }
     let details = finished.outcome.details.as_ref();
     let at_stake = details.and_then(|details| story::at_stake(details, trace));
@@ -62,6 +64,8 @@ pub(crate) fn of_failure(plan: &Plan, finished: &Finished, states: &NodeStates) 
     };
     plain::folded(&(stack(finished, states) + &told))
 }
+
+const TOO_LONG: &str = "the run is too long for a story and a page; `kraftbed shrink` finds a shorter one";
 
 /// The name of the first subject of a recorded run's violation.
 pub(crate) fn subject(finished: &Finished, states: &NodeStates) -> Option<String> {

@@ -90,6 +90,12 @@ fn owner(source: Source<'_>) -> FolderOwner {
     FolderOwner { scenario_file: Some(source.file.to_owned()), scenario_hash: hash_text(source.hash) }
 }
 
+/// The scenario's name as that of a folder. Dots alone, or no name at all, would lead to another folder.
+pub(crate) fn folder_name(scenario: &str) -> String {
+    let is_one_folder = matches!(Vec::from_iter(Path::new(scenario).components())[..], [Component::Normal(_)]);
+    if is_one_folder { scenario.to_owned() } else { format!("scenario{}", scenario.replace('/', "-")) }
+}
+
 /// `light`, `mine-light`, `home-mine-light`, …, `light-2`, `light-3`, …
 fn names(source: Source<'_>) -> impl Iterator<Item = String> {
     let path = std::path::absolute(source.file).unwrap_or_default();
@@ -98,7 +104,7 @@ fn names(source: Source<'_>) -> impl Iterator<Item = String> {
         _ => None,
     });
     let folders: Vec<String> = folders.collect();
-    let name = source.name.to_owned();
+    let name = folder_name(source.name);
     let longer = folders.into_iter().rev().scan(name.clone(), |name, folder| {
         *name = format!("{folder}-{name}");
         Some(name.clone())
@@ -139,6 +145,14 @@ mod tests {
             writer.join().expect("no panic").expect("the folder can be written");
         });
         remove(&root).expect("the folder can be removed");
+    }
+
+    #[test]
+    fn no_name_leads_out_of_the_results() {
+        for name in ["", ".", "..", "../..", "/etc", "a/../../b"] {
+            assert!(!folder_name(name).contains('/') && folder_name(name).starts_with("scenario"), "{name}");
+        }
+        assert_eq!(folder_name("..a"), "..a");
     }
 
     #[test]

@@ -129,7 +129,7 @@ pub(crate) fn fill(
             put_sparse(&folder.join("nodes").join(node.to_string()).join(path), bytes)?;
         }
     }
-    if let Verdict::Violated(_) = outcome.verdict {
+    if matches!(outcome.verdict, Verdict::Violated(_)) && !outcome.trace.is_empty() {
         let core = Core::parse(&linearizability);
         let log = core_log::parse(&finished.core_log);
         let about = |name: &str| evidence::about_defect(plan.all_cores(), name);
@@ -170,7 +170,7 @@ pub(crate) fn flags_beside(file: &Path) -> Option<RunFlags> {
 
 /// The verdict of the result that a run of this plan will replace.
 pub(crate) fn earlier_verdict(root: &Path, plan: &Plan) -> Option<RunVerdict> {
-    let verdict = verdict_beside(&root.join(&plan.name).join(run_name(plan, None)).join(SCENARIO));
+    let verdict = verdict_beside(&root.join(place::folder_name(&plan.name)).join(run_name(plan, None)).join(SCENARIO));
     verdict.filter(|verdict| verdict.scenario_hash == Some(Hexadecimal(plan.hash)))
 }
 

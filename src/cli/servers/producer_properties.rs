@@ -82,11 +82,8 @@ impl Sources<'_> {
 }
 
 /// Reads a file of client properties.
-#[expect(clippy::disallowed_methods, reason = "a client's properties are in a file of the user's")]
 pub fn read_properties(file: &Path) -> Result<Properties, Box<dyn Error>> {
-    let bytes = std::fs::read(file).map_err(|error| format!("{}: {error}", file.display()))?;
-    let properties = Properties::parse(&bytes).map_err(|error| format!("{}: {error}", file.display()))?;
-    Ok(properties)
+    Ok(crate::server::config_file::read_properties(file).map_err(|why| format!("{}: {why}", file.display()))?)
 }
 
 /// A path as Java's `toAbsolutePath` shows it.

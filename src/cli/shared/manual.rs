@@ -5,6 +5,7 @@ use std::path::PathBuf;
 
 use clap_complete::Shell;
 
+use crate::cli::shared::offered;
 use crate::cli::shared::stdout::{say, say_lines};
 use crate::outcome::Exit;
 
@@ -33,9 +34,10 @@ pub struct Man {
 }
 
 /// Prints the completion script of a shell.
-pub fn completions(arguments: &Completions, mut program: clap::Command) -> Result<Exit, Box<dyn Error>> {
-    let mut script = Vec::new();
-    clap_complete::generate(arguments.shell, &mut program, "kraftbed", &mut script);
+pub fn completions(arguments: &Completions, program: clap::Command) -> Result<Exit, Box<dyn Error>> {
+    // clap takes only names that live as long as the process.
+    let (program, mut script) = (Box::leak(Box::new(program)), Vec::new());
+    clap_complete::generate(arguments.shell, &mut offered::of(program), "kraftbed", &mut script);
     say_lines(String::from_utf8(script)?.trim_end())?;
     Ok(Exit::Passed)
 }

@@ -5,6 +5,7 @@ pub mod examples;
 pub(crate) mod long_help;
 pub mod manual;
 pub(crate) mod numbers;
+mod offered;
 pub(crate) mod option_groups;
 pub(crate) mod overview;
 pub(crate) mod paths;

@@ -15,7 +15,7 @@ use crate::cli::shared::signals::Interrupted;
 use crate::cli::shared::stdout::{Unwritten, complain, remark, say, say_folded, say_lines};
 use crate::cli::simulate::failed_run::FailedRun;
 use crate::cli::simulate::{failed_run, show};
-use crate::foreign::{self, runner};
+use crate::foreign::{self, limits, runner};
 use crate::outcome::{Exit, Verdict};
 use crate::plain::{self, counted};
 use crate::progress::Task;
@@ -53,7 +53,11 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     results::silence_panics();
     let interrupted = Interrupted::catch()?;
     let FailedRun { named, plan, known, flags } = arguments.run.find("keep")?;
-    let Some(failure) = failure_of(arguments, &named, &plan, &known)? else {
+    let failure = failure_of(arguments, &named, &plan, &known);
+    if let Some(exit) = interrupted.exit() {
+        return Ok(exit);
+    }
+    let Some(failure) = failure? else {
         complain(format_args!(
             "kraftbed: {} with seed {} does not fail; `keep` needs the code with the bug",
             named.path, plan.seed
@@ -99,8 +103,9 @@ fn failure_of(
     known: &FindingList,
 ) -> Result<Option<Failure>, String> {
     let _task = runner::task_of(plan);
-    let limits = RunOptions { events_max: arguments.events_max, ..RunOptions::default() };
-    let outcome = runner::run(plan, limits).outcome;
+    let options = RunOptions { events_max: arguments.events_max, ..RunOptions::default() };
+    let time_limit = arguments.runs_max.is_none().then_some(arguments.time_limit);
+    let outcome = limits::within(time_limit, || runner::play_until_overdue(plan, options)).finished.outcome;
     foreign::misfit(&outcome).map_or(Ok(()), Err)?;
     let stored = results::verdict_beside(Path::new(&named.path));
     let is_same = |property: &str| stored.as_ref().and_then(|it| it.property.as_ref()).is_none_or(|it| it == property);
@@ -109,7 +114,10 @@ fn failure_of(
             (violation.property.to_owned(), failed)
         }
         _ => {
-            let Some(failure) = stored.as_ref().and_then(stored_failure) else { return Ok(None) };
+            let Some(failure) = stored.as_ref().and_then(stored_failure) else {
+                let Verdict::Undecided(why) = &outcome.verdict else { return Ok(None) };
+                return Err(format!("{} with seed {} is undecided: {why}", named.path, plan.seed));
+            };
             remark("the run takes another course now, so only other seeds can show its failure");
             failure
         }

@@ -8,6 +8,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::mpsc::{self, RecvTimeoutError};
 use std::time::{Duration, Instant};
 
+use crate::campaign::shrinker::demands::is_demand;
 use crate::campaign::shrinker::simplifications::parts_in_words;
 use crate::campaign::shrinker::{NotShrunk, Progress, ShrinkOptions, Shrunk, shrink};
 use crate::campaign::store::files::WriteError;
@@ -21,7 +22,7 @@ use crate::cli::shared::signals::Interrupted;
 use crate::cli::shared::stdout::{Unwritten, complain, say, say_lines};
 use crate::cli::simulate::failed_run::FailedRun;
 use crate::cli::simulate::{failed_run, show};
-use crate::foreign::{self, builds};
+use crate::foreign::{self, builds, limits};
 use crate::junit::saved;
 use crate::outcome::{Exit, Verdict};
 use crate::plain;
@@ -71,7 +72,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     let began = Instant::now();
     let shrunk = match search_smaller(&plan, &options, time_limit, &interrupted) {
         Ok(shrunk) => shrunk,
-        Err(why) => return say_not_shrunk(arguments, named, &plan, why),
+        Err(why) => return say_not_shrunk(arguments, named, &plan, why).map(|exit| interrupted.exit().unwrap_or(exit)),
     };
     let is_late = began.elapsed() >= time_limit;
     let replay = show::replay(named, plan.seed, &flags);
@@ -133,6 +134,9 @@ fn say_shrunk(shrunk: &Shrunk, output: &ShrinkOutput, options: &ShrinkOptions) -
     let is_expected = outcome.as_expected(&shrunk.plan.expect) == Some(true);
     say_lines(show::failure(outcome, show::word_of(is_expected), causes, replay, None))?;
     say(format_args!("left after {}: {left}; file: {}", counted(*runs, "run"), plain::line(file)))?;
+    if matches!(&outcome.verdict, Verdict::Violated(violation) if is_demand(violation.property)) {
+        say("the run misses a demand of the scenario itself, which may need all its nodes, clients and steps")?;
+    }
     if shrunk.progress.events >= options.events_max {
         let longer = options.events_max.saturating_mul(4);
         say(format_args!("the search ended at its limit; with --events-max {longer} it may find a smaller one"))?;
@@ -166,7 +170,7 @@ pub(crate) fn search_smaller(
                     .store(began.elapsed() >= time_limit || is_interrupted.load(Ordering::Relaxed), Ordering::Relaxed);
             }
         });
-        shrink(plan, options, None, must_end, &report)
+        limits::within(Some(time_limit), || shrink(plan, options, None, must_end, &report))
     })
 }
 

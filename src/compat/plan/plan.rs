@@ -80,6 +80,7 @@ pub(super) struct OtherKeys {
     pub dense: DenseKeys,
     pub power_loss: PowerLoss,
     pub strict: bool,
+    pub data_bytes_max: Option<u64>,
     pub unreleased_faults: BTreeMap<Fault, u8>,
     /// By the number of the step.
     pub leader_of: BTreeMap<usize, String>,
@@ -181,6 +182,7 @@ impl Plan {
                 dense,
                 power_loss,
                 strict,
+                data_bytes_max: plan.data_bytes_max,
                 unreleased_faults,
                 leader_of,
             },
@@ -219,6 +221,7 @@ impl Plan {
             until: self.until.map(Into::into),
             plants: self.quirks,
             roles: keys.roles,
+            data_bytes_max: keys.data_bytes_max,
             node_settings: keys.node_settings,
             quorum,
             upgrade,

@@ -33,7 +33,8 @@ pub fn write(
     finished: &Finished,
     (until, replay): (Option<Instant>, Option<&str>),
 ) -> Result<PathBuf, WriteError> {
-    let folder = root.join(&plan.name).join(results::run_name(&plan.live(), until));
+    let folder =
+        root.join(crate::campaign::store::place::folder_name(&plan.name)).join(results::run_name(&plan.live(), until));
     place::remove(&folder)?;
     results::fill(folder, None, &plan.live(), finished, Remarks { until, replay, ..Remarks::default() })
 }

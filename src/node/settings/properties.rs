@@ -9,6 +9,7 @@
 //! or without one.
 
 use std::borrow::Cow;
+use std::collections::BTreeMap;
 use std::fmt;
 
 use crate::encoding;
@@ -70,6 +71,8 @@ impl std::error::Error for MalformedEscape {}
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Properties {
     properties: Vec<Property>,
+    /// The index of each key in `properties`.
+    places: BTreeMap<String, usize>,
     repeated: Vec<(String, Origin, Origin)>,
 }
 
@@ -97,7 +100,7 @@ impl Properties {
 
     /// The property with this key.
     pub fn find(&self, key: &str) -> Option<&Property> {
-        self.properties.iter().find(|property| property.key == key)
+        self.places.get(key).map(|&place| &self.properties[place])
     }
 
     /// All properties.
@@ -111,8 +114,11 @@ impl Properties {
     }
 
     fn set(&mut self, key: String, value: String, origin: Origin) {
-        match self.properties.iter_mut().find(|property| property.key == key) {
-            None => self.properties.push(Property { key, value, origin }),
+        match self.places.get(&key).map(|&place| &mut self.properties[place]) {
+            None => {
+                self.places.insert(key.clone(), self.properties.len());
+                self.properties.push(Property { key, value, origin });
+            }
             Some(property) => {
                 if origin != Origin::Override {
                     self.repeated.push((key, property.origin, origin));

@@ -389,7 +389,7 @@ pub fn random_uuid() -> Result<String, StorageError> {
 
 fn read_meta(root: &Path) -> Result<Option<Properties>, StorageError> {
     let file = root.join(META);
-    let read = match std::fs::read(&file) {
+    let read = match crate::limited::read(&file, crate::server::config_file::FILE_MEBIBYTES_MAX) {
         Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(None),
         read => read.map_err(|error| error.to_string()),
     };

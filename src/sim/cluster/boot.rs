@@ -111,6 +111,9 @@ impl Cluster<'_> {
             return;
         }
         self.show_removal(host, &op);
+        if !self.admits_file_op(host, &op) {
+            return;
+        }
         self.carry_out(hooks, host, &op);
         self.boot_step(hooks, host);
     }

@@ -7,6 +7,7 @@ use crate::log::SnapshotSettings;
 use crate::node::output::Output;
 use crate::scenario::drawn::Plan;
 use crate::sim::client_hosts::{CLIENTS_MAX, ClientHosts};
+use crate::sim::cluster::data_limit::DataLimit;
 use crate::sim::cluster::faults::Faults;
 use crate::sim::cluster::foreign::servers::Servers;
 use crate::sim::cluster::snapshots::snapshot_settings;
@@ -44,6 +45,7 @@ pub(crate) struct Cluster<'p> {
     pub(super) servers: Option<Box<Servers>>,
     pub(super) faults: Faults,
     pub(super) monitor: Monitor,
+    pub(super) data_limit: DataLimit,
 
     /// The outputs of the step under way.
     pub(super) outputs: Vec<Output>,
@@ -92,6 +94,7 @@ impl<'p> Cluster<'p> {
             servers: foreign_nodes.evidence.is_of_server().then(|| Box::new(Servers::new(&plan))),
             faults: Faults::new(&decider, trace),
             monitor: Monitor::new(&plan, &decider, trace),
+            data_limit: DataLimit::default(),
             outputs: Vec::with_capacity(32),
             plan: Rc::new(plan),
             decider,

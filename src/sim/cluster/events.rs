@@ -66,6 +66,7 @@ impl Cluster<'_> {
         self.record_faults();
         self.end_courses();
         self.end_timeline_faults();
+        self.admits_data(0);
     }
 
     /// The earliest event, which stays in the queue.

@@ -14,6 +14,7 @@
 //! | `processes` | the ends, pauses and restarts of processes |
 //! | `frames` | packets that reach a host, and frames that leave one |
 //! | `storage` | disk operations, syncs that are slow or fail, reads |
+//! | `data_limit` | stops a run whose files, messages and history are too large |
 //! | `snapshots` | the settings and notes of snapshots, and the file operations that belong to them |
 //! | `voters` | the committed voters, and the notes of nodes about them |
 //! | `watching` | what the cluster and the drivers tell the monitor |
@@ -22,6 +23,7 @@
 
 mod boot;
 mod cluster;
+mod data_limit;
 mod events;
 pub(crate) mod faults;
 pub(crate) mod foreign;

@@ -87,6 +87,9 @@ impl Cluster<'_> {
         if let (Some(_), Some(seq)) = (&state.disk.files.tree, completes) {
             return self.tree_sync_done(hooks, host, &op, seq);
         }
+        if !self.admits_file_op(host, &op) {
+            return;
+        }
         if self.stops_before(hooks, host, &op) || self.impairment_fails(hooks, host, &op) {
             return;
         }

@@ -71,7 +71,7 @@ impl Drivers {
     }
 
     /// Passes a timer to the driver that has set it.
-    pub fn on_timer(&mut self, cluster: &mut Cluster<'_>, timer: Timer) {
+    pub fn on_timer(&mut self, cluster: &mut Cluster<'_>, timer: Timer, is_wanted: &dyn Fn() -> bool) {
         match timer {
             Timer::Client(client) => self.workload.on_timer(cluster, client as usize),
             Timer::AuthoredClient(client) => {
@@ -80,7 +80,7 @@ impl Drivers {
             Timer::Operator => self.operator.iter_mut().for_each(|operator| operator.on_timer(cluster)),
             Timer::Nemesis => self.nemesis_acts(cluster),
             Timer::DelayedFault(number) => self.inject_delayed(cluster, number),
-            Timer::Script => self.script_acts(cluster),
+            Timer::Script => self.script_acts(cluster, is_wanted),
             Timer::OverdueCrash => self.inject_overdue_crashes(cluster),
             Timer::Phase => self.advance_phase(cluster),
         }

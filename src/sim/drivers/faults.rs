@@ -2,6 +2,7 @@
 //!
 //! A fault may call the hooks of any driver, also of the one that has chosen it. So the choice is over before the fault begins.
 
+use std::collections::BTreeSet;
 use std::rc::Rc;
 use std::time::Duration;
 
@@ -48,8 +49,8 @@ impl Drivers {
         }
     }
 
-    /// Carries out every step that is due.
-    pub(super) fn script_acts(&mut self, cluster: &mut Cluster<'_>) {
+    /// Carries out every step that is due. They may be thousands, so the run can stop between two of them.
+    pub(super) fn script_acts(&mut self, cluster: &mut Cluster<'_>, is_wanted: &dyn Fn() -> bool) {
         if cluster.is_healed() {
             return;
         }
@@ -57,6 +58,9 @@ impl Drivers {
         while let Some(step) = self.script.begin_step(cluster, &plan) {
             step.actions.iter().for_each(|action| self.act(cluster, action));
             self.script.end_step(cluster);
+            if !is_wanted() {
+                return;
+            }
         }
     }
 
@@ -124,7 +128,7 @@ impl Drivers {
                 cluster.inject(self, Source::Step, Effect::Impair { impairment: *impairment, hosts });
             }
             Action::ImpairLinks { impairment, links } => {
-                let (number, mut named) = (cluster.number_impairment(impairment), Vec::new());
+                let (number, mut named) = (cluster.number_impairment(impairment), BTreeSet::new());
                 for pair in links {
                     let groups = self.script.resolve_pair(cluster, pair, &mut named);
                     let effect = effects::impair_links(cluster, *impairment, number, groups);
@@ -170,7 +174,7 @@ impl Drivers {
     }
 
     fn heal_links(&mut self, cluster: &mut Cluster<'_>, pairs: &[(Target, Target)]) {
-        let mut named = Vec::new();
+        let mut named = BTreeSet::new();
         for pair in pairs {
             let groups = self.script.resolve_pair(cluster, pair, &mut named);
             match effects::heal_links(cluster, groups) {
@@ -265,7 +269,7 @@ impl Drivers {
             }
             Action::Cut(pairs) | Action::CutOneWay(pairs) => {
                 let (kind, mut named) =
-                    (if let Action::Cut(_) = action { Fault::Cut } else { Fault::CutOneWay }, Vec::new());
+                    (if let Action::Cut(_) = action { Fault::Cut } else { Fault::CutOneWay }, BTreeSet::new());
                 for pair in pairs {
                     let groups = self.script.resolve_pair(cluster, pair, &mut named);
                     cut(self, cluster, kind, groups);

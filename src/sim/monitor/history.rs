@@ -15,6 +15,8 @@ pub(crate) struct History {
     /// When an operation last ended with success. Refusals do not count, because a client may repeat a refused operation forever.
     pub answered_at: Instant,
     pub acknowledged_writes: u64,
+    /// An estimate of the memory that the history and its files need.
+    pub bytes: u64,
 }
 
 impl History {
@@ -37,6 +39,7 @@ impl History {
 impl Monitor {
     /// A client has invoked an operation.
     pub(crate) fn on_invoked(&mut self, cluster: &ClusterView<'_>, client: ClientId, serial: u64, ask: Invocation) {
+        self.history.bytes += OPERATION_BYTES;
         let index = self.history.recorded.invoked(cluster.now, client, serial, ask);
         let operation = &self.history.operations()[index];
         self.run_judge.show(cluster.hosts, cluster.now, None, ObservedEvent::Invoked { index, operation });
@@ -63,6 +66,9 @@ impl Monitor {
             self.history.acknowledged_writes += u64::from(done.is_of_write());
             self.history.answered_at = cluster.now;
         }
+        if let Outcome::Ok(Completion::Read { values, .. }) = &outcome {
+            self.history.bytes += values.len() as u64 * READ_VALUE_BYTES;
+        }
         let index = self.history.recorded.returned(cluster.now, client, serial, outcome);
         let operation = &self.history.operations()[index];
         self.run_judge.show(cluster.hosts, cluster.now, None, ObservedEvent::Returned { index, operation });
@@ -79,6 +85,12 @@ impl Monitor {
         self.digest.mark(now, CLIENT_PLACE + client as u64, EventClass::Tick, 0);
     }
 }
+
+/// The size of an operation, with the checker's entries for it.
+const OPERATION_BYTES: u64 = 256;
+
+/// The size of each value that a read returns.
+const READ_VALUE_BYTES: u64 = 32;
 
 /// Added to the number of a client in the digest, to tell it from a node.
 const CLIENT_PLACE: u64 = 1 << 32;

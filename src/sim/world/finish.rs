@@ -53,10 +53,13 @@ impl World<'_> {
         let mut outcome = Outcome { is_stopped: is_sound && !self.drivers.settle().is_over(), ..self.outcome() };
         let (decisions, enacted) = (self.cluster.decider().decisions(), &self.cluster.faults().enacted);
         let actions = enacted.actions().iter().map(|(at, action)| (*at, action.clone().into())).collect();
+        // A sweep would save the files of many such runs.
+        let keeps_files = !self.cluster.has_too_much_data();
         let (hosts, cores, mut recorder) = self.cluster.into_parts();
         // Only the files of a recorded run are saved.
         let zeros_max = if recorder.is_on() { RESERVED_BYTES_SAVED } else { 0 };
-        let disks = hosts.into_vec().into_iter().map(|host| files_of(host, &cores, zeros_max)).collect();
+        let saved = hosts.into_vec().into_iter().filter(|_| keeps_files);
+        let disks = saved.map(|host| files_of(host, &cores, zeros_max)).collect();
         let (core_log, earlier) = (recorder.log_text(), recorder.earlier.take().unwrap_or_default());
         let states = std::mem::take(&mut recorder.states);
         outcome.trace = recorder.into_events();

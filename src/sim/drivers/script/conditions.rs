@@ -149,14 +149,7 @@ impl Conditions<'_> {
             Target::All | Target::Rest => nodes.map(HostId).collect(),
             Target::Majority => voters.take(self.roster.majority()).collect(),
             Target::Id(id) => nodes.contains(id).then_some(HostId(*id)).into_iter().collect(),
-            Target::Name(name) => self
-                .script
-                .names
-                .iter()
-                .rev()
-                .find(|(known, _)| known == name)
-                .map(|(_, hosts)| hosts.clone())
-                .unwrap_or_default(),
+            Target::Name(name) => self.script.names.get(name).cloned().unwrap_or_default(),
             Target::List(targets) => targets.iter().map(|it| self.nodes_of(it)).collect::<Option<Vec<_>>>()?.concat(),
             Target::Clients(numbers) => {
                 let is_meant = |number: &u32| numbers.is_empty() || numbers.contains(number);

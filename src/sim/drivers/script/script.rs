@@ -1,5 +1,6 @@
 //! The progress of a scenario's steps, and the values with which their conditions are compared.
 
+use std::collections::BTreeMap;
 use std::time::Duration;
 
 use crate::check::kinds::driver::Kind;
@@ -7,12 +8,12 @@ use crate::ids::{Epoch, Offset};
 use crate::outcome::missed::MissCause;
 use crate::plain::rounded;
 use crate::scenario::drawn::Plan;
-use crate::scenario::script::{Action, Step, Target, Trigger, WatermarkScope};
+use crate::scenario::script::{Action, Step, Trigger, WatermarkScope};
 use crate::sim::HostId;
 use crate::sim::cluster::Cluster;
 use crate::sim::decide::{Decider, Stream};
 use crate::sim::drivers::script::missed::Missed;
-use crate::sim::drivers::script::targets::{Taken, turn_of};
+use crate::sim::drivers::script::targets::{Taken, turns_of};
 use crate::sim::drivers::workload::servers::patience_with_servers;
 use crate::sim::hosts::{Downtime, Host};
 use crate::sim::roster::Roster;
@@ -29,7 +30,7 @@ pub struct Script {
     steps: usize,
     pub(super) armed: Armed,
     /// The nodes of each role, and those that steps have named.
-    pub(super) names: Vec<(String, Vec<HostId>)>,
+    pub(super) names: BTreeMap<String, Vec<HostId>>,
     /// The largest high watermark that each node has reached.
     pub(super) high_watermarks: Vec<Offset>,
     /// The last log end of each node.
@@ -128,15 +129,14 @@ impl Script {
         }
         cluster.begin_step(self.next);
         self.check_trigger(cluster, &step.trigger);
-        let first = self.names.len();
         // `any` and `rest` leave out the nodes that have another name, so their turn comes last.
-        let mut bind: Vec<(usize, &(String, Target))> = step.bind.iter().enumerate().collect();
-        bind.sort_stable_by_key(|(index, (_, target))| turn_of(target, &step.bind[..*index]));
-        for (_, (name, target)) in bind {
-            let taken: Vec<HostId> = self.names[first..].iter().flat_map(|(_, hosts)| hosts.clone()).collect();
-            let hosts = self.resolve(cluster, target, &Taken::all(&taken));
+        let (turns, mut bind, mut taken) = (turns_of(&step.bind), Vec::from_iter(&step.bind), Taken::default());
+        bind.sort_stable_by_key(|(name, _)| turns[name.as_str()]);
+        for (name, target) in bind {
+            let hosts = self.resolve(cluster, target, &taken);
             cluster.add_act("let", |all| format!("{name} = {}", all.named(&hosts)));
-            self.names.push((name.clone(), hosts));
+            taken.add(&hosts);
+            self.names.insert(name.clone(), hosts);
         }
         Some(step)
     }

@@ -1,5 +1,7 @@
 //! Which nodes a step means, at the time at which it acts.
 
+use std::collections::{BTreeMap, BTreeSet};
+
 use crate::outcome::missed::MissCause;
 use crate::scenario::script::Target;
 use crate::sim::HostId;
@@ -10,8 +12,8 @@ use crate::sort::Sort;
 /// The nodes that the other parts of an action or of a `let` have named. Only `any` and `rest` leave out any nodes.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Taken {
-    for_any: Vec<HostId>,
-    for_rest: Vec<HostId>,
+    for_any: BTreeSet<HostId>,
+    for_rest: BTreeSet<HostId>,
 }
 
 /// The order in which targets get their nodes, because the later ones leave out the nodes of the earlier ones.
@@ -22,10 +24,21 @@ pub(super) enum Turn {
     Rest,
 }
 
+/// The turn of each name.
+pub(super) type Turns<'a> = BTreeMap<&'a str, Turn>;
+
 impl Taken {
     /// Both `any` and `rest` leave out these nodes.
     pub fn all(hosts: &[HostId]) -> Taken {
-        Taken { for_any: hosts.to_vec(), for_rest: hosts.to_vec() }
+        let mut taken = Taken::default();
+        taken.add(hosts);
+        taken
+    }
+
+    /// The same for further nodes.
+    pub fn add(&mut self, hosts: &[HostId]) {
+        self.for_any.extend(hosts);
+        self.for_rest.extend(hosts);
     }
 }
 
@@ -36,11 +49,11 @@ impl Script {
         &mut self,
         cluster: &mut Cluster<'_>,
         (one, other): &(Target, Target),
-        named: &mut Vec<HostId>,
+        named: &mut BTreeSet<HostId>,
     ) -> [Vec<HostId>; 2] {
         let (targets, mut ends) = ([one, other], [Vec::new(), Vec::new()]);
-        for end in if turn_of(one, &[]) > turn_of(other, &[]) { [1, 0] } else { [0, 1] } {
-            let for_any = if ends[1 - end].len() == 1 { ends[1 - end].clone() } else { Vec::new() };
+        for end in if turn_of(one, &Turns::new()) > turn_of(other, &Turns::new()) { [1, 0] } else { [0, 1] } {
+            let for_any = if let [only] = ends[1 - end][..] { BTreeSet::from([only]) } else { BTreeSet::new() };
             ends[end] = self.resolve(cluster, targets[end], &Taken { for_any, for_rest: named.clone() });
             named.extend(&ends[end]);
         }
@@ -55,12 +68,11 @@ impl Script {
         taken: &Taken,
     ) -> Vec<Vec<HostId>> {
         let (mut taken, mut resolved) = (taken.clone(), vec![Vec::new(); targets.len()]);
-        let mut turns = Vec::from_iter(targets.iter().enumerate());
-        turns.sort_stable_by_key(|(_, target)| turn_of(target, &[]));
-        for (index, target) in turns {
-            resolved[index] = self.resolve(cluster, target, &taken);
-            taken.for_any.extend(&resolved[index]);
-            taken.for_rest.extend(&resolved[index]);
+        let mut turns = Vec::from_iter(targets.iter().map(|target| turn_of(target, &Turns::new())).zip(0..));
+        turns.sort_stable();
+        for (_, index) in turns {
+            resolved[index] = self.resolve(cluster, &targets[index], &taken);
+            taken.add(&resolved[index]);
         }
         resolved
     }
@@ -138,19 +150,24 @@ impl Script {
 
 /// Whether a target depends on nodes that have a name already. `before` are the names before it in the same `let`.
 pub fn leaves_out_named(target: &Target, before: &[(String, Target)]) -> bool {
-    turn_of(target, before) != Turn::Fixed
+    turn_of(target, &turns_of(before)) != Turn::Fixed
 }
 
-/// `before` are the names before the target in the same `let`. A target with such a name gets its nodes after that name.
-pub(super) fn turn_of(target: &Target, before: &[(String, Target)]) -> Turn {
+/// The turn of each name of a `let`. A target with an earlier name of the same `let` gets its nodes after that name.
+pub(super) fn turns_of(bind: &[(String, Target)]) -> Turns<'_> {
+    let mut turns = Turns::new();
+    for (name, target) in bind {
+        turns.insert(name, turn_of(target, &turns));
+    }
+    turns
+}
+
+fn turn_of(target: &Target, of_names: &Turns<'_>) -> Turn {
     match target {
         Target::Rest => Turn::Rest,
-        Target::Any(from) => turn_of(from, before).max(Turn::Any),
-        Target::List(targets) => targets.iter().map(|target| turn_of(target, before)).max().unwrap_or(Turn::Fixed),
-        Target::Name(name) => match before.iter().rposition(|(known, _)| known == name) {
-            Some(at) => turn_of(&before[at].1, &before[..at]),
-            None => Turn::Fixed,
-        },
+        Target::Any(from) => turn_of(from, of_names).max(Turn::Any),
+        Target::List(targets) => targets.iter().map(|target| turn_of(target, of_names)).max().unwrap_or(Turn::Fixed),
+        Target::Name(name) => of_names.get(name.as_str()).copied().unwrap_or(Turn::Fixed),
         _ => Turn::Fixed,
     }
 }
