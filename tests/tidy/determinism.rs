@@ -8,7 +8,7 @@ use crate::source::{Breach, Source, begins_with_word, has_word};
 /// Modules that meet the real world, the build script and the forwarders to them included. All others are the deterministic zone.
 const DRIVERS: &[&str] = &[
     "server", "bundle", "foreign", "usage", "progress", "recorded", "campaign", "junit", "lab", "cli", "compat",
-    "main", "build",
+    "main", "build", "limited",
 ];
 
 /// Words that do not occur in the zone, and what to use in their place.

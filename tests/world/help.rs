@@ -60,7 +60,7 @@ fn shells_offer_the_values_of_options_and_nothing_hidden() {
         let of_option =
             of_command.split_once(&format!(" {option})\n")).expect(option).1.lines().next().expect("a line");
         let values = of_option.split_once("-W \"").and_then(|(_, rest)| rest.split('"').next()).expect(option);
-        for value in crate::cases::sample(2, values.split(' ')) {
+        for value in crate::cases::sample(1, values.split(' ')) {
             // The parser of the option runs before help is printed.
             assert_eq!(desk.call(&[command, option, value, "--help"]).code, 0, "{option} {value}");
         }

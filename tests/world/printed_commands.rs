@@ -42,7 +42,7 @@ const CODE: [&str; 3] =
 fn random_words(desk: &Desk, case: u64) -> Vec<String> {
     let mut prng = Prng::new(case, 0);
     let mut name = || String::from_iter((0..4).map(|_| *prng.pick(PARTS_OF_NAMES)));
-    let (scenario, list) = (format!("./{}/{}.json", name(), name()), format!("./{}", name()));
+    let (scenario, list) = (format!("./{}/{}.json", name(), name()), format!("./{}.list", name()));
     desk.write(&scenario, SCENARIO);
     desk.write(&list, r#"{"about": "No finding.", "findings": []}"#);
     let mut words = vec![scenario];

@@ -87,12 +87,11 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     let Some((named, known)) = prepare(arguments)? else { return Ok(Exit::NothingSelected) };
     let (named, seed) = (&named, seed_of(arguments, &named)?);
     let quirks = arguments.flags.plants();
-    let plan = plan_for(named, seed, quirks);
     let as_json = arguments.output == "json";
     // The run is made and judged even if its output is on a full disk.
-    let detail = arguments.detail.detail();
-    let is_announced = !as_json && detail == Detail::Verbose;
-    let mut unsaid = is_announced.then(|| say_lines(results::parameters(&plan)).err()).flatten();
+    let is_announced = !as_json && arguments.detail.detail() == Detail::Verbose;
+    let mut unsaid =
+        is_announced.then(|| say_lines(results::parameters(&plan_for(named, seed, quirks))).err()).flatten();
     arguments.debug.wait(named);
     let began = std::time::Instant::now();
     let (until, events_max) = (arguments.until, arguments.events_max);
@@ -131,7 +130,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
         states,
         timeline,
         ordered,
-        detail,
+        detail: arguments.detail.detail(),
     };
     let has_passed =
         finished.outcome.verdict == Verdict::Passed && until.is_none() && arguments.expect_digest.is_none();
@@ -144,9 +143,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     unsaid = unsaid.or(say(&run, arguments, folder.as_deref().ok()).err());
     doubt.into_iter().for_each(remark);
     if let Some(expected) = arguments.expect_digest.filter(|expected| *expected != digest) {
-        let (expected, found) = (show::digest(expected), show::digest(digest));
-        complain(format_args!("kraftbed: nondeterminism: digest {found} where {expected} is expected"));
-        return Ok(Exit::Nondeterminism);
+        return Ok(complain_of_digest(expected, digest));
     }
     if let Some(again) = again.as_ref().filter(|_| !as_json) {
         unsaid = unsaid.or(say_lines(plain::folded(again.text.trim_end())).err());
@@ -154,6 +151,12 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     let exit = again.map_or_else(|| finished.outcome.exit_expecting(&plan.expect), |again| again.exit);
     let exit = show::unless_unwritten(exit, folder.err().or(junit.and_then(Result::err)));
     Ok(show::unless_unwritten(exit, unsaid))
+}
+
+fn complain_of_digest(expected: u64, found: u64) -> Exit {
+    let (expected, found) = (show::digest(expected), show::digest(found));
+    complain(format_args!("kraftbed: nondeterminism: digest {found} where {expected} is expected"));
+    Exit::Nondeterminism
 }
 
 /// The run that the command shows.
