@@ -15,15 +15,19 @@
 //!
 //! **Invariants**
 //! - no process outlives the value, nor the process that has started it, however they end;
+//! - a node gets no request until its own process has said that it holds its ports, because another server may listen there;
 //! - a process that has ended is reported once, by [`Members::ended`] or [`Members::await_end`].
 
 #![expect(clippy::disallowed_types, clippy::disallowed_methods, reason = "real processes, files and time")]
 
-use std::fs::{self, File};
+mod launching;
+
+use std::fs;
 use std::io;
-use std::os::unix::process::CommandExt;
 use std::path::{Path, PathBuf};
-use std::process::{Child, Command, ExitStatus, Stdio};
+use std::process::{Child, ExitStatus};
+use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::thread::sleep;
 use std::time::{Duration, Instant};
 
@@ -33,11 +37,14 @@ pub use rustix::process::Signal;
 
 use crate::ids::Endpoint;
 use crate::log::checkpoint::escape;
-use crate::server::admin;
+use crate::node::Properties;
 use crate::server::data::start::begin_quorum;
 use crate::server::run::{ServeError, read_properties};
+use crate::server::signals::Interrupt;
+use crate::server::{admin, config_file};
 
 pub use crate::compat::server::members::*;
+pub(crate) use launching::tell_listening;
 
 /// The settings of a quorum.
 #[derive(Clone, Debug)]
@@ -90,6 +97,27 @@ pub struct Members {
     program: PathBuf,
     /// By id, from 1.
     processes: Vec<Option<Child>>,
+    /// By id, from 1.
+    ports: Vec<HeldPorts>,
+    interrupt: Interrupt,
+}
+
+/// Whether our process of a node holds the node's ports. Clones share the answer.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct HeldPorts(Arc<AtomicBool>);
+
+impl HeldPorts {
+    pub fn are_held(&self) -> bool {
+        self.0.load(Ordering::SeqCst)
+    }
+
+    fn hold(&self) {
+        self.0.store(true, Ordering::SeqCst);
+    }
+
+    fn release(&self) {
+        self.0.store(false, Ordering::SeqCst);
+    }
 }
 
 impl Plan {
@@ -109,7 +137,7 @@ impl Plan {
 
     /// Where a node listens.
     pub fn endpoint(&self, node: u16) -> Endpoint {
-        Endpoint::new("localhost", self.base_port + node - 1)
+        Endpoint::new("localhost", self.base_port + (node - 1))
     }
 
     /// Where a node serves metrics.
@@ -135,6 +163,13 @@ impl Plan {
     /// The nodes.
     pub fn ids(&self) -> impl Iterator<Item = u16> + use<> {
         1..=self.nodes
+    }
+
+    /// The warnings of a node about the overrides. A node reports errors itself.
+    pub(crate) fn warnings(&self, kind: QuorumKind) -> Vec<String> {
+        let generated = Plan { overrides: Vec::new(), ..self.clone() }.properties(1, kind);
+        let Ok(generated) = Properties::parse(generated.as_bytes()) else { return Vec::new() };
+        config_file::settings_of(generated, &self.overrides).map_or(Vec::new(), |settings| settings.config.warnings)
     }
 
     fn write_properties(&self, kind: QuorumKind) -> Result<(), SystemError> {
@@ -190,7 +225,8 @@ impl Members {
         // The node itself reports errors in its properties or its directory.
         let _ = vouch(&plan);
         let processes = plan.ids().map(|_| None).collect();
-        Ok(Members { plan, program, processes })
+        let ports = plan.ids().map(|_| HeldPorts::default()).collect();
+        Ok(Members { plan, program, processes, ports, interrupt: Interrupt::default() })
     }
 
     /// Writes other addresses into the properties of a dynamic quorum. Each node reads them at its next start.
@@ -204,29 +240,32 @@ impl Members {
         &self.plan
     }
 
-    /// Starts a node that does not run; the process's id. The node ends with the thread that calls this.
-    pub fn launch(&mut self, node: u16) -> Result<u32, SystemError> {
-        assert!(!self.is_running(node), "node {node} runs already");
-        let said = self.plan.said_file(node);
-        let log = File::options().append(true).create(true).open(&said);
-        let log = log.and_then(|log| Ok((log.try_clone()?, log)));
-        let (out, err) = log.map_err(|source| system(shown(&said), source))?;
-        let mut command = Command::new(&self.program);
-        command.arg("serve").arg(self.plan.properties_file(node));
-        command.args(["--parent", &std::process::id().to_string()]);
-        if let Some(metrics) = self.plan.metrics(node) {
-            command.args(["--metrics", &metrics.to_string()]);
-        }
-        command.stdin(Stdio::null()).stdout(out).stderr(err).process_group(0);
-        let process = command.spawn().map_err(|source| system(shown(&self.program), source))?;
-        let id = process.id();
-        *self.slot(node) = Some(process);
-        Ok(id)
-    }
-
     /// Whether a node has been started and has not been reported as ended.
     pub fn is_running(&self, node: u16) -> bool {
         self.processes[usize::from(node) - 1].is_some()
+    }
+
+    /// Whether a node holds its ports, from now on.
+    pub(crate) fn ports(&self, node: u16) -> &HeldPorts {
+        &self.ports[usize::from(node) - 1]
+    }
+
+    /// The flag that ends the waits for this quorum.
+    pub(crate) fn interrupt(&self) -> &Interrupt {
+        &self.interrupt
+    }
+
+    /// Sleeps. An interrupt ends the sleep with an error.
+    pub(crate) fn pause(&self, time: Duration) -> Result<(), SystemError> {
+        let end = Instant::now() + time;
+        loop {
+            self.interrupt.check().map_err(|source| system("wait for the nodes", source))?;
+            let rest = end.saturating_duration_since(Instant::now());
+            if rest.is_zero() {
+                return Ok(());
+            }
+            sleep(rest.min(END_POLL));
+        }
     }
 
     /// The nodes that run.
@@ -259,7 +298,7 @@ impl Members {
 
     /// Ends a node at once, and waits until it is gone.
     pub fn kill(&mut self, node: u16) {
-        if let Some(mut process) = self.slot(node).take() {
+        if let Some(mut process) = self.take_process(node) {
             let _ = process.kill();
             let _ = process.wait();
         }
@@ -271,7 +310,7 @@ impl Members {
         loop {
             let process = self.slot(node).as_mut()?;
             if let Ok(Some(status)) = process.try_wait() {
-                *self.slot(node) = None;
+                self.take_process(node);
                 return Some(status);
             }
             if Instant::now() > end {
@@ -287,7 +326,7 @@ impl Members {
         for node in self.plan.ids() {
             let Some(process) = self.slot(node) else { continue };
             if let Ok(Some(status)) = process.try_wait() {
-                *self.slot(node) = None;
+                self.take_process(node);
                 all.push(ExitedNode { node, status, last_line: self.last_line(node) });
             }
         }
@@ -310,10 +349,22 @@ impl Members {
     /// The leader and its epoch, according to the nodes among `nodes` that run. The answer with the newest epoch wins; a node that
     /// is cut off knows only older ones.
     pub fn leader(&self, nodes: &[u16]) -> Option<(i32, u16)> {
-        let running = nodes.iter().copied().filter(|&node| self.is_running(node));
+        let running = nodes.iter().copied().filter(|&node| self.ports(node).are_held() && !self.interrupt.is_set());
         let told = running.filter_map(|node| admin::leader(&self.plan.endpoint(node)).ok());
         let newest = told.filter_map(|(leader, epoch)| Some((epoch, leader?))).max();
         newest.and_then(|(epoch, leader)| Some((epoch, u16::try_from(leader).ok()?)))
+    }
+
+    /// Names a node that holds its port and does not answer, such as a paused one.
+    pub(crate) fn silence(&self) -> Option<String> {
+        let mut listening = self.plan.ids().filter(|&node| self.ports(node).are_held() && !self.interrupt.is_set());
+        let node = listening.find(|&node| admin::leader(&self.plan.endpoint(node)).is_err())?;
+        Some(format!("node {node} does not answer on {}", self.plan.endpoint(node)))
+    }
+
+    fn take_process(&mut self, node: u16) -> Option<Child> {
+        self.ports(node).release();
+        self.slot(node).take()
     }
 
     fn slot(&mut self, node: u16) -> &mut Option<Child> {
@@ -395,7 +446,7 @@ const END_POLL: Duration = Duration::from_millis(10);
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::node::{Properties, ServerConfig};
+    use crate::node::ServerConfig;
 
     #[test]
     fn a_property_is_read_as_it_was_given() {

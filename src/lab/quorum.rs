@@ -19,7 +19,7 @@ use crate::server::data::files::{DataDirectory, FileError};
 use crate::server::data::start::{recorded_voters, trace_of_use};
 use crate::server::data::storage::random_uuid;
 use crate::server::run::read_properties;
-use crate::server::signals::Signals;
+use crate::server::signals::Interrupt;
 
 /// An event of the quorum, for the terminal.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -95,11 +95,11 @@ pub fn watch(plan: &Plan, tell: impl FnMut(Event)) -> Result<(), QuorumError> {
 
 /// As [`watch`], with the kind of a new quorum.
 pub(crate) fn watch_as(plan: &Plan, kind: QuorumKind, mut tell: impl FnMut(Event)) -> Result<(), QuorumError> {
-    let mut signals = Signals::catch().map_err(|source| system("catch signals", source))?;
-    let mut members = start(plan, kind, &mut tell)?;
+    let interrupt = Interrupt::on_signals().map_err(|source| system("catch signals", source))?;
+    let mut members = start(plan, kind, &interrupt, &mut tell)?;
     let patience = Instant::now() + LEADER_WITHIN;
     let mut leader = None;
-    while signals.take() == 0 {
+    while !interrupt.is_set() {
         members.ended().into_iter().for_each(|ended| tell(Event::Died(ended)));
         let running = members.running();
         if running.is_empty() {
@@ -111,8 +111,10 @@ pub(crate) fn watch_as(plan: &Plan, kind: QuorumKind, mut tell: impl FnMut(Event
             tell(Event::Leads { node, epoch });
         }
         if leader.is_none() && Instant::now() > patience {
+            let silence = members.silence().map(std::io::Error::other);
             stop(&mut members, &mut tell)?;
-            return Err(QuorumError::NoLeader);
+            let named = silence.map(|silence| system(QuorumError::NoLeader.to_string(), silence).into());
+            return Err(named.unwrap_or(QuorumError::NoLeader));
         }
         sleep(PAUSE);
     }
@@ -120,14 +122,19 @@ pub(crate) fn watch_as(plan: &Plan, kind: QuorumKind, mut tell: impl FnMut(Event
     stop(&mut members, &mut tell)
 }
 
-fn start(plan: &Plan, kind: QuorumKind, tell: &mut impl FnMut(Event)) -> Result<Members, QuorumError> {
+fn start(
+    plan: &Plan,
+    kind: QuorumKind,
+    interrupt: &Interrupt,
+    tell: &mut impl FnMut(Event),
+) -> Result<Members, QuorumError> {
     if plan.base_port.checked_add(plan.nodes - 1).is_none() {
         return Err(QuorumError::Ports);
     }
     let kind = check_folder(plan, kind)?;
-    let mut members = Members::prepare_as(with_cluster_id(plan)?, kind)?;
+    let members = Members::start(with_cluster_id(plan)?, kind, interrupt)?;
     for node in plan.ids() {
-        let process = members.launch(node)?;
+        let process = members.process_id(node).expect("invariant: no end was reported yet");
         let (endpoint, properties) = (plan.endpoint(node), plan.properties_file(node));
         tell(Event::Started { node, endpoint, process, properties });
     }

@@ -10,12 +10,13 @@
 
 use std::io::{self, Read, Write};
 use std::net::{Ipv4Addr, Shutdown, SocketAddr, TcpListener, TcpStream};
-use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
+use std::sync::{Arc, OnceLock};
 use std::thread;
 use std::time::Duration;
 
 use crate::ids::Endpoint;
+use crate::lab::members::HeldPorts;
 
 /// A relay to one node; ends with the value.
 #[derive(Debug)]
@@ -24,13 +25,15 @@ pub struct Relay {
     state: Arc<State>,
 }
 
-#[derive(Debug)]
+#[derive(Debug, Default)]
 struct State {
     /// How often it was told to cut; a connection that began before the last one is to end.
     cuts: AtomicU64,
     /// How many connections were cut with bytes under way.
     done: AtomicU64,
     is_over: AtomicBool,
+    /// If set, the relay connects only while our own node holds the port.
+    ports: OnceLock<HeldPorts>,
 }
 
 impl Relay {
@@ -38,11 +41,15 @@ impl Relay {
     pub fn start(node: SocketAddr) -> io::Result<Relay> {
         let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0))?;
         let address = listener.local_addr()?;
-        let state =
-            Arc::new(State { cuts: AtomicU64::new(0), done: AtomicU64::new(0), is_over: AtomicBool::new(false) });
+        let state = Arc::new(State::default());
         let shared = Arc::clone(&state);
         thread::Builder::new().name("kraftbed-relay".into()).spawn(move || accept(&listener, node, &shared))?;
         Ok(Relay { address, state })
+    }
+
+    /// Keeps clients away from another server that takes the port while the node is down.
+    pub(crate) fn guard(&self, ports: &HeldPorts) {
+        self.state.ports.get_or_init(|| ports.clone());
     }
 
     /// Where clients connect.
@@ -76,6 +83,9 @@ fn accept(listener: &TcpListener, node: SocketAddr, state: &Arc<State>) {
         }
         let Ok(client) = client else { continue };
         // If the node is down, the client's connection, which is accepted already, is closed.
+        if state.ports.get().is_some_and(|ports| !ports.are_held()) {
+            continue;
+        }
         let Ok(server) = TcpStream::connect(node) else { continue };
         let _ = (client.set_nodelay(true), server.set_nodelay(true));
         let since = state.cuts.load(Ordering::Relaxed);

@@ -10,7 +10,7 @@ use crate::history::objects::Clock;
 use crate::recorded::check::{Checked, Options, Purpose, Unreadable, decide_loaded};
 use crate::recorded::keys::KeyVerdicts;
 use crate::recorded::reading::{Loaded, Watch, load};
-use crate::recorded::{folders, initial_value, kafka};
+use crate::recorded::{folders, initial_value, kafka, unread};
 use crate::usage::cpu_time;
 
 /// A file with its verdict. It has operations either in `subject` or in `kafka`.
@@ -103,5 +103,6 @@ fn check_file(
     let mut checked = read.checked.measured(&watch, cpu);
     let hint = initial_value::hint(&read.subject, &checked, &options.hints);
     checked.notes.extend(hint);
+    checked.notes.extend(unread::note(&read.subject, &checked));
     Ok(CheckedFile { checked, ..read })
 }

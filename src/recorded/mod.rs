@@ -11,3 +11,4 @@ pub(crate) mod keys;
 mod objects;
 pub(crate) mod order;
 pub mod reading;
+mod unread;

@@ -9,6 +9,7 @@ use crate::prng::Prng;
 use crate::server::clock::Clock;
 use crate::server::net::addresses::Policy;
 use crate::server::net::network::{Event, Limits, Network};
+use crate::server::signals::Interrupt;
 use crate::time::Instant;
 
 /// A session with its sockets.
@@ -20,6 +21,7 @@ pub struct Client {
     next: OperationId,
     /// Reused by every step.
     outputs: Vec<Output>,
+    pub(crate) interrupt: Interrupt,
 }
 
 impl Client {
@@ -37,6 +39,7 @@ impl Client {
             clock,
             next: OperationId(0),
             outputs: Vec::new(),
+            interrupt: Interrupt::default(),
         })
     }
 
@@ -45,15 +48,18 @@ impl Client {
         self.clock.monotonic()
     }
 
-    /// Asks, and waits until the session says what came of it: its operation timeout bounds the wait.
+    /// Asks, and waits until the session says what came of it: its operation timeout or an interrupt bounds the wait.
     pub(crate) fn invoke(&mut self, ask: Invocation) -> io::Result<Ending> {
         let (id, now) = (self.next, self.clock.monotonic());
         self.next = OperationId(id.0 + 1);
         self.session.invoke(now, id, ask, &mut self.outputs);
-        let mut told = self.carry_out(now);
+        let (mut told, mut grace) = (self.carry_out(now), self.interrupt.grace());
         loop {
             if let Some((_, answer)) = told.into_iter().find(|(answered, _)| *answered == id) {
                 return Ok(answer);
+            }
+            if grace.is_over(self.now()) {
+                return Err(io::ErrorKind::Interrupted.into());
             }
             told = self.turn()?;
         }

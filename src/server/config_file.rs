@@ -10,7 +10,14 @@ use crate::server::providers::{Providers, Variable};
 
 /// The configuration in a file, which is read only once, because it may be a pipe. An error does not name the file.
 pub(in crate::server) fn read(file: &Path, overrides: &[(String, String)]) -> Result<ServerSettings, String> {
-    let mut properties = read_properties(file)?;
+    settings_of(read_properties(file)?, overrides)
+}
+
+/// The configuration that these properties and overrides give.
+pub(crate) fn settings_of(
+    mut properties: Properties,
+    overrides: &[(String, String)],
+) -> Result<ServerSettings, String> {
     for (key, value) in overrides {
         properties.set_override(key, value);
     }

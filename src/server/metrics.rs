@@ -47,6 +47,13 @@ enum About {
     Health,
 }
 
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Method {
+    Get,
+    /// Gets the head of the answer to GET.
+    Head,
+}
+
 /// A status line's code and words, and a body.
 type Answer = (&'static str, String);
 
@@ -113,7 +120,8 @@ fn bind(addresses: &[SocketAddr]) -> io::Result<TcpListener> {
 }
 
 fn serve(mut stream: TcpStream, asker: &Sender<Question>, waker: &Waker, clock: &Clock) -> io::Result<()> {
-    let (status, body) = match read_path(&mut stream, clock)?.as_deref() {
+    let (method, path) = read_request(&mut stream, clock)?.unzip();
+    let (status, body) = match path.as_deref() {
         Some("/metrics") => ask(About::Metrics, asker, waker),
         Some("/healthz") => ask(About::Health, asker, waker),
         Some(_) => ("404 Not Found", "there are /metrics and /healthz\n".into()),
@@ -124,6 +132,7 @@ fn serve(mut stream: TcpStream, asker: &Sender<Question>, waker: &Waker, clock: 
          Connection: close\r\n\r\n",
         body.len()
     );
+    let body = if method == Some(Method::Head) { "" } else { &body };
     stream.set_write_timeout(Some(PATIENCE))?;
     stream.write_all(&[head.as_bytes(), body.as_bytes()].concat())
 }
@@ -137,8 +146,8 @@ fn ask(about: About, asker: &Sender<Question>, waker: &Waker) -> Answer {
     answered.recv_timeout(PATIENCE).unwrap_or(silence)
 }
 
-/// The path of a GET, once the whole head is there; `None` when it is something else.
-fn read_path(stream: &mut TcpStream, clock: &Clock) -> io::Result<Option<String>> {
+/// The method and the path of a request, once the whole head is there; `None` when it is something else.
+fn read_request(stream: &mut TcpStream, clock: &Clock) -> io::Result<Option<(Method, String)>> {
     let (deadline, mut head) = (clock.monotonic() + PATIENCE, Vec::new());
     while !head.windows(4).any(|end| end == b"\r\n\r\n") {
         let left = clock.until(deadline);
@@ -154,8 +163,12 @@ fn read_path(stream: &mut TcpStream, clock: &Clock) -> io::Result<Option<String>
     }
     let line = String::from_utf8_lossy(&head);
     let mut words = line.lines().next().unwrap_or_default().split(' ');
-    let path = words.next().filter(|method| *method == "GET").and_then(|_| words.next());
-    Ok(path.map(|path| path.split('?').next().unwrap_or_default().to_owned()))
+    let method = match words.next() {
+        Some("GET") => Method::Get,
+        Some("HEAD") => Method::Head,
+        _ => return Ok(None),
+    };
+    Ok(words.next().map(|path| (method, path.split('?').next().unwrap_or_default().to_owned())))
 }
 
 impl Watched<'_> {
@@ -240,6 +253,10 @@ impl Watched<'_> {
             progress.iter().filter(|other| other.key.id == row.key.id).map(rank).max() == Some(rank(row))
         };
         let others: Vec<&Progress> = progress.iter().filter(|row| row.key.id != own && counts(row)).collect();
+        page.family("kraftbed_follower_is_voter", "gauge", "1 for a replica that is a voter, 0 for an observer");
+        for row in &others {
+            page.sample("kraftbed_follower_is_voter", &[("replica", &row.key.id)], u8::from(row.is_voter));
+        }
         page.family("kraftbed_follower_lag", "gauge", "Records that a replica lacks, as its leader knows");
         for row in &others {
             // A voter that has not fetched since the election may lack the whole log.
@@ -258,6 +275,8 @@ impl Watched<'_> {
         let right = self.node.replica().vote_right();
         page.family("kraftbed_may_vote", "gauge", "1 for a voter that votes, 0 for one that waits, and for observers");
         page.sample("kraftbed_may_vote", &[], u8::from(right == VoteRight::Voter));
+        page.family("kraftbed_withholds_vote", "gauge", "1 for a voter that does not vote yet; /healthz says why");
+        page.sample("kraftbed_withholds_vote", &[], u8::from(!matches!(right, VoteRight::Voter | VoteRight::Observer)));
         page.family("kraftbed_vote_waits_for", "gauge", "1 for a voter that must answer before this one votes");
         if let VoteRight::Unsure { unheard } = &right {
             for voter in unheard {

@@ -118,6 +118,11 @@ pub enum ServeError {
 /// Runs the node that a properties file describes until it is asked to stop. If it ends for another reason, the last line of
 /// its log says why.
 pub fn serve(options: &Options) -> Result<(), ServeError> {
+    serve_and_tell(options, || {})
+}
+
+/// The same. `on_listening` is called once the node holds all its ports.
+pub(crate) fn serve_and_tell(options: &Options, on_listening: impl FnOnce()) -> Result<(), ServeError> {
     let (log, file) = (Log(options.log_level), options.file.display());
     let outcome = read_properties(&options.file, &options.overrides).and_then(|settings| {
         for warning in &settings.config.warnings {
@@ -126,7 +131,9 @@ pub fn serve(options: &Options) -> Result<(), ServeError> {
         for ignored in &settings.config.ignored {
             log.line(Level::Debug, "KafkaConfig", format_args!("{file}: {ignored}"));
         }
-        Server::recover_and_listen(settings, options)?.run()
+        let mut server = Server::recover_and_listen(settings, options)?;
+        on_listening();
+        server.run()
     });
     if let Err(error) = &outcome {
         log.line(Level::Error, "KafkaRaftServer", format_args!("Exiting: {error}"));

@@ -1,4 +1,4 @@
-//! SIGTERM and SIGINT as something a poll can wait for.
+//! SIGTERM and SIGINT as something a poll can wait for, and as a flag that waits look at.
 
 use std::io::{self, Read};
 use std::os::unix::net::UnixStream;
@@ -71,6 +71,52 @@ impl Signals {
         1
     }
 }
+
+/// Whether the user has asked a tool to end. The default is never set.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Interrupt(pub Arc<AtomicBool>);
+
+impl Interrupt {
+    /// From this moment on, the two signals set the flag instead of ending the process.
+    pub fn on_signals() -> io::Result<Interrupt> {
+        let interrupt = Interrupt::default();
+        for signal in [SIGTERM, SIGINT] {
+            signal_hook::flag::register(signal, interrupt.0.clone())?;
+        }
+        Ok(interrupt)
+    }
+
+    pub fn is_set(&self) -> bool {
+        self.0.load(Ordering::Relaxed)
+    }
+
+    /// An error once the flag is set.
+    pub fn check(&self) -> io::Result<()> {
+        if self.is_set() { Err(io::ErrorKind::Interrupted.into()) } else { Ok(()) }
+    }
+
+    /// Begins a wait for answers, which may go on for a short time after the interrupt.
+    pub fn grace(&self) -> Grace {
+        Grace { interrupt: self.clone(), ends: None }
+    }
+}
+
+/// The time that an interrupted tool still waits for answers.
+#[derive(Debug)]
+pub(crate) struct Grace {
+    interrupt: Interrupt,
+    ends: Option<Instant>,
+}
+
+impl Grace {
+    /// The time counts from the first call that finds the flag set.
+    pub fn is_over(&mut self, now: Instant) -> bool {
+        self.interrupt.is_set() && *self.ends.get_or_insert(now + GRACE) <= now
+    }
+}
+
+/// Enough for an election with the default timeouts.
+const GRACE: Duration = Duration::from_secs(4);
 
 /// Signals within this time are one request to stop, 500 ms. `timeout` sends each signal to its command, and then to the group
 /// of processes in which the command is.

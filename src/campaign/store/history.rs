@@ -19,6 +19,14 @@ pub fn write_history(file: &Path, history: &[history::Operation]) -> Result<(), 
     put(file, text.as_bytes())
 }
 
+/// Empties the history of an earlier test, so that it cannot pass for the history of a test that is killed. If that fails, so does
+/// [`write_history`], which reports the error.
+pub(crate) fn void_history(file: &Path) {
+    if file.is_file() {
+        let _ = put(file, b"");
+    }
+}
+
 /// The content of `history.jsonl`.
 pub(super) fn text_of_run(plan: &Plan, history: &[Operation]) -> String {
     let has_producers = plan.workload.iter().any(|work| work.kind == Kind::Producer);

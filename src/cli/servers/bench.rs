@@ -11,7 +11,7 @@ use std::time::Duration;
 
 use crate::campaign::store::files;
 use crate::cli::servers::bench_tables;
-use crate::cli::servers::serve::key_and_value;
+use crate::cli::servers::serve::{key_and_value, warn_of_overrides};
 use crate::cli::shared::numbers;
 use crate::cli::shared::signals::Interrupted;
 use crate::cli::shared::stdout::{complain, say, say_lines};
@@ -21,7 +21,8 @@ use crate::lab::bench::compare::{Threshold, worse_rows};
 use crate::lab::bench::disk::DiskRate;
 use crate::lab::bench::limits::Limits;
 use crate::lab::bench::run::{EarlierFloor, Further, bench_apart};
-use crate::lab::bench::{Checked, Load, Measured, Options, Row, floor};
+use crate::lab::bench::{Checked, Load, Measured, Options, Row, floor, measured_quorum};
+use crate::lab::members::QuorumKind;
 use crate::outcome::Exit;
 use crate::progress::Task;
 use crate::recorded::check::Verdict;
@@ -71,7 +72,7 @@ pub struct Arguments {
     #[arg(long, value_name = "BOUND", value_parser = Threshold::parse)]
     threshold: Vec<Threshold>,
     /// Write a history of each load, reads included, and check it; exit with 1 if it is not linearizable. Recording
-    /// slows the client down.
+    /// slows the client down, and needs values of 8 bytes or more.
     #[arg(long)]
     check: bool,
     /// With json, stdout has one JSON object.
@@ -118,9 +119,11 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     let folder = show::results_root().join("bench");
     let directory = std::path::absolute(folder.join(format!("data-{}", std::process::id())))?;
     let cleaning = arguments.clean.then(|| ("kraftbed.log.cleanup".to_owned(), "delete".to_owned()));
+    // A value of a history begins with its number.
+    let bytes_least = if arguments.check { u64::BITS / 8 } else { 1 };
     let options = Options {
         nodes: arguments.nodes.clone(),
-        record_bytes: arguments.record_bytes.iter().map(|&bytes| bytes as usize).collect(),
+        record_bytes: arguments.record_bytes.iter().map(|&bytes| bytes.max(bytes_least) as usize).collect(),
         loads: arguments.in_flight.clone(),
         seconds: arguments.time,
         rounds: arguments.rounds as usize,
@@ -130,6 +133,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
         directory: directory.clone(),
         check: arguments.check,
     };
+    warn_of_overrides(measured_quorum::plan(&options, 1).warnings(QuorumKind::Static));
     let task = Task::begin("measuring");
     let interrupted = Interrupted::catch()?;
     let go_on = |what: &str, done, total| {
@@ -138,15 +142,16 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
         if interrupted.exit().is_some() { ControlFlow::Break(()) } else { ControlFlow::Continue(()) }
     };
     let mut further = Further::default();
-    let measured = bench_apart(&options, go_on, &floors.unwrap_or_default(), &mut further);
+    let measured = bench_apart(&options, go_on, &floors.unwrap_or_default(), &interrupted.interrupt(), &mut further);
     drop(task);
     // After an error, the logs of the nodes may say more.
     match measured.as_ref().is_ok_and(|measured| measured.error.is_none()) {
         true => _ = fs::remove_dir_all(&directory),
-        false => {
+        false if directory.exists() => {
             remove_data(&directory);
             complain(format_args!("files: {}", directory.display()));
         }
+        false => {}
     }
     let measured = measured?;
     let is_violated = measured.rows.iter().any(Row::is_violated);
@@ -179,7 +184,11 @@ fn misses_of(result: &BenchResult, old: Option<&BenchResult>, arguments: &Argume
     let mut misses = Vec::new();
     for threshold in &arguments.threshold {
         let missed = threshold.missed_by(&result.rows);
-        complain(format_args!("{} {}", if missed.is_empty() { "✓" } else { "✗" }, threshold.text));
+        match (missed.is_empty(), result.partial) {
+            (false, _) => complain(format_args!("✗ {}", threshold.text)),
+            (true, false) => complain(format_args!("✓ {}", threshold.text)),
+            (true, true) => complain(format_args!("? {}: not all rows were measured", threshold.text)),
+        }
         misses.extend(missed);
     }
     if let Some(old) = old {

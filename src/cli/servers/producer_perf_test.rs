@@ -4,9 +4,10 @@ use std::fmt::Display;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
-use crate::campaign::store::history::write_history;
+use crate::campaign::store::history::{void_history, write_history};
 use crate::cli::servers::producer_properties::{Sources, absolute, thread_died};
 use crate::cli::shared::numbers;
+use crate::cli::shared::signals::Interrupted;
 use crate::cli::shared::stdout::{self, complain};
 use crate::client::producer::Idempotence;
 use crate::prng::Prng;
@@ -16,7 +17,7 @@ use crate::server::load::histogram::Percentiles;
 use crate::server::load::ledger::Report;
 use crate::server::load::pace::Pace;
 use crate::server::load::payload::{self, Keys, Source};
-use crate::server::load::perf::{FollowUp, Line, Plan, Summary, run as run_test};
+use crate::server::load::perf::{FollowUp, Further, Line, Plan, Summary, run_with};
 use crate::server::load::reading::Consumed;
 
 /// The arguments. As in Kafka's tool, a later option replaces an earlier one of the same name.
@@ -104,10 +105,11 @@ struct Ours {
     /// The format on stdout: Kafka's lines, or one JSON object or CSV row with percentiles in microseconds.
     #[arg(long = "output-format", visible_alias = "output", value_name = "FORMAT", value_enum, default_value = "text")]
     output: Output,
-    /// Exit with 1 if any record failed.
+    /// Exit with 1 if any record failed, or if --verify misses an acknowledged record.
     #[arg(long)]
     strict: bool,
-    /// Read everything back and compare it with what was acknowledged; exit with 1 if something is wrong.
+    /// Read everything back and compare it with what was acknowledged. The result is `verified`; or `VIOLATED`, with exit
+    /// code 1; or `LOST`, if records are missing that acks=0 or acks=1 may lose.
     #[arg(long)]
     verify: bool,
     /// Measure how fast everything can be read back.
@@ -158,7 +160,19 @@ pub fn run(arguments: &Arguments) -> ExitCode {
     } else if plan.warmup > 0 {
         complain("--warmup-records changes nothing here: JSON and CSV have the figures of all records");
     }
-    let summary = run_test(&plan, Prng::new(plan.seed, 0), &mut |line| match line {
+    let interrupted = match Interrupted::catch() {
+        Ok(interrupted) => interrupted,
+        Err(error) => return thread_died(&error),
+    };
+    let exit = measure(arguments, &plan, &Further { interrupt: interrupted.interrupt(), ..Further::default() });
+    interrupted.exit().map_or(exit, ExitCode::from)
+}
+
+/// Makes the test, and prints and writes its results.
+fn measure(arguments: &Arguments, plan: &Plan, further: &Further) -> ExitCode {
+    let output = arguments.ours.output;
+    arguments.ours.history.iter().for_each(|file| void_history(file));
+    let summary = run_with(plan, further, Prng::new(plan.seed, 0), &mut |line| match line {
         Line::Progress(text) if output == Output::Text => say(&text),
         Line::Progress(text) | Line::Trouble(text) => complain(text),
         Line::Begins | Line::Ends => {}
@@ -178,7 +192,8 @@ pub fn run(arguments: &Arguments) -> ExitCode {
         return thread_died(error);
     }
     let is_wrong = summary.report.as_ref().is_some_and(|report| !report.is_clean());
-    match is_wrong || arguments.ours.strict && summary.failed > 0 {
+    let has_lost = summary.failed > 0 || summary.report.as_ref().is_some_and(|report| !report.is_verified());
+    match is_wrong || arguments.ours.strict && has_lost {
         true => ExitCode::FAILURE,
         false => ExitCode::SUCCESS,
     }
@@ -309,7 +324,11 @@ impl Arguments {
 fn print(arguments: &Arguments, client_id: &str, summary: &Summary) {
     match arguments.ours.output {
         Output::Json => return say(&schema::compact(&output(summary))),
-        Output::Csv => return csv_of(summary).iter().for_each(say),
+        Output::Csv => {
+            // CSV has no column for the comparison.
+            summary.report.iter().filter(|report| !report.is_verified()).map(comparison).for_each(complain);
+            return csv_of(summary).iter().for_each(say);
+        }
         Output::Text => {}
     }
     if let Some(consumed) = &summary.consumed {
@@ -324,11 +343,20 @@ fn print(arguments: &Arguments, client_id: &str, summary: &Summary) {
         ));
     }
     if let Some(report) = &summary.report {
-        say(&format!("{}: {report}", if report.is_clean() { "verified" } else { "VIOLATED" }));
+        say(&comparison(report));
     }
     summary.totals.iter().for_each(say);
     if arguments.print_metrics {
         metrics(client_id, summary);
+    }
+}
+
+/// The result of `--verify` in a line.
+fn comparison(report: &Report) -> String {
+    match (report.is_verified(), report.is_clean()) {
+        (true, _) => format!("verified: {report}"),
+        (false, true) => format!("LOST: {report}; only acks=all promises to keep acknowledged records"),
+        (false, false) => format!("VIOLATED: {report}"),
     }
 }
 
@@ -376,7 +404,7 @@ fn output(summary: &Summary) -> PerfOutput {
 fn verification(report: &Report) -> Verification {
     Verification {
         acked: report.acked,
-        clean: report.is_clean(),
+        clean: report.is_verified(),
         duplicated: report.duplicated,
         first_wrong: report.first_wrong.clone(),
         foreign: report.foreign,

@@ -5,7 +5,7 @@ use std::process::ExitCode;
 
 use crate::cli::servers::admin_options::{Servers, ended, waiting};
 use crate::cli::servers::controllers::{Add, Remove};
-use crate::cli::servers::serve::key_and_value;
+use crate::cli::servers::serve::{key_and_value, warn_of_overrides};
 use crate::cli::shared::numbers;
 use crate::cli::shared::signals;
 use crate::cli::shared::stdout::{complain, say, say_lines};
@@ -98,6 +98,9 @@ impl Start {
         let plan = Plan { nodes, base_port, advertised, metrics_base_port: None, directory, overrides };
         let mut has_led = false;
         let kind = if self.dynamic { QuorumKind::Dynamic } else { QuorumKind::Static };
+        if base_port.checked_add(nodes - 1).is_some() {
+            warn_of_overrides(plan.warnings(kind));
+        }
         let watched = watch_as(&plan, kind, |event| {
             // The quorum goes on when its output is closed.
             let _ = say(describe_event(&event));

@@ -7,10 +7,10 @@ use std::process::ExitCode;
 use crate::cli::shared::numbers;
 use crate::cli::shared::stdout::complain;
 use crate::ids::DirectoryId;
-use crate::lab::members::end_with;
+use crate::lab::members::{end_with, tell_listening};
 use crate::server::console::Level;
 use crate::server::load::myself::Plan;
-use crate::server::run::{Options, serve};
+use crate::server::run::{Options, serve_and_tell};
 
 /// The arguments.
 #[derive(Debug, clap::Args)]
@@ -48,6 +48,9 @@ pub struct Arguments {
     /// The id of the process that has started this node. The node ends with it.
     #[arg(long, hide = true)]
     parent: Option<u32>,
+    /// Stdin is a socket, which gets one byte once the node holds its ports.
+    #[arg(long, hide = true)]
+    tell_listening: bool,
 }
 
 /// Serves until SIGTERM or SIGINT, which is success. An error is the last line of the log, with Kafka's exit code, 1.
@@ -65,7 +68,12 @@ pub fn run(arguments: &Arguments) -> ExitCode {
         metrics: arguments.metrics.clone(),
         self_load: self_load(arguments),
     };
-    match serve(&options) {
+    let on_listening = || {
+        if arguments.tell_listening {
+            tell_listening();
+        }
+    };
+    match serve_and_tell(&options, on_listening) {
         Ok(()) => ExitCode::SUCCESS,
         Err(_) => ExitCode::FAILURE,
     }
@@ -79,6 +87,11 @@ fn self_load(arguments: &Arguments) -> Option<Plan> {
 /// Parses a directory id.
 pub(crate) fn directory_id(text: &str) -> Result<DirectoryId, String> {
     DirectoryId::parse(text).ok_or_else(|| "expected a UUID in 22 characters of base64".into())
+}
+
+/// Prints the warnings that the nodes of a tool write only to their logs.
+pub(super) fn warn_of_overrides(warnings: Vec<String>) {
+    warnings.iter().for_each(|warning| complain(format_args!("kraftbed: warning: {warning}")));
 }
 
 /// Splits what `--override` is given.

@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
 
 use crate::campaign::store::files;
-use crate::cli::servers::serve::key_and_value;
+use crate::cli::servers::serve::{key_and_value, warn_of_overrides};
 use crate::cli::shared::numbers;
 use crate::cli::shared::signals::Interrupted;
 use crate::cli::shared::stdout::{Unwritten, complain, say, say_lines};
@@ -119,7 +119,8 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     let began = Instant::now();
     let mut tally =
         TortureResult { arguments, rounds: Vec::new(), failed: None, took: Duration::ZERO, installed: None };
-    let mut torture = Torture::launch(options)?;
+    let mut torture = Torture::launch(options, &interrupted.interrupt())?;
+    warn_of_overrides(torture.members().plan().warnings(arguments.kind()));
     let mut has_failed = false;
     let mut early_end = None;
     let mut unsaid = None;
@@ -131,6 +132,8 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
                 unsaid = unsaid.or(tally.tell(&round).err());
                 tally.rounds.push(round);
             }
+            // The interrupt has ended a wait of this round, which then does not count.
+            Err(trouble) if interrupted.exit().is_some() && !trouble.is_violation() => {}
             Err(trouble) => {
                 has_failed = true;
                 let Some(round) = drawn else {

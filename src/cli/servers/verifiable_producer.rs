@@ -9,7 +9,7 @@ use std::process::ExitCode;
 
 use serde::Serialize;
 
-use crate::campaign::store::history::write_history;
+use crate::campaign::store::history::{void_history, write_history};
 use crate::cli::servers::producer_properties::{Sources, thread_died};
 use crate::cli::shared::numbers;
 use crate::cli::shared::stdout::{complain, say};
@@ -60,7 +60,7 @@ pub struct Arguments {
     /// Config properties file (config options shared with command line parameters will be overridden).
     #[arg(long, value_name = "CONFIG-FILE")]
     command_config: Option<PathBuf>,
-    /// Write a history for `kraftbed check` to this file, a JSON line for each record. (Not in Kafka.)
+    /// Write a history for `kraftbed check` to this file, a JSON line for each record and for each read at the end. (Not in Kafka.)
     #[arg(long, value_name = "FILE")]
     history: Option<PathBuf>,
 }
@@ -84,6 +84,7 @@ pub fn run(arguments: &Arguments) -> ExitCode {
         Ok(prng) => prng,
         Err(error) => return thread_died(&error),
     };
+    arguments.history.iter().for_each(|file| void_history(file));
     let mut out = BufWriter::new(std::io::stdout());
     let throughput = arguments.throughput;
     // Every line is flushed at once for its reader; a closed output does not stop the producer.

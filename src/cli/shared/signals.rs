@@ -12,7 +12,7 @@ use crate::cli::shared::stdout::complain;
 use crate::foreign::limits;
 use crate::outcome::Exit;
 use crate::server::clock::Clock;
-use crate::server::signals::REPEATED_WITHIN;
+use crate::server::signals::{Interrupt, REPEATED_WITHIN};
 
 /// Whether a signal came, and which.
 #[derive(Clone, Debug, Default)]
@@ -53,6 +53,11 @@ impl Interrupted {
     /// Set as soon as a signal comes.
     pub fn flag(&self) -> &AtomicBool {
         &self.flag
+    }
+
+    /// The same flag, for real nodes and their clients.
+    pub(crate) fn interrupt(&self) -> Interrupt {
+        Interrupt(Arc::clone(&self.flag))
     }
 
     /// How the command ends if a signal came.

@@ -29,7 +29,7 @@ use crate::client::producer::accumulator::Collected;
 use crate::client::producer::{Accumulator, Acks, Counters, Ended, Fate, Idempotence, Refused, Run, Settings};
 use crate::client::producer_identity::ProducerIdentity;
 use crate::client::{Input, OperationId, Output};
-use crate::ids::Offset;
+use crate::ids::{Endpoint, Offset};
 use crate::prng::Prng;
 use crate::protocol::{ConnectionId, Software, errors};
 use crate::record::{BatchWriter, ProducerStamp, Shape};
@@ -85,6 +85,11 @@ enum Content {
 }
 
 impl Producer {
+    /// The bootstrap endpoints, and those that brokers have named.
+    pub(crate) fn known_endpoints(&self) -> &[Endpoint] {
+        self.connections.cluster().endpoints()
+    }
+
     /// A producer that has sent nothing yet.
     pub fn new(settings: Settings, mut prng: Prng) -> Producer {
         settings.validate();

@@ -144,7 +144,10 @@ impl Torture {
     pub fn start(options: Options) -> Result<Torture, RoundError> {
         let Options { rounds: _, seed, nodes, base_port, faults, overrides, directory } = options;
         let (kind, faults) = (QuorumKind::Static, faults.into_iter().map(Fault::successor).collect());
-        Torture::launch(torture::Options { kind, seed, nodes, base_port, faults, overrides, directory })
+        Torture::launch(
+            torture::Options { kind, seed, nodes, base_port, faults, overrides, directory },
+            &Default::default(),
+        )
     }
 
     /// Runs round `number`. `tell` gets its draws before the load begins.

@@ -6,6 +6,7 @@ use std::time::{Duration, Instant};
 use std::{fs, io, thread};
 
 use crate::lab::bench::appender::{Appender, Writes};
+use crate::server::signals::Interrupt;
 
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct DiskRate {
@@ -16,11 +17,12 @@ pub(crate) struct DiskRate {
 }
 
 /// The rate of each way to write that works in this directory.
-pub(super) fn rates(directory: &Path, writers: u16, time: Duration) -> Vec<DiskRate> {
+pub(super) fn rates(directory: &Path, writers: u16, time: Duration, interrupt: &Interrupt) -> Vec<DiskRate> {
     let files = Vec::from_iter((0..writers).map(|writer| directory.join(format!("disk-{writer}.tmp"))));
     let rate = |writes| {
         let total: io::Result<f64> = thread::scope(|scope| {
-            let threads = Vec::from_iter(files.iter().map(|file| scope.spawn(move || write(file, writes, time))));
+            let threads =
+                Vec::from_iter(files.iter().map(|file| scope.spawn(move || write(file, writes, time, interrupt))));
             threads.into_iter().map(|thread| thread.join().expect("a writer must not panic")).sum()
         });
         files.iter().for_each(|file| drop(fs::remove_file(file)));
@@ -29,9 +31,10 @@ pub(super) fn rates(directory: &Path, writers: u16, time: Duration) -> Vec<DiskR
     Writes::ALL.into_iter().filter_map(rate).collect()
 }
 
-fn write(path: &Path, writes: Writes, time: Duration) -> io::Result<f64> {
+fn write(path: &Path, writes: Writes, time: Duration, interrupt: &Interrupt) -> io::Result<f64> {
     let (mut file, bytes, began) = (Appender::create(path, writes)?, vec![7; APPEND_BYTES], Instant::now());
     while began.elapsed() < time {
+        interrupt.check()?;
         file.append(&bytes)?;
     }
     Ok(file.end as f64 / f64::from(1 << 20) / began.elapsed().as_secs_f64())

@@ -29,6 +29,7 @@ use crate::lab::bench::measured_quorum::cpu_seconds;
 use crate::lab::bench::{Load, Row};
 use crate::lab::members::{SystemError, system};
 use crate::server::load::histogram::Latencies;
+use crate::server::signals::Interrupt;
 
 /// One measurement of the floor.
 #[derive(Clone, Debug)]
@@ -61,28 +62,33 @@ impl Drop for Processes {
 impl Floor<'_> {
     /// Starts the processes, loads them, and ends them. The processes use plain writes.
     pub fn measure(&self) -> Result<Row, SystemError> {
-        self.measure_by(Writes::Plain)
+        self.measure_by(Writes::Plain, &Interrupt::default())
     }
 
     /// The way to write that has the highest rate in a short trial of this load.
-    pub(super) fn cheapest(&self, ways: impl Iterator<Item = Writes>) -> Result<Writes, SystemError> {
+    pub(super) fn cheapest(
+        &self,
+        ways: impl Iterator<Item = Writes>,
+        interrupt: &Interrupt,
+    ) -> Result<Writes, SystemError> {
         let (trial, mut best) = (Floor { seconds: self.seconds / 4, ..*self }, (0.0, Writes::Plain));
         for writes in ways {
-            let rate = trial.measure_by(writes)?.records_per_second();
+            let rate = trial.measure_by(writes, interrupt)?.records_per_second();
             best = if rate > best.0 { (rate, writes) } else { best };
         }
         Ok(best.1)
     }
 
-    pub(super) fn measure_by(&self, writes: Writes) -> Result<Row, SystemError> {
+    pub(super) fn measure_by(&self, writes: Writes, interrupt: &Interrupt) -> Result<Row, SystemError> {
         let files: Vec<PathBuf> =
             (0..self.nodes).map(|node| self.directory.join(format!("floor-{node}.tmp"))).collect();
-        let measured = self.measure_with(&files, writes).map_err(|source| system("measure the floor", source));
+        let measured =
+            self.measure_with(&files, writes, interrupt).map_err(|source| system("measure the floor", source));
         files.iter().for_each(|file| drop(std::fs::remove_file(file)));
         measured
     }
 
-    fn measure_with(&self, files: &[PathBuf], writes: Writes) -> io::Result<Row> {
+    fn measure_with(&self, files: &[PathBuf], writes: Writes, interrupt: &Interrupt) -> io::Result<Row> {
         let program = std::env::current_exe()?;
         let frame_bytes = self.record_bytes + LENGTH_BYTES;
         let mut processes = Processes::default();
@@ -117,10 +123,10 @@ impl Floor<'_> {
             processes.0.iter().map(|process| cpu_seconds(process.id())).sum::<f64>() + cpu_seconds(std::process::id())
         };
         let mut client = Client::connect(port, frame_bytes, self.load.in_flight)?;
-        client.run(self.seconds / 4)?;
+        client.run(self.seconds / 4, interrupt)?;
         client.forget();
         let before = cpu(&processes);
-        let seconds = client.run(self.seconds)?;
+        let seconds = client.run(self.seconds, interrupt)?;
         Ok(Row {
             nodes: self.nodes,
             record_bytes: self.record_bytes,
@@ -156,6 +162,8 @@ impl Client {
     fn connect(port: u16, frame_bytes: usize, in_flight: u64) -> io::Result<Client> {
         let mut stream = TcpStream::connect((Ipv4Addr::LOCALHOST, port))?;
         stream.set_nodelay(true)?;
+        stream.set_read_timeout(Some(ANSWER_WITHIN))?;
+        stream.set_write_timeout(Some(ANSWER_WITHIN))?;
         stream.write_all(b"C")?;
         let value_bytes = u32::try_from(frame_bytes - LENGTH_BYTES).expect("invariant: records are small");
         let mut frame = value_bytes.to_be_bytes().to_vec();
@@ -181,19 +189,20 @@ impl Client {
         self.writes = 0;
     }
 
-    fn run(&mut self, time: Duration) -> io::Result<f64> {
+    fn run(&mut self, time: Duration, interrupt: &Interrupt) -> io::Result<f64> {
         let began = Instant::now();
         while began.elapsed() < time {
+            interrupt.check()?;
             while self.sent < self.acked + self.in_flight {
                 let free = self.acked + self.in_flight - self.sent;
                 let count = free.min((self.frames.len() / self.frame_bytes) as u64);
                 self.sent += count;
                 self.moments.push_back((Instant::now(), self.sent));
                 self.writes += 1;
-                self.stream.write_all(&self.frames[..count as usize * self.frame_bytes])?;
+                self.stream.write_all(&self.frames[..count as usize * self.frame_bytes]).map_err(name_silence)?;
             }
             let mut committed = [0; 8];
-            self.stream.read_exact(&mut committed)?;
+            self.stream.read_exact(&mut committed).map_err(name_silence)?;
             self.on_acked(u64::from_be_bytes(committed) / self.frame_bytes as u64);
         }
         Ok(began.elapsed().as_secs_f64())
@@ -212,6 +221,16 @@ impl Client {
         }
     }
 }
+
+/// Puts the timeout of a socket into words.
+fn name_silence(error: io::Error) -> io::Error {
+    match error.kind() {
+        ErrorKind::WouldBlock => io::Error::other(format!("its leader has not answered within {ANSWER_WITHIN:?}")),
+        _ => error,
+    }
+}
+
+const ANSWER_WITHIN: Duration = Duration::from_secs(30);
 
 /// A follower, until its leader is gone.
 pub fn follow(port: u16, file: &Path) -> io::Result<()> {

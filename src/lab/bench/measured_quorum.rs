@@ -5,19 +5,19 @@
 use std::fs;
 use std::io::{Read, Write};
 use std::net::TcpStream;
-use std::thread::sleep;
 use std::time::{Duration, Instant};
 
 use crate::campaign::store::history::write_history;
 use crate::client::producer::Settings;
 use crate::history::{Model, Operation};
 use crate::lab::bench::{BenchError, Checked, Load, Options, Row};
-use crate::lab::members::{ExitedNode, Members, Plan};
+use crate::lab::members::{ExitedNode, Members, Plan, QuorumKind, system};
 use crate::prng::Prng;
 use crate::recorded::check::{self, Verdict};
 use crate::server::load::pace::Pace;
 use crate::server::load::payload::{Keys, Source};
-use crate::server::load::perf::{self, FollowUp, Line};
+use crate::server::load::perf::{self, FollowUp, Further, Line};
+use crate::server::signals::Interrupt;
 
 pub use crate::compat::campaign::bench_measured_quorum::*;
 
@@ -43,29 +43,26 @@ struct Cost {
 impl MeasuredQuorum {
     /// Starts `nodes` nodes on empty directories, and waits for a leader.
     pub fn start(options: &Options, nodes: u16) -> Result<MeasuredQuorum, BenchError> {
-        let directory = options.directory.join(format!("{nodes}-nodes"));
-        let clients = options.loads.iter().map(|load| load.clients).max().unwrap_or_default();
-        let connections = ("max.connections".to_owned(), (CONNECTIONS_SPARE + clients).to_string());
-        let mut members = Members::prepare(Plan {
-            nodes,
-            base_port: options.base_port,
-            advertised: Vec::new(),
-            metrics_base_port: Some(options.base_port + METRICS_ABOVE),
-            directory,
-            // If the user sets this property, too, the last value counts.
-            overrides: [&[connections][..], &options.overrides[..]].concat(),
-        })?;
-        for node in members.plan().ids() {
-            members.launch(node)?;
-        }
+        MeasuredQuorum::start_until(options, nodes, &Interrupt::default())
+    }
+
+    /// The same. After an interrupt, the start and each measurement end with an error.
+    pub(crate) fn start_until(
+        options: &Options,
+        nodes: u16,
+        interrupt: &Interrupt,
+    ) -> Result<MeasuredQuorum, BenchError> {
+        let mut members = Members::start(plan(options, nodes), QuorumKind::Static, interrupt)?;
+        all_alive(&mut members)?;
         let end = Instant::now() + LEADER_WITHIN;
         let all = members.running();
         while members.leader(&all).is_none() {
             all_alive(&mut members)?;
             if Instant::now() > end {
-                return Err(BenchError::NotReady { why: format!("no node leads after {LEADER_WITHIN:?}") });
+                let silence = members.silence().map_or(String::new(), |silence| format!(": {silence}"));
+                return Err(BenchError::NotReady { why: format!("no node leads after {LEADER_WITHIN:?}{silence}") });
             }
-            sleep(POLL);
+            members.pause(POLL)?;
         }
         Ok(MeasuredQuorum { members, serial: 0 })
     }
@@ -109,6 +106,7 @@ impl MeasuredQuorum {
         after: FollowUp,
     ) -> Result<(perf::Summary, Cost), BenchError> {
         self.serial += 1;
+        all_alive(&mut self.members)?;
         let plan = self.members.plan();
         let mut settings = Settings::new(plan.clients_endpoints(), "kraftbed-bench", TOPIC);
         settings.request_bytes_max = settings.request_bytes_max.max(options.batch_bytes);
@@ -134,18 +132,21 @@ impl MeasuredQuorum {
             interval_ms: 5000,
             after,
         };
-        let (mut trouble, mut begin, mut end) = (None, Cost::default(), Cost::default());
-        let summary = perf::run(&plan, Prng::new(self.serial, 0), &mut |line| match line {
+        let clients_with_one_more = (load.in_flight % u64::from(load.clients)) as u32;
+        let further = Further { interrupt: self.members.interrupt().clone(), clients_with_one_more };
+        let (mut trouble, mut begin, mut end) = (None, Ok(Cost::default()), Ok(Cost::default()));
+        let summary = perf::run_with(&plan, &further, Prng::new(self.serial, 0), &mut |line| match line {
             Line::Begins => begin = self.cost(),
-            Line::Ends => end = self.cost(),
+            Line::Ends if begin.is_ok() => end = self.cost(),
             Line::Trouble(what) => {
                 trouble.get_or_insert(what);
             }
-            Line::Progress(_) => {}
+            Line::Progress(_) | Line::Ends => {}
         });
         // The others may go on, but the figures would be those of a smaller quorum.
         all_alive(&mut self.members)?;
-        let mut summary = summary?;
+        further.interrupt.check().map_err(|source| system("measure the quorum", source))?;
+        let (begin, end, mut summary) = (begin?, end?, summary?);
         if let Some(error) = summary.unread.take() {
             return Err(error.into());
         }
@@ -161,16 +162,42 @@ impl MeasuredQuorum {
     }
 
     /// The cost since the start of the quorum.
-    fn cost(&self) -> Cost {
+    fn cost(&self) -> Result<Cost, BenchError> {
         let nodes = self.members.plan().ids().filter_map(|node| self.members.process_id(node));
-        let client_cpu_seconds = cpu_seconds(std::process::id());
-        Cost { cpu_seconds: nodes.map(cpu_seconds).sum(), client_cpu_seconds, syncs: self.syncs() }
+        let (client_cpu_seconds, cpu_seconds) = (cpu_seconds(std::process::id()), nodes.map(cpu_seconds).sum());
+        let syncs = self.members.plan().ids().map(|node| self.syncs(node)).sum::<Result<_, _>>()?;
+        Ok(Cost { cpu_seconds, client_cpu_seconds, syncs })
     }
 
-    /// Syncs of all nodes so far, as they count them.
-    fn syncs(&self) -> u64 {
-        let ports = self.members.plan().ids().filter_map(|node| self.members.plan().metrics(node));
-        ports.filter_map(|endpoint| syncs_of(&endpoint.host, endpoint.port)).sum()
+    /// The syncs of a node so far, as the node counts them.
+    fn syncs(&self, node: u16) -> Result<u64, BenchError> {
+        let endpoint = self.members.plan().metrics(node).expect("invariant: measured nodes serve metrics");
+        let end = Instant::now() + METRICS_WITHIN;
+        loop {
+            if let Some(syncs) = syncs_of(&endpoint.host, endpoint.port) {
+                return Ok(syncs);
+            }
+            if Instant::now() > end {
+                let why = format!("node {node} has not served its metrics on {endpoint} within {METRICS_WITHIN:?}");
+                return Err(BenchError::NotReady { why });
+            }
+            self.members.pause(POLL)?;
+        }
+    }
+}
+
+/// The settings of the quorum with this number of nodes.
+pub(crate) fn plan(options: &Options, nodes: u16) -> Plan {
+    let clients = options.loads.iter().map(|load| load.clients).max().unwrap_or_default();
+    let connections = ("max.connections".to_owned(), (CONNECTIONS_SPARE + clients).to_string());
+    Plan {
+        nodes,
+        base_port: options.base_port,
+        advertised: Vec::new(),
+        metrics_base_port: Some(options.base_port + METRICS_ABOVE),
+        directory: options.directory.join(format!("{nodes}-nodes")),
+        // If the user sets this property, too, the last value counts.
+        overrides: [&[connections][..], &options.overrides[..]].concat(),
     }
 }
 
@@ -209,6 +236,7 @@ pub fn cpu_seconds(process: u32) -> f64 {
 
 fn syncs_of(host: &str, port: u16) -> Option<u64> {
     let mut stream = TcpStream::connect((host, port)).ok()?;
+    stream.set_read_timeout(Some(METRICS_WITHIN / 5)).ok()?;
     stream.write_all(b"GET /metrics HTTP/1.1\r\nHost: localhost\r\n\r\n").ok()?;
     let mut page = String::new();
     stream.read_to_string(&mut page).ok()?;
@@ -230,6 +258,9 @@ const CONNECTIONS_SPARE: u32 = 1_000;
 
 /// How long the first election may take.
 const LEADER_WITHIN: Duration = Duration::from_secs(30);
+
+/// How long a node may take to serve its metrics.
+const METRICS_WITHIN: Duration = Duration::from_secs(10);
 
 /// How often the quorum is asked for its leader.
 const POLL: Duration = Duration::from_millis(50);

@@ -6,10 +6,11 @@ use std::ops::ControlFlow;
 use crate::lab::bench::appender::Writes;
 use crate::lab::bench::disk::{self, DiskRate};
 use crate::lab::bench::floor::Floor;
-use crate::lab::bench::measured_quorum::MeasuredQuorum;
+use crate::lab::bench::measured_quorum::{self, MeasuredQuorum};
 use crate::lab::bench::{BenchError, Load, Measured, Options, Row, limits};
 use crate::lab::members::system;
 use crate::report::schema::bench::BenchRow;
+use crate::server::signals::Interrupt;
 use crate::sort::Sort;
 
 /// Measures all loads. `say` gets the name of the next one, the number of those done, and of all. It may end the bench.
@@ -17,7 +18,7 @@ pub fn bench(
     options: &Options,
     say: impl FnMut(&str, usize, usize) -> ControlFlow<()>,
 ) -> Result<Measured, BenchError> {
-    bench_apart(options, say, &[], &mut Further::default())
+    bench_apart(options, say, &[], &Interrupt::default(), &mut Further::default())
 }
 
 /// The measurements for which the released [`Measured`] has no field.
@@ -42,12 +43,17 @@ impl EarlierFloor {
 }
 
 /// The same. The floor of a load in `earlier` writes as it did then, so that the two floors differ only by the machine's speed.
+/// An interrupt ends the current measurement, which then does not count.
 pub(crate) fn bench_apart(
     options: &Options,
     mut say: impl FnMut(&str, usize, usize) -> ControlFlow<()>,
     earlier: &[EarlierFloor],
+    interrupt: &Interrupt,
     further: &mut Further,
 ) -> Result<Measured, BenchError> {
+    // The limits take seconds, so a used port is reported first.
+    let largest = measured_quorum::plan(options, options.nodes.iter().copied().max().unwrap_or(0));
+    largest.check_ports(largest.ids())?;
     let _ = say("limits of the machine", 0, 1);
     fs::create_dir_all(&options.directory).map_err(|source| system(options.directory.display().to_string(), source))?;
     let mut measured = Measured {
@@ -57,7 +63,8 @@ pub(crate) fn bench_apart(
         is_partial: false,
         error: None,
     };
-    match measure_all(options, &mut say, &mut measured, earlier, further) {
+    match measure_all(options, &mut say, &mut measured, earlier, interrupt, further) {
+        Err(_) if interrupt.is_set() => Ok(Measured { is_partial: true, ..measured }),
         // The measurements so far took minutes, so they are kept.
         Err(error) if !measured.rows.is_empty() => {
             Ok(Measured { is_partial: true, error: Some(error.to_string()), ..measured })
@@ -71,13 +78,14 @@ fn measure_all(
     say: &mut impl FnMut(&str, usize, usize) -> ControlFlow<()>,
     measured: &mut Measured,
     earlier: &[EarlierFloor],
+    interrupt: &Interrupt,
     further: &mut Further,
 ) -> Result<(), BenchError> {
     let total = options.nodes.len() * options.record_bytes.len() * options.loads.len();
     for &nodes in &options.nodes {
-        let rates = disk::rates(&options.directory, nodes, options.seconds / 2);
+        let rates = disk::rates(&options.directory, nodes, options.seconds / 2, interrupt);
         further.disk.extend(&rates);
-        let mut quorum = MeasuredQuorum::start(options, nodes)?;
+        let mut quorum = MeasuredQuorum::start_until(options, nodes, interrupt)?;
         for &record_bytes in &options.record_bytes {
             for &load in &options.loads {
                 let what =
@@ -90,10 +98,10 @@ fn measure_all(
                     Floor { nodes, record_bytes, load, seconds: options.seconds, directory: &options.directory };
                 let ways = || rates.iter().map(|rate| rate.writes);
                 let same = earlier.iter().find(|it| it.is_of(&floor) && ways().any(|writes| writes == it.writes));
-                let writes = same.map_or_else(|| floor.cheapest(ways()), |earlier| Ok(earlier.writes))?;
+                let writes = same.map_or_else(|| floor.cheapest(ways(), interrupt), |earlier| Ok(earlier.writes))?;
                 let (mut rows, mut floors) = (Vec::new(), Vec::new());
                 for _ in 0..options.rounds {
-                    floors.push((floor.measure_by(writes)?, ()));
+                    floors.push((floor.measure_by(writes, interrupt)?, ()));
                     rows.push(quorum.measure_apart(options, record_bytes, load)?);
                 }
                 measured.floor.push(median(floors).0);

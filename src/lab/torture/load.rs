@@ -14,8 +14,9 @@ use crate::prng::Prng;
 use crate::server::clock::Clock;
 use crate::server::load::drive::Drive;
 use crate::server::load::ledger::Ledger;
-use crate::server::load::pace::Pace;
+use crate::server::load::pace::{Pace, Schedule};
 use crate::server::load::payload::{Keys, Payloads, Source};
+use crate::server::signals::Interrupt;
 use crate::time::Instant;
 
 pub use crate::compat::campaign::torture_load::*;
@@ -75,17 +76,17 @@ struct Ack {
 impl Load {
     /// Begins.
     pub fn start(plan: Plan) -> io::Result<Load> {
-        Load::start_within(plan, None)
+        Load::start_within(plan, None, Interrupt::default())
     }
 
-    /// Begins a load that waits for a consumer, if it has a window.
-    pub(crate) fn start_within(plan: Plan, window: Option<Window>) -> io::Result<Load> {
+    /// Begins a load that waits for a consumer, if it has a window. An interrupt ends the load with an error.
+    pub(crate) fn start_within(plan: Plan, window: Option<Window>, interrupt: Interrupt) -> io::Result<Load> {
         let drive = Drive::new(&plan.settings, plan.clients, Prng::new(plan.seed, 1))?;
         let (clock, is_over, (sender, acks)) = (drive.clock(), Arc::new(AtomicBool::new(false)), channel());
         let flag = Arc::clone(&is_over);
         let thread = thread::Builder::new()
             .name("kraftbed-load".into())
-            .spawn(move || Worker { window, ..Worker::new(&plan, drive, sender) }.work(&flag))?;
+            .spawn(move || Worker { window, ..Worker::new(&plan, drive, sender) }.work(&flag, &interrupt))?;
         Ok(Load { clock, is_over, acks, thread })
     }
 
@@ -128,26 +129,27 @@ struct Worker {
 /// One producer's records.
 struct LoadProducer {
     payloads: Payloads,
-    pace: Pace,
+    schedule: Schedule,
     pushed: u64,
 }
 
 impl Worker {
     fn new(plan: &Plan, drive: Drive, acks: Sender<Ack>) -> Worker {
-        let pace = Pace::PerSecond(plan.rate as f64).part(plan.clients as usize);
+        let pace = Pace::PerSecond(plan.rate as f64);
         // A batch is found again by its checksum, so no two values may be equal: each names who wrote it.
         let source = Source::Named(plan.value_bytes);
         let producers = (0..plan.clients).map(|client| {
             let payloads = Payloads::new(source.clone(), Keys::None, plan.seed, client, plan.clients);
-            LoadProducer { payloads, pace, pushed: 0 }
+            LoadProducer { payloads, schedule: pace.of_client(client, plan.clients), pushed: 0 }
         });
         let (start, producers, result) = (drive.now(), producers.collect(), LoadResult::default());
         Worker { start, producers, drive, acks, result, window: None, acked_end: Offset::ZERO }
     }
 
-    fn work(mut self, is_over: &AtomicBool) -> io::Result<LoadResult> {
+    fn work(mut self, is_over: &AtomicBool, interrupt: &Interrupt) -> io::Result<LoadResult> {
         let mut is_flushing = false;
         loop {
+            interrupt.check()?;
             if is_over.load(Ordering::Relaxed) {
                 if !is_flushing {
                     is_flushing = true;
@@ -173,7 +175,7 @@ impl Worker {
         let timestamp = self.drive.timestamp(now);
         let room = self.room().min(BURST_RECORDS);
         let producer = &mut self.producers[client];
-        let due = producer.pace.due_by(self.start, now).min(producer.pushed + room);
+        let due = producer.schedule.due_by(self.start, now).min(producer.pushed + room);
         while producer.pushed < due {
             let (shape, write) = producer.payloads.next(timestamp);
             match self.drive.push(client, now, &shape, write) {

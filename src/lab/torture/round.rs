@@ -31,8 +31,9 @@ use crate::prng::Prng;
 use crate::server::admin;
 use crate::server::clock::Clock;
 use crate::server::load::ledger::{DeliveryGuarantee, Ledger};
-use crate::server::load::reading::{ReadError, Reader};
+use crate::server::load::reading::Reader;
 use crate::server::run::read_properties;
+use crate::server::signals::Interrupt;
 use crate::server::snapshot_monitor::INSTALLED;
 
 /// A quorum that is tortured.
@@ -83,7 +84,7 @@ pub(crate) struct Round {
 
 impl Torture {
     /// Starts the quorum.
-    pub(crate) fn launch(options: Options) -> Result<Torture, RoundError> {
+    pub(crate) fn launch(options: Options, interrupt: &Interrupt) -> Result<Torture, RoundError> {
         assert!(!options.faults.is_empty(), "nothing would be done");
         let relays = (1..=options.nodes).map(|node| relay_to(&options, node)).collect::<Result<Vec<_>, _>>()?;
         let plan = Plan {
@@ -94,10 +95,11 @@ impl Torture {
             directory: options.directory.clone(),
             overrides: options.overrides.clone(),
         };
-        let mut members = Members::prepare_as(plan, options.kind)?;
-        for node in members.plan().ids() {
-            members.launch(node)?;
+        let mut members = Members::prepare_on_free_ports(plan, options.kind, interrupt)?;
+        for (node, relay) in members.plan().ids().zip(&relays) {
+            relay.guard(members.ports(node));
         }
+        members.launch_all()?;
         // The nodes themselves report errors in their properties.
         let settings = read_properties(&members.plan().properties_file(1), &[]).ok();
         let cleaning = settings.filter(|read| read.snapshots.cleanup == Cleanup::Delete).map(|read| Cleaning {
@@ -123,8 +125,11 @@ impl Torture {
     /// Runs round `number`. `tell` gets its draws before the load begins.
     pub(crate) fn run_round(&mut self, number: u64, tell: impl FnMut(&Round)) -> Result<Round, RoundError> {
         self.make_round(number, tell).map_err(|error| match error {
-            // Without the nodes that have ended, there may be no progress.
-            RoundError::NoAck { .. } | RoundError::NoQuiet { .. } => self.dead_node().unwrap_or(error),
+            // Without the nodes that have ended or hang, there may be no progress.
+            RoundError::NoAck { .. } | RoundError::NoQuiet { .. } => {
+                let silent = |members: &Members| members.silence().map(|what| RoundError::NoQuiet { what });
+                self.dead_node().or_else(|| silent(&self.members)).unwrap_or(error)
+            }
             error => error,
         })
     }
@@ -144,16 +149,17 @@ impl Torture {
             value_bytes: round.value_bytes,
             seed: prng.word(),
         };
-        let load = Load::start_within(plan, window).map_err(|source| system("start the load", source))?;
+        let load = Load::start_within(plan, window, self.members.interrupt().clone());
+        let load = load.map_err(|source| system("start the load", source))?;
         load.next_ack(load.now(), ACK_WITHIN).ok_or(RoundError::NoAck { within: ACK_WITHIN })?;
-        sleep(round.after);
+        self.members.pause(round.after)?;
         round.next_ack = self.inject(&round, &load, &mut prng)?;
         sleep(Duration::from_millis(prng.range(100..600)));
         let told = load.finish().map_err(|source| system("run the load", source))?;
         round.records = [told.acked, told.failed, told.open];
         let quiet = self.await_quiet()?;
         round.end = Offset(quiet.high_watermark as u64);
-        self.await_files(quiet.leader, from, round.end);
+        self.await_files(quiet.leader, from, round.end)?;
         match witness {
             Some(witness) => self.compare_cleaned(&round, told, witness)?,
             None => self.compare(&round, &settings, told, from)?,
@@ -165,12 +171,16 @@ impl Torture {
     /// ahead of it.
     fn start_witness(&self, round: &Round, settings: &Settings) -> Result<Option<(Witness, Window)>, RoundError> {
         let Some(cleaning) = &self.cleaning else { return Ok(None) };
-        let reader = Reader::new(settings, Prng::new(self.options.seed, 0), Clock::start());
-        let witness = reader.and_then(|reader| Witness::start(reader, cleaning.replay.end()));
+        let witness = Witness::start(self.reader(settings)?, cleaning.replay.end());
         let witness = witness.map_err(|source| system("make a consumer", source))?;
         let records_max = (cleaning.retention_bytes / 4 / (round.value_bytes as u64 + OVERHEAD_BYTES)).max(1);
         let window = Window { consumer: witness.progress(), records_max };
         Ok(Some((witness, window)))
+    }
+
+    fn reader(&self, settings: &Settings) -> Result<Reader, RoundError> {
+        let reader = Reader::new(settings, Prng::new(self.options.seed, 0), Clock::start());
+        Ok(reader.map_err(|source| system("make a consumer", source))?.until(self.members.interrupt()))
     }
 
     fn draw(&self, number: u64, leader: i32) -> Round {
@@ -310,10 +320,7 @@ impl Torture {
         for node in self.members.plan().ids() {
             self.members.kill(node);
         }
-        for node in self.members.plan().ids() {
-            self.members.launch(node)?;
-        }
-        Ok(())
+        Ok(self.members.launch_all()?)
     }
 
     /// Waits for some seconds, or until the leader has removed records that a node which is away lacks. It then needs a snapshot.
@@ -326,7 +333,7 @@ impl Torture {
         let others: Vec<u16> = plan.ids().filter(|&node| node != away).collect();
         let start = || admin::log_start(&plan.endpoint(self.members.leader(&others)?.1));
         let end = Instant::now() + CLEANED_WITHIN;
-        while start() <= Some(lacked) && Instant::now() < end {
+        while start() <= Some(lacked) && Instant::now() < end && !self.members.interrupt().is_set() {
             sleep(POLL * 5);
         }
     }
@@ -382,7 +389,7 @@ impl Torture {
             if Instant::now() > end {
                 return Err(RoundError::NoQuiet { what: format!("epoch {before} does not end") });
             }
-            sleep(POLL);
+            self.members.pause(POLL)?;
         }
         Ok(())
     }
@@ -404,16 +411,17 @@ impl Torture {
             if Instant::now() > end {
                 return Err(RoundError::NoQuiet { what });
             }
-            sleep(POLL);
+            self.members.pause(POLL)?;
         }
     }
 
     /// Waits until the leader's files have the records from `from` to `to`. Its followers can commit them before that.
-    fn await_files(&self, leader: i32, from: Offset, to: Offset) {
+    fn await_files(&self, leader: i32, from: Offset, to: Offset) -> Result<(), RoundError> {
         let (directory, end) = (self.members.plan().log_directory(leader as u16), Instant::now() + QUIET_WITHIN);
         while !disks::end(&directory, from).is_ok_and(|written| written >= to) && Instant::now() < end {
-            sleep(POLL);
+            self.members.pause(POLL)?;
         }
+        Ok(())
     }
 
     /// A node that should run, and has ended.
@@ -430,9 +438,7 @@ impl Torture {
 
     /// Compares the acknowledgements with the log: as a client reads it, and in every node's files.
     fn compare(&self, round: &Round, settings: &Settings, told: LoadResult, from: Offset) -> Result<(), RoundError> {
-        let unreadable = |error: ReadError| RoundError::Unreadable { what: error.to_string() };
-        let reader = Reader::new(settings, Prng::new(self.options.seed, 0), Clock::start());
-        let mut reader = reader.map_err(|source| system("make a consumer", source))?;
+        let mut reader = self.reader(settings)?;
         let mut read = told.ledger.clone();
         reader
             .read(from, round.end, |fetched| {
@@ -440,7 +446,7 @@ impl Torture {
                     read.find(batch, round.promise);
                 }
             })
-            .map_err(unreadable)?;
+            .map_err(RoundError::of_read)?;
         judge(read, "read by a client")?;
         let mut first = None;
         for node in self.members.plan().ids() {

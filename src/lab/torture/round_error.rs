@@ -5,7 +5,8 @@ use std::io;
 use std::process::ExitStatus;
 use std::time::Duration;
 
-use crate::lab::members::SystemError;
+use crate::lab::members::{SystemError, system};
+use crate::server::load::reading::ReadError;
 
 pub use crate::compat::campaign::torture_round_error::*;
 
@@ -31,6 +32,14 @@ pub enum RoundError {
 }
 
 impl RoundError {
+    /// A read that the system or an interrupt has ended says nothing about the log.
+    pub(super) fn of_read(error: ReadError) -> RoundError {
+        match error {
+            ReadError::System(source) => system("read the log", source).into(),
+            error => RoundError::Unreadable { what: error.to_string() },
+        }
+    }
+
     /// Whether it is a broken promise, and not a lack of progress or of resources.
     pub fn is_violation(&self) -> bool {
         match self {

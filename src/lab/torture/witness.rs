@@ -86,7 +86,7 @@ fn fetch(reader: &mut Reader, from: Offset) -> Result<Vec<RecordBatch>, RoundErr
             let why = io::Error::other("the leader has removed it. Raise metadata.max.retention.bytes");
             system(format!("read offset {from}"), why).into()
         }
-        error => RoundError::Unreadable { what: error.to_string() },
+        error => RoundError::of_read(error),
     })
 }
 

@@ -216,6 +216,17 @@ impl Drive {
         self.producers.iter_mut().enumerate().find_map(|(client, producer)| Some((client, producer.next_ended()?)))
     }
 
+    /// The producers' settings, with each broker that a producer has learned of as a bootstrap server.
+    pub(crate) fn learned_settings(&self) -> Settings {
+        let mut settings = self.producers[0].settings().clone();
+        for endpoint in self.producers.iter().flat_map(Producer::known_endpoints) {
+            if !settings.bootstrap.contains(endpoint) {
+                settings.bootstrap.push(endpoint.clone());
+            }
+        }
+        settings
+    }
+
     /// The sum of all producers' counters.
     pub fn counters(&self) -> Counters {
         self.producers.iter().map(Producer::counters).fold(Counters::default(), |sum, one| Counters {

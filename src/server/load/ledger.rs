@@ -184,6 +184,11 @@ impl Report {
     pub fn is_clean(&self) -> bool {
         self.first_wrong.is_none()
     }
+
+    /// Whether the log also has every acknowledged record, which `acks=0` and `acks=1` do not promise.
+    pub(crate) fn is_verified(&self) -> bool {
+        self.is_clean() && self.missing == 0
+    }
 }
 
 impl fmt::Display for Report {

@@ -28,6 +28,11 @@ impl Pace {
         }
     }
 
+    /// The turns of one of several clients, which share this pace.
+    pub(crate) fn of_client(self, client: u32, clients: u32) -> Schedule {
+        Schedule { pace: self, client: client.into(), clients: clients.into() }
+    }
+
     /// When record `index` is due, counted from 0 at `start`; at a pace of 0, all but the first are never.
     pub fn due(self, start: Instant, index: u64) -> Instant {
         match self {
@@ -49,9 +54,47 @@ impl Pace {
     }
 }
 
+/// When the records of one client are due. The clients take turns, so that together they send at even distances.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Schedule {
+    pace: Pace,
+    client: u64,
+    clients: u64,
+}
+
+impl Schedule {
+    /// When this client's record `index` is due.
+    pub fn due(self, start: Instant, index: u64) -> Instant {
+        self.pace.due(start, index.saturating_mul(self.clients).saturating_add(self.client))
+    }
+
+    /// How many of this client's records are due by `now`.
+    pub fn due_by(self, start: Instant, now: Instant) -> u64 {
+        match self.pace.due_by(start, now) {
+            u64::MAX => u64::MAX,
+            of_all => of_all.saturating_sub(self.client).div_ceil(self.clients),
+        }
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::prng::Prng;
+
+    #[test]
+    fn many_clients_together_keep_the_pace_of_one() {
+        for seed in 0..200 {
+            let mut prng = Prng::new(seed, 0);
+            let (pace, clients) = (Pace::of(prng.range(1..5000) as f64), prng.range(1..300) as u32);
+            let (start, now) = (Instant(7), Instant(7 + prng.below(3_000_000_000)));
+            let schedules = Vec::from_iter((0..clients).map(|client| pace.of_client(client, clients)));
+            let due: u64 = schedules.iter().map(|schedule| schedule.due_by(start, now)).sum();
+            assert_eq!(due, pace.due_by(start, now), "seed {seed}");
+            let times = (0..3).flat_map(|index| schedules.iter().map(move |schedule| schedule.due(start, index)));
+            assert!(times.eq((0..3 * u64::from(clients)).map(|index| pace.due(start, index))), "seed {seed}");
+        }
+    }
 
     #[test]
     fn records_are_due_at_even_distances() {

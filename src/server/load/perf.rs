@@ -9,22 +9,24 @@
 //! A burst writes a few KiB of records at one reading of the clock. Latencies are therefore measured from the beginning of
 //! a burst: never too short.
 
+mod read_back;
+
 use std::io;
 use std::time::Duration;
 
-use crate::client::producer::{Acks, Counters, Ended, Fate, Idempotence, Refused, Run, Settings, exception};
-use crate::client::values;
-use crate::history::{ClientId, Completion, Invocation, Outcome, Recorder};
+use crate::client::producer::{Counters, Ended, Fate, Refused, Run, Settings, exception};
+use crate::history::{ClientId, Invocation, Recorder};
 use crate::ids::Offset;
 use crate::prng::Prng;
 use crate::server::load::drive::Drive;
 use crate::server::load::histogram::{Latencies, Percentiles};
-use crate::server::load::ledger::{DeliveryGuarantee, Ledger, Report};
-use crate::server::load::pace::Pace;
+use crate::server::load::ledger::{Ledger, Report};
+use crate::server::load::pace::{Pace, Schedule};
 use crate::server::load::payload::{Keys, Payloads, Source};
-use crate::server::load::reading::{Consumed, Fetched, ReadError, Reader};
+use crate::server::load::reading::{Consumed, ReadError, Reader};
 use crate::server::load::stats::{Part, Stats};
 use crate::server::load::verifiable::outcome;
+use crate::server::signals::Interrupt;
 use crate::time::Instant;
 
 pub use crate::compat::server::load_perf::*;
@@ -59,6 +61,15 @@ pub struct Plan {
     pub interval_ms: u64,
     /// The phases after producing.
     pub after: FollowUp,
+}
+
+/// The settings for which the released [`Plan`] has no field.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Further {
+    /// Ends the sending. The test then has a result for the records so far.
+    pub interrupt: Interrupt,
+    /// So many clients may have one more record under way than [`Plan::in_flight_records_max`].
+    pub clients_with_one_more: u32,
 }
 
 /// The phases of a test besides producing.
@@ -116,7 +127,17 @@ pub struct Summary {
 
 /// Runs the test. `say` gets the messages of the running test.
 pub fn run(plan: &Plan, prng: Prng, say: &mut dyn FnMut(Line)) -> Result<Summary, ReadError> {
-    let mut test = Test::new(plan, prng)?;
+    run_with(plan, &Further::default(), prng, say)
+}
+
+/// As [`run`].
+pub(crate) fn run_with(
+    plan: &Plan,
+    further: &Further,
+    prng: Prng,
+    say: &mut dyn FnMut(Line),
+) -> Result<Summary, ReadError> {
+    let mut test = Test::new(plan, further, prng)?;
     let from = match plan.after.is_reading() {
         true => Some(test.reader()?.end()?),
         false => None,
@@ -135,6 +156,7 @@ pub fn run(plan: &Plan, prng: Prng, say: &mut dyn FnMut(Line)) -> Result<Summary
 
 struct Test<'a> {
     plan: &'a Plan,
+    interrupt: &'a Interrupt,
     prng: Prng,
     drive: Drive,
     producers: Vec<LoadClient>,
@@ -145,6 +167,8 @@ struct Test<'a> {
     steady_from: Instant,
     pushed: u64,
     failed: u64,
+    /// The offset after the last acknowledged record.
+    acked_end: Offset,
     /// Requests before the measurement.
     requests_before: u64,
     latencies: Latencies,
@@ -156,7 +180,8 @@ struct Test<'a> {
 
 struct LoadClient {
     payloads: Payloads,
-    pace: Pace,
+    schedule: Schedule,
+    in_flight_max: u64,
     /// How many records it is to send.
     share: u64,
     /// How many it has tried to send.
@@ -187,13 +212,17 @@ impl FollowUp {
 }
 
 impl<'a> Test<'a> {
-    fn new(plan: &'a Plan, mut prng: Prng) -> io::Result<Test<'a>> {
+    fn new(plan: &'a Plan, further: &'a Further, mut prng: Prng) -> io::Result<Test<'a>> {
         let drive = Drive::new(&settings_of_each(plan), plan.clients, Prng::new(prng.word(), 0))?;
         let now = drive.now();
         let clients = u64::from(plan.clients);
         let producer = |client: u32| LoadClient {
             payloads: Payloads::new(plan.source.clone(), plan.keys, plan.seed, client, plan.clients),
-            pace: plan.pace.part(plan.clients as usize),
+            schedule: plan.pace.of_client(client, plan.clients),
+            in_flight_max: match plan.in_flight_records_max {
+                Some(most) => most + u64::from(client < further.clients_with_one_more),
+                None => u64::MAX,
+            },
             share: plan.records / clients + u64::from(u64::from(client) < plan.records % clients),
             tried: 0,
             ended: 0,
@@ -201,6 +230,7 @@ impl<'a> Test<'a> {
         };
         Ok(Test {
             plan,
+            interrupt: &further.interrupt,
             prng,
             producers: (0..plan.clients).map(producer).collect(),
             start: now,
@@ -209,6 +239,7 @@ impl<'a> Test<'a> {
             steady_from: now,
             pushed: 0,
             failed: 0,
+            acked_end: Offset::ZERO,
             requests_before: 0,
             latencies: Latencies::new(),
             corrected: Latencies::new(),
@@ -220,7 +251,8 @@ impl<'a> Test<'a> {
     }
 
     fn reader(&mut self) -> io::Result<Reader> {
-        Reader::new(&self.plan.settings, Prng::new(self.prng.word(), 0), self.drive.clock())
+        let reader = Reader::new(&self.drive.learned_settings(), Prng::new(self.prng.word(), 0), self.drive.clock());
+        Ok(reader?.until(self.interrupt))
     }
 
     fn start(&mut self) {
@@ -241,7 +273,7 @@ impl<'a> Test<'a> {
     }
 
     fn produce(&mut self, say: &mut dyn FnMut(Line)) -> io::Result<()> {
-        let mut is_flushing = false;
+        let (mut is_flushing, mut grace) = (false, self.interrupt.grace());
         loop {
             let mut patience = PATIENCE;
             let mut is_done = true;
@@ -259,6 +291,12 @@ impl<'a> Test<'a> {
                 self.drive.flush();
             }
             if is_flushing && self.drive.is_idle() {
+                return Ok(());
+            }
+            if grace.is_over(self.drive.now()) {
+                let unanswered: u64 = self.producers.iter().map(|producer| producer.tried - producer.ended).sum();
+                self.failed += unanswered;
+                say(Line::Trouble(format!("no broker has answered for {unanswered} records since the interrupt")));
                 return Ok(());
             }
             self.drive.turn(patience)?;
@@ -280,14 +318,14 @@ impl<'a> Test<'a> {
             let now = self.drive.now();
             let producer = &self.producers[client];
             let is_late = self.plan.time_limit.is_some_and(|limit| now.since(self.start) >= limit);
-            if producer.tried == producer.share || is_late {
+            if producer.tried == producer.share || is_late || self.interrupt.is_set() {
                 return BurstEnd::Done;
             }
-            let due = producer.pace.due_by(self.start, now).min(producer.share);
+            let due = producer.schedule.due_by(self.start, now).min(producer.share);
             if due <= producer.tried {
-                return BurstEnd::Until(producer.pace.due(self.start, producer.tried));
+                return BurstEnd::Until(producer.schedule.due(self.start, producer.tried));
             }
-            let room = self.plan.in_flight_records_max.map_or(u64::MAX, |max| producer.ended.saturating_add(max));
+            let room = producer.ended.saturating_add(producer.in_flight_max);
             if room <= producer.tried {
                 return BurstEnd::Full;
             }
@@ -365,7 +403,10 @@ impl<'a> Test<'a> {
         }
         self.write_history(client, ended, now);
         let error = match ended.fate {
-            Fate::Acked { .. } => return self.on_acked(client, ended, now),
+            Fate::Acked { base } => {
+                self.acked_end = self.acked_end.max(base.unwrap_or_default() + u64::from(ended.records));
+                return self.on_acked(client, ended, now);
+            }
             Fate::Failed { error } | Fate::Open { error } => error,
         };
         self.failed += u64::from(ended.records);
@@ -392,9 +433,9 @@ impl<'a> Test<'a> {
             }
             self.latencies.record(now.since(at), u64::from(records));
             if self.plan.pace != Pace::Unlimited {
-                let pace = self.producers[client].pace;
+                let schedule = self.producers[client].schedule;
                 for number in record..record + u64::from(records) {
-                    self.corrected.record(now.since(pace.due(self.start, number).min(at)), 1);
+                    self.corrected.record(now.since(schedule.due(self.start, number).min(at)), 1);
                 }
             }
             record += u64::from(records);
@@ -433,53 +474,6 @@ impl<'a> Test<'a> {
             history: self.history,
             unread,
         }
-    }
-
-    /// With `acks=0`, no answer says when the leader has the last records. So it gets a second.
-    fn await_unacknowledged(&mut self) -> io::Result<()> {
-        let until = self.drive.now() + PATIENCE;
-        while self.plan.settings.acks == Acks::None && self.drive.now() < until {
-            let rest = self.drive.clock().until(until);
-            self.drive.turn(rest)?;
-        }
-        Ok(())
-    }
-
-    fn read_back(&mut self, from: Offset) -> Result<(Option<Report>, Option<Consumed>), ReadError> {
-        self.await_unacknowledged()?;
-        let FollowUp { verify, consume, .. } = self.plan.after;
-        let mut reader = self.reader()?;
-        let asked = reader.now();
-        let end = reader.end()?;
-        let auditor = ClientId(self.plan.clients);
-        if let Some(history) = &mut self.history {
-            history.invoked(asked, auditor, 0, Invocation::Tail);
-            history.returned(reader.now(), auditor, 0, Outcome::Ok(Completion::Tail { end: end.0 }));
-        }
-        let consumed = match consume {
-            true => Some(reader.read(from, end, |_| {})?),
-            false => None,
-        };
-        if !verify && self.history.is_none() {
-            return Ok((None, consumed));
-        }
-        let promise = match self.plan.settings.idempotence {
-            Idempotence::On => DeliveryGuarantee::ExactlyOnce,
-            Idempotence::Off => DeliveryGuarantee::AtLeastOnce,
-        };
-        let (mut ledger, mut serial) = (std::mem::take(&mut self.ledger), 0);
-        reader.read(from, end, |fetched: &Fetched<'_>| {
-            for batch in fetched.batches.iter().filter(|batch| !batch.is_control() && batch.base_offset() >= from) {
-                ledger.find(batch, promise);
-            }
-            if let Some(history) = &mut self.history {
-                serial += 1;
-                history.invoked(fetched.asked, auditor, serial, Invocation::Read { from: fetched.from.0 });
-                let told = values::read(fetched.from, fetched.batches);
-                history.returned(fetched.told, auditor, serial, Outcome::Ok(told));
-            }
-        })?;
-        Ok((verify.then(|| ledger.close()), consumed))
     }
 }
 

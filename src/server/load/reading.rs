@@ -6,12 +6,14 @@ use std::time::Duration;
 use crate::client::invocation::{Ending, Invocation};
 use crate::client::producer::Settings;
 use crate::client::{Completion, Config};
+use crate::history::{self, ClientId, Outcome, Recorder};
 use crate::ids::Offset;
 use crate::prng::Prng;
 use crate::protocol::errors;
 use crate::record::RecordBatch;
 use crate::server::client::Client;
 use crate::server::clock::Clock;
+use crate::server::signals::Interrupt;
 use crate::time::Instant;
 
 /// A consumer of everything.
@@ -34,6 +36,9 @@ pub enum ReadError {
 impl std::fmt::Display for ReadError {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         match self {
+            ReadError::System(error) if error.kind() == io::ErrorKind::Interrupted => {
+                f.write_str("the log was not read: no broker has answered since the interrupt")
+            }
             ReadError::System(error) => write!(f, "the operating system refuses: {error}"),
             // Clients report this code if no broker has refused the request.
             ReadError::Refused { error: errors::REQUEST_TIMED_OUT } => {
@@ -79,7 +84,7 @@ pub struct Consumed {
     /// How long it took.
     pub took: Duration,
     pub records: u64,
-    /// Bytes of their batches' bodies.
+    /// Bytes of their values, as producers count them.
     pub bytes: u64,
     /// Fetches that brought something.
     pub fetches: u64,
@@ -95,6 +100,12 @@ impl Reader {
         Ok(Reader { client: Client::with_clock(config, prng, clock)? })
     }
 
+    /// After this interrupt, each request waits only a few seconds for its answer.
+    pub(crate) fn until(mut self, interrupt: &Interrupt) -> Reader {
+        self.client.interrupt = interrupt.clone();
+        self
+    }
+
     /// This moment.
     pub fn now(&self) -> Instant {
         self.client.now()
@@ -106,6 +117,29 @@ impl Reader {
             Ending::Told(Completion::Tail { end }) => Ok(end),
             other => Err(failed(other)),
         }
+    }
+
+    /// As [`Reader::end`], and records the request as the first one of the client `auditor`.
+    pub(super) fn recorded_end(&mut self, history: &mut Recorder, auditor: ClientId) -> Result<Offset, ReadError> {
+        let asked = self.now();
+        let end = self.end()?;
+        history.invoked(asked, auditor, 0, history::Invocation::Tail);
+        history.returned(self.now(), auditor, 0, Outcome::Ok(history::Completion::Tail { end: end.0 }));
+        Ok(end)
+    }
+
+    /// Waits until the committed records reach `expected`, or their end stands still for a second. With `acks=0` or `acks=1`, a
+    /// record is acknowledged before it is committed.
+    pub(super) fn await_commits(&mut self, expected: Offset) -> Result<(), ReadError> {
+        let (mut end, mut moved_at) = (self.end()?, self.now());
+        while end < expected && self.now().since(moved_at) < STILL_FOR {
+            std::thread::park_timeout(STILL_FOR / 50);
+            let later = self.end()?;
+            if later > end {
+                (end, moved_at) = (later, self.now());
+            }
+        }
+        Ok(())
     }
 
     /// The start of the leader's log. A read below it is refused with OFFSET_OUT_OF_RANGE.
@@ -140,12 +174,25 @@ impl Reader {
             each(&Fetched { from: at, batches: &batches, asked, told: self.client.now() });
             at = batches.last().map_or(at, RecordBatch::end);
             for batch in batches.iter().filter(|batch| !batch.is_control()) {
-                consumed.records += u64::from(batch.header.record_count);
-                consumed.bytes += batch.body.len() as u64;
+                let counted = batch.each_value(|offset, value| {
+                    if (from..to).contains(&offset) {
+                        consumed.records += 1;
+                        consumed.bytes += value.map_or(0, |value| value.len() as u64);
+                    }
+                });
+                counted.map_err(|invalid| ReadError::Unreadable { reason: invalid.to_string() })?;
             }
         }
         consumed.took = self.client.now().since(consumed.began);
         Ok(consumed)
+    }
+}
+
+impl Fetched<'_> {
+    /// Records this Fetch as request number `serial` of the client `auditor`.
+    pub(super) fn record(&self, history: &mut Recorder, auditor: ClientId, serial: u64, told: history::Completion) {
+        history.invoked(self.asked, auditor, serial, history::Invocation::Read { from: self.from.0 });
+        history.returned(self.told, auditor, serial, Outcome::Ok(told));
     }
 }
 
@@ -156,6 +203,8 @@ fn failed(told: Ending) -> ReadError {
         other => ReadError::Unreadable { reason: format!("an answer to another question: {other:?}") },
     }
 }
+
+const STILL_FOR: Duration = Duration::from_secs(1);
 
 /// The largest answer to a Fetch, 1 MiB. (Kafka: `max.partition.fetch.bytes`.)
 const FETCH_BYTES_MAX: usize = 1 << 20;

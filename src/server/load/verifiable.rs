@@ -11,9 +11,11 @@ use crate::client::producer::{Acks, Ended, Fate, Refused, Settings, exception};
 use crate::history::{ClientId, Completion, Invocation, Outcome, Recorder, value};
 use crate::ids::Offset;
 use crate::prng::Prng;
-use crate::record::Shape;
+use crate::record::{RecordBatch, Shape};
 use crate::server::load::drive::Drive;
 use crate::server::load::pace::Pace;
+use crate::server::load::reading::{Fetched, ReadError, Reader};
+use crate::server::signals::Interrupt;
 use crate::time::{Instant, Timestamp};
 
 /// The settings of the producer.
@@ -60,14 +62,25 @@ pub struct Record {
 }
 
 /// Runs the producer until its last record has ended, or until SIGTERM or SIGINT. `tell` gets the events in their order.
-/// Returns the history if the plan has one: record `n` is value `n` of client 0, whatever its text.
-pub fn run(plan: &Plan, prng: Prng, tell: &mut dyn FnMut(Event)) -> io::Result<Option<Recorder>> {
+/// Returns the history if the plan has one: record `n` is value `n` of client 0, whatever its text. The history ends with a read of
+/// the acknowledged records.
+pub fn run(plan: &Plan, mut prng: Prng, tell: &mut dyn FnMut(Event)) -> io::Result<Option<Recorder>> {
+    let (interrupt, reader_prng) = (Interrupt::on_signals()?, Prng::new(prng.word(), 0));
     let mut drive = Drive::new(&plan.settings, 1, prng)?;
     drive.catch_signals()?;
     let start = drive.now();
     let history = plan.history.then(Recorder::new);
-    let run = Run { plan, drive, start, sent: 0, acked: 0, waiting: BTreeMap::new(), blocked: None, history };
-    run.through(tell)
+    let (waiting, acked_at) = (BTreeMap::new(), BTreeMap::new());
+    let mut run = Run { plan, drive, start, sent: 0, acked: 0, waiting, blocked: None, history, acked_at };
+    tell(Event::Started);
+    run.produce(&interrupt, tell)?;
+    let took = run.drive.now().since(start);
+    if let Err(error) = run.read_back(&interrupt, reader_prng) {
+        tell(Event::Trouble(format!("the history has no complete read: {error}")));
+    }
+    tell(Event::Stopped);
+    tell(Event::Summed { sent: run.sent, acked: run.acked, took });
+    Ok(run.history)
 }
 
 struct Run<'a> {
@@ -81,17 +94,18 @@ struct Run<'a> {
     /// Since when there is no room for the next record.
     blocked: Option<Instant>,
     history: Option<Recorder>,
+    /// With a history: the number of the record that was acknowledged at each offset.
+    acked_at: BTreeMap<Offset, u64>,
 }
 
 impl Run<'_> {
-    fn through(mut self, tell: &mut dyn FnMut(Event)) -> io::Result<Option<Recorder>> {
-        tell(Event::Started);
-        let mut taken = 0;
+    fn produce(&mut self, interrupt: &Interrupt, tell: &mut dyn FnMut(Event)) -> io::Result<()> {
+        let (mut taken, mut grace) = (0, interrupt.grace());
         loop {
             let is_over = self.drive.stops_asked() > 0 || Some(self.sent) == self.plan.records;
             // With nothing under way, another turn would wait for nothing.
             if is_over && self.drive.is_idle() {
-                break;
+                return Ok(());
             }
             let patience = match is_over {
                 true => {
@@ -108,14 +122,48 @@ impl Run<'_> {
                 tell(Event::Trouble(trouble));
             }
             // Asked twice, it does not wait for answers any more.
-            if self.drive.stops_asked() > 1 {
-                break;
+            if self.drive.stops_asked() > 1 || grace.is_over(self.drive.now()) {
+                return Ok(());
             }
         }
-        tell(Event::Stopped);
-        let took = self.drive.now().since(self.start);
-        tell(Event::Summed { sent: self.sent, acked: self.acked, took });
-        Ok(self.history)
+    }
+
+    /// Adds reads of the acknowledged offsets to the history, as far as the log retains these offsets.
+    fn read_back(&mut self, interrupt: &Interrupt, prng: Prng) -> Result<(), ReadError> {
+        let (Some(&first), Some(&last)) = (self.acked_at.keys().next(), self.acked_at.keys().next_back()) else {
+            return Ok(());
+        };
+        let mut reader = Reader::new(&self.drive.learned_settings(), prng, self.drive.clock())?.until(interrupt);
+        reader.await_commits(last + 1)?;
+        let from = first.max(reader.start()?);
+        let Some(mut history) = self.history.take() else { return Ok(()) };
+        let mut serial = 0;
+        let read = reader.recorded_end(&mut history, AUDITOR).and_then(|end| {
+            reader.read(from, end.min(last + 1), |fetched| {
+                serial += 1;
+                fetched.record(&mut history, AUDITOR, serial, self.own_values(fetched));
+            })
+        });
+        self.history = Some(history);
+        read.map(drop)
+    }
+
+    /// The records of this producer in a Fetch. Other producers write the same texts, so a record counts only at its acknowledged
+    /// offset. A lost or changed record is then missing from the read.
+    fn own_values(&self, fetched: &Fetched<'_>) -> Completion {
+        let mut values = Vec::new();
+        for batch in fetched.batches.iter().filter(|batch| !batch.is_control()) {
+            let read = batch.each_value(|offset, found| {
+                let acked = self.acked_at.get(&offset).filter(|_| offset >= fetched.from);
+                if let Some(&number) = acked.filter(|&&number| found == Some(self.record(number).value.as_bytes())) {
+                    values.push((offset.0, value::number(ClientId(0), number as u32)));
+                }
+            });
+            if let Err(invalid) = read {
+                return Completion::Unreadable { reason: invalid.to_string() };
+            }
+        }
+        Completion::Read { values, next: fetched.batches.last().map_or(fetched.from, RecordBatch::end).0 }
     }
 
     /// Pushes what is due, a batch or so at most; how long there is nothing more to do.
@@ -166,6 +214,9 @@ impl Run<'_> {
             if let Some(history) = &mut self.history {
                 let outcome = outcome(self.plan.settings.acks, ended.fate, index);
                 history.returned(self.drive.now(), ClientId(0), number, outcome);
+                if let Fate::Acked { base: Some(base) } = ended.fate {
+                    self.acked_at.insert(base + index, number);
+                }
             }
             tell(match ended.fate {
                 Fate::Acked { base } => {
@@ -214,6 +265,9 @@ pub(in crate::server::load) fn outcome(acks: Acks, fate: Fate, index: u64) -> Ou
         Fate::Failed { .. } => Outcome::Failed,
     }
 }
+
+/// The client of the history that reads.
+const AUDITOR: ClientId = ClientId(1);
 
 /// How long one wait may take when nothing is due.
 const PATIENCE: Duration = Duration::from_secs(1);

@@ -67,7 +67,7 @@ impl Torture {
             if Instant::now() > deadline {
                 return Err(wrong("has not noted a loss of synced records"));
             }
-            sleep(POLL);
+            self.members.pause(POLL)?;
         }
         Ok(())
     }

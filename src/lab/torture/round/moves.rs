@@ -1,6 +1,5 @@
 //! The faults that move nodes. Peers and clients know a node by the port of its relay, so a node moves by getting another relay.
 
-use std::thread::sleep;
 use std::time::{Duration, Instant};
 
 use crate::lab::relay::Relay;
@@ -21,12 +20,11 @@ impl Torture {
                 self.stop(node)?
             }
             self.relays[usize::from(node) - 1] = relay_to(&self.options, node)?;
+            self.relays[usize::from(node) - 1].guard(self.members.ports(node));
         }
         let since = load.now();
         self.members.advertise(self.relays.iter().map(Relay::endpoint).collect())?;
-        for &node in nodes {
-            self.members.launch(node)?;
-        }
+        self.members.launch_together(nodes)?;
         let waited = load.next_ack(since, ACK_WITHIN).ok_or(RoundError::NoAck { within: ACK_WITHIN })?;
         nodes.iter().try_for_each(|&node| self.await_address(node))?;
         Ok(waited)
@@ -46,7 +44,7 @@ impl Torture {
             if Instant::now() > end {
                 return Err(RoundError::NoQuiet { what });
             }
-            sleep(POLL);
+            self.members.pause(POLL)?;
         }
     }
 }

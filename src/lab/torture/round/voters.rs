@@ -73,7 +73,7 @@ impl Torture {
             match Properties::parse(&bytes).map_err(|error| error.to_string()).and_then(changes::controller) {
                 Ok((key, listeners)) => return Ok(ChangeRequest::Add { key, listeners }),
                 Err(what) if Instant::now() > end => return Err(RoundError::NoQuiet { what }),
-                Err(_) => sleep(POLL),
+                Err(_) => self.members.pause(POLL)?,
             }
         }
     }
