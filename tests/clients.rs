@@ -21,12 +21,15 @@
 //! | `snapshots.rs` | Kafka's tools on our snapshots, and our node behind Kafka's controller |
 //! | `voters.rs` | Kafka's tools change our voters, and our tool Kafka's |
 //! | `namespaces.rs` | a network of packets, which are lost |
+//! | `alerts.rs` | the shipped Prometheus rules, on the metrics of real nodes |
 //! | `browser.rs` | the page of a run, in a browser |
 //!
 //! The tests download pinned versions of the clients once, to `target/clients`. Those with lost packets need root, `ip`
 //! and `nft`.
 #![expect(clippy::disallowed_methods, clippy::disallowed_types, reason = "real processes, files, ports and clocks")]
 
+#[path = "clients/alerts.rs"]
+mod alerts;
 #[path = "clients/browser.rs"]
 mod browser;
 #[path = "clients/client.rs"]
@@ -145,6 +148,8 @@ fn cases() -> Vec<Case> {
     for (name, test) in browser::tests() {
         cases.push(case(name.into(), Some(Tool::Browser), false, Box::new(test)));
     }
+    let alerts = Box::new(alerts::each_outage_raises_its_alerts);
+    cases.push(case("each_outage_raises_its_alerts".into(), Some(Tool::Promtool), true, alerts));
     let is_in_gate = |tool: Tool| [Tool::Kcat, Tool::Browser, kafka.tool()].contains(&tool);
     for case in cases.iter_mut().filter(|case| case.tool.is_none_or(is_in_gate)) {
         case.name.insert_str(0, "gate::");

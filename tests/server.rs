@@ -9,6 +9,8 @@ mod commands;
 mod damage;
 #[path = "server/directories.rs"]
 mod directories;
+#[path = "server/figures.rs"]
+mod figures;
 #[path = "support/folder.rs"]
 mod folder;
 #[path = "server/founding.rs"]
@@ -26,6 +28,10 @@ mod shell;
 
 #[path = "server/load.rs"]
 mod load;
+#[path = "server/own_nodes.rs"]
+mod own_nodes;
+#[path = "server/retention.rs"]
+mod retention;
 #[path = "server/snapshots.rs"]
 mod snapshots;
 #[path = "server/tools.rs"]
@@ -234,8 +240,12 @@ fn under(shell: &str) -> Start {
 
 /// Status and body of a GET.
 fn get(port: u16, path: &str) -> Option<(u16, String)> {
+    request("GET", port, path)
+}
+
+fn request(method: &str, port: u16, path: &str) -> Option<(u16, String)> {
     let mut stream = TcpStream::connect(("127.0.0.1", port)).ok()?;
-    write!(stream, "GET {path} HTTP/1.1\r\nHost: localhost\r\n\r\n").ok()?;
+    write!(stream, "{method} {path} HTTP/1.1\r\nHost: localhost\r\n\r\n").ok()?;
     let mut answer = String::new();
     stream.read_to_string(&mut answer).ok()?;
     let (head, body) = answer.split_once("\r\n\r\n")?;
@@ -351,6 +361,8 @@ fn a_leader_tells_how_far_its_followers_are_and_a_lonely_voter_is_not_ready() {
     quorum.await_listening(1);
     let unready = quorum.wait_for("an answer", || get(port, "/healthz"));
     assert!(unready.0 == 503 && unready.1.starts_with("not ready: no leader is known\n"), "{unready:?}");
+    let heads = ["/healthz", "/metrics", "/other"].map(|path| request("HEAD", port, path));
+    assert_eq!(heads, [503, 200, 404].map(|status| Some((status, String::new()))));
     for id in [2, 3] {
         quorum.launch_as(id, &Start::default());
     }

@@ -432,8 +432,8 @@ pub(crate) struct StoredBytes {
     pub bytes: u64,
     /// The retention; `None` if cleaning is off.
     pub bytes_max: Option<u64>,
-    /// Whether the oldest snapshot is older than the retention.
-    pub is_oldest_expired: bool,
+    /// Whether the second snapshot is older than the retention, so that the oldest one must go.
+    pub is_second_expired: bool,
     /// The node's own time.
     pub now: Instant,
     /// The node may keep its snapshots until then, because one was requested.

@@ -27,6 +27,7 @@ const PROPERTIES: &[Entry] = &[
     entry::<snapshots::snapshots_equal_replay::SnapshotsEqualReplay>(),
     entry::<snapshots::snapshot_covers_start::SnapshotCoversStart>(),
     entry::<snapshots::disk_is_bounded::DiskIsBounded>(),
+    entry::<snapshots::retained_records_survive::RetainedRecordsSurvive>(),
     entry::<replication::log_is_contiguous::LogIsContiguous>(),
     entry::<replication::offset_and_epoch_identify_content::OffsetAndEpochIdentifyContent>(),
     entry::<replication::committed_stays::CommittedStays>(),

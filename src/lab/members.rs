@@ -107,6 +107,7 @@ pub struct Members {
 pub(crate) struct HeldPorts(Arc<AtomicBool>);
 
 impl HeldPorts {
+    /// False before the process has reported, and after its end.
     pub fn are_held(&self) -> bool {
         self.0.load(Ordering::SeqCst)
     }

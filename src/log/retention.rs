@@ -20,7 +20,7 @@ pub(crate) struct SnapshotSettings {
     pub snapshot_interval: Option<Duration>,
     /// The size of log and snapshots above which the oldest are removed, 100 MiB. (`metadata.max.retention.bytes`.)
     pub retention_bytes: Option<u64>,
-    /// The age of the oldest snapshot above which it is removed, 7 days. (`metadata.max.retention.ms`.)
+    /// The age of a snapshot above which the files below it are removed, 7 days. (`metadata.max.retention.ms`.)
     pub retention: Option<Duration>,
     /// The most bytes of a snapshot in one write or one response, 1 MiB. (`controller.quorum.fetch.snapshot.max.bytes`.)
     pub chunk_bytes: usize,
@@ -88,8 +88,11 @@ impl SnapshotSettings {
         }
     }
 
-    /// Chooses the files to remove; `None` if all stay. `segments` has the base offset and the size of each. The snapshot
-    /// `needed` stays, with all later ones and the log above it. (Kafka: `KafkaRaftLog.maybeClean`.)
+    /// Chooses the files to remove, oldest first; `None` if all stay. `segments` has the base offset and the size of each. The
+    /// snapshot `needed` stays, with all later ones and the log above it.
+    ///
+    /// The limits are checked before each file. (Kafka's `KafkaRaftLog.maybeClean` checks them before each snapshot, and removes
+    /// all segments below the next one.)
     pub(in crate::log) fn cleaning(
         &self,
         mut segments: &[(Offset, u64)],
@@ -99,29 +102,44 @@ impl SnapshotSettings {
     ) -> Option<Cleaning> {
         let mut bytes: u64 =
             snapshots.values().map(|file| file.bytes).chain(segments.iter().map(|&(_, size)| size)).sum();
+        let outdated_below = self.outdated_below(snapshots, now);
         let mut cleaning = None;
-        for (removed, (oldest, &next)) in snapshots.values().zip(snapshots.keys().skip(1)).enumerate() {
-            let age = Duration::from_millis(now.0.saturating_sub(oldest.written.0).max(0).unsigned_abs());
-            let is_due = match self.cleanup {
-                Cleanup::Keep => snapshots.len() - removed > KEPT_SNAPSHOTS,
-                Cleanup::Delete => {
-                    self.retention_bytes.is_some_and(|most| most < bytes)
-                        || self.retention.is_some_and(|most| most < age)
-                        || self.plants.contains(Plant::RetentionIgnored)
-                }
-            };
-            if !is_due || next > needed {
-                break;
-            }
-            bytes -= oldest.bytes;
+        let mut candidates = snapshots.range(..=needed).peekable();
+        while let Some((&oldest, file)) = candidates.next() {
             while let (Cleanup::Delete, [(_, size), later @ ..]) = (self.cleanup, segments)
-                && later.first().is_some_and(|&(base, _)| base <= next.end)
+                && let Some(&(start, _)) = later.first().filter(|(base, _)| *base <= oldest.end)
             {
+                let goes_on = cleaning.is_some() && self.plants.contains(Plant::CleansWholeSnapshots);
+                if !self.is_too_large(bytes) && Some(oldest) > outdated_below && !goes_on {
+                    return cleaning;
+                }
                 (bytes, segments) = (bytes - size, later);
+                cleaning = Some(Cleaning { start, oldest });
             }
+            let is_due = self.is_too_large(bytes) || Some(oldest) < outdated_below;
+            let Some(&(&next, _)) = candidates.peek().filter(|_| is_due) else { break };
+            bytes -= file.bytes;
             cleaning = Some(Cleaning { start: segments.first()?.0, oldest: next });
         }
         cleaning
+    }
+
+    fn is_too_large(&self, bytes: u64) -> bool {
+        let is_exceeded = self.retention_bytes.is_some_and(|most| most < bytes);
+        self.cleanup == Cleanup::Delete && (is_exceeded || self.plants.contains(Plant::RetentionIgnored))
+    }
+
+    /// The snapshot whose predecessors go whatever their size. With cleaning, it is the newest one that is older than the retention,
+    /// because all records below it are older still.
+    fn outdated_below(&self, snapshots: &BTreeMap<SnapshotId, SnapshotFile>, now: Timestamp) -> Option<SnapshotId> {
+        let is_expired = |file: &SnapshotFile| {
+            let age = Duration::from_millis(now.0.saturating_sub(file.written.0).max(0).unsigned_abs());
+            self.retention.is_some_and(|most| most < age)
+        };
+        match self.cleanup {
+            Cleanup::Keep => snapshots.keys().nth_back(KEPT_SNAPSHOTS - 1).copied(),
+            Cleanup::Delete => snapshots.iter().rfind(|(_, file)| is_expired(file)).map(|(id, _)| *id),
+        }
     }
 }
 

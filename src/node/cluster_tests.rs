@@ -3,9 +3,9 @@
 //!
 //! | command | what it does |
 //! |---|---|
-//! | `cluster voters=3 cleanup=keep snapshot_bytes=… retention_bytes=… chunk_bytes=… round_pause=… plant=…` | starts new nodes, and waits until node 1 leads |
+//! | `cluster voters=3 cleanup=keep snapshot_bytes=… retention_bytes=… retention_ms=… chunk_bytes=… round_pause=… plant=…` | starts new nodes, and waits until node 1 leads |
 //! | `cluster … observers=2 quorum=dynamic` | the same with a bootstrap checkpoint; with `quorum=asking` the voters have no quorum-state |
-//! | `cleanup 3 keep`, `set 3 auto_join` | changes a setting for the next start of a node; also `broker`, `pinned`, `listener`, `no_host`, `bootstrap_name`, `servers_twice`, `slow_requests` |
+//! | `cleanup 3 keep`, `retention 3 4000`, `set 3 auto_join` | changes a setting for the next start of a node; also `broker`, `pinned`, `listener`, `no_host`, `bootstrap_name`, `servers_twice`, `slow_requests` |
 //! | `move 3 13`, `listen 3 13`, `advertise 3 13` | the node gets this port in all files; listens there, too; only advertises it |
 //! | `unlucky_name 2` | the bootstrap name gives each connection a dead address, except those of the next 2 probes |
 //! | `silent_addresses` | a connection to an unused address is not refused, and never opens |
@@ -138,13 +138,32 @@ impl Runner for Stage {
     }
 }
 
+impl Host {
+    fn set(&mut self, id: u32, setting: Option<&str>) -> Outcome {
+        let Host { config, voters, .. } = self;
+        match setting {
+            Some("auto_join") => voters.auto_join = true,
+            Some("broker") => voters.can_vote = false,
+            Some("pinned") => voters.is_key_pinned = true,
+            Some("listener") => config.advertised.push(Listener { name: "CLIENTS".into(), ..listener(id) }),
+            Some("no_host") => (voters.is_host_guessed, config.advertised[0].endpoint.host) = (true, "machine".into()),
+            Some("slow_requests") => config.raft.request_timeout = 2 * config.raft.fetch_timeout,
+            Some("bootstrap_name") => config.raft.bootstrap = vec![Endpoint::new(addresses::NAME, 0)],
+            Some("servers_twice") => config.raft.bootstrap.extend_from_within(..),
+            _ => return Err("no such setting".into()),
+        }
+        Ok(())
+    }
+}
+
 impl Stage {
     fn run_on(&mut self, id: u32, name: &str, args: &mut ArgumentConsumer<'_>) -> Outcome {
         let host = self.hosts.get_mut(&id).ok_or("no such node")?;
         let settings = host.settings();
-        let Host { config, directory, voters, keys, .. } = host;
+        let Host { config, directory, keys, .. } = host;
         match name {
             "cleanup" => directory.settings.cleanup = cleanup(args.next_pos()),
+            "retention" => directory.settings.retention_bytes = Some(args.next_pos().ok_or("bytes")?.parse()?),
             "start" => drop(self.start(id)),
             "kill" => self.kill(id),
             "wipe" => {
@@ -178,19 +197,7 @@ impl Stage {
             }
             "connect" => self.network.kept = Some(self.network.accept(id)),
             "late_report" => self.late_report(id, args.next_pos().ok_or("whose report?")?.parse()?)?,
-            "set" => match args.next_pos() {
-                Some("auto_join") => voters.auto_join = true,
-                Some("broker") => voters.can_vote = false,
-                Some("pinned") => voters.is_key_pinned = true,
-                Some("listener") => config.advertised.push(Listener { name: "CLIENTS".into(), ..listener(id) }),
-                Some("no_host") => {
-                    (voters.is_host_guessed, config.advertised[0].endpoint.host) = (true, "machine".into())
-                }
-                Some("slow_requests") => config.raft.request_timeout = 2 * config.raft.fetch_timeout,
-                Some("bootstrap_name") => config.raft.bootstrap = vec![Endpoint::new(addresses::NAME, 0)],
-                Some("servers_twice") => config.raft.bootstrap.extend_from_within(..),
-                _ => return Err("no such setting".into()),
-            },
+            "set" => host.set(id, args.next_pos())?,
             "append" => {
                 let records = args.take_key("records").unwrap_or("1").parse()?;
                 for _ in 0..args.take_key("batches").unwrap_or("1").parse()? {
@@ -222,6 +229,7 @@ impl Stage {
                 .unwrap_or(if quorum == "static" { "500" } else { "9999" })
                 .parse()?,
             retention_bytes: Some(args.take_key("retention_bytes").unwrap_or("0").parse()?),
+            retention: args.take_key("retention_ms").map(str::parse).transpose()?.map(Duration::from_millis),
             chunk_bytes: args.take_key("chunk_bytes").unwrap_or("1000").parse()?,
             verify_round_pause: Duration::from_millis(args.take_key("round_pause").unwrap_or("3600000").parse()?),
             plants: plant.map_or(Plants::NONE, |plant| Plants::NONE.and(plant)),

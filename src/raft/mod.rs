@@ -84,8 +84,8 @@
 //! | If it has lost its quorum-state, it first asks all other voters for their epochs | `recovering.rs` |
 //! | R12: the state that recovery has read is synced before any frame leaves | [`Replica::recover`] |
 //! | R13: a snapshot gets its name only when it is durable, and counts only then | `snapshots/saving.rs` |
-//! | R14: cleaning removes whole segments below a snapshot, oldest first, each durably | `snapshots/saving.rs`; the layout |
-//! | R15: a leader offers a snapshot only if its log cannot serve the fetch | [`crate::log::Log::position`] |
+//! | R14: cleaning removes whole segments below a snapshot, oldest first, each durably, while the retention is exceeded | `snapshots/saving.rs`; the layout; the start |
+//! | R15: a leader offers a snapshot only if its log cannot serve the fetch, and its oldest one first | [`crate::log::Log::position`]; `role/leader/snapshots.rs` |
 //! | R16: an install leaves the old log or the new one after any crash; R17: it acknowledges nothing | `snapshots/installing.rs` |
 //! | R18: the last voter record in memory is in force; a truncation restores the one before | [`VoterHistory`] |
 //! | R19: one change at a time, after a commit in the leader's epoch; R20: only keys of the present set count | `role/leader/changes.rs` |

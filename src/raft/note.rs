@@ -58,8 +58,8 @@ pub(crate) enum SnapshotNote {
     Abandoned { id: SnapshotId, why: String },
     /// The download is verified, and the follower begins to replace its log.
     Installing { id: SnapshotId },
-    /// The snapshot and the empty log after it are durable.
-    Installed { id: SnapshotId, bytes: u64 },
+    /// The snapshot and the empty log after it are durable. The replica lacks the leader's records from `leader_start` to there.
+    Installed { id: SnapshotId, bytes: u64, leader_start: Offset },
     /// The applied state is that of a snapshot, after a start or an install. `machine` is the machine's digest; `None` if the
     /// snapshot has no state for it.
     Restored { id: SnapshotId, machine: Option<u64> },

@@ -174,7 +174,7 @@ pub(super) fn on_unreadable(ctx: &mut Context, from: Offset) {
     }
 }
 
-/// A replica begins to fetch the newest snapshot. If the file is damaged, the replica would fetch it again and again.
+/// A replica begins to fetch a snapshot. Its last resort is the newest one, which it would fetch again and again if that is damaged.
 pub(super) fn on_snapshot_requested(ctx: &mut Context) {
     if is_round_over(ctx) {
         ctx.verification.due = None;

@@ -86,6 +86,7 @@ impl Interrupt {
         Ok(interrupt)
     }
 
+    /// Whether a signal has come.
     pub fn is_set(&self) -> bool {
         self.0.load(Ordering::Relaxed)
     }

@@ -51,6 +51,16 @@ impl SnapshotMonitor {
         }
         let (level, what) = sentence(note);
         console.log(level, "SnapshotManager", what);
+        if let SnapshotNote::Installed { id, leader_start, .. } = *note
+            && leader_start < id.end
+        {
+            let what = format_args!(
+                "This node lacks the offsets {leader_start} to {}, which the leader retains. Consumers cannot read them while this \
+                 node leads",
+                id.last_offset()
+            );
+            console.log(Level::Warn, "SnapshotManager", what);
+        }
     }
 
     /// Why the node gets no records, if its log has not grown since it refused a snapshot.
@@ -75,7 +85,7 @@ fn sentence(note: &SnapshotNote) -> (Level, String) {
         ),
         SnapshotNote::Abandoned { id, why } => (Level::Warn, format!("Gave up the {}: {why}", at(id))),
         SnapshotNote::Installing { id } => (Level::Debug, format!("Replacing the log by the {}", at(id))),
-        SnapshotNote::Installed { id, bytes } => (
+        SnapshotNote::Installed { id, bytes, .. } => (
             Level::Info,
             format!("{INSTALLED} at offset {}, epoch {}: {bytes} bytes. The log begins there", id.end, id.epoch),
         ),

@@ -17,6 +17,7 @@ use std::process::{Command, Stdio};
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Tool {
     Kcat,
+    Promtool,
     Python,
     Node,
     /// The system's chromium, and what drives it.
@@ -36,6 +37,7 @@ impl Tool {
     fn advice(self) -> &'static str {
         match self {
             Tool::Kcat => "apt-get install kcat",
+            Tool::Promtool => "apt-get install prometheus",
             Tool::Python => "apt-get install python3-venv",
             Tool::Node => "apt-get install nodejs npm",
             Tool::Browser => "apt-get install chromium nodejs npm",
@@ -47,6 +49,7 @@ impl Tool {
     fn try_prepare(self) -> Result<(), String> {
         match self {
             Tool::Kcat => quietly(Command::new("kcat").arg("-V")),
+            Tool::Promtool => quietly(Command::new("promtool").arg("--version")),
             Tool::Python => self.make("python", &["python/requirements.txt"], |place| {
                 quietly(Command::new("python3").args(["-m", "venv"]).arg(place))?;
                 let requirements = programs().join("python/requirements.txt");

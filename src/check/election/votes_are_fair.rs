@@ -237,7 +237,9 @@ mod tests {
             stage.see(1, ObservedEvent::SnapshotNoted(&SnapshotNote::Installing { id })).unwrap();
             stage.node(1).persist(4, None, None).write(&[mark(3, 9, 3)]).sync();
             stage.is(1, RoleKind::Unattached, 4).unwrap();
-            stage.see(1, ObservedEvent::SnapshotNoted(&SnapshotNote::Installed { id, bytes: 1 })).unwrap();
+            stage
+                .see(1, ObservedEvent::SnapshotNoted(&SnapshotNote::Installed { id, bytes: 1, leader_start: id.end }))
+                .unwrap();
             stage.answer(1, &pre_vote(log), &answer(4, None, ResponseBody::Vote { granted: true }))
         };
         grant(3, (5, 2)).unwrap();

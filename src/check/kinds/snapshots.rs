@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use crate::check::facts::Checksum;
 use crate::check::kinds::table::kinds;
-use crate::ids::{Epoch, Offset};
+use crate::ids::{Epoch, Offset, ReplicaId};
 use crate::log::FileName;
 
 kinds! { on node;
@@ -49,11 +49,22 @@ kinds! { on node;
         [remedy: "node {node} removes {file}, and the segments below the next snapshot"]
     RemovedWithinRetention "removed_within_retention" { file: FileName, bytes: u64 }
         ("node {node} removes {file}, although the retention keeps it: it is young enough, and its log and snapshots have {bytes} bytes")
-        [rule: "Cleaning removes the oldest snapshot, and the segments below the next one, only if the files are larger than the \
-                retention, or that snapshot is older. A log that is kept has two snapshots."]
+        [rule: "Cleaning removes a segment or a snapshot only if the files are larger than the retention, or a snapshot above it is \
+                older than the retention. A log that is kept has two snapshots."]
         [remedy: "node {node} keeps {file}"]
+    UncleanedAtStart "uncleaned_at_start" { file: FileName, bytes: u64 }
+        ("node {node} writes after its start, and still has {file} among {bytes} bytes that exceed the retention")
+        [rule: "A node cleans its log before it writes, so that a lower retention makes room on a full disk."]
+        [remedy: "node {node} removes {file} at its start"]
     SnapshotOverdue "snapshot_overdue" { bytes: u64, late: Duration }
         ("node {node} has applied {bytes} bytes since its last snapshot, and the next one was due {late:?} ago")
         [rule: "A node takes a snapshot when it has applied the configured number of bytes, or when an applied record has been in no \
                 snapshot for the configured interval."]
+
+    // retained_records_survive
+    LaterSnapshotOffered "later_snapshot_offered" { replica: ReplicaId, offered_offset: Offset, oldest_offset: Offset }
+        ("node {node} offers node {replica} its snapshot at offset {offered_offset}, although it has one at {oldest_offset}: \
+          node {replica} would lack the retained records between them")
+        [rule: "A leader offers its oldest snapshot first, because a follower gets no records below the snapshot that it installs."]
+        [remedy: "node {node} offers the snapshot at offset {oldest_offset}"]
 }

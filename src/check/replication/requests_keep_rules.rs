@@ -314,7 +314,7 @@ mod tests {
             notes.iter().try_for_each(|note| stage.see(0, ObservedEvent::SnapshotNoted(note)))?;
             see(&mut stage, 7, Outbound::Sent { request: &fetch(0, 9), version: 16, pause: Duration::ZERO })
         };
-        let notes = [SnapshotNote::Installing { id }, SnapshotNote::Installed { id, bytes: 1 }];
+        let notes = [SnapshotNote::Installing { id }, SnapshotNote::Installed { id, bytes: 1, leader_start: id.end }];
         fetches_after(&notes).unwrap();
         assert!(fetches_after(&notes[..1]).unwrap_err().message.ends_with("while it installs a snapshot"));
     }

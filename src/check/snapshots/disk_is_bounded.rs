@@ -3,7 +3,8 @@
 //! If a node has too much when it names a snapshot, its oldest snapshot or segments below that one are gone before the
 //! same process names the next one. With cleaning, too much is more than the retention in size or in age, with
 //! two snapshots at least. Without, it is more than two snapshots. A snapshot may stay for two fetch timeouts after a
-//! request (R14). `interval` judges when snapshots are taken, and `retention` the files that must stay.
+//! request (R14). `interval` judges when snapshots are taken, and `retention` the files that must stay, and those that
+//! a start must remove.
 //!
 //! Source: KIP-630; KAFKA-12205 (snapshots below the start were never removed).
 
@@ -11,14 +12,14 @@ mod interval;
 mod retention;
 
 use crate::check::event::StoredBytes;
-use crate::check::event::{ObservedEvent, Seen};
+use crate::check::event::{DamageEvent, ObservedEvent, Seen};
 use crate::check::kinds::snapshots::Kind;
 use crate::check::{BuiltIn, Description, Detailed, Evidence, ExercisedBy, Interests, of_node};
 use crate::log::{FileName, FileOp};
 use crate::raft::note::SnapshotNote;
 
 use interval::Unsaved;
-use retention::Retention;
+use retention::{Retention, excess_after_start};
 
 #[derive(Debug, Default)]
 pub(crate) struct DiskIsBounded {
@@ -26,6 +27,8 @@ pub(crate) struct DiskIsBounded {
     excess: Vec<Option<(u32, StoredBytes)>>,
     /// By node.
     processes: Vec<(Unsaved, Retention)>,
+    /// By node: whether its last start has met damage. That start repairs the log, and does not clean it.
+    has_met_damage: Vec<bool>,
     judged: u64,
 }
 
@@ -33,7 +36,7 @@ impl BuiltIn for DiskIsBounded {
     const DESCRIPTION: Description = Description {
         name: "disk_is_bounded",
         statement: "A node takes snapshots as often as its settings say, and removes its oldest files when they exceed the \
-                    retention, and no earlier (KIP-630).",
+                    retention, also at its start, and no earlier (KIP-630).",
         needs: &[Evidence::OURS],
         not_for_kafka: Some("Kafka cleans on a timer, and does not tell which snapshots its followers need"),
         exercised_by: ExercisedBy::Snapshots,
@@ -47,6 +50,8 @@ impl BuiltIn for DiskIsBounded {
             | Interests::SNAPSHOT_NOTED
             | Interests::FILE_OPERATION
             | Interests::DOWN
+            | Interests::STARTED
+            | Interests::DAMAGE
     }
 
     fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
@@ -55,7 +60,7 @@ impl BuiltIn for DiskIsBounded {
         };
         let incarnation = seen.observation.incarnation;
         let is_excess = match stored.bytes_max {
-            Some(most) => (stored.bytes > most || stored.is_oldest_expired) && stored.snapshots.len() > 1,
+            Some(most) => (stored.bytes > most || stored.is_second_expired) && stored.snapshots.len() > 1,
             None => stored.snapshots.len() > 2,
         };
         let is_needed = stored.needed_until > Some(stored.now);
@@ -86,6 +91,11 @@ impl DiskIsBounded {
         let runs = mirror.state.is_some() && !seen.ledger.is_installing(node);
         match seen.observation.what {
             ObservedEvent::Down { .. } => (*unsaved, *retention) = Default::default(),
+            ObservedEvent::Damage(DamageEvent::Seen { .. }) => *of_node(&mut self.has_met_damage, node) = true,
+            ObservedEvent::Started { recovered, .. } => {
+                let has_met_damage = std::mem::take(of_node(&mut self.has_met_damage, node));
+                retention.is_new = !has_met_damage && recovered.recovering.is_none();
+            }
             ObservedEvent::Step(step) => {
                 retention.latest = retention.latest.max(step.now.wall);
                 return unsaved.overdue(&mirror.time).filter(|_| runs);
@@ -94,8 +104,11 @@ impl DiskIsBounded {
             ObservedEvent::SnapshotNoted(SnapshotNote::Saved { .. } | SnapshotNote::Restored { .. }) => {
                 *unsaved = Unsaved::default()
             }
-            ObservedEvent::FileOperation { op: &FileOp::Remove { file }, files } if runs => {
-                return retention.on_removal(settings, files, file);
+            ObservedEvent::FileOperation { op, files } if runs => {
+                let is_first = std::mem::take(&mut retention.is_new);
+                let excess = is_first.then(|| excess_after_start(settings, files)).flatten();
+                let &FileOp::Remove { file } = op else { return excess };
+                return excess.or_else(|| retention.on_removal(settings, files, file));
             }
             _ => {}
         }
@@ -122,7 +135,7 @@ mod tests {
                 start: Offset::ZERO,
                 bytes: 200,
                 bytes_max: Some(100),
-                is_oldest_expired: false,
+                is_second_expired: false,
                 now: Instant(5),
                 needed_until,
             };

@@ -569,7 +569,10 @@ mod tests {
         let campaigns = |millis| {
             let mut stage = installs();
             stage.handle(1, 3000, StepInput::DiskDone)?;
-            stage.see(1, ObservedEvent::SnapshotNoted(&SnapshotNote::Installed { id, bytes: 1 }))?;
+            stage.see(
+                1,
+                ObservedEvent::SnapshotNoted(&SnapshotNote::Installed { id, bytes: 1, leader_start: id.end }),
+            )?;
             campaigns_at(stage, millis)
         };
         campaigns(5000).unwrap();

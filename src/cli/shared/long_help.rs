@@ -44,7 +44,7 @@ quorum.voters.
   kraftbed.log.cleanup [keep]
       With delete, the node removes old records.
   metadata.max.retention.bytes [100 MiB], metadata.max.retention.ms [7 days]
-      Only with delete: the size of log and snapshots together, and the age of the oldest snapshot; -1 for no limit.
+      Only with delete: the size of log and snapshots together, and the age of records; -1 for no limit.
   metadata.log.max.record.bytes.between.snapshots [20 MiB]
   metadata.log.max.snapshot.interval.ms [1 hour]
       With 0, the node takes snapshots only by size.

@@ -107,13 +107,13 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     let Shown { named, played, first_digest, known: again } = known_run::play(&known, named, play, replay_of);
     let (named, Played { finished, earlier, states, warnings, missed_steps, timeline, .. }) = (&named, &played);
     foreign::misfit(&finished.outcome).map_or(Ok(()), Err)?;
-    let plan = plan_for(named, seed, quirks);
     // A violation has ended the run before `--until` did, so its line also serves `shrink` and `keep`.
-    let is_violated = matches!(finished.outcome.verdict, Verdict::Violated(_));
-    let flags = RunFlags { until_ns: flags.until_ns.filter(|_| !is_violated), ..flags };
+    let verdict = &finished.outcome.verdict;
+    let flags = RunFlags { until_ns: flags.until_ns.filter(|_| !matches!(verdict, Verdict::Violated(_))), ..flags };
     let replay_of = |named: &Named| show::replay(named, seed, &flags);
     let (replay, mut warnings) = (replay_of(named), warnings::of_run(named, seed, warnings, replay_of));
     warnings.join(warnings::of_steps(named, seed, missed_steps));
+    let plan = plan_for(named, seed, quirks);
     let ordered = ordered::compare(&plan, &finished.outcome, options);
     let evidence = evidence::of_failure(&plan, finished, states);
     let evidence = shared_state::before(evidence, &plan, &finished.outcome, options);
@@ -132,8 +132,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
         ordered,
         detail: arguments.detail.detail(),
     };
-    let has_passed =
-        finished.outcome.verdict == Verdict::Passed && until.is_none() && arguments.expect_digest.is_none();
+    let has_passed = *verdict == Verdict::Passed && until.is_none() && arguments.expect_digest.is_none();
     let doubt = has_passed.then(|| arguments.origin.doubt_of_pass(named, &plan, &run.warnings)).flatten();
     let folder = results::write_run(named, &show::results_root(), &plan, finished, run.remarks(until));
     let digest = if arguments.expect_digest == Some(first_digest) { first_digest } else { finished.outcome.digest };

@@ -151,7 +151,7 @@ fn served(table: &mut Table<'_>, node: usize) {
     table.ask_patiently(question, FETCH, &patient, found(&truth, is_nothing));
 }
 
-/// Fetches that a cleaned log cannot serve. The leader offers its newest snapshot (R15).
+/// Fetches that a cleaned log cannot serve. The leader offers one of its snapshots (R15).
 fn offered(table: &mut Table<'_>, node: usize) {
     let truth = table.truth;
     let (end, start, before) = (Position::end(truth), truth.start(), truth.cleaning.epoch_before);
@@ -161,10 +161,10 @@ fn offered(table: &mut Table<'_>, node: usize) {
         ("a replica's Fetch at the start, after a record of an older epoch", start, before - 1),
         ("a replica's Fetch at the end, after a record of a cleaned epoch", end.offset, before - 1),
     ] {
-        let newest = truth.newest_snapshot();
+        let ids = Vec::from_iter(truth.cleaning.snapshots.iter().map(|it| (it.id.end.as_i64(), it.id.epoch.as_i32())));
         let is_offer = move |at: &PartitionData| {
             let id = (at.snapshot_id.end_offset, at.snapshot_id.epoch);
-            Some(id) == newest && at.diverging_epoch.epoch == -1 && brings(at) == Some(0)
+            ids.contains(&id) && at.diverging_epoch.epoch == -1 && brings(at) == Some(0)
         };
         table.ask(
             (node, question),

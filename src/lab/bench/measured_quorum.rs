@@ -106,7 +106,10 @@ impl MeasuredQuorum {
         after: FollowUp,
     ) -> Result<(perf::Summary, Cost), BenchError> {
         self.serial += 1;
+        // A client would wait for a node that hangs, and could not name it.
+        let answered = self.cost();
         all_alive(&mut self.members)?;
+        answered?;
         let plan = self.members.plan();
         let mut settings = Settings::new(plan.clients_endpoints(), "kraftbed-bench", TOPIC);
         settings.request_bytes_max = settings.request_bytes_max.max(options.batch_bytes);

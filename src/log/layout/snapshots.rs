@@ -80,6 +80,27 @@ impl Layout {
         }
     }
 
+    /// The operations that clean a recovered log before anything is written to it, and their result. Recovery must then read the
+    /// remaining files again.
+    pub(crate) fn cleaning_at_start(
+        &self,
+        settings: &SnapshotSettings,
+        now: Timestamp,
+    ) -> Option<(Cleaning, Vec<FileOp>)> {
+        let segments: Vec<_> = self.segments.iter().map(|segment| (segment.base(), segment.bytes())).collect();
+        let cleaning = settings.cleaning(&segments, &self.snapshots, *self.snapshots.keys().next_back()?, now)?;
+        // A killed process may have left the name of the newest snapshot unsynced.
+        let mut out = vec![SYNC_NAMES];
+        for &(base, _) in segments.iter().filter(|(base, _)| *base < cleaning.start) {
+            remove_segment(base, &mut out);
+            out.push(SYNC_NAMES);
+        }
+        let older = self.snapshots.range(..cleaning.oldest);
+        out.extend(older.map(|(&id, _)| FileOp::Remove { file: FileName::Snapshot(id) }));
+        out.push(SYNC_NAMES);
+        Some((cleaning, out))
+    }
+
     /// Syncs the indexes of the segments that end below `end`. From then on recovery skips these segments, and reads find
     /// their batches through the index files.
     fn leave_to_indexes(&mut self, end: Offset, out: &mut Vec<FileOp>) {

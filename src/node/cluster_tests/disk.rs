@@ -104,7 +104,7 @@ impl Directory {
         let decision = decided.inspect_err(|refusal| *lines += &format!("does not start: {refusal}\n"))?;
         let (repairs, recovered, found) =
             (&decision.repairs, &decision.ready.recovered, &decision.ready.features.found);
-        repairs.operations.iter().for_each(|op| drop(self.carry_out(op.clone())));
+        repairs.cleaning.iter().chain(&repairs.operations).for_each(|op| drop(self.carry_out(op.clone())));
         for Aside { file, kept, reason } in
             repairs.aside.iter().filter(|aside| !matches!(aside.kept, Kept::Tail { .. }))
         {
@@ -163,6 +163,9 @@ impl Directory {
     /// without the unsynced bytes. Returns the different results, in the order in which they first occur.
     pub(super) fn crashes(&mut self, settings: &StartSettings) -> String {
         let traced = self.traced.take().expect("a trace has begun");
+        // Cleaning at the start would hide what the power loss has left.
+        let snapshots = SnapshotSettings { retention_bytes: None, ..settings.snapshots };
+        let settings = &StartSettings { snapshots, ..settings.clone() };
         let (mut disk, mut results) = (Disk::default(), Vec::new());
         for (index, op) in self.history.iter().enumerate() {
             disk.carry_out(op);

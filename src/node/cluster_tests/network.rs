@@ -249,6 +249,9 @@ fn words(note: SnapshotNote) -> String {
         SnapshotNote::Downloading { id } => format!("fetches {id}"),
         SnapshotNote::Abandoned { id, why } => format!("gives up {id}: {why}"),
         SnapshotNote::Installing { id } => format!("installs {id}"),
+        SnapshotNote::Installed { id, leader_start, .. } if leader_start < id.end => {
+            format!("has installed {id}, and lacks the records from {leader_start} to there")
+        }
         SnapshotNote::Installed { id, .. } => format!("has installed {id}"),
         SnapshotNote::Restored { id, .. } => format!("restores its state from {id}"),
         SnapshotNote::Cleaned { start } => format!("cleans below {start}"),

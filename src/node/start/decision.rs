@@ -5,8 +5,9 @@ use std::time::Duration;
 use crate::log::{FileName, FileRange, Layout, Recovered, SnapshotId};
 use crate::node::node::kafka::KafkaWrites;
 use crate::node::output::Output;
+use crate::node::start::cleaning::recover_cleaned;
 use crate::node::start::recover::Repaired;
-use crate::node::start::{Machine, Refusal, Repairs, StartSettings, check_owner, owner, recover, voters};
+use crate::node::start::{Machine, Refusal, Repairs, StartSettings, check_owner, owner, voters};
 use crate::node::{Config, Node};
 use crate::plant::Plant;
 use crate::prng::Prng;
@@ -43,7 +44,8 @@ pub(crate) fn decide(
     if let Some(meta) = owner(machine) {
         check_owner(&mut settings, &meta)?;
     }
-    let (mut repairs, Repaired { recovered, mut found, mut layout }) = recover(&settings, files, machine, wall)?;
+    let (mut repairs, Repaired { recovered, mut found, mut layout }) =
+        recover_cleaned(&settings, files, machine, wall)?;
     voters::check(&mut settings, &recovered, &found, &mut repairs.lines)?;
     let StartSettings { mut config, voters, kafka_writes, .. } = settings;
     // After a new loss, the replica moves to an epoch without a leader, and it must not do so again at each start.

@@ -71,7 +71,7 @@ impl Follower {
                 self.promised = None;
                 accept_divergence(ctx, epoch, end)
             }
-            Fetched::Snapshot(id) => match installing::on_offer(ctx, id) {
+            Fetched::Snapshot(id) => match installing::on_offer(ctx, id, response.log_start) {
                 Ok(false) => return ctx.back_off(from),
                 offer => offer.map(drop),
             },

@@ -28,7 +28,7 @@ use crate::raft::step::Effect;
 use crate::raft::{Note, SnapshotNote, recovering, verification};
 
 /// Begins to fetch an offered snapshot. Returns whether the answer has brought the replica further.
-pub(in crate::raft) fn on_offer(ctx: &mut Context, id: SnapshotId) -> Result<bool, &'static str> {
+pub(in crate::raft) fn on_offer(ctx: &mut Context, id: SnapshotId, leader_start: Offset) -> Result<bool, &'static str> {
     let Some(settings) = ctx.snapshots.settings else { return Err("a snapshot was offered, and none can be taken") };
     let has_last_record = id.end <= ctx.log.end() && ctx.log.epochs().epoch_at(id.last_offset()) == Some(id.epoch);
     if has_last_record || id.end <= ctx.committed {
@@ -44,7 +44,7 @@ pub(in crate::raft) fn on_offer(ctx: &mut Context, id: SnapshotId) -> Result<boo
     }
     if ctx.snapshots.download().is_none_or(|(known, _)| known != id) {
         abandon(ctx, "the leader offers another one");
-        ctx.snapshots.download = Some(Download { id, bytes: Vec::new(), written: ctx.disk_done });
+        ctx.snapshots.download = Some(Download { id, leader_start, bytes: Vec::new(), written: ctx.disk_done });
         ctx.note_snapshot(SnapshotNote::Downloading { id });
     }
     Ok(true)
@@ -77,8 +77,9 @@ pub(in crate::raft) fn on_chunk(ctx: &mut Context, chunk: SnapshotChunk) -> bool
     if !is_whole {
         return true;
     }
+    let leader_start = download.leader_start;
     match Snapshot::verify(wanted, &Bytes::copy_from_slice(&download.bytes), ctx.config.quirks) {
-        Ok(snapshot) => begin_install(ctx, snapshot, size),
+        Ok(snapshot) => begin_install(ctx, snapshot, size, leader_start),
         Err(error) => return abandon(ctx, &format!("it is damaged: {error}")),
     }
     true
@@ -96,7 +97,7 @@ pub(in crate::raft) fn abandon(ctx: &mut Context, why: &str) -> bool {
 }
 
 /// Emits steps 2 to 6. The disk carries them out in this order (R1).
-fn begin_install(ctx: &mut Context, snapshot: Snapshot, bytes: u64) {
+fn begin_install(ctx: &mut Context, snapshot: Snapshot, bytes: u64, leader_start: Offset) {
     let id = snapshot.id;
     ctx.snapshots.download = None;
     saving::abandon(ctx);
@@ -111,13 +112,15 @@ fn begin_install(ctx: &mut Context, snapshot: Snapshot, bytes: u64) {
     let file = SnapshotFile { bytes, written: snapshot.written };
     let done = ctx.snapshot_disk(SnapshotOp::Install { id, file });
     let done = if ctx.plants().contains(Plant::FetchesDuringInstall) { ctx.disk_done } else { done };
-    ctx.snapshots.install = Some(Install { snapshot, bytes, done });
+    ctx.snapshots.install = Some(Install { snapshot, leader_start, bytes, done });
 }
 
 /// Switches log, voters, producers and machine together, once the new log is durable. Returns whether it has.
 pub(super) fn try_finish(ctx: &mut Context) -> bool {
     let is_durable = |install: &mut Install| install.done <= ctx.disk_done;
-    let Some(Install { snapshot, bytes, .. }) = ctx.snapshots.install.take_if(is_durable) else { return false };
+    let Some(Install { snapshot, leader_start, bytes, .. }) = ctx.snapshots.install.take_if(is_durable) else {
+        return false;
+    };
     let id = snapshot.id;
     let producers =
         snapshot.state.as_ref().map_or_else(ProducerTable::without_earlier, |state| state.producers.clone());
@@ -130,7 +133,7 @@ pub(super) fn try_finish(ctx: &mut Context) -> bool {
     let snapshots = &mut ctx.snapshots;
     snapshots.named = vec![StoredSnapshot { id, bytes, requested: None }];
     (snapshots.is_kafkas, snapshots.saved_at_bytes) = (snapshot.state.is_none(), ctx.applier.applied_bytes());
-    ctx.note_snapshot(SnapshotNote::Installed { id, bytes });
+    ctx.note_snapshot(SnapshotNote::Installed { id, bytes, leader_start });
     ctx.emit(Effect::RestoreSnapshot(Box::new(snapshot)));
     ctx.raise_high_watermark(id.end);
     true

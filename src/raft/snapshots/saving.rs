@@ -43,7 +43,7 @@ pub(super) fn poll(ctx: &mut Context) {
     }
     // Snapshots grow old, and requests for them end.
     let snapshots = &mut ctx.snapshots;
-    if snapshots.named.len() > 1 && snapshots.settings().cleanup == Cleanup::Delete && !snapshots.is_kafkas {
+    if !snapshots.named.is_empty() && snapshots.settings().cleanup == Cleanup::Delete && !snapshots.is_kafkas {
         snapshots.clean_at.get_or_insert(ctx.now.monotonic + CLEANING_PERIOD);
     }
 }

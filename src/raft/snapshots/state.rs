@@ -4,6 +4,7 @@ use std::time::Duration;
 
 use bytes::Bytes;
 
+use crate::ids::Offset;
 use crate::log::snapshot::Snapshot;
 use crate::log::{DiskSeq, FoundSnapshots, SnapshotFile, SnapshotId, SnapshotSettings};
 use crate::time::Instant;
@@ -70,6 +71,8 @@ pub(super) enum CleaningStep {
 #[derive(Debug)]
 pub(super) struct Download {
     pub id: SnapshotId,
+    /// The start of the leader's log at the offer.
+    pub leader_start: Offset,
     pub bytes: Vec<u8>,
     /// The write of the last chunk.
     pub written: DiskSeq,
@@ -79,6 +82,7 @@ pub(super) struct Download {
 #[derive(Debug)]
 pub(super) struct Install {
     pub snapshot: Snapshot,
+    pub leader_start: Offset,
     pub bytes: u64,
     pub done: DiskSeq,
 }
@@ -103,7 +107,7 @@ impl Snapshots {
         self.settings.as_ref().expect("invariant: only a replica with snapshots has any")
     }
 
-    /// The snapshot that a leader offers.
+    /// The snapshot that cleaning never removes.
     pub fn newest(&self) -> Option<SnapshotId> {
         self.named.last().map(|named| named.id)
     }

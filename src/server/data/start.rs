@@ -105,6 +105,7 @@ impl Machine for RealMachine<'_> {
 
 /// Carries out the repairs of a recovery, and logs its result.
 pub(super) fn repair(repairs: &Repairs, directory: &mut DataDirectory, console: &Console) -> Result<(), FileError> {
+    directory.perform_all(&repairs.cleaning)?;
     stray::repair(&repairs.aside, &repairs.operations, directory, console)?;
     log(&repairs.lines, console);
     Ok(())

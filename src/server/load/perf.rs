@@ -26,7 +26,7 @@ use crate::server::load::payload::{Keys, Payloads, Source};
 use crate::server::load::reading::{Consumed, ReadError, Reader};
 use crate::server::load::stats::{Part, Stats};
 use crate::server::load::verifiable::outcome;
-use crate::server::signals::Interrupt;
+use crate::server::signals::{Grace, Interrupt};
 use crate::time::Instant;
 
 pub use crate::compat::server::load_perf::*;
@@ -157,6 +157,7 @@ pub(crate) fn run_with(
 struct Test<'a> {
     plan: &'a Plan,
     interrupt: &'a Interrupt,
+    grace: Grace,
     prng: Prng,
     drive: Drive,
     producers: Vec<LoadClient>,
@@ -231,6 +232,7 @@ impl<'a> Test<'a> {
         Ok(Test {
             plan,
             interrupt: &further.interrupt,
+            grace: further.interrupt.grace(),
             prng,
             producers: (0..plan.clients).map(producer).collect(),
             start: now,
@@ -273,7 +275,7 @@ impl<'a> Test<'a> {
     }
 
     fn produce(&mut self, say: &mut dyn FnMut(Line)) -> io::Result<()> {
-        let (mut is_flushing, mut grace) = (false, self.interrupt.grace());
+        let mut is_flushing = false;
         loop {
             let mut patience = PATIENCE;
             let mut is_done = true;
@@ -293,7 +295,7 @@ impl<'a> Test<'a> {
             if is_flushing && self.drive.is_idle() {
                 return Ok(());
             }
-            if grace.is_over(self.drive.now()) {
+            if self.grace.is_over(self.drive.now()) {
                 let unanswered: u64 = self.producers.iter().map(|producer| producer.tried - producer.ended).sum();
                 self.failed += unanswered;
                 say(Line::Trouble(format!("no broker has answered for {unanswered} records since the interrupt")));

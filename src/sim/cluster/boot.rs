@@ -70,7 +70,8 @@ impl Cluster<'_> {
                 Ok(Ok(decision)) => Box::new(decision),
             };
             self.hosts[host].repairs_damage = has_seen_damage && self.reveal_damage(host, &decision);
-            operations = std::mem::take(&mut decision.repairs.operations);
+            operations = std::mem::take(&mut decision.repairs.cleaning);
+            operations.append(&mut decision.repairs.operations);
             self.hosts[host].decision = Some(decision);
         }
         if let State::Booting(boot) = &mut self.hosts[host].state {

@@ -125,7 +125,7 @@ pub(super) fn snapshot_settings(plan: &Plan, cores: &ForeignNodes<'_>) -> Snapsh
 fn details(note: &SnapshotNote) -> String {
     use SnapshotNote as N;
     match note {
-        N::Saved { id, bytes } | N::Installed { id, bytes } => format!("{}, {bytes} bytes", named(*id)),
+        N::Saved { id, bytes } | N::Installed { id, bytes, .. } => format!("{}, {bytes} bytes", named(*id)),
         N::Abandoned { id, why } => format!("{}: {why}", named(*id)),
         N::Downloading { id } | N::Installing { id } | N::Restored { id, .. } | N::KeepsLog { id } => named(*id),
         N::Cleaned { start: offset } | N::Damaged { from: offset } | N::IndexesRebuilt { base: offset } => {

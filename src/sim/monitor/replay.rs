@@ -146,10 +146,10 @@ impl Monitor {
             }
         }
         let now = state.clock.read(cluster.now);
-        let age_ms = |oldest: &SnapshotId| Some(now.wall.0 - state.disk.written(*oldest)?.0);
-        let is_expired = |most: Duration| snapshots.first().and_then(age_ms) > Some(most.as_millis() as i64);
+        let age_ms = |id: &SnapshotId| Some(now.wall.0 - state.disk.written(*id)?.0);
+        let is_expired = |most: Duration| snapshots.get(1).and_then(age_ms) > Some(most.as_millis() as i64);
         Some(StoredBytes {
-            is_oldest_expired: settings.retention.is_some_and(is_expired),
+            is_second_expired: settings.retention.is_some_and(is_expired),
             snapshots,
             start: state.disk.log_start(),
             bytes,

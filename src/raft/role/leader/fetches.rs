@@ -61,16 +61,6 @@ impl Leader {
         }
     }
 
-    /// R15: the log cannot serve this fetch, so the replica needs the newest snapshot.
-    fn offer_snapshot(&mut self, ctx: &mut Context, fetch: &ParkedFetch) {
-        let Some(id) = ctx.snapshots.newest() else {
-            self.note_answer(fetch);
-            return ctx.respond_fetch_error(fetch.ticket, ErrorCode::OffsetOutOfRange);
-        };
-        ctx.snapshots.request(id, ctx.now.monotonic);
-        self.reply(ctx, fetch, Fetched::Snapshot(id));
-    }
-
     /// The replica's log matches up to its offset. This counts as progress, and the replica gets the next records.
     fn serve(&mut self, ctx: &mut Context, fetch: ParkedFetch) {
         match ctx.log.read(fetch.offset, ctx.log.end(), fetch.bytes_max(ctx)) {
@@ -190,14 +180,14 @@ impl Leader {
         }
     }
 
-    fn reply(&mut self, ctx: &mut Context, fetch: &ParkedFetch, found: Fetched) {
+    pub(super) fn reply(&mut self, ctx: &mut Context, fetch: &ParkedFetch, found: Fetched) {
         self.note_answer(fetch);
         let body = FetchResponse { high_watermark: ctx.high_watermark, log_start: ctx.log.start(), found };
         ctx.respond(fetch.ticket, ErrorCode::None, ResponseBody::Fetch(body));
     }
 
     /// Remembers the time and the connection of the last answer to this replica (R10).
-    fn note_answer(&mut self, fetch: &ParkedFetch) {
+    pub(super) fn note_answer(&mut self, fetch: &ParkedFetch) {
         let Some(key) = fetch.replica else { return };
         self.moment += 1;
         let moment = self.moment;

@@ -1,13 +1,15 @@
-//! FetchSnapshot: serves the bytes of a snapshot to a replica or a client. (Kafka: `handleFetchSnapshotRequest`.)
+//! Offers snapshots to replicas, and serves their bytes to a replica or a client. (Kafka: `handleFetchSnapshotRequest`.)
 //!
-//! Such a request counts for check-quorum. It acknowledges no record, and confirms no read (R17).
+//! A FetchSnapshot counts for check-quorum. It acknowledges no record, and confirms no read (R17).
 
 use bytes::Bytes;
 
 use crate::log::{Gone, SnapshotId};
+use crate::plant::Plant;
 use crate::raft::context::Context;
-use crate::raft::message::{FetchSnapshotRequest, SnapshotChunk};
+use crate::raft::message::{FetchRequest, FetchSnapshotRequest, Fetched, SnapshotChunk};
 use crate::raft::role::leader::Leader;
+use crate::raft::role::leader::fetches::ParkedFetch;
 use crate::raft::role::leader::loads::Loading;
 use crate::raft::{ErrorCode, Ticket, verification};
 
@@ -22,11 +24,28 @@ pub(in crate::raft) struct ParkedChunk {
 }
 
 impl Leader {
+    /// R15: the log cannot serve this fetch, so the replica needs a snapshot.
+    pub(super) fn offer_snapshot(&mut self, ctx: &mut Context, fetch: &ParkedFetch) {
+        let Some(newest) = ctx.snapshots.newest() else {
+            self.note_answer(fetch);
+            return ctx.respond_fetch_error(fetch.ticket, ErrorCode::OffsetOutOfRange);
+        };
+        let replica = fetch.replica.and_then(|key| self.replicas.iter().find(|replica| replica.is_of(key)));
+        let downloads = replica.map_or(0, |replica| replica.downloads);
+        let id = older_snapshot(ctx, &fetch.request, downloads).unwrap_or(newest);
+        // Only a download holds an older snapshot back from cleaning, because a replica may refuse offers for ever.
+        if id == newest {
+            ctx.snapshots.request(id, ctx.now.monotonic);
+        }
+        self.reply(ctx, fetch, Fetched::Snapshot(id));
+    }
+
     /// Handles a FetchSnapshot of this epoch.
     pub fn on_fetch_snapshot(&mut self, ctx: &mut Context, ticket: Ticket, request: FetchSnapshotRequest) {
         if let Some(key) = request.replica.filter(|key| key.id != ctx.key.id) {
             let index = self.find_or_track(ctx, key);
             self.note_contact(ctx, index);
+            self.replicas[index].downloads += usize::from(request.position == Some(0));
         }
         let now = ctx.instant();
         let Some((id, size)) = request.id.and_then(|id| Some((id, ctx.snapshots.request(id, now)?))) else {
@@ -42,6 +61,25 @@ impl Leader {
         self.load(ctx, Loading::Chunk(ParkedChunk { ticket, id, size, position, bytes_max }));
     }
 }
+
+/// A replica gets no records below its snapshot. So it gets the oldest one, where Kafka offers the newest. If its downloads do not
+/// let it catch up, the snapshot may be damaged, or cleaning may overtake the replica. It then gets later snapshots, and at last
+/// `None`, which stands for the newest.
+fn older_snapshot(ctx: &Context, request: &FetchRequest, downloads: usize) -> Option<SnapshotId> {
+    if downloads >= DOWNLOADS_MAX || ctx.plants().contains(Plant::NewestSnapshotOffered) {
+        return None;
+    }
+    // The replica refuses a snapshot whose records it has.
+    let may_have = |id: &SnapshotId| Some(id.end) <= request.offset && Some(id.epoch) <= request.last_epoch;
+    let mut usable = ctx.snapshots.named.iter().map(|named| named.id).filter(|id| !may_have(id));
+    usable.nth(downloads / DOWNLOADS_OF_EACH)
+}
+
+/// A restart or a lost response may end a download, so a replica gets two attempts with each snapshot.
+const DOWNLOADS_OF_EACH: usize = 2;
+
+/// Each download stops the leader's cleaning for a while. A replica that crashes again and again must not stop it for ever.
+const DOWNLOADS_MAX: usize = 6;
 
 impl ParkedChunk {
     /// Answers with the result of the disk read. Cleaning may have removed the file since the request came.

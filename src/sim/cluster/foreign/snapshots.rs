@@ -104,7 +104,7 @@ impl Cluster<'_> {
             SnapshotEvent::Installing => SnapshotNote::Installing { id },
             SnapshotEvent::Installed => {
                 hooks.on_node_event(self, host, NodeEvent::InstalledSnapshot);
-                SnapshotNote::Installed { id, bytes }
+                SnapshotNote::Installed { id, bytes, leader_start: id.end }
             }
         };
         self.snapshot_noted(host, note);
