@@ -1,5 +1,5 @@
 //! Reads a user's file up to a limit, so that a huge or endless file is refused at once.
-#![expect(clippy::disallowed_types, reason = "users' files are read here")]
+#![expect(clippy::disallowed_methods, reason = "users' files are read here")]
 
 use std::fs::File;
 use std::io::{self, Read};

@@ -1,6 +1,5 @@
 //! Finds scenario files: by path, by bare name, or all of a folder. The repository's scenarios are part of the program,
 //! so that it works without a checkout.
-#![expect(clippy::disallowed_methods, reason = "scenarios are files")]
 
 use std::collections::BTreeSet;
 use std::ffi::OsStr;

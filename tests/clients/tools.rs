@@ -92,6 +92,7 @@ impl Tool {
         let place = self.place();
         match self {
             Tool::Kcat => Command::new("kcat"),
+            Tool::Promtool => Command::new("promtool"),
             Tool::Python => {
                 let mut command = Command::new(place.join("bin/python"));
                 command.arg(programs().join("python").join(name)).env("PYTHONDONTWRITEBYTECODE", "1");
@@ -126,6 +127,7 @@ impl Tool {
     fn place(self) -> PathBuf {
         let name = match self {
             Tool::Kcat => "kcat".to_owned(),
+            Tool::Promtool => "promtool".to_owned(),
             Tool::Python => "python".to_owned(),
             Tool::Node => "node".to_owned(),
             Tool::Browser => "browser".to_owned(),

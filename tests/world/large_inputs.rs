@@ -1,5 +1,4 @@
 //! No input aborts kraftbed, hangs it, or makes it delete a file. Each command has 2 GB of address space.
-#![expect(clippy::disallowed_methods, reason = "scenarios and results are files")]
 
 use std::ffi::OsStr;
 use std::fs;

@@ -132,8 +132,11 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
                 unsaid = unsaid.or(tally.tell(&round).err());
                 tally.rounds.push(round);
             }
-            // The interrupt has ended a wait of this round, which then does not count.
-            Err(trouble) if interrupted.exit().is_some() && !trouble.is_violation() => {}
+            Err(trouble) if interrupted.exit().is_some() && !trouble.is_violation() => {
+                complain(format_args!(
+                    "kraftbed: round {number} is unfinished, so its records are not checked or counted"
+                ));
+            }
             Err(trouble) => {
                 has_failed = true;
                 let Some(round) = drawn else {

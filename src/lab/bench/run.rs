@@ -100,14 +100,20 @@ fn measure_all(
                 let same = earlier.iter().find(|it| it.is_of(&floor) && ways().any(|writes| writes == it.writes));
                 let writes = same.map_or_else(|| floor.cheapest(ways(), interrupt), |earlier| Ok(earlier.writes))?;
                 let (mut rows, mut floors) = (Vec::new(), Vec::new());
-                for _ in 0..options.rounds {
-                    floors.push((floor.measure_by(writes, interrupt)?, ()));
+                let ended = (0..options.rounds).try_for_each(|_| -> Result<(), BenchError> {
+                    let of_floor = floor.measure_by(writes, interrupt)?;
                     rows.push(quorum.measure_apart(options, record_bytes, load)?);
+                    floors.push((of_floor, ()));
+                    Ok(())
+                });
+                // After an interrupt, the finished rounds make the row.
+                if ended.is_ok() || interrupt.is_set() && !rows.is_empty() {
+                    measured.floor.push(median(floors).0);
+                    let (row, client) = median(rows);
+                    measured.rows.push(row);
+                    further.rows.push((client, writes));
                 }
-                measured.floor.push(median(floors).0);
-                let (row, client) = median(rows);
-                measured.rows.push(row);
-                further.rows.push((client, writes));
+                ended?;
             }
         }
     }

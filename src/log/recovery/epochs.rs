@@ -2,14 +2,14 @@
 //!
 //! A second scan ignores the checkpoint. The batches are right if they confirm each other: the epoch rises at each LEADER_CHANGE
 //! record and nowhere else. One damaged epoch field breaks that rule, unless its batch is the only one of its epoch. The checkpoint
-//! must confirm such an epoch.
+//! must confirm such an epoch. A snapshot that ends at the start of the log counts as the batch before the first one.
 
 use std::ops::Range;
 
 use crate::ids::Offset;
 use crate::log::recovery::scan::Scan;
 use crate::log::recovery::{Cut, Recovery};
-use crate::log::{EpochIndex, EpochStart, FileName};
+use crate::log::{EpochIndex, EpochStart, FileName, SnapshotId};
 use crate::plant::Plant;
 use crate::record::{ControlRecord, RecordBatch};
 
@@ -22,6 +22,12 @@ pub(super) struct EpochRuns {
 }
 
 impl EpochRuns {
+    /// Begins with the last record of a snapshot, whose name has its epoch.
+    fn after(snapshot: SnapshotId) -> EpochRuns {
+        let last = EpochStart { epoch: snapshot.epoch, start: snapshot.last_offset() };
+        EpochRuns { runs: vec![(last, 1)], is_irregular: false }
+    }
+
     /// Adds the next batch, which has these control records.
     pub fn add(&mut self, batch: &RecordBatch, controls: &[ControlRecord]) {
         let begins_epoch = matches!(controls.first(), Some(ControlRecord::LeaderChange { .. }));
@@ -69,7 +75,9 @@ impl Recovery {
                     return false;
                 };
                 let skipped_end = search.found.skipped_end;
+                let before = search.found.files.keys().copied().find(|id| id.end == self.scan.start());
                 let first = Box::new(self.begin_scan(self.scan.start()));
+                self.scan.runs = before.map(EpochRuns::after).unwrap_or_default();
                 self.dispute = Dispute::Open { first, checkpoint, skipped_end };
                 return true;
             }

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use crate::log::{Cleanup, FileName, FileOp, Kept};
+use crate::log::{Cleanup, Cut, FileName, FileOp, Kept};
 use crate::node::start::recover::Repaired;
 use crate::node::start::{Machine, Refusal, Repairs, Severity, StartSettings, recover};
 use crate::plant::Plant;
@@ -29,7 +29,9 @@ pub(super) fn recover_cleaned(
     let remaining = Vec::from_iter(files.iter().copied().filter(|(file, _)| !removed.contains(file)));
     // Without the older files, recovery may read a damaged file that it has passed over. The running node then deals with it.
     let again = recover(settings, &remaining, machine, wall).ok();
-    let Some((mut repairs, cleaned)) = again.filter(|(repairs, cleaned)| is_intact(repairs, cleaned)) else {
+    let again = again.filter(|(repairs, cleaned)| is_intact(repairs, cleaned));
+    let Some((mut repairs, cleaned)) = again.filter(|(_, cleaned)| cleaned.recovered.end == repaired.recovered.end)
+    else {
         return Ok((repairs, repaired));
     };
     repairs.cleaning = removals;
@@ -42,8 +44,9 @@ pub(super) fn recover_cleaned(
 
 /// A damaged log is repaired first, because the repair may need its older files (R27).
 fn is_intact(repairs: &Repairs, Repaired { recovered, .. }: &Repaired) -> bool {
+    let is_unfinished_write = |cut: &Cut| matches!(cut.file, FileName::Segment(_)) && !cut.below_recovery_point;
     recovered.recovering.is_none()
-        && !recovered.cuts.iter().any(|cut| cut.below_recovery_point)
+        && recovered.cuts.iter().all(is_unfinished_write)
         && !repairs.discarded.iter().any(|discarded| discarded.is_damaged)
         && !repairs.aside.iter().any(|aside| aside.kept == Kept::Whole)
 }

@@ -4,8 +4,6 @@
 //! of configuration before anything listens. The log is in the *metadata directory*. The other directories of `log.dirs` are
 //! *data directories*: they get a `meta.properties`, as from Kafka, and a node does not need them. (Kafka: `StorageTool`, `Formatter`.)
 
-#![expect(clippy::disallowed_methods, reason = "directories are looked at before they are opened")]
-
 use std::collections::BTreeSet;
 use std::fmt::{self, Write};
 use std::io;
