@@ -174,7 +174,8 @@ pub(super) fn on_unreadable(ctx: &mut Context, from: Offset) {
     }
 }
 
-/// A replica begins to fetch a snapshot. Its last resort is the newest one, which it would fetch again and again if that is damaged.
+/// A replica begins to fetch a snapshot, and may end up with the newest one. If that file is damaged, the replica would fetch it
+/// again and again.
 pub(super) fn on_snapshot_requested(ctx: &mut Context) {
     if is_round_over(ctx) {
         ctx.verification.due = None;

@@ -144,7 +144,7 @@ fn stopped_last_voter(name: &str, setup: &str) -> (Quorum, usize) {
         |file: &PathBuf| fs::read(file).is_ok_and(|bytes| bytes.windows(last.len()).any(|it| it == last.as_bytes()));
     quorum.wait_for("the last record", || files(&quorum, count, "log").last().filter(|file| has_last(file)).map(drop));
     assert!(quorum.terminate(count).success());
-    // The log has grown since its last snapshot. Its next start must remove nothing for that reason.
+    // The log has grown since its last snapshot. The next start must remove nothing for that reason.
     let text = fs::read_to_string(quorum.properties(count)).expect("a file of this test");
     fs::write(quorum.properties(count), text.replace("retention.bytes=42000", "retention.bytes=-1")).expect("a file");
     (quorum, count)

@@ -1,6 +1,6 @@
 //! A follower that needs a snapshot gets the leader's oldest one, and so all retained records that a snapshot can precede.
 //!
-//! If it got the newest one, replacing each disk in turn would leave only the newest records. Once the follower has begun a download
+//! If the follower got the newest one, replacing each disk in turn would leave only the newest records. Once the follower has begun a download
 //! in an epoch, the leader may offer later snapshots, because the follower must catch up in the end (R15).
 
 use std::collections::BTreeSet;
@@ -33,7 +33,8 @@ struct Process {
 impl BuiltIn for RetainedRecordsSurvive {
     const DESCRIPTION: Description = Description {
         name: "retained_records_survive",
-        statement: "A leader offers its oldest snapshot first, so that a new or emptied node gets the retained records (R15).",
+        statement: "A leader offers its oldest snapshot first, so that a new or emptied node gets the retained records (KIP-630 \
+                    leaves this choice to the leader).",
         needs: &[Evidence::OURS],
         not_for_kafka: Some("Kafka offers its newest snapshot, because no client reads the older records of its log"),
         exercised_by: ExercisedBy::Cleaning,

@@ -95,7 +95,7 @@ impl Members {
         report.set_read_timeout(Some(END_POLL))?;
         while !self.interrupt.is_set() {
             match report.read(&mut [0]) {
-                // The process ends. It must be gone when the caller asks for ended nodes.
+                // The process ends, and must be gone when the caller asks for ended nodes.
                 Ok(0) => return self.slot(node).as_mut().map_or(Ok(()), |process| process.wait().map(drop)),
                 Ok(_) => {
                     self.ports(node).hold();

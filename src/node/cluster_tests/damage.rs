@@ -115,7 +115,7 @@ impl Setup {
         case.append(if self.cleanup == Cleanup::Keep { 6 } else { 12 });
         case.stop(self.voters);
         case.intact = case.files();
-        // The log has grown since its last snapshot. Its next start must remove nothing for that reason.
+        // The log has grown since its last snapshot. The next start must remove nothing for that reason.
         case.stage.hosts.get_mut(&self.voters).expect("a node").directory.settings.retention_bytes = None;
         case
     }

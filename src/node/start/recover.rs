@@ -14,7 +14,7 @@ use crate::time::Timestamp;
 /// The changes that a directory needs before its node starts.
 #[derive(Debug, Default)]
 pub(crate) struct Repairs {
-    /// The removals that the retention demands. They come before all else, because all else needs room on the disk.
+    /// The removals that the retention demands. The driver carries them out first, because the other changes need room.
     pub cleaning: Vec<FileOp>,
     /// The files that the driver must set aside before the first operation.
     pub aside: Vec<Aside>,

@@ -62,9 +62,9 @@ impl Leader {
     }
 }
 
-/// A replica gets no records below its snapshot. So it gets the oldest one, where Kafka offers the newest. If its downloads do not
-/// let it catch up, the snapshot may be damaged, or cleaning may overtake the replica. It then gets later snapshots, and at last
-/// `None`, which stands for the newest.
+/// The snapshot to offer in place of the newest one, which Kafka offers. A replica gets no records below its snapshot, so the oldest
+/// comes first. If downloads do not let the replica catch up, that snapshot may be damaged, or cleaning may overtake the replica. The
+/// leader then offers later snapshots.
 fn older_snapshot(ctx: &Context, request: &FetchRequest, downloads: usize) -> Option<SnapshotId> {
     if downloads >= DOWNLOADS_MAX || ctx.plants().contains(Plant::NewestSnapshotOffered) {
         return None;
