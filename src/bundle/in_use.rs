@@ -29,6 +29,10 @@ pub(crate) fn is_edited() -> bool {
 
 /// The digest of all paths and texts.
 pub(crate) fn digest() -> u64 {
+    *DIGEST
+}
+
+fn compute_digest() -> u64 {
     let mut digest = Digest::new();
     files().flat_map(|(path, text)| [path, text]).for_each(|text| digest.bytes(text.as_bytes()));
     digest.value()
@@ -61,5 +65,7 @@ type Files = Vec<(String, String)>;
 const CHECKOUT: &str = "KRAFTBED_CHECKOUT";
 
 static OF_CHECKOUT: LazyLock<Result<Option<Files>, String>> = LazyLock::new(read_checkout);
+
+static DIGEST: LazyLock<u64> = LazyLock::new(compute_digest);
 
 static EMBEDDED: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/bundle.rs"));
