@@ -116,7 +116,7 @@ fn a_run_with_too_much_data_is_undecided_and_the_sweep_goes_on() {
         2,
         [
             json!({"duration": "60s", "workload": writers(1, "20/s", 1 << 20)}),
-            json!({"duration": "60s", "workload": writers(20, "20/s", 1 << 20), "steps": paused}),
+            json!({"duration": "60s", "workload": writers(255, "20/s", 1 << 20), "steps": paused}),
             json!({"settings": {"segment_bytes": 1 << 30, "preallocate_bytes": 1 << 30}}),
             json!({"duration": "1h", "voters": 1, "workload": writers(20, "100000/s", 16)}),
         ],
