@@ -87,7 +87,8 @@ impl Cluster<'_> {
 
     pub(in crate::sim::cluster) fn end_cut(&mut self, number: u32) {
         let Some(Cut { links, .. }) = self.faults.cuts.in_force.remove(&number) else { return };
-        self.note(|| format!("{} links healed: {}", links.len(), list_links(&links)));
+        let named = list_links(&links, &self.hosts);
+        self.note(|| format!("{} links healed: {named}", links.len()));
         self.heal(&links);
     }
 
@@ -129,7 +130,11 @@ pub(crate) fn cut_in_words(kind: Fault, [some, others]: &[Vec<HostId>; 2], hosts
     }
 }
 
-pub(super) fn list_links(links: &[Link]) -> String {
-    let named: Vec<String> = links.iter().take(12).map(|(from, to)| format!("{}>{}", from.0, to.0)).collect();
-    named.join(" ")
+/// Directions of links, in the words of the trace: `n0>n1 n1>c0 and 4 more`.
+pub(super) fn list_links(links: &[Link], hosts: &Hosts) -> String {
+    let name = |&(from, to): &Link| format!("{}>{}", hosts.named(&[from]), hosts.named(&[to]));
+    let more = (links.len() > LINKS_NAMED).then(|| format!("and {} more", links.len() - LINKS_NAMED));
+    Vec::from_iter(links.iter().take(LINKS_NAMED).map(name).chain(more)).join(" ")
 }
+
+const LINKS_NAMED: usize = 12;

@@ -436,7 +436,7 @@ impl Effect {
             Effect::SyncError { host, ref file, .. } => format!("a sync of {file} fails on n{}", host.0),
             Effect::WriteError { host, ref file, error } => format!("a write of {file} fails on n{}: {error}", host.0),
             Effect::Cut { ref links, lasting, .. } => {
-                format!("{} links cut for {:?}: {}", links.len(), rounded(lasting?), list_links(links))
+                format!("{} links cut for {:?}: {}", links.len(), rounded(lasting?), list_links(links, hosts))
             }
             Effect::CutBetween { kind, ref groups, .. } => cut_in_words(kind, groups, hosts),
             Effect::ConnectOnly { ref groups, .. } => format!("connected are only {}", groups_in_words(groups, hosts)),
