@@ -5,8 +5,9 @@
 //! has neither. An operation is a span of its client. A fault is an instant that crosses all tracks. Epoch, log end and high
 //! watermark are counters. `ts` is virtual time.
 //!
-//! An event without a duration is a slice of one nanosecond, because an arrow needs a slice to begin at. Spans that may overlap
-//! are asynchronous ones with ids, because slices on a track may only nest.
+//! An event without a duration is a slice of one nanosecond, because an arrow needs a slice to begin at. Perfetto binds an arrow
+//! to the topmost slice at its time, so the events of one instant follow each other on their track, 2 ns apart. Spans that may
+//! overlap are asynchronous ones with ids, because slices on a track may only nest.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -31,9 +32,10 @@ pub fn export(events: &[Event]) -> String {
 /// The same, with a track for the log lines of each node that has any.
 pub(super) fn write(events: &[TypedEvent<'_>], log: &[LogLine]) -> String {
     let mut processes = Processes::of(events);
-    let is_arrival = |event: &&TypedEvent<'_>| matches!(event.kind, Kind::Received { .. });
-    let arrived = events.iter().filter(is_arrival).filter_map(|event| event.cause).collect();
-    let mut tracks = Tracks { out: Vec::new(), roles: BTreeMap::new(), under_way: BTreeMap::new(), arrived };
+    let mut tracks = Tracks::default();
+    for arrival in events.iter().filter(|event| matches!(event.kind, Kind::Received { .. })) {
+        arrival.cause.into_iter().for_each(|sent| tracks.arrivals.entry(sent).or_default().push(arrival.id));
+    }
     tracks.name_all(events);
     for event in events {
         tracks.add(event, &mut processes);
@@ -101,14 +103,19 @@ impl<'a> More<'a> {
     }
 }
 
+#[derive(Default)]
 struct Tracks {
     out: Vec<String>,
     /// The role of each node, and the time of its beginning.
     roles: BTreeMap<Place, (Instant, String)>,
     /// Spans that have begun: operations by number, messages by event.
     under_way: BTreeMap<(&'static str, u64), (Place, String)>,
-    /// Messages that arrived, by the event that sent them.
-    arrived: BTreeSet<EventId>,
+    /// The arrivals of each message, by the event that sent it. A repeated message has several.
+    arrivals: BTreeMap<EventId, Vec<EventId>>,
+    /// The beginning of each arrow, by the event at which it ends.
+    arrows: BTreeMap<EventId, Instant>,
+    /// The earliest time for the next event of each track.
+    free_from: BTreeMap<(Place, u32), Instant>,
 }
 
 impl Tracks {
@@ -129,28 +136,32 @@ impl Tracks {
     fn add(&mut self, event: &TypedEvent<'_>, processes: &mut Processes) {
         let what = words::event(event);
         match &event.kind {
-            Kind::State { state, .. } if state.is_notable() => self.moment(event, DISK, &what),
+            Kind::State { state, .. } if state.is_notable() => _ = self.moment(event, DISK, &what),
             // `add_counters` shows the states of nodes.
             Kind::Tick | Kind::State { .. } => {}
-            Kind::Sent { .. } if !self.arrived.contains(&event.id) => {
+            Kind::Sent { .. } if !self.arrivals.contains_key(&event.id) => {
                 self.moment(event, NETWORK, &format!("{what}  (did not arrive)"));
             }
             Kind::Sent { to, .. } => {
-                self.moment(event, NETWORK, &what);
-                let id = More::named(("message", event.id.0));
-                self.raw(event.place, NETWORK, "s", event.at, "message", id);
+                let at = self.moment(event, NETWORK, &what);
+                for arrival in self.arrivals.remove(&event.id).unwrap_or_default() {
+                    self.arrows.insert(arrival, at);
+                    self.raw(event.place, NETWORK, "s", at, "message", More::named(("message", arrival.0)));
+                }
                 self.begin(event, ("message", event.id.0), &format!("→ {}", words::place(*to)));
             }
             Kind::Received { .. } => {
-                self.moment(event, NETWORK, &what);
-                if let Some(EventId(sent)) = event.cause {
-                    let id = More { bp: Some("e"), ..More::named(("message", sent)) };
-                    self.raw(event.place, NETWORK, "f", event.at, "message", id);
+                let sent_at = self.arrows.remove(&event.id);
+                let earliest = sent_at.map_or(event.at, |sent_at| event.at.max(Instant(sent_at.0 + APART_NANOSECONDS)));
+                let at = self.slice(event.place, NETWORK, earliest, &what);
+                if let Some(EventId(sent)) = event.cause.filter(|_| sent_at.is_some()) {
+                    let id = More { bp: Some("e"), ..More::named(("message", event.id.0)) };
+                    self.raw(event.place, NETWORK, "f", at, "message", id);
                     self.end(event.at, ("message", sent), None);
                 }
             }
-            Kind::Lost { .. } => self.moment(event, NETWORK, &what),
-            Kind::Disk { .. } => self.moment(event, DISK, &what),
+            Kind::Lost { .. } => _ = self.moment(event, NETWORK, &what),
+            Kind::Disk { .. } => _ = self.moment(event, DISK, &what),
             Kind::Fault(_) | Kind::Violated(_) => {
                 let scope = More { s: Some("g"), cat: Some(event.kind_name()), ..More::default() };
                 self.raw(event.place, 0, "i", event.at, &what, scope);
@@ -187,10 +198,19 @@ impl Tracks {
         }
     }
 
-    fn moment(&mut self, event: &Event, track: u32, what: &str) {
+    fn moment(&mut self, event: &Event, track: u32, what: &str) -> Instant {
         // Notes have a track of their own, because slices of one track may only nest.
         let track = if track == ROLE { NOTES } else { track };
-        self.span(event.place, track, event.at, Instant(1), what);
+        self.slice(event.place, track, event.at, what)
+    }
+
+    /// Adds a slice without a duration at the first free time of its track, and returns that time.
+    fn slice(&mut self, place: Place, track: u32, earliest: Instant, what: &str) -> Instant {
+        let free_from = self.free_from.entry((place, track)).or_insert(earliest);
+        let at = earliest.max(*free_from);
+        *free_from = Instant(at.0 + APART_NANOSECONDS);
+        self.span(place, track, at, Instant(1), what);
+        at
     }
 
     fn span(&mut self, place: Place, track: u32, since: Instant, span: Instant, what: &str) {
@@ -230,7 +250,7 @@ impl Tracks {
             if named.insert(place) {
                 self.raw(place, LOG, "M", Instant::ZERO, "thread_name", More::of(Args::Name("log")));
             }
-            self.span(place, LOG, line.at, Instant(1), &line.text);
+            self.slice(place, LOG, line.at, &line.text);
         }
     }
 
@@ -263,6 +283,9 @@ fn micros(at: Instant) -> Box<RawValue> {
     let text = format!("{}.{:03}", at.0 / 1000, at.0 % 1000);
     RawValue::from_string(text).expect("invariant: digits with a point are a number of JSON")
 }
+
+/// The distance of the events of one instant.
+const APART_NANOSECONDS: u64 = 2;
 
 const ROLE: u32 = 1;
 const NOTES: u32 = 2;
