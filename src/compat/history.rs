@@ -10,6 +10,18 @@ pub(crate) mod engine_search {
     pub use crate::history::engine::search::SearchCost as Effort;
 }
 
+pub(crate) mod engine_sets {
+    use crate::history::objects::{Action, Entry, Name};
+
+    /// The element of a read that was not asked to be added before it returned.
+    #[doc(hidden)]
+    pub fn stray_element(all: &[Entry], seen: &[Name], read: &Entry) -> Option<Name> {
+        let adds = all.iter().filter(|of| of.action == Action::Insert && of.call < read.ret);
+        let asked = std::collections::BTreeSet::from_iter(adds.map(|of| of.a));
+        seen.iter().copied().find(|element| !asked.contains(element))
+    }
+}
+
 pub(crate) mod engine_sweep {
     #[doc(hidden)]
     pub use crate::history::engine::sweep::OperationKind as Deed;

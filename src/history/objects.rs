@@ -116,6 +116,14 @@ pub struct Failed {
     pub invoked: u64,
 }
 
+impl Failed {
+    /// The operation without its times.
+    pub(crate) fn as_entry(&self) -> Entry {
+        let (action, a, b) = self.deed;
+        Entry { action, a, b, key: self.key, process: self.process, call: OPEN, ret: OPEN }
+    }
+}
+
 /// A history of one kind of object.
 #[derive(Clone, Debug)]
 pub struct ObjectHistory {
@@ -154,6 +162,21 @@ impl ObjectHistory {
             dropped: Dropped::default(),
             failed: Vec::new(),
         }
+    }
+
+    /// A value as a text that may grow. Nil is the empty text.
+    pub(crate) fn text_of(&self, name: Name) -> &str {
+        if name == NIL { "" } else { self.values.text(name) }
+    }
+
+    /// The index of the entry with this call.
+    pub(crate) fn index_of(&self, entry: &Entry) -> usize {
+        self.entries.partition_point(|other| other.call < entry.call)
+    }
+
+    /// The stamp of a position.
+    pub(crate) fn stamp(&self, position: u32) -> u64 {
+        self.stamps.get(position as usize).copied().unwrap_or(position.into())
     }
 
     /// The moment of a position in words: `at 1.204s`, `at line 12`.

@@ -8,23 +8,22 @@ use std::time::Duration;
 use serde_json::Value;
 
 use crate::check::Details;
-use crate::history::engine::decide::Verdict as Decided;
-use crate::history::engine::decide::{Refutation, by_search, parts};
-use crate::history::engine::{Budget, Exhausted, finished, log};
-use crate::history::explain::{told, words};
+use crate::history::engine::{Exhausted, finished, log};
+use crate::history::explain::told;
 use crate::history::format::{Allowance, Dialect, Format, Hints, ParseError, Subject, format_of, import_with_refusals};
-use crate::history::model::Start;
 use crate::history::objects::ObjectHistory;
 use crate::history::{Completion, Invocation, Model, Operation, Outcome, operation as live};
-use crate::recorded::conflict::{CoreOperation, of_log, of_object};
+use crate::recorded::conflict::{CoreOperation, of_log};
 use crate::recorded::decisions::Goal;
 use crate::recorded::files::CheckedFile;
 use crate::recorded::keys::{KeyVerdicts, ViolatedKey};
-use crate::recorded::objects::{self, CORE_STEPS};
+use crate::recorded::objects;
 use crate::recorded::reading::{LoadError, Loaded, Watch, load};
 use crate::report::schema::history::HistoryVerdict;
 use crate::report::schema::{facts_of, kind_of};
 use crate::usage::{cpu_time, peak_rss_bytes};
+
+pub use crate::recorded::order::reached;
 
 /// How to check.
 #[derive(Clone, Debug)]
@@ -253,7 +252,7 @@ fn read_and_decide(
 ) -> Result<CheckedFile, ParseError> {
     let is_over = || watch.is_over();
     let allowance = Allowance::new(options.bytes_max, &is_over);
-    let (mut imported, faults) = match import_with_refusals(bytes.as_ref(), &options.hints, refusals, &allowance) {
+    let (mut imported, unchecked) = match import_with_refusals(bytes.as_ref(), &options.hints, refusals, &allowance) {
         Ok(imported) => imported,
         Err(error) => {
             let why = error.exhausted().ok_or(error.clone())?;
@@ -267,7 +266,7 @@ fn read_and_decide(
     let left = Options { bytes_max: options.bytes_max.saturating_sub(imported.kept_bytes), ..options.clone() };
     let is_of_run = matches!(purpose, Purpose::Run(_));
     imported.subject.objects.iter_mut().filter(|_| is_of_run).for_each(|history| history.failed.clear());
-    let (verdict, conflict, keys) = verdict(&imported.subject, purpose, &left, watch, hear);
+    let (verdict, conflict, keys) = verdict(&imported.subject, &unchecked.failed_returns, purpose, &left, watch, hear);
     let details = conflict.map(|conflict| conflict.details(&verdict));
     let checked = Checked {
         models: imported.models(),
@@ -279,51 +278,14 @@ fn read_and_decide(
         details,
         ..Checked::blank(Some(imported.format))
     };
-    Ok(CheckedFile { checked, subject: imported.subject, faults, kafka: None, keys })
-}
-
-/// The longest order of the operations in the refuted part: a sentence about it, and its last operations. `None` if the
-/// search does not finish within its budget, or a signal comes.
-pub fn reached(
-    subject: &Subject,
-    core: &[CoreOperation],
-    options: &Options,
-    interrupted: &AtomicBool,
-) -> Option<(String, Vec<CoreOperation>)> {
-    let Some(history) = subject.objects.as_ref().filter(|_| subject.log.is_empty()) else {
-        let end = core.last()?.returned?;
-        let is_before = |operation: &&Operation| operation.returned.is_some_and(|at| at.0 < end);
-        let before = subject.log.iter().filter(is_before).count();
-        let is_in_order = subject.log_model == Some(Model::Log) && log::check(&until(&subject.log, end)).is_ok();
-        return is_in_order
-            .then(|| (format!("The {before} answers before the last of these can be one log's."), vec![]));
-    };
-    let first = history.entries.get(core.first()?.index?)?;
-    let part = parts(history).into_iter().find(|part| part.entries.contains(first))?;
-    let watch = Watch::new(Some(REACHED_WITHIN), Some(interrupted));
-    let budget = Budget { steps_max: CORE_STEPS, bytes_max: options.bytes_max, is_over: &|| watch.is_over() };
-    let Decided::NotLinearizable(Refutation { blocked: Some(blocked), prefix, .. }) =
-        by_search(history, &part.entries, Start::Holds(history.initial), &budget).verdict
-    else {
-        return None;
-    };
-    let (count, all, last) = (prefix.len(), part.entries.len(), words::describe(history, &blocked));
-    let sentence = format!("The longest order has {count} of {all} operations and does not get past {last}.");
-    let shown = &prefix[count.saturating_sub(PREFIX_SHOWN)..];
-    Some((sentence, shown.iter().map(|entry| of_object(history, entry)).collect()))
-}
-
-/// The part of a log's history before that moment.
-fn until(history: &[Operation], end: u64) -> Vec<Operation> {
-    let known = |operation: &Operation| {
-        let is_append = matches!(operation.ask, Invocation::Append { .. });
-        let open = || Operation { outcome: Outcome::Open, returned: None, ..operation.clone() };
-        match operation.returned.is_some_and(|at| at.0 < end) {
-            true => Some(operation.clone()),
-            false => is_append.then(open),
-        }
-    };
-    history.iter().filter_map(known).collect()
+    Ok(CheckedFile {
+        checked,
+        subject: imported.subject,
+        kept_bytes: imported.kept_bytes,
+        unchecked,
+        kafka: None,
+        keys,
+    })
 }
 
 /// The conflict, without its operations.
@@ -342,6 +304,7 @@ impl Conflict {
 /// Decides the log first, because that is quick. A violation of the log is the verdict, whatever the keys have.
 fn verdict(
     subject: &Subject,
+    failed_returns: &[Option<u64>],
     purpose: Purpose<'_>,
     options: &Options,
     watch: &Watch<'_>,
@@ -361,7 +324,7 @@ fn verdict(
         return (of_log, log_conflict, KeyVerdicts::default());
     };
     let log = subject.log_model.map(|_| of_log.clone());
-    let mut keys = KeyVerdicts { log, ..objects::decide(history, goal, options, watch, hear) };
+    let mut keys = KeyVerdicts { log, ..objects::decide(history, failed_returns, goal, options, watch, hear) };
     let undecided = keys.undecided.first().map(|(key, why)| {
         let name = key.name.as_ref().map_or(String::new(), |name| format!(" of key {name}"));
         let others = match keys.undecided.len() - 1 {
@@ -466,12 +429,6 @@ fn log_told(history: &[Operation], judged: Result<(), log::Violation>) -> (Verdi
         }
     }
 }
-
-/// The number of operations that are shown of the longest order: its last ones.
-const PREFIX_SHOWN: usize = 3;
-
-/// How long the search for the longest order may take.
-const REACHED_WITHIN: Duration = Duration::from_secs(2);
 
 /// How long the search of hard keys goes on after a violation, if the check has no time limit.
 const PATIENCE: Duration = Duration::from_secs(10);

@@ -3,18 +3,16 @@
 use serde::Serialize;
 use serde_json::Value;
 
+use crate::history::explain::claim::{Claim, Field};
+use crate::history::explain::reason::{Evidence, Reason};
 use crate::history::name::{NIL, Name};
-use crate::history::objects::{Action, Entry, OPEN, ObjectHistory};
+use crate::history::objects::{Action, Entry, Failed, OPEN, ObjectHistory};
 use crate::history::{Completion, Invocation, Model, Operation, Outcome, value};
 use crate::report::schema::history as written;
 
 /// An operation on an object, as results show it.
 pub fn of_object(history: &ObjectHistory, entry: &Entry) -> CoreOperation {
-    let is_text = history.model == Model::Kv && history.entries.iter().any(|entry| entry.action == Action::Append);
-    let name = |name: Name| match history.values.text(name) {
-        text if is_text && name != NIL => Value::from(text),
-        text => plain(text),
-    };
+    let name = value_by_name(history);
     let is_kv = history.model == Model::Kv;
     let (f, value) = match entry.action {
         Action::Read if is_kv => ("get", name(entry.a)),
@@ -39,11 +37,46 @@ pub fn of_object(history: &ObjectHistory, entry: &Entry) -> CoreOperation {
         NIL => value,
         key => vec![plain(history.keys.text(key)), value].into(),
     };
-    let stamp = |position: u32| history.stamps.get(position as usize).copied().unwrap_or(u64::from(position));
-    let returned = (entry.ret != OPEN).then(|| stamp(entry.ret));
+    let (invoked, returned) = (history.stamp(entry.call), (entry.ret != OPEN).then(|| history.stamp(entry.ret)));
     let told = value.to_string();
     let index = history.entries.binary_search_by_key(&entry.call, |entry| entry.call).ok();
-    CoreOperation { index, client: u64::from(entry.process), f, value, told, invoked: stamp(entry.call), returned }
+    CoreOperation { index, client: u64::from(entry.process), f, value, told, invoked, returned }
+}
+
+/// The same for a failed one, which has no index.
+pub(super) fn of_failed(history: &ObjectHistory, failed: &Failed, failed_returns: &[Option<u64>]) -> CoreOperation {
+    let shown = of_object(history, &failed.as_entry());
+    let returned = history.failed.iter().zip(failed_returns).find(|(other, _)| *other == failed).and_then(|it| *it.1);
+    CoreOperation { told: format!("(failed) {}", shown.told), invoked: failed.invoked, returned, ..shown }
+}
+
+/// A reason for programs. `evidence` are its operations.
+pub(super) fn written_reason(history: &ObjectHistory, reason: &Reason, evidence: &[Evidence]) -> written::Explanation {
+    let name = value_by_name(history);
+    let place = |operation: Evidence| Value::from(evidence.iter().position(|other| *other == operation));
+    let written = |field: Field<'_>| match field {
+        Field::Operation(operation) => place(operation),
+        Field::Operations(entries) => entries.iter().map(|entry| place(Evidence::Entry(*entry))).collect(),
+        Field::Value(value) => name(value),
+        Field::Values(values) => values.iter().map(|&value| name(value)).collect(),
+        Field::Count(count) => count.into(),
+        Field::Moment(position) => history.stamp(position).into(),
+    };
+    let of_claim = |claim: &Claim| {
+        let (kind, fields) = claim.fields();
+        fields.into_iter().map(|(name, field)| (name, written(field))).chain([("claim", kind.into())]).collect()
+    };
+    written::Explanation { anomaly: reason.anomaly.name(), claims: reason.claims.iter().map(of_claim).collect() }
+}
+
+/// The values of a history in JSON. Where texts grow, all are strings.
+fn value_by_name(history: &ObjectHistory) -> impl Fn(Name) -> Value {
+    let actions = history.entries.iter().map(|entry| entry.action).chain(history.failed.iter().map(|it| it.deed.0));
+    let is_text = history.model == Model::Kv && actions.into_iter().any(|action| action == Action::Append);
+    move |name| match history.values.text(name) {
+        text if is_text && name != NIL => Value::from(text),
+        text => plain(text),
+    }
 }
 
 /// An operation on a log, as results show it.

@@ -4,8 +4,7 @@ use std::path::{Path, PathBuf};
 use std::sync::atomic::AtomicBool;
 
 use crate::history::format::kafka::KafkaFile;
-use crate::history::format::nemesis::Fault;
-use crate::history::format::{ParseError, ParseErrorKind, Subject};
+use crate::history::format::{ParseError, ParseErrorKind, Subject, Unchecked};
 use crate::history::objects::Clock;
 use crate::recorded::check::{Checked, Options, Purpose, Unreadable, decide_loaded};
 use crate::recorded::keys::KeyVerdicts;
@@ -18,7 +17,9 @@ use crate::usage::cpu_time;
 pub(crate) struct CheckedFile {
     pub checked: Checked,
     pub subject: Subject,
-    pub faults: Vec<Fault>,
+    /// The memory of the operations.
+    pub kept_bytes: u64,
+    pub unchecked: Unchecked,
     pub kafka: Option<KafkaFile>,
     pub keys: KeyVerdicts,
 }
@@ -29,7 +30,8 @@ impl From<Checked> for CheckedFile {
         CheckedFile {
             checked,
             subject: Subject::default(),
-            faults: Vec::new(),
+            kept_bytes: 0,
+            unchecked: Unchecked::default(),
             kafka: None,
             keys: KeyVerdicts::default(),
         }

@@ -33,7 +33,9 @@ pub(super) fn read_and_decide(
             let checked = decide(&file, findings.as_ref());
             let is_violated = matches!(checked.verdict, Verdict::NotLinearizable { .. });
             let keys = findings.filter(|it| is_violated || it.anomalies.is_empty()).map(|it| keys_of(&file, &it));
-            Ok(CheckedFile { keys: keys.unwrap_or_default(), kafka: Some(file), ..CheckedFile::from(checked) })
+            // The operations take about as much memory as their text.
+            let (keys, kept_bytes) = (keys.unwrap_or_default(), bytes.len() as u64);
+            Ok(CheckedFile { keys, kept_bytes, kafka: Some(file), ..CheckedFile::from(checked) })
         }
         Err(error) => match error.exhausted() {
             Some(why) => Ok(Checked::unread(format_of(bytes), why, &format!("at line {}", error.line)).into()),
@@ -83,8 +85,8 @@ fn keys_of(file: &KafkaFile, Findings { anomalies, by_key, unpolled_keys, .. }: 
     certain.sort_stable_by_key(|(_, anomaly)| anomalies.first() != Some(*anomaly));
     let violated = |(key, anomaly): (&Name, &Anomaly)| {
         let core = anomaly.operations.iter().map(|&index| core_operation(file, index)).collect();
-        let conflict =
-            KeyConflict { kind: anomaly.kind.word(), message: anomaly.message.clone(), core, orders: Vec::new() };
+        let (kind, message) = (anomaly.kind.word(), anomaly.message.clone());
+        let conflict = KeyConflict { kind, message, core, orders: Vec::new(), failed: Vec::new(), explanation: None };
         ViolatedKey { key: key_of(key), conflict: Some(conflict) }
     };
     let unpolled = unpolled_keys.iter().filter(|key| !by_key.contains_key(*key));

@@ -4,6 +4,7 @@
 
 use std::collections::BTreeMap;
 
+use crate::history::objects::Failed;
 use crate::plain::counted;
 use crate::recorded::check::Verdict;
 use crate::recorded::conflict::CoreOperation;
@@ -44,6 +45,10 @@ pub(crate) struct KeyConflict {
     pub message: String,
     pub core: Vec<CoreOperation>,
     pub orders: Vec<String>,
+    /// The failed operations of `core`, by their places in it.
+    pub failed: Vec<(usize, Failed)>,
+    /// `None` in a Kafka workload.
+    pub explanation: Option<written::Explanation>,
 }
 
 impl KeyVerdicts {
@@ -72,6 +77,7 @@ impl KeyVerdicts {
         let violated = |ViolatedKey { key, conflict, .. }: &ViolatedKey| written::ViolatedKey {
             name: named(key),
             core: conflict.iter().flat_map(|conflict| &conflict.core).map(CoreOperation::written).collect(),
+            explanation: conflict.as_ref().and_then(|conflict| conflict.explanation.clone()),
             kind: conflict.as_ref().map(|conflict| conflict.kind),
             message: conflict.as_ref().map(|conflict| conflict.message.clone()),
         };

@@ -9,6 +9,7 @@ pub mod initial_value;
 mod kafka;
 pub(crate) mod keys;
 mod objects;
-pub(crate) mod order;
+mod order;
+pub(crate) mod page;
 pub mod reading;
 mod unread;

@@ -4,12 +4,12 @@ use std::time::Duration;
 
 use crate::history::engine::decide::{Part, Refutation, Verdict, conflict_of, earliest, parts};
 use crate::history::engine::{Budget, Exhausted};
-use crate::history::explain::explanation::{Explanation, explain};
-use crate::history::explain::{orders, words};
+use crate::history::explain::reason::Evidence;
+use crate::history::explain::{explanation, orders, words};
 use crate::history::name::NIL;
-use crate::history::objects::{Entry, ObjectHistory};
+use crate::history::objects::ObjectHistory;
 use crate::recorded::check::Options;
-use crate::recorded::conflict::{CoreOperation, of_object};
+use crate::recorded::conflict::{self, CoreOperation};
 use crate::recorded::decisions::{Goal, Limits, decide_parts};
 use crate::recorded::keys::{Key, KeyConflict, KeyVerdicts, ViolatedKey};
 use crate::recorded::reading::Watch;
@@ -18,6 +18,7 @@ use crate::recorded::reading::Watch;
 /// the goal is every part.
 pub(super) fn decide(
     history: &ObjectHistory,
+    failed_returns: &[Option<u64>],
     goal: Goal,
     options: &Options,
     watch: &Watch<'_>,
@@ -39,13 +40,14 @@ pub(super) fn decide(
     let is_over = || own.is_over() || watch.is_interrupted();
     let budget = Budget { steps_max: CORE_STEPS, bytes_max, is_over: &is_over };
     let first = refuted.first().map(|&known| {
-        let (first, conflict) = refute(history, &parts, known, &budget);
+        let (first, conflict) = refute(history, failed_returns, &parts, known, &budget);
         keys.violated.push(ViolatedKey { key: key_of(history, &parts[first]), conflict: Some(conflict) });
         first
     });
     for &(index, refutation) in refuted.iter().filter(|it| goal != Goal::FirstViolation && Some(it.0) != first) {
         let is_explained = keys.violated.len() < EXPLAINED_MAX && !is_over();
-        let conflict = is_explained.then(|| refute(history, &parts[index..=index], (0, refutation), &budget).1);
+        let conflict =
+            is_explained.then(|| refute(history, failed_returns, &parts[index..=index], (0, refutation), &budget).1);
         keys.violated.push(ViolatedKey { key: key_of(history, &parts[index]), conflict });
     }
 
@@ -64,34 +66,51 @@ pub(super) fn decide(
 /// Looks for the first unexplained answer of these parts, and for its smallest conflict. Also returns the index of its part.
 fn refute(
     history: &ObjectHistory,
+    failed_returns: &[Option<u64>],
     parts: &[Part],
     known: (usize, &Refutation),
     budget: &Budget<'_>,
 ) -> (usize, KeyConflict) {
     let (first, refutation) = earliest(history, parts, known, budget);
-    let core = conflict_of(history, &refutation, budget);
-    let Explanation { sentence: mut message, operations, elements } = explain(history, &parts[first].entries, &core);
-    if !core.is_minimal {
+    let (all, conflict) = (&parts[first].entries, conflict_of(history, &refutation, budget));
+    let reason = explanation::reason(history, all, &conflict);
+    let mut message = explanation::message(history, all, &reason);
+    if !conflict.is_minimal {
         message += ". Fewer operations may conflict: the budget ended before all were tried";
     }
-    let ends = orders::dead_ends(history, &core);
+    let (evidence, elements) = (reason.evidence(history), reason.elements());
+    // The dead ends name the answers of the conflict.
+    let is_shown = conflict.required().all(|answer| evidence.contains(&Evidence::Entry(*answer)));
+    let ends = if is_shown { orders::dead_ends(history, &conflict) } else { Vec::new() };
     let mut orders: Vec<String> = ends.iter().take(ORDERS_SHOWN).map(|end| words::dead_end(history, end)).collect();
     if ends.len() > ORDERS_SHOWN {
         orders.push(format!("and {} orders more", ends.len() - ORDERS_SHOWN));
     }
-    let shown = |entry: &Entry| {
-        let shown = of_object(history, entry);
-        CoreOperation { told: words::long_answer(history, entry, &elements).unwrap_or(shown.told), ..shown }
-    };
-    (first, KeyConflict { kind: core.kind(), message, core: operations.iter().map(shown).collect(), orders })
+    let (mut core, mut failed) = (Vec::new(), Vec::new());
+    for operation in &evidence {
+        match operation {
+            Evidence::Entry(entry) => {
+                let shown = conflict::of_object(history, entry);
+                core.push(CoreOperation {
+                    told: words::long_answer(history, entry, &elements).unwrap_or(shown.told),
+                    ..shown
+                });
+            }
+            Evidence::Failed(operation) => {
+                failed.push((core.len(), *operation));
+                core.push(conflict::of_failed(history, operation, failed_returns));
+            }
+        }
+    }
+    let explanation = Some(conflict::written_reason(history, &reason, &evidence));
+    (first, KeyConflict { kind: conflict.kind(), message, core, orders, failed, explanation })
 }
 
 fn key_of(history: &ObjectHistory, Part { key: (key, element), entries }: &Part) -> Key {
-    let index = |entry: &Entry| history.entries.partition_point(|other| other.call < entry.call);
     Key {
         name: (*key != NIL).then(|| history.keys.text(*key).to_owned()),
         element: element.map(|element| history.values.text(element).to_owned()),
-        operations: entries.iter().map(index).collect(),
+        operations: entries.iter().map(|entry| history.index_of(entry)).collect(),
     }
 }
 
@@ -102,7 +121,7 @@ const AFTER_VIOLATION: &str = "the search ends soon after a violation, unless --
 const ALONE_MAX: usize = 5_000;
 
 /// The steps of each search on the way to a conflict.
-pub(super) const CORE_STEPS: u64 = 1_000_000;
+const CORE_STEPS: u64 = 1_000_000;
 
 /// How long the search for all conflicts may take.
 const CORE_WITHIN: Duration = Duration::from_secs(10);

@@ -1,52 +1,54 @@
-//! One order that explains a linearizable history, with the state after each operation. The history's page draws it.
-//!
-//! A check keeps no orders, because they need as much memory as the history. So each part is ordered again here.
+//! The orders on the page of a recorded history.
 
-use std::collections::BTreeMap;
+use std::sync::atomic::AtomicBool;
+use std::time::Duration;
 
-use crate::history::engine::decide::parts;
-use crate::history::engine::{Budget, log_order, order};
+use crate::history::engine::Budget;
+use crate::history::explain::steps::{Numbering, Steps};
 use crate::history::format::Subject;
-use crate::history::model::Model;
-use crate::history::model::state::State;
-use crate::history::name::NIL;
-use crate::history::objects::{Entry, ObjectHistory};
 use crate::recorded::check::{Options, Places};
+use crate::recorded::conflict::{CoreOperation, of_object};
 use crate::recorded::reading::Watch;
 
-/// The operations that take effect, by their indexes on the page, each with the state of its object after it. `None` if a limit
-/// ends the search.
-pub(crate) fn of(subject: &Subject, options: &Options, watch: &Watch<'_>) -> Option<Vec<(usize, String)>> {
-    let mut of_objects = Vec::new();
+/// `conflict` has the indexes in the subject of the operations that show a violation.
+pub(super) fn of(
+    subject: &Subject,
+    number: Numbering<'_>,
+    conflict: &[usize],
+    options: &Options,
+    interrupted: &AtomicBool,
+) -> Steps {
+    let time_max = if conflict.is_empty() { options.time_max } else { Some(AFTER_VIOLATION) };
+    let watch = Watch::new(time_max, Some(interrupted));
+    let mut steps = Steps::default();
     if let Some(history) = &subject.objects {
         let places = Places::new(subject, &[]);
-        let budget =
-            Budget { steps_max: options.steps_max, bytes_max: options.bytes_max, is_over: &|| watch.is_over() };
-        let steps = steps_of(history, &budget)?.into_iter();
-        of_objects.extend(steps.filter_map(|(index, state)| Some((places.of(index)?, state))));
+        let Options { steps_max, bytes_max, .. } = *options;
+        let budget = Budget { steps_max, bytes_max, is_over: &|| watch.is_over() };
+        let conflict = Vec::from_iter(conflict.iter().filter_map(|&index| number(index)));
+        steps.add_objects(history, &|index| number(places.of(index)?), &conflict, &budget);
     }
-    if subject.log_model.is_none() || subject.log.is_empty() {
-        return Some(of_objects);
+    if subject.log_model.is_some() && !subject.log.is_empty() {
+        steps.add_log(&subject.log, number, conflict);
     }
-    let of_log = log_order::of_log(&subject.log)?.into_iter();
-    let of_log = of_log.map(|(index, end)| (index, format!("the log ends at {end}"))).collect();
-    Some(order::merged(vec![of_objects, of_log], |(index, _)| subject.log[*index].invoked.0))
+    steps
 }
 
-fn steps_of(history: &ObjectHistory, budget: &Budget<'_>) -> Option<Vec<(usize, String)>> {
-    let orders = parts(history).into_iter().map(|part| order::of_part(history, &part.entries, budget));
-    let mut states = BTreeMap::new();
-    let steps =
-        order::merged(orders.collect::<Option<_>>()?, |entry: &Entry| entry.call.into()).into_iter().map(|entry| {
-            let state = states.entry(entry.key).or_insert_with(|| State::new(history));
-            state.apply(history, &entry);
-            let name = match (entry.key, history.model) {
-                (NIL, Model::Queue | Model::Set | Model::Lock) => history.model.name(),
-                (NIL, _) => "value",
-                (key, _) => history.keys.text(key),
-            };
-            let words = format!("{name} = {}", state.words(history));
-            (history.entries.partition_point(|other| other.call < entry.call), words)
-        });
-    Some(steps.collect())
+/// The longest order of the operations in the refuted part: a sentence about it, and its last operations. `None` if the
+/// search does not finish within its budget, or a signal comes.
+pub fn reached(
+    subject: &Subject,
+    core: &[CoreOperation],
+    options: &Options,
+    interrupted: &AtomicBool,
+) -> Option<(String, Vec<CoreOperation>)> {
+    let conflict = Vec::from_iter(core.iter().filter_map(|operation| operation.index));
+    let steps = of(subject, &Some, &conflict, options, interrupted);
+    let stop = steps.stop_in(&conflict)?;
+    let history = subject.objects.as_ref().filter(|_| subject.log.is_empty());
+    let last_steps = stop.last_steps.iter().filter_map(|&index| history.map(|it| of_object(it, &it.entries[index])));
+    Some((stop.sentence.clone(), last_steps.collect()))
 }
+
+/// How long the search for the orders of a violated history may take.
+const AFTER_VIOLATION: Duration = Duration::from_secs(3);

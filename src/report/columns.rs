@@ -19,8 +19,8 @@ use serde_json::{Value, json};
 
 use crate::history::format::nemesis;
 use crate::history::objects::Clock;
-use crate::ids::Offset;
 use crate::report::appearance::{self, Subkind};
+use crate::report::extras::{Extras, KeyMarks};
 use crate::report::story::brokers::Focus;
 use crate::report::story::mentions::Mentions;
 use crate::report::story::text::beside_node;
@@ -32,62 +32,9 @@ use crate::sort::Sort;
 use crate::time::Instant;
 use crate::trace::brokers::{About, BrokerEvent, BrokerEventKind};
 use crate::trace::core_log::LogLine;
-use crate::trace::states::{Change, NodeChange, NodeStates};
+use crate::trace::states::{Change, NodeChange};
 use crate::trace::typed::{Fault, Kind, TypedEvent};
 use crate::trace::{Event, Place, words};
-
-/// The parts of a page for which [`Report`] has no fields.
-pub(crate) struct Extras<'a> {
-    /// The log lines of the run's cores.
-    pub log: &'a [LogLine],
-    pub states: &'a NodeStates,
-    pub contested: Option<Offset>,
-    pub focus: Option<Focus>,
-    pub waits: Vec<Waiter>,
-    /// The times in the file of a history, by [`Operation::places`].
-    pub stamps: &'a [u64],
-    /// The faults of a history without events.
-    pub faults: &'a [nemesis::Fault],
-    /// The sentences below the heading, each with the event to look at where there is one.
-    pub leads: Vec<(String, Option<usize>)>,
-    /// The meaning of the names in the story.
-    pub names: Option<String>,
-    /// The log lines beside the story: the index of each in `log`, and its short text.
-    pub logged: Vec<(usize, String)>,
-    /// The kind, the events and log lines, and the name of each subject of the violation.
-    pub subjects: Vec<(&'static str, Mentions, String)>,
-    pub keys: KeyMarks,
-    /// The operations of a linearizable history in an order that explains them, each with the state after it.
-    pub order: Vec<(usize, String)>,
-}
-
-/// The keys of a history that are violated or undecided. The numbers are those of [`Report::operations`].
-#[derive(Serialize)]
-pub(crate) struct KeyMarks {
-    /// The conflicts beside that of the finding: a sentence, and its operations.
-    pub further: Vec<(String, Vec<usize>)>,
-    /// All operations of such keys.
-    pub violated: Vec<usize>,
-    pub undecided: Vec<usize>,
-}
-
-impl Extras<'_> {
-    pub const NONE: Extras<'static> = Extras {
-        log: &[],
-        states: NodeStates::NONE,
-        contested: None,
-        focus: None,
-        waits: Vec::new(),
-        stamps: &[],
-        faults: &[],
-        leads: Vec::new(),
-        names: None,
-        logged: Vec::new(),
-        subjects: Vec::new(),
-        keys: KeyMarks { further: Vec::new(), violated: Vec::new(), undecided: Vec::new() },
-        order: Vec::new(),
-    };
-}
 
 /// The whole of the data, as the text of a JSON object.
 pub fn json(report: &Report<'_>) -> String {
@@ -154,13 +101,17 @@ struct PageData<'a> {
     /// All threads of the run's dumps, as text.
     #[serde(skip_serializing_if = "String::is_empty")]
     threads: String,
-    /// These six are those of [`Extras`].
+    /// The remaining fields are those of [`Extras`].
     leads: &'a [(String, Option<usize>)],
     names: Option<&'a str>,
     logged: &'a [(usize, String)],
     subjects: &'a [(&'static str, Mentions, String)],
     keys: &'a KeyMarks,
     order: &'a [(usize, String)],
+    stops: &'a [(usize, String, String)],
+    answers: &'a [(usize, String)],
+    #[serde(rename = "isAboutConflict")]
+    is_about_conflict: bool,
 }
 
 type LogData<'a> = (usize, Exact, usize, &'a str, bool, usize);
@@ -453,6 +404,9 @@ impl Table {
             subjects: &extras.subjects,
             keys: &extras.keys,
             order: &extras.order,
+            stops: &extras.stops,
+            answers: &extras.answers,
+            is_about_conflict: extras.is_about_conflict,
         })
     }
 

@@ -80,7 +80,12 @@ pub fn operations(history: &[history::Operation]) -> Vec<Operation> {
 
 /// The same for any operations of a run.
 pub(crate) fn shown(history: &[live::Operation]) -> Vec<Operation> {
-    let operation = |operation: &live::Operation| Operation {
+    history.iter().map(shown_one).collect()
+}
+
+/// The same for one operation.
+pub(super) fn shown_one(operation: &live::Operation) -> Operation {
+    Operation {
         client: words::place(Place::Client(operation.client.0)),
         what: labels::of_key(operation).unwrap_or_else(|| words::of_operation(operation)),
         invoked: operation.invoked,
@@ -91,8 +96,7 @@ pub(crate) fn shown(history: &[live::Operation]) -> Vec<Operation> {
             Outcome::Open => Ending::Open,
         },
         places: Operation::CONCURRENT,
-    };
-    history.iter().map(operation).collect()
+    }
 }
 
 /// Shows a story in the place of the events that led to the violation.
@@ -184,7 +188,7 @@ fn is_on(event: &TypedEvent<'_>, places: &BTreeSet<Place>) -> bool {
 }
 
 /// Whether the violation is the conflict that the core shows.
-fn is_about(summary: &Summary, core: &Core) -> bool {
+pub(super) fn is_about(summary: &Summary, core: &Core) -> bool {
     match (&summary.details, &core.details) {
         (Some(details), Some(conflict)) => details.is_same_conflict(conflict),
         _ => older::tells_of(summary.message.as_deref().unwrap_or_default(), &core.message),

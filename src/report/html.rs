@@ -7,7 +7,7 @@ use std::fmt::Write;
 
 use sha2::{Digest, Sha256};
 
-use crate::report::columns::Extras;
+use crate::report::extras::Extras;
 use crate::report::{Report, columns};
 
 /// The page as the text of an HTML file.
@@ -112,19 +112,22 @@ const PAGE: &str = include_str!("page/page.html");
 const STYLE: &str = include_str!("page/page.css");
 
 /// In the order in which they use each other.
-const SCRIPTS: [&str; 19] = [
+const SCRIPTS: [&str; 22] = [
     include_str!("page/run.js"),
     include_str!("page/story.js"),
+    include_str!("page/stretch.js"),
     include_str!("page/view.js"),
     include_str!("page/labels.js"),
     include_str!("page/lanes.js"),
     include_str!("page/density.js"),
     include_str!("page/captions.js"),
     include_str!("page/steps.js"),
+    include_str!("page/bars.js"),
     include_str!("page/draw.js"),
     include_str!("page/overview.js"),
     include_str!("page/finding.js"),
     include_str!("page/keys.js"),
+    include_str!("page/choice.js"),
     include_str!("page/order.js"),
     include_str!("page/subjects.js"),
     include_str!("page/partitions.js"),

@@ -28,10 +28,12 @@
 mod appearance;
 pub mod columns;
 pub mod export;
+pub(crate) mod extras;
 pub mod finding;
 pub mod html;
 pub mod index;
 pub mod junit;
+pub(crate) mod listing;
 pub mod recorded;
 pub mod result;
 pub mod schema;

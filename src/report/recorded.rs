@@ -1,16 +1,14 @@
 //! The page of a history that was recorded elsewhere: the verdict, and all operations.
 
 use crate::history::explain::headline::capitalized;
-use crate::history::explain::{labels, told};
+use crate::history::explain::told;
 use crate::history::format::Subject;
-use crate::history::format::kafka::KafkaFile;
-use crate::history::objects::{Clock, Dropped, OPEN, ObjectHistory};
-use crate::history::{Invocation, topics};
+use crate::history::objects::{Dropped, ObjectHistory};
 use crate::plain::counted;
-use crate::report::columns::Extras;
+use crate::report::extras::Extras;
 use crate::report::html::page_with;
-use crate::report::{Ending, Finding, Operation, Prefix, Report, finding};
-use crate::time::Instant;
+use crate::report::listing::Listing;
+use crate::report::{Finding, Operation, Prefix, Report};
 
 /// The verdict on a history.
 #[derive(Clone, Debug)]
@@ -37,128 +35,67 @@ pub struct Judged<'a> {
     pub replay: String,
 }
 
+/// The operations of a page. They may be a part of those in the history.
+pub(crate) struct Listed {
+    pub operations: Vec<Operation>,
+    /// The operations that conflict, each with the part of its answer that its words lack.
+    pub conflict: Vec<(usize, String)>,
+    /// How many of them are failed operations on objects.
+    pub failed: usize,
+}
+
 /// The page.
 pub fn page_of(judged: Judged<'_>) -> String {
-    page_with_extras(judged, Extras::NONE)
+    let (listing, log) = (Listing::of(judged.subject), &judged.subject.log);
+    let told = told::of_log(&Vec::from_iter(judged.core.iter().filter_map(|&index| log.get(index))));
+    let why = |place: usize, index: usize| told.get(place).filter(|_| listing.is_abridged(index)).cloned();
+    let conflict = judged.core.iter().enumerate().map(|(place, &index)| (index, why(place, index).unwrap_or_default()));
+    let operations = (0..listing.len()).map(|index| listing.operation(index)).collect();
+    let listed = Listed { operations, conflict: conflict.collect(), failed: 0 };
+    page(judged, &listing, listed, Extras::NONE)
 }
 
-/// The same with further parts.
-pub(crate) fn page_with_extras(judged: Judged<'_>, extras: Extras<'_>) -> String {
+/// The same with further parts. The conflict in `listed` replaces that in `judged`.
+pub(crate) fn page(judged: Judged<'_>, listing: &Listing<'_>, listed: Listed, extras: Extras<'_>) -> String {
+    let Listed { operations, conflict, failed } = listed;
     let Subject { objects, log, .. } = judged.subject;
-    // In the history of a run, the log also has the operations by key.
-    let (operations, clock, stamps) = match objects {
-        Some(history) if log.is_empty() => (of_objects(history), history.clock, &history.stamps[..]),
-        _ => (finding::operations(log), Clock::Nanoseconds, &[][..]),
-    };
-    page(judged, operations, clock, &Extras { stamps, ..extras })
-}
-
-/// The page of a history of Jepsen's Kafka workload. `judged` has an empty subject.
-pub(crate) fn page_of_kafka(mut judged: Judged<'_>, file: &KafkaFile, extras: Extras<'_>) -> String {
-    let history = &file.history;
-    if judged.verdict == "passed" {
-        judged.message =
-            Some(format!("no anomaly was found in {}", counted(history.operations.len() as u64, "operation")));
-    }
-    let mut stamps = vec![0; history.events.len()];
-    for moment in history.operations.iter().flat_map(|it| [Some(it.invoked), it.completed]).flatten() {
-        stamps[moment.event as usize] = file.stamp(moment);
-    }
-    let in_order = ascending(&stamps);
-    let operations = history.operations.iter().map(|operation| {
-        let (call, ret) = (operation.invoked.event, operation.completed.map(|moment| moment.event));
-        Operation {
-            client: client_name(operation.process.into()),
-            what: format!("{} {}", operation.f, history.words(operation)).trim_end().to_owned(),
-            invoked: Instant(in_order[call as usize]),
-            returned: ret.map(|ret| Instant(in_order[ret as usize])),
-            ending: match operation.outcome {
-                topics::Ending::Ok => Ending::Done,
-                topics::Ending::Failed => Ending::Failed,
-                topics::Ending::Unknown => Ending::Open,
-            },
-            places: (call, ret.unwrap_or(OPEN)),
-        }
-    });
-    page(judged, operations.collect(), file.clock, &Extras { stamps: &stamps, faults: &file.faults, ..extras })
-}
-
-fn page(judged: Judged<'_>, operations: Vec<Operation>, clock: Clock, extras: &Extras<'_>) -> String {
-    let Subject { objects, log, .. } = judged.subject;
-    let others = objects.iter().filter(|_| log.is_empty()).filter_map(|history| left_out(history));
+    let others = objects.iter().filter(|_| log.is_empty()).filter_map(|history| left_out(history, failed));
     let finding = Finding {
         verdict: judged.verdict.to_owned(),
-        sentence: sentence(&judged, operations.len()),
-        at: judged.core.iter().filter_map(|&index| operations[index].returned).max(),
-        conflict: conflict(judged.subject, &judged.core),
+        sentence: sentence(&judged, listing),
+        at: conflict.iter().filter_map(|&(index, _)| operations[index].returned).max(),
+        conflict,
         orders: judged.orders,
         prefix: judged.prefix.map(|(sentence, order)| Prefix { sentence, order }),
         notes: others.chain(judged.notes.into_iter().map(|note| (note, None))).collect(),
         replay: Some(judged.replay),
         ..Finding::default()
     };
-    let report = Report { title: judged.name, finding, facts: judged.facts, clock, events: &[], operations };
-    page_with(&report, extras)
+    let (title, clock) = (judged.name, listing.clock());
+    let report = Report { title, finding, facts: judged.facts, clock, events: &[], operations };
+    page_with(&report, &Extras { stamps: listing.stamps(), ..extras })
 }
 
-/// The operations that conflict. The page shows only the length of what was read from a log, so the part that conflicts is added.
-fn conflict(subject: &Subject, core: &[usize]) -> Vec<(usize, String)> {
-    if subject.log.is_empty() {
-        return core.iter().map(|&index| (index, String::new())).collect();
-    }
-    let operations: Vec<_> = core.iter().map(|&index| &subject.log[index]).collect();
-    let told = told::of_log(&operations).into_iter().zip(&operations);
-    let why = told.map(|(told, of)| if let Invocation::Read { .. } = of.ask { told } else { String::new() });
-    core.iter().copied().zip(why).collect()
-}
-
-fn sentence(judged: &Judged<'_>, operations: usize) -> String {
+fn sentence(judged: &Judged<'_>, listing: &Listing<'_>) -> String {
+    let operations = listing.len();
     match (&judged.message, judged.verdict) {
         (Some(message), "undecided") => format!("It is not decided: {message}."),
         (Some(message), _) => format!("{}.", capitalized(message)),
         (None, "nothing_to_check") => "No operation has an answer that could be checked.".to_owned(),
+        (None, _) if listing.is_of_kafka() => format!("No anomaly was found in {}.", counted(operations, "operation")),
         (None, _) if operations == 1 => "The only operation is linearizable.".to_owned(),
         (None, _) => format!("One order explains all {operations} operations."),
     }
 }
 
-/// A note about operations that the importer left out of the page.
-fn left_out(history: &ObjectHistory) -> Option<(String, Option<usize>)> {
+/// A note about operations that the importer left out. The page has `shown` of the failed ones all the same.
+fn left_out(history: &ObjectHistory, shown: usize) -> Option<(String, Option<usize>)> {
     let Dropped { failed, silent } = history.dropped;
+    let (failed, other) = (failed.saturating_sub(shown as u64), if shown > 0 { "other " } else { "" });
     let sentence = format!(
-        "The page does not show failed operations, which never happened ({failed}), and reads without an answer ({silent})."
+        "The page does not show {other}failed operations, which never happened ({failed}), and reads without an answer ({silent})."
     );
     (failed + silent > 0).then_some((sentence, None))
-}
-
-/// Where the order of the lines decides, a time may be a little earlier than the one before it.
-fn ascending(stamps: &[u64]) -> Vec<u64> {
-    let in_order = stamps.iter().scan(0, |latest, &stamp| {
-        *latest = stamp.max(*latest);
-        Some(*latest)
-    });
-    in_order.collect()
-}
-
-fn of_objects(history: &ObjectHistory) -> Vec<Operation> {
-    let stamps = ascending(&history.stamps);
-    let stamp = |position: u32| Instant(stamps.get(position as usize).copied().unwrap_or(position.into()));
-    let operations = history.entries.iter().map(|entry| {
-        let is_open = entry.ret == OPEN;
-        Operation {
-            client: client_name(entry.process.into()),
-            what: labels::of_object(history, entry),
-            invoked: stamp(entry.call),
-            returned: (!is_open).then(|| stamp(entry.ret)),
-            ending: if is_open { Ending::Open } else { Ending::Done },
-            places: (entry.call, entry.ret),
-        }
-    });
-    operations.collect()
-}
-
-fn client_name(client: u64) -> String {
-    format!("c{client}")
 }
 
 #[cfg(test)]

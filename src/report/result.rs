@@ -7,10 +7,12 @@ use serde_json::{Map, Value};
 
 use crate::check::Details;
 use crate::history::explain::headline::capitalized;
+use crate::history::explain::labels;
+use crate::history::explain::steps::Steps;
 use crate::history::objects::Clock;
-use crate::history::operation::Operation;
+use crate::history::operation::{Invocation, Operation};
 use crate::outcome::core_build::{CoreBuild, StoredBuilds};
-use crate::report::columns::Extras;
+use crate::report::extras::{Extras, KeyMarks};
 use crate::report::schema::disks::Disks;
 use crate::report::schema::history::{CoreOperation, HistoryVerdict};
 use crate::report::schema::read::Misfit;
@@ -21,7 +23,7 @@ use crate::report::story::causes::{self, DefectLookup};
 use crate::report::story::mentions::Mentions;
 use crate::report::story::past::Past;
 use crate::report::story::{Story, logged, logs, waits};
-use crate::report::{Report, finding, html, schema};
+use crate::report::{Finding, Prefix, Report, finding, html, listing, schema};
 use crate::time::Instant;
 use crate::trace::Event;
 use crate::trace::core_log::LogLine;
@@ -186,11 +188,39 @@ pub(crate) fn page_of_run(
     let subjects = subjects.map(|(kind, name)| (kind, Mentions::of(&name, &trace, states, log), name)).collect();
     let logged = logged.unwrap_or_default();
     let waits = past.map_or(Vec::new(), |(past, details)| waits::of_violation(&past, details));
-    let extras = Extras { log, states, contested, focus, waits, leads, names, logged, subjects, ..Extras::NONE };
-    let finding = finding::with_story(&summary, core, events, &history, story);
+    let mut finding = finding::with_story(&summary, core, events, &history, story);
+    let of_history = of_history(&history, core, &mut finding);
+    let is_about_conflict = core.is_some_and(|core| finding::is_about(&summary, core));
+    let extras = Extras {
+        log,
+        states,
+        contested,
+        focus,
+        waits,
+        leads,
+        names,
+        logged,
+        subjects,
+        is_about_conflict,
+        ..of_history
+    };
     let Summary { title, facts, .. } = summary;
     let operations = finding::shown(&history);
     Ok(html::page_with(&Report { title, finding, facts, clock: Clock::Nanoseconds, events, operations }, &extras))
+}
+
+/// The keys and the long answers of a run's operations. If they conflict, also their longest valid order, which ends the finding.
+fn of_history(history: &[Operation], core: Option<&Core>, finding: &mut Finding) -> Extras<'static> {
+    let conflict = core.iter().flat_map(|core| &core.operations).map(|(index, _)| *index);
+    let conflict = Vec::from_iter(conflict.filter(|&index| index < history.len()));
+    let steps = if conflict.is_empty() { Steps::default() } else { Steps::of_run(history, &conflict) };
+    if let Some(stop) = steps.stop_in(&conflict) {
+        finding.prefix = Some(Prefix { sentence: stop.sentence.clone(), order: stop.last_steps.clone() });
+    }
+    let checked = history.iter().enumerate().filter(|(_, it)| !matches!(it.ask, Invocation::Authored { .. }));
+    let all = listing::keys_of_run(checked.clone().map(|(index, it)| (index, it.ask.on_key().map(|asked| asked.key))));
+    let answers = checked.filter_map(|(index, it)| Some((index, labels::long_answer_of_log(it)?))).collect();
+    Extras { keys: KeyMarks { all, ..KeyMarks::NONE }, answers, ..Extras::NONE }.with_steps(steps)
 }
 
 /// Refuses a trace whose events are out of order.

@@ -208,11 +208,11 @@ fn what_is_passed_over_is_counted_with_its_first_place() {
     let log = format!("INFO jepsen.core - up\n{}\nINFO jepsen.core - down\n", lines(8, "INFO  jepsen.util - ", "\t"));
     assert_eq!(notes(&log), ["1:1: passed over 2 lines without an operation; the first is here"]);
     let events = edn(8, |process| format!(":process {process}, :k \"a\"")).join("\n");
-    assert_eq!(notes(events), ["1:14: passed over the key k of 6 operations; the first is here"]);
+    assert_eq!(notes(events), ["1:14: ignored the field k"]);
     let events = json(8, |process| format!("\"process\": {process}, \"key_name\": 1")).join("\n");
-    assert_eq!(notes(events), ["1:16: passed over the key key_name of 6 operations; the first is here"]);
+    assert_eq!(notes(events), ["1:16: ignored the field key_name"]);
     let line = operations(8).join("\n").replacen("\"client\"", "\"kex\":\"a\",\"client\"", 1);
-    assert_eq!(notes(line), ["1:2: passed over the key kex of 1 operation"]);
+    assert_eq!(notes(line), ["1:2: ignored the field kex"]);
     let watched = edn(8, |process| format!(":process {process}")).join("\n")
         + "\n{:process :clock-nemesis, :type :info, :f :bump}\n{:process :nemesis, :type :info, :f :start}";
     assert_eq!(notes(watched), ["7:1: passed over 1 event of clock-nemesis, which is no client"]);

@@ -1,9 +1,15 @@
 //! `kraftbed check` from outside: exit codes, its one JSON object, standard input, and that it reads what other commands write.
 #![expect(clippy::disallowed_methods, reason = "tests write what the program reads")]
 
+mod anomalies;
+mod claims;
+mod definition;
 mod inputs;
 mod keys;
+mod large;
+mod laws;
 mod orders;
+mod random;
 
 use std::io::Write;
 use std::process::Stdio;

@@ -367,6 +367,38 @@ fn run(desk: &Desk, scenario: &str) -> String {
     format!("sim-results/{scenario}/1")
 }
 
+/// Perfetto binds each end of an arrow to the slice that its track has at that time.
+#[test]
+fn an_arrow_in_perfetto_joins_the_two_slices_of_one_message() {
+    let desk = Desk::new("perfetto arrows");
+    let folder = run(&desk, "restarts_as_leader");
+    let trace: Value = serde_json::from_str(&exported(&desk, &folder, "perfetto")).expect("JSON");
+    let of = |phase: &'static str| {
+        trace["traceEvents"].as_array().expect("a list").iter().filter(move |it| it["ph"] == phase)
+    };
+    let nanoseconds = |event: &Value| (event["ts"].as_f64().expect("a time") * 1000.0).round() as u64;
+    let place = |event: &Value, at: u64| (event["pid"].as_u64(), event["tid"].as_u64(), at);
+    let name = |name: &Value| name.as_str().expect("a name").to_owned();
+    let processes = BTreeMap::from_iter(
+        of("M").filter(|it| it["name"] == "process_name").map(|it| (it["pid"].as_u64(), name(&it["args"]["name"]))),
+    );
+    let mut slices: BTreeMap<_, Vec<String>> = BTreeMap::new();
+    for slice in of("X") {
+        // A slice lasts one nanosecond, and both of its ends count.
+        (0..2).for_each(|later| {
+            slices.entry(place(slice, nanoseconds(slice) + later)).or_default().push(name(&slice["name"]))
+        });
+    }
+    let bound = |end: &Value| (slices[&place(end, nanoseconds(end))].clone(), &processes[&end["pid"].as_u64()]);
+    let starts = BTreeMap::from_iter(of("s").map(|start| (start["id"].as_u64(), bound(start))));
+    assert!(starts.len() > 100);
+    for end in of("f") {
+        let ((sent, sender), (received, receiver)) = (&starts[&end["id"].as_u64()], bound(end));
+        let message = sent[0].strip_prefix(&format!("→ {receiver} ")).expect("a message to the receiver");
+        assert_eq!((sent.len(), received), (1, vec![format!("← {sender} {message}")]));
+    }
+}
+
 #[test]
 fn perfetto_gets_spans_that_end_and_slices_that_nest() {
     let desk = Desk::new("perfetto");

@@ -22,6 +22,7 @@ use crate::check::kinds::clients::Kind;
 use crate::check::{BuiltIn, Description, Detailed, End, Evidence, ExercisedBy, Interests, Ledger, Subject};
 use crate::history::engine::Budget;
 use crate::history::engine::decide::{self, Part, Verdict, by_witness, decide, earliest};
+use crate::history::engine::precedence::Precedence;
 use crate::history::explain::explanation::explain;
 use crate::history::explain::words;
 use crate::history::format::intervals::{Interval, place};
@@ -187,9 +188,10 @@ impl KvLinearizable {
         for (index, part) in parts.iter().enumerate() {
             let calls = orders.get(&part.key.0).map_or(&[][..], |calls| calls);
             let misfit = match has_seen_all.then(|| by_witness(&self.history, &part.entries, &numbers(part, calls))) {
-                Some(Ok(_)) => continue,
+                // The witness knows no ties.
+                Some(Ok(_)) if !Precedence::of(&self.history, &part.entries).has_ties() => continue,
                 Some(Err(misfit)) => Some(misfit),
-                None => None,
+                Some(Ok(_)) | None => None,
             };
             self.decide(end, &parts, index, misfit)?;
         }

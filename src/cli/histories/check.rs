@@ -220,17 +220,14 @@ fn text_of(name: &str, file: &CheckedFile) -> String {
     let is_violated = matches!(checked.verdict, Verdict::NotLinearizable { .. });
     let is_needed = |note: &&ParseError| is_violated || !matches!(note.wrong, ParseErrorKind::Renamed { .. });
     let notes = file.notes().filter(is_needed).map(|note| format!("\n  note: {name}:{}", plain::line(note)));
-    let mut parts = [notes.collect(), String::new()];
+    let mut text = plain::line(head);
     if let Verdict::NotLinearizable { message, core, orders } = &checked.verdict {
-        parts[1] = format!("\n  {}\n{}", plain::line(message), evidence::of_core(core, orders, file.clock()));
+        text += &format!("\n  {}\n{}", plain::line(message), evidence::of_core(core, orders, file.clock()));
     }
     let further = file.keys.further().take(FURTHER_MAX).map(|conflict| format!("also {}", conflict.message));
-    parts[1].extend(further.chain(file.keys.sentences()).map(|line| format!("\n  {}", plain::line(line))));
-    // There the notes have the further anomalies.
-    if is_of_kafka {
-        parts.reverse();
-    }
-    plain::line(head) + &parts.concat()
+    text.extend(further.chain(file.keys.sentences()).map(|line| format!("\n  {}", plain::line(line))));
+    text.extend(notes);
+    text
 }
 
 fn history_output(file: String, read: &CheckedFile) -> Joined<HistoryVerdict, KeyVerdicts> {

@@ -11,20 +11,13 @@ use crate::cli::shared::paths::warn_of_format;
 use crate::cli::shared::signals::Interrupted;
 use crate::cli::shared::stdout::{complain, say};
 use crate::cli::simulate::show;
-use crate::history::explain::headline::capitalized;
 use crate::outcome::Exit;
 use crate::plain;
 use crate::progress::Task;
-use crate::recorded::check::{Verdict, reached};
-use crate::recorded::conflict::CoreOperation;
-use crate::recorded::files::CheckedFile;
-use crate::recorded::keys::KeyVerdicts;
-use crate::recorded::reading::Watch;
-use crate::recorded::{folders, order};
-use crate::report::columns::{Extras, KeyMarks};
-use crate::report::recorded::Judged;
+use crate::recorded::folders;
+use crate::recorded::page::{self, Heading};
+use crate::report::result;
 use crate::report::story::mentions::{self, Mentions};
-use crate::report::{recorded, result};
 use crate::trace::codec;
 use crate::trace::typed::TypedEvent;
 
@@ -126,63 +119,13 @@ fn of_history(path: &Path, flags: &Flags, interrupted: &Interrupted) -> Result<(
     let options = flags.options(STEPS_MAX);
     let (file, read) = flags.check(path, &options, interrupted);
     let read = read.map_err(|error| format!("{}:{error}", file.display()))?;
-    let CheckedFile { checked, subject, faults, kafka, keys } = &read;
-    let (verdict, message, core, orders) = match &checked.verdict {
-        Verdict::Linearizable if checked.answers == 0 => ("nothing_to_check", None, &[][..], &[][..]),
-        Verdict::Linearizable => ("passed", None, &[][..], &[][..]),
-        Verdict::NotLinearizable { message, core, orders } => {
-            ("violated", Some(message.clone()), &core[..], &orders[..])
-        }
-        Verdict::Undecided { why } => ("undecided", Some(why.clone()), &[][..], &[][..]),
-    };
-    let reached =
-        (!core.is_empty() && kafka.is_none()).then(|| reached(subject, core, &options, interrupted.flag())).flatten();
-    let mut notes: Vec<String> = read.notes().map(ToString::to_string).collect();
-    let watch = Watch::new(options.time_max, Some(interrupted.flag()));
-    let order = (verdict == "passed" && kafka.is_none()).then(|| order::of(subject, &options, &watch));
-    notes.extend(
-        matches!(order, Some(None)).then(|| "No order is drawn: the search for it reached a limit.".to_owned()),
-    );
-    let mut facts = vec![("model".to_owned(), read.model()), ("format".to_owned(), checked.format().to_owned())];
-    facts.extend(checked.dialect.as_ref().map(|dialect| ("read as".to_owned(), dialect.to_string())));
+    let replay =
+        format!("{} check {}{}", show::program(), plain::path_word(file.as_os_str().as_bytes()), flags.words());
+    let page = page::of(&read, Heading { name: file.display().to_string(), replay }, &options, interrupted.flag());
     if interrupted.exit().is_some() {
-        let why = "a signal came before all of this history was explained";
-        facts.push(("partial".to_owned(), why.to_owned()));
-        complain(format_args!("kraftbed: the page is partial: {why}"));
+        complain(format_args!("kraftbed: the page is partial: {}", page::PARTIAL));
     }
-    let judged = Judged {
-        name: file.display().to_string(),
-        subject,
-        verdict,
-        message,
-        core: places(core),
-        orders: orders.to_vec(),
-        prefix: reached.map(|(sentence, order)| (sentence, places(&order))),
-        facts,
-        notes,
-        replay: format!("{} check {}{}", show::program(), plain::path_word(file.as_os_str().as_bytes()), flags.words()),
-    };
-    let leads = keys.sentences().iter().map(|sentence| (capitalized(sentence), None)).collect();
-    let extras =
-        Extras { faults, leads, keys: marks(keys), order: order.flatten().unwrap_or_default(), ..Extras::NONE };
-    let page = match kafka {
-        Some(file) => recorded::page_of_kafka(judged, file, extras),
-        None => recorded::page_with_extras(judged, extras),
-    };
     Ok((page, file))
-}
-
-fn marks(keys: &KeyVerdicts) -> KeyMarks {
-    KeyMarks {
-        further: keys.further().map(|conflict| (capitalized(&conflict.message), places(&conflict.core))).collect(),
-        violated: keys.violated.iter().flat_map(|violated| &violated.key.operations).copied().collect(),
-        undecided: keys.undecided.iter().flat_map(|(key, _)| &key.operations).copied().collect(),
-    }
-}
-
-/// Which operations of the page these are.
-fn places(operations: &[CoreOperation]) -> Vec<usize> {
-    operations.iter().filter_map(|operation| operation.index).collect()
 }
 
 fn with_html(file: &Path) -> PathBuf {

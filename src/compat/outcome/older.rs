@@ -6,8 +6,8 @@
 
 use crate::check::Violation;
 use crate::compat::check::root::KV_LINEARIZABLE;
-use crate::history::explain::reason::{
-    CONTRADICTORY_READS, DIRTY_READ, FUTURE_READ, INVENTED, LOST_UPDATE, NO_ORDER, STALE_CAS, STALE_READ, WRONG_FAILURE,
+use crate::history::explain::reason::Anomaly::{
+    self, ContradictoryReads, DirtyRead, FutureRead, Invented, LostUpdate, NoOrder, StaleCas, StaleRead, WrongFailure,
 };
 
 /// The signature of a violation by its message alone.
@@ -51,13 +51,13 @@ pub fn signature_of(property: &str, message: &str) -> String {
 
 /// Programs of that commit also pass today's messages, which begin with the name of their anomaly.
 pub(crate) fn sort_of_conflict(message: &str) -> Option<&'static str> {
-    let is = |names: &[&str], phrases: &[&str]| {
-        names.iter().any(|name| message.starts_with(name)) || phrases.iter().any(|phrase| message.contains(phrase))
+    let is = |names: &[Anomaly], phrases: &[&str]| {
+        names.iter().any(|it| message.starts_with(it.name())) || phrases.iter().any(|phrase| message.contains(phrase))
     };
-    if is(&[INVENTED, DIRTY_READ, FUTURE_READ], &[", which nothing ever wrote", ", before"]) {
+    if is(&[Invented, DirtyRead, FutureRead], &[", which nothing ever wrote", ", before"]) {
         return Some("an answer that nothing had written");
     }
-    let names = [STALE_READ, STALE_CAS, WRONG_FAILURE, CONTRADICTORY_READS, LOST_UPDATE, NO_ORDER];
+    let names = [StaleRead, StaleCas, WrongFailure, ContradictoryReads, LostUpdate, NoOrder];
     is(&names, &["nothing wrote", "what might have brought", "no order explains these"])
         .then_some("answers that no order explains")
 }

@@ -12,6 +12,8 @@
 //! The result is minimal: without any one of its operations, the rest has an order. Many operations are relaxed at once, and
 //! half as many if that goes too far, so the cost depends on the size of the conflict and hardly on that of the history.
 
+use std::collections::BTreeSet;
+
 use crate::history::model::Start;
 use crate::history::name::NIL;
 use crate::history::objects::{Action, Entry, OPEN};
@@ -71,6 +73,7 @@ pub fn until(entries: &[Entry], end: u32) -> Vec<Entry> {
 pub fn beside(entries: &[Entry], required: &[u32]) -> Vec<Entry> {
     let end = required.iter().map(|&index| entries[index as usize].ret).max().unwrap_or(0);
     let begun = (0..).zip(entries).filter(|(_, entry)| entry.call < end);
+    let required = BTreeSet::from_iter(required);
     begun.filter_map(|(index, entry)| if required.contains(&index) { Some(*entry) } else { entry.relaxed() }).collect()
 }
 

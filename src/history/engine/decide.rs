@@ -1,12 +1,15 @@
 //! Divides a history into parts, and gives each part to the cheapest decider that is exact for it. A decider returns
 //! `None` if its conditions do not hold, and then the search decides.
 
+use std::collections::BTreeSet;
+
 use crate::history::engine::conflict::{self, Conflict};
+use crate::history::engine::precedence::{self, Precedence};
 use crate::history::engine::queue::Queues;
-use crate::history::engine::search::{Found, Object, Op, SearchCost, search};
+use crate::history::engine::search::{Found, Object, Op, SearchCost, search_with_ties};
 use crate::history::engine::sets::{self, Sets};
 use crate::history::engine::zones::Zones;
-use crate::history::engine::{Budget, Exhausted, locks, proof, queue, witness, zones};
+use crate::history::engine::{Budget, Exhausted, locks, order, proof, queue, removals, witness, zones};
 use crate::history::model::collection::{Collection, Kind};
 use crate::history::model::register::{ABSENT, Register};
 use crate::history::model::text::Text;
@@ -83,23 +86,24 @@ pub struct Decision {
 
 /// The parts of a history. If each is linearizable, so is the whole, and if not, not.
 pub fn parts(history: &ObjectHistory) -> Vec<Part> {
-    let falls_apart =
-        history.model == Model::Set && !history.entries.iter().any(|entry| entry.action == Action::Elements);
-    let key_of = |entry: &Entry| (entry.key, falls_apart.then_some(entry.a));
     let mut parts: Vec<Part> = Vec::new();
-    if !falls_apart {
+    if history.model != Model::Set {
         // Keys are dense: no need to sort.
         let mut places: Vec<u32> = vec![OPEN; history.keys.len()];
         for entry in &history.entries {
             let place = &mut places[entry.key as usize];
             if *place == OPEN {
                 *place = parts.len() as u32;
-                parts.push(Part { key: key_of(entry), entries: Vec::new() });
+                parts.push(Part { key: (entry.key, None), entries: Vec::new() });
             }
             parts[*place as usize].entries.push(*entry);
         }
         return parts;
     }
+    // A set that is never read whole falls apart into its elements.
+    let whole_reads = history.entries.iter().filter(|entry| entry.action == Action::Elements);
+    let read_whole = BTreeSet::from_iter(whole_reads.map(|entry| entry.key));
+    let key_of = |entry: &Entry| (entry.key, (!read_whole.contains(&entry.key)).then_some(entry.a));
     let mut entries = history.entries.clone();
     entries.sort_by_key(|entry| (key_of(entry), entry.call));
     for entry in entries {
@@ -113,7 +117,29 @@ pub fn parts(history: &ObjectHistory) -> Vec<Part> {
 
 /// Decides one part of a history.
 pub fn decide(history: &ObjectHistory, part: &Part, budget: &Budget<'_>) -> Decision {
-    let entries = &part.entries[..];
+    decide_with(history, &part.entries, &Precedence::of(history, &part.entries), budget)
+}
+
+/// Decides some operations of a part, which has this precedence.
+fn decide_with(history: &ObjectHistory, entries: &[Entry], precedence: &Precedence, budget: &Budget<'_>) -> Decision {
+    let decision = by_positions(history, entries, budget);
+    if decision.verdict != Verdict::Linearizable || !precedence.has_ties() {
+        return decision;
+    }
+    if order::built(history, entries).is_some_and(|order| precedence.allows(&order)) {
+        return decision;
+    }
+    let (found, effort) = searched(history, entries, Start::Holds(history.initial), precedence, budget);
+    let verdict = match found {
+        Found::Order(_) => Verdict::Linearizable,
+        Found::Undecided(exhausted) => Verdict::Undecided(exhausted),
+        Found::Blocked { .. } => Refutation { conflict: entries.to_vec(), blocked: None, prefix: Vec::new() }.into(),
+    };
+    Decision { verdict, engine: Engine::Search, effort }
+}
+
+/// Decides as if there were no ties.
+fn by_positions(history: &ObjectHistory, entries: &[Entry], budget: &Budget<'_>) -> Decision {
     let start = Start::Holds(history.initial);
     match history.model {
         Model::Queue => match queue::decide(entries) {
@@ -192,28 +218,34 @@ pub fn earliest(
 ) -> (usize, Refutation) {
     let (mut first, (mut found, mut end)) = (known, up_to_first(history, &parts[known], refutation, budget));
     for (other, part) in parts.iter().enumerate().filter(|&(other, _)| other != known) {
-        let shorter = part.until(end);
-        if let Verdict::NotLinearizable(refutation) = decide(history, &shorter, budget).verdict {
-            (first, (found, end)) = (other, up_to_first(history, &shorter, &refutation, budget));
+        if let Some(refutation) = refutation_until(history, part, end, budget) {
+            (first, (found, end)) = (other, up_to_first(history, part, &refutation, budget));
         }
     }
     // The refutation must not depend on where the search began.
-    match decide(history, &parts[first].until(end), budget).verdict {
-        Verdict::NotLinearizable(refutation) => (first, refutation),
-        Verdict::Linearizable | Verdict::Undecided(_) => (first, found),
+    (first, refutation_until(history, &parts[first], end, budget).unwrap_or(found))
+}
+
+/// `None` if the part has an order up to the return at `end`, or if the budget does not suffice.
+fn refutation_until(history: &ObjectHistory, part: &Part, end: u32, budget: &Budget<'_>) -> Option<Refutation> {
+    match decide_with(history, &part.until(end), &Precedence::of(history, &part.entries), budget).verdict {
+        Verdict::NotLinearizable(refutation) => Some(refutation),
+        Verdict::Linearizable | Verdict::Undecided(_) => None,
     }
 }
 
 /// The first answer of a refuted part that cannot be explained, by the position of its return, and what refutes the part up to it.
-fn up_to_first(history: &ObjectHistory, part: &Part, known: &Refutation, budget: &Budget<'_>) -> (Refutation, u32) {
-    // A search has got past all that came before.
-    if let Some(blocked) = known.blocked {
+pub(super) fn up_to_first(
+    history: &ObjectHistory,
+    part: &Part,
+    known: &Refutation,
+    budget: &Budget<'_>,
+) -> (Refutation, u32) {
+    // A search has got past all that came before, though without the ties.
+    if let Some(blocked) = known.blocked.filter(|_| !Precedence::of(history, &part.entries).has_ties()) {
         return (known.clone(), blocked.ret);
     }
-    let refutation_at = |end: u32| match decide(history, &part.until(end), budget).verdict {
-        Verdict::NotLinearizable(refutation) => Some(refutation),
-        Verdict::Linearizable | Verdict::Undecided(_) => None,
-    };
+    let refutation_at = |end: u32| refutation_until(history, part, end, budget);
     let mut ends: Vec<u32> = part.entries.iter().map(|entry| entry.ret).filter(|&ret| ret != OPEN).collect();
     ends.sort();
     // A conflict is complete at its own last return, and mostly not sooner: search from there, doubling the distance.
@@ -246,6 +278,7 @@ fn up_to_first(history: &ObjectHistory, part: &Part, known: &Refutation, budget:
 pub fn conflict_of(history: &ObjectHistory, refutation: &Refutation, budget: &Budget<'_>) -> Conflict {
     let start = Start::Holds(history.initial);
     let can_forget = !needs_text(history, &refutation.conflict) && !is_collection(history);
+    let precedence = precedence_around(history, &refutation.conflict);
     let is_impossible = |entries: &[Entry], start: Start| {
         // Many short searches may follow, each too short to look at the clock itself.
         if (budget.is_over)() {
@@ -259,15 +292,29 @@ pub fn conflict_of(history: &ObjectHistory, refutation: &Refutation, budget: &Bu
             }
             _ => None,
         };
-        monitored.or_else(|| match by_search(history, entries, start, budget).verdict {
-            Verdict::Linearizable => Some(false),
-            Verdict::NotLinearizable(_) => Some(true),
-            Verdict::Undecided(_) => None,
-        })
+        if let Some(is_impossible) = monitored.filter(|&is_impossible| is_impossible || !precedence.has_ties()) {
+            return Some(is_impossible);
+        }
+        let is_whole_set = history.model == Model::Set && !is_element(entries);
+        let settled = (is_whole_set && !precedence.has_ties()).then(|| removals::settled(entries, &history.lists));
+        match searched(history, settled.as_deref().unwrap_or(entries), start, &precedence, budget).0 {
+            Found::Order(_) => Some(false),
+            Found::Blocked { .. } => Some(true),
+            Found::Undecided(_) => None,
+        }
     };
     counted_conflict(history, &refutation.conflict, start)
         .filter(|core| is_impossible(&core.entries, core.start) != Some(false))
         .unwrap_or_else(|| conflict::shrink(refutation.conflict.clone(), start, can_forget, is_impossible))
+}
+
+/// The precedence of the part that has these operations.
+fn precedence_around(history: &ObjectHistory, entries: &[Entry]) -> Precedence {
+    let Some(first) = entries.first().filter(|_| precedence::may_have_ties(history, entries)) else {
+        return Precedence::default();
+    };
+    let has_first = |part: &Part| part.entries.binary_search_by_key(&first.call, |entry| entry.call).is_ok();
+    parts(history).into_iter().find(has_first).map(|part| Precedence::of(history, &part.entries)).unwrap_or_default()
 }
 
 /// The conflict of a lock or a set. A rule names the operations that conflict, so that no trials are needed.
@@ -284,9 +331,9 @@ fn counted_conflict(history: &ObjectHistory, conflict: &[Entry], start: Start) -
     }
 }
 
-/// Decides by search alone.
+/// Decides by search alone. Of equal times, only the positions count.
 pub fn by_search(history: &ObjectHistory, entries: &[Entry], start: Start, budget: &Budget<'_>) -> Decision {
-    let (found, effort) = searched(history, entries, start, budget);
+    let (found, effort) = searched(history, entries, start, &Precedence::default(), budget);
     let entry = |index: u32| entries[index as usize];
     let verdict = match found {
         Found::Order(_) => Verdict::Linearizable,
@@ -305,8 +352,10 @@ pub(super) fn searched(
     history: &ObjectHistory,
     entries: &[Entry],
     start: Start,
+    precedence: &Precedence,
     budget: &Budget<'_>,
 ) -> (Found, SearchCost) {
+    let task = SearchTask { history, entries, precedence, budget };
     let initial = match start {
         Start::Holds(name) => name,
         Start::Unknown => history.initial,
@@ -314,15 +363,16 @@ pub(super) fn searched(
     let is_element = history.model == Model::Set && is_element(entries);
     if is_collection(history) && !is_element {
         let kind = if history.model == Model::Queue { Kind::Queue } else { Kind::Set };
-        let (object, ops, which) = Collection::new(kind, entries, &history.lists);
-        return proven(object, &ops, &which, budget);
+        let (mut object, ops, which) = Collection::new(kind, entries, &history.lists);
+        if precedence.has_ties() {
+            object.look_ahead(precedence);
+        }
+        return task.run((object, ops, which));
     }
     if needs_text(history, entries) {
-        let (object, ops, which) = Text::new(entries, initial, &history.values);
-        return proven(object, &ops, &which, budget);
+        return task.run(Text::new(entries, initial, &history.values));
     }
-    let (object, ops, which) = Register::new(entries, if is_element { Start::Holds(ABSENT) } else { start });
-    proven(object, &ops, &which, budget)
+    task.run(Register::new(entries, if is_element { Start::Holds(ABSENT) } else { start }))
 }
 
 /// Decides about a register from a witnessed order of its changes: entries by number, each once. The result is an order of all
@@ -339,18 +389,35 @@ pub fn by_witness(history: &ObjectHistory, entries: &[Entry], changes: &[u32]) -
     }
 }
 
-fn proven(mut object: impl Object, ops: &[Op], which: &[u32], budget: &Budget<'_>) -> (Found, SearchCost) {
-    let (found, effort) = search(&mut object, ops, budget);
-    let entries = |ops: Vec<u32>| ops.into_iter().map(|op| which[op as usize]).collect();
-    let found = match found {
-        Found::Order(order) => {
-            assert!(proof::holds(&mut object, ops, &order), "invariant: an order that was found explains the history");
-            Found::Order(entries(order))
+struct SearchTask<'s> {
+    history: &'s ObjectHistory,
+    entries: &'s [Entry],
+    precedence: &'s Precedence,
+    budget: &'s Budget<'s>,
+}
+
+impl SearchTask<'_> {
+    /// Searches through an object of the entries, and replays the order that it finds.
+    fn run(&self, (mut object, mut ops, which): (impl Object, Vec<Op>, Vec<u32>)) -> (Found, SearchCost) {
+        let entry = |op: &u32| &self.entries[which[*op as usize] as usize];
+        let mut predecessors = Vec::new();
+        if self.precedence.has_ties() {
+            predecessors = self.precedence.predecessors(&Vec::from_iter((0..ops.len() as u32).map(|op| *entry(&op))));
+            precedence::separate_classes(self.history, &mut ops, &predecessors);
         }
-        Found::Blocked { op, prefix } => Found::Blocked { op: which[op as usize], prefix: entries(prefix) },
-        undecided @ Found::Undecided(_) => undecided,
-    };
-    (found, effort)
+        let (found, effort) = search_with_ties(&mut object, &ops, &predecessors, self.budget);
+        let entries = |ops: Vec<u32>| ops.into_iter().map(|op| which[op as usize]).collect();
+        let found = match found {
+            Found::Order(order) => {
+                assert!(proof::holds(&mut object, &ops, &order), "invariant: a found order explains the history");
+                assert!(self.precedence.allows(order.iter().map(entry)), "invariant: a found order respects ties");
+                Found::Order(entries(order))
+            }
+            Found::Blocked { op, prefix } => Found::Blocked { op: which[op as usize], prefix: entries(prefix) },
+            undecided @ Found::Undecided(_) => undecided,
+        };
+        (found, effort)
+    }
 }
 
 /// Replays the order of blocks.
@@ -382,12 +449,11 @@ fn needs_text(history: &ObjectHistory, entries: &[Entry]) -> bool {
 }
 
 impl Part {
-    /// This part up to the return at `end`.
-    fn until(&self, end: u32) -> Part {
+    /// The operations up to the return at `end`.
+    pub(super) fn until(&self, end: u32) -> Vec<Entry> {
         // Later answers are unknown here, such as the element that a dequeue returns.
         let known = conflict::until(&self.entries, end).into_iter();
-        let entries = known.filter_map(|entry| if entry.ret == OPEN { entry.relaxed() } else { Some(entry) }).collect();
-        Part { key: self.key, entries }
+        known.filter_map(|entry| if entry.ret == OPEN { entry.relaxed() } else { Some(entry) }).collect()
     }
 }
 

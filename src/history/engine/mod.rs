@@ -12,13 +12,14 @@
 //! | [`zones`] | registers whose written values are distinct | O(n log n) |
 //! | [`queue`] | queues whose elements are distinct | O(n log n) |
 //! | [`sets`] | sets without removals, whose reads return all elements | O(n log n) |
+//! | `removals` | sets with removals, if an element is read after its removal or missed before it | O(n log n) |
 //! | [`locks`] | locks | O(n log n) |
 //! | [`search`] | all objects | exponential in the number of concurrent operations |
 //! | [`witness`] | whether a witnessed order of the changes explains the whole history | O(n log n) |
 //!
 //! No verdict leaves without proof: an order is replayed ([`proof`]), and a history without one is reduced to the few operations
 //! that already have none (`conflict.rs`). [`orders`] explains why each order of these fails.
-//! `order` and `log_order` give the order of a linearizable history to its page.
+//! `order`, `longest` and `log_order` give a page its order. `precedence` orders the operations that have equal times.
 
 pub mod bits;
 pub(crate) mod conflict;
@@ -29,10 +30,13 @@ pub mod locks;
 pub mod log;
 pub(crate) mod log_conflict;
 pub(crate) mod log_order;
+pub(crate) mod longest;
 pub(crate) mod order;
+pub(crate) mod precedence;
 pub mod producer;
 pub mod proof;
 pub mod queue;
+mod removals;
 pub mod search;
 pub mod sets;
 pub mod sweep;

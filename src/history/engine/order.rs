@@ -5,6 +5,7 @@
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
+use crate::history::engine::precedence::Precedence;
 use crate::history::engine::queue::{self, Queues};
 use crate::history::engine::search::Found;
 use crate::history::engine::sets::{self, Sets};
@@ -17,14 +18,28 @@ use crate::history::objects::{Action, Entry, OPEN, ObjectHistory};
 use crate::sort::Sort;
 
 /// The entries that take effect, in their order. `None` if the part has no order, or the budget ends first.
-pub(crate) fn of_part(history: &ObjectHistory, entries: &[Entry], budget: &Budget<'_>) -> Option<Vec<Entry>> {
+pub(crate) fn of_part(
+    history: &ObjectHistory,
+    entries: &[Entry],
+    precedence: &Precedence,
+    budget: &Budget<'_>,
+) -> Option<Vec<Entry>> {
+    let searched = || match decide::searched(history, entries, Start::Holds(history.initial), precedence, budget).0 {
+        Found::Order(order) => Some(order.into_iter().map(|index| entries[index as usize]).collect()),
+        _ => None,
+    };
+    built(history, entries).filter(|order| precedence.allows(order)).or_else(searched)
+}
+
+/// An order that needs no search. It may contradict ties.
+pub(super) fn built(history: &ObjectHistory, entries: &[Entry]) -> Option<Vec<Entry>> {
     let listed = |order: Vec<u32>| Vec::from_iter(order.into_iter().map(|index| entries[index as usize]));
     let replayed = |order: Vec<u32>| {
         let (order, mut state) = (listed(order), State::new(history));
         let holds = order.iter().all(|entry| state.apply(history, entry));
         (holds && follows_time(order.iter().map(|entry| (entry.call, entry.ret)))).then_some(order)
     };
-    let built = match history.model {
+    match history.model {
         Model::Queue if queue::decide(entries) == Some(Queues::Legal) => replayed(of_queue(entries)),
         Model::Set if !decide::is_element(entries) && sets::decide(entries, &history.lists) == Some(Sets::Legal) => {
             replayed(of_set(entries, &history.lists))
@@ -35,11 +50,7 @@ pub(crate) fn of_part(history: &ObjectHistory, entries: &[Entry], budget: &Budge
             Some(Zones::Order(order)) => Some(listed(order)),
             _ => None,
         },
-    };
-    built.or_else(|| match decide::searched(history, entries, Start::Holds(history.initial), budget).0 {
-        Found::Order(order) => Some(listed(order)),
-        _ => None,
-    })
+    }
 }
 
 /// One order of the operations on several objects. Each operation takes effect as soon as it and those before it are called.

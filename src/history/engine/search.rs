@@ -87,7 +87,18 @@ pub struct SearchCost {
 
 /// Looks for an order of all operations that return, and any others. They are in the order of their calls.
 pub fn search(object: &mut impl Object, ops: &[Op], budget: &Budget<'_>) -> (Found, SearchCost) {
-    let plan = Plan::new(ops);
+    search_with_ties(object, ops, &[], budget)
+}
+
+/// The same, where each operation must follow its predecessor, unless that is [`OPEN`]. A predecessor is called earlier, and returns.
+/// If there are any, the operation that is blocked may not be the one to blame.
+pub(super) fn search_with_ties(
+    object: &mut impl Object,
+    ops: &[Op],
+    predecessors: &[u32],
+    budget: &Budget<'_>,
+) -> (Found, SearchCost) {
+    let plan = Plan { predecessors: predecessors.to_vec(), ..Plan::new(ops) };
     match plan.width.max(plan.optional.len()) {
         0..=64 => run::<1>(object, ops, &plan, budget),
         65..=128 => run::<2>(object, ops, &plan, budget),
@@ -127,6 +138,8 @@ struct Plan {
     optional: Vec<u32>,
     /// Where those of each class begin and end.
     classes: Vec<(u32, u32)>,
+    /// By operation; empty without ties.
+    predecessors: Vec<u32>,
 }
 
 impl Plan {
@@ -140,6 +153,7 @@ impl Plan {
             width: 0,
             optional: Vec::new(),
             classes: Vec::new(),
+            predecessors: Vec::new(),
         };
         let mut free: Vec<u16> = Vec::new();
         let mut calls = (0..).zip(ops).filter(|(_, op)| op.ret != OPEN).peekable();
@@ -316,19 +330,37 @@ impl<'s, O: Object, const N: usize> Search<'s, O, N> {
         None
     }
 
-    /// Rule 3, after the state has changed.
+    /// Rule 3, after the state has changed. A read may let its successor take its place.
     fn take_reads(&mut self) {
-        for slot in self.occupied.without(&self.now.done) {
-            if self.ops[self.open[slot] as usize].is_read {
-                self.try_read(slot);
+        loop {
+            let placed = self.path.len();
+            for slot in self.occupied.without(&self.now.done) {
+                if self.ops[self.open[slot] as usize].is_read {
+                    self.try_read(slot);
+                }
+            }
+            if self.plan.predecessors.is_empty() || self.path.len() == placed {
+                return;
             }
         }
     }
 
+    /// The state after an operation; `None` if it cannot end as it did, or if its predecessor has no place yet.
+    fn step(&mut self, op: u32) -> Option<u32> {
+        self.steps += 1;
+        if let Some(&predecessor) = self.plan.predecessors.get(op as usize).filter(|&&it| it != OPEN) {
+            let slot = usize::from(self.plan.slots[predecessor as usize]);
+            let is_under_way = self.occupied.has(slot) && self.open[slot] == predecessor;
+            if is_under_way && !self.now.done.has(slot) {
+                return None;
+            }
+        }
+        self.object.step(self.now.state, op as usize)
+    }
+
     fn try_read(&mut self, slot: usize) {
         let op = self.open[slot];
-        self.steps += 1;
-        if self.object.step(self.now.state, op as usize).is_some() {
+        if self.step(op).is_some() {
             self.now.done.set(slot);
             self.path.push(op);
         }
@@ -373,8 +405,7 @@ impl<'s, O: Object, const N: usize> Search<'s, O, N> {
 
     /// Adds a choice, if it is one and none of its class is there already that returns sooner (rules 4 and 5).
     fn offer(&mut self, op: u32, optional: u32, rank: u64, first: usize) {
-        self.steps += 1;
-        let Some(state) = self.object.step(self.now.state, op as usize) else { return };
+        let Some(state) = self.step(op) else { return };
         if optional > 0 && state == self.now.state {
             return;
         }

@@ -7,15 +7,18 @@
 //!    read was first added.
 //! 3. Each of two reads has an element that the other lacks.
 //!
-//! For elements that an operation may have removed, only the first rule counts. Without removals, and if every read
-//! returns all elements, the rules are also sufficient. Then this order explains the history: the reads by size, and
+//! For elements that an operation may have removed, the first rule counts, and those in `removals`. Without removals, and if
+//! every read returns all elements, the rules are also sufficient. Then this order explains the history: the reads by size, and
 //! each element before the first read that has it. (If an element is added several times, the first call adds it,
 //! before any of them returns.) If real time contradicts this order, two operations stand in it the wrong way round.
 //! Either one of them is a read that breaks a rule, or both are additions, and a read that has only the later one
 //! breaks the second rule.
 
+use crate::history::engine::removals;
 use crate::history::name::Name;
 use crate::history::objects::{Action, Entry, OPEN};
+
+pub use crate::compat::history::engine_sets::*;
 
 /// The result.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -30,18 +33,10 @@ pub enum Sets {
 pub fn decide(entries: &[Entry], lists: &[Vec<Name>]) -> Option<Sets> {
     let elements = Elements::new(entries, lists);
     let conflict = elements.stray().or_else(|| elements.lost()).or_else(|| elements.crossing());
-    match conflict {
+    match conflict.or_else(|| removals::conflict(entries, lists)) {
         Some(conflict) => Some(Sets::Conflict(conflict)),
         None => elements.is_plain.then_some(Sets::Legal),
     }
-}
-
-/// The element of a read that was not asked to be added before it returned.
-pub fn stray_element(all: &[Entry], seen: &[Name], read: &Entry) -> Option<Name> {
-    let mut asked: Vec<Name> =
-        all.iter().filter(|of| of.action == Action::Insert && of.call < read.ret).map(|of| of.a).collect();
-    asked.sort();
-    seen.iter().copied().find(|element| asked.binary_search(element).is_err())
 }
 
 /// The state of one element.

@@ -1,11 +1,22 @@
-//! Sentences that explain why a history is not linearizable. [`explanation`] chooses the explanation.
+//! Explains why a history is not linearizable.
+//!
+//! The rules of a model ([`registers`], [`texts`], [`sets`], [`queues`], [`locks`]) find a [`reason`]: an anomaly, and the claims
+//! that show it. [`explanation`] chooses the rules. The message ([`sentences`]), the table, the page and the JSON are made from the
+//! reason alone.
 
-mod elements;
+pub(crate) mod claim;
 pub(crate) mod explanation;
 pub(crate) mod headline;
 pub(crate) mod labels;
+mod locks;
 pub mod orders;
+mod queues;
 pub(crate) mod reason;
+mod registers;
+mod sentences;
+mod sets;
+mod splits;
+pub(crate) mod steps;
 mod texts;
 pub mod told;
 pub mod words;

@@ -12,7 +12,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::history::engine::conflict::Conflict;
 use crate::history::model::register::{ABSENT, FREE, HELD, PRESENT};
 use crate::history::model::{Model, Start};
-use crate::history::name::{NIL, Name};
+use crate::history::name::Name;
 use crate::history::objects::{Action, Entry, OPEN, ObjectHistory};
 use crate::sort::Sort;
 
@@ -95,7 +95,7 @@ impl<'h> OrderSearch<'h> {
             (_, Model::Queue) => ObjectState::Elements(Vec::new()),
             (_, Model::Set) => ObjectState::Value(ABSENT),
             (Start::Unknown, _) => ObjectState::AnythingBut(BTreeSet::new()),
-            _ if is_text => ObjectState::Text(text(history, history.initial).to_owned()),
+            _ if is_text => ObjectState::Text(history.text_of(history.initial).to_owned()),
             (Start::Holds(name), _) => ObjectState::Value(name),
         };
         let (required, mut optional): (Vec<Entry>, Vec<Entry>) =
@@ -104,7 +104,8 @@ impl<'h> OrderSearch<'h> {
             optional = useful(&required.iter().collect::<Vec<_>>(), optional);
         }
         let observes = |entry: &&Entry| matches!(entry.action, Action::Read | Action::Cas | Action::Refused);
-        let observed = conflict.entries.iter().filter(|_| is_text).filter(observes).map(|entry| text(history, entry.a));
+        let observed =
+            conflict.entries.iter().filter(|_| is_text).filter(observes).map(|entry| history.text_of(entry.a));
         let is_small = required.len() <= REQUIRED_MAX && optional.len() <= u128::BITS as usize;
         is_small.then(|| OrderSearch {
             history,
@@ -148,7 +149,7 @@ impl<'h> OrderSearch<'h> {
     }
 
     fn after(&self, held: &ObjectState, entry: &Entry) -> Option<ObjectState> {
-        let words = |name: Name| text(self.history, name);
+        let words = |name: Name| self.history.text_of(name);
         let now = match held {
             ObjectState::Text(now) => Some(now.as_str()),
             ObjectState::Unobserved => None,
@@ -253,10 +254,6 @@ pub(super) fn leaves(entry: &Entry) -> Option<Name> {
     }
 }
 
-fn text(history: &ObjectHistory, name: Name) -> &str {
-    if name == NIL { "" } else { history.values.text(name) }
-}
-
 /// The object's value after the operation; `None` if the operation cannot end this way.
 fn after(held: &ObjectState, entry: &Entry) -> Option<ObjectState> {
     match held {
@@ -295,8 +292,9 @@ const TRIES_MAX: usize = 20_000;
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::history::explain::elements::tests::refuted;
+    use crate::history::explain::explanation::tests::refuted;
     use crate::history::explain::words;
+    use crate::history::name::NIL;
 
     /// The dead ends of the first part that is not linearizable, in words.
     fn told(model: Model, lines: &[&str]) -> Vec<String> {

@@ -1,82 +1,109 @@
-//! The reason why operations conflict: the anomaly, the facts that show it, and the operations that they name.
+//! The reason why operations conflict: the anomaly, and the claims that show it.
 
-use crate::history::explain::headline::headline;
+use crate::history::explain::claim::{Claim, Field};
 use crate::history::name::Name;
-use crate::history::objects::Entry;
+use crate::history::objects::{Entry, Failed, ObjectHistory};
 use crate::sort::Sort;
 
-pub(super) struct Reason {
-    anomaly: &'static str,
-    facts: Vec<Fact>,
-    /// Sentences without a time, which follow the facts.
-    remarks: Vec<String>,
-    /// Operations outside the conflict that the sentences name.
-    pub named: Vec<Entry>,
-    /// The elements of a set that it is about.
-    pub elements: Vec<Name>,
+#[derive(Clone, Debug)]
+pub(crate) struct Reason {
+    pub anomaly: Anomaly,
+    pub claims: Vec<Claim>,
+    /// Further operations of the conflict, which no claim names.
+    pub context: Vec<Entry>,
 }
 
-/// A sentence about a call or a return, with its position in the history.
-pub(super) struct Fact {
-    pub position: u32,
-    pub text: String,
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Anomaly {
+    Invented,
+    DirtyRead,
+    FutureRead,
+    StaleRead,
+    StaleCas,
+    WrongFailure,
+    ContradictoryReads,
+    LostUpdate,
+    MissingAppend,
+    MissingElement,
+    Duplicate,
+    Reorder,
+    TwoHolders,
+    NoHolder,
+    NoOrder,
+}
+
+/// An operation that shows an anomaly.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Evidence {
+    Entry(Entry),
+    Failed(Failed),
 }
 
 impl Reason {
-    /// The facts may have any order.
-    pub(super) fn new(anomaly: &'static str, facts: Vec<Fact>) -> Reason {
-        Reason { anomaly, facts, remarks: Vec::new(), named: Vec::new(), elements: Vec::new() }
+    /// The claims about calls and returns may have any order.
+    pub(super) fn new(anomaly: Anomaly, claims: impl IntoIterator<Item = Claim>) -> Reason {
+        Reason { anomaly, claims: claims.into_iter().collect(), context: Vec::new() }
     }
 
-    pub(super) fn fact(mut self, fact: Fact) -> Reason {
-        self.facts.push(fact);
+    pub(super) fn and(mut self, claims: impl IntoIterator<Item = Claim>) -> Reason {
+        self.claims.extend(claims);
         self
     }
 
-    pub(super) fn remark(mut self, remark: impl Into<String>) -> Reason {
-        self.remarks.push(remark.into());
-        self
+    /// The operations of the claims and of the context, in the order of their calls.
+    pub fn evidence(&self, history: &ObjectHistory) -> Vec<Evidence> {
+        let mut evidence = Vec::from_iter(self.context.iter().copied().map(Evidence::Entry));
+        for (_, field) in self.claims.iter().flat_map(|claim| claim.fields().1) {
+            match field {
+                Field::Operation(operation) => evidence.push(operation),
+                Field::Operations(entries) => evidence.extend(entries.iter().copied().map(Evidence::Entry)),
+                Field::Value(_) | Field::Values(_) | Field::Count(_) | Field::Moment(_) => {}
+            }
+        }
+        evidence.sort_stable_by_key(|operation| (operation.call(history), matches!(operation, Evidence::Entry(_))));
+        evidence.dedup();
+        evidence
     }
 
-    /// Adds the call of a failed operation that would explain the answer, if there is one.
-    pub(super) fn despite(mut self, failed: Option<Fact>) -> Reason {
-        let Some(failed) = failed else { return self };
-        self.facts.insert(0, failed);
-        self.remark("if the failure was a timeout, record it as :info or open")
-    }
-
-    pub(super) fn naming(mut self, entries: impl IntoIterator<Item = Entry>) -> Reason {
-        self.named.extend(entries);
-        self
-    }
-
-    pub(super) fn about(self, elements: &[Name]) -> Reason {
-        Reason { elements: elements.to_vec(), ..self }
-    }
-
-    /// The message, with the facts in the order of time.
-    pub(super) fn message(&self, object: Option<String>) -> String {
-        let mut facts: Vec<&Fact> = self.facts.iter().collect();
-        facts.sort_stable_by_key(|fact| fact.position);
-        let sentences: Vec<String> = facts.iter().map(|fact| &fact.text).chain(&self.remarks).cloned().collect();
-        let object = object.map_or(String::new(), |object| format!(" on {object}"));
-        headline(&format!("{}{object}", self.anomaly), &sentences)
+    /// The elements of a set that the claims about its reads name.
+    pub fn elements(&self) -> Vec<Name> {
+        let elements = self.claims.iter().find_map(|claim| match claim {
+            Claim::ReadElements { with, without, .. } => Some([&without[..], &with[..]].concat()),
+            _ => None,
+        });
+        elements.unwrap_or_default()
     }
 }
 
-// The names of anomalies, for people. Programs read the kind of the conflict.
-pub(crate) const INVENTED: &str = "invented value";
-pub(crate) const DIRTY_READ: &str = "dirty read";
-pub(crate) const FUTURE_READ: &str = "read from the future";
-pub(crate) const STALE_READ: &str = "stale read";
-pub(crate) const STALE_CAS: &str = "stale compare-and-set";
-pub(crate) const WRONG_FAILURE: &str = "wrongly failed compare-and-set";
-pub(crate) const CONTRADICTORY_READS: &str = "contradictory reads";
-pub(crate) const LOST_UPDATE: &str = "lost update";
-pub(crate) const NO_ORDER: &str = "no valid order";
-pub(super) const MISSING_APPEND: &str = "missing append";
-pub(super) const MISSING_ELEMENT: &str = "missing element";
-pub(super) const DUPLICATE: &str = "duplicate";
-pub(super) const REORDER: &str = "reorder";
-pub(super) const TWO_HOLDERS: &str = "lock held twice";
-pub(super) const NO_HOLDER: &str = "release of a free lock";
+impl Anomaly {
+    /// The words with which a message begins.
+    pub fn name(self) -> &'static str {
+        match self {
+            Anomaly::Invented => "invented value",
+            Anomaly::DirtyRead => "dirty read",
+            Anomaly::FutureRead => "read from the future",
+            Anomaly::StaleRead => "stale read",
+            Anomaly::StaleCas => "stale compare-and-set",
+            Anomaly::WrongFailure => "wrongly failed compare-and-set",
+            Anomaly::ContradictoryReads => "contradictory reads",
+            Anomaly::LostUpdate => "lost update",
+            Anomaly::MissingAppend => "missing append",
+            Anomaly::MissingElement => "missing element",
+            Anomaly::Duplicate => "duplicate",
+            Anomaly::Reorder => "reorder",
+            Anomaly::TwoHolders => "lock held twice",
+            Anomaly::NoHolder => "release of a free lock",
+            Anomaly::NoOrder => "no valid order",
+        }
+    }
+}
+
+impl Evidence {
+    /// The position of its call. A failed operation has none, and gets that of the first event at its time or later.
+    pub(super) fn call(&self, history: &ObjectHistory) -> u32 {
+        match self {
+            Evidence::Entry(entry) => entry.call,
+            Evidence::Failed(failed) => history.stamps.partition_point(|&stamp| stamp < failed.invoked) as u32,
+        }
+    }
+}

@@ -1,117 +1,165 @@
-//! Sentences about a wrong text that grows by appends.
+//! The reasons why a text that grows by appends cannot have been read.
 
-use crate::history::explain::reason::{self, Fact, Reason};
-use crate::history::explain::words::Words;
-use crate::history::name::{NIL, Name};
-use crate::history::objects::{Action, Entry};
+use std::collections::{BTreeMap, BTreeSet};
 
-/// Why this text cannot have been read.
-pub(super) fn of_text(words: &Words<'_>, all: &[Entry], required: &[&Entry], last: &Entry) -> Option<Reason> {
-    if required.len() == 1 {
-        return unwritten(words, all, last);
-    }
-    let read = written(words, last.a);
-    let before = |entry: &&&Entry| entry.ret < last.call;
-    let Some(other) = required.iter().filter(before).max_by_key(|entry| entry.ret) else {
-        return forked(words, all, required, last);
-    };
-    // A later put of the beginning of the text would explain it.
-    let puts = all.iter().filter(|entry| entry.action == Action::Write && read.starts_with(written(words, entry.a)));
-    if puts.into_iter().any(|put| put.ret > other.call) {
-        return None;
-    }
-    let (there, facts) = (written(words, other.a), vec![returned(words, other), returned(words, last)]);
-    match other.action {
-        Action::Append if !read.contains(there) => {
-            Some(Reason::new(reason::MISSING_APPEND, facts).remark(format!("this text lacks {there:?}")))
-        }
-        Action::Append => {
-            let before = &read[..read.find(there)?];
-            let is_later = |entry: &&Entry| {
-                let text = written(words, entry.a);
-                entry.action == Action::Append && entry.call > other.ret && !text.is_empty() && before.contains(text)
-            };
-            let later = all.iter().find(is_later)?;
-            let (text, moment) = (written(words, later.a), words.history.moment(later.call));
-            let called = format!("{moment}, client {} began to append {text:?}", later.process);
-            let reason = Reason::new(reason::REORDER, facts).fact(Fact { position: later.call, text: called });
-            Some(reason.remark(format!("this text has {text:?} before {there:?}")).naming([*later]))
-        }
-        Action::Read if other.a != NIL && !read.starts_with(there) => {
-            let anomaly = if there.starts_with(read) { reason::STALE_READ } else { reason::CONTRADICTORY_READS };
-            Some(Reason::new(anomaly, facts).remark("the second text does not begin with the first"))
-        }
-        _ => None,
-    }
+use crate::history::explain::claim::Claim;
+use crate::history::explain::explanation::Case;
+use crate::history::explain::orders::leaves;
+use crate::history::explain::reason::{Anomaly, Reason};
+use crate::history::explain::splits::{self, Piece, Writes};
+use crate::history::objects::{Action, Entry, ObjectHistory};
+
+/// A wrong read, and the pieces of its text.
+struct Reading<'c> {
+    case: &'c Case<'c>,
+    pieces: Vec<Piece<'c>>,
+    /// The puts with which the text may begin.
+    puts: Vec<&'c Entry>,
 }
 
-/// Two reads at the same time, neither of which can be the later one where nothing was put.
-fn forked(words: &Words<'_>, all: &[Entry], required: &[&Entry], last: &Entry) -> Option<Reason> {
-    let [other] = required.iter().filter(|entry| **entry != last).copied().collect::<Vec<_>>()[..] else { return None };
-    let (one, two) = (written(words, other.a), written(words, last.a));
-    let goes_on = one.starts_with(two) || two.starts_with(one);
-    if other.action != Action::Read || goes_on || all.iter().any(|entry| entry.action == Action::Write) {
+pub(super) fn reason<'c>(case: &'c Case<'c>) -> Option<Reason> {
+    let (history, wrong) = (case.history, &case.wrong);
+    if !matches!(wrong.action, Action::Read | Action::Cas) {
         return None;
     }
-    let facts = vec![returned(words, other), returned(words, last)];
-    Some(Reason::new(reason::CONTRADICTORY_READS, facts).remark("neither text begins with the other"))
+    let in_time = || case.all.iter().filter(|entry| entry.call != wrong.call && !case.precedes(wrong, entry));
+    let initial = Writes { puts: BTreeSet::from([history.text_of(history.initial)]), ..Writes::default() };
+    let writes = with(history, initial, in_time());
+    let pieces = match writes.split(history.text_of(wrong.a)) {
+        Ok(pieces) => pieces,
+        Err(formed_bytes) => return Some(of_unformed(case, &writes, formed_bytes)),
+    };
+    let begins_text =
+        |put: &&Entry| pieces.iter().take_while(|it| it.appended_at.is_none()).any(|it| is_of(history, it, put));
+    let reading = Reading { case, puts: in_time().filter(begins_text).collect(), pieces };
+    let stale = reading.of_overwritten().or_else(|| reading.of_missing());
+    stale.or_else(|| reading.of_pieces()).or_else(|| reading.of_two_reads())
 }
 
-/// A text that cannot be put together from what was asked to be written by then.
-fn unwritten(words: &Words<'_>, all: &[Entry], last: &Entry) -> Option<Reason> {
-    let read = written(words, last.a);
-    let asked = |action| {
-        let asked = all.iter().filter(move |entry| entry.action == action && entry.call < last.ret);
-        asked.map(|entry| written(words, entry.a)).filter(|text| !text.is_empty())
+fn with<'t, 'e>(
+    history: &'t ObjectHistory,
+    mut writes: Writes<'t>,
+    entries: impl Iterator<Item = &'e Entry>,
+) -> Writes<'t> {
+    for entry in entries {
+        writes.puts.extend(leaves(entry).map(|value| history.text_of(value)));
+        writes.appends.extend((entry.action == Action::Append).then(|| history.text_of(entry.a)));
+    }
+    writes
+}
+
+/// Whether the operation writes the piece.
+fn is_of(history: &ObjectHistory, piece: &Piece<'_>, entry: &Entry) -> bool {
+    let value =
+        if piece.appended_at.is_none() { leaves(entry) } else { (entry.action == Action::Append).then_some(entry.a) };
+    value.is_some_and(|value| history.text_of(value) == piece.text)
+}
+
+/// The writes until then cannot form the text. Failed or later ones may.
+fn of_unformed(case: &Case<'_>, writes: &Writes<'_>, formed_bytes: usize) -> Reason {
+    let (history, read) = (case.history, case.wrong);
+    // The index of one of these operations that the text needs.
+    let needed = |others: &[Entry]| {
+        let pieces = with(history, writes.clone(), others.iter()).split(history.text_of(read.a)).ok()?;
+        let is_new = |piece: &&Piece<'_>| match piece.appended_at {
+            None => !writes.puts.contains(piece.text),
+            Some(_) => !writes.appends.contains(piece.text),
+        };
+        let piece = pieces.iter().find(is_new)?;
+        others.iter().position(|other| is_of(history, piece, other))
     };
-    let appended: Vec<&str> = asked(Action::Append).collect();
-    if read.len().saturating_mul(appended.len()) > COMPARED_MAX {
-        return None;
+    let failed = Vec::from_iter(case.failed().copied());
+    let later = Vec::from_iter(case.all.iter().filter(|entry| case.precedes(&read, entry)).copied());
+    let dirty = needed(&Vec::from_iter(failed.iter().map(|failed| failed.as_entry())));
+    let reason = match (dirty, needed(&later)) {
+        (Some(index), _) => Reason::new(Anomaly::DirtyRead, [Claim::Failed(failed[index])]),
+        (None, Some(index)) => Reason::new(Anomaly::FutureRead, [Claim::Called(later[index])]),
+        (None, None) => Reason::new(Anomaly::Invented, []),
+    };
+    reason.and([Claim::Returned(read), Claim::Unformed { read, formed_bytes }])
+}
+
+impl Reading<'_> {
+    /// The operations between the beginning of the text and its read. Those of the conflict come first, then the latest.
+    fn since_beginning(&self) -> impl Iterator<Item = &Entry> {
+        let case = self.case;
+        let follows_puts = |entry: &&Entry| self.puts.iter().all(|put| case.precedes(put, entry));
+        let candidates = case.others.iter().chain(case.all.iter().rev());
+        candidates.filter(|entry| case.precedes(entry, &case.wrong)).filter(follows_puts)
     }
-    // Up to where the text can have been written, if each append could have come as often as need be.
-    let mut is_reached = vec![false; read.len() + 1];
-    let initial = written(words, words.history.initial);
-    for start in asked(Action::Write).chain([initial]).filter(|text| read.starts_with(text)) {
-        is_reached[start.len()] = true;
+
+    /// Another text was put.
+    fn of_overwritten(&self) -> Option<Reason> {
+        let put = self.since_beginning().find(|entry| leaves(entry).is_some())?;
+        let pair = [*put, self.case.wrong];
+        let anomaly = if self.case.wrong.action == Action::Cas { Anomaly::StaleCas } else { Anomaly::StaleRead };
+        Some(Reason::new(anomaly, pair.map(Claim::Returned)).and([Claim::NotPutBetween { pair }]))
     }
-    for at in 0..read.len() {
-        if is_reached[at] {
-            for text in appended.iter().filter(|text| read.as_bytes()[at..].starts_with(text.as_bytes())) {
-                is_reached[at + text.len()] = true;
+
+    /// An acknowledged append is in no split.
+    fn of_missing(&self) -> Option<Reason> {
+        let (history, read) = (self.case.history, self.case.wrong);
+        let appended = self.pieces.iter().filter(|piece| piece.appended_at.is_some()).map(|piece| piece.text);
+        let appended = BTreeSet::from_iter(appended.chain([""]));
+        let is_missing =
+            |entry: &&Entry| entry.action == Action::Append && !appended.contains(history.text_of(entry.a));
+        let append = *self.since_beginning().find(is_missing)?;
+        let reason = Reason::new(Anomaly::MissingAppend, [append, read].map(Claim::Returned));
+        Some(reason.and([Claim::LacksAppend { read, append }]))
+    }
+
+    /// The only split has an append too often, or two appends against their order in time.
+    fn of_pieces(&self) -> Option<Reason> {
+        let (case, read) = (self.case, self.case.wrong);
+        let pieces = self.pieces.get(1..).filter(|_| splits::is_unique(&self.pieces))?;
+        let mut appends: BTreeMap<&str, Vec<Entry>> = BTreeMap::new();
+        for append in case.of(Action::Append).filter(|append| !case.precedes(&read, append)) {
+            appends.entry(case.history.text_of(append.a)).or_default().push(*append);
+        }
+        let mut counts: BTreeMap<&str, usize> = BTreeMap::new();
+        pieces.iter().for_each(|piece| *counts.entry(piece.text).or_default() += 1);
+        if let Some((text, &count)) = counts.iter().find(|(text, count)| **count > 1 && appends[*text].len() == 1) {
+            let append = appends[text][0];
+            let claims = [Claim::Called(append), Claim::Returned(read), Claim::HasRepeated { read, append, count }];
+            return Some(Reason::new(Anomaly::Duplicate, claims));
+        }
+        let certain = pieces.iter().filter_map(|piece| <[Entry; 1]>::try_from(&appends[piece.text][..]).ok());
+        let mut called_last: Option<Entry> = None;
+        for [append] in certain {
+            if let Some(later) = called_last.filter(|later| case.precedes(&append, later)) {
+                let claims = [Claim::Returned(append), Claim::Called(later), Claim::Returned(read)];
+                let order = Claim::HasInOrder { read, appends: [later, append] };
+                return Some(Reason::new(Anomaly::Reorder, claims).and([order]));
             }
+            called_last = called_last.filter(|last| last.call > append.call).or(Some(append));
         }
+        None
     }
-    let reached = is_reached.iter().rposition(|&is_reached| is_reached).unwrap_or(0);
-    let (anomaly, remark) = match read.get(reached..) {
-        Some("") => (reason::NO_ORDER, "no order of the writes until then gives this text".to_owned()),
-        Some(rest) if reached > 0 => (reason::INVENTED, format!("nothing had written its end, {rest:?}, by then")),
-        _ => (reason::INVENTED, "nothing had written this text by then".to_owned()),
-    };
-    Some(Reason::new(anomaly, vec![returned(words, last)]).remark(remark))
-}
 
-/// The return of an operation. Its text is in quotes, because it may be empty or have spaces.
-fn returned(words: &Words<'_>, entry: &Entry) -> Fact {
-    let verb = match entry.action {
-        Action::Read => "read",
-        Action::Append => "appended",
-        _ => return words.returned(entry),
-    };
-    let (moment, text) = (words.history.moment(entry.ret), written(words, entry.a));
-    Fact { position: entry.ret, text: format!("{moment}, client {} {verb} {text:?}", entry.process) }
+    /// The text does not go on from an earlier one, or neither of two reads at one time can be the later one.
+    fn of_two_reads(&self) -> Option<Reason> {
+        let (case, wrong) = (self.case, self.case.wrong);
+        let text = |entry: &Entry| case.history.text_of(entry.a);
+        let is_discontinued = |other: &&Entry| other.action == Action::Read && !text(&wrong).starts_with(text(other));
+        if let Some(other) = self.since_beginning().find(is_discontinued) {
+            let is_stale = text(other).starts_with(text(&wrong));
+            let (anomaly, reads) =
+                (if is_stale { Anomaly::StaleRead } else { Anomaly::ContradictoryReads }, [*other, wrong]);
+            return Some(Reason::new(anomaly, reads.map(Claim::Returned)).and([Claim::NotContinued { reads }]));
+        }
+        let other = case.others.iter().filter(is_discontinued).find(|other| !text(other).starts_with(text(&wrong)))?;
+        if case.between([other, &wrong]).chain(case.between([&wrong, other])).any(|entry| leaves(entry).is_some()) {
+            return None;
+        }
+        let reads = [*other, wrong];
+        Some(Reason::new(Anomaly::ContradictoryReads, reads.map(Claim::Returned)).and([Claim::Forked { reads }]))
+    }
 }
-
-fn written<'h>(words: &Words<'h>, name: Name) -> &'h str {
-    if name == NIL { "" } else { words.history.values.text(name) }
-}
-
-/// Bytes of a text times appends that are compared for an explanation.
-const COMPARED_MAX: usize = 50_000_000;
 
 #[cfg(test)]
 mod tests {
     use crate::history::Model;
-    use crate::history::explain::elements::tests::told;
+    use crate::history::explain::explanation::tests::told;
 
     #[test]
     fn texts_that_grow() {
@@ -121,20 +169,22 @@ mod tests {
         let later = format!("{}; {}", read("a"), append("a"));
         assert_eq!(
             sentence(&later),
-            "invented value: at line 2, client 1 read \"a\". Nothing had written this text by then"
+            "read from the future: at line 2, client 1 read \"a\". At line 3, client 0 began its append of \"a\". No \
+             writes until then can form this text"
         );
         assert_eq!(
             sentence(&format!("{}; {}", append("a"), read("ab"))),
-            "invented value: at line 4, client 1 read \"ab\". Nothing had written its end, \"b\", by then"
+            "invented value: at line 4, client 1 read \"ab\". No appends until then can form its end, \"b\""
         );
         assert_eq!(
             sentence(&format!("{}; {}", append("a"), read("aa"))),
-            "no valid order: at line 4, client 1 read \"aa\". No order of the writes until then gives this text"
+            "duplicate: at line 1, client 0 began its append of \"a\". At line 4, client 1 read \"aa\". This text has \
+             \"a\" 2 times"
         );
         let lines = [append("a"), append("b"), read("ba")].join("; ");
         assert_eq!(
             sentence(&lines),
-            "reorder: at line 2, client 0 appended \"a\". At line 3, client 0 began to append \"b\". At line 6, \
+            "reorder: at line 2, client 0 appended \"a\". At line 3, client 0 began its append of \"b\". At line 6, \
              client 1 read \"ba\". This text has \"b\" before \"a\""
         );
         let lines = r#"0 invoke append "a"; 1 invoke append "b"; 2 invoke get nil; 3 invoke get nil; 2 ok get "a"; 3 ok get "b""#;

@@ -4,21 +4,36 @@
 //! written, so a violation may be no more than a second spelling, and a true one may be missed. The file does not say
 //! whether two spellings mean one value, so the user is told of them.
 
+use std::cell::LazyCell;
 use std::collections::BTreeMap;
 
 use crate::history::format::parse_error::{Bad, ParseError, ParseErrorKind};
-use crate::history::name::Name;
-use crate::history::objects::Names;
+use crate::history::name::{NIL, Name};
+use crate::history::objects::{Action, Names, ObjectHistory};
+
+/// A note about keys, and one about values.
+pub fn notes(history: &ObjectHistory) -> impl Iterator<Item = ParseError> {
+    // The table also has the spellings that the importer has replaced, such as growing texts with their quotes.
+    let used = LazyCell::new(|| {
+        let of_entries = history.entries.iter().filter(|entry| entry.action != Action::Elements);
+        let names = of_entries.flat_map(|entry| [entry.a, entry.b]).chain(history.lists.iter().flatten().copied());
+        let mut is_used = vec![false; history.values.len()];
+        names.chain([history.initial, NIL]).for_each(|name| is_used[name as usize] = true);
+        is_used
+    });
+    let of_values = note("values", &history.values, &|name| used[name as usize]);
+    note("keys", &history.keys, &|_| true).into_iter().chain(of_values)
+}
 
 /// Notes the first two values that may be equal. `what` is the plural noun for the names: `keys`, `values`.
-pub fn note(what: &str, names: &Names) -> Option<ParseError> {
+fn note(what: &str, names: &Names, is_used: &dyn Fn(Name) -> bool) -> Option<ParseError> {
     let mut spellings: BTreeMap<&str, Name> = BTreeMap::new();
     let (one, other) = (0..names.len() as Name).find_map(|name| {
         let bare = bare(names.text(name));
-        if bare == names.text(name) {
+        if bare == names.text(name) || !is_used(name) {
             return None;
         }
-        let other = names.find(bare).or_else(|| spellings.get(bare).copied());
+        let other = names.find(bare).filter(|&other| is_used(other)).or_else(|| spellings.get(bare).copied());
         if other.is_none() && spellings.len() < SPELLINGS_MAX {
             spellings.insert(bare, name);
         }
@@ -63,7 +78,7 @@ mod tests {
         for text in texts {
             values.text(text);
         }
-        note("values", &values.names).map(|note| note.to_string())
+        note("values", &values.names, &|_| true).map(|note| note.to_string())
     }
 
     #[test]

@@ -25,13 +25,17 @@ pub(super) fn as_write(
     (model.is_some() || has(&[Write, Cas]) || calls.clone().any(|call| call == (Remove, false))).then_some(Write)
 }
 
+/// The same for the events of a file.
+pub(super) fn write_of(events: &[Event], model: Option<Model>) -> Option<OperationKind> {
+    let calls = events.iter().filter(|event| event.kind == Kind::Invoke);
+    as_write(calls.map(|call| (call.deed, call.value != NOTHING)), model)
+}
+
 /// Turns the deletes among the events into writes of nil, and returns whether there were any. The value in an answer is ignored.
 pub(super) fn rewrite(recording: &mut Recording, model: Option<Model>) -> Result<bool, Bad> {
     let Recording { events, values, .. } = recording;
     let calls = events.iter().filter(|event| event.kind == Kind::Invoke);
-    let Some(write) = as_write(calls.clone().map(|call| (call.deed, call.value != NOTHING)), model) else {
-        return Ok(false);
-    };
+    let Some(write) = write_of(events, model) else { return Ok(false) };
     let others: Vec<Event> = calls.filter(|call| call.deed != OperationKind::Remove).copied().collect();
     let (has_pairs, has_keys) = (is_keyed(&others, values), others.iter().any(|call| call.key != NIL));
     for event in events.iter_mut().filter(|event| event.deed == OperationKind::Remove) {

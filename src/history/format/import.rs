@@ -14,11 +14,19 @@ use crate::history::format::skipped::Skipped;
 use crate::history::format::text::decode;
 use crate::history::format::{
     Dialect, FailedCas, Format, Hints, Imported, NilRead, Subject, alike, columns, deletes, jepsen, jepsen_log,
-    json_log, lines, logs, pair, porcupine, refusals, times,
+    json_log, late_values, lines, logs, pair, porcupine, refusals, times,
 };
 use crate::history::name::NIL;
 use crate::history::objects::{Clock, Entry};
 use crate::history::{Completion, Invocation, Model, Operation, Outcome};
+
+/// The parts of a file on which no verdict depends.
+#[derive(Debug, Default)]
+pub(crate) struct Unchecked {
+    pub faults: Vec<Fault>,
+    /// The stamp of the return of each failed operation on an object.
+    pub failed_returns: Vec<Option<u64>>,
+}
 
 /// Reads a history.
 pub fn import(bytes: &[u8], hints: &Hints) -> Result<Imported, ParseError> {
@@ -30,21 +38,21 @@ pub fn import_within(bytes: &[u8], hints: &Hints, allowance: &Allowance<'_>) -> 
     import_with_refusals(bytes, hints, &[], allowance).map(|(imported, _)| imported)
 }
 
-/// The same, with further errors by which a failed compare-and-set says that it found another value. Also returns the faults.
+/// The same, with further errors by which a failed compare-and-set says that it found another value.
 pub(crate) fn import_with_refusals(
     bytes: &[u8],
     hints: &Hints,
     refusals: &[String],
     allowance: &Allowance<'_>,
-) -> Result<(Imported, Vec<Fault>), ParseError> {
+) -> Result<(Imported, Unchecked), ParseError> {
     let text = text_of(bytes, allowance)?;
     let copied = if let Cow::Owned(text) = &text { text.len() } else { 0 };
-    let (mut imported, faults) = read(&text, hints, refusals, &allowance.beside(copied)).map_err(|bad| {
+    let (mut imported, unchecked) = read(&text, hints, refusals, &allowance.beside(copied)).map_err(|bad| {
         let is_refused_json = !matches!(bad.wrong, ParseErrorKind::Exhausted(_)) && is_json(&text);
         is_refused_json.then(|| porcupine::error(&text)).flatten().unwrap_or(bad).located(&text)
     })?;
     imported.notes.extend(renamed(&text, &imported.subject.log));
-    Ok((imported, faults))
+    Ok((imported, unchecked))
 }
 
 /// How a file is written, from how it begins; none where nothing in it says so.
@@ -65,7 +73,7 @@ fn read(
     hints: &Hints,
     refusals: &[String],
     allowance: &Allowance<'_>,
-) -> Result<(Imported, Vec<Fault>), Bad> {
+) -> Result<(Imported, Unchecked), Bad> {
     // Places of texts have 32 bits.
     if bytes.len() > u32::MAX as usize {
         return Err(Bad { at: 0, wrong: ParseErrorKind::TooLarge });
@@ -85,24 +93,16 @@ fn read(
             (if has_keys { Format::PorcupineKv } else { Format::Edn }, recording)
         }
         Format::EtcdLog | Format::JepsenLog => (format, jepsen_log::read(bytes, beside)?),
-        Format::Columns | Format::Lines => {
-            let dialect = dialect(format, hints);
-            let mut passed = Skipped::default();
-            let (subject, operations) = match format {
-                Format::Columns => columns::read(bytes, hints.model, &dialect, beside)?,
-                _ => lines::read(bytes, hints.model, &dialect, beside, &mut passed)?,
-            };
-            if format == Format::Columns && subject.log_model.is_some() {
-                passed.note(0, NO_TIMES.to_owned());
-            }
-            return Ok((imported(format, dialect, subject, operations, passed.notes(bytes)), Vec::new()));
-        }
+        Format::Columns | Format::Lines => return of_intervals(bytes, format, hints, beside),
     };
     let format = match format {
         Format::Edn if hints.format.is_none() => usual,
         _ => format,
     };
     let mut dialect = dialect(if format == Format::Json { usual } else { format }, hints);
+    jepsen::number_clients(&mut recording);
+    times::arrange(bytes, &mut recording, hints.order)?;
+    late_values::fill_in(&mut recording, hints.model);
     // A test that deletes keys has to tell a missing key by its reads.
     let has_deletes = deletes::rewrite(&mut recording, hints.model)?;
     if (recording.is_ours || has_deletes) && hints.nil_read.is_none() {
@@ -112,8 +112,6 @@ fn read(
         refusals::settle(&mut recording, refusals);
     }
     let is_history = recording.has_nemesis || hints.format.is_some() && recording.passed.is_empty();
-    jepsen::number_clients(&mut recording);
-    times::arrange(bytes, &mut recording, hints.order)?;
     let nemesis = std::mem::take(&mut recording.passed.nemesis);
     let among_objects = nemesis.positions(&recording.events, |event| event.at);
     let (subject, operations) = of_events(bytes, &mut recording, hints, &dialect)?;
@@ -126,7 +124,28 @@ fn read(
         _ if logs::are_timed(&recording.logs) => nemesis.into_faults(bytes, Clock::Nanoseconds, among_logs),
         _ => nemesis.into_faults(bytes, Clock::Events, among_logs),
     };
-    Ok((imported(format, dialect, subject, operations, recording.passed.notes(bytes)), faults))
+    let unchecked = Unchecked { faults, failed_returns: std::mem::take(&mut recording.passed.failed_returns) };
+    Ok((imported(format, dialect, subject, operations, recording.passed.notes(bytes)), unchecked))
+}
+
+/// Reads a format in which each line has both times of its operation.
+fn of_intervals(
+    bytes: &[u8],
+    format: Format,
+    hints: &Hints,
+    allowance: &Allowance<'_>,
+) -> Result<(Imported, Unchecked), Bad> {
+    let dialect = dialect(format, hints);
+    let mut passed = Skipped::default();
+    let (subject, operations) = match format {
+        Format::Columns => columns::read(bytes, hints.model, &dialect, allowance)?,
+        _ => lines::read(bytes, hints.model, &dialect, allowance, &mut passed)?,
+    };
+    if format == Format::Columns && subject.log_model.is_some() {
+        passed.note(0, NO_TIMES.to_owned());
+    }
+    let unchecked = Unchecked { faults: Vec::new(), failed_returns: std::mem::take(&mut passed.failed_returns) };
+    Ok((imported(format, dialect, subject, operations, passed.notes(bytes)), unchecked))
 }
 
 /// The subject of a file's events. An explicit `--model` keeps only its operations.
@@ -175,8 +194,7 @@ fn imported(
     let model = subject.objects.as_ref().map(|history| history.model);
     let needs_dialect = matches!(model, Some(Model::Register | Model::CasRegister | Model::Kv));
     let kept_bytes = kept_bytes(&subject) as u64;
-    let names = subject.objects.iter().flat_map(|history| [("keys", &history.keys), ("values", &history.values)]);
-    notes.extend(names.filter_map(|(what, names)| alike::note(what, names)));
+    notes.extend(subject.objects.iter().flat_map(|history| alike::notes(history)));
     Imported { format, dialect: needs_dialect.then_some(dialect), operations, kept_bytes, notes, subject }
 }
 

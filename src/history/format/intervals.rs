@@ -1,9 +1,8 @@
 //! Operations with two times each become a history: all calls and returns in one order.
 //!
-//! Events at one time count as concurrent, so calls come first. There is one exception. If a client has one operation
-//! at a time, its next call comes after its last answer, even if both have the same time. A total order of events can
-//! express this for only one client at each time, because it would also order the events of the others. So the rule
-//! applies to the first such client.
+//! Events at one time count as concurrent, so calls come first. But a client whose operations on a key never overlap keeps
+//! their order. If it is the only client that returns and calls on this key at an instant, the positions say so. For several
+//! clients, no single order of events can say it, and [`Precedence`](crate::history::engine::precedence::Precedence) adds the rest.
 
 use std::collections::BTreeMap;
 
@@ -37,17 +36,20 @@ pub const BYTES_PER_INTERVAL: usize =
 pub fn place(history: &mut ObjectHistory, intervals: &[Interval]) -> Vec<u32> {
     let mut events: Vec<Event> = Vec::with_capacity(intervals.len() * 2);
     for (index, interval) in (0..).zip(intervals) {
-        events.push((interval.invoked, Rank::Call, index));
-        events.extend(interval.returned.map(|at| (at, Rank::Return, index)));
+        events.push((interval.invoked, Kind::Call, index));
+        events.extend(interval.returned.map(|at| (at, Kind::Return, index)));
     }
     events.sort();
-    rank_instants(&mut events, intervals);
+    let is_tie = |pair: &[Event]| pair[0].0 == pair[1].0 && pair[0].1 != pair[1].1;
+    if events.windows(2).any(is_tie) {
+        keep_orders_of_clients(&mut events, intervals);
+    }
     let mut places = vec![OPEN; intervals.len()];
     history.entries.reserve(intervals.len());
     history.stamps.reserve(events.len());
-    for (position, (stamp, rank, index)) in (0..).zip(events) {
+    for (position, (stamp, kind, index)) in (0..).zip(events) {
         history.stamps.push(stamp);
-        if matches!(rank, Rank::AnswerBefore | Rank::Return) {
+        if kind == Kind::Return {
             history.entries[places[index as usize] as usize].ret = position;
             continue;
         }
@@ -59,44 +61,61 @@ pub fn place(history: &mut ObjectHistory, intervals: &[Interval]) -> Vec<u32> {
 }
 
 /// When, what, and of which interval.
-type Event = (u64, Rank, u32);
+type Event = (u64, Kind, u32);
 
-/// The order of events of one instant.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-enum Rank {
+enum Kind {
     Call,
-    /// The answer after which the same client calls again.
-    AnswerBefore,
-    CallAfter,
     Return,
 }
 
-/// Finds, for each time, the first client that called again when it got its answer.
-fn rank_instants(events: &mut [Event], intervals: &[Interval]) {
-    // The number of operations under way, by client, without those that never return.
-    let mut running: BTreeMap<u32, u32> = BTreeMap::new();
-    let process = |event: &Event| intervals[event.2 as usize].process;
-    for instant in events.chunk_by_mut(|a, b| a.0 == b.0) {
-        let returns = instant.partition_point(|event| event.1 == Rank::Call);
-        let (calls, answers) = instant.split_at_mut(returns);
-        let has_begun = |event: &Event| intervals[event.2 as usize].invoked < event.0;
-        let is_alone = |event: &&mut Event| has_begun(event) && running.get(&process(event)) == Some(&1);
-        let mut pairs = answers.iter_mut().filter(is_alone).filter_map(|answer| {
-            let mut next = calls.iter().enumerate().filter(|(_, call)| process(call) == process(answer));
-            next.next().filter(|_| next.next().is_none()).map(|(place, _)| (answer, place))
+/// Moves the returns and calls that a client has at one instant between the calls and the returns of the other clients.
+fn keep_orders_of_clients(events: &mut [Event], intervals: &[Interval]) {
+    let is_tied = tied_events(intervals);
+    let interval = |event: &Event| &intervals[event.2 as usize];
+    let is_tied = |event: &Event| is_tied[event.2 as usize][event.1 as usize];
+    for instant in events.chunk_by_mut(|one, other| one.0 == other.0).filter(|instant| instant.iter().any(is_tied)) {
+        // `None` stands for several clients.
+        let mut clients: BTreeMap<Name, Option<u32>> = BTreeMap::new();
+        for &Interval { key, process, .. } in instant.iter().filter(|event| is_tied(event)).map(interval) {
+            clients.entry(key).or_insert(Some(process)).take_if(|client| *client != process);
+        }
+        instant.sort_by_key(|event @ &(_, kind, index)| {
+            let is_moved = is_tied(event) && clients[&interval(event).key].is_some();
+            let is_late = !is_moved && kind == Kind::Return;
+            (is_late, is_moved.then_some(interval(event).invoked), index, kind)
         });
-        if let Some((answer, place)) = pairs.next() {
-            (answer.1, calls[place].1) = (Rank::AnswerBefore, Rank::CallAfter);
-        }
-        for event in instant.iter() {
-            let count = running.entry(process(event)).or_default();
-            match event.1 {
-                Rank::AnswerBefore | Rank::Return => *count -= 1,
-                Rank::Call | Rank::CallAfter => *count += u32::from(intervals[event.2 as usize].returned.is_some()),
-            }
-        }
-        instant.sort();
     }
+}
+
+/// For the call and the return of each interval: whether its client has the neighbouring event on that key at the same time.
+fn tied_events(intervals: &[Interval]) -> Vec<[bool; 2]> {
+    let client = |index: &u32| (intervals[*index as usize].key, intervals[*index as usize].process);
+    let mut by_client = Vec::from_iter(0..intervals.len() as u32);
+    by_client.sort_by_key(|index| (client(index), intervals[*index as usize].invoked));
+    let mut is_tied = vec![[false; 2]; intervals.len()];
+    for operations in by_client.chunk_by(|one, other| client(one) == client(other)) {
+        for (earlier, later) in ties_of_client(operations, intervals).unwrap_or_default() {
+            is_tied[earlier][Kind::Return as usize] = true;
+            is_tied[later][Kind::Call as usize] = true;
+        }
+    }
+    is_tied
+}
+
+/// The pairs of which the first returns when the second is called. `None` if the operations overlap.
+fn ties_of_client(operations: &[u32], intervals: &[Interval]) -> Option<Vec<(usize, usize)>> {
+    let (mut ties, mut last_answer) = (Vec::new(), None);
+    for index in operations.iter().map(|&index| index as usize) {
+        let Interval { invoked, returned, .. } = intervals[index];
+        match last_answer {
+            Some((_, at)) if at > invoked => return None,
+            Some((earlier, at)) if at == invoked => ties.push((earlier, index)),
+            _ => {}
+        }
+        last_answer = returned.map(|at| (index, at)).or(last_answer);
+    }
+    Some(ties)
 }
 
 #[cfg(test)]
@@ -126,6 +145,7 @@ mod tests {
     #[test]
     fn the_next_call_of_a_client_comes_after_its_answer() {
         assert_eq!(placed(&[(0, 1, 5), (0, 5, 9)]), [(0, 1), (2, 3)]);
+        assert_eq!(placed(&[(0, 1, 5), (0, 5, 5), (0, 5, 9)]), [(0, 1), (2, 3), (4, 5)]);
         // Others of that instant are concurrent with both.
         assert_eq!(placed(&[(0, 1, 5), (1, 2, 5), (0, 5, 9), (2, 5, 6)]), [(0, 3), (1, 5), (4, 7), (2, 6)]);
     }
@@ -134,11 +154,10 @@ mod tests {
     fn a_client_with_several_operations_may_have_called_before_the_answer() {
         assert_eq!(placed(&[(0, 1, 5), (0, 2, 7), (0, 5, 9)]), [(0, 3), (1, 4), (2, 5)]);
         assert_eq!(placed(&[(0, 1, 5), (0, 5, 8), (0, 5, 9)]), [(0, 3), (1, 4), (2, 5)]);
-        assert_eq!(placed(&[(0, 5, 5), (0, 5, 9)]), [(0, 2), (1, 3)]);
     }
 
     #[test]
-    fn the_exception_applies_to_the_first_of_several_clients() {
-        assert_eq!(placed(&[(0, 1, 5), (1, 2, 5), (0, 5, 9), (1, 5, 10)]), [(0, 3), (1, 5), (4, 6), (2, 7)]);
+    fn no_client_of_several_is_preferred() {
+        assert_eq!(placed(&[(0, 1, 5), (1, 2, 5), (0, 5, 9), (1, 5, 10)]), [(0, 4), (1, 5), (2, 6), (3, 7)]);
     }
 }

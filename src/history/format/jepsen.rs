@@ -11,6 +11,7 @@ use crate::history::format::body::{Body, pass_colon};
 use crate::history::format::edn::{Cursor, Syntax};
 use crate::history::format::elsewhere;
 use crate::history::format::logs::{self, Asked, LogEvent};
+use crate::history::format::missing_keys;
 use crate::history::format::names::{Form, NOTHING, Values};
 use crate::history::format::number::{integer, natural};
 use crate::history::format::pair::{Event, Kind, OperationKind, Recording, UNTIMED};
@@ -258,8 +259,12 @@ impl<'b> Map<'b> {
         {
             recording.found.push((at as u32, found));
         }
-        let has_failed = deed == OperationKind::Cas && kind == Kind::Fail && error != NOTHING;
-        let error = has_failed.then(|| recording.values.spelled(error)).filter(|error| !is_refusal(error));
+        let matters = |error: &String| match deed {
+            OperationKind::Cas => !is_refusal(error),
+            OperationKind::Read | OperationKind::Get => missing_keys::is_error(refusals::word(error)),
+            _ => false,
+        };
+        let error = (kind == Kind::Fail && error != NOTHING).then(|| recording.values.spelled(error)).filter(matters);
         let value = error.map_or(value, |error| refusals::reason(&error, &mut recording.values));
         recording.events.push(Event { at: at as u32, process, kind, deed, key, value, time });
         Ok(())

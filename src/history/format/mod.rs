@@ -18,7 +18,7 @@
 //! reads of nothing are observations.)
 //!
 //! **Order.** Where a file is a sequence of events, their order in the file is their order. Where it gives two times for each
-//! operation, times decide, and of events at one time calls come first: intervals are closed. (Exception: [`intervals`].)
+//! operation, times decide, and of events at one time calls come first: intervals are closed. A client keeps its own order ([`intervals`]).
 //! Events whose times contradict the order of their lines are refused until the caller says which is meant ([`times`]).
 //!
 //! **What is not understood** is an error, or it is counted and named with its first place ([`skipped`]). Nothing is left out in silence.
@@ -38,10 +38,13 @@ pub mod jepsen_log;
 mod json_log;
 pub(crate) mod kafka;
 mod keys;
+mod late_values;
 mod line;
 pub mod lines;
 mod locks;
 pub mod logs;
+mod missing_keys;
+mod models;
 pub mod names;
 pub(crate) mod nemesis;
 mod nil_reads;
@@ -57,7 +60,7 @@ mod text;
 pub mod times;
 
 pub use allowance::Allowance;
-pub(crate) use import::import_with_refusals;
+pub(crate) use import::{Unchecked, import_with_refusals};
 pub use import::{format_of, import, import_within, is_value};
 pub use parse_error::{ParseError, ParseErrorKind};
 pub use times::Order;

@@ -83,9 +83,9 @@ mod tests {
 
     fn faults(text: &str, order: Option<Order>) -> Vec<String> {
         let hints = Hints { order, ..Hints::default() };
-        let (_, faults) =
+        let (_, unchecked) =
             import_with_refusals(text.as_bytes(), &hints, &[], &Allowance::boundless()).expect("a history");
-        faults.iter().map(|fault| format!("{} {}", fault.stamp, fault.words)).collect()
+        unchecked.faults.iter().map(|fault| format!("{} {}", fault.stamp, fault.words)).collect()
     }
 
     #[test]

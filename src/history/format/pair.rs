@@ -4,6 +4,7 @@ use std::mem::take;
 
 use hashbrown::HashTable;
 
+pub use crate::history::format::models::model_of;
 pub use crate::history::format::operation_kind::{Kind, OperationKind};
 
 use crate::history::format::edn::Syntax;
@@ -11,11 +12,12 @@ use crate::history::format::import::value;
 use crate::history::format::intervals::{Interval, place};
 use crate::history::format::jepsen::is_reason;
 use crate::history::format::logs::LogEvent;
+use crate::history::format::models::model_of_events;
 use crate::history::format::names::{Form, NOTHING, Values};
 use crate::history::format::parse_error::{Bad, ParseErrorKind, line_of, newlines};
 use crate::history::format::skipped::Skipped;
 use crate::history::format::times::Times;
-use crate::history::format::{Dialect, FailedCas, Hints, NilRead, elsewhere, locks, nil_reads};
+use crate::history::format::{Dialect, FailedCas, Hints, NilRead, elsewhere, locks, missing_keys, nil_reads};
 use crate::history::name::{NIL, Name};
 use crate::history::objects::{Action, Clock, Entry, Failed, Names, OPEN, ObjectHistory};
 use crate::history::{Model, Operation};
@@ -118,6 +120,8 @@ pub fn pair(
         keys: Keys::default(),
         operations: 0,
         nil_reads: Vec::new(),
+        missing_keys: Vec::new(),
+        failed_returns: Vec::new(),
     };
     let mut line = Lines { bytes, at: 0, line: 1 };
     for (index, event) in (0u32..).zip(&events) {
@@ -132,7 +136,10 @@ pub fn pair(
     pairing.close(&events, &mut values)?;
     let note = nil_reads::note(&pairing.history.entries, &pairing.nil_reads).filter(|_| hints.nil_read.is_none());
     note.into_iter().for_each(|note| recording.passed.note(0, note));
-    let Pairing { mut history, operations, .. } = pairing;
+    let note = missing_keys::note(&pairing.history.entries, &pairing.missing_keys, &events, &values);
+    note.into_iter().filter(|_| hints.nil_read.is_none()).for_each(|(at, note)| recording.passed.note(at, note));
+    let Pairing { mut history, operations, failed_returns, .. } = pairing;
+    recording.passed.failed_returns = failed_returns;
     history.initial = initial_of(model, dialect, Syntax::Edn, &mut values)?;
     // Keys beside values are Porcupine's, whose values are texts: a key that is missing reads as the empty one.
     let has_keys = events.iter().any(|event| event.key != NIL);
@@ -188,6 +195,9 @@ struct Pairing<'d> {
     operations: u64,
     /// Reads of nil that prove nothing: their keys and their calls.
     nil_reads: Vec<(Name, u32)>,
+    /// The same for errors that may mean that the key had no value, each with its event.
+    missing_keys: Vec<((Name, u32), u32)>,
+    failed_returns: Vec<Option<u64>>,
 }
 
 impl Pairing<'_> {
@@ -252,20 +262,32 @@ impl Pairing<'_> {
             }
         };
         let found = answer.and_then(|(_, event)| self.found.binary_search_by_key(&event.at, |&(at, _)| at).ok());
-        let said = match found.filter(|_| OperationKind::Cas.models().contains(&self.history.model)) {
+        let model = self.history.model;
+        let missed = answer.filter(|(_, event)| missing_keys::error_of(event, values).is_some());
+        let said = match found.filter(|_| OperationKind::Cas.models().contains(&model)) {
             // It was told what was there: that is a read.
             Some(place) => Effect::Did(Action::Read, self.found[place].1, NOTHING),
-            None => say(call.deed, given, answered, self.history.model, self.dialect, values)?,
+            None if missed.is_some() && self.dialect.nil_read == NilRead::Observes => {
+                say(OperationKind::Read, NOTHING, Some((Kind::Ok, NOTHING)), model, self.dialect, values)?
+            }
+            None => {
+                if let Some((event, _)) = missed {
+                    self.missing_keys.push(((self.keys.key(key, values, &mut self.history.keys), asked), event));
+                }
+                say(call.deed, given, answered, model, self.dialect, values)?
+            }
         };
         let (action, a, b, ret) = match said {
             Effect::Failed => {
                 self.history.dropped.failed += 1;
-                let may_do = say(call.deed, given, None, self.history.model, self.dialect, values);
+                let may_do = say(call.deed, given, None, model, self.dialect, values);
                 if let Ok(Effect::MayDo(action, a, b)) = may_do {
                     let (deed, process) = ((action, values.name_of(a), values.name_of(b)), call.process);
                     let key = self.keys.key(key, values, &mut self.history.keys);
                     let invoked = self.history.stamps[asked as usize];
                     self.history.failed.push(Failed { deed, key, process, invoked });
+                    let returned = answer.map(|(index, _)| self.history.stamps[index as usize]);
+                    self.failed_returns.push(returned);
                 }
                 return Ok(());
             }
@@ -416,6 +438,8 @@ pub fn say(
         },
         OperationKind::Write | OperationKind::Put => did(Action::Write, given, NOTHING),
         OperationKind::Append => did(Action::Append, given, NOTHING),
+        // The client failed before it chose the values.
+        OperationKind::Cas if kind == Kind::Fail && given == NOTHING => Effect::Failed,
         OperationKind::Cas => {
             let (from, to) = pair()?;
             // A compare-and-set that timed out was not refused.
@@ -470,50 +494,6 @@ pub(super) fn is_keyed(events: &[Event], values: &Values) -> bool {
 fn flat_cas(event: &Event, values: &Values) -> Option<[Form; 3]> {
     let forms = Some(values.forms(event.value)).filter(|_| event.deed == OperationKind::Cas);
     forms.filter(|_| matches!(event.value, Form::Row(..)))?.try_into().ok()
-}
-
-/// The model of a file's events.
-fn model_of_events(events: &[Event], values: &Values, is_keyed: bool) -> Result<Model, Bad> {
-    let is_row = |event: &Event| {
-        let value = values.pair(event.value).filter(|_| is_keyed).map_or(event.value, |(_, value)| value);
-        event.kind == Kind::Ok && !matches!(value, Form::One(_))
-    };
-    // An answer says no more of the model than its call, but for what was read.
-    let is_telling =
-        |event: &&Event| event.kind == Kind::Invoke || event.kind == Kind::Ok && event.deed == OperationKind::Read;
-    let deeds = events.iter().filter(is_telling).map(|event| (event.at as usize, event.deed, is_row(event)));
-    model_of(&deeds.collect::<Vec<_>>())
-}
-
-/// The model of operations, each given with its place in the file and whether its answer had several values.
-pub fn model_of(deeds: &[(usize, OperationKind, bool)]) -> Result<Model, Bad> {
-    let mut model: Option<(Model, OperationKind)> = None;
-    let has_set = deeds
-        .iter()
-        .any(|(_, deed, _)| matches!(deed, OperationKind::Add | OperationKind::Remove | OperationKind::Contains));
-    for &(at, deed, _) in deeds {
-        let this = if deed == OperationKind::Read && has_set { Model::Set } else { deed.models()[0] };
-        model = match model {
-            None => Some((this, deed)),
-            Some((Model::Register, _)) if this == Model::CasRegister => Some((this, deed)),
-            Some((Model::CasRegister, first)) if this == Model::Register => Some((Model::CasRegister, first)),
-            // Compare-and-set belongs to both.
-            Some((Model::CasRegister, OperationKind::Cas)) if this == Model::Kv => Some((this, deed)),
-            Some((Model::Kv, first)) if deed == OperationKind::Cas => Some((Model::Kv, first)),
-            Some((other, first)) if other == this => Some((other, first)),
-            Some((_, first)) => {
-                let (name, other) = (deed.name().to_owned(), first.name().to_owned());
-                return Err(Bad { at, wrong: ParseErrorKind::Mixed { name, other } });
-            }
-        };
-    }
-    // Only read: of a set, if there was ever more than one thing in it.
-    let is_only_read = || deeds.iter().all(|&(_, deed, _)| deed == OperationKind::Read);
-    match model {
-        Some((Model::Register, _)) if is_only_read() && deeds.iter().any(|&(.., is_row)| is_row) => Ok(Model::Set),
-        Some((model, _)) => Ok(model),
-        None => Ok(Model::Register),
-    }
 }
 
 fn clock_of(bytes: &[u8], events: &[Event]) -> Clock {

@@ -6,14 +6,20 @@
 use std::collections::BTreeMap;
 
 use crate::history::format::jepsen::{is_reason, is_refusal};
+use crate::history::format::missing_keys;
 use crate::history::format::names::{Form, NOTHING, Values};
 use crate::history::format::pair::{Kind, OperationKind, Recording};
 use crate::plain;
 use crate::sort::Sort;
 
-/// The value of a failed compare-and-set that ended with this error.
+/// The value of a failed operation that ended with this error.
 pub(super) fn reason(error: &str, values: &mut Values) -> Form {
     values.token(&format!("{MARK}{}", word(error)))
+}
+
+/// The word of the error that a value stands for; `None` if the value is no reason.
+pub(super) fn word_of_reason(text: &str) -> Option<&str> {
+    text.strip_prefix(MARK).or(text.starts_with(':').then_some(text))
 }
 
 /// The part of an error that is equal for all errors of its kind: a keyword or a code, the first element of a vector, the `type`
@@ -53,7 +59,7 @@ pub(super) fn settle(recording: &mut Recording, named: &[String]) {
         };
         if is_refusal(error) || named.iter().any(is_it) {
             event.value = NOTHING;
-        } else if !is_unreached(error) {
+        } else if !is_unreached(error) && !missing_keys::is_error(error) {
             unknown.entry(error).or_insert((event.at, 0)).1 += 1;
         }
     }

@@ -9,7 +9,11 @@ use crate::history::format::{ParseError, ParseErrorKind};
 pub struct Skipped {
     parts: Vec<Part>,
     notes: Vec<Bad>,
+    /// The first place of an unknown field, and the names of such fields.
+    fields: Option<(usize, Vec<Box<[u8]>>)>,
     pub(super) nemesis: Nemesis,
+    /// The stamp of the return of each [`Failed`](crate::history::objects::Failed) operation.
+    pub(super) failed_returns: Vec<Option<u64>>,
 }
 
 #[derive(Clone, Debug)]
@@ -25,7 +29,7 @@ struct Part {
 pub enum SkippedKind {
     /// Lines of a log that hold no operation.
     Line,
-    /// Keys of operations, by name.
+    /// Fields of operations, by name.
     Key,
     /// Times in a form that is not known.
     Time,
@@ -38,6 +42,13 @@ pub enum SkippedKind {
 impl Skipped {
     /// One more of these.
     pub fn add(&mut self, at: usize, what: SkippedKind, name: &[u8]) {
+        if what == SkippedKind::Key {
+            let (_, names) = self.fields.get_or_insert_with(|| (at, Vec::new()));
+            if names.len() <= PARTS_MAX && names.iter().all(|known| **known != *name) {
+                names.push(name.into());
+            }
+            return;
+        }
         let is_same = |part: &Part| part.what == what && *part.name == *name;
         match self.parts.iter().position(is_same) {
             Some(place) => self.parts[place].count += 1,
@@ -63,14 +74,16 @@ impl Skipped {
 
     /// Whether nothing was passed over.
     pub fn is_empty(&self) -> bool {
-        self.parts.is_empty()
+        self.parts.is_empty() && self.fields.is_none()
     }
 
     /// All of it in words, with line and column.
     pub fn notes(self, bytes: &[u8]) -> Vec<ParseError> {
         let of_part = |part: Part| Bad { at: part.at, wrong: ParseErrorKind::Note { text: part.words() } };
         let mut notes = self.notes;
-        notes.extend(self.parts.into_iter().map(of_part));
+        let of_fields =
+            |(at, names): (usize, Vec<_>)| Bad { at, wrong: ParseErrorKind::Note { text: ignored(&names) } };
+        notes.extend(self.fields.map(of_fields).into_iter().chain(self.parts.into_iter().map(of_part)));
         notes.into_iter().map(|note| note.located(bytes)).collect()
     }
 }
@@ -84,7 +97,7 @@ impl Part {
         };
         let what = match self.what {
             SkippedKind::Line => counted("line without an operation", "lines without an operation"),
-            SkippedKind::Key => format!("the key {name} of {}", counted("operation", "operations")),
+            SkippedKind::Key => unreachable!("invariant: fields have their own list"),
             SkippedKind::Time => {
                 counted("time that is no number and no date", "times that are no numbers and no dates")
             }
@@ -95,5 +108,12 @@ impl Part {
     }
 }
 
-/// The number of kinds that are counted apart; further kinds count as the last one.
+/// `ignored the fields zone, term`.
+fn ignored(names: &[Box<[u8]>]) -> String {
+    let shown = Vec::from_iter(names.iter().take(PARTS_MAX).map(|name| String::from_utf8_lossy(name))).join(", ");
+    let more = if names.len() > PARTS_MAX { ", and others" } else { "" };
+    format!("ignored the field{} {shown}{more}", if names.len() == 1 { "" } else { "s" })
+}
+
+/// The number of fields that are named, and of kinds that are counted apart. Further kinds count as the last one.
 const PARTS_MAX: usize = 16;

@@ -3,11 +3,12 @@
 //! Where the elements are unique there is no need to search: [`crate::history::engine::queue`], and a set falls apart into its
 //! elements ([`crate::history::engine::decide`]).
 
-use hashbrown::HashTable;
-
+use crate::history::engine::precedence::Precedence;
 use crate::history::engine::search::{Object, Op};
+use crate::history::model::queue_states::QueueStates;
+use crate::history::model::set_states::SetStates;
 use crate::history::name::Name;
-use crate::history::objects::{Action, Entry, OPEN, mix};
+use crate::history::objects::{Action, Entry, OPEN};
 
 /// In which order elements leave.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -19,13 +20,13 @@ pub enum Kind {
 
 /// The operations of one collection, as the search needs them.
 pub struct Collection<'h> {
-    kind: Kind,
     entries: Vec<Entry>,
-    lists: &'h [Vec<Name>],
-    states: Vec<Vec<Name>>,
-    table: HashTable<u32>,
-    /// Elements of all states together.
-    names: usize,
+    states: States<'h>,
+}
+
+enum States<'h> {
+    Queue(QueueStates<'h>),
+    Set(SetStates),
 }
 
 impl<'h> Collection<'h> {
@@ -38,47 +39,18 @@ impl<'h> Collection<'h> {
         let class = |entry: &Entry| (entry.action as u64) << 32 | u64::from(entry.a);
         let op = |entry: &Entry| Op { call: entry.call, ret: entry.ret, class: class(entry), is_read: is_read(entry) };
         let ops = kept.iter().map(op).collect();
-        let mut collection =
-            Collection { kind, entries: kept, lists, states: Vec::new(), table: HashTable::new(), names: 0 };
-        collection.intern(Vec::new());
-        (collection, ops, which)
-    }
-
-    fn intern(&mut self, elements: Vec<Name>) -> u32 {
-        let hash = |elements: &[Name]| elements.iter().fold(0, |hash, &name| mix(hash, u64::from(name)));
-        let states = &self.states;
-        if let Some(&state) = self.table.find(hash(&elements), |&state| states[state as usize] == elements) {
-            return state;
-        }
-        let state = self.states.len() as u32;
-        let at = hash(&elements);
-        self.names += elements.capacity();
-        self.states.push(elements);
-        let states = &self.states;
-        self.table.insert_unique(at, state, |&state| hash(&states[state as usize]));
-        state
-    }
-
-    fn with(&mut self, state: u32, element: Name) -> u32 {
-        let mut elements = self.states[state as usize].clone();
-        match (self.kind, elements.binary_search(&element)) {
-            (Kind::Queue, _) => elements.push(element),
-            (Kind::Set, Err(place)) => elements.insert(place, element),
-            (Kind::Set, Ok(_)) => return state,
-        }
-        self.intern(elements)
-    }
-
-    fn without(&mut self, state: u32, element: Name) -> Option<u32> {
-        let elements = &self.states[state as usize];
-        let place = match (self.kind, elements.binary_search(&element)) {
-            (Kind::Queue, _) => (elements.first() == Some(&element)).then_some(0)?,
-            (Kind::Set, Ok(place)) => place,
-            (Kind::Set, Err(_)) => return Some(state),
+        let states = match kind {
+            Kind::Queue => States::Queue(QueueStates::new()),
+            Kind::Set => States::Set(SetStates::new(&kept, lists)),
         };
-        let mut elements = elements.clone();
-        elements.remove(place);
-        Some(self.intern(elements))
+        (Collection { entries: kept, states }, ops, which)
+    }
+
+    /// Lets a queue refuse an element that would stand in the way of later dequeues. A search then blames the wrong operation.
+    pub(crate) fn look_ahead(&mut self, precedence: &'h Precedence) {
+        if let States::Queue(queue) = &mut self.states {
+            queue.look_ahead(&self.entries, precedence);
+        }
     }
 }
 
@@ -88,34 +60,31 @@ impl Object for Collection<'_> {
     }
 
     fn step(&mut self, state: u32, op: usize) -> Option<u32> {
-        let Entry { action, a, .. } = self.entries[op];
-        let elements = &self.states[state as usize];
-        match action {
-            Action::Insert => Some(self.with(state, a)),
-            Action::Remove | Action::Discard => self.without(state, a),
-            Action::Take => elements.first().copied().and_then(|oldest| self.without(state, oldest)),
-            Action::Empty => elements.is_empty().then_some(state),
-            Action::Contains => elements.binary_search(&a).is_ok().then_some(state),
-            Action::Lacks => elements.binary_search(&a).is_err().then_some(state),
-            Action::Elements => (*elements == self.lists[a as usize]).then_some(state),
-            other => unreachable!("{other:?} is no operation of a collection: the importer checks that"),
+        match &mut self.states {
+            States::Queue(queue) => queue.step(state, &self.entries[op]),
+            States::Set(set) => set.step(state, op, &self.entries[op]),
         }
     }
 
-    fn leads_to(&self, _: u32, _: usize) -> bool {
-        true
+    fn leads_to(&self, state: u32, read: usize) -> bool {
+        match &self.states {
+            States::Queue(_) => true,
+            States::Set(set) => set.leads_to(state, read),
+        }
     }
 
     fn sets_up(&self, _: usize, _: usize) -> bool {
-        true
+        false
     }
 
     fn last_setup(&self, _: usize) -> Option<u32> {
-        Some(OPEN)
+        None
     }
 
     fn bytes(&self) -> u64 {
-        let states = self.names * size_of::<Name>() + self.states.capacity() * size_of::<Vec<Name>>();
-        (states + self.table.allocation_size()) as u64
+        match &self.states {
+            States::Queue(queue) => queue.bytes(),
+            States::Set(set) => set.bytes(),
+        }
     }
 }

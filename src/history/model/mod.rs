@@ -11,7 +11,9 @@
 //! | `log`, `producer` | append, tail, read, with offsets | [`crate::history::engine::log`] |
 
 pub mod collection;
+mod queue_states;
 pub mod register;
+mod set_states;
 pub(crate) mod state;
 pub mod text;
 

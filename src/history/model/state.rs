@@ -5,7 +5,7 @@
 use std::collections::{BTreeSet, VecDeque};
 
 use crate::history::model::Model;
-use crate::history::name::{NIL, Name};
+use crate::history::name::Name;
 use crate::history::objects::{Action, Entry, ObjectHistory};
 
 #[derive(Debug)]
@@ -30,17 +30,39 @@ impl State {
         }
     }
 
-    /// Lets the operation take effect. Returns false if a queue or a set cannot give its answer. Other answers are not checked.
+    /// Whether the operation can end as it did.
+    pub fn permits(&self, history: &ObjectHistory, entry: &Entry) -> bool {
+        match (self, entry.action) {
+            (State::Queue(queue), Action::Remove) => queue.front() == Some(&entry.a),
+            (State::Queue(queue), Action::Take) => !queue.is_empty(),
+            (State::Queue(queue), Action::Empty) => queue.is_empty(),
+            (State::Set(set), Action::Elements) => set.iter().eq(&history.lists[entry.a as usize]),
+            (State::Set(set), Action::Contains) => set.contains(&entry.a),
+            (State::Set(set), Action::Lacks) => !set.contains(&entry.a),
+            (State::Lock(holder), action) => holder.is_none() == (action == Action::Acquire),
+            (_, Action::Read | Action::Cas) => self.holds(history, entry.a),
+            (_, Action::Refused) => !self.holds(history, entry.a),
+            _ => true,
+        }
+    }
+
+    fn holds(&self, history: &ObjectHistory, value: Name) -> bool {
+        match self {
+            State::Value(held) => *held == value,
+            State::Text(grown) => grown == history.text_of(value),
+            State::Queue(_) | State::Set(_) | State::Lock(_) => false,
+        }
+    }
+
+    /// Lets the operation take effect. Returns false, and changes nothing, if it cannot end as it did.
     pub fn apply(&mut self, history: &ObjectHistory, entry: &Entry) -> bool {
-        let text = |name: Name| if name == NIL { "" } else { history.values.text(name) };
+        if !self.permits(history, entry) {
+            return false;
+        }
+        let text = |name: Name| history.text_of(name);
         match (&mut *self, entry.action) {
-            (State::Queue(queue), Action::Remove) => return queue.pop_front() == Some(entry.a),
-            (State::Queue(queue), Action::Take) => return queue.pop_front().is_some(),
-            (State::Queue(queue), Action::Empty) => return queue.is_empty(),
+            (State::Queue(queue), Action::Remove | Action::Take) => _ = queue.pop_front(),
             (State::Queue(queue), Action::Insert) => queue.push_back(entry.a),
-            (State::Set(set), Action::Elements) => return set.iter().eq(&history.lists[entry.a as usize]),
-            (State::Set(set), Action::Contains) => return set.contains(&entry.a),
-            (State::Set(set), Action::Lacks) => return !set.contains(&entry.a),
             (State::Set(set), Action::Insert) => _ = set.insert(entry.a),
             (State::Set(set), Action::Discard) => _ = set.remove(&entry.a),
             (State::Lock(holder), action) => *holder = (action == Action::Acquire).then_some(entry.process),

@@ -114,10 +114,21 @@ pub(crate) struct KeyName {
 #[derive(Debug, Serialize)]
 pub(crate) struct ViolatedKey {
     pub core: Vec<CoreOperation>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub explanation: Option<Explanation>,
     #[serde(flatten)]
     pub name: KeyName,
     pub kind: Option<&'static str>,
     pub message: Option<String>,
+}
+
+/// A message as data.
+#[derive(Clone, Debug, Serialize)]
+pub(crate) struct Explanation {
+    /// The words with which the message begins.
+    pub anomaly: &'static str,
+    /// Each has its name in `claim`, and its parts. An operation is its place in `core`.
+    pub claims: Vec<Value>,
 }
 
 #[derive(Debug, Serialize)]

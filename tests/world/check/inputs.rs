@@ -96,3 +96,50 @@ fn a_long_check_shows_progress_in_a_pipe() {
         assert!(line.contains("] checking -"), "{line}");
     }
 }
+
+#[test]
+fn the_explanation_comes_first_and_one_note_lists_the_ignored_fields() {
+    let desk = Desk::new("check-fields");
+    let events = ["invoke :f :write :value 1", "ok :f :write :value 1", "invoke :f :read", "ok :f :read :value 2"];
+    desk.write("h", events.map(|event| format!("{{:process 0 :zone 1 :type :{event} :term 2}}\n")).concat());
+    let stdout = desk.call(&["check", "h"]).stdout;
+    assert!(stdout.lines().nth(1).is_some_and(|line| line.starts_with("  invented value: ")), "{stdout}");
+    let notes = Vec::from_iter(stdout.lines().filter(|line| line.contains("note:")));
+    assert_eq!(notes, ["  note: h:1:13: ignored the fields zone, term"]);
+}
+
+#[test]
+fn an_error_that_may_mean_a_missing_key_counts_like_a_read_of_nil() {
+    let desk = Desk::new("check-missing-key");
+    let write = "{:process 0 :type :invoke :f :write :value [0 1]}\n{:process 0 :type :ok :f :write :value [0 1]}\n";
+    let read = "{:process 0 :type :invoke :f :read :value [0 nil]}\n{:process 0 :type :ok :f :read :value [0 1]}\n";
+    for (asked, error, word) in [
+        (":read :value [0 nil]", r#"[:key-does-not-exist "no such key"]"#, ":key-does-not-exist"),
+        (":cas :value [0 [1 2]]", ":not-found", ":not-found"),
+        (":read :value [0 nil]", r#"[20 "no such key"]"#, "20"),
+    ] {
+        let failed =
+            format!("{{:process 1 :type :invoke :f {asked}}}\n{{:process 1 :type :fail :f {asked} :error {error}}}\n");
+        desk.write("late", [write, read, &failed].concat());
+        desk.write("early", [&failed, write, read].concat());
+        let silent = desk.call(&["check", "late", "early"]);
+        assert_eq!((silent.code, silent.stdout.matches("note:").count()), (0, 1), "{}", silent.stdout);
+        assert!(
+            silent.stdout.contains(&format!("late:6:1: an operation failed with {word} after")),
+            "{}",
+            silent.stdout
+        );
+        let codes = ["late", "early"].map(|file| desk.call(&["check", file, "--nil-read", "observes"]).code);
+        assert_eq!(codes, [1, 0], "{error}");
+    }
+}
+
+#[test]
+fn the_quotes_of_an_appended_text_are_no_second_spelling() {
+    let desk = Desk::new("check-quotes");
+    let line = |f: &str, at: u32| {
+        format!(r#"{{"client":1,"invoked":{at},"returned":{at},"f":"{f}","value":"12,","outcome":"ok"}}"#)
+    };
+    desk.write("h", line("append", 1) + "\n" + &line("get", 2));
+    assert_eq!(desk.json(&["check", "h"], 0)["histories"][0]["notes"], serde_json::json!([]));
+}

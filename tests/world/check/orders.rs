@@ -1,11 +1,12 @@
-//! The page of a linearizable history has an order that explains it. The tests replay that order with a model of their own.
+//! The page of a history has an order that explains it, as far as any does. The tests replay that order with a model of their own.
 
 use std::collections::BTreeMap;
 
 use kraftbed::prng::Prng;
 use serde_json::{Value, json};
 
-use super::{fixture, page_data};
+use super::definition::{self, History, MODELS, Operation, Outcome, State};
+use super::{fixture, page_data, random};
 use crate::program::Desk;
 
 /// The content of an object. A register has at most one number, and so has a lock.
@@ -30,14 +31,14 @@ fn sorted(mut content: Content) -> Content {
     content
 }
 
-/// Many short histories, each on a key of its own. Each operation has its own client, whose number is that of its line.
+/// Many short histories, each on a key of its own and with a last read. Each operation has its own client, whose number is that of its line.
 fn drawn(change: &str, look: &str, values: u64) -> Vec<Value> {
     let (mut prng, mut lines) = (Prng::new(7, values), Vec::new());
     for key in 0..300 {
         let (mut content, spread) = (Content::new(), 1 + prng.below(60));
         for step in 0..12 {
-            let (effect, is_open) = (100 + 10 * step, prng.below(8) == 0);
-            let f = if prng.below(2) == 0 && content.len() < 6 { change } else { look };
+            let (effect, is_open) = (100 + 10 * step, prng.below(8) == 0 && step < 11);
+            let f = if prng.below(2) == 0 && content.len() < 6 && step < 11 { change } else { look };
             let mut line = json!({ "client": lines.len(), "key": format!("k{key}"), "f": f, "value": step % values,
                 "invoked": effect - prng.below(spread), "returned": (!is_open).then(|| effect + prng.below(spread)),
                 "outcome": if is_open { "open" } else { "ok" } });
@@ -142,7 +143,7 @@ fn locks_texts_and_elements_of_sets_have_their_states() {
     ));
     assert_eq!(long[11], "queue = [0, 1, 2, 3, 4 more, 8, 9, 10, 11]");
     desk.write("stale.edn", std::fs::read(fixture("stale_read.edn")).expect("a history"));
-    assert_eq!(page_data(&desk, "stale.edn", &[])["order"], json!([]));
+    assert_eq!(page_data(&desk, "stale.edn", &[])["order"], json!([[0, "value = 1"], [1, "value = 2"]]));
 }
 
 /// The history of this run has operations on the log and on keys.
@@ -161,4 +162,56 @@ fn the_history_of_a_run_has_one_order() {
     let answered = data["operations"].as_array().expect("operations").iter().filter(|operation| operation[2] == 0);
     assert!(data["order"].as_array().expect("an order").len() >= answered.count(), "{}", data["order"]);
     assert!(["the log ends at", " = "].iter().all(|words| data["order"].to_string().contains(words)));
+}
+
+/// The order of each violated key must be valid, explain all answers before the first wrong one, and have no room for another.
+#[test]
+fn a_violated_key_has_its_longest_valid_order() {
+    let desk = Desk::new("check-longest-orders");
+    for model in MODELS {
+        let mut prng = Prng::new(2, model as u64);
+        let drawn = std::iter::repeat_with(|| random::bent(&mut prng, model));
+        let is_plain = |it: &History| it.parts().len() == 1 && it.0.iter().all(|it| it.outcome != Outcome::Failed);
+        let mut histories = Vec::from_iter(drawn.filter(|it| is_plain(it) && !it.is_linearizable()).take(300));
+        for (key, history) in (0..).zip(&mut histories) {
+            // Each operation gets a client and times of its own, so that the page's names tell it.
+            for it in &mut history.0 {
+                let index = it.index as u64;
+                (it.client, it.invoked, it.returned) =
+                    (key * 100 + index, it.invoked * 100 + index, it.returned * 100 + 50 + index);
+            }
+        }
+        desk.write("history", definition::file_of(&histories));
+        let data = page_data(&desk, "history", &[]);
+        let operation = |number: &Value| {
+            let place = data["operations"][number.as_u64().expect("a number") as usize][0].as_u64().expect("a place");
+            let client: usize =
+                data["places"][place as usize].as_str().expect("a name")[1..].parse().expect("a client");
+            &histories[client / 100].0[client % 100]
+        };
+        let steps = Vec::from_iter(data["order"].as_array().expect("an order").iter().map(|step| operation(&step[0])));
+        let stops = data["stops"].as_array().expect("the wrong answers");
+        assert_eq!(stops.len(), histories.iter().filter(|history| !history.is_linearizable()).count(), "{model:?}");
+        for stop in stops {
+            let wrong = operation(&stop[0]);
+            let order = Vec::from_iter(steps.iter().copied().filter(|step| step.client / 100 == wrong.client / 100));
+            let history = &histories[wrong.client as usize / 100];
+            let count = format!("has {} of the {} operation", order.len(), history.0.len());
+            let is_right = stop[2].as_str().expect("a sentence").contains(&count) && is_longest(history, &order, wrong);
+            assert!(is_right, "{stop}: {order:#?}\n{}", definition::file_of(std::slice::from_ref(history)));
+        }
+    }
+}
+
+fn is_longest(history: &History, order: &[&Operation], wrong: &Operation) -> bool {
+    let Some(state) = order.iter().try_fold(State::default(), |state, step| state.after(step)) else { return false };
+    let may_follow = |next: &Operation, placed: &[&Operation]| {
+        history.0.iter().all(|earlier| !history.precedes(earlier, next) || placed.contains(&earlier))
+    };
+    let is_in_time = (0..order.len()).all(|place| may_follow(order[place], &order[..place]));
+    let mut left = history.0.iter().filter(|it| it.outcome == Outcome::Ok && !order.contains(it));
+    let is_due = |it: &Operation| it.outcome == Outcome::Ok && it.returned <= wrong.returned;
+    is_in_time
+        && !history.has_order(&is_due)
+        && left.all(|it| it.returned >= wrong.returned && !(may_follow(it, order) && state.after(it).is_some()))
 }

@@ -1,0 +1,237 @@
+//! The orders that a page draws through its timeline, with the state after each step.
+//!
+//! A check keeps no orders, because they need as much memory as the history. So each key, and the log, is ordered again here. The
+//! order of a violated one ends before its wrong answer.
+
+use std::collections::BTreeMap;
+
+use crate::history::engine::decide::{Part, parts};
+use crate::history::engine::{Budget, finished, log_order, longest, order};
+use crate::history::explain::words::{self, Words};
+use crate::history::format::intervals::{self, Interval};
+use crate::history::key::{self, KeyOperation};
+use crate::history::model::Model;
+use crate::history::model::state::State;
+use crate::history::name::NIL;
+use crate::history::objects::{Action, Clock, Entry, ObjectHistory};
+use crate::history::{ClientId, Invocation, Operation, Outcome, operation as live};
+use crate::plain::counted;
+use crate::time::Instant;
+
+/// The orders of the keys and the log of one history, joined into one. Operations have the numbers of the page.
+#[derive(Debug, Default)]
+pub(crate) struct Steps {
+    steps: Vec<Vec<Step>>,
+    pub stops: Vec<Stop>,
+    /// The number of keys and logs whose order was not found within the limits.
+    pub missing: usize,
+}
+
+#[derive(Debug)]
+struct Step {
+    operation: usize,
+    /// The call, in any unit that is the same for all steps.
+    call: u64,
+    state: String,
+}
+
+/// The end of an order that does not explain all answers.
+#[derive(Debug)]
+pub(crate) struct Stop {
+    /// The first answer that no order explains.
+    pub operation: usize,
+    /// The state before it.
+    pub state: String,
+    pub sentence: String,
+    /// The last operations of the order.
+    pub last_steps: Vec<usize>,
+}
+
+/// The number of an operation on the page, by its index in a history; `None` if the page leaves it out.
+pub(crate) type Numbering<'n> = &'n dyn Fn(usize) -> Option<usize>;
+
+impl Steps {
+    /// The orders of a simulated run, whose operations have these indexes in a conflict.
+    pub fn of_run(run: &[live::Operation], conflict: &[usize]) -> Steps {
+        let mut history = ObjectHistory::new(Model::Kv, Clock::Nanoseconds);
+        let on_keys = run.iter().enumerate().filter_map(|(index, it)| Some((index, interval(&mut history, it)?)));
+        let (indexes, intervals): (Vec<usize>, Vec<Interval>) = on_keys.unzip();
+        let mut numbers = vec![0; indexes.len()];
+        for (place, index) in intervals::place(&mut history, &intervals).into_iter().zip(indexes) {
+            numbers[place as usize] = index;
+        }
+        let mut steps = Steps::default();
+        steps.add_objects(&history, &|index| Some(numbers[index]), conflict, &BUDGET_OF_RUN);
+        let on_log = |operation: &live::Operation| {
+            operation.clone().released().unwrap_or_else(|| without_effect(operation.client, operation.invoked))
+        };
+        steps.add_log(&Vec::from_iter(run.iter().map(on_log)), &Some, conflict);
+        steps
+    }
+
+    /// The end of the order that leads to one of these operations.
+    pub fn stop_in(&self, conflict: &[usize]) -> Option<&Stop> {
+        self.stops.iter().find(|stop| conflict.contains(&stop.operation))
+    }
+
+    /// Orders each key. The keys of the operations in `conflict` come first, because the budget may end.
+    pub fn add_objects(
+        &mut self,
+        history: &ObjectHistory,
+        number: Numbering<'_>,
+        conflict: &[usize],
+        budget: &Budget<'_>,
+    ) {
+        let number = |entry: &Entry| number(history.index_of(entry));
+        let is_accused = |entry: &Entry| number(entry).is_some_and(|number| conflict.contains(&number));
+        let mut parts = parts(history);
+        parts.retain(|part| part.entries.iter().any(|entry| number(entry).is_some()));
+        let (accused, others): (Vec<Part>, _) = parts.into_iter().partition(|part| part.entries.iter().any(is_accused));
+        let mut orders = Vec::new();
+        for part in accused.iter().chain(&others) {
+            let Some(longest) = (!(budget.is_over)()).then(|| longest::of_part(history, part, budget)).flatten() else {
+                self.missing += 1;
+                continue;
+            };
+            if let Some((wrong, operation)) = longest.wrong.and_then(|wrong| Some((wrong, number(&wrong)?))) {
+                let last = &longest.entries[longest.entries.len().saturating_sub(LAST_STEPS)..];
+                let (state, sentence) = stop_in_words(history, part, &longest.entries, &wrong);
+                self.stops.push(Stop {
+                    operation,
+                    state,
+                    sentence,
+                    last_steps: last.iter().filter_map(number).collect(),
+                });
+            }
+            orders.push(longest.entries);
+        }
+        let mut states = BTreeMap::new();
+        let steps = order::merged(orders, |entry| entry.call.into()).into_iter().filter_map(|entry| {
+            let state = states.entry(entry.key).or_insert_with(|| State::new(history));
+            state.apply(history, &entry);
+            let (operation, call) = (number(&entry)?, history.stamp(entry.call));
+            Some(Step { operation, call, state: state_in_words(history, &entry, state) })
+        });
+        self.steps.push(steps.collect());
+    }
+
+    /// Orders a log. If it is violated, `conflict` has the indexes of the operations that show it.
+    pub fn add_log(&mut self, log: &[Operation], number: Numbering<'_>, conflict: &[usize]) {
+        let (mut wrong, mut known) = (last_answer(log, conflict), None);
+        // The conflict need not be the first one.
+        while let Some(answer) = wrong {
+            let Err(earlier) = finished::check(known.insert(before(log, answer)), Model::Log) else { break };
+            let Some(answer) = known.as_ref().and_then(|known| last_answer(known, &earlier.operations)) else {
+                return self.missing += 1;
+            };
+            wrong = Some(answer);
+        }
+        let order = log_order::of_log(known.as_deref().unwrap_or(log));
+        let Some(order) = order else { return self.missing += 1 };
+        let words = |end: u64| format!("the log ends at {end}");
+        if let Some(operation) = wrong.and_then(number) {
+            let state = words(order.last().map_or(0, |&(_, end)| end));
+            let all = counted(log.iter().filter(|operation| operation.ask.key().is_none()).count(), "operation");
+            let sentence = format!(
+                "A valid order has {} of the {all} on the log. After it, {state}, and the next answer is wrong.",
+                order.len()
+            );
+            self.stops.push(Stop { operation, state, sentence, last_steps: Vec::new() });
+        }
+        let step = |(index, end): (usize, u64)| {
+            Some(Step { operation: number(index)?, call: log[index].invoked.0, state: words(end) })
+        };
+        self.steps.push(order.into_iter().filter_map(step).collect());
+    }
+
+    /// The operations in one order, each with the state of its object after it.
+    pub fn into_order(self) -> Vec<(usize, String)> {
+        let mut orders = self.steps;
+        // The stamps of one history may go back a little, so a single order stays as it is.
+        let steps = if orders.len() == 1 { orders.remove(0) } else { order::merged(orders, |step| step.call) };
+        steps.into_iter().map(|step| (step.operation, step.state)).collect()
+    }
+}
+
+/// The state before the wrong answer, and a sentence about the order.
+fn stop_in_words(history: &ObjectHistory, part: &Part, order: &[Entry], wrong: &Entry) -> (String, String) {
+    let mut state = State::new(history);
+    order.iter().for_each(|entry| _ = state.apply(history, entry));
+    let words = Words { history };
+    let (state, object) = match part.key.1 {
+        Some(element) => {
+            let presence = if matches!(&state, State::Set(set) if set.is_empty()) { "absent" } else { "present" };
+            (format!("element {} is {presence}", words.text(element)), Some(format!("element {}", words.text(element))))
+        }
+        None => (state_in_words(history, wrong, &state), words.object(wrong.key)),
+    };
+    let (count, all) = (order.len(), counted(part.entries.len(), "operation"));
+    let (object, wrong) =
+        (object.map_or(String::new(), |object| format!(" on {object}")), words::describe(history, wrong));
+    let sentence = format!(
+        "No order gets past the {wrong}. A valid order before it has {count} of the {all}{object}. After that order, {state}."
+    );
+    (state, sentence)
+}
+
+fn state_in_words(history: &ObjectHistory, entry: &Entry, state: &State) -> String {
+    let name = match (entry.key, history.model) {
+        (NIL, Model::Queue | Model::Set | Model::Lock) => history.model.name(),
+        (NIL, _) => "value",
+        (key, _) => history.keys.text(key),
+    };
+    // A number alone would look like a value.
+    let noun = if name.starts_with(|first: char| first.is_ascii_digit()) { "key " } else { "" };
+    format!("{noun}{name} = {}", state.words(history))
+}
+
+/// Of these operations, the one on the log that was answered last.
+fn last_answer(log: &[Operation], indexes: &[usize]) -> Option<usize> {
+    let is_answer = |index: &usize| log[*index].ask.key().is_none() && matches!(log[*index].outcome, Outcome::Ok(_));
+    indexes.iter().copied().filter(is_answer).max_by_key(|&index| log[index].returned)
+}
+
+/// A log as it was known just before one of its answers. The operations keep their indexes.
+fn before(log: &[Operation], answer: usize) -> Vec<Operation> {
+    let end = log[answer].returned;
+    let known = |operation: &Operation| {
+        let is_over = operation.returned.is_some() && operation.returned < end;
+        let Operation { client, invoked, .. } = *operation;
+        match &operation.ask {
+            _ if is_over => operation.clone(),
+            ask @ Invocation::Append { .. } if Some(invoked) <= end => {
+                Operation { client, ask: ask.clone(), invoked, returned: None, outcome: Outcome::Open }
+            }
+            _ => without_effect(client, invoked),
+        }
+    };
+    log.iter().map(known).collect()
+}
+
+fn without_effect(client: ClientId, invoked: Instant) -> Operation {
+    Operation { client, ask: Invocation::Tail, invoked, returned: None, outcome: Outcome::Open }
+}
+
+/// `None` unless the operation is on a key, and tells or may change its value.
+fn interval(history: &mut ObjectHistory, operation: &live::Operation) -> Option<Interval> {
+    let KeyOperation { key, command } = operation.ask.on_key()?;
+    let (found, returned) = match &operation.outcome {
+        live::Outcome::Ok(told) if operation.ask.is_answered_by(told) => (told.found(), operation.returned),
+        live::Outcome::Open => (None, None),
+        _ => return None,
+    };
+    let (action, a, b) = match (command.expects(), command.writes()) {
+        (None, Some(value)) => (Action::Write, value, None),
+        (Some(from), Some(to)) if found.is_none_or(|found| found == from) => (Action::Cas, from, to),
+        _ => (Action::Read, found?, None),
+    };
+    let [a, b] = [a, b].map(|held| history.values.name(&key::word(held)));
+    let (key, process) = (history.keys.name(&key.to_string()), operation.client.0);
+    Some(Interval { action, a, b, key, process, invoked: operation.invoked.0, returned: returned.map(|at| at.0) })
+}
+
+/// The number of steps before a wrong answer that the figure of its conflict has.
+const LAST_STEPS: usize = 3;
+
+/// Steps and no clock, so that equal runs have equal pages.
+const BUDGET_OF_RUN: Budget<'static> = Budget { steps_max: 1_000_000, bytes_max: 256 << 20, is_over: &|| false };

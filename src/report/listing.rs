@@ -1,0 +1,190 @@
+//! The operations of a recorded history, one at a time and as its page shows them.
+
+use std::borrow::Cow;
+use std::collections::BTreeMap;
+
+use crate::history::engine::decide::parts;
+use crate::history::explain::labels;
+use crate::history::explain::steps::Numbering;
+use crate::history::format::Subject;
+use crate::history::format::kafka::KafkaFile;
+use crate::history::name::NIL;
+use crate::history::objects::{Clock, Failed, OPEN, ObjectHistory};
+use crate::history::{self, operation as live, topics};
+use crate::report::{Ending, Operation, finding};
+use crate::time::Instant;
+
+pub(crate) struct Listing<'a> {
+    source: Source<'a>,
+    /// The times in the file, by [`Operation::places`].
+    stamps: Cow<'a, [u64]>,
+    /// Where the order of the lines decides, a stamp may be a little earlier than the one before it. These times never are.
+    times: Vec<u64>,
+}
+
+#[derive(Clone, Copy)]
+enum Source<'a> {
+    Objects(&'a ObjectHistory),
+    Log(&'a [history::Operation]),
+    Kafka(&'a KafkaFile),
+}
+
+/// The name of each key, and its operations by their numbers on the page.
+pub(crate) type Keys = Vec<(String, Vec<usize>)>;
+
+impl<'a> Listing<'a> {
+    /// In the history of a run, the log also has the operations by key.
+    pub fn of(subject: &'a Subject) -> Listing<'a> {
+        match &subject.objects {
+            Some(history) if subject.log.is_empty() => {
+                Listing::new(Source::Objects(history), history.stamps[..].into())
+            }
+            _ => Listing::new(Source::Log(&subject.log), Cow::default()),
+        }
+    }
+
+    /// The operations of Jepsen's Kafka workload.
+    pub fn of_kafka(file: &'a KafkaFile) -> Listing<'a> {
+        let mut stamps = vec![0; file.history.events.len()];
+        for moment in file.history.operations.iter().flat_map(|it| [Some(it.invoked), it.completed]).flatten() {
+            stamps[moment.event as usize] = file.stamp(moment);
+        }
+        Listing::new(Source::Kafka(file), stamps.into())
+    }
+
+    fn new(source: Source<'a>, stamps: Cow<'a, [u64]>) -> Listing<'a> {
+        let mut latest = 0;
+        let times = Vec::from_iter(stamps.iter().map(|&stamp| {
+            latest = stamp.max(latest);
+            latest
+        }));
+        Listing { source, stamps, times }
+    }
+
+    /// The number of operations.
+    pub fn len(&self) -> usize {
+        match self.source {
+            Source::Objects(history) => history.entries.len(),
+            Source::Log(log) => log.len(),
+            Source::Kafka(file) => file.history.operations.len(),
+        }
+    }
+
+    /// Whether it is a history of Jepsen's Kafka workload.
+    pub fn is_of_kafka(&self) -> bool {
+        matches!(self.source, Source::Kafka(_))
+    }
+
+    /// The unit of its times.
+    pub fn clock(&self) -> Clock {
+        match self.source {
+            Source::Objects(history) => history.clock,
+            Source::Log(_) => Clock::Nanoseconds,
+            Source::Kafka(file) => file.clock,
+        }
+    }
+
+    /// The times in the file, by [`Operation::places`].
+    pub fn stamps(&self) -> &[u64] {
+        &self.stamps
+    }
+
+    /// The operation with this index in its history.
+    pub fn operation(&self, index: usize) -> Operation {
+        let (client, what, ending, places) = match self.source {
+            Source::Log(log) => return finding::shown_one(&live::Operation::of_stored(&log[index])),
+            Source::Objects(history) => {
+                let entry = &history.entries[index];
+                let ending = if entry.ret == OPEN { Ending::Open } else { Ending::Done };
+                (entry.process, labels::of_object(history, entry), ending, (entry.call, entry.ret))
+            }
+            Source::Kafka(KafkaFile { history, .. }) => {
+                let operation = &history.operations[index];
+                let ending = match operation.outcome {
+                    topics::Ending::Ok => Ending::Done,
+                    topics::Ending::Failed => Ending::Failed,
+                    topics::Ending::Unknown => Ending::Open,
+                };
+                let what = format!("{} {}", operation.f, history.words(operation)).trim_end().to_owned();
+                let places = (operation.invoked.event, operation.completed.map_or(OPEN, |moment| moment.event));
+                (operation.process, what, ending, places)
+            }
+        };
+        let time = |place: u32| Instant(self.times.get(place as usize).copied().unwrap_or(place.into()));
+        let returned = (places.1 != OPEN).then(|| time(places.1));
+        Operation { client: format!("c{client}"), what, invoked: time(places.0), returned, ending, places }
+    }
+
+    /// A failed operation on an object. It has no places, so its events are the last of their times.
+    pub fn failed(&self, failed: &Failed, returned: Option<u64>) -> Option<Operation> {
+        let Source::Objects(history) = self.source else { return None };
+        let (client, what) =
+            (format!("c{}", failed.process), labels::of_object(history, &failed.as_entry()) + " not done");
+        let returned = Some(Instant(returned.unwrap_or(0).max(failed.invoked)));
+        Some(Operation {
+            client,
+            what,
+            invoked: Instant(failed.invoked),
+            returned,
+            ending: Ending::Failed,
+            places: (OPEN, OPEN),
+        })
+    }
+
+    /// The answer of an operation whose words have only a part of it.
+    pub fn long_answer(&self, index: usize) -> Option<String> {
+        match self.source {
+            Source::Objects(history) => labels::long_answer(history, &history.entries[index]),
+            Source::Log(log) => labels::long_answer_of_log(&live::Operation::of_stored(&log[index])),
+            Source::Kafka(_) => None,
+        }
+    }
+
+    /// Whether the words of an operation may lack the part of its answer that conflicts.
+    pub fn is_abridged(&self, index: usize) -> bool {
+        match self.source {
+            Source::Objects(history) => labels::long_answer(history, &history.entries[index]).is_some(),
+            Source::Log(log) => matches!(log[index].ask, history::Invocation::Read { .. }),
+            Source::Kafka(_) => false,
+        }
+    }
+
+    /// The keys that have operations on the page.
+    pub fn keys(&self, number: Numbering<'_>) -> Keys {
+        let mut keys = match self.source {
+            Source::Log(log) => {
+                keys_of_run(log.iter().enumerate().filter_map(|(index, it)| Some((number(index)?, it.ask.key()))))
+            }
+            Source::Objects(history) => Vec::from_iter(parts(history).iter().map(|part| {
+                let key = (part.key.0 != NIL).then(|| history.keys.text(part.key.0));
+                let names =
+                    Vec::from_iter(key.into_iter().chain(part.key.1.map(|element| history.values.text(element))));
+                (names.join(": "), part.entries.iter().filter_map(|entry| number(history.index_of(entry))).collect())
+            })),
+            Source::Kafka(KafkaFile { history, .. }) => {
+                Vec::from_iter(history.operations_by_key().into_iter().map(|(key, indexes)| {
+                    (history.keys.text(key).to_owned(), indexes.into_iter().filter_map(number).collect())
+                }))
+            }
+        };
+        keys.retain(|(_, operations)| !operations.is_empty());
+        keys
+    }
+}
+
+/// The keys of a run, from the number and the key of each operation. Those without a key are on the log.
+pub(super) fn keys_of_run(operations: impl Iterator<Item = (usize, Option<u32>)>) -> Keys {
+    let mut keys: BTreeMap<Option<u32>, Vec<usize>> = BTreeMap::new();
+    operations.for_each(|(number, key)| keys.entry(key).or_default().push(number));
+    let name = |key: Option<u32>| key.map_or("the log".to_owned(), |key| key.to_string());
+    keys.into_iter().map(|(key, operations)| (name(key), operations)).collect()
+}
+
+/// Adds all operations of a conflict to the key that has some of them.
+pub(crate) fn join_key(keys: &mut Keys, conflict: &[usize]) {
+    let has_any = |operations: &[usize]| conflict.iter().any(|number| operations.contains(number));
+    if let Some((_, operations)) = keys.iter_mut().find(|(_, operations)| has_any(operations)) {
+        let missing = Vec::from_iter(conflict.iter().filter(|number| !operations.contains(number)));
+        operations.extend(missing);
+    }
+}
