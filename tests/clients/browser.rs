@@ -23,6 +23,10 @@ pub fn tests() -> Vec<Test> {
         ("page_of_a_history_shows_faults_and_active_clients", shows_faults),
         ("page_of_a_history_shows_every_violated_key", shows_keys),
         ("page_of_a_linearizable_history_draws_an_order", shows_an_order),
+        ("timeline_of_a_history_leads_to_the_wrong_answer", timeline_of_history),
+        ("timeline_of_a_set_shows_what_was_read", timeline_of_set),
+        ("timeline_of_a_run_on_keys_leads_to_the_wrong_answer", timeline_of_keys),
+        ("timeline_of_a_run_on_the_log_leads_to_the_wrong_answer", timeline_of_log),
         ("page_of_kafka_has_its_cause_first_and_is_readable_in_any_window", shows_a_cause),
         ("page_of_kafka_shows_a_partition_at_the_chosen_step", shows_a_partition),
         ("page_shows_large_numbers_exactly", shows_large_numbers),
@@ -121,6 +125,47 @@ fn shows_an_order() -> Result<(), Failed> {
     drive_history("order", &events.concat())
 }
 
+/// Thirty writes never return. Client 50 then reads an old value in line 46, and a later read is stale too.
+fn timeline_of_history() -> Result<(), Failed> {
+    let open = String::from_iter((0..30).map(|client| format!("{client} :invoke :write [kc {}]\n", 100 + client)));
+    let done = |client: u32, asked: &str, told: &str| format!("{client} :invoke :{asked}\n{client} :ok :{told}\n");
+    let write = |client, value: &str| done(client, &format!("write [{value}]"), &format!("write [{value}]"));
+    let writes = ["ka 1", "kb 1", "kc 1", "ka 2", "kb 2", "kc 2", "kb 3"].map(|value| write(40, value)).concat();
+    let reads = done(50, "read [ka nil]", "read [ka 1]") + &done(41, "read [kc nil]", "read [kc 1]");
+    open_history("timeline.js", "history", &(open + &writes + &reads))
+}
+
+fn timeline_of_set() -> Result<(), Failed> {
+    let line = |at: u32, f: &str, value: String| {
+        let (client, invoked, returned) = (u32::from(f == "read"), at * 1_000_000, at * 1_000_000 + 500_000);
+        format!(
+            r#"{{"client":{client},"invoked":{invoked},"returned":{returned},"f":"{f}","key":"s","value":{value},"outcome":"ok"}}"#
+        )
+    };
+    let adds = (1..=20).map(|element| line(element, "add", element.to_string()));
+    let last = [line(21, "remove", "9".to_owned()), line(22, "read", format!("{:?}", Vec::from_iter(1..=20)))];
+    open_history("timeline.js", "set", &Vec::from_iter(adds.chain(last)).join("\n"))
+}
+
+fn timeline_of_keys() -> Result<(), Failed> {
+    let scenario = Path::new(env!("CARGO_MANIFEST_DIR")).join("scenarios/planted/failed_cas_sets.json");
+    timeline_of_run("keys", &[&scenario.to_string_lossy()])
+}
+
+/// The waivers let the run go on after a wrong answer. Only the run's end judges that answer.
+fn timeline_of_log() -> Result<(), Failed> {
+    let waived = "acked_writes_survive,answers_are_right,clients_are_answered,tail_reads_linearizable";
+    timeline_of_run("log", &["standard", "--seed", "4", "--plant", "acks_when_flushed", "--waive", waived])
+}
+
+fn timeline_of_run(what: &str, words: &[&str]) -> Result<(), Failed> {
+    let desk = desk(&format!("browser-timeline-{what}"))?;
+    let run = Command::new(env!("CARGO_BIN_EXE_kraftbed")).arg("run").args(words).current_dir(&desk).output()?;
+    let stdout = String::from_utf8(run.stdout)?;
+    let page = stdout.lines().find_map(|line| line.strip_prefix("page: ")).ok_or(stdout.clone())?;
+    run_driver("timeline.js", what, &desk.join(page), &desk)
+}
+
 /// A stored result of whole Kafka, whose broker has 14 steps of the story.
 fn shows_a_cause() -> Result<(), Failed> {
     let desk = desk("browser-cause")?;
@@ -144,13 +189,17 @@ fn shows_a_partition() -> Result<(), Failed> {
 
 /// Opens the page that `report` makes of a history.
 fn drive_history(what: &str, history: &str) -> Result<(), Failed> {
+    open_history("page.js", what, history)
+}
+
+fn open_history(driver: &str, what: &str, history: &str) -> Result<(), Failed> {
     let desk = desk(&format!("browser-{what}"))?;
     fs::write(desk.join("history"), history)?;
     let made = Command::new(env!("CARGO_BIN_EXE_kraftbed")).args(["report", "history"]).current_dir(&desk).output()?;
     if !made.status.success() {
         return Err(String::from_utf8_lossy(&made.stderr).into());
     }
-    drive(what, &desk.join("history.html"), &desk)
+    run_driver(driver, what, &desk.join("history.html"), &desk)
 }
 
 /// Nothing that a trace says may run or load anything.
@@ -195,9 +244,13 @@ fn desk(name: &str) -> Result<PathBuf, Failed> {
     Ok(desk)
 }
 
-/// The driver ends with 0 when all that it expects is so; its screenshots stay in the desk.
 fn drive(what: &str, file: &Path, desk: &Path) -> Result<(), Failed> {
-    let output = Tool::Browser.program("page.js").arg(what).arg(file).arg(desk).output()?;
+    run_driver("page.js", what, file, desk)
+}
+
+/// The driver ends with 0 when all that it expects is so; its screenshots stay in the desk.
+fn run_driver(driver: &str, what: &str, file: &Path, desk: &Path) -> Result<(), Failed> {
+    let output = Tool::Browser.program(driver).arg(what).arg(file).arg(desk).output()?;
     match output.status.success() {
         true => Ok(()),
         false => {

@@ -23,7 +23,7 @@ const Draw = (() => {
     isFew = to - from <= ONE_BY_ONE
     drawGround()
     for (const lane of lanes) if (lane.kind === 'node') drawNode(lane, from, to)
-    drawOperations(from, to)
+    Bars.draw(c, { from, to, width, isFew })
     drawFaultLines(from, to)
     if (View.isFolded) {
       drawStory()
@@ -50,6 +50,7 @@ const Draw = (() => {
     c.fillStyle = colours.line
     for (const lane of lanes) if (lane.height > 0) c.fillRect(GUTTER, View.isFolded && lane.kind !== 'world' ? lane.middle : lane.top, width, 1)
     if (View.by === 'story') return Steps.drawAxis(c)
+    if (View.by === 'labels') return drawStretchedAxis()
     const origin = View.by === 'steps' ? 0n : Run.origin
     const step = BigInt(Math.round(niceStep((View.to - View.from) / (width / (origin > 0 ? 160 : 110)))))
     for (let mark = (origin + BigInt(Math.floor(View.from))) / step * step; mark - origin < View.to; mark += step) {
@@ -59,6 +60,16 @@ const Draw = (() => {
       c.fillRect(Math.round(x), Lanes.AXIS - 5, 1, Lanes.height())
       const text = View.by === 'steps' ? `#${mark}` : Run.time(mark, Math.max(0, 10 - String(step).length))
       Labels.add({ rank: RANK.axis, text, colour: colours.dim, spots: [{ x: x + 3, y: 10 }] })
+    }
+  }
+
+  // Distances do not show time, so each mark stands at an event.
+  function drawStretchedAxis() {
+    const step = 130 / Lanes.scale()
+    for (let mark = Math.ceil(View.from / step) * step; mark < View.to && View.rowAt(mark) < Run.n; mark += step) {
+      const row = View.rowAt(mark)
+      c.fillRect(Math.round(px(row)), Lanes.AXIS - 5, 1, Lanes.height())
+      Labels.add({ rank: RANK.axis, text: Run.timeOf(row), colour: colours.dim, spots: [{ x: px(row) + 3, y: 10 }] })
     }
   }
 
@@ -183,80 +194,6 @@ const Draw = (() => {
     c.stroke()
     c.setLineDash([])
     c.globalAlpha = 1
-  }
-
-  const conflict = new Set(Run.conflicts.flat())
-  // The operations in the order in which they begin; where they begin, and how far those up to each of them reach.
-  const inOrder = [...Run.operations.keys()].sort((a, b) => Run.operations[a].begin - Run.operations[b].begin)
-  const begins = Int32Array.from(inOrder, index => Run.operations[index].begin)
-  const reaches = Int32Array.from(inOrder, index => Run.operations[index].drawnTo)
-  for (let place = 1; place < reaches.length; place++) reaches[place] = Math.max(reaches[place], reaches[place - 1])
-
-  // From invoke to return. An operation without an answer fades out.
-  function drawOperations(from, to) {
-    const drawn = new Map()
-    const onTop = []
-    const end = Run.lowerBound(begins, to)
-    for (let place = Run.lowerBound(reaches, from); place < end; place++) {
-      const index = inOrder[place]
-      const operation = Run.operations[index]
-      const lane = of[operation.place]
-      if (lane === null || operation.drawnTo < from || operation.begin < 0) continue
-      if (View.isFolded && !Lanes.isOfStory(operation)) continue
-      const begin = px(operation.begin)
-      const end = operation.drawnTo >= Run.n ? Lanes.toX(Math.max(View.last(), View.to)) : px(operation.drawnTo)
-      const cell = Math.floor(end) * 8 + operation.depth
-      if (end - begin < 1 && drawn.get(lane) === cell && !conflict.has(index)) continue
-      drawn.set(lane, cell)
-      if (conflict.has(index)) onTop.push(() => drawOperation(operation, clampX(begin), clampX(end), true))
-      else drawOperation(operation, clampX(begin), clampX(end), false)
-    }
-    for (const drawLater of onTop) drawLater()
-  }
-
-  function drawOperation(operation, begin, end, isInConflict) {
-    const top = Lanes.barTop(operation)
-    const breadth = Math.max(end - begin - 1, 1.5)
-    const tint = { violated: colours.badground, undecided: colours.raised }[operation.keyVerdict] ?? colours.follower
-    c.fillStyle = operation.ending === 1 ? colours.unattached : tint
-    if (operation.ending === 2) {
-      const fading = c.createLinearGradient(begin, 0, begin + Math.max(breadth, 40), 0)
-      fading.addColorStop(0, tint)
-      fading.addColorStop(1, colours.ground)
-      c.fillStyle = fading
-    }
-    c.fillRect(begin, top, breadth, 13)
-    if (isInConflict) {
-      c.strokeStyle = colours.bad
-      c.lineWidth = 2.5
-      c.strokeRect(begin - 1, top - 1, breadth + 2, 15)
-    } else if (operation.keyVerdict !== undefined) {
-      const isViolated = operation.keyVerdict === 'violated'
-      c.strokeStyle = isViolated ? colours.bad : colours.unsure
-      c.lineWidth = 0.75
-      c.setLineDash(isViolated ? [] : [3, 2])
-      c.strokeRect(begin, top, breadth, 13)
-      c.setLineDash([])
-    }
-    // The caption of a step has the words of its operation.
-    if (View.isFolded && Story.stepAt.has(operation.end)) return
-    labelOperation(operation, top + 6.5, Math.max(begin, GUTTER), begin + breadth, isInConflict)
-  }
-
-  // A label that is longer than its bar takes the free room after the bar, or before it.
-  function labelOperation(operation, y, begin, end, isInConflict) {
-    const [before, after] = [operation.previous, operation.next].map(other => (View.isFolded && other && !Lanes.isOfStory(other) ? undefined : other))
-    const left = before === undefined ? GUTTER : Math.max(px(Math.min(before.drawnTo, Run.n - 1)), GUTTER)
-    const right = after === undefined ? width : Math.min(px(after.begin), width)
-    if (right - left < 40 || (end - begin < 50 && !isFew && !isInConflict)) return
-    const text = ['', '✕ ', '? '][operation.ending] + Run.texts[operation.text]
-    const inside = { x: begin + 4, y, room: right - begin - 8 }
-    const beside = [{ x: end + 6, y, room: right - end - 10 }, { x: begin - 6, y, side: 1, room: begin - left - 10 }]
-    const across = [inside, { x: end - 4, y, side: 1, room: end - left - 8 }]
-    const spots = [{ ...inside, room: end - begin - 6 }, ...beside, ...across]
-    if (Labels.breadth(text, Labels.font(11)) > Math.max(right - begin, end - left) - 8) spots.push({ x: left + 4, y, room: right - left - 8 })
-    if (end - begin >= 50 || isInConflict) spots.push({ ...inside, mayCut: true })
-    Labels.add({ rank: RANK.operation - (isInConflict ? 0.5 : 0), text, colour: colours.text, spots })
   }
 
   function drawFaultLines(from, to) {
@@ -502,11 +439,12 @@ const Draw = (() => {
     c.stroke()
   }
 
-  // The event that is meant by a point of the canvas: the nearest of that lane; -1 if none is near.
+  // The event that is meant by a point of the canvas: that of a bar, or the nearest of that lane; -1 if none is near.
   function eventAt(x, y) {
     const lane = Lanes.laneAt(y)
     if (lane === null || Steps.at(x, y) >= 0) return Steps.at(x, y)
     if (Order.at(x, y) >= 0) return Order.at(x, y)
+    if (Bars.at(x, y) >= 0) return Bars.at(x, y)
     const near = View.rowAt(Lanes.fromX(x))
     const reach = 14 / Lanes.scale()
     let best = -1

@@ -3,7 +3,7 @@
 
 const Finding = (() => {
   const { finding } = Run
-  const UNKNOWN = 2 // how an operation ends that was not answered
+  const FAILED = 1 // how an operation ends that did not happen
   const SHOWN = 12 // so many operations of a core, and no more at once
   const FACT_MAX = 300 // a longer fact is folded, such as the list of the properties that cannot apply
   const FONT = Labels.font(12)
@@ -114,7 +114,8 @@ const Finding = (() => {
       item.append(row === null ? element('span', '', text) : jump(row, text))
       notes.append(item)
     }
-    if (finding.prefix !== null) notes.append(element('li', '', finding.prefix.sentence))
+    // The list of the longest valid order has its own sentence.
+    if (finding.prefix !== null && Run.stops.every(({ sentence }) => sentence !== finding.prefix.sentence)) notes.append(element('li', '', finding.prefix.sentence))
     byId('besides').hidden = notes.childElementCount === 0
   }
 
@@ -128,7 +129,7 @@ const Finding = (() => {
     button.dataset.row = row
     const what = said(operation) + (why === '' ? '' : ` — ${why}`)
     button.append(element('span', 'when', span(operation)), element('span', '', Run.places[operation.place]), element('span', '', what))
-    button.addEventListener('click', () => View.select(row))
+    button.addEventListener('click', () => View.point(row))
     item.append(button)
     return item
   }
@@ -150,8 +151,7 @@ const Finding = (() => {
     byId('core').hidden = finding.conflict.length === 0
   }
 
-  // An operation without an answer may still happen after its client has given up.
-  const isOpen = operation => operation.end < 0 || operation.ending === UNKNOWN
+  const { isOpen } = Bars
   const said = operation => Run.texts[operation.text] + (isOpen(operation) ? ' ⇒ never answered' : '')
   const span = operation => `${moment(operation.invoke)} to ${isOpen(operation) ? 'never' : moment(operation.end)}`
   const moment = row => (row < 0 ? '?' : Run.timeOf(row))
@@ -186,7 +186,7 @@ const Finding = (() => {
     for (const place of places) {
       const ends = []
       for (const operation of drawn.filter(operation => operation.place === place).sort((a, b) => a.invoke - b.invoke)) {
-        const free = ends.findIndex(end => end <= operation.invoke)
+        const free = ends.findIndex(end => Lanes.isFree(end, operation.invoke))
         const depth = free < 0 ? ends.length : free
         ends[depth] = isOpen(operation) ? Infinity : operation.end
         lines.push({ operation, place, line: depth, from: rows.indexOf(operation.invoke), to: isOpen(operation) ? rows.length : rows.indexOf(operation.end) })
@@ -216,21 +216,21 @@ const Finding = (() => {
       svg.append(fitted({ x: 4, y: y(line) + 4 }, Run.places[place], left - 6))
     }
     for (let line = 0; line < count; line++) svg.append(shape('line', { class: 'lane', x1: left, x2: width, y1: y(line), y2: y(line) }))
-    const lastEnd = Math.max(...drawn.filter(operation => !operation.isBefore && !isOpen(operation)).map(operation => operation.end))
+    const mark = Run.stops.some(({ index }) => Run.operations[index].end === Run.wrongRows[0]) ? 'the wrong answer ▴' : 'the last answer ▴'
     // How far the bars and labels of each line reach so far.
     const reaches = new Array(count).fill(left)
     for (const bar of lines) {
       const { operation, line } = bar
-      const [begin, end] = [x(bar.from, 0.05), Math.max(x(bar.to, 0.75), x(bar.from, 0.05) + 6)]
-      const box = { x: begin, y: y(line) - 10, width: end - begin, height: 20, rx: 3 }
       const after = Math.min(width, ...lines.filter(other => other.line === line && other.from > bar.from).map(other => x(other.from, 0.05)))
-      svg.append(shape('rect', { class: operation.isBefore ? 'bar before' : 'bar', ...box }))
+      const [begin, end] = [x(bar.from, 0.05), Math.max(Math.min(x(bar.to, 0.75), after - 1), x(bar.from, 0.05) + 6)]
+      const box = { x: begin, y: y(line) - 10, width: end - begin, height: 20, rx: 3 }
+      svg.append(shape('rect', { class: operation.isBefore ? 'bar before' : operation.ending === FAILED ? 'bar failed' : 'bar', ...box }))
       const [from, to] = labelRoom(said(operation), [begin, end], [reaches[line], after])
       svg.append(fitted({ class: from === begin ? '' : 'beside', x: from + 5, y: y(line) + 4 }, said(operation), to - from - 9))
       reaches[line] = Math.max(end, to)
       const when = Labels.breadth(span(operation), FONT) <= end - begin ? span(operation) : moment(operation.invoke)
       svg.append(fitted({ class: 'dim', x: begin, y: y(line) - 14 }, when, after - begin - 6))
-      if (!operation.isBefore && operation.end === lastEnd) svg.append(shape('text', { class: 'dim', x: end, y: y(line) + 23, 'text-anchor': 'end' }, 'the last answer ▴'))
+      if (!operation.isBefore && operation.end === Run.wrongRows[0]) svg.append(shape('text', { class: 'dim', x: end, y: y(line) + 23, 'text-anchor': 'end' }, mark))
     }
     return svg
   }
@@ -276,9 +276,10 @@ const Finding = (() => {
     head()
     core()
     Keys.build()
-    Order.build()
     waits()
     chain()
+    Choice.build()
+    Order.build()
     Subjects.build()
     besides()
     byId('finding').hidden = [...byId('finding').children].every(part => part.hidden)

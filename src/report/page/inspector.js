@@ -28,7 +28,7 @@ const Inspector = (() => {
     if (Run.n === 0) return
     const { row } = View
     const event = byId('event')
-    event.textContent = `#${row}  ${Run.timeOf(row)}  ${Run.places[Run.place[row]]}\n${Run.words(row)}${delay(row)}${Order.words(row)}`
+    event.textContent = `#${row}  ${Run.timeOf(row)}  ${Run.places[Run.place[row]]}\n${Run.words(row)}${delay(row)}${Bars.words(row)}${Order.words(row)}`
     event.className = Run.kind[row] === Run.K.violated ? 'bad' : ''
     byId('links').replaceChildren(...causes(row), ...effects(row))
     byId('moment').textContent = `after #${row}, at ${Run.timeOf(row)}`

@@ -7,7 +7,7 @@ const Lanes = (() => {
   // captions. The states of an order stand below the line.
   const SIZES = {
     world: { plain: [34, 17], told: [58, 14] },
-    client: { plain: Run.order.length > 0 ? [30, 22] : [14, 6], told: [30, 15] },
+    client: { plain: Run.order.length + Run.stops.length > 0 ? [30, 22] : [14, 6], told: [30, 15] },
     node: { plain: [70, 26], told: [50, 16] },
   }
   // In a folded diagram, the band of a node and the first operation of a client lie on the line.
@@ -27,6 +27,9 @@ const Lanes = (() => {
   for (let row = 0; row < Run.n; row++) isUsed[Run.place[row]] = 1
   for (const operation of Run.operations) isUsed[operation.place] = 1
 
+  // A client's next call may have the time of its last return, and then stand before it among the rows.
+  const isFree = (end, begin) => end <= begin || (Run.isRecorded && Run.exact[end] === Run.exact[begin])
+
   // An operation stands at the first free depth of its lane. If all are taken, it covers the one that ends first. (A
   // history may list operations in another order than that of their calls.)
   for (const operation of Run.operations) operation.begin = operation.invoke < 0 ? operation.end : operation.invoke
@@ -36,7 +39,7 @@ const Lanes = (() => {
   for (const operation of [...Run.operations].sort((a, b) => a.begin - b.begin)) {
     const taken = ends[operation.place]
     const { begin } = operation
-    let depth = taken.findIndex(end => end <= begin)
+    let depth = taken.findIndex(end => isFree(end, begin))
     if (depth < 0) depth = taken.length < DEPTH_MAX ? taken.length : taken.indexOf(Math.min(...taken))
     // An operation is drawn until the next one at its depth begins.
     const before = tails[operation.place][depth]
@@ -58,11 +61,13 @@ const Lanes = (() => {
   for (const place of accused) distance[place] = Math.min(distance[place], 1)
   for (const { place } of conflict) distance[place] = 0
 
-  // Clients come before nodes if their answers conflict. Of too many clients, only the nearest have a lane.
+  // Clients come before nodes if their answers conflict, and those of the conflict come first. Of too many clients, only the nearest
+  // have a lane.
   const kindOf = place => (Run.places[place] === 'world' ? 'world' : Nodes.of.has(place) ? 'node' : 'client')
   const order = conflict.length > 0 ? ['world', 'client', 'node'] : ['world', 'node', 'client']
   const rank = place => order.indexOf(kindOf(place))
-  const inOrder = [...Run.places.keys()].sort((a, b) => rank(a) - rank(b) || Run.byName(a, b))
+  const blame = place => (distance[place] === 0 ? 2 : Number(accused.has(place)))
+  const inOrder = [...Run.places.keys()].sort((a, b) => rank(a) - rank(b) || blame(b) - blame(a) || Run.byName(a, b))
   const told = new Set(Story.steps.map(step => step.place))
   for (const place of told) distance[place] = 0
   const clients = inOrder.filter(place => isUsed[place] && kindOf(place) === 'client')
@@ -185,10 +190,11 @@ const Lanes = (() => {
   const scale = () => (width - GUTTER - 8) / (View.to - View.from)
   const toX = value => GUTTER + (value - View.from) * scale()
   const fromX = pixel => View.from + (pixel - GUTTER) / scale()
+  const reveal = () => of[Run.place[View.row]]?.label.scrollIntoView({ block: 'nearest' })
   const laneAt = pixel => lanes.find(lane => pixel >= lane.top && pixel < lane.top + lane.height) ?? null
 
   return {
     GUTTER, AXIS, canvas, lanes, of, height: () => height, arrange, isOfStory, barTop, measure, colours, readColours, fit, roleColour,
-    messageColour, scale, toX, fromX, laneAt,
+    messageColour, scale, toX, fromX, laneAt, isFree, reveal,
   }
 })()

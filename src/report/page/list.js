@@ -31,7 +31,7 @@ const List = (() => {
     document.getElementById('height').style.height = `${Math.min(firstMax * LINE, HEIGHT_MAX) + list.clientHeight}px`
     const part = (some, of) => (some === of ? `all ${of.toLocaleString('en')}` : `${some.toLocaleString('en')} of ${of.toLocaleString('en')}`)
     document.getElementById('count').textContent = part(events, Run.n) + (Run.log.length > 0 ? `, and ${part(lines.length, Run.log.length)} log lines` : '')
-    document.getElementById('matches').textContent = View.query === '' ? '' : `${all.length.toLocaleString('en')} found`
+    document.getElementById('matches').textContent = View.terms.length === 0 ? '' : `${all.length.toLocaleString('en')} found`
     reveal()
   }
 

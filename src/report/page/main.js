@@ -5,7 +5,7 @@ const Main = (() => {
   const byId = id => document.getElementById(id)
   const { canvas } = Lanes
   const { K } = Run
-  const to = row => { if (row >= 0) View.select(row) }
+  const to = row => { if (row >= 0) View.point(row) }
   const isFault = row => Run.kind[row] === K.fault
   const isWalked = row => !View.isFolded || Story.stepAt.has(row)
   const inLane = row => Run.place[row] === Run.place[View.row]
@@ -20,8 +20,9 @@ const Main = (() => {
     [['f'], 'fault', 'next fault', () => to(View.find(1, isFault))],
     [['F'], null, 'previous fault', () => to(View.find(-1, isFault))],
     [['v'], 'violation', 'the next violation', () => to(nextViolation())],
-    [['o'], null, 'next step of the order that explains a history', () => Order.walk(1)],
+    [['o'], null, 'next step of the longest valid order', () => Order.walk(1)],
     [['O'], null, 'previous step of that order', () => Order.walk(-1)],
+    [['k'], null, 'fade the keys other than that of the selected operation, or none', () => (View.key < 0 ? Choice.follow(View.row) : View.choose(-1))],
     [['Home'], null, 'first event', () => to(0)],
     [['End'], null, 'last event', () => to(Run.n - 1)],
     [['+', '='], 'in', 'zoom in', () => View.zoom(0.5)],
@@ -33,6 +34,7 @@ const Main = (() => {
     [['m'], 'unfold', 'all messages, or only those of the story', () => View.fold(!View.isFolded)],
     [['T'], 'time', 'by time', () => View.rescale('time')],
     [['t'], 'order', 'one step for each event, or by time again', () => View.rescale(View.by === 'steps' ? 'time' : 'steps')],
+    [['w'], 'stretch', 'each bar as wide as its label', () => View.stretch()],
     [['/'], null, 'search', () => byId('query').focus()],
     [['?'], 'help', 'this help', () => byId('keys').showModal()],
   ]
@@ -43,6 +45,7 @@ const Main = (() => {
   function buttons() {
     for (const [, id, , act] of ACTIONS) if (id !== null) byId(id).addEventListener('click', act)
     byId('violation').disabled = violations.length === 0
+    byId('stretch').hidden = Run.operations.length === 0
     byId('fault').disabled = Run.faults.length === 0
     for (const id of ['story', 'unfold']) byId(id).hidden = Story.steps.length === 0
     // With a single kind of event, there is nothing to choose.
@@ -68,7 +71,7 @@ const Main = (() => {
   }
 
   function keys(event) {
-    if (event.ctrlKey || event.metaKey || event.altKey || byId('keys').open) return
+    if (event.ctrlKey || event.metaKey || event.altKey || byId('keys').open || event.target === byId('key')) return
     // Outside the lanes, these keys scroll the page.
     if (['ArrowUp', 'ArrowDown', 'Home', 'End'].includes(event.key) && event.target !== canvas) return
     const isTyping = event.target === byId('query')
@@ -86,6 +89,10 @@ const Main = (() => {
 
   function mouse() {
     let grip = null
+    function release() {
+      grip = null
+      canvas.classList.remove('dragged')
+    }
     canvas.addEventListener('wheel', event => {
       event.preventDefault()
       const isSideways = event.shiftKey || Math.abs(event.deltaX) > Math.abs(event.deltaY)
@@ -104,10 +111,15 @@ const Main = (() => {
       if (grip.hasMoved) View.look(grip.from - moved, grip.to - moved)
     })
     canvas.addEventListener('pointerup', event => {
-      if (grip !== null && !grip.hasMoved) to(Draw.eventAt(event.offsetX, event.offsetY))
-      grip = null
-      canvas.classList.remove('dragged')
+      if (grip !== null && !grip.hasMoved) {
+        const row = Draw.eventAt(event.offsetX, event.offsetY)
+        View.select(row)
+        Choice.follow(row)
+      }
+      release()
     })
+    // The browser takes over a vertical swipe, and scrolls the page.
+    canvas.addEventListener('pointercancel', release)
     canvas.addEventListener('pointerleave', () => { byId('tip').hidden = true })
     canvas.addEventListener('dblclick', event => View.zoom(0.2, Lanes.fromX(event.offsetX)))
   }
@@ -117,15 +129,19 @@ const Main = (() => {
     const shown = byId('tip')
     shown.hidden = row < 0
     if (row < 0) return
-    shown.textContent = `${Run.timeOf(row)}  ${Run.places[Run.place[row]]}  ${Run.words(row)}${Order.words(row)}`
-    shown.style.left = `${Math.max(70, Math.min(event.offsetX + 14, canvas.clientWidth - 300))}px`
-    shown.style.top = `${event.offsetY + 16}px`
+    const [operation, place] = [Bars.operationAt(row), Run.places[Run.place[row]]]
+    const first = operation === undefined ? `${Run.timeOf(row)}  ${place}  ${Run.words(row)}` : `${place}  ${Run.texts[operation.text]}`
+    shown.textContent = `${first}${Bars.words(row)}${Order.words(row)}`
+    // The tip stays within the window.
+    const [right, below] = [innerWidth - shown.offsetWidth - 20, event.clientY + 16]
+    shown.style.left = `${Math.max(0, Math.min(event.clientX + 14, right))}px`
+    shown.style.top = `${below + shown.offsetHeight <= innerHeight ? below : Math.max(0, event.clientY - 10 - shown.offsetHeight)}px`
   }
 
   function search() {
     let timer = 0
     const known = Run.places.filter(name => name !== 'world').pop()
-    const moment = Run.isUntimed || Run.end < 2e8 ? [] : [Run.time(Run.exact[Run.n >> 1], 1)]
+    const moment = Run.n === 0 || (!Run.isUntimed && Run.end < 2e8) ? [] : [Run.time(Run.exact[Run.n >> 1], 1)]
     byId('query').placeholder = `search: ${['words', ...(known === undefined ? [] : [known]), '#120', ...moment].join(', ')}  ( / )`
     byId('query').addEventListener('input', event => {
       clearTimeout(timer)
@@ -135,7 +151,7 @@ const Main = (() => {
 
   // Sets the controls to the current view.
   function reflect() {
-    const pressed = { story: View.by === 'story', time: View.by === 'time', order: View.by === 'steps', unfold: !View.isFolded }
+    const pressed = { story: View.by === 'story', time: View.by === 'time', order: View.by === 'steps', stretch: View.by === 'labels', unfold: !View.isFolded }
     for (const [id, isPressed] of Object.entries(pressed)) byId(id).setAttribute('aria-pressed', String(isPressed))
     document.querySelector('main').classList.toggle('folded', View.isFolded)
     for (const box of document.querySelectorAll('#kinds input')) box.checked = !View.hidden.has(box.dataset.group)
@@ -149,12 +165,15 @@ const Main = (() => {
     const core = [...rows, ...causes].sort((a, b) => a - b)
     View.filter()
     View.row = core.length > 0 ? core[core.length - 1] : firstLed()
-    const first = Order.steps.slice(0, Math.ceil(canvas.clientWidth / 90)).flatMap(({ operation }) => [operation.invoke, operation.end]).filter(row => row >= 0)
+    const steps = core.length > 0 ? [] : Order.steps().slice(0, Math.ceil(canvas.clientWidth / 90))
+    const first = steps.flatMap(({ operation }) => [operation.invoke, operation.end]).filter(row => row >= 0)
     if (first.length > 0) View.row = first[0]
+    if (causes.length === 0 && conflict.length > 0) View.row = Run.wrongRows[0]
     if (causes.length > 0) View.story()
     else if (core.length > 0) View.show(core)
     else if (first.length > 0) View.show(first.sort((a, b) => a - b))
     else View.all()
+    if (causes.length === 0 && core.length + first.length > 0 && Bars.areCrowded()) View.stretch(core.length > 0 ? 0.8 : 0.02)
     View.changed('row')
   }
 
@@ -168,6 +187,7 @@ const Main = (() => {
   function start() {
     if (Run.n > 0) document.body.style.setProperty('--time', `${Run.time(Run.exact[Run.n - 1], 9).length}ch`)
     Finding.build()
+    Lanes.measure()
     Lanes.arrange()
     buttons()
     search()
@@ -177,12 +197,14 @@ const Main = (() => {
     View.onChange(['window', 'fold', 'size'], Lanes.arrange)
     View.onChange(['shown', 'scale', 'size'], Overview.forget)
     View.onChange(['shown', 'scale'], Density.forget)
-    View.onChange(['window', 'row', 'shown', 'fold', 'size'], Draw.draw)
+    View.onChange(['key'], () => { Order.arrange(); Choice.show() })
+    View.onChange(['window', 'row', 'shown', 'fold', 'size', 'key'], Draw.draw)
     View.onChange(['size'], () => { Finding.fitSentence(); Finding.draw() })
     View.onChange(['window', 'shown', 'size'], Overview.draw)
-    View.onChange(['row'], () => { Inspector.show(); Logs.show(); Partitions.show(); Finding.mark(); Order.show(); List.reveal() })
+    View.onChange(['row', 'key'], () => { Inspector.show(); Logs.show(); Partitions.show(); Finding.mark(); Order.show(); List.reveal() })
     View.onChange(['shown', 'size'], List.gather)
     View.onChange(['window', 'shown', 'fold'], reflect)
+    View.onChange(['sight'], Lanes.reveal, false)
     if (!View.readAddress()) begin()
     addEventListener('hashchange', View.readAddress)
     addEventListener('resize', () => View.changed('size'))

@@ -1,33 +1,47 @@
 'use strict'
-// An order that explains a linearizable history. Each operation has a point between its call and its return at which it takes
-// effect, and a state after it. The diagram joins the points, and the list beside it has the steps around the selected one.
+// The longest valid order: of a linearizable history, all of it, and otherwise that of one key up to its wrong answer. Each operation
+// has a point between its call and its return at which it takes effect, and a state after it. The diagram joins the points, and the
+// list beside it has the steps around the selected one. The wrong answer follows as a last step, with the state before it.
 
 const Order = (() => {
   const { element } = Finding
   const LISTED = 100
-  // With more points in the window, none is drawn.
+  // With more points in the window, only the wrong answer is drawn.
   const DRAWN_MAX = 600
-  const NEVER_ANSWERED = 2
-  const steps = Run.order.map(([index, state]) => ({ operation: Run.operations[index], state, share: 0 }))
-  const stepAt = new Int32Array(steps.length > 0 ? Run.n : 0).fill(-1)
+  const all = [...Run.order.map(([index, state]) => ({ index, state })), ...Run.stops.map(stop => ({ ...stop, isWrong: true }))]
+    .map(step => ({ ...step, operation: Run.operations[step.index], share: 0 }))
+  const byOperation = new Map(all.map(step => [step.index, step]))
+  const accused = Run.conflicts.length === 0 ? -1 : Choice.keyOf(Bars.operationAt(Run.wrongRows[0])?.index ?? -1)
+  let steps = all
+  const stepAt = new Int32Array(all.length > 0 ? Run.n : 0)
   // A point lies between two rows: after the calls of the steps up to it, and before its return and the next of these calls.
-  const [after, before] = [new Int32Array(steps.length), new Int32Array(steps.length)]
-  steps.forEach(({ operation: { invoke, end } }, index) => {
-    after[index] = Math.max(invoke, after[index - 1] ?? 0)
-    for (const row of [invoke, end]) if (row >= 0) stepAt[row] = index
-  })
-  for (let first = 0; first < steps.length;) {
-    const next = Run.lowerBound(after, after[first] + 1)
-    const group = steps.slice(first, next)
-    const returns = group.map(({ operation }) => (operation.end < 0 || operation.ending === NEVER_ANSWERED ? Run.n : operation.end))
-    before.fill(returns.reduce((one, other) => Math.min(one, other), after[next] ?? Run.n - 1), first, next)
-    group.forEach((step, index) => { step.share = (index + 1) / (group.length + 1) })
-    first = next
-  }
+  const [after, before] = [new Int32Array(all.length), new Int32Array(all.length)]
   let listedFrom = -1
 
+  // Takes the steps of the chosen key, or else those of the key that has the conflict.
+  function arrange() {
+    const key = View.key < 0 ? accused : View.key
+    steps = key < 0 ? all : all.filter(step => Choice.keyOf(step.index) === key)
+    stepAt.fill(-1)
+    for (const rows of [after, before]) rows.fill(Run.n)
+    steps.forEach(({ operation: { invoke, end } }, index) => {
+      after[index] = Math.max(invoke, after[index - 1] ?? 0)
+      for (const row of [invoke, end]) if (row >= 0) stepAt[row] = index
+    })
+    for (let first = 0; first < steps.length;) {
+      const next = Run.lowerBound(after, after[first] + 1, 0, steps.length)
+      const group = steps.slice(first, next)
+      const returns = group.map(({ operation }) => (Bars.isOpen(operation) ? Run.n : operation.end))
+      before.fill(returns.reduce((one, other) => Math.min(one, other), Math.min(after[next] ?? Run.n, Run.n - 1)), first, next)
+      group.forEach((step, index) => { step.share = (index + 1) / (group.length + 1) })
+      first = next
+    }
+    listedFrom = -1
+    describe(key)
+  }
+
   const selected = () => stepAt[View.row] ?? -1
-  const select = index => View.select(steps[Math.min(Math.max(index, 0), steps.length - 1)].operation.invoke)
+  const select = index => View.point(steps[Math.min(Math.max(index, 0), steps.length - 1)].operation.invoke)
 
   // Selects the next step in this direction.
   function walk(direction) {
@@ -38,30 +52,35 @@ const Order = (() => {
   function points() {
     const from = Math.max(Run.lowerBound(before, View.rowAt(View.from)) - 1, 0)
     const to = Math.min(Run.lowerBound(after, View.rowAt(View.to)) + 1, steps.length)
-    return to - from > DRAWN_MAX ? [] : steps.slice(from, to).flatMap(({ operation, state, share }, offset) => {
-      const [index, lane] = [from + offset, Lanes.of[operation.place]]
-      const x = Lanes.toX(View.x(after[index]) * (1 - share) + View.x(before[index]) * share)
-      return lane === null ? [] : [{ index, state, lane, x, y: Lanes.barTop(operation) + 14 }]
+    const isDrawn = step => (View.isFolded ? Lanes.isOfStory(step.operation) : step.isWrong || to - from <= DRAWN_MAX)
+    return steps.slice(from, to).flatMap((step, offset) => {
+      const [index, lane] = [from + offset, Lanes.of[step.operation.place]]
+      if (lane === null || !isDrawn(step)) return []
+      const x = Lanes.toX(View.x(after[index]) * (1 - step.share) + View.x(before[index]) * step.share)
+      return [{ ...step, index, lane, x, y: Lanes.barTop(step.operation) + 14 }]
     })
   }
 
   /** @param {CanvasRenderingContext2D} c */
   function draw(c) {
-    const [all, { colours }] = [points(), Lanes]
-    c.strokeStyle = c.fillStyle = colours['note']
-    c.lineWidth = 1.25
-    c.beginPath()
-    all.forEach(({ index, x, y }, place) => (all[place - 1]?.index === index - 1 ? c.lineTo(x, y) : c.moveTo(x, y)))
-    c.stroke()
-    for (const { index, state, lane, x, y } of all) {
-      const isSelected = index === selected()
+    const [shown, { colours }] = [points(), Lanes]
+    shown.forEach(({ index, state, isWrong, lane, x, y }, place) => {
+      const [isSelected, previous, colour] = [index === selected(), shown[place - 1], colours[isWrong ? 'bad' : 'note']]
+      c.strokeStyle = c.fillStyle = colour
+      c.lineWidth = 1.25
+      c.setLineDash(isWrong ? [4, 3] : [])
+      c.beginPath()
+      c.moveTo(x, y)
+      if (previous?.index === index - 1) c.lineTo(previous.x, previous.y)
+      c.stroke()
       c.beginPath()
       c.arc(x, y, isSelected ? 5 : 3.5, 0, 7)
       c.fill()
-      const spots = [0.5, 0, 1].map(side => ({ x, y: lane.middle + 12, side }))
-      const [rank, weight] = isSelected ? [Labels.RANK.caption, 700] : [Labels.RANK.change, 400]
-      Labels.add({ rank, text: `${index + 1}. ${state}`, weight, colour: colours['note'], back: colours['ground'], spots })
-    }
+      const spots = [Math.max(lane.middle + 12, y + 12), y + 12, y - 24].flatMap(height => [0.5, 0, 1].map(side => ({ x, y: height, side, slides: isWrong || isSelected })))
+      const [rank, weight] = isSelected || isWrong ? [Labels.RANK.caption, 700] : [Labels.RANK.change, 400]
+      Labels.add({ rank, text: isWrong ? `✕ before it: ${state}` : `${index + 1}. ${state}`, weight, colour, back: colours['ground'], spots })
+    })
+    c.setLineDash([])
   }
 
   // The row of the step whose point is at this place of the canvas; -1 if there is none.
@@ -71,15 +90,19 @@ const Order = (() => {
     return nearest === undefined ? -1 : steps[nearest.index].operation.invoke
   }
 
-  // A further line about an event, if its operation is in the order.
-  const words = row => ((stepAt[row] ?? -1) < 0 ? '' : `\nstep ${stepAt[row] + 1} of the order; after it: ${steps[stepAt[row]].state}`)
+  // A further line about an event, if its operation is in the order of its key.
+  function words(row) {
+    const step = byOperation.get(Bars.operationAt(row)?.index)
+    if (step === undefined) return ''
+    if (step.isWrong) return `\nno order gets past this answer; before it: ${step.state}`
+    return `\n${stepAt[row] < 0 ? '' : `step ${stepAt[row] + 1} of the order; `}after it: ${step.state}`
+  }
 
   function item(index) {
-    const { operation, state } = steps[index]
-    const [made, button, what] = [element('li'), element('button', 'step'), element('span', 'what')]
-    const isOpen = operation.end < 0 || operation.ending === NEVER_ANSWERED
-    what.append(element('b', '', `${Run.places[operation.place]} `), Run.texts[operation.text], isOpen ? ' (never answered)' : '')
-    button.append(element('span', 'when', index + 1), what, element('span', 'state', state))
+    const { operation, state, isWrong } = steps[index]
+    const [made, button, what] = [element('li'), element('button', isWrong ? 'step bad' : 'step'), element('span', 'what')]
+    what.append(element('b', '', `${Run.places[operation.place]} `), Run.texts[operation.text], Bars.isOpen(operation) ? ' (never answered)' : '')
+    button.append(element('span', 'when', isWrong ? '✕' : index + 1), what, element('span', 'state', isWrong ? 'cannot follow' : state))
     button.addEventListener('click', () => select(index))
     made.append(button)
     return made
@@ -94,8 +117,9 @@ const Order = (() => {
   // Lists the steps around the selected one, and marks it.
   function show() {
     const list = document.getElementById('turns')
-    if (!list || steps.length === 0) return
-    const index = selected()
+    if (!list || all.length === 0) return
+    // Without a selection, a new list shows its wrong answer.
+    const index = selected() < 0 && listedFrom < 0 && steps.at(-1)?.isWrong ? steps.length - 1 : selected()
     const from = index < 0 ? Math.max(listedFrom, 0) : index - (index % LISTED)
     const to = Math.min(from + LISTED, steps.length)
     if (from !== listedFrom) {
@@ -104,19 +128,31 @@ const Order = (() => {
       listedFrom = from
     }
     const buttons = list.querySelectorAll('button.step')
-    buttons.forEach((button, offset) => button.classList.toggle('on', from + offset === index))
+    buttons.forEach((button, offset) => button.classList.toggle('on', from + offset === selected()))
     const [box, frame] = [buttons[index - from]?.getBoundingClientRect(), list.getBoundingClientRect()]
     if (box && (box.top < frame.top || box.bottom > frame.bottom)) list.scrollTop += box.top - frame.top - frame.height / 2
   }
 
-  function build() {
-    const section = document.getElementById('linear')
-    if (!section || steps.length === 0) return
-    const left = Run.operations.length - steps.length
-    if (left > 0) section.append(element('p', 'legend', `Operations that take no effect in this order: ${left.toLocaleString('en')}.`))
-    section.hidden = false
-    document.querySelector('main')?.classList.add('told', 'ordered')
+  /** @param {number} key */
+  function describe(key) {
+    const [heading, legend] = ['ordered', 'unordered'].map(id => /** @type {HTMLElement} */ (document.getElementById(id)))
+    const [name, operations] = Run.keys.all[key] ?? ['', Run.operations]
+    const of = key < 0 || Run.keys.all.length < 2 ? '' : ` (${name})`
+    const [last, left] = [steps.at(-1), operations.length - steps.length]
+    heading.textContent = `${last?.isWrong ? 'The longest valid order' : 'An order that explains every answer'}${of}`
+    if (steps.length === 0) heading.textContent = `No order is drawn${of}`
+    const count = steps.length > 0 && left > 0 ? `Operations that take no effect in this order: ${left.toLocaleString('en')}.` : ''
+    legend.textContent = last?.isWrong ? last.sentence : count
   }
 
-  return { steps, walk, draw, at, words, show, build }
+  function build() {
+    const [section, chain] = ['linear', 'chain'].map(id => /** @type {HTMLElement} */ (document.getElementById(id)))
+    arrange()
+    section.hidden = all.length === 0
+    if (section.hidden) return
+    if (chain.hidden) document.querySelector('main')?.classList.add('told', 'ordered')
+    else chain.append(section)
+  }
+
+  return { steps: () => steps, arrange, walk, draw, at, words, show, build }
 })()

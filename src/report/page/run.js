@@ -122,12 +122,23 @@ const Run = (() => {
   const subjects = data.subjects.map(([of, { rows, lines }, name]) => ({ query: `${of}: ${name}`, rows: new Set(rows), lines: new Set(lines) }))
   // The operations of each conflict: that of the finding, then those of further keys.
   const conflicts = [data.finding.conflict.map(([index]) => index), ...data.keys.further.map(([, indexes]) => indexes)].filter(indexes => indexes.length > 0)
-  // A recorded history has no events for its violations. The last answer of each conflict takes the place of one.
-  const lastRow = indexes => Math.max(operations[indexes.at(-1)].end, operations[indexes.at(-1)].invoke)
-  const violationRows = violations.length > 0 ? violations : conflicts.map(lastRow).sort((a, b) => a - b)
+  // The first answer of a key or log that no order explains, and the state before it.
+  const stops = data.stops.map(([index, state, sentence]) => ({ index, state, sentence }))
+  // Of the answers of a conflict, the one at which its order stops, or else the last.
+  function wrongRow(indexes) {
+    const stop = stops.find(({ index }) => indexes.includes(index))
+    const named = (stop === undefined ? indexes : [stop.index]).map(index => operations[index])
+    const answered = named.filter(({ ending, end }) => ending === 0 && end >= 0)
+    return (answered.length > 0 ? answered : named).reduce((row, { invoke, end }) => Math.max(row, invoke, end), 0)
+  }
+  const wrongRows = conflicts.map(wrongRow)
+  // A recorded history has no events for its violations, and a run may judge its answers only at its end.
+  const violationRows = [...wrongRows, ...(data.isAboutConflict && conflicts.length > 0 ? [] : violations)].sort((a, b) => a - b)
+  operations.forEach((operation, index) => { operation.index = index })
+  for (const [index, answer] of data.answers) operations[index].answer = answer
   for (const verdict of ['undecided', 'violated']) for (const index of data.keys[verdict]) operations[index].keyVerdict = verdict
   return {
-    conflicts, violationRows, keys: data.keys, order: data.order, leads: data.leads, names: data.names,
+    conflicts, wrongRows, stops, unit, violationRows, keys: data.keys, order: data.order, leads: data.leads, names: data.names,
     log, n, at, place, kind, subkind, text, peer, cause, arrives, isRepeated, isLost, effects, slow, violations, faults, operations,
     places, kinds, texts, roles, K, S, words, label, shortLabel, time, timeOf, exact, lowerBound, byName, isRoutineDisk,
     isRecorded, isUntimed, title: data.title, finding: data.finding, facts: data.facts, tracks: data.tracks, logs: data.logs, waits: data.waits,

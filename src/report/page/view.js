@@ -10,8 +10,9 @@ const View = (() => {
   for (const [name, kinds] of Object.entries(GROUPS)) for (const kind of kinds) groupOf[Run.K[kind]] = name
 
   // `line` is the selected line of `Run.log`, or -1; `shownLog` has the indexes of the lines that the list shows.
-  // `by` is the scale: 'time', 'steps' (one for each event) or 'story'. While `isFolded`, the diagram shows only the story.
-  const view = { from: 0, to: 1, by: 'time', isFolded: false, row: 0, query: '', hidden: new Set(), line: -1, shownLog: [] }
+  // `by` is the scale: 'time', 'steps' (one for each event), 'labels' or 'story'. While `isFolded`, the diagram shows only the story.
+  // `key` is the index of the chosen key, or -1. `terms` are the words of the query that filter the events.
+  const view = { from: 0, to: 1, by: 'time', isFolded: false, row: 0, query: '', hidden: new Set(), line: -1, shownLog: [], key: -1, terms: [] }
   const shown = new Uint8Array(Run.n).fill(1)
   let shownCount = Run.n
   const listeners = []
@@ -23,12 +24,13 @@ const View = (() => {
   const SCALES = {
     time: { x: row => Run.at[row], last: Math.max(1, Run.end), rowAt: value => Run.lowerBound(Run.at, value) },
     steps: { x: row => row, last: Math.max(1, Run.n), rowAt: inRun },
+    labels: { x: Stretch.x, get last() { return Math.max(1, Stretch.x(Run.n)) }, rowAt: Stretch.rowAt },
     story: { x: Story.x, last: Story.last, rowAt: value => inRun(Story.rowAt(value)) },
   }
   const x = row => SCALES[view.by].x(row)
   const last = () => SCALES[view.by].last
   const rowAt = value => SCALES[view.by].rowAt(value)
-  const isCounted = () => view.by === 'steps' || Run.isUntimed
+  const isCounted = () => view.by === 'steps' || (view.by === 'time' && Run.isUntimed)
 
   function changed(what) {
     for (const listener of listeners) if (listener.on.includes(what)) listener.isDue = true
@@ -46,8 +48,9 @@ const View = (() => {
     })
   }
 
-  // Calls `act` before the next frame whenever one of these has changed: 'window', 'scale', 'row', 'shown', 'fold', 'size'.
-  const onChange = (on, act) => listeners.push({ on, act, isDue: true })
+  // Calls `act` before the next frame whenever one of these has changed: 'window', 'scale', 'row', 'shown', 'fold', 'size', 'key',
+  // 'sight'. With `isDue`, also before the first frame.
+  const onChange = (on, act, isDue = true) => listeners.push({ on, act, isDue })
 
   function look(from, to) {
     // In a very long run, the ends of a narrower window would round to the same number.
@@ -83,6 +86,14 @@ const View = (() => {
     if (!Story.stepAt.has(view.row)) select(Story.steps[Story.steps.length - 1].row)
   }
 
+  // Gives each bar the width of its label. The selection stands at this share of the window.
+  function stretch(share = 0.5) {
+    use('labels')
+    fold(false)
+    const span = (Lanes.canvas.clientWidth - Lanes.GUTTER - 8) * Stretch.PIXEL
+    look(x(view.row) - span * share, x(view.row) + span * (1 - share))
+  }
+
   function use(scale) {
     view.by = scale
     changed('scale')
@@ -104,6 +115,17 @@ const View = (() => {
     changed('row')
   }
 
+  // Selects a row, and scrolls the page to its lane.
+  function point(row) {
+    select(row)
+    changed('sight')
+  }
+
+  function choose(key) {
+    view.key = key
+    changed('key')
+  }
+
   // The window around these rows.
   function show(rows) {
     const [low, high] = [x(rows[0]), x(rows[rows.length - 1])]
@@ -122,7 +144,8 @@ const View = (() => {
   // Which rows are shown: those of groups that are not hidden, in which every word of the query is found.
   function filter() {
     const subject = Run.subjects.find(({ query }) => query === view.query)
-    const terms = (subject === undefined ? view.query : '').toLowerCase().split(/\s+/).filter(term => term !== '' && !isPlaceInTime(term))
+    const terms = (subject === undefined && keyOf(view.query) < 0 ? termsOf(view.query) : []).filter(term => !isPlaceInTime(term))
+    view.terms = subject === undefined ? terms : [view.query]
     const lower = terms.length > 0 ? Run.texts.map(text => text.toLowerCase()) : []
     const tests = terms.map(term => ({
       place: Run.places.map(name => (name.toLowerCase() === term ? 1 : 0)),
@@ -147,21 +170,32 @@ const View = (() => {
     changed('shown')
   }
 
-  // `#120` is an event, `2.6s` a moment.
-  const isPlaceInTime = term => /^#\d+$/.test(term) || /^\d+(\.\d+)?s$/.test(term)
+  // A query may name a client, a time, a line or a key as the sentences of the page do.
+  function termsOf(query) {
+    const asLane = (whole, number) => (Run.isRecorded && Run.places.includes(`c${number}`) ? `c${number}` : whole)
+    const text = query.toLowerCase().replace(/\bclient\s+(\d+)\b/g, asLane).replace(/(?<!\S)(\d+\.\d+) s\b/g, '$1s')
+    return text.match(Run.isUntimed ? new RegExp(`${Run.unit}\\s*\\d+\\b|\\S+`, 'g') : /\S+/g) ?? []
+  }
+  const keyOf = query => Run.keys.all.findIndex(([name]) => query.trim() === `key ${name}`)
+
+  // `#120` is an event, and `2.6s` or `line 14` a moment.
+  const MOMENT = Run.isUntimed ? new RegExp(`^${Run.unit}\\s*(\\d+)$`) : /^(\d+)(?:\.(\d+))?s$/
+  const isPlaceInTime = term => /^#\d+$/.test(term) || MOMENT.test(term)
   function goTo(term) {
-    if (term[0] === '#') return select(Math.min(Number(term.slice(1)), Run.n - 1))
-    const [seconds, decimals = ''] = term.slice(0, -1).split('.')
-    const row = Math.min(Run.lowerBound(Run.exact, BigInt(seconds + decimals.padEnd(9, '0').slice(0, 9))), Run.n - 1)
+    if (term[0] === '#') return point(Math.min(Number(term.slice(1)), Run.n - 1))
+    const [, whole, decimals = ''] = MOMENT.exec(term)
+    const stamp = BigInt(Run.isUntimed ? whole : whole + decimals.padEnd(9, '0').slice(0, 9))
+    const row = Math.min(Run.lowerBound(Run.exact, stamp), Run.n - 1)
     look(x(row) - (view.to - view.from) / 2, x(row) + (view.to - view.from) / 2)
-    select(row)
+    point(row)
   }
 
   function search(query) {
+    if (keyOf(query) >= 0 || keyOf(view.query) >= 0) choose(keyOf(query))
     view.query = query
     if (query !== '') fold(false)
     filter()
-    const moment = query.split(/\s+/).find(isPlaceInTime)
+    const moment = termsOf(query).find(isPlaceInTime)
     if (moment !== undefined) goTo(moment)
   }
 
@@ -186,6 +220,7 @@ const View = (() => {
     const parts = [`run=${run}`, `e=${view.row}`, `from=${view.from.toFixed(0)}`, `to=${view.to.toFixed(0)}`]
     if (view.by !== 'time') parts.push(`by=${view.by}`)
     if (view.isFolded) parts.push('only=story')
+    if (view.key >= 0) parts.push(`key=${view.key}`)
     if (view.query !== '') parts.push(`q=${encodeURIComponent(view.query)}`)
     if (view.hidden.size > 0) parts.push(`hide=${[...view.hidden].join(',')}`)
     return `#${parts.join('&')}`
@@ -202,10 +237,11 @@ const View = (() => {
     const said = new Map(location.hash.slice(1).split('&').map(part => part.split('=')))
     const number = name => (said.has(name) && /^-?\d+$/.test(said.get(name)) ? Number(said.get(name)) : null)
     if (number('e') === null || (said.get('run') ?? run) !== run) return false
-    use(said.get('by') === 'steps' || (said.get('by') === 'story' && Story.steps.length > 0) ? said.get('by') : 'time')
+    use(['steps', 'labels'].includes(said.get('by')) || (said.get('by') === 'story' && Story.steps.length > 0) ? said.get('by') : 'time')
     fold(said.get('only') === 'story')
     view.hidden = new Set((said.get('hide') ?? '').split(',').filter(name => name in GROUPS))
     try { view.query = decodeURIComponent(said.get('q') ?? '') } catch { view.query = '' }
+    choose(Run.keys.all[number('key') ?? -1] === undefined ? -1 : number('key'))
     view.line = -1
     view.row = Math.min(Math.max(number('e'), 0), Math.max(Run.n - 1, 0))
     filter()
@@ -217,6 +253,6 @@ const View = (() => {
 
   return Object.assign(view, {
     GROUPS, SCALES, shown, shownCount: () => shownCount, x, last, rowAt, changed, onChange, look, zoom, pan, all, select, show,
-    story, fold, rescale, filter, search, hide, find, readAddress,
+    story, stretch, point, choose, fold, rescale, filter, search, hide, find, readAddress,
   })
 })()
