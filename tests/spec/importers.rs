@@ -289,7 +289,12 @@ fn recorded_histories_have_their_known_verdicts() {
                 let has_no_orders = |model: &Model| matches!(model, Model::Log | Model::Producer | Model::Set);
                 let is_object = !checked.models.iter().any(has_no_orders);
                 let is_small = core.len() < 12;
-                assert!(!orders.is_empty() || !is_object || !is_small, "{file}: nobody says why: {message}");
+                // The conflict of a count has only the last of the counted operations.
+                let is_counted = message.contains("times, and released it at most");
+                assert!(
+                    !orders.is_empty() || !is_object || !is_small || is_counted,
+                    "{file}: nobody says why: {message}"
+                );
                 assert!(!is_legal, "{file}: {message}");
                 assert!(!core.is_empty(), "{file} has no core: {message}");
             }

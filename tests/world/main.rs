@@ -19,6 +19,7 @@ mod dialects;
 mod directories;
 mod disks;
 mod embed;
+mod exports;
 mod faults;
 mod findings;
 #[path = "../support/folder.rs"]

@@ -74,11 +74,8 @@ impl Sentences<'_> {
             Claim::NeverWritten { value } => format!("nothing {ever} {wrote} {}", self.value(*value)),
             Claim::WrittenLater { value, .. } => format!("nothing {other}{wrote} {} before that", self.value(*value)),
             Claim::NotWrittenBetween { value, spent, .. } => {
-                format!(
-                    "nothing {wrote} {} {}",
-                    self.value(*value),
-                    if spent.is_empty() { "in between" } else { "again" }
-                )
+                let when = if spent.is_empty() { "in between" } else { "again" };
+                format!("nothing {wrote} {} {when}", self.value(*value))
             }
             Claim::NotOverwritten { .. } => "nothing wrote another value in between".to_owned(),
             Claim::NotWrittenDuring { reads: [one, two] } => {
@@ -112,11 +109,8 @@ impl Sentences<'_> {
             Claim::NotReleased { acquire, .. } => format!("client {} had not released it", acquire.process),
             Claim::Surplus { from, answer, count, opposite } => {
                 let ([done, undone], span) = (lock_verbs(answer), self.between(*from, answer.ret));
-                format!(
-                    "{span}, clients {done} the lock {}, and {undone} it at most {}",
-                    times(*count),
-                    times(*opposite)
-                )
+                let (count, opposite) = (times(*count), times(*opposite));
+                format!("{span}, clients {done} the lock {count}, and {undone} it at most {opposite}")
             }
         }]
     }
