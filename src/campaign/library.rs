@@ -349,9 +349,9 @@ fn load_sound(folder: &Path, files: &[File]) -> Result<Vec<Named>, LoadError> {
     let is_special = |file: &&File| {
         let below = file.path.strip_prefix(folder).unwrap_or(&file.path);
         // A user's own folder may be called `servers`, too.
-        let is_for_servers = (below.starts_with(SERVERS) || below.starts_with(OF_KAFKA))
+        let is_shipped_apart = [SERVERS, OF_KAFKA, AVAILABILITY].iter().any(|name| below.starts_with(name))
             && built_in().any(|(path, _)| below == Path::new(path));
-        is_for_servers
+        is_shipped_apart
             || below.components().any(|part| [PLANTED, CORES, MISTAKES].iter().any(|name| part.as_os_str() == *name))
     };
     files.iter().filter(|file| !is_special(file)).map(File::load).collect()
@@ -459,6 +459,9 @@ pub(crate) const OF_KAFKA: &str = "brokers";
 
 /// The folder of scenarios in which an operator makes a mistake.
 const MISTAKES: &str = "mistakes";
+
+/// The folder of scenarios that measure outages.
+const AVAILABILITY: &str = "availability";
 
 /// The folder of scenarios in a repository.
 const FOLDER: &str = "scenarios";

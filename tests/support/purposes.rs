@@ -98,6 +98,13 @@ const PURPOSES: &[(&str, Purpose)] = &[
     ("one_bootstrap_name", Reaches("voters:removed fault:wipe")),
     ("upgrade_without_host", Reaches("fault:advertise voters:upgraded voters:list_removed")),
     ("wrong_advertised_address", Catches("address_recorded_untried")),
+    // availability
+    ("distant_voter", Reaches("fault:jitter fault:stall")),
+    ("leader_disk_slow", Reaches("fault:slow_sync")),
+    ("leader_isolated", Reaches("fault:isolate leader_change")),
+    ("leader_killed", Reaches("fault:kill leader_change")),
+    ("leader_shut_down", Reaches("fault:shutdown leader_change")),
+    ("rolling_restart", Reaches("fault:shutdown leader_change")),
     // clients, clocks
     ("idempotent_producers", Reaches("leader_change fault:kill property:producers_in_order")),
     ("late_fetches_confirm_nothing", Reaches("fault:cut_one_way leader_change property:reads_are_confirmed")),

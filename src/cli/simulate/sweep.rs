@@ -47,8 +47,8 @@ use crate::usage::{cpu_time, descendants_cpu_time};
 /// Arguments of `sweep`.
 #[derive(Debug, clap::Args)]
 pub struct Arguments {
-    /// Scenarios: names, files or folders. Without them, all but those in `planted`, `cores`, `mistakes`, `servers` and
-    /// `brokers`. A whole server gets the scenarios of `servers` instead, and whole Kafka those of `brokers`.
+    /// Scenarios: names, files or folders. Without them, all but those in `planted`, `cores`, `mistakes`, `availability`,
+    /// `servers` and `brokers`. A whole server gets the scenarios of `servers` instead, and whole Kafka those of `brokers`.
     scenarios: Vec<String>,
     /// The number of runs in all. The scenarios take turns, those of a folder by their weights. The files of `keep` have their
     /// own runs in addition. [default: 1000]
