@@ -30,6 +30,7 @@ use crate::cli::shared::overview;
 use crate::cli::shared::progress;
 use crate::cli::shared::signals;
 use crate::cli::shared::stdout::{complain, complain_lines};
+use crate::cli::simulate::compare;
 use crate::cli::simulate::core;
 use crate::cli::simulate::export;
 use crate::cli::simulate::hunt;
@@ -72,6 +73,9 @@ enum Command {
     Keep(keep::Arguments),
     /// Joins the results of the shards of a sweep.
     Merge(merge::Arguments),
+    /// Compares the outages and latencies of sweeps.
+    #[command(after_help = examples::COMPARE)]
+    Compare(compare::Arguments),
     /// Converts a run for Perfetto, ShiViz, Jepsen or Porcupine.
     #[command(after_help = examples::EXPORT)]
     Export(export::Arguments),
@@ -187,6 +191,7 @@ fn run(command: Command) -> ExitCode {
         Command::Keep(arguments) => ended(keep::run(&arguments)),
         Command::Shrink(arguments) => ended(shrink::run(&arguments)),
         Command::Merge(arguments) => ended(merge::run(&arguments)),
+        Command::Compare(arguments) => ended(compare::run(&arguments)),
         Command::Export(arguments) => ended(export::run(&arguments)),
         Command::Hunt(arguments) => ended(hunt::run(&arguments)),
         Command::Report(arguments) => ended(report::run(&arguments)),

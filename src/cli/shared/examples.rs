@@ -40,6 +40,18 @@ rarer than 1 in 1,000, even if a change of the code halves its rate of failure.
 
 Exit codes: 0 a test was written; 3 the failure is too rare, and the file promises nothing; 4 the run does not fail.";
 
+pub(crate) const COMPARE: &str = "\
+Examples:
+  kraftbed sweep standard --seeds 100 --out before
+  kraftbed sweep standard --seeds 100 --out after       with another setting, core, release or patch
+  kraftbed compare before after                         a table, and a page with the distributions
+  kraftbed compare before after --max-regression 10%    for CI
+
+Scenarios are paired by name, unless each sweep has only one. A difference counts if it exceeds chance anywhere in the
+distribution, also in its tail. Equal code shows a difference in at most 5 of 100 comparisons.
+
+Exit codes: 0 the sweeps were compared; with --max-regression, 3 the runs are too few, and 7 there is a regression.";
+
 pub const EXPORT: &str = "\
 Formats, and the tools that open them:
   perfetto   ui.perfetto.dev

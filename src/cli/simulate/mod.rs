@@ -3,6 +3,7 @@
 mod assertions;
 pub(super) mod baseline;
 pub(crate) mod code_coverage;
+pub(crate) mod compare;
 pub(crate) mod consent;
 pub mod core;
 pub(crate) mod core_limits;

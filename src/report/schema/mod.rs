@@ -22,6 +22,7 @@
 //! `src/report/index/scenarios_run.rs` describes the keys `scenarios_run`, `scenarios_selected` and `scenarios_not_run` of a sweep.
 //! `src/report/schema/run.rs` describes the keys `causes` and `folder` of `run`.
 //! `src/report/schema/searches.rs` describes the output of `shrink` and `keep`.
+//! `src/report/schema/compare.rs` describes the output of `compare`.
 //! `src/outcome/coverage.rs` describes the key `coverage` of `sweep --coverage`.
 //!
 //! Each `seed` and `seed_base` also stands as a text, in `seed_text` and `seed_base_text`: JavaScript rounds large numbers.
@@ -33,6 +34,7 @@
 
 pub(crate) mod baseline;
 pub mod bench;
+pub(crate) mod compare;
 pub(crate) mod disks;
 pub(crate) mod flags;
 pub mod history;

@@ -1,0 +1,84 @@
+//! `kraftbed compare A B…`: the availability of sweeps in one table, and on one page.
+
+use std::error::Error;
+use std::path::{Path, PathBuf};
+
+use crate::campaign::store::files;
+use crate::campaign::store::stored::Stored;
+use crate::cli::shared::paths::warn_of_format;
+use crate::cli::shared::stdout::{Unwritten, say, say_lines};
+use crate::cli::simulate::show;
+use crate::outcome::Exit;
+use crate::report::comparison::compared::Compared;
+use crate::report::comparison::side::{SIDES_MAX, Side};
+use crate::report::comparison::text::{self, Rows};
+use crate::report::comparison::{json, page};
+
+/// Arguments of `compare`.
+#[derive(Debug, clap::Args)]
+pub(crate) struct Arguments {
+    /// The results of a sweep, or their sweep.json.
+    #[arg(value_name = "A")]
+    first: PathBuf,
+    /// The results of up to seven other sweeps. Each is compared with A.
+    #[arg(required = true, value_name = "B")]
+    later: Vec<PathBuf>,
+    /// Exit with 7 if a figure is worse than in A by more than this, such as 10%, and chance does not explain that.
+    #[arg(long, value_name = "PERCENT", value_parser = percent)]
+    max_regression: Option<u64>,
+    /// Where the page with the cumulative distributions goes.
+    #[arg(long, short = 'o', value_name = "FILE", default_value = "sim-results/compare.html")]
+    out: PathBuf,
+    /// With many scenarios, also print the figures without a difference.
+    #[arg(long, short = 'v')]
+    verbose: bool,
+    /// With json, stdout has one JSON object.
+    #[arg(long = "output-format", visible_alias = "output", value_name = "FORMAT")]
+    #[arg(value_parser = ["text", "json"], default_value = "text")]
+    output: String,
+}
+
+/// Compares the sweeps.
+pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
+    warn_of_format(Some(&arguments.out));
+    let named = Vec::from_iter([&arguments.first].into_iter().chain(&arguments.later));
+    if named.len() > SIDES_MAX {
+        return Err(format!("expected at most {SIDES_MAX} sweeps, found {}", named.len()).into());
+    }
+    let inputs: Vec<PathBuf> = named.iter().map(|path| find(path)).collect::<Result<_, _>>()?;
+    let sides: Vec<Side> = named.iter().zip(&inputs).map(|(path, file)| read(path, file)).collect::<Result<_, _>>()?;
+    let compared = Compared::new(&sides, arguments.max_regression)?;
+    let unwritten = files::put_apart(&arguments.out, page::render(&compared).as_bytes(), &inputs).err();
+    let page = unwritten.is_none().then(|| arguments.out.display().to_string());
+    let exit = show::unless_unwritten(compared.exit(), unwritten);
+    let said = match arguments.output.as_str() {
+        "json" => say_lines(json::render(&compared, page, exit)),
+        _ => print(arguments, &compared, page),
+    };
+    Ok(show::unless_unwritten(exit, said.err()))
+}
+
+fn find(path: &Path) -> Result<PathBuf, String> {
+    if path.is_file() { Ok(path.to_owned()) } else { Stored::SCENARIOS.find(path) }
+}
+
+fn read(named: &Path, file: &Path) -> Result<Side, String> {
+    let text = std::fs::read_to_string(file).map_err(|error| format!("{}: {error}", file.display()))?;
+    Side::parse(named.display().to_string(), &text).map_err(|error| format!("{} {error}", file.display()))
+}
+
+fn print(arguments: &Arguments, compared: &Compared<'_>, page: Option<String>) -> Result<(), Unwritten> {
+    say_lines(text::render(compared, if arguments.verbose { Rows::All } else { Rows::Notable }))?;
+    page.map_or(Ok(()), |page| say(format_args!("page: {page}")))?;
+    arguments.max_regression.map_or(Ok(()), |_| say(compared.exit().word().to_uppercase()))
+}
+
+/// The sign is required, because `0.1` or `2` could mean a factor.
+fn percent(text: &str) -> Result<u64, String> {
+    let number = text.strip_suffix('%').and_then(|digits| digits.parse().ok());
+    number
+        .filter(|number| *number <= PERCENT_MAX)
+        .ok_or_else(|| format!("expected a whole percentage from 0% to {PERCENT_MAX}%, such as 10%"))
+}
+
+const PERCENT_MAX: u64 = 10_000;

@@ -1,0 +1,63 @@
+//! A comparison for a script. `report::schema::compare` describes the keys.
+
+use crate::outcome::Exit;
+use crate::report::comparison::compared::{Cell, Compared, Row};
+use crate::report::comparison::scan::Difference;
+use crate::report::comparison::side::{Side, letter};
+use crate::report::comparison::splits::CERTAIN;
+use crate::report::schema::compare::{CellLine, CompareOutput, DifferenceLine, RowLine, SideLine, probability};
+use crate::report::schema::pretty;
+
+/// The text of the JSON object. `page` is the path of the page, if it was written.
+pub(crate) fn render(compared: &Compared<'_>, page: Option<String>, exit: Exit) -> String {
+    pretty(&CompareOutput {
+        max_regression_percent: compared.limit_percent,
+        method: compared.method(),
+        notes: compared.notes.clone(),
+        page,
+        rows: compared.rows.iter().map(row_line).collect(),
+        sides: compared.sides.iter().enumerate().map(side_line).collect(),
+        tests: compared.tests,
+        verdict: exit,
+    })
+}
+
+fn side_line((position, side): (usize, &Side)) -> SideLine {
+    SideLine {
+        core_builds: side.keys.core_builds.clone(),
+        failed: side.keys.failed,
+        letter: letter(position),
+        options: side.keys.options.clone(),
+        path: side.name.clone(),
+        program: side.program(),
+        runs: side.keys.runs_made,
+    }
+}
+
+fn row_line(row: &Row<'_>) -> RowLine {
+    RowLine { figure: row.figure, scenario: row.scenario.clone(), sides: row.cells.iter().map(cell_line).collect() }
+}
+
+fn cell_line(cell: &Cell<'_>) -> Option<CellLine> {
+    let (distribution, verdict) = (cell.distribution?, cell.verdict.as_ref());
+    Some(CellLine {
+        better: verdict.and_then(|verdict| verdict.better).map(difference_line),
+        enough_runs: verdict.map(|verdict| verdict.has_enough_runs),
+        median: distribution.percentile(50),
+        p90: distribution.percentile(90),
+        p99: distribution.percentile(99),
+        regression: verdict.is_some_and(|verdict| verdict.is_regression),
+        runs: distribution.runs(),
+        worse: verdict.and_then(|verdict| verdict.worse).map(difference_line),
+        worst: distribution.worst.value,
+    })
+}
+
+fn difference_line(Difference { threshold, above, chance }: Difference) -> DifferenceLine {
+    DifferenceLine {
+        p_value: probability(chance, CERTAIN),
+        runs_above: above.later,
+        runs_above_in_a: above.first,
+        threshold,
+    }
+}

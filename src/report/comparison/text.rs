@@ -1,0 +1,62 @@
+//! A comparison for a terminal: the sides, one table, and the conclusions.
+
+use crate::plain;
+use crate::report::comparison::compared::{COLUMNS, Compared, Row};
+use crate::report::comparison::side::letter;
+
+/// Which rows the table has.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Rows {
+    All,
+    /// Of many scenarios, only the rows with a difference.
+    Notable,
+}
+
+/// The text, without a newline at its end. Users' texts in it are escaped.
+pub(crate) fn render(compared: &Compared<'_>, rows: Rows) -> String {
+    let sentence = |text: String| plain::folded(&plain::line(text));
+    let mut lines = Vec::new();
+    for (position, side) in compared.sides.iter().enumerate() {
+        lines.push(sentence(format!("{}: {}: {}", letter(position), side.name, side.description(compared.sides))));
+    }
+    let shows_all = rows == Rows::All || compared.is_short();
+    let shown = Vec::from_iter(compared.rows.iter().filter(|row| shows_all || row.is_notable()));
+    lines.push(String::new());
+    if !shown.is_empty() {
+        lines.extend(table(&shown));
+        lines.push(String::new());
+    }
+    let hidden = compared.rows.len() - shown.len();
+    if hidden > 0 {
+        lines.push(format!("--verbose shows {} without a difference.", plain::counted(hidden, "figure")));
+    }
+    lines.extend(compared.notes.iter().cloned().map(sentence));
+    lines.push(sentence(format!("Method: {}", compared.method())));
+    lines.extend(compared.conclusions().into_iter().chain(compared.limit_words()).map(sentence));
+    lines.join("\n")
+}
+
+fn table(rows: &[&Row<'_>]) -> Vec<String> {
+    let title_width = rows.iter().map(|row| row.figure.name().len()).max().unwrap_or_default();
+    let mut widths = COLUMNS.map(str::len);
+    for numbers in rows.iter().flat_map(|row| (0..row.cells.len()).map(|side| row.numbers(side))) {
+        widths = std::array::from_fn(|column| widths[column].max(numbers[column].chars().count()));
+    }
+    let line = |title: &str, side: char, numbers: [String; 5], finding: &str| {
+        let numbers = String::from_iter(numbers.iter().zip(widths).map(|(text, width)| format!("  {text:>width$}")));
+        format!("  {title:title_width$}  {side}{numbers}  {finding}").trim_end().to_owned()
+    };
+    let mut lines = vec![line("", ' ', COLUMNS.map(str::to_owned), "compared with A")];
+    for of_scenario in rows.chunk_by(|one, next| one.scenario == next.scenario) {
+        lines.push(plain::folded(&plain::line(&of_scenario[0].scenario)));
+        for row in of_scenario {
+            for side in 0..row.cells.len() {
+                let title = if side == 0 { row.figure.name() } else { "" };
+                let mut findings = row.findings(side).into_iter();
+                lines.push(line(title, letter(side), row.numbers(side), &findings.next().unwrap_or_default()));
+                lines.extend(findings.map(|finding| line("", ' ', Default::default(), &finding)));
+            }
+        }
+    }
+    lines
+}
