@@ -13,6 +13,7 @@ use crate::history::explain::steps::Steps;
 use crate::history::format::nemesis::Fault;
 use crate::history::objects::Failed;
 use crate::plain::counted;
+use crate::recorded::availability::Timed;
 use crate::recorded::check::{Options, Verdict};
 use crate::recorded::conflict::CoreOperation;
 use crate::recorded::files::CheckedFile;
@@ -21,6 +22,7 @@ use crate::recorded::order;
 use crate::report::extras::{Extras, KeyMarks};
 use crate::report::listing::{self, Listing};
 use crate::report::recorded::{self, Judged, Listed};
+use crate::time::Instant;
 
 /// The texts of a page that do not come from the history.
 pub(crate) struct Heading {
@@ -33,6 +35,8 @@ struct Excerpt<'f> {
     file: &'f CheckedFile,
     /// Indexes in the history, ascending.
     indexes: Vec<usize>,
+    /// The indexes without a gap among them.
+    range: Range<usize>,
     failed: Vec<(Failed, &'f CoreOperation)>,
 }
 
@@ -47,6 +51,8 @@ pub(crate) fn of(file: &CheckedFile, heading: Heading, options: &Options, interr
         }
         Verdict::Undecided { why } => ("undecided", Some(why.clone()), &[][..], &[][..]),
     };
+    let faults = kafka.as_ref().map_or(&unchecked.faults, |kafka| &kafka.faults);
+    let (availability, plots) = Timed::of(file).map(|timed| (timed.measure(), timed.plots(faults))).unzip();
     let listing = kafka.as_ref().map_or_else(|| Listing::of(subject), Listing::of_kafka);
     let excerpt = Excerpt::new(file, &listing, core, options.bytes_max);
     let mut notes = Vec::from_iter(excerpt.note(listing.len()));
@@ -70,7 +76,9 @@ pub(crate) fn of(file: &CheckedFile, heading: Heading, options: &Options, interr
     let judged = Judged { name, subject, verdict, message, core: Vec::new(), orders, prefix, facts, notes, replay };
     let long_answer = |(number, &index): (usize, &usize)| Some((number, listing.long_answer(index)?));
     let extras = Extras {
-        faults: excerpt.faults(&listing, kafka.as_ref().map_or(&unchecked.faults, |kafka| &kafka.faults)),
+        faults: excerpt.faults(&listing, faults),
+        availability,
+        plots: plots.map(|plots| plots.listing_only(excerpt.times(&listing))),
         leads: keys.sentences().iter().map(|sentence| (capitalized(sentence), None)).collect(),
         keys: excerpt.marks(&listing),
         answers: excerpt.indexes.iter().enumerate().filter_map(long_answer).collect(),
@@ -95,7 +103,7 @@ impl<'f> Excerpt<'f> {
         let last_answer = core.iter().filter(|operation| operation.index.is_some()).max_by_key(|it| it.returned);
         let free_bytes = bytes_max.saturating_sub(PROGRAM_BYTES + file.kept_bytes * COPIES);
         let range = range_around(listing, last_answer.and_then(|operation| operation.index).unwrap_or(0), free_bytes);
-        let mut excerpt = Excerpt { file, indexes: Vec::new(), failed: Vec::new() };
+        let mut excerpt = Excerpt { file, indexes: Vec::new(), range: range.clone(), failed: Vec::new() };
         let named = conflicts().flat_map(|conflict| &conflict.core).chain(core);
         let mut others = BTreeSet::from_iter(named.filter_map(|operation| operation.index));
         for conflict in conflicts() {
@@ -168,6 +176,12 @@ impl<'f> Excerpt<'f> {
         let next = self.indexes.last().map(|last| last + 1).filter(|&next| next < listing.len());
         let end = next.map_or(u64::MAX, |next| listing.operation(next).invoked.0);
         &all[..all.partition_point(|fault| fault.stamp <= end)]
+    }
+
+    /// The times of the first and the last invocation in the range; `None` if the page has all operations.
+    fn times(&self, listing: &Listing<'_>) -> Option<(Instant, Instant)> {
+        let invoked = |index: usize| listing.operation(index).invoked;
+        (self.indexes.len() < listing.len()).then(|| (invoked(self.range.start), invoked(self.range.end - 1)))
     }
 
     fn note(&self, count: usize) -> Option<String> {

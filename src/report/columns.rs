@@ -20,7 +20,9 @@ use serde_json::{Value, json};
 use crate::history::format::nemesis;
 use crate::history::objects::Clock;
 use crate::report::appearance::{self, Subkind};
+use crate::report::availability::measured::Measured;
 use crate::report::extras::{Extras, KeyMarks};
+use crate::report::plots::Plots;
 use crate::report::story::brokers::Focus;
 use crate::report::story::mentions::Mentions;
 use crate::report::story::text::beside_node;
@@ -112,6 +114,13 @@ struct PageData<'a> {
     answers: &'a [(usize, String)],
     #[serde(rename = "isAboutConflict")]
     is_about_conflict: bool,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    availability: Option<&'a Measured>,
+    /// The same in words.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    measured: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    plots: Option<&'a Plots>,
 }
 
 type LogData<'a> = (usize, Exact, usize, &'a str, bool, usize);
@@ -407,6 +416,9 @@ impl Table {
             stops: &extras.stops,
             answers: &extras.answers,
             is_about_conflict: extras.is_about_conflict,
+            availability: extras.availability.as_ref(),
+            measured: extras.availability.as_ref().map(Measured::line),
+            plots: extras.plots.as_ref(),
         })
     }
 

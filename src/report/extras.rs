@@ -5,7 +5,9 @@ use serde::Serialize;
 use crate::history::explain::steps::Steps;
 use crate::history::format::nemesis;
 use crate::ids::Offset;
+use crate::report::availability::measured::Measured;
 use crate::report::listing::Keys;
+use crate::report::plots::Plots;
 use crate::report::story::brokers::Focus;
 use crate::report::story::mentions::Mentions;
 use crate::report::story::waits::Waiter;
@@ -40,6 +42,9 @@ pub(crate) struct Extras<'a> {
     pub answers: Vec<(usize, String)>,
     /// Whether the violation of a run is its conflict. The event of the violation may then come long after the wrong answer.
     pub is_about_conflict: bool,
+    /// `None` for an older result, and for a history without times.
+    pub availability: Option<Measured>,
+    pub plots: Option<Plots>,
 }
 
 /// The keys of a history. The numbers are those of the page's operations.
@@ -76,6 +81,8 @@ impl Extras<'_> {
         stops: Vec::new(),
         answers: Vec::new(),
         is_about_conflict: false,
+        availability: None,
+        plots: None,
     };
 
     /// Adds the orders of the history.

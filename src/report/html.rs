@@ -112,7 +112,7 @@ const PAGE: &str = include_str!("page/page.html");
 const STYLE: &str = include_str!("page/page.css");
 
 /// In the order in which they use each other.
-const SCRIPTS: [&str; 22] = [
+const SCRIPTS: [&str; 23] = [
     include_str!("page/run.js"),
     include_str!("page/story.js"),
     include_str!("page/stretch.js"),
@@ -134,6 +134,7 @@ const SCRIPTS: [&str; 22] = [
     include_str!("page/inspector.js"),
     include_str!("page/logs.js"),
     include_str!("page/list.js"),
+    include_str!("page/plots.js"),
     include_str!("page/main.js"),
 ];
 

@@ -12,7 +12,9 @@ use crate::history::explain::steps::Steps;
 use crate::history::objects::Clock;
 use crate::history::operation::{Invocation, Operation};
 use crate::outcome::core_build::{CoreBuild, StoredBuilds};
+use crate::report::availability::measured::MeasuredKey;
 use crate::report::extras::{Extras, KeyMarks};
+use crate::report::plots::Plots;
 use crate::report::schema::disks::Disks;
 use crate::report::schema::history::{CoreOperation, HistoryVerdict};
 use crate::report::schema::read::Misfit;
@@ -191,6 +193,7 @@ pub(crate) fn page_of_run(
     let mut finding = finding::with_story(&summary, core, events, &history, story);
     let of_history = of_history(&history, core, &mut finding);
     let is_about_conflict = core.is_some_and(|core| finding::is_about(&summary, core));
+    let operations = finding::shown(&history);
     let extras = Extras {
         log,
         states,
@@ -202,10 +205,11 @@ pub(crate) fn page_of_run(
         logged,
         subjects,
         is_about_conflict,
+        availability: serde_json::from_str::<MeasuredKey>(verdict).unwrap_or_default().availability,
+        plots: Plots::of_run(&operations, &trace, &states.courses),
         ..of_history
     };
     let Summary { title, facts, .. } = summary;
-    let operations = finding::shown(&history);
     Ok(html::page_with(&Report { title, finding, facts, clock: Clock::Nanoseconds, events, operations }, &extras))
 }
 

@@ -27,6 +27,8 @@ pub fn tests() -> Vec<Test> {
         ("timeline_of_a_set_shows_what_was_read", timeline_of_set),
         ("timeline_of_a_run_on_keys_leads_to_the_wrong_answer", timeline_of_keys),
         ("timeline_of_a_run_on_the_log_leads_to_the_wrong_answer", timeline_of_log),
+        ("plots_of_a_run_lead_to_its_outage", plots_of_run),
+        ("plots_of_a_history_lead_to_its_outage", plots_of_history),
         ("page_of_kafka_has_its_cause_first_and_is_readable_in_any_window", shows_a_cause),
         ("page_of_kafka_shows_a_partition_at_the_chosen_step", shows_a_partition),
         ("page_shows_large_numbers_exactly", shows_large_numbers),
@@ -164,6 +166,40 @@ fn timeline_of_run(what: &str, words: &[&str]) -> Result<(), Failed> {
     let stdout = String::from_utf8(run.stdout)?;
     let page = stdout.lines().find_map(|line| line.strip_prefix("page: ")).ok_or(stdout.clone())?;
     run_driver("timeline.js", what, &desk.join(page), &desk)
+}
+
+fn plots_of_run() -> Result<(), Failed> {
+    let desk = desk("browser-plots-run")?;
+    let scenario = r#"{ "about": "The leader is killed.", "version": 1, "voters": 3, "duration": "12s",
+        "workload": [{ "clients": 2, "kind": "producer", "rate": "20/s" }],
+        "steps": [{ "at": ["5s", "6s"], "when": { "leader": "agreed" }, "do": { "kill": "leader" } }] }"#;
+    fs::write(desk.join("kill.json"), scenario)?;
+    for words in [&["run", "kill.json"][..], &["report", "sim-results/kill/1"]] {
+        Command::new(env!("CARGO_BIN_EXE_kraftbed")).args(words).current_dir(&desk).output()?;
+    }
+    run_driver("plots.js", "run", &desk.join("sim-results/kill/1/report.html"), &desk)
+}
+
+/// A client writes ten times a second. Its writes fail from 4 s to 7 s, while the nemesis is at work. Its last read is stale.
+fn plots_of_history() -> Result<(), Failed> {
+    let event = |process: &str, kind: &str, f: &str, value: &str, time_ms: u64| {
+        format!("{{:process {process}, :type :{kind}, :f :{f}, :value {value}, :time {}}}\n", time_ms * 1_000_000)
+    };
+    let mut history = String::new();
+    for number in 1..100 {
+        let (value, time_ms) = (number.to_string(), number * 100);
+        match number {
+            40 => history += &event(":nemesis", "info", "start", ":majority", time_ms),
+            70 => history += &event(":nemesis", "info", "stop", "nil", time_ms),
+            _ => {}
+        }
+        let outcome = if (40..70).contains(&number) { "fail" } else { "ok" };
+        history += &event("0", "invoke", "write", &value, time_ms);
+        history += &event("0", outcome, "write", &value, time_ms + 5 + number % 7);
+    }
+    history += &event("0", "invoke", "read", "nil", 10_000);
+    history += &event("0", "ok", "read", "1", 10_005);
+    open_history("plots.js", "history-with-outage", &history)
 }
 
 /// A stored result of whole Kafka, whose broker has 14 steps of the story.

@@ -2,6 +2,7 @@
 #![expect(clippy::disallowed_methods, reason = "tests write what the program reads")]
 
 mod anomalies;
+mod availability;
 mod claims;
 mod definition;
 mod inputs;

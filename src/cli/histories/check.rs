@@ -15,9 +15,11 @@ use crate::history::format::{ParseError, ParseErrorKind};
 use crate::outcome::Exit;
 use crate::plain;
 use crate::progress::Task;
+use crate::recorded::availability::Timed;
 use crate::recorded::check::{Checked, Unreadable, Verdict, verdict_of};
 use crate::recorded::files::CheckedFile;
-use crate::report::schema::history::{CheckOutputWithKeys, CheckTotal, HistoryVerdict, KeyVerdicts, UnreadableFile};
+use crate::report::availability::measured::MeasuredKey;
+use crate::report::schema::history::{CheckOutputWithKeys, CheckTotal, CheckedHistory, HistoryVerdict, UnreadableFile};
 use crate::report::schema::{self, Joined};
 use crate::usage::peak_rss_bytes;
 
@@ -226,11 +228,12 @@ fn text_of(name: &str, file: &CheckedFile) -> String {
     }
     let further = file.keys.further().take(FURTHER_MAX).map(|conflict| format!("also {}", conflict.message));
     text.extend(further.chain(file.keys.sentences()).map(|line| format!("\n  {}", plain::line(line))));
+    text.extend(Timed::of(file).map(|timed| format!("\n  {}", timed.measure().line())));
     text.extend(notes);
     text
 }
 
-fn history_output(file: String, read: &CheckedFile) -> Joined<HistoryVerdict, KeyVerdicts> {
+fn history_output(file: String, read: &CheckedFile) -> CheckedHistory {
     let checked = &read.checked;
     let file = HistoryVerdict {
         cpu_seconds: Some(checked.cpu.as_secs_f64()),
@@ -240,7 +243,8 @@ fn history_output(file: String, read: &CheckedFile) -> Joined<HistoryVerdict, Ke
         seconds: Some(checked.took.as_secs_f64()),
         ..verdict_of(checked)
     };
-    Joined { file, keys: read.keys.written() }
+    let availability = Timed::of(read).map(|timed| timed.measure());
+    Joined { file: Joined { file, keys: read.keys.written() }, keys: MeasuredKey { availability } }
 }
 
 const AFTER_HELP: &str = "\

@@ -1,7 +1,9 @@
 //! From bytes to a history: which format, which dialect, and the reader for it.
 
 use std::borrow::Cow;
+use std::mem::take;
 
+use crate::history::availability::Attempt;
 use crate::history::format::allowance::Allowance;
 use crate::history::format::body::Body;
 use crate::history::format::edn::{Cursor, Syntax};
@@ -26,6 +28,17 @@ pub(crate) struct Unchecked {
     pub faults: Vec<Fault>,
     /// The stamp of the return of each failed operation on an object.
     pub failed_returns: Vec<Option<u64>>,
+    /// The operations on objects that have no entry with a return, if the history has times.
+    pub attempts: Vec<Attempt>,
+    /// Whether the times of the log are only the numbers of its events.
+    pub is_log_untimed: bool,
+}
+
+impl Unchecked {
+    fn taken_from(passed: &mut Skipped) -> Unchecked {
+        let (failed_returns, attempts) = (take(&mut passed.failed_returns), take(&mut passed.attempts));
+        Unchecked { failed_returns, attempts, ..Unchecked::default() }
+    }
 }
 
 /// Reads a history.
@@ -112,7 +125,7 @@ fn read(
         refusals::settle(&mut recording, refusals);
     }
     let is_history = recording.has_nemesis || hints.format.is_some() && recording.passed.is_empty();
-    let nemesis = std::mem::take(&mut recording.passed.nemesis);
+    let nemesis = take(&mut recording.passed.nemesis);
     let among_objects = nemesis.positions(&recording.events, |event| event.at);
     let (subject, operations) = of_events(bytes, &mut recording, hints, &dialect)?;
     if operations == 0 && !is_history {
@@ -124,7 +137,8 @@ fn read(
         _ if logs::are_timed(&recording.logs) => nemesis.into_faults(bytes, Clock::Nanoseconds, among_logs),
         _ => nemesis.into_faults(bytes, Clock::Events, among_logs),
     };
-    let unchecked = Unchecked { faults, failed_returns: std::mem::take(&mut recording.passed.failed_returns) };
+    let is_log_untimed = !subject.log.is_empty() && !logs::are_timed(&recording.logs);
+    let unchecked = Unchecked { faults, is_log_untimed, ..Unchecked::taken_from(&mut recording.passed) };
     Ok((imported(format, dialect, subject, operations, recording.passed.notes(bytes)), unchecked))
 }
 
@@ -141,10 +155,11 @@ fn of_intervals(
         Format::Columns => columns::read(bytes, hints.model, &dialect, allowance)?,
         _ => lines::read(bytes, hints.model, &dialect, allowance, &mut passed)?,
     };
-    if format == Format::Columns && subject.log_model.is_some() {
+    let is_log_untimed = format == Format::Columns && subject.log_model.is_some();
+    if is_log_untimed {
         passed.note(0, NO_TIMES.to_owned());
     }
-    let unchecked = Unchecked { faults: Vec::new(), failed_returns: std::mem::take(&mut passed.failed_returns) };
+    let unchecked = Unchecked { is_log_untimed, ..Unchecked::taken_from(&mut passed) };
     Ok((imported(format, dialect, subject, operations, passed.notes(bytes)), unchecked))
 }
 

@@ -51,7 +51,7 @@ use crate::history::format::names::{Form, NOTHING, Values};
 use crate::history::format::pair::{self, Effect, Keys, Kind, OperationKind, bare, initial_of, say};
 use crate::history::format::parse_error::{Bad, ParseErrorKind};
 use crate::history::format::skipped::Skipped;
-use crate::history::format::{Dialect, Subject, deletes, elsewhere, locks};
+use crate::history::format::{Dialect, Subject, attempts, deletes, elsewhere, locks};
 use crate::history::objects::{Action, Clock, Failed, ObjectHistory};
 use crate::history::released::stored_offset;
 use crate::history::{ClientId, Completion, Invocation, Model, Operation, Outcome, operation as live, value};
@@ -481,6 +481,9 @@ fn history(
             LineContent::This(action, a, b) => answered(deed, action, (a, b), model),
             LineContent::Asked { given, kind, told } => say(deed, given, Some((kind, told)), model, dialect, &values),
         };
+        if let (LineContent::Asked { kind, .. }, false) = (saying, matches!(said, Ok(Effect::Did(..)))) {
+            passed.attempts.push(attempts::of(deed, kind, invoked, returned));
+        }
         let (action, a, b, is_open) = match said.map_err(|wrong| Bad { at, wrong })? {
             Effect::Did(action, a, b) => (action, a, b, false),
             Effect::MayDo(action, a, b) => (action, a, b, true),

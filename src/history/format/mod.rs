@@ -25,6 +25,7 @@
 
 mod alike;
 pub mod allowance;
+mod attempts;
 mod body;
 mod clock;
 pub mod columns;

@@ -1,5 +1,7 @@
 //! The events of Jepsen's nemesis. No verdict depends on them, and the page of a history draws them.
 
+use std::collections::BTreeMap;
+
 use crate::history::format::parse_error::newlines;
 use crate::history::objects::Clock;
 
@@ -74,6 +76,67 @@ impl Nemesis {
     }
 }
 
+impl Fault {
+    fn function(&self) -> &str {
+        self.words.split(' ').next().unwrap_or_default()
+    }
+}
+
+/// The time in which a fault of the nemesis is in force.
+pub(crate) struct FaultSpan<'f> {
+    pub begin: &'f Fault,
+    /// `None` if no event ends it. A function of unknown meaning ends when it begins.
+    pub end: Option<u64>,
+}
+
+/// Pairs the events that begin and end a fault, by the usual names of their functions. Jepsen records the invocation and the
+/// completion of a function, and the first of them counts.
+pub(crate) fn spans(faults: &[Fault]) -> Vec<FaultSpan<'_>> {
+    let has = |name: &str| faults.iter().any(|fault| fault.function() == name);
+    let start_ends_kill = has("kill") && !has("stop");
+    let mut spans: Vec<FaultSpan<'_>> = Vec::new();
+    // For each kind of fault that is in force, the index of its span.
+    let mut in_force: BTreeMap<&str, usize> = BTreeMap::new();
+    for fault in faults {
+        let function = fault.function();
+        match role_of(if function == "start" && start_ends_kill { "restart" } else { function }) {
+            Role::Begins(kind) if in_force.contains_key(kind) => {}
+            Role::Begins(kind) => {
+                in_force.insert(kind, spans.len());
+                spans.push(FaultSpan { begin: fault, end: None });
+            }
+            Role::Ends(kind) => {
+                if let Some(index) = in_force.remove(kind) {
+                    spans[index].end = Some(fault.stamp);
+                }
+            }
+            Role::Unknown => spans.push(FaultSpan { begin: fault, end: Some(fault.stamp) }),
+        }
+    }
+    spans
+}
+
+/// What a function of the nemesis does, with the kind of its fault.
+enum Role<'f> {
+    Begins(&'f str),
+    Ends(&'f str),
+    Unknown,
+}
+
+fn role_of(function: &str) -> Role<'_> {
+    match function.split_once('-').unwrap_or((function, "")) {
+        ("start", kind) => Role::Begins(kind),
+        ("stop", kind) => Role::Ends(kind),
+        (kind @ ("kill" | "pause" | "partition"), _) => Role::Begins(kind),
+        ("restart", _) => Role::Ends("kill"),
+        ("resume", _) => Role::Ends("pause"),
+        ("heal", _) => Role::Ends("partition"),
+        ("bump" | "strobe", "clock") => Role::Begins("clock"),
+        ("reset", "clock") => Role::Ends("clock"),
+        _ => Role::Unknown,
+    }
+}
+
 /// A value may be the whole output of a command on every node.
 const CHARACTERS_MAX: usize = 300;
 
@@ -102,6 +165,18 @@ mod tests {
         let log = text.replace(":read", ":tail");
         assert_eq!(faults(&log, None), ["20 kill [1 2]", "30 stop"]);
         assert_eq!(faults(&log, Some(Order::Lines)), ["1 kill [1 2]", "1 stop"]);
+    }
+
+    #[test]
+    fn functions_that_begin_and_end_a_fault_make_a_span() {
+        let spans = |functions: &[&str]| {
+            let fault = |(stamp, words): (u64, &&str)| super::Fault { stamp, words: (*words).to_owned() };
+            let faults = Vec::from_iter((0..).zip(functions).map(fault));
+            Vec::from_iter(super::spans(&faults).iter().map(|span| (span.begin.stamp, span.end)))
+        };
+        assert_eq!(spans(&["stop", "start", "start [1 2]", "stop", "stop", "start"]), [(1, Some(3)), (5, None)]);
+        assert_eq!(spans(&["kill", "start-partition", "start", "stop-partition"]), [(0, Some(2)), (1, Some(3))]);
+        assert_eq!(spans(&["pause", "compact", "resume"]), [(0, Some(2)), (1, Some(1))]);
     }
 
     #[test]

@@ -7,6 +7,7 @@ use hashbrown::HashTable;
 pub use crate::history::format::models::model_of;
 pub use crate::history::format::operation_kind::{Kind, OperationKind};
 
+use crate::history::availability::Attempt;
 use crate::history::format::edn::Syntax;
 use crate::history::format::import::value;
 use crate::history::format::intervals::{Interval, place};
@@ -17,7 +18,7 @@ use crate::history::format::names::{Form, NOTHING, Values};
 use crate::history::format::parse_error::{Bad, ParseErrorKind, line_of, newlines};
 use crate::history::format::skipped::Skipped;
 use crate::history::format::times::Times;
-use crate::history::format::{Dialect, FailedCas, Hints, NilRead, elsewhere, locks, missing_keys, nil_reads};
+use crate::history::format::{Dialect, FailedCas, Hints, NilRead, attempts, elsewhere, locks, missing_keys, nil_reads};
 use crate::history::name::{NIL, Name};
 use crate::history::objects::{Action, Clock, Entry, Failed, Names, OPEN, ObjectHistory};
 use crate::history::{Model, Operation};
@@ -122,6 +123,7 @@ pub fn pair(
         nil_reads: Vec::new(),
         missing_keys: Vec::new(),
         failed_returns: Vec::new(),
+        attempts: Vec::new(),
     };
     let mut line = Lines { bytes, at: 0, line: 1 };
     for (index, event) in (0u32..).zip(&events) {
@@ -138,8 +140,8 @@ pub fn pair(
     note.into_iter().for_each(|note| recording.passed.note(0, note));
     let note = missing_keys::note(&pairing.history.entries, &pairing.missing_keys, &events, &values);
     note.into_iter().filter(|_| hints.nil_read.is_none()).for_each(|(at, note)| recording.passed.note(at, note));
-    let Pairing { mut history, operations, failed_returns, .. } = pairing;
-    recording.passed.failed_returns = failed_returns;
+    let Pairing { mut history, operations, failed_returns, attempts, .. } = pairing;
+    (recording.passed.failed_returns, recording.passed.attempts) = (failed_returns, attempts);
     history.initial = initial_of(model, dialect, Syntax::Edn, &mut values)?;
     // Keys beside values are Porcupine's, whose values are texts: a key that is missing reads as the empty one.
     let has_keys = events.iter().any(|event| event.key != NIL);
@@ -198,6 +200,7 @@ struct Pairing<'d> {
     /// The same for errors that may mean that the key had no value, each with its event.
     missing_keys: Vec<((Name, u32), u32)>,
     failed_returns: Vec<Option<u64>>,
+    attempts: Vec<Attempt>,
 }
 
 impl Pairing<'_> {
@@ -277,6 +280,9 @@ impl Pairing<'_> {
                 say(call.deed, given, answered, model, self.dialect, values)?
             }
         };
+        if self.history.clock == Clock::Nanoseconds && !matches!(said, Effect::Did(..)) {
+            self.attempts.push(attempts::of_events(call, answer.map(|(_, event)| event), values));
+        }
         let (action, a, b, ret) = match said {
             Effect::Failed => {
                 self.history.dropped.failed += 1;

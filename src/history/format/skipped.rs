@@ -1,5 +1,6 @@
 //! Counts the parts of a file that were skipped, by kind and with the first place of each, so that the user sees them.
 
+use crate::history::availability::Attempt;
 use crate::history::format::nemesis::Nemesis;
 use crate::history::format::parse_error::Bad;
 use crate::history::format::{ParseError, ParseErrorKind};
@@ -14,6 +15,8 @@ pub struct Skipped {
     pub(super) nemesis: Nemesis,
     /// The stamp of the return of each [`Failed`](crate::history::objects::Failed) operation.
     pub(super) failed_returns: Vec<Option<u64>>,
+    /// The operations on objects that have no entry with a return, if the history has times.
+    pub(super) attempts: Vec<Attempt>,
 }
 
 #[derive(Clone, Debug)]

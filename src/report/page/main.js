@@ -126,13 +126,18 @@ const Main = (() => {
 
   function tip(event) {
     const row = Draw.eventAt(event.offsetX, event.offsetY)
-    const shown = byId('tip')
-    shown.hidden = row < 0
+    byId('tip').hidden = row < 0
     if (row < 0) return
     const [operation, place] = [Bars.operationAt(row), Run.places[Run.place[row]]]
     const first = operation === undefined ? `${Run.timeOf(row)}  ${place}  ${Run.words(row)}` : `${place}  ${Run.texts[operation.text]}`
-    shown.textContent = `${first}${Bars.words(row)}${Order.words(row)}`
-    // The tip stays within the window.
+    showTip(`${first}${Bars.words(row)}${Order.words(row)}`, event)
+  }
+
+  // Shows a text beside the pointer, and within the window.
+  function showTip(text, event) {
+    const shown = byId('tip')
+    shown.hidden = false
+    shown.textContent = text
     const [right, below] = [innerWidth - shown.offsetWidth - 20, event.clientY + 16]
     shown.style.left = `${Math.max(0, Math.min(event.clientX + 14, right))}px`
     shown.style.top = `${below + shown.offsetHeight <= innerHeight ? below : Math.max(0, event.clientY - 10 - shown.offsetHeight)}px`
@@ -187,6 +192,7 @@ const Main = (() => {
   function start() {
     if (Run.n > 0) document.body.style.setProperty('--time', `${Run.time(Run.exact[Run.n - 1], 9).length}ch`)
     Finding.build()
+    Plots.build()
     Lanes.measure()
     Lanes.arrange()
     buttons()
@@ -201,6 +207,7 @@ const Main = (() => {
     View.onChange(['window', 'row', 'shown', 'fold', 'size', 'key'], Draw.draw)
     View.onChange(['size'], () => { Finding.fitSentence(); Finding.draw() })
     View.onChange(['window', 'shown', 'size'], Overview.draw)
+    View.onChange(['size'], Plots.draw)
     View.onChange(['row', 'key'], () => { Inspector.show(); Logs.show(); Partitions.show(); Finding.mark(); Order.show(); List.reveal() })
     View.onChange(['shown', 'size'], List.gather)
     View.onChange(['window', 'shown', 'fold'], reflect)
@@ -214,7 +221,7 @@ const Main = (() => {
     })
   }
 
-  return { start }
+  return { start, showTip }
 })()
 
 Main.start()

@@ -4,6 +4,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
 use crate::check::Facts;
+use crate::report::availability::measured::MeasuredKey;
 use crate::report::schema::Joined;
 
 /// `linearizability.json`, and one history of `check --output-format json`. A reader takes absent fields for empty ones: the results of
@@ -139,10 +140,13 @@ pub(crate) struct UndecidedKey {
     pub message: String,
 }
 
-/// [`CheckOutput`], with the verdicts on the keys.
+/// One history of `check`, with the verdicts on its keys and its availability.
+pub(crate) type CheckedHistory = Joined<Joined<HistoryVerdict, KeyVerdicts>, MeasuredKey>;
+
+/// [`CheckOutput`], with the further keys of each history.
 #[derive(Serialize)]
 pub(crate) struct CheckOutputWithKeys {
-    pub histories: Vec<Joined<HistoryVerdict, KeyVerdicts>>,
+    pub histories: Vec<CheckedHistory>,
     pub total: CheckTotal,
 }
 

@@ -40,8 +40,7 @@ impl Monitor {
         cluster.hosts.iter().filter_map(Host::node).for_each(|node| self.coverage.ended(node));
         self.record_logs(cluster);
         let Some(violation) = self.run_judge.violation() else {
-            self.recorder.states.dumps.clear();
-            return self.recorder.states.courses.clear();
+            return self.recorder.states.dumps.clear();
         };
         self.recorder.states.dumps.retain(|it| it.dump.is_blamed || check::is_liveness(violation.property));
         let place = violation.node.map_or(Place::World, |node| Place::Node(node as u32));

@@ -1,5 +1,5 @@
 // A reader's browser, and what a reader does on any page.
-/* global View, Lanes */
+/* global View, Lanes, document, window, CanvasRenderingContext2D, requestAnimationFrame */
 const assert = require('node:assert/strict')
 const fs = require('node:fs')
 const path = require('node:path')

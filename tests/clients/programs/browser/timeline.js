@@ -1,5 +1,5 @@
 // Reads the timeline of a violated history or run with the mouse, the keys and a finger: node timeline.js WHAT FILE FOLDER.
-/* global View, Lanes, Run, Order */
+/* global View, Lanes, Run, Order, document, OffscreenCanvas, innerHeight, scrollTo, scrollY */
 const assert = require('node:assert/strict')
 const path = require('node:path')
 const { pathToFileURL } = require('node:url')
