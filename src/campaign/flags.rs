@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 use std::os::unix::ffi::OsStrExt;
 
 use crate::campaign::FindingList;
+use crate::digest::Digest;
 use crate::foreign::name::{Kafka, with_patch};
 use crate::plant::Plants;
 use crate::report::schema::flags::{FlagsOfRun, KnownFlag, RunFlags};
@@ -34,6 +35,16 @@ impl RunFlags {
     pub fn with_known(self, list: &FindingList) -> RunFlags {
         let known = list.asked.as_ref().map(|file| KnownFlag::new(file.as_os_str().as_bytes(), list.text_hash));
         RunFlags { known, ..self }
+    }
+
+    /// The end of the names of result folders, which keeps results with different values of `--set` apart. Empty without that flag.
+    pub fn folder_suffix(&self) -> String {
+        if self.set.is_empty() {
+            return String::new();
+        }
+        // No argument of a command contains a NUL.
+        let hash = Digest::of(self.set.join("\0").as_bytes());
+        format!("-set-{:08x}", hash as u32)
     }
 
     /// The keys that the result of a run of this scenario stores.

@@ -37,7 +37,7 @@ pub use crate::scenario::workload::{CLIENTS_MAX, OPERATIONS_MAX, VALUE_BYTES_MAX
 #[derive(Clone, Debug)]
 pub struct Scenario {
     pub(super) file: String,
-    hash: u64,
+    pub(super) hash: u64,
     pub(crate) root: Value,
     pub(super) properties: Vec<String>,
     /// The plan at the least of every range: for everything that no seed changes.

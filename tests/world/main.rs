@@ -64,6 +64,7 @@ mod scripted;
 #[path = "../support/seeds.rs"]
 mod seeds;
 mod servers;
+mod set_keys;
 #[path = "../support/shell.rs"]
 mod shell;
 mod shrink;

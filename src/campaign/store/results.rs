@@ -80,7 +80,8 @@ pub(crate) fn write_run(
     remarks: Remarks<'_>,
 ) -> Result<PathBuf, WriteError> {
     let source = Source { name: &plan.name, file: &named.path, hash: plan.hash };
-    let (folder, _claimed) = place::claim(root, source, &run_name(plan, remarks.until), finished.outcome.digest)?;
+    let run = run_name(plan, remarks.until) + &remarks.flags.map(RunFlags::folder_suffix).unwrap_or_default();
+    let (folder, _claimed) = place::claim(root, source, &run, finished.outcome.digest)?;
     fill(folder, Some(named), plan, finished, remarks)
 }
 
@@ -169,8 +170,9 @@ pub(crate) fn flags_beside(file: &Path) -> Option<RunFlags> {
 }
 
 /// The verdict of the result that a run of this plan will replace.
-pub(crate) fn earlier_verdict(root: &Path, plan: &Plan) -> Option<RunVerdict> {
-    let verdict = verdict_beside(&root.join(place::folder_name(&plan.name)).join(run_name(plan, None)).join(SCENARIO));
+pub(crate) fn earlier_verdict(root: &Path, plan: &Plan, flags: &RunFlags) -> Option<RunVerdict> {
+    let run = run_name(plan, None) + &flags.folder_suffix();
+    let verdict = verdict_beside(&root.join(place::folder_name(&plan.name)).join(run).join(SCENARIO));
     verdict.filter(|verdict| verdict.scenario_hash == Some(Hexadecimal(plan.hash)))
 }
 

@@ -56,6 +56,7 @@ impl Arguments {
         let mut found = self.library().find(&self.scenario)?;
         let stored = found.first().and_then(|named| results::flags_beside(Path::new(&named.path)));
         let given = self.flags.with_those_of_result(&stored.unwrap_or_default());
+        given.set_keys(&mut found)?;
         self.origin.check_commands(&found, &given.core)?;
         let (_, known) = given.apply(&mut found, Detail::Brief)?;
         let mut named = only_scenario(self, found, command)?;

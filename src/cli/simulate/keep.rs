@@ -128,12 +128,15 @@ fn failure_of(
             finding.name
         ));
     }
+    let stored_flags = results::flags_beside(Path::new(&named.path)).unwrap_or_default();
     let original = match stored.as_ref().and_then(|it| it.scenario_file.as_ref()) {
-        Some(file) => arguments.run.library().find(file).ok().and_then(|mut found| found.pop()),
+        Some(file) => {
+            let found = arguments.run.library().find(file).ok().and_then(|mut found| found.pop());
+            found.and_then(|file| arguments.run.flags.as_in_result(file, &stored_flags))
+        }
         None => Some(named.clone()),
     };
     // The text of the scenario would bring back the faults that are left out.
-    let stored_flags = results::flags_beside(Path::new(&named.path)).unwrap_or_default();
     let has_all_faults = named.scenario.without.is_empty() && stored_flags.without.is_empty();
     let original = original.filter(|_| has_all_faults).map(|it| it.scenario.root);
     let (name, seed) = stored.as_ref().map_or((&named.name, plan.seed), |it| (&it.scenario, it.seed));

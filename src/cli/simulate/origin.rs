@@ -10,6 +10,7 @@ use crate::cli::simulate::{core_name, show};
 use crate::foreign::builds;
 use crate::outcome::core_build::CoreBuild;
 use crate::plain;
+use crate::report::schema::flags::RunFlags;
 use crate::report::schema::warnings::WarningsKey;
 use crate::scenario::drawn::Plan;
 
@@ -55,10 +56,16 @@ impl Arguments {
     }
 
     /// The warning for a run that passes, if it may be the replay of a failure. Call it before the new result is written.
-    pub(super) fn doubt_of_pass(&self, named: &Named, plan: &Plan, warned: &WarningsKey) -> Option<String> {
+    pub(super) fn doubt_of_pass(
+        &self,
+        named: &Named,
+        plan: &Plan,
+        flags: &RunFlags,
+        warned: &WarningsKey,
+    ) -> Option<String> {
         let stored = results::verdict_beside(Path::new(&named.path));
         let is_replay = stored.is_none() && (named.scenario.seed().is_some() || self.scenario_hash.is_some());
-        let earlier = stored.or_else(|| results::earlier_verdict(&show::results_root(), plan));
+        let earlier = stored.or_else(|| results::earlier_verdict(&show::results_root(), plan, flags));
         let mut names = earlier.iter().flat_map(|it| it.property.iter().chain(&it.kind));
         let is_tolerated = names.any(|name| plan.waive.contains(name) || warned.warnings.contains_key(name));
         let begin = match earlier.and_then(|it| it.property) {

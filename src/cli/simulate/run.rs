@@ -133,7 +133,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
         detail: arguments.detail.detail(),
     };
     let has_passed = *verdict == Verdict::Passed && until.is_none() && arguments.expect_digest.is_none();
-    let doubt = has_passed.then(|| arguments.origin.doubt_of_pass(named, &plan, &run.warnings)).flatten();
+    let doubt = has_passed.then(|| arguments.origin.doubt_of_pass(named, &plan, &flags, &run.warnings)).flatten();
     let folder = results::write_run(named, &show::results_root(), &plan, finished, run.remarks(until));
     let digest = if arguments.expect_digest == Some(first_digest) { first_digest } else { finished.outcome.digest };
     let case = run.case(began.elapsed()).with_digests((arguments.expect_digest.unwrap_or(digest), digest));
@@ -317,6 +317,7 @@ impl JudgedRun<'_> {
 fn prepare(arguments: &Arguments) -> Result<Option<(Named, FindingList)>, Box<dyn Error>> {
     let mut found = Library::choose(arguments.library.as_deref()).find(&arguments.scenario)?;
     found.iter_mut().for_each(results::name_replay);
+    arguments.flags.set_keys(&mut found)?;
     let is_any = !found.is_empty();
     arguments.origin.check_commands(&found, &arguments.flags.core)?;
     arguments.debug.begin(&arguments.flags.core);

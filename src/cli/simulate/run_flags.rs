@@ -11,6 +11,7 @@ use crate::cli::shared::stdout::remark;
 use crate::cli::simulate::{core_name, known, show};
 use crate::plant::{Plant, Plants};
 use crate::report::schema::flags::RunFlags;
+use crate::scenario::overrides::{Override, OverrideError};
 use crate::scenario::power_loss::PowerLoss;
 use crate::scenario::{Fault, nearest};
 
@@ -23,6 +24,10 @@ pub(crate) struct Arguments {
     plant: Vec<Plant>,
     #[command(flatten)]
     pub core: core_name::Arguments,
+    /// Give a key of the scenario this value, as in settings.fetch_timeout=1s or steps.0.at=3s. VALUE is JSON, or else a string. May be
+    /// given several times. The names of the result's default folders then end in -set-HASH.
+    #[arg(long, value_name = "KEY=VALUE", value_parser = Override::parse)]
+    set: Vec<Override>,
     /// The model of a power loss: posix (all that POSIX allows) or ordered (metadata stays in order, close to ext4 and XFS).
     /// [default: that of the scenario, or else posix]
     #[arg(long, value_name = "MODEL", value_parser = PowerLoss::parse)]
@@ -52,11 +57,12 @@ impl Arguments {
 
     /// The options as a result stores them. `--events-max` and `--until` differ between the commands, which add them.
     pub fn flags(&self) -> RunFlags {
-        let Arguments { plant: _, core, power_loss, without: _, waive, strict, known } = self;
+        let Arguments { plant: _, core, set, power_loss, without: _, waive, strict, known } = self;
         RunFlags {
             known: known.flag(),
             plant: flags::names_of(self.plants()),
             power_loss: power_loss.map(|model| model.name().to_owned()),
+            set: set.iter().map(|one| one.text().to_owned()).collect(),
             strict: *strict,
             waive: waive.iter().map(|&name| name.to_owned()).collect(),
             without: self.faults_left_out().iter().map(|fault| fault.name().to_owned()).collect(),
@@ -69,7 +75,23 @@ impl Arguments {
         self.plant.iter().copied().fold(Plants::NONE, Plants::and)
     }
 
-    /// Starts the cores, gives the flags to these scenarios, and takes out the scenarios that cannot be played with them.
+    /// Gives the values of `--set` to these scenarios. They can name cores, so this comes before every look at the cores.
+    pub fn set_keys(&self, scenarios: &mut [Named]) -> Result<(), OverrideError> {
+        for named in scenarios.iter_mut().filter(|_| !self.set.is_empty()) {
+            named.scenario = named.scenario.with_overrides(&self.set)?;
+        }
+        Ok(())
+    }
+
+    /// The scenario file from which a result was made, with the `--set` of that result, and then with the given one. `None` if the
+    /// file no longer takes them.
+    pub fn as_in_result(&self, file: Named, stored: &RunFlags) -> Option<Named> {
+        let of_result = stored.set.iter().map(|text| Override::parse(text).ok());
+        let overrides: Vec<Override> = of_result.chain(self.set.iter().cloned().map(Some)).collect::<Option<_>>()?;
+        Some(Named { scenario: file.scenario.with_overrides(&overrides).ok()?, ..file })
+    }
+
+    /// Starts the cores, gives the other flags to these scenarios, and takes out the scenarios that cannot be played with them.
     pub fn apply(&self, scenarios: &mut Vec<Named>, detail: Detail) -> Result<(LeftOut, FindingList), Box<dyn Error>> {
         let left_out = self.core.fit(scenarios, detail)?;
         self.override_keys(scenarios);

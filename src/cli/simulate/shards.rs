@@ -21,8 +21,14 @@ pub struct Share {
 impl Share {
     /// The default folder of its results. Jobs that an engine has started may share a disk.
     pub(crate) fn folder(self, usual: &str) -> PathBuf {
+        self.folder_with_suffix(usual, "")
+    }
+
+    /// The same, with a suffix behind the name of the folder that holds all results of the sweep.
+    pub(crate) fn folder_with_suffix(self, usual: &str, suffix: &str) -> PathBuf {
         let (m, n) = self.share;
-        results_root().join(if self.is_chosen { format!("shards/{m}-of-{n}") } else { usual.to_owned() })
+        let name = if self.is_chosen { format!("shards{suffix}/{m}-of-{n}") } else { format!("{usual}{suffix}") };
+        results_root().join(name)
     }
 
     /// Refuses a JUnit report in place of the results. If this job is killed, no earlier report may pass for its own.

@@ -294,7 +294,8 @@ fn say_result(
 }
 
 fn index_folder(arguments: &Arguments) -> PathBuf {
-    arguments.index.clone().unwrap_or_else(|| arguments.partition.folder(index::SWEEP))
+    let suffix = arguments.flags.flags().folder_suffix();
+    arguments.index.clone().unwrap_or_else(|| arguments.partition.folder_with_suffix(index::SWEEP, &suffix))
 }
 
 /// The error of an adapter that does not fit the build of its core, and the line that shows it again.
@@ -394,6 +395,7 @@ fn prepare(caller: Caller, arguments: &Arguments, index_folder: &Path) -> Result
     if !empty_folders.is_empty() && !scenarios.is_empty() {
         remark(format_args!("no scenario is in {}; the sweep runs only the others", empty_folders.join(", ")));
     }
+    arguments.flags.set_keys(&mut scenarios)?;
     let (left_out, known) = arguments.flags.apply(&mut scenarios, detail)?;
     let seed_base = environment::SEED.or_flag(arguments.seed_base, show::parse_seed)?;
     let check_determinism = environment::CHECK_DETERMINISM.or_flag(arguments.check_determinism, parse_ratio)?;

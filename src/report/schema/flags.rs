@@ -32,6 +32,9 @@ pub(crate) struct RunFlags {
     pub plant: Vec<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub power_loss: Option<String>,
+    /// Each `KEY=VALUE`, in the given order, because a later one may replace an earlier one.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub set: Vec<String>,
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub strict: bool,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -84,6 +87,7 @@ impl RunFlags {
             known,
             plant,
             power_loss,
+            set,
             strict,
             until_ns,
             upgrade_to,
@@ -96,6 +100,7 @@ impl RunFlags {
             repeated("--core-patch", core_patch),
             repeated("--upgrade-to", upgrade_to),
             known.unwrap_or_default(),
+            repeated("--set", set),
             repeated("--plant", plant),
             repeated("--power-loss", power_loss),
             repeated("--without", without),
@@ -121,6 +126,7 @@ impl RunFlags {
             known,
             plant,
             power_loss,
+            set,
             strict,
             until_ns,
             upgrade_to,
@@ -135,6 +141,7 @@ impl RunFlags {
             ("--core-patch", listed(core_patch, "none")),
             ("--upgrade-to", listed(upgrade_to, "none")),
             ("--power-loss", listed(power_loss, "the default")),
+            ("--set", listed(set, "none")),
             ("--without", listed(without, "none")),
             ("--strict", String::from(if *strict { "on" } else { "off" })),
             ("--waive", listed(waive, "none")),
@@ -154,6 +161,7 @@ impl RunFlags {
             known: self.known.as_ref().map(|known| KnownFlag::new(known.value(), None)),
             plant: Vec::new(),
             power_loss: self.power_loss.clone(),
+            set: self.set.clone(),
             strict: self.strict,
             until_ns: self.until_ns,
             upgrade_to: self.upgrade_to.clone(),
@@ -174,6 +182,7 @@ impl RunFlags {
             known: self.known.clone(),
             plant: Vec::new(),
             power_loss: None,
+            set: Vec::new(),
             strict: false,
             until_ns: self.until_ns,
             upgrade_to: None,
@@ -195,6 +204,7 @@ impl RunFlags {
             known: self.known.clone(),
             plant: self.plant.clone(),
             power_loss: None,
+            set: Vec::new(),
             strict: false,
             upgrade_to: self.upgrade_to.clone(),
             waive: BTreeSet::new(),
