@@ -38,7 +38,7 @@ use crate::check::{self, Details};
 /// The rule that a violation of this property breaks: that of its kind. Without a known kind, as in the results of commit 50809fa,
 /// it is the statement of the property. `None` for a property of another crate.
 pub(crate) fn rule(property: &str, details: Option<&Details>) -> Option<&'static str> {
-    let mut statements = check::all().into_iter().chain(check::OF_SCENARIOS);
+    let mut statements = check::all().into_iter().chain(check::DEMANDS);
     let statement = statements.find(|(name, _)| *name == property).map(|(_, statement)| statement);
     if statement.is_none() && property != check::CORE {
         return None;

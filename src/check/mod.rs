@@ -128,6 +128,9 @@ pub const UNTIL: &str = "until";
 /// Judged by the runner of a scenario: leadership changes as often as its `expect` says.
 pub const LEADER_CHANGES: &str = "leader_changes";
 
+/// Judged by the runner of a scenario: no outage is longer than its `expect` allows.
+pub(crate) const LONGEST_OUTAGE: &str = "longest_outage";
+
 /// Judged by the driver of other cores: a core keeps the rules of the protocol.
 pub const CORE: &str = "core_keeps_rules";
 
@@ -136,3 +139,7 @@ pub const OF_SCENARIOS: [(&str, &str); 2] = [
     (UNTIL, "Each condition that the scenario waits for comes true in time."),
     (LEADER_CHANGES, "While faults last, leadership changes as often as the scenario expects."),
 ];
+
+/// The same, with the properties for which that released array has no room.
+pub(crate) const DEMANDS: [(&str, &str); 3] =
+    [OF_SCENARIOS[0], OF_SCENARIOS[1], (LONGEST_OUTAGE, "No outage is longer than the scenario allows.")];

@@ -123,7 +123,8 @@ pub fn all() -> Vec<(&'static str, &'static str)> {
 
 /// Whether the property of that name is about progress (exit code 5) and not about safety (exit code 1).
 pub fn is_liveness(property: &str) -> bool {
-    property == UNTIL || descriptions().any(|known| known.name == property && known.is_liveness)
+    [UNTIL, super::LONGEST_OUTAGE].contains(&property)
+        || descriptions().any(|known| known.name == property && known.is_liveness)
 }
 
 /// The properties that cannot be judged by this evidence alone.

@@ -14,6 +14,7 @@
 //! checkers of one log read it. The history of a run, its trace and its reports have the successor in `operation`, which can grow.
 //! `key` describes each operation on a key, and is the only file here that a new one needs.
 
+pub(crate) mod availability;
 pub mod engine;
 pub(crate) mod explain;
 pub mod format;

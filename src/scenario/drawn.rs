@@ -75,6 +75,8 @@ pub(crate) struct Plan {
     pub covers_within: u64,
     /// The amount of data at which a run is undecided, if it is not the default.
     pub data_bytes_max: Option<u64>,
+    /// The key `expect.longest_outage`.
+    pub outage_max: Option<Duration>,
 }
 
 impl Plan {

@@ -173,7 +173,7 @@ pub(crate) const REFUSALS: &[(&str, i16)] = &[
 /// Words that name nodes, and may therefore not be bound by `let`.
 pub const TARGETS: &[&str] = &["leader", "voters", "followers", "observers", "all", "rest", "majority"];
 
-pub const EXPECT: &[&str] = &["leader_changes", "violates", "within_seeds"];
+pub const EXPECT: &[&str] = &["leader_changes", "longest_outage", "violates", "within_seeds"];
 
 /// An entry of `decisions`.
 pub const DECISION: &[&str] = &["stream", "n", "is", "are"];

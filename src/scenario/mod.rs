@@ -24,6 +24,7 @@ pub mod describe;
 pub mod draw;
 pub(crate) mod drawn;
 pub mod error;
+mod expect;
 pub mod fault;
 mod idle_steps;
 pub mod json;

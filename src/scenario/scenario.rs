@@ -12,6 +12,7 @@ use crate::scenario::dense_keys::DenseKeys;
 use crate::scenario::draw::Draws;
 use crate::scenario::drawn::{COVERS_WITHIN, Decisions, DefaultDraw, Expect, Plan, Settings};
 use crate::scenario::error::{ScenarioError, either, nearest};
+use crate::scenario::expect::{read_expect, read_outage_max};
 use crate::scenario::json::{Shape, Value};
 use crate::scenario::kept::Kept;
 use crate::scenario::node_settings::NodeSettings;
@@ -392,6 +393,7 @@ pub(super) fn read(reader: &Reader<'_>, root: &Value) -> Result<Plan, ScenarioEr
         otherwise: optional(&object, "otherwise", DefaultDraw::Seed, |node| reader.word(node, OTHERWISE))?,
         covers_within: optional(&object, "covers_within", COVERS_WITHIN, |node| reader.number(node, 1, u64::MAX))?,
         data_bytes_max: object.get("data_bytes_max").map(|node| reader.number(&node, 1, u64::MAX)).transpose()?,
+        outage_max: optional(&object, "expect", None, |node| read_outage_max(reader, node))?,
     };
     check_whole(reader, &object, &plan)?;
     voter_rules::check(reader, &object, &mut plan)?;
@@ -540,40 +542,6 @@ fn read_plant(reader: &Reader<'_>, node: &Node<'_>) -> Result<Plants, ScenarioEr
         quirks = quirks.and(plant);
     }
     Ok(quirks)
-}
-
-fn read_expect(reader: &Reader<'_>, node: &Node<'_>) -> Result<Expect, ScenarioError> {
-    let object = reader.object(node, keys::EXPECT)?;
-    let expect = Expect {
-        leader_changes: object.get("leader_changes").map(|node| read_bounds(reader, &node)).transpose()?,
-        violates: object.get("violates").map(|node| reader.property(&node)).transpose()?,
-        within_seeds: object.get("within_seeds").map(|node| reader.number(&node, 1, u64::MAX)).transpose()?,
-    };
-    if expect.violates.is_none()
-        && let Some(node) = object.get("within_seeds")
-    {
-        return Err(reader.refuse(&node, "a number of seeds for nothing", r#"it beside "violates""#));
-    }
-    Ok(expect)
-}
-
-fn read_bounds(reader: &Reader<'_>, node: &Node<'_>) -> Result<(u64, u64), ScenarioError> {
-    if !matches!(node.value.shape, Shape::Object(_)) {
-        let exact = node.as_number();
-        return exact.map(|exact| (exact, exact)).ok_or_else(|| {
-            reader.wrong(node, r#"a whole number from 0 to 2^64 - 1, or {"at_least": …, "at_most": …}"#)
-        });
-    }
-    let object = reader.object(node, &["at_least", "at_most"])?;
-    let least = optional(&object, "at_least", 0, |node| reader.number(node, 0, u64::MAX))?;
-    let most = optional(&object, "at_most", u64::MAX, |node| reader.number(node, 0, u64::MAX))?;
-    // A seed may draw the upper end of the one and the lower end of the other.
-    let (upper, lower) = (reader.at(Draws::Most), reader.at(Draws::Least));
-    let least_most = optional(&object, "at_least", 0, |node| upper.number(node, 0, u64::MAX))?;
-    if least_most > optional(&object, "at_most", u64::MAX, |node| lower.number(node, 0, u64::MAX))? {
-        return Err(reader.wrong(node, "\"at_least\" not to be larger than \"at_most\""));
-    }
-    Ok((least, most))
 }
 
 /// The words of `otherwise`.

@@ -100,7 +100,7 @@ impl Plan {
         members.extend([
             ("beyond_budget", truth(self.beyond_budget)),
             ("waive", Value::list(self.waive.iter().map(|name| Value::text(&**name)))),
-            ("expect", expect(&self.expect)),
+            ("expect", expect(&self.expect, self.outage_max)),
             ("covers_within", Value::number(self.covers_within)),
         ]);
         members.extend(self.data_bytes_max.map(|most| ("data_bytes_max", Value::number(most))));
@@ -280,13 +280,14 @@ pub(crate) fn action(of: &Action) -> Value {
     }
 }
 
-fn expect(expect: &Expect) -> Value {
+fn expect(expect: &Expect, outage_max: Option<Duration>) -> Value {
     let mut members = Vec::new();
     members.extend(expect.leader_changes.map(|(least, most)| {
         let most = (most != u64::MAX).then(|| ("at_most", Value::number(most)));
         let bounds = std::iter::once(("at_least", Value::number(least))).chain(most);
         ("leader_changes", Value::object(bounds))
     }));
+    members.extend(outage_max.map(|limit| ("longest_outage", duration(limit))));
     members.extend(expect.violates.as_ref().map(|property| ("violates", Value::text(&**property))));
     members.extend(expect.within_seeds.map(|seeds| ("within_seeds", Value::number(seeds))));
     Value::object(members)

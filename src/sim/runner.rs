@@ -16,7 +16,7 @@ use crate::sim::roster::Roster;
 use crate::sim::world::World;
 use crate::time::Instant;
 use crate::trace::packed::PackedEvents;
-use crate::trace::run_timeline::Entry;
+use crate::trace::run_timeline::{self, Entry};
 use crate::trace::states::NodeStates;
 
 /// The options of a run.
@@ -112,8 +112,11 @@ impl<'r> Runner<'r> {
         world.cluster.end_foreign().await;
         let (is_spent, actions) = (world.events() >= most, world.cluster.faults().enacted.actions().to_vec());
         let (warnings, missed_steps) = (world.cluster.monitor().warnings(), world.missed_steps());
-        let timeline = world.cluster.take_timeline();
+        let mut timeline = world.cluster.take_timeline();
         let (mut finished, earlier, states) = world.finish_packed();
+        if let Some(measured) = states.availability.as_ref().filter(|_| self.options.trace == Trace::Recorded) {
+            run_timeline::add_outages(&mut timeline, measured);
+        }
         if is_spent && finished.outcome.is_stopped {
             finished.outcome.verdict = Verdict::Undecided(format!("after {most} events it is not over"));
         }

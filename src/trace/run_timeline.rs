@@ -1,12 +1,15 @@
-//! The timeline that `run` prints: the steps of a scenario with their effects, the random faults, and the elections.
+//! The timeline that `run` prints: the steps of a scenario with their effects, the random faults, the elections and the outages.
 //!
-//! A timeline should fit on a screen. So a long one only counts its random faults, then the repetitions of its steps, and then
-//! its later elections.
+//! A timeline should fit on a screen. So a long one only counts its random faults, then its shorter outages, the repetitions of
+//! its steps, and its later elections.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::time::Duration;
 
+use crate::history::availability::Availability;
 use crate::ids::Epoch;
-use crate::plain::counted;
+use crate::plain::{counted, rounded};
+use crate::sort::Sort;
 use crate::time::Instant;
 
 /// One line of a whole timeline.
@@ -34,6 +37,11 @@ pub(crate) enum EntryKind {
     Election {
         node: u32,
         epoch: Option<Epoch>,
+    },
+    /// Clients try to write for this long, and no write succeeds; to this partition, if the cluster is whole Kafka.
+    Outage {
+        length: Duration,
+        partition: Option<String>,
     },
     EndOfFaults,
     /// A fault after that end, such as the examiner's.
@@ -68,6 +76,15 @@ pub(crate) struct Reach {
     pub cut: BTreeSet<(u32, u32)>,
 }
 
+/// Adds the outages of a run to its timeline.
+pub(crate) fn add_outages(entries: &mut Vec<Entry>, measured: &Availability) {
+    for outage in measured.outages.iter().flatten() {
+        let kind = EntryKind::Outage { length: outage.length(), partition: measured.partition.clone() };
+        entries.push(Entry { at: outage.from, kind, acts: Vec::new() });
+    }
+    entries.sort_stable_by_key(|entry| entry.at);
+}
+
 /// A line for each entry. `numbers` has the number of each step in the scenario's file.
 pub(crate) fn all_lines(entries: &[Entry], numbers: &[usize]) -> Vec<String> {
     entries.iter().map(|entry| entry.line(numbers)).collect()
@@ -84,6 +101,9 @@ pub(crate) fn short_lines(entries: &[Entry], numbers: &[usize]) -> Vec<String> {
     leave_out(&mut shown, "random fault", &mut |entry| matches!(entry.kind, EntryKind::RandomFault));
     let is_stop = |entry: &Entry| matches!(entry.kind, EntryKind::Consequence | EntryKind::PlannedCrash);
     leave_out(&mut shown, "later stop", &mut after_first(STOPS_KEPT, is_stop));
+    let lengths = BTreeSet::from_iter(entries.iter().filter_map(Entry::outage));
+    let shortest_kept = lengths.into_iter().rev().take(OUTAGES_KEPT).min();
+    leave_out(&mut shown, "shorter outage", &mut |entry| entry.outage().is_some() && entry.outage() < shortest_kept);
     let mut seen = BTreeSet::new();
     leave_out(&mut shown, "repeated step", &mut |entry| entry.step().is_some_and(|step| !seen.insert(numbers[step])));
     let is_election = |entry: &Entry| matches!(entry.kind, EntryKind::Election { .. });
@@ -120,6 +140,10 @@ impl Entry {
             EntryKind::Consequence => self.deeds(),
             EntryKind::Election { node, epoch: Some(epoch) } => format!("n{node} is elected in epoch {epoch}"),
             EntryKind::Election { node, epoch: None } => format!("n{node} is elected"),
+            EntryKind::Outage { length, partition } => {
+                let to = partition.as_ref().map_or(String::new(), |name| format!(" to partition {name}"));
+                format!("outage of {:?}: no write{to} succeeds until {}", rounded(*length), seconds(self.at + *length))
+            }
             EntryKind::EndOfFaults => "the faults end".to_owned(),
             EntryKind::LastPhase(sentence) => sentence.clone(),
         }
@@ -127,6 +151,10 @@ impl Entry {
 
     fn line(&self, numbers: &[usize]) -> String {
         format!("{:>9}  {}", seconds(self.at), self.text(numbers))
+    }
+
+    fn outage(&self) -> Option<Duration> {
+        if let EntryKind::Outage { length, .. } = self.kind { Some(length) } else { None }
     }
 
     fn step(&self) -> Option<usize> {
@@ -208,5 +236,6 @@ const LINES: usize = 15;
 
 /// The entries of each kind that even a long timeline shows.
 const STOPS_KEPT: usize = 2;
+const OUTAGES_KEPT: usize = 2;
 const ELECTIONS_KEPT: usize = 3;
 const STEPS_KEPT: usize = 20;

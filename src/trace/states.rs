@@ -6,6 +6,7 @@
 use std::fmt;
 use std::time::Duration;
 
+use crate::history::availability::Availability;
 use crate::ids::{Epoch, Offset};
 use crate::time::Instant;
 use crate::trace::brokers::PlacedBrokerEvent;
@@ -21,11 +22,12 @@ pub(crate) struct NodeStates {
     /// Empty unless the run ends in a violation.
     pub waits: Vec<Wait>,
     pub operations: LaterOperations,
-    /// Empty unless the run ends in a violation.
     pub courses: Vec<Course>,
     pub brokers: Vec<PlacedBrokerEvent>,
     /// Empty unless the run ends in a hang, an overrun or a deadlock.
     pub dumps: Vec<PlacedDump>,
+    /// The service that the clients saw. The verdict's file stores it, and the file of the trace does not.
+    pub availability: Option<Availability>,
 }
 
 /// The time in which a lasting fault is in force at a node: a cut, a pause, an impairment, or an error that its process has got
@@ -141,6 +143,7 @@ pub(crate) enum Purpose {
 impl NodeStates {
     /// The states of a trace that has only events.
     pub const NONE: &NodeStates = &NodeStates {
+        availability: None,
         changes: PackedChanges::EMPTY,
         waits: Vec::new(),
         operations: LaterOperations(Vec::new()),

@@ -10,7 +10,7 @@ use crate::scenario::script::{Condition, LeaderIs};
 
 /// Whether this property is a demand of the scenario.
 pub(crate) fn is_demand(property: &str) -> bool {
-    check::OF_SCENARIOS.iter().any(|(name, _)| *name == property)
+    check::DEMANDS.iter().any(|(name, _)| *name == property)
 }
 
 /// Whether correct code may need the random faults in order to meet the demands.
@@ -32,6 +32,7 @@ pub(crate) fn waive_demands(plan: &mut Plan) {
     plan.waive.retain(|name| !is_demand(name));
     plan.waive.extend(waits.then(|| check::UNTIL.to_owned()));
     plan.waive.extend(counts_changes.then(|| check::LEADER_CHANGES.to_owned()));
+    plan.waive.extend(plan.outage_max.map(|_| check::LONGEST_OUTAGE.to_owned()));
 }
 
 /// Removes the waivers that only the plan's cores have brought. Correct code may need each of the others.

@@ -27,6 +27,15 @@ kinds! { on node;
     LeaderChangesUnexpected "leader_changes_unexpected" { changes: u64, least: u64, most: Option<u64> }
         ("{changes} changes of leader after the first election, the scenario expects {}", range(*least, *most))
         [rule: "While faults last, the leader changes as often as the scenario expects."]
+
+    // longest_outage
+    OutageTooLong "outage_too_long" { partition: Option<String>, began: Duration, length: Duration, limit: Duration }
+        ("from {began:.3?} on, no write{} succeeded for {length:.3?}; the scenario allows {limit:?}", to(partition.as_deref()))
+        [rule: "While clients try to write, a write succeeds within the time that `expect.longest_outage` allows."]
+}
+
+fn to(partition: Option<&str>) -> String {
+    partition.map_or(String::new(), |name| format!(" to partition {name}"))
 }
 
 /// How often something may happen.

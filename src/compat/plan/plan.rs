@@ -81,6 +81,7 @@ pub(super) struct OtherKeys {
     pub power_loss: PowerLoss,
     pub strict: bool,
     pub data_bytes_max: Option<u64>,
+    pub outage_max: Option<Duration>,
     pub unreleased_faults: BTreeMap<Fault, u8>,
     /// By the number of the step.
     pub leader_of: BTreeMap<usize, String>,
@@ -183,6 +184,7 @@ impl Plan {
                 power_loss,
                 strict,
                 data_bytes_max: plan.data_bytes_max,
+                outage_max: plan.outage_max,
                 unreleased_faults,
                 leader_of,
             },
@@ -222,6 +224,7 @@ impl Plan {
             plants: self.quirks,
             roles: keys.roles,
             data_bytes_max: keys.data_bytes_max,
+            outage_max: keys.outage_max,
             node_settings: keys.node_settings,
             quorum,
             upgrade,

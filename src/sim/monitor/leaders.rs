@@ -3,21 +3,29 @@
 use crate::ids::Epoch;
 use crate::sim::HostId;
 use crate::sim::monitor::Monitor;
+use crate::time::Instant;
 
 /// The epoch and the node of each, in the order of their elections.
 #[derive(Debug, Default)]
 pub(crate) struct Leaders {
     elected: Vec<(Epoch, HostId)>,
+    times: Vec<Instant>,
     is_closed: bool,
 }
 
 impl Leaders {
     /// Notes an election.
-    pub fn elected(&mut self, epoch: Epoch, node: HostId) {
+    pub fn elected(&mut self, now: Instant, epoch: Epoch, node: HostId) {
         if self.is_closed {
             return;
         }
         self.elected.push((epoch, node));
+        self.times.push(now);
+    }
+
+    /// The number of elections after this time; `None` if the nodes have never shown a leader.
+    pub fn elected_after(&self, time: Instant) -> Option<u64> {
+        (!self.times.is_empty()).then(|| self.times.iter().filter(|at| **at > time).count() as u64)
     }
 
     /// The number of times that another node became leader, among the leaders of this epoch and later ones.

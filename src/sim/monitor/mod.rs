@@ -10,6 +10,7 @@
 //! | `violations` | the violations that no property finds, such as a missed demand of the scenario |
 //! | `nodes`, [`inputs`] | the starts, roles and ends of a node's process, and the input of each step |
 //! | `history` | the operations of the clients |
+//! | `attempts` | the times that the clients saw, from which outages and latencies are measured |
 //! | `frames`, `deliveries` | the frames that leave a host or reach it |
 //! | [`peer_requests`], `snapshot_frames` | the requests and responses between replicas, read from the wire |
 //! | [`client_frames`] | the frames between clients and nodes |
@@ -32,6 +33,7 @@
 //! | `results` | the end of a run, and its outcome |
 //! | `tracing`, [`recorder`], `run_digest` | the trace, and the digest of all events |
 
+mod attempts;
 pub mod audit;
 pub(crate) mod busy_loops;
 mod change_frames;

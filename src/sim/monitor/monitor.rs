@@ -11,6 +11,7 @@ use crate::sim::decide::{Decider, Stream};
 use crate::sim::hosts::Host;
 use crate::sim::hosts::config::node_config;
 use crate::sim::monitor::ClusterView;
+use crate::sim::monitor::attempts::Attempts;
 use crate::sim::monitor::busy_loops::Activity;
 use crate::sim::monitor::change_frames::ArrivedChange;
 use crate::sim::monitor::coverage::Coverage;
@@ -41,6 +42,7 @@ pub(crate) struct Monitor {
     /// A demand that whole servers have missed. It waits for their audit.
     pub(super) missed_demand: Option<Detailed>,
     pub(super) history: History,
+    pub(in crate::sim) attempts: Attempts,
     pub(super) upkeep: Upkeep,
     pub(super) peer_requests: PeerRequests,
     /// [`Plan::varies_addresses`], which reads all steps.
@@ -69,6 +71,7 @@ impl Monitor {
             exchanges: Exchanges::default(),
             missed_demand: None,
             history: History::default(),
+            attempts: Attempts::default(),
             upkeep: Upkeep::default(),
             varies_addresses: plan.varies_addresses(),
             peer_requests: PeerRequests::new(Names::of(&node_config(plan, HostId(0)))),

@@ -57,7 +57,7 @@ impl Monitor {
         }
         if role == RoleKind::Leader {
             let view = cluster.hosts[host].view().expect("invariant: the node was just seen");
-            self.leaders.elected(view.epoch, host);
+            self.leaders.elected(cluster.now, view.epoch, host);
         }
         self.record_state(cluster, host);
         Some(role)

@@ -24,6 +24,8 @@ pub(crate) enum Demand {
     MissedCondition { kind: Kind, slow_disk: Option<HostId> },
     /// The faults are over, so the leader changes can be counted. `first_commit` is the epoch in which the script saw one.
     LeaderChanges { first_commit: Option<Epoch>, had_slow_disk: bool },
+    /// The run is over, so its outages are known.
+    LongestOutage,
 }
 
 impl Monitor {
@@ -35,6 +37,7 @@ impl Monitor {
                 let promise = if had_slow_disk { Promise::SlowDisks } else { Promise::HarmlessIsolation };
                 self.judge_leader_changes(cluster, first_commit, promise)
             }
+            Demand::LongestOutage => self.judge_longest_outage(cluster),
         }
     }
 
@@ -89,6 +92,19 @@ impl Monitor {
         }
         let kind = Kind::LeaderChangesUnexpected { changes, least, most: Some(most).filter(|&most| most != u64::MAX) };
         self.miss_demand(cluster, check::LEADER_CHANGES, &kind, (changes >= least).then_some(promise))
+    }
+
+    /// The limit is the user's own, so it holds for every core.
+    fn judge_longest_outage(&mut self, cluster: &ClusterView<'_>) -> bool {
+        let Some(limit) = cluster.plan.outage_max.filter(|_| !self.has_violation()) else { return false };
+        let Some(measured) = self.availability(cluster.now).filter(|measured| measured.outages.is_some()) else {
+            self.run_judge.give_up("expect.longest_outage cannot be judged, because no write has succeeded".to_owned());
+            return false;
+        };
+        let Some(outage) = measured.longest_outage().filter(|outage| outage.length() > limit) else { return false };
+        let (began, length) = (outage.from.since(Instant::ZERO), outage.length());
+        let kind = Kind::OutageTooLong { partition: measured.partition, began, length, limit };
+        self.run_judge.violate(kind.violation(check::LONGEST_OUTAGE, cluster.now, None))
     }
 
     /// Reports a condition that has not come true, with the slow disk that may be the cause. Returns whether the run fails.

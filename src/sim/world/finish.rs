@@ -10,7 +10,7 @@ use crate::outcome::{NOTHING_JUDGED, Outcome, Verdict};
 use crate::scenario::drawn::Decisions;
 use crate::sim::foreign::ForeignNodes;
 use crate::sim::hosts::Host;
-use crate::sim::monitor::Results;
+use crate::sim::monitor::{Demand, Results};
 use crate::sim::world::World;
 use crate::trace::packed::PackedEvents;
 use crate::trace::states::NodeStates;
@@ -45,6 +45,7 @@ impl World<'_> {
         let history = self.cluster.monitor_mut().take_history();
         if is_sound && self.drivers.settle().is_over() {
             self.drivers.judge_end(&mut self.cluster, &history);
+            self.cluster.judge_demand(Demand::LongestOutage);
         }
         if self.cluster.monitor().has_violation() {
             self.cluster.count_drill();
@@ -55,13 +56,14 @@ impl World<'_> {
         let actions = enacted.actions().iter().map(|(at, action)| (*at, action.clone().into())).collect();
         // A sweep would save the files of many such runs.
         let keeps_files = !self.cluster.has_too_much_data();
+        let availability = self.cluster.monitor().availability(self.cluster.now());
         let (hosts, cores, mut recorder) = self.cluster.into_parts();
         // Only the files of a recorded run are saved.
         let zeros_max = if recorder.is_on() { RESERVED_BYTES_SAVED } else { 0 };
         let saved = hosts.into_vec().into_iter().filter(|_| keeps_files);
         let disks = saved.map(|host| files_of(host, &cores, zeros_max)).collect();
         let (core_log, earlier) = (recorder.log_text(), recorder.earlier.take().unwrap_or_default());
-        let states = std::mem::take(&mut recorder.states);
+        let states = NodeStates { availability, ..std::mem::take(&mut recorder.states) };
         outcome.trace = recorder.into_events();
         (Finished { outcome, history, disks, decisions, actions, core_log }, earlier, states)
     }

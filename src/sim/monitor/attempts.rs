@@ -1,0 +1,102 @@
+//! The operations of the workload with the times that their clients saw, for the measurement of availability.
+//!
+//! The history itself has no time at which a client gave up, and it lacks the records that the producers of whole Kafka send.
+
+use std::collections::BTreeMap;
+
+use crate::history::availability::{self, Attempt, Availability, Ending};
+use crate::history::operation::{Invocation, Outcome};
+use crate::history::topics::{self, TopicEvent};
+use crate::sim::monitor::Monitor;
+use crate::time::Instant;
+
+#[derive(Debug, Default)]
+pub(crate) struct Attempts {
+    /// By the index in the history.
+    of_history: Vec<(Source, Attempt)>,
+    /// The records that were sent to each partition.
+    of_partitions: BTreeMap<String, Vec<Attempt>>,
+    /// The partition of each record under way, and its place there, by its value.
+    sending: BTreeMap<u64, (String, usize)>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Source {
+    /// An operation on the log or on a key.
+    Client,
+    /// An operation of an author's workload. It counts as a write, and only in a run without other operations.
+    Author,
+    /// The simulator's own operation, or the setup or the check of an author's workload.
+    Test,
+}
+
+impl Attempts {
+    /// Notes the next operation of the history.
+    pub fn invoked(&mut self, now: Instant, ask: &Invocation) {
+        let (source, is_write) = match ask {
+            Invocation::Append { .. } => (Source::Client, true),
+            Invocation::Tail | Invocation::Read { .. } => (Source::Client, false),
+            Invocation::Key(operation) => (Source::Client, operation.command.writes().is_some()),
+            Invocation::Authored { .. } => (Source::Author, true),
+        };
+        self.of_history.push((source, Attempt { begin: now, end: None, is_write, ending: Ending::Open }));
+    }
+
+    /// Leaves the last operation out, because it is no part of the workload.
+    pub fn mark_last_as_test(&mut self) {
+        self.of_history.last_mut().expect("invariant: the operation has just been invoked").0 = Source::Test;
+    }
+
+    /// Notes the end of the operation with this index in the history.
+    pub fn returned(&mut self, now: Instant, index: usize, outcome: &Outcome) {
+        let attempt = &mut self.of_history[index].1;
+        attempt.end = Some(now);
+        attempt.ending = match outcome {
+            Outcome::Ok(_) => Ending::Succeeded,
+            Outcome::Failed => Ending::Failed,
+            Outcome::Open => Ending::Open,
+        };
+    }
+
+    /// Notes the beginning or the end of a producer's record.
+    pub fn on_topic_event(&mut self, now: Instant, event: TopicEvent<'_>) {
+        match event {
+            TopicEvent::Sending(record) => {
+                let sent = self.of_partitions.entry(record.partition.to_owned()).or_default();
+                self.sending.insert(record.value, (record.partition.to_owned(), sent.len()));
+                sent.push(Attempt { begin: now, end: None, is_write: true, ending: Ending::Open });
+            }
+            TopicEvent::Sent { value, outcome, .. } => {
+                let Some((partition, place)) = self.sending.remove(&value) else { return };
+                let attempt = &mut self.of_partitions.entry(partition).or_default()[place];
+                attempt.end = Some(now);
+                attempt.ending = match outcome {
+                    topics::Ending::Ok => Ending::Succeeded,
+                    topics::Ending::Failed => Ending::Failed,
+                    topics::Ending::Unknown => Ending::Open,
+                };
+            }
+            _ => {}
+        }
+    }
+
+    fn measure(&self, now: Instant) -> Option<Availability> {
+        if !self.of_partitions.is_empty() {
+            let partitions = Vec::from_iter(self.of_partitions.iter().map(|(name, sent)| (name.as_str(), &sent[..])));
+            return Some(availability::measure_partitions(&partitions, now));
+        }
+        let of =
+            |wanted| Vec::from_iter(self.of_history.iter().filter(|(source, _)| *source == wanted).map(|(_, it)| *it));
+        let attempts = [Source::Client, Source::Author].into_iter().map(of).find(|attempts| !attempts.is_empty())?;
+        Some(availability::measure(&attempts, now))
+    }
+}
+
+impl Monitor {
+    /// The service that the clients have seen so far; `None` if they have had no operation.
+    pub(crate) fn availability(&self, now: Instant) -> Option<Availability> {
+        let measured = self.attempts.measure(now)?;
+        let elections = measured.began.and_then(|began| self.leaders.elected_after(began));
+        Some(Availability { elections, ..measured })
+    }
+}
