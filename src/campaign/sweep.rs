@@ -30,6 +30,7 @@ use crate::campaign::store::files::WriteError;
 use crate::check::counter::Counter;
 use crate::check::{Detailed, Details, Violation};
 use crate::foreign::{self, builds, runner};
+use crate::history::availability::Availability;
 use crate::outcome::missed::MissedStep;
 use crate::outcome::{Exit, Outcome, Verdict};
 use crate::plant::Plants;
@@ -233,6 +234,7 @@ pub(crate) enum Update<'a> {
     /// The run has met known findings, and this is the scenario with their workarounds.
     Cured(&'a Named, u64),
     Warned(&'a Named, u64, &'a [Detailed]),
+    Measured(&'a Named, u64, &'a Availability),
     /// Steps of this seed did not do all that they should.
     Missed(&'a Named, u64, &'a [MissedStep]),
     /// The first seed that has come out differently the second time.
@@ -356,6 +358,9 @@ impl Sweeper<'_> {
         }
         if !made.warnings.is_empty() {
             (self.report)(Update::Warned(&named, made.outcome.seed, &made.warnings));
+        }
+        if let Some(measured) = &made.availability {
+            (self.report)(Update::Measured(&named, made.outcome.seed, measured));
         }
         sweep.count(&named, &made);
         judged::count_run(&mut sweep.exercised, &made.outcome, violations, (&self.options.known, &found));

@@ -26,7 +26,9 @@
 //! gets text.
 
 mod appearance;
+pub(crate) mod availability;
 pub mod columns;
+pub(crate) mod comparison;
 pub mod export;
 pub(crate) mod extras;
 pub mod finding;
@@ -34,6 +36,7 @@ pub mod html;
 pub mod index;
 pub mod junit;
 pub(crate) mod listing;
+pub(crate) mod plots;
 pub mod recorded;
 pub mod result;
 pub mod schema;

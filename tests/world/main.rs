@@ -1,5 +1,6 @@
 //! The simulated world from end to end: what ships passes, what is planted is caught, and equal seeds are equal runs.
 
+mod availability;
 mod baselines;
 mod busy_loops;
 mod cache;
@@ -7,6 +8,7 @@ mod cache;
 mod cases;
 mod check;
 mod commands;
+mod compare;
 mod conflicts;
 mod core_log;
 mod core_settings;

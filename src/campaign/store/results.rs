@@ -35,6 +35,7 @@ use crate::outcome::core_build::{CoreBuild, StoredBuilds};
 use crate::outcome::{Outcome, Verdict};
 use crate::plain;
 use crate::report;
+use crate::report::availability::measured::MeasuredKey;
 use crate::report::result::Core;
 use crate::report::schema::disks::{Disks, OrderedRun};
 use crate::report::schema::flags::{FlagsOfRun, RunFlags};
@@ -105,6 +106,7 @@ pub(crate) fn fill(
     let scenario_file = named.map(|named| named.path.as_str());
     let verdict = RunVerdict { known, ..verdict(plan, finished, scenario_file, &replay) };
     let verdict = Joined { file: verdict, keys: Joined { file: Disks::of(plan, ordered), keys: flags } };
+    let verdict = Joined { file: verdict, keys: MeasuredKey::of(states.availability.as_ref()) };
     let cannot_apply = check::inapplicable(&plan.waive, evidence_of(plan));
     let verdict = schema::pretty(&Joined { file: verdict, keys: StoredBuilds { core_builds, cannot_apply } }) + "\n";
     put_at_once(&folder.join(VERDICT), verdict.as_bytes())?;

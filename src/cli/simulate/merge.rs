@@ -20,6 +20,7 @@ use crate::junit::saved;
 use crate::outcome::Exit;
 use crate::plain;
 use crate::plain::counted;
+use crate::report::availability::table::Table;
 use crate::report::index::baseline::Comparison;
 use crate::report::index::scenarios_run::ScenariosRun;
 use crate::report::index::{Index, Nondeterminism};
@@ -155,6 +156,9 @@ fn print(judged: &JudgedSweep, page: Option<&Path>) -> Result<(), Unwritten> {
     }
     flags.waive.iter().try_for_each(|name| say(format_args!("{name} is waived, so no run was checked for it")))?;
     additions.kept.lines(joined, &additions.builds, &flags).into_iter().try_for_each(say_folded)?;
+    if exit == Exit::Passed {
+        Table::of(joined, additions).lines(joined).into_iter().try_for_each(say)?;
+    }
     let failed = joined.failed();
     let (runs, passed, undecided) = (counted(joined.runs.len(), "run"), joined.count(Exit::Passed), joined.undecided());
     let caught = show::caught(joined.caught());

@@ -21,6 +21,7 @@ use crate::cli::simulate::{debug, environment, known, origin, run_flags, show, w
 use crate::foreign::{self, runner};
 use crate::outcome::{Exit, Outcome, Verdict};
 use crate::plain::{self, counted};
+use crate::report::availability::measured::{Measured, MeasuredKey};
 use crate::report::junit::{self, Case, Suite};
 use crate::report::schema::disks::{Disks, OrderedRun};
 use crate::report::schema::flags::RunFlags;
@@ -225,6 +226,7 @@ impl JudgedRun<'_> {
         let numbers = self.named.scenario.numbers_of_steps(self.plan.seed);
         let timeline = self.timeline.iter().map(|it| TimelineLine { at_nanoseconds: it.at.0, what: it.text(&numbers) });
         let file = Joined { file, keys: TimelineKey { timeline: timeline.collect() } };
+        let file = Joined { file, keys: MeasuredKey::of(self.states.availability.as_ref()) };
         let keys = RunEvidence { causes: &self.evidence, folder: folder.map(Path::to_string_lossy) };
         say_lines(schema::pretty(&Joined { file, keys }))
     }
@@ -262,7 +264,9 @@ impl JudgedRun<'_> {
         };
         let heading = if lines.is_empty() { "timeline: no step, fault or election\n" } else { "timeline:\n" };
         let folded = lines.iter().map(|line| plain::folded_at(&plain::line(line), run_timeline::TEXT_COLUMN) + "\n");
-        heading.to_owned() + &String::from_iter(folded)
+        let availability =
+            self.states.availability.as_ref().map(|measured| plain::folded(&Measured::of(measured).line()) + "\n");
+        heading.to_owned() + &String::from_iter(folded.chain(availability))
     }
 
     fn say_verdict(&self, folder: Option<&Path>) -> Result<(), Unwritten> {

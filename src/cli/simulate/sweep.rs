@@ -172,7 +172,8 @@ pub(super) fn run_for(
     let mut mildest = shown_failures::key(&shown, &index, &options, &index_folder);
     let linked = linked_runs(arguments, &mut index, &mut mildest);
     let (warnings, flags) = (log.warnings.clone(), log.flags.clone());
-    let additions = Additions { builds: builds_of(&options), warnings, kept: tests, mildest, flags, shards };
+    let (builds, availability) = (builds_of(&options), Some(log.availability.clone()));
+    let additions = Additions { builds, warnings, kept: tests, mildest, flags, shards, availability };
     let mut judged = JudgedSweep::new(index, additions, options.baseline.as_ref());
     // A folder that cannot be written ends the sweep early, which no limit asked for.
     if arguments.complete || result.unwritten.is_some() {

@@ -17,6 +17,7 @@ use crate::cli::simulate::{show, warnings};
 use crate::outcome::{Exit, Verdict};
 use crate::plain::{self, counted};
 use crate::progress::Task;
+use crate::report::availability::distribution::Distributions;
 use crate::report::index::commands::FlagsOfSweep;
 use crate::report::schema::warnings::WarningsKey;
 use crate::sim::Finished;
@@ -46,6 +47,7 @@ pub(super) struct SweepLog<'a> {
     /// The seeds of the runs that were stopped, by the name of their scenario.
     unfinished: BTreeMap<String, BTreeSet<u64>>,
     pub warnings: WarningsKey,
+    pub availability: Distributions,
     pub flags: FlagsOfSweep,
     pub unwritten: Option<WriteError>,
 }
@@ -63,6 +65,7 @@ impl SweepLog<'_> {
             other_replays,
             unfinished,
             warnings,
+            availability: Distributions::default(),
             flags: flags_of(options),
             is_difference_named: false,
             unwritten: None,
@@ -91,6 +94,10 @@ impl SweepLog<'_> {
             }
             Update::Warned(named, seed, found) => {
                 self.warnings.join(warnings::of_run(named, seed, found, |named| replay_of(named, seed, self.options)));
+            }
+            Update::Measured(named, seed, measured) => {
+                let namesakes = self.options.scenarios.iter().filter(|other| other.name == named.name).count();
+                self.availability.add(if namesakes > 1 { &named.path } else { &named.name }, seed, measured);
             }
             Update::Missed(named, seed, steps) => self.warnings.join(warnings::of_steps(named, seed, steps)),
             Update::Nondeterministic(named, seed) => self.print(named, seed, "gives two different runs"),

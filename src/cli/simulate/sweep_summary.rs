@@ -19,6 +19,7 @@ use crate::outcome::coverage::CoverageKey;
 use crate::outcome::{Exit, fault_counts};
 use crate::plain;
 use crate::plain::counted;
+use crate::report::availability::table::Table;
 use crate::report::index::baseline::Comparison;
 use crate::report::index::scenarios_run::ScenariosRun;
 use crate::report::index::{Index, Run};
@@ -73,6 +74,7 @@ impl Summary<'_> {
         let keys = Joined { file: keys, keys: Joined { file: &additions.warnings, keys: &additions.kept } };
         let keys = Joined { file: keys, keys: Joined { file: self.coverage, keys: &additions.mildest } };
         let keys = Joined { file: keys, keys: Joined { file: ScenariosRun::of(index), keys: &additions.flags } };
+        let keys = Joined { file: keys, keys: Table::of(index, additions) };
         schema::pretty(&Joined { file: output(self.result, self.options, *exit, self.cpu), keys })
     }
 
@@ -89,6 +91,9 @@ impl Summary<'_> {
         // These lines are about the brokers. The test of an application names its own missed situations.
         if self.log.caller == Caller::User {
             assertions::lines(&self.result.exercised, self.detail).into_iter().try_for_each(say_folded)?;
+        }
+        if self.log.caller == Caller::User && *exit == Exit::Passed {
+            Table::of(index, additions).lines(index).into_iter().try_for_each(say)?;
         }
         additions.kept.lines(index, &additions.builds, &self.options.flags).into_iter().try_for_each(say_folded)?;
         self.coverage.coverage.iter().flat_map(code_coverage::brief).try_for_each(say_folded)?;

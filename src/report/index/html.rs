@@ -9,6 +9,7 @@ use std::fmt::Write;
 use crate::check::kinds;
 use crate::outcome::Exit;
 use crate::outcome::core_build::CoreBuild;
+use crate::report::availability::table::Table;
 use crate::report::html::{escaped_text, filled, hash};
 use crate::report::index::baseline::Comparison;
 use crate::report::index::commands::FlagsOfSweep;
@@ -46,6 +47,7 @@ pub(crate) fn render(index: &Index, additions: &Additions, comparison: Option<&C
         ("facts", facts(index, additions)),
         ("properties", property_tables::section(index)),
         ("ways", failures(index, additions, comparison)),
+        ("availability", Table::of(index, additions).section(index)),
         ("unrun", not_run(index)),
         ("heat", heat::map(index, &additions.flags)),
         ("pairs", table::pairs(index)),

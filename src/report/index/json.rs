@@ -16,6 +16,8 @@ use crate::check::{self, is_liveness};
 use crate::compat::outcome::older::signature_of;
 use crate::outcome::Exit;
 use crate::outcome::core_build::{CoreBuild, StoredBuilds};
+use crate::report::availability::distribution::Distributions;
+use crate::report::availability::table::Table;
 use crate::report::index::baseline::Comparison;
 use crate::report::index::commands::FlagsOfSweep;
 use crate::report::index::kept::KeptKey;
@@ -49,6 +51,8 @@ pub(crate) struct Additions {
     pub mildest: MildestKey,
     pub flags: FlagsOfSweep,
     pub shards: ShardKeys,
+    /// `None` for an older result.
+    pub availability: Option<Distributions>,
 }
 
 /// The same, with the additions, the comparison with a baseline, and the exit code of the command.
@@ -65,6 +69,7 @@ pub(crate) fn file_text(index: &Index, additions: &Additions, comparison: Option
     let file = Joined { file, keys: StoredBuilds { core_builds: additions.builds.clone(), cannot_apply } };
     let file = Joined { file, keys: Joined { file: &additions.warnings, keys: &additions.kept } };
     let file = Joined { file, keys: Joined { file: &additions.mildest, keys: ScenariosRun::of(index) } };
+    let file = Joined { file, keys: Table::of(index, additions) };
     let file = Joined { file, keys: BaselineKey { baseline: comparison.map(|comparison| &comparison.report) } };
     file.serialize(&mut serializer).expect("invariant: names are keys, and a vector takes all bytes");
     out.push(b'\n');

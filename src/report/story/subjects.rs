@@ -95,7 +95,7 @@ fn special(kind: &str, facts: &Facts) -> Vec<Option<Subject>> {
         "marker_too_low" => vec![election(number("lost_epoch")), on_node(loss)],
         "progress_wrong" => vec![number("voter_node").map(fetch)],
         "requests_without_pause" => vec![on_node(fetch), Some(Subject::Roles)],
-        "leader_changes_unexpected" | "request_forgotten" => vec![Some(Subject::Leaders)],
+        "leader_changes_unexpected" | "outage_too_long" | "request_forgotten" => vec![Some(Subject::Leaders)],
         "refused_unfairly" => vec![Some(Subject::Refusal)],
         "commits_older_epoch" => {
             let last = number("offset").and_then(|end| end.checked_sub(1));

@@ -1,0 +1,119 @@
+//! The distributions of a sweep, each with its percentiles and the command of its worst run: as JSON, as text and as HTML.
+
+use std::collections::BTreeMap;
+
+use serde::Serialize;
+
+use crate::history::availability::THRESHOLD;
+use crate::plain;
+use crate::report::availability::distribution::Distribution;
+use crate::report::availability::figure::Figure;
+use crate::report::html::escaped_text;
+use crate::report::index::Index;
+use crate::report::index::json::Additions;
+
+/// The key `availability` as it is written.
+#[derive(Serialize)]
+pub(crate) struct Table<'a> {
+    #[serde(skip_serializing_if = "Option::is_none")]
+    availability: Option<BTreeMap<&'a str, Rows<'a>>>,
+}
+
+type Rows<'a> = BTreeMap<Figure, Row<'a>>;
+
+#[derive(Serialize)]
+struct Row<'a> {
+    runs: u64,
+    median: u64,
+    p90: u64,
+    p99: u64,
+    /// The command of the worst run.
+    replay: Option<String>,
+    #[serde(flatten)]
+    distribution: &'a Distribution,
+}
+
+impl<'a> Table<'a> {
+    /// The table of a sweep.
+    pub fn of(index: &Index, additions: &'a Additions) -> Table<'a> {
+        let rows = |(scenario, figures): (&'a String, &'a BTreeMap<Figure, Distribution>)| {
+            let number = index.scenarios.iter().position(|swept| swept.path == *scenario);
+            let number = number.or_else(|| index.scenarios.iter().position(|swept| swept.name == *scenario));
+            let runs = Vec::from_iter(index.runs.iter().filter(|run| Some(run.scenario) == number));
+            let row = |distribution: &'a Distribution| {
+                let [median, p90, p99] = [50, 90, 99].map(|percent| distribution.percentile(percent));
+                let worst = runs.iter().find(|run| run.seed == distribution.worst.seed);
+                let replay = worst.map(|run| additions.flags.replay(index, run));
+                Row { runs: distribution.runs(), median, p90, p99, replay, distribution }
+            };
+            (scenario.as_str(), figures.iter().map(|(figure, distribution)| (*figure, row(distribution))).collect())
+        };
+        Table { availability: additions.availability.as_ref().map(|all| all.0.iter().map(rows).collect()) }
+    }
+
+    /// The lines for a terminal, if the sweep has few scenarios. The command is that of the run with the longest outage.
+    pub fn lines(&self, index: &Index) -> Vec<String> {
+        let shown = self.availability.iter().flatten().filter(|_| index.scenarios.len() <= SCENARIOS_SHOWN_MAX);
+        let columns = |first: &str, cells: [String; 6]| {
+            format!("{first:<FIRST_COLUMN$}{}", String::from_iter(cells.map(|cell| format!(" {cell:>8}"))))
+        };
+        let mut lines = Vec::new();
+        for (scenario, rows) in shown {
+            lines.push(columns(&plain::line(format_args!("availability of {scenario}")), HEADS.map(str::to_owned)));
+            lines.extend(rows.iter().map(|(figure, row)| columns(&format!("  {}", figure.name()), row.cells(*figure))));
+            let longest = rows.get(&Figure::LongestOutage).filter(|row| row.distribution.worst.value > 0);
+            lines.extend(
+                longest
+                    .and_then(|row| row.replay.as_ref())
+                    .map(|replay| format!("  longest outage's replay: {replay}")),
+            );
+        }
+        lines
+    }
+
+    /// The section of a sweep's page; empty if nothing was measured.
+    pub fn section(&self, index: &Index) -> String {
+        let heads = String::from_iter(HEADS.map(|head| format!("<th scope=\"col\" class=\"number\">{head}</th>")));
+        let open = if index.scenarios.len() <= SCENARIOS_SHOWN_MAX { " open" } else { "" };
+        let table = |(scenario, rows): (&&str, &Rows<'_>)| {
+            let worst =
+                rows.get(&Figure::LongestOutage).map(|row| Figure::LongestOutage.words(row.distribution.worst.value));
+            let summary =
+                escaped_text(scenario) + &worst.map_or(String::new(), |worst| format!(": longest outage {worst}"));
+            let rows = String::from_iter(rows.iter().map(|(figure, row)| row.html(*figure)));
+            format!(
+                "<details{open}><summary>{summary}</summary><div class=\"wide\"><table class=\"list\">\n\
+                 <tr><td></td>{heads}<th scope=\"col\">replay of the worst run</th></tr>\n{rows}</table></div></details>\n"
+            )
+        };
+        match String::from_iter(self.availability.iter().flatten().map(table)) {
+            tables if tables.is_empty() => tables,
+            tables => format!(
+                "<section id=\"availability\">\n<h2>Availability</h2>\n<p class=\"note\">Each run has one value of each figure. An \
+                 outage is a time of more than {THRESHOLD:?} in which clients try to write and no write succeeds.</p>\n\
+                 {tables}</section>\n"
+            ),
+        }
+    }
+}
+
+impl Row<'_> {
+    fn cells(&self, figure: Figure) -> [String; 6] {
+        let worst = self.distribution.worst;
+        let [median, p90, p99, value] = [self.median, self.p90, self.p99, worst.value].map(|value| figure.words(value));
+        [self.runs.to_string(), median, p90, p99, value, worst.seed.to_string()]
+    }
+
+    fn html(&self, figure: Figure) -> String {
+        let cells = String::from_iter(self.cells(figure).map(|cell| format!("<td class=\"number\">{cell}</td>")));
+        let replay = escaped_text(self.replay.as_deref().unwrap_or_default());
+        format!("<tr><th scope=\"row\">{}</th>{cells}<td><code>{replay}</code></td></tr>\n", figure.name())
+    }
+}
+
+const HEADS: [&str; 6] = ["runs", "median", "p90", "p99", "worst", "its seed"];
+
+const FIRST_COLUMN: usize = 40;
+
+/// With more scenarios, the terminal shows no table, and the page folds its tables.
+const SCENARIOS_SHOWN_MAX: usize = 6;

@@ -1,0 +1,90 @@
+//! Runs measure the outages that their clients saw, a scenario limits them, and a sweep gives their distributions.
+
+use serde_json::Value;
+
+use crate::program::Desk;
+
+/// No majority runs from 5 s to 15 s.
+fn desk(name: &str, keys: &str) -> Desk {
+    let desk = Desk::new(&format!("availability/{name}"));
+    let scenario = format!(
+        r#"{{ "about": "Two of three voters are down.", "version": 1, "voters": 3, "duration": "22s", {keys}
+        "workload": [{{ "clients": 2, "kind": "append", "rate": "5/s" }}],
+        "steps": [{{ "at": "5s", "do": {{ "kill": [0, 1], "lasting": "10s" }} }}] }}"#
+    );
+    desk.write("down.json", scenario);
+    desk
+}
+
+fn seconds(nanoseconds: &Value) -> f64 {
+    nanoseconds.as_u64().expect("a number") as f64 / 1e9
+}
+
+#[test]
+fn a_run_shows_its_outage_in_the_timeline_in_a_line_and_in_its_verdict() {
+    let desk = desk("run", "");
+    let measured = desk.json(&["run", "down.json"], 0)["availability"].take();
+    let [outage] = &measured["outages"].as_array().expect("a list")[..] else { panic!("{measured}") };
+    assert!((4.9..5.6).contains(&seconds(&outage["from"])), "{measured}");
+    assert!((15.0..20.0).contains(&seconds(&outage["to"])), "{measured}");
+    assert_eq!(measured["longest_outage_nanoseconds"], measured["total_outage_nanoseconds"]);
+    assert!(seconds(&measured["latency_nanoseconds"]["median"]) < 0.1, "{measured}");
+    assert_eq!(measured["elections"], 1, "neither the first election nor the examiner's counts");
+    let verdict: Value = serde_json::from_str(&desk.read("sim-results/down/1/verdict.json")).expect("JSON");
+    assert_eq!(verdict["availability"], measured);
+    let printed = desk.call(&["run", "down.json"]).stdout;
+    assert!(printed.contains("s  outage of 1") && printed.contains("\navailability: longest outage 1"), "{printed}");
+}
+
+#[test]
+fn a_run_without_faults_has_no_outage_and_one_without_clients_has_no_figures() {
+    let desk = Desk::new("availability/calm");
+    let start = r#"{ "about": "Nothing goes wrong.", "version": 1, "voters": 3, "duration": "6s""#;
+    desk.write(
+        "calm.json",
+        format!(r#"{start}, "workload": [{{ "clients": 1, "kind": "append", "rate": "1/s" }}] }}"#),
+    );
+    let measured = desk.json(&["run", "calm.json"], 0)["availability"].take();
+    assert_eq!([&measured["total_outage_nanoseconds"], &measured["elections"]], [0, 0], "{measured}");
+    desk.write("idle.json", format!(r#"{start}, "workload": [] }}"#));
+    assert_eq!(desk.json(&["run", "idle.json"], 0).get("availability"), None);
+    desk.write("limited.json", format!(r#"{start}, "workload": [], "expect": {{ "longest_outage": "1s" }} }}"#));
+    let printed = desk.call(&["run", "limited.json"]).stdout;
+    assert!(printed.contains("UNDECIDED expect.longest_outage cannot be judged"), "{printed}");
+}
+
+#[test]
+fn an_outage_above_the_limit_fails_the_run_and_the_limit_changes_no_event() {
+    let unlimited = desk("unlimited", "").json(&["run", "down.json"], 0);
+    let wide = desk("wide", r#""expect": { "longest_outage": "20s" },"#).json(&["run", "down.json"], 0);
+    assert_eq!(wide["digest"], unlimited["digest"]);
+    let desk = desk("narrow", r#""expect": { "longest_outage": "5s" },"#);
+    for scenario in ["down.json", "sim-results/down/1"] {
+        let answer = desk.call(&["run", scenario]);
+        assert!(answer.code != 0 && answer.stdout.contains("FAILED longest_outage: from "), "{}", answer.stdout);
+    }
+    assert_eq!(desk.call(&["run", "down.json", "--waive", "longest_outage"]).code, 0);
+}
+
+#[test]
+fn a_sweep_has_the_distribution_of_its_runs_and_shards_add_up_to_it() {
+    let desk = desk("sweep", "");
+    let sweep = ["sweep", "down.json", "--seeds", "4"];
+    let whole = desk.json(&sweep, 0)["availability"].take();
+    let longest_of = |seed: u64| {
+        let run = desk.json(&["run", "down.json", "--seed", &seed.to_string()], 0);
+        (run["availability"]["longest_outage_nanoseconds"].as_u64().expect("a number") / 1000, seed)
+    };
+    let (value, seed) = (1..=4).map(longest_of).max().expect("runs");
+    let longest = &whole["down"]["longest_outage_microseconds"];
+    assert_eq!([&longest["runs"], &longest["worst"]["value"], &longest["worst"]["seed"]], [4, value, seed]);
+    assert!(longest["replay"].as_str().expect("a command").contains(&format!("run down.json --seed {seed}")));
+    for share in ["1", "2"] {
+        desk.json(&[&sweep[..], &["--partition", &format!("slice:{share}/2"), "--out", share]].concat(), 0);
+    }
+    let printed = desk.call(&["merge", "2", "1", "--out", "joined"]).stdout;
+    assert!(printed.contains("availability of down") && printed.contains("\n  longest outage "), "{printed}");
+    let joined: Value = serde_json::from_str(&desk.read("joined/sweep.json")).expect("JSON");
+    assert_eq!(joined["availability"], whole);
+    assert!(desk.read("joined/index.html").contains("<summary>down: longest outage 1"));
+}
