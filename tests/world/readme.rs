@@ -14,9 +14,10 @@ use crate::cases;
 use crate::program::{Answer, Desk, ROOT};
 
 /// The README and the guides that it must name, from the root of the repository.
-const GUIDES: [&str; 11] = [
+const GUIDES: [&str; 12] = [
     "README.md",
     "scenarios/README.md",
+    "scenarios/availability/README.md",
     "sim-results/README.md",
     "src/foreign/README.md",
     "src/cores/README.md",
@@ -229,7 +230,7 @@ fn all_hold(page: &str, folder: &str, commands: impl Fn() -> Vec<Command>) {
             // That search takes long, and kept.rs makes shorter ones.
             "keep" | "sweep" if !cases::are_all() && command.words.contains(&"kept".into()) => command.has_flags(&desk),
             "check" if command.words[1].starts_with("--") => command.has_flags(&desk),
-            "sweep" | "run" | "shrink" | "keep" | "list" | "report" | "export" | "merge" | "check" => {
+            "sweep" | "run" | "shrink" | "keep" | "list" | "report" | "export" | "merge" | "check" | "compare" => {
                 command.holds(&desk)
             }
             "core" if ["check", "new"].contains(&command.words[1].as_str()) => command.holds(&desk),
@@ -253,6 +254,11 @@ fn readme_shows_what_its_commands_print() {
 #[test]
 fn readme_of_the_scenarios_shows_what_its_commands_print() {
     holds("scenarios/README.md");
+}
+
+#[test]
+fn readme_of_availability_shows_what_its_commands_print() {
+    holds("scenarios/availability/README.md");
 }
 
 #[test]
