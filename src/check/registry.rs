@@ -7,8 +7,8 @@ use crate::check::counter::Counter;
 use crate::check::process::canary::{Canary, CanaryProperty};
 use crate::check::property::Property;
 use crate::check::{
-    BuiltIn, Description, Evidence, Subject, UNTIL, clients, election, liveness, process, replication, servers,
-    snapshots, storage, timing, voters,
+    BuiltIn, Description, Evidence, LONGEST_OUTAGE, Subject, UNTIL, clients, election, liveness, process, replication,
+    servers, snapshots, storage, timing, voters,
 };
 
 /// Causes stand before their consequences: if one step violates two properties, the first one is reported.
@@ -123,7 +123,7 @@ pub fn all() -> Vec<(&'static str, &'static str)> {
 
 /// Whether the property of that name is about progress (exit code 5) and not about safety (exit code 1).
 pub fn is_liveness(property: &str) -> bool {
-    [UNTIL, super::LONGEST_OUTAGE].contains(&property)
+    [UNTIL, LONGEST_OUTAGE].contains(&property)
         || descriptions().any(|known| known.name == property && known.is_liveness)
 }
 

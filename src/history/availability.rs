@@ -12,7 +12,7 @@ use std::time::Duration;
 use crate::sort::Sort;
 use crate::time::Instant;
 
-/// Shorter times without a successful write are no outages. A write between continents takes less.
+/// Shorter times without a successful write are no outages. A commit within one region takes far less.
 pub(crate) const THRESHOLD: Duration = Duration::from_millis(200);
 
 /// One operation, as its client saw it.
@@ -68,7 +68,13 @@ pub(crate) struct Availability {
 }
 
 impl Attempt {
-    fn written_at(&self) -> Option<Instant> {
+    /// An operation without an end may still succeed. So an outage never shrinks while a run goes on.
+    fn has_ended_in_vain(&self) -> bool {
+        self.end.is_some() && self.ending != Ending::Succeeded
+    }
+
+    /// The end of a successful write.
+    pub fn written_at(&self) -> Option<Instant> {
         self.end.filter(|_| self.is_write && self.ending == Ending::Succeeded)
     }
 }
@@ -139,7 +145,7 @@ fn percentiles(mut nanoseconds: Vec<u64>) -> Option<Latencies> {
 fn outages(attempts: &[Attempt], end: Instant) -> Vec<Outage> {
     let mut writes = Vec::from_iter(attempts.iter().filter(|attempt| attempt.is_write));
     // Of writes that begin together, one without success bridges the pause before them.
-    writes.sort_stable_by_key(|write| (write.begin, write.ending == Ending::Succeeded));
+    writes.sort_stable_by_key(|write| (write.begin, !write.has_ended_in_vain()));
     let mut bounds = Vec::from_iter(attempts.iter().filter_map(Attempt::written_at));
     bounds.sort_stable_by_key(|at| *at);
     bounds.extend(bounds.last().map(|last| end.max(*last)));
@@ -169,7 +175,7 @@ fn times_of_trying<'a>(
     let mut times = Vec::from_iter(under_way);
     for write in writes {
         let to = write.end.map_or(until, |end| end.clamp(write.begin, until));
-        let goes_on = |last: &&mut Outage| write.ending != Ending::Succeeded || write.begin <= last.to + THRESHOLD;
+        let goes_on = |last: &&mut Outage| write.has_ended_in_vain() || write.begin <= last.to + THRESHOLD;
         match times.last_mut().filter(goes_on) {
             Some(last) => last.to = last.to.max(to),
             None => times.push(Outage { from: write.begin, to }),

@@ -29,10 +29,12 @@ impl Timed {
         (end.since(begin) > THRESHOLD).then_some(Timed { attempts, begin, end })
     }
 
+    /// The outages and latencies.
     pub fn measure(&self) -> Measured {
         Measured::of(&availability::measure(&self.attempts, self.end))
     }
 
+    /// The plots, with the spans of these faults.
     pub fn plots(&self, faults: &[nemesis::Fault]) -> Plots {
         let mut plots = Plots::new(self.attempts.iter().map(point), (self.begin, self.end));
         for span in nemesis::spans(faults) {

@@ -5,11 +5,12 @@
 
 use std::fmt;
 
-use crate::scenario::Scenario;
 use crate::scenario::error::ScenarioError;
 use crate::scenario::json::{Member, Position, Shape, Value};
+use crate::scenario::settings::SETTINGS;
 use crate::scenario::sweep_keys::Turns;
 use crate::scenario::text::whole;
+use crate::scenario::{Scenario, keys};
 
 /// One `KEY=VALUE`.
 #[derive(Clone, Debug)]
@@ -120,7 +121,13 @@ impl fmt::Display for OverrideError {
         if !key.is_empty() {
             write!(f, "{key}: ")?;
         }
-        write!(f, "found {found}, expected {expected}")
+        // A user may leave out the object to which a key belongs.
+        let parents =
+            [("settings", SETTINGS.iter().any(|it| it.name == key)), ("expect", keys::EXPECT.contains(&key.as_str()))];
+        match parents.into_iter().find(|(_, has_key)| *has_key && !keys::SCENARIO.contains(&key.as_str())) {
+            Some((parent, _)) => write!(f, "found {found}, expected \"{parent}.{key}\""),
+            None => write!(f, "found {found}, expected {expected}"),
+        }
     }
 }
 

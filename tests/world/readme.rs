@@ -342,8 +342,9 @@ fn readme_pages_count_the_properties_of_the_program() {
     let desk = Desk::new("pages/properties");
     let listed = desk.json(&["list", "properties"], 0);
     let listed = listed["properties"].as_array().expect("a list");
-    // These two are expectations of a scenario, which results do not count either.
-    let all = listed.iter().filter(|entry| entry["name"] != "until" && entry["name"] != "leader_changes").count();
+    // These are expectations of a scenario, which results do not count either.
+    let expectations = ["until", "leader_changes", "longest_outage"];
+    let all = listed.iter().filter(|entry| expectations.iter().all(|name| entry["name"] != *name)).count();
     let for_kafka = all - listed.iter().filter(|entry| entry["not_for_kafka"].is_string()).count();
     assert_eq!(desk.call(&["run", "light", "--core", "toy", "--until", "100ms"]).code, 0);
     let verdict = read(desk.folder.join("sim-results/light/1-until/verdict.json"));

@@ -65,6 +65,7 @@ fn a_wrong_key_or_value_is_refused_with_its_flag() {
         ("settings..sync=1ms", r#"found the key "settings..sync""#),
         ("steps[0=1", r#"found the key "steps[0""#),
         ("settings.latency=[1ms,2ms]", "found a value that is not JSON"),
+        ("fetch_timeout=1s", r#"fetch_timeout: found an unknown key, expected "settings.fetch_timeout""#),
         ("settings.fetch_timeot=1s", r#"settings.fetch_timeot: found an unknown key, expected "fetch_timeout""#),
         ("settings.fetch_timeout=1000", "found 1000, expected a duration"),
         ("steps.1.at=1s", r#"steps: found "1", expected an index of this list, from 0 to 0"#),

@@ -30,7 +30,7 @@ kinds! { on node;
 
     // longest_outage
     OutageTooLong "outage_too_long" { partition: Option<String>, began: Duration, length: Duration, limit: Duration }
-        ("from {began:.3?} on, no write{} succeeded for {length:.3?}; the scenario allows {limit:?}", to(partition.as_deref()))
+        ("from {began:?} on, no write{} has succeeded for {length:?}; the scenario allows {limit:?}", to(partition.as_deref()))
         [rule: "While clients try to write, a write succeeds within the time that `expect.longest_outage` allows."]
 }
 

@@ -171,9 +171,7 @@ pub(super) fn run_for(
     let mut index = index_of(&index_folder, &options, (&result, &states), &kept, &log);
     let mut mildest = shown_failures::key(&shown, &index, &options, &index_folder);
     let linked = linked_runs(arguments, &mut index, &mut mildest);
-    let (warnings, flags) = (log.warnings.clone(), log.flags.clone());
-    let (builds, availability) = (builds_of(&options), Some(log.availability.clone()));
-    let additions = Additions { builds, warnings, kept: tests, mildest, flags, shards, availability };
+    let additions = Additions { builds: builds_of(&options), kept: tests, mildest, shards, ..log.additions() };
     let mut judged = JudgedSweep::new(index, additions, options.baseline.as_ref());
     // A folder that cannot be written ends the sweep early, which no limit asked for.
     if arguments.complete || result.unwritten.is_some() {

@@ -19,6 +19,7 @@ use crate::plain::{self, counted};
 use crate::progress::Task;
 use crate::report::availability::distribution::Distributions;
 use crate::report::index::commands::FlagsOfSweep;
+use crate::report::index::json::Additions;
 use crate::report::schema::warnings::WarningsKey;
 use crate::sim::Finished;
 use crate::trace::states::NodeStates;
@@ -46,8 +47,8 @@ pub(super) struct SweepLog<'a> {
     pub is_difference_named: bool,
     /// The seeds of the runs that were stopped, by the name of their scenario.
     unfinished: BTreeMap<String, BTreeSet<u64>>,
-    pub warnings: WarningsKey,
-    pub availability: Distributions,
+    warnings: WarningsKey,
+    availability: Distributions,
     pub flags: FlagsOfSweep,
     pub unwritten: Option<WriteError>,
 }
@@ -165,6 +166,12 @@ impl SweepLog<'_> {
         }
         let headline = plain::folded(&plain::line(format_args!("kraftbed: {} seed {seed} {result}", named.name)));
         complain_lines(format_args!("{headline}\nreplay: {}", replay_of(named, seed, self.options)));
+    }
+
+    /// The parts of the sweep's result that its updates have brought.
+    pub fn additions(&self) -> Additions {
+        let (warnings, flags) = (self.warnings.clone(), self.flags.clone());
+        Additions { warnings, flags, availability: Some(self.availability.clone()), ..Additions::default() }
     }
 
     /// A sentence with the runs that a signal has stopped.

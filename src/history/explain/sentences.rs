@@ -99,9 +99,7 @@ impl Sentences<'_> {
             Claim::NeverDequeued { element } => format!("no dequeue returned {}", self.value(*element)),
             Claim::TooFewDequeues { elements, open, .. } => {
                 let open = counted(*open, "dequeue");
-                format!(
-                    "no dequeue returned {elements} earlier elements, and only {open} without an answer may have taken any"
-                )
+                format!("{elements} earlier elements were never dequeued, and only {open} had no answer")
             }
             Claim::NeverEmpty { enqueues, .. } => self.of_never_empty(enqueues),
             Claim::NeverAcquired { .. } => "no client had acquired it".to_owned(),

@@ -43,7 +43,7 @@ impl<'a> Table<'a> {
             let row = |distribution: &'a Distribution| {
                 let [median, p90, p99] = [50, 90, 99].map(|percent| distribution.percentile(percent));
                 let worst = runs.iter().find(|run| run.seed == distribution.worst.seed);
-                let replay = worst.map(|run| additions.flags.replay(index, run));
+                let replay = worst.map(|run| additions.flags.replay_without_doubt(index, run));
                 Row { runs: distribution.runs(), median, p90, p99, replay, distribution }
             };
             (scenario.as_str(), figures.iter().map(|(figure, distribution)| (*figure, row(distribution))).collect())
@@ -51,9 +51,10 @@ impl<'a> Table<'a> {
         Table { availability: additions.availability.as_ref().map(|all| all.0.iter().map(rows).collect()) }
     }
 
-    /// The lines for a terminal, if the sweep has few scenarios. The command is that of the run with the longest outage.
+    /// The lines for a terminal, if the sweep has few scenarios and several runs. The command is that of the run with the longest outage.
     pub fn lines(&self, index: &Index) -> Vec<String> {
-        let shown = self.availability.iter().flatten().filter(|_| index.scenarios.len() <= SCENARIOS_SHOWN_MAX);
+        let is_shown = index.scenarios.len() <= SCENARIOS_SHOWN_MAX && index.runs.len() > 1;
+        let shown = self.availability.iter().flatten().filter(|_| is_shown);
         let columns = |first: &str, cells: [String; 6]| {
             format!("{first:<FIRST_COLUMN$}{}", String::from_iter(cells.map(|cell| format!(" {cell:>8}"))))
         };

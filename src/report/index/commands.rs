@@ -51,6 +51,13 @@ impl FlagsOfSweep {
 
     /// The command that repeats a run. Another build, or another scenario file, says that it is one.
     pub fn replay(&self, index: &Index, run: &Run) -> String {
+        let hash =
+            run.trouble.is_none().then(|| format!(" --scenario-hash 0x{:016x}", index.scenarios[run.scenario].hash));
+        self.replay_without_doubt(index, run) + &hash.unwrap_or_default()
+    }
+
+    /// The same without the hash of a passing run's scenario. With a hash, `run` warns that passing proves no fix.
+    pub fn replay_without_doubt(&self, index: &Index, run: &Run) -> String {
         if let Some(trouble) = &run.trouble {
             return trouble.replay.clone();
         }
@@ -59,7 +66,7 @@ impl FlagsOfSweep {
         let mark = if index.maker.commit.ends_with('+') { "+" } else { "" };
         let commit = index.maker.commit.get(..COMMIT_DIGITS).map(|commit| plain::word(format!("{commit}{mark}")));
         let commit = commit.map(|commit| format!(" --commit {commit}")).unwrap_or_default();
-        format!("{}{commit} --scenario-hash 0x{:016x}", self.command(swept, run.seed, &flags), swept.hash)
+        self.command(swept, run.seed, &flags) + &commit
     }
 
     /// The command that shows the known findings of a run.

@@ -22,6 +22,7 @@ use crate::sim::drivers::reach::show_reach;
 use crate::sim::drivers::workload::Check;
 use crate::sim::drivers::workload::servers::{AuthoredClients, has_had_time};
 use crate::sim::hosts::{Host, PlannedRestart};
+use crate::sim::monitor::Demand;
 use crate::sim::scheduled::Timer;
 use crate::time::Instant;
 
@@ -47,6 +48,9 @@ impl Drivers {
     pub(super) fn advance_phase(&mut self, cluster: &mut Cluster<'_>) {
         self.ending.offer_first_entry(cluster);
         cluster.give_up_late_calls(self);
+        if cluster.judge_demand(Demand::CurrentOutage) {
+            return;
+        }
         if !cluster.is_healed() {
             // Faults: the nemesis and the script act while the clients work.
             if self.ending.settle.is_restful {

@@ -3,6 +3,7 @@
 //! The history itself has no time at which a client gave up, and it lacks the records that the producers of whole Kafka send.
 
 use std::collections::BTreeMap;
+use std::time::Duration;
 
 use crate::history::availability::{self, Attempt, Availability, Ending};
 use crate::history::operation::{Invocation, Outcome};
@@ -42,11 +43,6 @@ impl Attempts {
         self.of_history.push((source, Attempt { begin: now, end: None, is_write, ending: Ending::Open }));
     }
 
-    /// Leaves the last operation out, because it is no part of the workload.
-    pub fn mark_last_as_test(&mut self) {
-        self.of_history.last_mut().expect("invariant: the operation has just been invoked").0 = Source::Test;
-    }
-
     /// Notes the end of the operation with this index in the history.
     pub fn returned(&mut self, now: Instant, index: usize, outcome: &Outcome) {
         let attempt = &mut self.of_history[index].1;
@@ -58,8 +54,7 @@ impl Attempts {
         };
     }
 
-    /// Notes the beginning or the end of a producer's record.
-    pub fn on_topic_event(&mut self, now: Instant, event: TopicEvent<'_>) {
+    fn on_topic_event(&mut self, now: Instant, event: TopicEvent<'_>) {
         match event {
             TopicEvent::Sending(record) => {
                 let sent = self.of_partitions.entry(record.partition.to_owned()).or_default();
@@ -80,19 +75,50 @@ impl Attempts {
         }
     }
 
+    /// Whether writes have begun after the last successful one, whose end is longer ago than this. That is quicker to learn than
+    /// the outages.
+    pub fn may_have_outage(&self, now: Instant, length: Duration) -> bool {
+        let is_stalled = |attempts: &mut dyn Iterator<Item = &Attempt>| {
+            let mut writes = attempts.filter(|attempt| attempt.is_write).enumerate();
+            let last_success = writes.find_map(|(later_writes, write)| Some((later_writes, write.written_at()?)));
+            last_success.is_some_and(|(later_writes, at)| later_writes > 0 && now.since(at) > length)
+        };
+        match self.of_partitions.is_empty() {
+            true => is_stalled(&mut self.of_source(self.source()).rev()),
+            false => self.of_partitions.values().any(|sent| is_stalled(&mut sent.iter().rev())),
+        }
+    }
+
     fn measure(&self, now: Instant) -> Option<Availability> {
         if !self.of_partitions.is_empty() {
             let partitions = Vec::from_iter(self.of_partitions.iter().map(|(name, sent)| (name.as_str(), &sent[..])));
             return Some(availability::measure_partitions(&partitions, now));
         }
-        let of =
-            |wanted| Vec::from_iter(self.of_history.iter().filter(|(source, _)| *source == wanted).map(|(_, it)| *it));
-        let attempts = [Source::Client, Source::Author].into_iter().map(of).find(|attempts| !attempts.is_empty())?;
-        Some(availability::measure(&attempts, now))
+        let attempts = Vec::from_iter(self.of_source(self.source()).copied());
+        (!attempts.is_empty()).then(|| availability::measure(&attempts, now))
+    }
+
+    /// The source whose operations are measured.
+    fn source(&self) -> Source {
+        if self.of_source(Source::Client).next().is_some() { Source::Client } else { Source::Author }
+    }
+
+    fn of_source(&self, wanted: Source) -> impl DoubleEndedIterator<Item = &Attempt> {
+        self.of_history.iter().filter(move |(source, _)| *source == wanted).map(|(_, attempt)| attempt)
     }
 }
 
 impl Monitor {
+    /// The operation that has just been invoked is no part of the workload.
+    pub(crate) fn leave_last_operation_unmeasured(&mut self) {
+        self.attempts.of_history.last_mut().expect("invariant: an operation has been invoked").0 = Source::Test;
+    }
+
+    /// Notes the beginning or the end of a producer's record.
+    pub(crate) fn measure_record(&mut self, now: Instant, event: TopicEvent<'_>) {
+        self.attempts.on_topic_event(now, event);
+    }
+
     /// The service that the clients have seen so far; `None` if they have had no operation.
     pub(crate) fn availability(&self, now: Instant) -> Option<Availability> {
         let measured = self.attempts.measure(now)?;

@@ -43,7 +43,7 @@ impl Monitor {
         self.attempts.invoked(cluster.now, &ask);
         // The simulator's own operations are those of a further client.
         if client.0 as usize == cluster.clients.len() {
-            self.attempts.mark_last_as_test();
+            self.leave_last_operation_unmeasured();
         }
         let index = self.history.recorded.invoked(cluster.now, client, serial, ask);
         let operation = &self.history.operations()[index];

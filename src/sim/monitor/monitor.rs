@@ -42,7 +42,7 @@ pub(crate) struct Monitor {
     /// A demand that whole servers have missed. It waits for their audit.
     pub(super) missed_demand: Option<Detailed>,
     pub(super) history: History,
-    pub(in crate::sim) attempts: Attempts,
+    pub(super) attempts: Attempts,
     pub(super) upkeep: Upkeep,
     pub(super) peer_requests: PeerRequests,
     /// [`Plan::varies_addresses`], which reads all steps.

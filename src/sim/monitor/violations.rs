@@ -24,6 +24,8 @@ pub(crate) enum Demand {
     MissedCondition { kind: Kind, slow_disk: Option<HostId> },
     /// The faults are over, so the leader changes can be counted. `first_commit` is the epoch in which the script saw one.
     LeaderChanges { first_commit: Option<Epoch>, had_slow_disk: bool },
+    /// An outage may be under way. The run should end in it, so that the report shows the cluster that is stuck.
+    CurrentOutage,
     /// The run is over, so its outages are known.
     LongestOutage,
 }
@@ -36,6 +38,11 @@ impl Monitor {
             Demand::LeaderChanges { first_commit, had_slow_disk } => {
                 let promise = if had_slow_disk { Promise::SlowDisks } else { Promise::HarmlessIsolation };
                 self.judge_leader_changes(cluster, first_commit, promise)
+            }
+            Demand::CurrentOutage => {
+                let limit = cluster.plan.outage_max;
+                let may_exceed = limit.is_some_and(|limit| self.attempts.may_have_outage(cluster.now, limit));
+                may_exceed && self.judge_longest_outage(cluster)
             }
             Demand::LongestOutage => self.judge_longest_outage(cluster),
         }

@@ -160,7 +160,7 @@ impl Cluster<'_> {
         let ask = Invocation::Authored { name: request.name().to_owned(), text: String::new() };
         self.operation_invoked(client, SERIAL, ask);
         if !matches!(request, WorkloadRequest::Operation { .. }) {
-            self.monitor.attempts.mark_last_as_test();
+            self.monitor.leave_last_operation_unmeasured();
         }
         self.monitor.caused_by(self.monitor.last_event());
         // The client's own timeout comes first, and has an error to show.
