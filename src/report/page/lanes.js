@@ -187,7 +187,7 @@ const Lanes = (() => {
   function measure() {
     width = canvas.clientWidth
   }
-  const scale = () => (width - GUTTER - 8) / (View.to - View.from)
+  const scale = () => Math.max(width - GUTTER - 8, 1) / (View.to - View.from)
   const toX = value => GUTTER + (value - View.from) * scale()
   const fromX = pixel => View.from + (pixel - GUTTER) / scale()
   const reveal = () => of[Run.place[View.row]]?.label.scrollIntoView({ block: 'nearest' })

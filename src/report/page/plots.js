@@ -81,7 +81,7 @@ const Plots = (() => {
     if (leaders.length > 0) pen.fillText('leader', LEFT - 5, within(PARTS.leaders, 0.5))
     // A wall clock has too many digits for an axis.
     const zero = Run.origin > 0n ? 0 : start
-    const step = roundedUp(data.duration / ((width - LEFT) / 80))
+    const step = roundedUp(data.duration / Math.max((width - LEFT) / 80, 1))
     pen.textAlign = 'center'
     for (let tick = Math.ceil(zero / step) * step; tick <= zero + data.duration; tick += step) {
       const [text, x] = [`${Run.origin > 0n ? '+' : ''}${tick / 1e9}s`, toX(tick - zero)]

@@ -345,6 +345,11 @@ async function order(file, folder) {
   await press(page, 'o')
   assert.match(await event(page), /write 2[^]*step 3 of the order; after it: value = 2/)
   await page.screenshot({ path: path.join(folder, 'order.png'), fullPage: true })
+  // A window that is narrower than the names of the lanes leaves no room for an axis.
+  for (const width of [1, 1400]) {
+    await page.setViewportSize({ width, height: 1000 })
+    await settled(page)
+  }
   await page.locator('#turns .jump', { hasText: '54 later steps' }).click()
   await settled(page)
   assert.deepEqual((await listed()).slice(0, 2), ['100 earlier steps', '101 c1 write 3 value = 3'])
