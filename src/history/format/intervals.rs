@@ -2,7 +2,7 @@
 //!
 //! Events at one time count as concurrent, so calls come first. But a client whose operations on a key never overlap keeps
 //! their order. If it is the only client that returns and calls on this key at an instant, the positions say so. For several
-//! clients, no single order of events can say it, and [`Precedence`](crate::history::engine::precedence::Precedence) adds the rest.
+//! clients, no single order of events can say it, and `engine::precedence` adds the rest.
 
 use std::collections::BTreeMap;
 
