@@ -20,6 +20,7 @@
 //! | `java.rs` | Kafka's own tools |
 //! | `snapshots.rs` | Kafka's tools on our snapshots, and our node behind Kafka's controller |
 //! | `voters.rs` | Kafka's tools change our voters, and our tool Kafka's |
+//! | `mixed.rs` | one quorum of our nodes and Kafka's Raft test servers |
 //! | `namespaces.rs` | a network of packets, which are lost |
 //! | `alerts.rs` | the shipped Prometheus rules, on the metrics of real nodes |
 //! | `browser.rs` | the page of a run, in a browser |
@@ -48,6 +49,8 @@ mod kcat;
 mod load;
 #[path = "clients/lookout.rs"]
 mod lookout;
+#[path = "clients/mixed.rs"]
+mod mixed;
 #[path = "clients/namespaces.rs"]
 mod namespaces;
 #[path = "clients/programs.rs"]
@@ -153,6 +156,9 @@ fn cases() -> Vec<Case> {
     let is_in_gate = |tool: Tool| [Tool::Kcat, Tool::Browser, kafka.tool()].contains(&tool);
     for case in cases.iter_mut().filter(|case| case.tool.is_none_or(is_in_gate)) {
         case.name.insert_str(0, "gate::");
+    }
+    for (name, test) in mixed::TESTS {
+        cases.push(case(format!("{}_{name}", kafka.name), Some(kafka.tool()), true, Box::new(move || test(kafka))));
     }
     let client = kcat::client();
     let test = Box::new(move || namespaces::survives_loss_and_partitions(&client));

@@ -32,6 +32,8 @@ mod load;
 mod own_nodes;
 #[path = "server/retention.rs"]
 mod retention;
+#[path = "server/scenarios.rs"]
+mod scenarios;
 #[path = "server/snapshots.rs"]
 mod snapshots;
 #[path = "server/tools.rs"]

@@ -105,6 +105,10 @@ pub(crate) fn silent_marks(sweep: &Sweep, options: &SweepSettings) -> Vec<(&'sta
 
 /// Whether every scenario has had the runs that its marks need.
 fn is_due(sweep: &Sweep, options: &SweepSettings) -> bool {
+    // Real nodes report no marks.
+    if options.real.is_some() {
+        return false;
+    }
     let has_had_its_runs = |named: &Named| {
         let runs = sweep.runs_of.get(&named.path).copied().unwrap_or(0);
         runs >= named.scenario.covers_within()

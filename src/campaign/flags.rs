@@ -37,14 +37,15 @@ impl RunFlags {
         RunFlags { known, ..self }
     }
 
-    /// The end of the names of result folders, which keeps results with different values of `--set` apart. Empty without that flag.
+    /// The end of the names of result folders, which keeps real runs and different values of `--set` apart. Empty without these flags.
     pub fn folder_suffix(&self) -> String {
+        let real = if self.real { "-real" } else { "" };
         if self.set.is_empty() {
-            return String::new();
+            return real.to_owned();
         }
         // No argument of a command contains a NUL.
         let hash = Digest::of(self.set.join("\0").as_bytes());
-        format!("-set-{:08x}", hash as u32)
+        format!("{real}-set-{:08x}", hash as u32)
     }
 
     /// The keys that the result of a run of this scenario stores.

@@ -17,6 +17,7 @@ pub mod library;
 pub(crate) mod main_faults;
 pub mod marks;
 pub(crate) mod ordered;
+pub(crate) mod real_runs;
 pub(crate) mod release;
 mod replay;
 mod run;

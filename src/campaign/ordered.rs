@@ -11,7 +11,7 @@ use crate::scenario::FaultKind;
 use crate::scenario::drawn::Plan;
 use crate::scenario::power_loss::PowerLoss;
 use crate::sim::RunOptions;
-use crate::sim::monitor::recorder::Trace;
+use crate::trace::recorder::Trace;
 
 /// Makes a failed run again with metadata in order. `None` if it has not failed, or if the model cannot have mattered.
 pub(crate) fn compare(plan: &Plan, outcome: &Outcome, options: RunOptions) -> Option<OrderedRun> {

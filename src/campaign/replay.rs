@@ -10,8 +10,8 @@ use crate::progress::Task;
 use crate::scenario::drawn::Plan;
 use crate::sim::RunOptions;
 use crate::sim::foreign::turns::wait;
-use crate::sim::monitor::recorder::Trace;
 use crate::sim::runner::{Played, Runner};
+use crate::trace::recorder::Trace;
 use crate::trace::states::NodeStates;
 
 /// Runs the smallest seed again, recorded; it must fail as it did in the sweep. `None` if no time is left for that.
@@ -24,6 +24,11 @@ pub(super) fn record(
     #[cfg(test)]
     if options.made_up.is_some() {
         return None;
+    }
+    if let Some(real) = &options.real {
+        let (finished, states) = real.take(&failure.named, failure.seed)?;
+        failure.finished = Some(finished);
+        return Some(states);
     }
     let plan = plan_for(&failure.named, failure.seed, options.plants);
     runner::end_used_processes(&plan);

@@ -7,7 +7,7 @@ use crate::outcome::{Outcome, Verdict};
 use crate::scenario::core_settings::{CoreSetting, with_setting};
 use crate::scenario::drawn::Plan;
 use crate::sim::RunOptions;
-use crate::sim::monitor::recorder::Trace;
+use crate::trace::recorder::Trace;
 
 /// The evidence of a failure, and a first line if the run has another result with a process for each node.
 pub(crate) fn before(evidence: String, plan: &Plan, outcome: &Outcome, options: RunOptions) -> String {

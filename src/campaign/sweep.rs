@@ -24,6 +24,7 @@ use crate::campaign::known::met::LastRun;
 use crate::campaign::known::{FindingList, Tally};
 use crate::campaign::library::Named;
 use crate::campaign::main_faults;
+use crate::campaign::real_runs::RealRuns;
 use crate::campaign::replay::record;
 use crate::campaign::schedule::Schedule;
 use crate::campaign::store::files::WriteError;
@@ -78,6 +79,8 @@ pub(crate) struct SweepSettings {
     pub check_determinism: (u64, u64),
     /// Record every run and write its folder below this one; otherwise only failures are recorded, and none is written.
     pub keep_all_below: Option<PathBuf>,
+    /// Real nodes play the runs, in the place of the simulator.
+    pub real: Option<RealRuns>,
     #[cfg(test)]
     pub made_up: Option<crate::campaign::attempts::MadeUpRuns>,
 }

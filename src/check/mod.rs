@@ -65,6 +65,7 @@ pub(crate) mod event;
 mod evidence;
 mod facts;
 pub(crate) mod files;
+pub(crate) mod final_state;
 #[cfg(test)]
 mod fixture;
 mod interests;

@@ -9,8 +9,8 @@ pub(crate) mod scheduled;
 use crate::compat::plan::network::{Network, WorldContext};
 use crate::compat::plan::plan::Plan;
 use crate::sim::foreign::{CoreError, Cores, ForeignNodes};
-use crate::sim::monitor::recorder::Trace;
 use crate::sim::{HostId, World};
+use crate::trace::recorder::Trace;
 
 pub(crate) mod connections {
     #[doc(hidden)]
@@ -114,7 +114,10 @@ pub(crate) mod root {
     pub use crate::sim::monitor::peer_requests;
     #[doc(hidden)]
     pub use crate::sim::monitor::peer_requests as wiretap;
-    pub use crate::sim::monitor::recorder;
+    /// Writes the trace of a run that is recorded.
+    pub mod recorder {
+        pub use crate::trace::recorder::{Recorder, Trace};
+    }
     pub use crate::sim::monitor::run_judge;
     #[doc(hidden)]
     pub use crate::sim::monitor::run_judge as court;
@@ -173,7 +176,10 @@ pub(crate) mod world {
     pub use crate::sim::drivers::nemesis::hits;
     pub use crate::sim::drivers::nemesis::nemesis;
     pub use crate::sim::drivers::script::script;
-    pub use crate::sim::drivers::script::targets;
+    /// The nodes that a step means.
+    pub mod targets {
+        pub use crate::script::targets::leaves_out_named;
+    }
 }
 
 pub(crate) mod world_world {

@@ -9,6 +9,7 @@
 
 use std::time::Duration;
 
+use crate::history::operation::Outcome;
 use crate::sort::Sort;
 use crate::time::Instant;
 
@@ -65,6 +66,17 @@ pub(crate) struct Availability {
     pub open: u64,
     /// The leaders that were elected during the measurement. A history does not show them.
     pub elections: Option<u64>,
+}
+
+impl Ending {
+    /// The ending of an operation of a run.
+    pub fn of(outcome: &Outcome) -> Ending {
+        match outcome {
+            Outcome::Ok(_) => Ending::Succeeded,
+            Outcome::Failed => Ending::Failed,
+            Outcome::Open => Ending::Open,
+        }
+    }
 }
 
 impl Attempt {

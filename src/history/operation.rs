@@ -80,6 +80,15 @@ impl Invocation {
         if let Invocation::Key(operation) = self { Some(*operation) } else { None }
     }
 
+    /// Whether it may change something. An operation of an author's workload counts as a write.
+    pub(crate) fn is_write(&self) -> bool {
+        match self {
+            Invocation::Append { .. } | Invocation::Authored { .. } => true,
+            Invocation::Tail | Invocation::Read { .. } => false,
+            Invocation::Key(operation) => operation.command.writes().is_some(),
+        }
+    }
+
     /// Whether the answer is of the kind that this operation gets.
     pub fn is_answered_by(&self, told: &Completion) -> bool {
         match self {

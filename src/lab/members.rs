@@ -21,9 +21,13 @@
 #![expect(clippy::disallowed_types, clippy::disallowed_methods, reason = "real processes, files and time")]
 
 mod launching;
+mod of_scenario;
 
+use std::collections::BTreeMap;
 use std::fs;
 use std::io;
+use std::ops::Range;
+use std::os::unix::net::UnixStream;
 use std::path::{Path, PathBuf};
 use std::process::{Child, ExitStatus};
 use std::sync::Arc;
@@ -45,6 +49,7 @@ use crate::server::{admin, config_file};
 
 pub use crate::compat::server::members::*;
 pub(crate) use launching::tell_listening;
+pub(crate) use of_scenario::ScenarioNodes;
 
 /// The settings of a quorum.
 #[derive(Clone, Debug)]
@@ -95,10 +100,14 @@ pub struct ExitedNode {
 pub struct Members {
     plan: Plan,
     program: PathBuf,
-    /// By id, from 1.
+    /// Those of the plan; for a scenario also node 0.
+    ids: Range<u16>,
+    /// In the order of the ids.
     processes: Vec<Option<Child>>,
-    /// By id, from 1.
+    /// In the order of the ids.
     ports: Vec<HeldPorts>,
+    /// The sockets on which new processes send their status, by id; `None` if the nodes send none.
+    status_sockets: Option<BTreeMap<u16, UnixStream>>,
     interrupt: Interrupt,
 }
 
@@ -121,6 +130,17 @@ impl HeldPorts {
     }
 }
 
+impl QuorumKind {
+    /// The line by which nodes find each other, and which they tell to clients. The voters have the first endpoints.
+    fn property(self, voters: impl Iterator<Item = u16>, endpoints: &[Endpoint]) -> String {
+        let (key, items): (_, Vec<String>) = match self {
+            QuorumKind::Static => ("voters", voters.zip(endpoints).map(|(node, at)| format!("{node}@{at}")).collect()),
+            QuorumKind::Dynamic => ("bootstrap.servers", endpoints.iter().map(Endpoint::to_string).collect()),
+        };
+        format!("controller.quorum.{key}={}", items.join(","))
+    }
+}
+
 impl Plan {
     /// `host:port,…` of all nodes, as clients are told.
     pub fn bootstrap(&self) -> String {
@@ -138,7 +158,7 @@ impl Plan {
 
     /// Where a node listens.
     pub fn endpoint(&self, node: u16) -> Endpoint {
-        Endpoint::new("localhost", self.base_port + (node - 1))
+        Endpoint::new("localhost", self.base_port.wrapping_add(node).wrapping_sub(1))
     }
 
     /// Where a node serves metrics.
@@ -181,25 +201,29 @@ impl Plan {
     }
 
     fn properties(&self, node: u16, kind: QuorumKind) -> String {
-        // Nodes tell clients of each other what stands here.
-        let voters: Vec<String> =
-            self.ids().zip(self.clients_endpoints()).map(|(node, at)| format!("{node}@{at}")).collect();
-        let quorum = match kind {
-            QuorumKind::Static => format!("voters={}", voters.join(",")),
-            QuorumKind::Dynamic => format!("bootstrap.servers={}", self.bootstrap()),
-        };
+        let quorum = kind.property(self.ids(), &self.clients_endpoints());
+        self.properties_with(node, &quorum, self.advertised.get(usize::from(node) - 1), &self.overrides)
+    }
+
+    fn properties_with(
+        &self,
+        node: u16,
+        quorum: &str,
+        advertised: Option<&Endpoint>,
+        overrides: &[(String, String)],
+    ) -> String {
         let directory = self.log_directory(node).display().to_string();
         // A comma splits log.dirs, but not metadata.log.dir. That one takes precedence over a log.dirs among the overrides.
         let key = if directory.contains(',') { "metadata.log.dir" } else { "log.dirs" };
         let mut text = format!(
-            "# Written by kraftbed.\nnode.id={node}\nlisteners=PLAINTEXT://{}\ncontroller.quorum.{quorum}\n{key}={}\n",
+            "# Written by kraftbed.\nnode.id={node}\nlisteners=PLAINTEXT://{}\n{quorum}\n{key}={}\n",
             self.endpoint(node),
             escape(&directory)
         );
-        if let Some(advertised) = self.advertised.get(usize::from(node) - 1) {
+        if let Some(advertised) = advertised {
             text += &format!("advertised.listeners=PLAINTEXT://{advertised}\n");
         }
-        for (key, value) in &self.overrides {
+        for (key, value) in overrides {
             // A key has blanks only within it.
             text += &format!("{}={}\n", escape(key).replace(' ', "\\ "), escape(value));
         }
@@ -215,6 +239,16 @@ impl Members {
 
     /// As [`Members::prepare`], for a quorum of this kind.
     pub(crate) fn prepare_as(plan: Plan, kind: QuorumKind) -> Result<Members, SystemError> {
+        let ids = 1..plan.nodes + 1;
+        let members = Members::in_directory(plan, ids)?;
+        members.plan.write_properties(kind)?;
+        // The node itself reports errors in its properties or its directory.
+        let _ = vouch(&members.plan, members.ids());
+        Ok(members)
+    }
+
+    /// Makes the directory, but no file.
+    fn in_directory(plan: Plan, ids: Range<u16>) -> Result<Members, SystemError> {
         let program = std::env::current_exe().map_err(|source| system("find this program", source))?;
         // The properties file would name another directory, because it can hold only UTF-8.
         if plan.directory.to_str().is_none() {
@@ -222,12 +256,14 @@ impl Members {
             return Err(system(shown(&plan.directory), why));
         }
         fs::create_dir_all(&plan.directory).map_err(|source| system(shown(&plan.directory), source))?;
-        plan.write_properties(kind)?;
-        // The node itself reports errors in its properties or its directory.
-        let _ = vouch(&plan);
-        let processes = plan.ids().map(|_| None).collect();
-        let ports = plan.ids().map(|_| HeldPorts::default()).collect();
-        Ok(Members { plan, program, processes, ports, interrupt: Interrupt::default() })
+        let processes = ids.clone().map(|_| None).collect();
+        let ports = ids.clone().map(|_| HeldPorts::default()).collect();
+        Ok(Members { plan, program, ids, processes, ports, status_sockets: None, interrupt: Interrupt::default() })
+    }
+
+    /// The nodes.
+    pub(crate) fn ids(&self) -> Range<u16> {
+        self.ids.clone()
     }
 
     /// Writes other addresses into the properties of a dynamic quorum. Each node reads them at its next start.
@@ -243,12 +279,12 @@ impl Members {
 
     /// Whether a node has been started and has not been reported as ended.
     pub fn is_running(&self, node: u16) -> bool {
-        self.processes[usize::from(node) - 1].is_some()
+        self.processes[self.index(node)].is_some()
     }
 
     /// Whether a node holds its ports, from now on.
     pub(crate) fn ports(&self, node: u16) -> &HeldPorts {
-        &self.ports[usize::from(node) - 1]
+        &self.ports[self.index(node)]
     }
 
     /// The flag that ends the waits for this quorum.
@@ -271,12 +307,12 @@ impl Members {
 
     /// The nodes that run.
     pub fn running(&self) -> Vec<u16> {
-        self.plan.ids().filter(|&node| self.is_running(node)).collect()
+        self.ids().filter(|&node| self.is_running(node)).collect()
     }
 
     /// The id of a node's process, while it runs.
     pub fn process_id(&self, node: u16) -> Option<u32> {
-        self.processes[usize::from(node) - 1].as_ref().map(Child::id)
+        self.processes[self.index(node)].as_ref().map(Child::id)
     }
 
     /// Memory that a node which runs holds at this moment; 0 where the system has no `/proc`.
@@ -324,7 +360,7 @@ impl Members {
     /// Nodes that have ended since this was asked last.
     pub fn ended(&mut self) -> Vec<ExitedNode> {
         let mut all = Vec::new();
-        for node in self.plan.ids() {
+        for node in self.ids() {
             let Some(process) = self.slot(node) else { continue };
             if let Ok(Some(status)) = process.try_wait() {
                 self.take_process(node);
@@ -358,7 +394,7 @@ impl Members {
 
     /// Names a node that holds its port and does not answer, such as a paused one.
     pub(crate) fn silence(&self) -> Option<String> {
-        let mut listening = self.plan.ids().filter(|&node| self.ports(node).are_held() && !self.interrupt.is_set());
+        let mut listening = self.ids().filter(|&node| self.ports(node).are_held() && !self.interrupt.is_set());
         let node = listening.find(|&node| admin::leader(&self.plan.endpoint(node)).is_err())?;
         Some(format!("node {node} does not answer on {}", self.plan.endpoint(node)))
     }
@@ -369,13 +405,18 @@ impl Members {
     }
 
     fn slot(&mut self, node: u16) -> &mut Option<Child> {
-        &mut self.processes[usize::from(node) - 1]
+        let index = self.index(node);
+        &mut self.processes[index]
+    }
+
+    fn index(&self, node: u16) -> usize {
+        usize::from(node - self.ids.start)
     }
 }
 
 impl Drop for Members {
     fn drop(&mut self) {
-        for node in self.plan.ids() {
+        for node in self.ids() {
             self.kill(node);
         }
     }
@@ -405,8 +446,8 @@ fn is_child_of(parent: u32) -> bool {
 }
 
 /// The voters of a quorum whose directories are made here are new.
-fn vouch(plan: &Plan) -> Result<(), ServeError> {
-    let configs = plan.ids().map(|node| read_properties(&plan.properties_file(node), &[]));
+fn vouch(plan: &Plan, voters: Range<u16>) -> Result<(), ServeError> {
+    let configs = voters.map(|node| read_properties(&plan.properties_file(node), &[]));
     Ok(begin_quorum(&configs.collect::<Result<Vec<_>, _>>()?)?)
 }
 

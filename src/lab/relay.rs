@@ -4,9 +4,13 @@
 //! reads next and is then closed on both sides: a request that ends in the middle for the node, or an answer that does for
 //! the client.
 //!
-//! It is a tool for tests and for `torture`: a thread per direction, no limits.
+//! A relay that knows the [`Links`] of a scenario instead holds bytes back while their direction is cut or delayed: see `linked`.
+//!
+//! It is a tool for tests, for `torture` and for scenarios: threads for each direction, no limits.
 
-#![expect(clippy::disallowed_methods, reason = "real sockets and threads")]
+#![expect(clippy::disallowed_methods, clippy::disallowed_types, reason = "real sockets, threads and time")]
+
+mod linked;
 
 use std::io::{self, Read, Write};
 use std::net::{Ipv4Addr, Shutdown, SocketAddr, TcpListener, TcpStream};
@@ -16,7 +20,9 @@ use std::thread;
 use std::time::Duration;
 
 use crate::ids::Endpoint;
+use crate::lab::links::Links;
 use crate::lab::members::HeldPorts;
+use crate::script::HostId;
 
 /// A relay to one node; ends with the value.
 #[derive(Debug)]
@@ -34,6 +40,8 @@ struct State {
     is_over: AtomicBool,
     /// If set, the relay connects only while our own node holds the port.
     ports: OnceLock<HeldPorts>,
+    /// If set, the links of a scenario, and the node behind this relay.
+    links: OnceLock<(Links, HostId)>,
 }
 
 impl Relay {
@@ -50,6 +58,11 @@ impl Relay {
     /// Keeps clients away from another server that takes the port while the node is down.
     pub(crate) fn guard(&self, ports: &HeldPorts) {
         self.state.ports.get_or_init(|| ports.clone());
+    }
+
+    /// Applies the faults of these links to all later connections to this node.
+    pub(crate) fn follow(&self, links: &Links, node: HostId) {
+        self.state.links.get_or_init(|| (links.clone(), node));
     }
 
     /// Where clients connect.
@@ -82,36 +95,43 @@ fn accept(listener: &TcpListener, node: SocketAddr, state: &Arc<State>) {
             return;
         }
         let Ok(client) = client else { continue };
-        // If the node is down, the client's connection, which is accepted already, is closed.
-        if state.ports.get().is_some_and(|ports| !ports.are_held()) {
-            continue;
-        }
-        let Ok(server) = TcpStream::connect(node) else { continue };
-        let _ = (client.set_nodelay(true), server.set_nodelay(true));
-        let since = state.cuts.load(Ordering::Relaxed);
-        let ends = [(client.try_clone(), server.try_clone()), (Ok(server), Ok(client))];
-        for (from, to) in ends {
-            let (Ok(from), Ok(to)) = (from, to) else { continue };
-            let state = Arc::clone(state);
-            thread::spawn(move || pump(from, to, since, &state));
-        }
+        let state = Arc::clone(state);
+        spawn(move || match state.links.get() {
+            Some((links, host)) => linked::connect(client, node, (links, *host), &state),
+            None => connect(client, node, &state),
+        });
     }
 }
 
+fn connect(client: TcpStream, node: SocketAddr, state: &Arc<State>) {
+    let since = state.cuts.load(Ordering::Relaxed);
+    for (from, to) in directions(client, node, state).into_iter().flatten() {
+        let state = Arc::clone(state);
+        spawn(move || pump(from, to, since, &state));
+    }
+}
+
+/// Connects to the node. Returns the sender and the receiver of the requests, and those of the responses. If the node is down, the
+/// client's connection, which is accepted already, is closed.
+fn directions(client: TcpStream, node: SocketAddr, state: &State) -> Option<[(TcpStream, TcpStream); 2]> {
+    if state.ports.get().is_some_and(|ports| !ports.are_held()) {
+        return None;
+    }
+    let server = TcpStream::connect(node).ok()?;
+    for stream in [&client, &server] {
+        let _ = (stream.set_nodelay(true), stream.set_read_timeout(Some(POLL)));
+    }
+    Some([(client.try_clone().ok()?, server.try_clone().ok()?), (server, client)])
+}
+
 /// Passes bytes on until either side ends or the connection is cut.
-fn pump(mut from: TcpStream, mut to: TcpStream, since: u64, state: &State) {
-    let _ = from.set_read_timeout(Some(POLL));
+fn pump(from: TcpStream, mut to: TcpStream, since: u64, state: &State) {
     let mut buffer = vec![0; BUFFER_BYTES];
     while !state.is_over.load(Ordering::Relaxed) {
-        let read = match from.read(&mut buffer) {
-            Ok(0) => break,
-            Ok(read) => read,
-            Err(error) if matches!(error.kind(), io::ErrorKind::WouldBlock | io::ErrorKind::TimedOut) => continue,
-            Err(_) => break,
-        };
-        let is_cut = state.cuts.load(Ordering::Relaxed) != since;
-        let passed = if is_cut { read / 2 } else { read };
-        if to.write_all(&buffer[..passed]).is_err() {
+        let Some(read) = receive(&from, &mut buffer) else { break };
+        let is_cut = !read.is_empty() && state.cuts.load(Ordering::Relaxed) != since;
+        let passed = if is_cut { &read[..read.len() / 2] } else { read };
+        if to.write_all(passed).is_err() {
             break;
         }
         if is_cut {
@@ -120,6 +140,21 @@ fn pump(mut from: TcpStream, mut to: TcpStream, since: u64, state: &State) {
         }
     }
     let _ = (from.shutdown(Shutdown::Both), to.shutdown(Shutdown::Both));
+}
+
+/// The next bytes, or none if the socket's timeout comes first; `None` if the sender has closed.
+fn receive<'a>(mut from: &TcpStream, buffer: &'a mut [u8]) -> Option<&'a [u8]> {
+    use io::ErrorKind::{Interrupted, TimedOut, WouldBlock};
+    match from.read(buffer) {
+        Ok(0) => None,
+        Ok(count) => Some(&buffer[..count]),
+        Err(error) => matches!(error.kind(), WouldBlock | TimedOut | Interrupted).then_some(&[]),
+    }
+}
+
+/// If the system has no thread left, the connection that the work owns is closed.
+fn spawn(work: impl FnOnce() + Send + 'static) {
+    let _ = thread::Builder::new().name("kraftbed-relay".into()).spawn(work);
 }
 
 /// How often a thread that waits for bytes checks whether the relay is over.

@@ -11,7 +11,7 @@
 //! refused with both places. Unknown keys only cause warnings, because Kafka's own files contain hundreds of keys.
 
 mod controller;
-mod keys;
+pub(crate) mod keys;
 mod listeners;
 mod misread;
 pub(crate) mod properties;

@@ -12,6 +12,16 @@ pub(crate) struct MissedStep {
     pub why: String,
 }
 
+impl MissedStep {
+    /// Adds this reason to a list, unless the step has one there that is at least as grave.
+    pub fn add_to(self, steps: &mut Vec<MissedStep>) {
+        steps.retain(|known| known.step != self.step || known.cause >= self.cause);
+        if steps.iter().all(|known| known.step != self.step) {
+            steps.push(self);
+        }
+    }
+}
+
 /// Why a step has missed, the most harmless cause first.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
@@ -24,3 +34,7 @@ pub(crate) enum MissCause {
     /// The step means something else than it seems to say, as an `at` before the time of the previous step does.
     Text,
 }
+
+/// The reason for a last step whose fault has no `lasting`.
+pub(crate) const ENDS_AT_ONCE: &str =
+    "its fault ends at once, because all faults end after the last step; give the action `lasting`";

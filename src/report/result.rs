@@ -18,6 +18,7 @@ use crate::report::plots::Plots;
 use crate::report::schema::disks::Disks;
 use crate::report::schema::history::{CoreOperation, HistoryVerdict};
 use crate::report::schema::read::Misfit;
+use crate::report::schema::real::RealKey;
 use crate::report::schema::run::{CuredRun, RunVerdict};
 use crate::report::schema::sweep::KnownViolation;
 use crate::report::story::brokers::Focus;
@@ -124,7 +125,7 @@ impl Summary {
         let cured = if is_cured { ": passed without this known finding" } else { "" };
         Summary {
             title: format!("{}, seed {}{cured}", verdict.scenario, verdict.seed),
-            facts: facts(&verdict, &builds, &disks),
+            facts: facts(&verdict, &builds, &disks, &RealKey::deserialize(whole).unwrap_or_default()),
             verdict: verdict.verdict,
             property: verdict.property,
             message: verdict.message,
@@ -263,11 +264,13 @@ fn operations(events: &[TypedEvent<'_>]) -> Result<Vec<Operation>, ReadError> {
 }
 
 /// The facts that the page lists, by their names there.
-fn facts(verdict: &RunVerdict, builds: &StoredBuilds, disks: &Disks) -> Vec<(String, String)> {
+fn facts(verdict: &RunVerdict, builds: &StoredBuilds, disks: &Disks, real: &RealKey) -> Vec<(String, String)> {
     let number = |number: Option<u64>| number.map_or(String::new(), |number| number.to_string());
     let text = |text: &Option<String>| text.clone().unwrap_or_default();
     let faults: Vec<String> = verdict.faults.iter().map(|(name, count)| format!("{name} ×{count}")).collect();
-    let left_out = verdict.unjudged.iter().flatten().filter(|property| !builds.cannot_apply.contains(property));
+    // A real run names its few checks instead, and has no simulated disks.
+    let is_simulated = real.checked.is_none();
+    let left_out = verdict.unjudged.iter().flatten().filter(|it| is_simulated && !builds.cannot_apply.contains(it));
     let facts = [
         ("scenario", verdict.scenario.clone()),
         ("seed", verdict.seed.to_string()),
@@ -281,12 +284,12 @@ fn facts(verdict: &RunVerdict, builds: &StoredBuilds, disks: &Disks) -> Vec<(Str
         ("operations", number(verdict.operations)),
         ("leader changes", number(verdict.leader_changes)),
         ("faults", faults.join(", ")),
-        disks.fact(),
+        if is_simulated { disks.fact() } else { Default::default() },
         ("signature", text(&verdict.signature)),
         ("kraftbed", verdict.kraftbed.clone()),
         ("commit", verdict.commit.clone()),
     ];
-    let known = facts.into_iter().chain(builds.core_builds.iter().map(CoreBuild::fact));
+    let known = facts.into_iter().chain(real.facts()).chain(builds.core_builds.iter().map(CoreBuild::fact));
     let known = known.filter(|(_, value)| !value.is_empty());
     known.map(|(name, value)| (name.to_owned(), value)).collect()
 }

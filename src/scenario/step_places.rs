@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::scenario::draw::Draws;
+use crate::scenario::drawn::Plan;
 use crate::scenario::reader::{Node, Reader};
 use crate::scenario::scenario::read;
 use crate::scenario::{Fault, Scenario, idle_steps, repeats};
@@ -25,13 +26,26 @@ impl Scenario {
 
     /// A warning for each step that can never do all that it says, and for each random fault that can never act, with its place.
     pub(crate) fn step_warnings(&self) -> BTreeSet<String> {
-        let properties = Vec::from_iter(self.properties.iter().map(String::as_str));
-        let most = read(&Reader { file: &self.file, draws: Draws::Most, properties: &properties }, &self.root);
-        let plan = self.overridden(most.expect("invariant: both ends of its ranges were read"));
-        let places = self.places(Draws::Most);
+        let (plan, places) = self.plan_with_places(Draws::Most);
         let warning =
             |(step, why): (usize, &str)| format!("{}: this step can never act as written: {why}", places[step]);
         idle_steps::all(&plan).into_iter().map(warning).chain(self.fault_warnings()).collect()
+    }
+
+    /// The plans at both ends of all ranges, each with the places of its steps.
+    pub(crate) fn extremes(&self) -> [(Plan, Vec<String>); 2] {
+        [Draws::Least, Draws::Most].map(|draws| self.plan_with_places(draws))
+    }
+
+    /// The place of a key at the top of the file; without that key, the file's name.
+    pub(crate) fn place_of_key(&self, name: &str) -> String {
+        self.key(Draws::Most, name).map_or_else(|| self.file.clone(), |node| self.place(&node))
+    }
+
+    fn plan_with_places(&self, draws: Draws) -> (Plan, Vec<String>) {
+        let properties = Vec::from_iter(self.properties.iter().map(String::as_str));
+        let plan = read(&Reader { file: &self.file, draws, properties: &properties }, &self.root);
+        (self.overridden(plan.expect("invariant: both ends of its ranges were read")), self.places(draws))
     }
 
     /// A resolved or a kept scenario names all faults that a swarm has drawn, and its author has chosen none of them.

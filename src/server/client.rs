@@ -32,10 +32,9 @@ impl Client {
 
     /// The same, with a clock that others go by, too.
     pub fn with_clock(config: Config, prng: Prng, clock: Clock) -> io::Result<Client> {
-        let limits = Limits { frame_bytes_max: FRAME_BYTES_MAX, idle_max: IDLE_MAX, names: Policy::All };
         Ok(Client {
             session: Session::new(config, prng),
-            network: Network::new(limits)?,
+            network: network()?,
             clock,
             next: OperationId(0),
             outputs: Vec::new(),
@@ -105,6 +104,11 @@ impl Client {
         }
         told
     }
+}
+
+/// The sockets of a client.
+pub(crate) fn network() -> io::Result<Network> {
+    Network::new(Limits { frame_bytes_max: FRAME_BYTES_MAX, idle_max: IDLE_MAX, names: Policy::All })
 }
 
 /// Largest frame that a broker may send, 100 MiB.

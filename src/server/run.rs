@@ -118,11 +118,15 @@ pub enum ServeError {
 /// Runs the node that a properties file describes until it is asked to stop. If it ends for another reason, the last line of
 /// its log says why.
 pub fn serve(options: &Options) -> Result<(), ServeError> {
-    serve_and_tell(options, || {})
+    serve_and_tell(options, || {}, |_| {})
 }
 
-/// The same. `on_listening` is called once the node holds all its ports.
-pub(crate) fn serve_and_tell(options: &Options, on_listening: impl FnOnce()) -> Result<(), ServeError> {
+/// The same. `on_listening` is called once the node holds all its ports, and `on_turn` before each wait for input.
+pub(crate) fn serve_and_tell(
+    options: &Options,
+    on_listening: impl FnOnce(),
+    on_turn: impl FnMut(&Node),
+) -> Result<(), ServeError> {
     let (log, file) = (Log(options.log_level), options.file.display());
     let outcome = read_properties(&options.file, &options.overrides).and_then(|settings| {
         for warning in &settings.config.warnings {
@@ -133,7 +137,7 @@ pub(crate) fn serve_and_tell(options: &Options, on_listening: impl FnOnce()) -> 
         }
         let mut server = Server::recover_and_listen(settings, options)?;
         on_listening();
-        server.run()
+        server.run_and_tell(on_turn)
     });
     if let Err(error) = &outcome {
         log.line(Level::Error, "KafkaRaftServer", format_args!("Exiting: {error}"));
@@ -236,8 +240,12 @@ impl Server {
 
     /// Works until the node has stopped.
     pub fn run(&mut self) -> Result<(), ServeError> {
+        self.run_and_tell(|_| {})
+    }
+
+    fn run_and_tell(&mut self, mut on_turn: impl FnMut(&Node)) -> Result<(), ServeError> {
         while self.life != ServerPhase::Stopped {
-            self.turn()?;
+            self.turn(&mut on_turn)?;
         }
         self.console.flush();
         if let Some(why) = self.failure.take() {
@@ -247,12 +255,13 @@ impl Server {
         Ok(())
     }
 
-    fn turn(&mut self) -> Result<(), ServeError> {
+    fn turn(&mut self, on_turn: &mut impl FnMut(&Node)) -> Result<(), ServeError> {
         self.work_self_load();
         self.network.flush();
         self.work_disk()?;
         self.network.flush();
         self.console.flush();
+        on_turn(&self.node);
         self.network.wait(self.patience(), self.clock.monotonic())?;
         while let Some(event) = self.network.next_event() {
             self.on_event(event)?;

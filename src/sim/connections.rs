@@ -192,9 +192,9 @@ impl IndexMut<u32> for Connections {
 #[cfg(test)]
 mod tests {
     use crate::scenario::Scenario;
-    use crate::sim::monitor::recorder::Trace;
     use crate::sim::world::World;
     use crate::time::Instant;
+    use crate::trace::recorder::Trace;
 
     /// Otherwise every attempt to connect would keep its place until the link is healed.
     #[test]

@@ -18,7 +18,7 @@ use crate::digest::Digest;
 use crate::prng::Prng;
 use crate::scenario::drawn::{Choice, Decisions, DefaultDraw, Plan};
 use crate::scenario::keys;
-use crate::sim::monitor::recorder::Trace;
+use crate::trace::recorder::Trace;
 
 /// Opens the streams of one run.
 #[derive(Clone, Debug)]

@@ -343,7 +343,7 @@ mod tests {
     use crate::scenario::Scenario;
     use crate::scenario::drawn::DefaultDraw;
     use crate::sim::decide::Decider;
-    use crate::sim::monitor::recorder::Trace;
+    use crate::trace::recorder::Trace;
 
     const LOG: FileName = FileName::Segment(crate::ids::Offset(0));
     const SECTOR: u64 = SECTOR_BYTES as u64;

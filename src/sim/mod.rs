@@ -68,22 +68,12 @@ pub(crate) mod runner;
 pub(crate) mod scheduled;
 pub mod world;
 
+pub use crate::script::HostId;
 pub use runner::RunOptions;
 pub use world::finish::Finished;
 pub use world::{World, WorldSize};
 
 pub use crate::compat::sim::root::*;
-
-/// A host, by dense number: the nodes first, then the clients.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct HostId(pub u32);
-
-impl HostId {
-    /// The number as an index.
-    pub fn index(self) -> usize {
-        self.0 as usize
-    }
-}
 
 /// The most nodes in one world, observers included.
 pub const NODES_MAX: usize = crate::scenario::scenario::NODES_MAX as usize;

@@ -11,11 +11,11 @@ use crate::sim::Finished;
 use crate::sim::cluster::faults::enacted::TimedAction;
 use crate::sim::foreign::answer::Prevented;
 use crate::sim::foreign::{CoreError, Cores, ForeignNodes};
-use crate::sim::monitor::recorder::Trace;
 use crate::sim::roster::Roster;
 use crate::sim::world::World;
 use crate::time::Instant;
 use crate::trace::packed::PackedEvents;
+use crate::trace::recorder::Trace;
 use crate::trace::run_timeline::{self, Entry};
 use crate::trace::states::NodeStates;
 

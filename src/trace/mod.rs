@@ -11,6 +11,7 @@ pub(crate) mod core_log;
 pub(crate) mod operations;
 pub(crate) mod packed;
 pub(crate) mod phrase;
+pub(crate) mod recorder;
 pub(crate) mod run_timeline;
 pub(crate) mod states;
 pub(crate) mod threads;

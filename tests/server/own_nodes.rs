@@ -16,13 +16,13 @@ use crate::{folder, shell};
 const MISSPELT: &str = "--override controller.quorum.fetch.timout.ms=500";
 
 /// A command that runs in a new folder, and writes its output to files there.
-struct Tool {
-    process: Child,
-    folder: PathBuf,
+pub struct Tool {
+    pub process: Child,
+    pub folder: PathBuf,
 }
 
 impl Tool {
-    fn start(name: &str, line: &str) -> Tool {
+    pub fn start(name: &str, line: &str) -> Tool {
         let folder = folder::of_this_run().join(name);
         let _ = fs::remove_dir_all(&folder);
         fs::create_dir_all(&folder).expect("target/tmp can be written");
@@ -32,11 +32,11 @@ impl Tool {
         Tool { process: command.spawn().expect("the binary can be run"), folder }
     }
 
-    fn read(&self, file: &str) -> String {
+    pub fn read(&self, file: &str) -> String {
         fs::read_to_string(self.folder.join(file)).unwrap_or_default()
     }
 
-    fn wait_for<T>(&mut self, what: &str, mut ask: impl FnMut(&mut Tool) -> Option<T>) -> T {
+    pub fn wait_for<T>(&mut self, what: &str, mut ask: impl FnMut(&mut Tool) -> Option<T>) -> T {
         let end = Instant::now() + Duration::from_secs(90);
         loop {
             if let Some(answer) = ask(self) {
@@ -47,17 +47,17 @@ impl Tool {
         }
     }
 
-    fn await_exit(&mut self) -> Option<i32> {
+    pub fn await_exit(&mut self) -> Option<i32> {
         self.wait_for("its end", |tool| tool.process.try_wait().expect("the process is ours")).code()
     }
 
-    fn interrupt(&mut self) -> Option<i32> {
+    pub fn interrupt(&mut self) -> Option<i32> {
         signal("INT", &self.process.id().to_string());
         self.await_exit()
     }
 
     /// The process of a node that the tool has started.
-    fn await_node(&mut self, node: u16) -> String {
+    pub fn await_node(&mut self, node: u16) -> String {
         let (parent, file) = (format!("\0--parent\0{}\0", self.process.id()), format!("node-{node}.properties"));
         self.wait_for("a node", |_| {
             let mut processes = fs::read_dir("/proc").expect("Linux").flatten();
@@ -81,7 +81,7 @@ impl Drop for Tool {
     }
 }
 
-fn signal(name: &str, process: &str) {
+pub fn signal(name: &str, process: &str) {
     assert!(shell::kill().args(["-s", name, process]).status().expect("a shell starts").success());
 }
 

@@ -35,11 +35,12 @@ pub const MODULES: &[(&str, &str)] = &[
     ("scenario", "time prng plant history::availability check raft::config client::work client::workload"),
     ("trace", "time log raft::view raft::message raft::note history scenario::fault"),
     ("outcome", "time plant history check scenario trace"),
+    ("script", "time prng record history client check scenario trace outcome"),
     ("report", "time plant history check scenario trace outcome compat::outcome raft::view raft::note"),
     (
         "sim",
         "time prng plant record log protocol raft machine node history client examiner check scenario trace outcome \
-         compat::plan compat::sim",
+         script compat::plan compat::sim",
     ),
     ("limited", ""),
     ("server", "time prng plant record log protocol raft machine node client history limited"),
@@ -57,7 +58,8 @@ pub const MODULES: &[(&str, &str)] = &[
     ("junit", "outcome trace::threads report foreign progress campaign::store campaign::admission check sim::foreign"),
     (
         "lab",
-        "time prng plant record log protocol raft machine node history client outcome report server recorded campaign::store",
+        "time prng plant record log protocol raft machine node history client check scenario trace outcome script report \
+         server recorded campaign::store",
     ),
     (
         "cli",
@@ -124,7 +126,7 @@ pub const CRATES: &[(&str, &str)] = &[
     // JaCoCo's report and POMs, the changed lines of a patch, and temporary files.
     ("roxmltree", "foreign/coverage/jacoco foreign/junit_build/reactor"),
     ("similar", "foreign/coverage/changes"),
-    ("tempfile", "foreign/coverage/session foreign/junit_build"),
+    ("tempfile", "foreign/coverage/session foreign/junit_build lab/play/site"),
     ("clap", "cli"),
     // Completions and manual pages, from what clap knows.
     ("clap_complete", "cli"),

@@ -12,9 +12,9 @@ use crate::foreign::runner;
 use crate::outcome::Verdict;
 use crate::scenario::drawn::{COVERS_WITHIN, Expect, Plan};
 use crate::sim::cluster::faults::enacted::TimedAction;
-use crate::sim::monitor::recorder::Trace;
 use crate::sim::runner::Played;
 use crate::sim::{Finished, RunOptions};
+use crate::trace::recorder::Trace;
 
 /// The smallest scenario that was found.
 #[derive(Debug)]

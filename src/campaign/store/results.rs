@@ -39,6 +39,7 @@ use crate::report::availability::measured::MeasuredKey;
 use crate::report::result::Core;
 use crate::report::schema::disks::{Disks, OrderedRun};
 use crate::report::schema::flags::{FlagsOfRun, RunFlags};
+use crate::report::schema::real::RealKey;
 use crate::report::schema::run::{CuredRun, RunVerdict};
 use crate::report::schema::{self, Hexadecimal, Joined};
 use crate::report::story::threads;
@@ -104,7 +105,9 @@ pub(crate) fn fill(
     let of_folder = || replay_of(&folder) + &flags.options.beside_resolved_file().words() + &cores + &build::argument();
     let replay = replay.map_or_else(of_folder, str::to_owned);
     let scenario_file = named.map(|named| named.path.as_str());
-    let verdict = RunVerdict { known, ..verdict(plan, finished, scenario_file, &replay) };
+    let real = RealKey::of(&flags.options, &outcome.exercised);
+    let verdict = as_real(RunVerdict { known, ..verdict(plan, finished, scenario_file, &replay) }, &real);
+    let verdict = Joined { file: verdict, keys: &real };
     let verdict = Joined { file: verdict, keys: Joined { file: Disks::of(plan, ordered), keys: flags } };
     let verdict = Joined { file: verdict, keys: MeasuredKey::of(states.availability.as_ref()) };
     let cannot_apply = check::inapplicable(&plan.waive, evidence_of(plan));
@@ -120,7 +123,7 @@ pub(crate) fn fill(
     put(&folder.join("history.jsonl"), text_of_run(plan, &history).as_bytes())?;
     let linearizability = linearizability(plan, &history);
     put(&folder.join(LINEARIZABILITY), linearizability.as_bytes())?;
-    put(&folder.join("summary.txt"), summary(plan, finished, states).as_bytes())?;
+    put(&folder.join("summary.txt"), summary(plan, finished, states, &real).as_bytes())?;
     if !finished.core_log.is_empty() {
         put(&folder.join(CORE_LOG), finished.core_log.as_bytes())?;
     }
@@ -251,6 +254,13 @@ fn verdict(plan: &Plan, finished: &Finished, scenario_file: Option<&str>, replay
     }
 }
 
+/// A run of real nodes has no digest, and does not count its messages.
+fn as_real(verdict: RunVerdict, real: &RealKey) -> RunVerdict {
+    let Some(checked) = &real.checked else { return verdict };
+    let unjudged = check::all().into_iter().map(|(name, _)| name.to_owned()).filter(|name| !checked.contains(name));
+    RunVerdict { digest: None, messages: None, unjudged: Some(unjudged.collect()), ..verdict }
+}
+
 /// The drawn parameters of a run, and the builds of its cores.
 pub(crate) fn parameters(plan: &Plan) -> String {
     let line = |build: CoreBuild| format!("{:<10}{}\n", "build", plain::line(build));
@@ -299,7 +309,7 @@ fn drawn_settings(plan: &Plan, is_shown: fn(CoreSetting) -> bool) -> String {
     BTreeSet::from_iter(cores.iter().filter_map(|core| drawn(core))).into_iter().collect()
 }
 
-fn summary(plan: &Plan, finished: &Finished, states: &NodeStates) -> String {
+fn summary(plan: &Plan, finished: &Finished, states: &NodeStates, real: &RealKey) -> String {
     let outcome = &finished.outcome;
     let verdict = match &outcome.verdict {
         Verdict::Passed => "PASSED".to_owned(),
@@ -313,7 +323,7 @@ fn summary(plan: &Plan, finished: &Finished, states: &NodeStates) -> String {
             )
         }
     };
-    let judged = judged_words(plan, outcome).map_or(String::new(), |judged| judged + "\n");
+    let judged = judged_words(plan, outcome).map_or_else(|| real.lines(), |judged| judged + "\n");
     format!("{}\n{judged}{verdict}\n", parameters(plan))
 }
 

@@ -8,6 +8,8 @@ use crate::cli::shared::numbers;
 use crate::cli::shared::stdout::complain;
 use crate::ids::DirectoryId;
 use crate::lab::members::{end_with, tell_listening};
+use crate::lab::status::StatusTeller;
+use crate::node::Node;
 use crate::server::console::Level;
 use crate::server::load::myself::Plan;
 use crate::server::run::{Options, serve_and_tell};
@@ -51,6 +53,9 @@ pub struct Arguments {
     /// Stdin is a socket, which gets one byte once the node holds its ports.
     #[arg(long, hide = true)]
     tell_listening: bool,
+    /// That socket then gets the node's status after each change.
+    #[arg(long, hide = true, requires = "tell_listening")]
+    tell_status: bool,
 }
 
 /// Serves until SIGTERM or SIGINT, which is success. An error is the last line of the log, with Kafka's exit code, 1.
@@ -73,7 +78,9 @@ pub fn run(arguments: &Arguments) -> ExitCode {
             tell_listening();
         }
     };
-    match serve_and_tell(&options, on_listening) {
+    let mut teller = arguments.tell_status.then(StatusTeller::default);
+    let on_turn = |node: &Node| teller.iter_mut().for_each(|teller| teller.tell(node));
+    match serve_and_tell(&options, on_listening, on_turn) {
         Ok(()) => ExitCode::SUCCESS,
         Err(_) => ExitCode::FAILURE,
     }

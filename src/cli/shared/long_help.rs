@@ -13,8 +13,7 @@ pub(crate) fn findings() -> String {
 }
 
 const PROPERTIES: &str = "\
-Properties, with their defaults. A node warns of unknown keys, and also takes Kafka's names of 2020, such as
-quorum.voters.
+Properties, with their defaults. A node warns of unknown keys.
   node.id, log.dirs
       Both are needed.
   metadata.log.dir [the first of log.dirs]
@@ -29,6 +28,8 @@ quorum.voters.
       A node that is only a broker never votes.
   listeners, advertised.listeners [PLAINTEXT://:9092]
       To change them, see \"Move a voter\" in src/server/OPERATIONS.md.
+  controller.listener.names, listener.security.protocol.map
+      As in Kafka, but every listener must be PLAINTEXT.
   cluster.id [that of the directory]
       Any text, a different one for each quorum. Without it, a node can join the wrong quorum and replace all its
       records.
@@ -40,6 +41,12 @@ quorum.voters.
       The longest wait of a successor before it campaigns.
   controller.quorum.request.timeout.ms [2000]
   controller.quorum.retry.backoff.ms [20]
+  controller.quorum.fetch.max.bytes [1 MiB], fetch.max.bytes [50 MiB]
+      The records in one response to a replica, and to a consumer.
+  internal.metadata.max.batch.size.in.bytes [8 MiB], socket.request.max.bytes [100 MiB]
+      The largest batch, and the largest request.
+  log.message.timestamp.before.max.ms [no limit], log.message.timestamp.after.max.ms [1 hour]
+      How far the timestamp of a record may be from the leader's clock.
   metadata.log.segment.bytes [1 GiB]
   kraftbed.log.cleanup [keep]
       With delete, the node removes old records.
@@ -58,9 +65,19 @@ quorum.voters.
       (numbers by key). After a change it replays the log, or begins empty if that was cleaned.
   kraftbed.producers.max [100000]
       The idempotent producers that the node remembers.
+  kraftbed.recovery.point.bytes [1 MiB]
+      The bytes that are synced between two writes of the recovery point.
+  kraftbed.topic [__cluster_metadata], kraftbed.topic.id [AAAAAAAAAAAAAAAAAAAAAQ]
+      The only topic. Kafka's Raft test server has __raft_performance_test and AAAAAAAAAAAAAAAAAAAAAg.
   kraftbed.protect.kafka.log [false]
       With true, the node refuses Produce requests if Kafka has written its log, or a voter is Kafka's. Set it on every
       voter: a follower copies all records that its leader has accepted.
+
+Older names: broker.id, log.dir, quorum.voters, quorum.bootstrap.voters with quorum.bootstrap.servers,
+quorum.election.timeout.ms, quorum.election.backoff.max.ms or quorum.election.jitter.max.ms, quorum.fetch.timeout.ms,
+quorum.fetch.max.bytes, quorum.request.timeout.ms and quorum.retry.backoff.ms.
+
+These are only checked: inter.broker.listener.name, security.inter.broker.protocol and control.plane.listener.name.
 
 These have no effect: metadata.log.segment.ms, metadata.max.idle.interval.ms, controller.quorum.append.linger.ms,
 log.retention.* and log.cleanup.policy.";
@@ -154,3 +171,15 @@ Circumstances of the quorum:
   votes_split                 since then, at least three epochs had several candidates
   candidates_gave_up_unheard  since then, at least three candidacies timed out before a Vote request was sent (wire
                               kafka)";
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::node::settings::keys::KEYS;
+
+    #[test]
+    fn the_help_of_serve_lists_every_property() {
+        let words = Vec::from_iter(PROPERTIES.split([' ', '\n', ',']).map(|word| word.trim_end_matches('.')));
+        assert_eq!(Vec::from_iter(KEYS.iter().filter(|key| !words.contains(key))), [&""; 0]);
+    }
+}

@@ -30,7 +30,7 @@ type Groups = &'static [(&'static str, &'static str)];
 
 /// Each command with the options that `-h` shows, and with its groups.
 const COMMANDS: &[(&str, &str, Groups)] = &[
-    ("run", "seed core trace verbose", SIMULATION),
+    ("run", "seed core real trace verbose", SIMULATION),
     ("sweep", "seeds seed-base jobs core max-fail verbose", SIMULATION),
     ("junit", "class-path kafka seeds seed shrink", TESTS),
     ("shrink", "seed core out", SIMULATION),
@@ -43,6 +43,7 @@ const COMMANDS: &[(&str, &str, Groups)] = &[
 const SIMULATION: Groups = &[
     ("Runs", "seed seeds seed-base plant power-loss without waive strict library shipped partition check-determinism"),
     ("Limits", "jobs until time-limit runs-max events-max max-fail complete"),
+    ("Real nodes", "real node-program"),
     ("Another core", "core upgrade-to core-patch core-timeout core-memory known run-commands debug"),
     ("Replay (set by the line `replay:`)", "commit scenario-hash core-build file-command expect-digest"),
     ("Results", "verbose quiet dry-run trace output-format junit coverage out keep shrink baseline"),

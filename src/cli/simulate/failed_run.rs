@@ -55,6 +55,13 @@ impl Arguments {
     pub fn find(&self, command: &str) -> Result<FailedRun, Box<dyn Error>> {
         let mut found = self.library().find(&self.scenario)?;
         let stored = found.first().and_then(|named| results::flags_beside(Path::new(&named.path)));
+        if stored.as_ref().is_some_and(|flags| flags.real) {
+            return Err(format!(
+                "{} is a run of real nodes; `{command}` needs a run that replays exactly",
+                self.scenario
+            )
+            .into());
+        }
         let given = self.flags.with_those_of_result(&stored.unwrap_or_default());
         given.set_keys(&mut found)?;
         self.origin.check_commands(&found, &given.core)?;

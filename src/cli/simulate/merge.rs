@@ -25,6 +25,7 @@ use crate::report::index::baseline::Comparison;
 use crate::report::index::scenarios_run::ScenariosRun;
 use crate::report::index::{Index, Nondeterminism};
 use crate::report::schema::mildest::MildestKey;
+use crate::report::schema::real::RealKey;
 use crate::report::schema::shards::Stop;
 use crate::sort::Sort;
 
@@ -171,7 +172,7 @@ fn print(judged: &JudgedSweep, page: Option<&Path>) -> Result<(), Unwritten> {
     if let Some(page) = page {
         say(format_args!("page: {}", page.display()))?;
     }
-    say(format_args!("digest 0x{:016x}", joined.digest()))?;
+    say_lines(show::digest_or_checks(joined.digest(), &RealKey::of(&flags, &joined.exercised)))?;
     joined.unchecked_words(exit).map_or(Ok(()), say_folded)?;
     joined.judged_words().map_or(Ok(()), say)?;
     comparison.map(Comparison::words).map_or(Ok(()), say)?;

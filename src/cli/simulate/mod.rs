@@ -23,6 +23,7 @@ mod left_out;
 pub mod list;
 pub mod merge;
 pub mod origin;
+mod real;
 pub mod report;
 pub mod run;
 mod run_flags;

@@ -1,4 +1,4 @@
-//! `kraftbed run SCENARIO [SEED]`: one simulated run; a failure begins with its verdict, and a run that passes ends with it.
+//! `kraftbed run SCENARIO [SEED]`: one run; a failure begins with its verdict, and a run that passes ends with it.
 #![expect(clippy::disallowed_types, reason = "commands have a clock")]
 
 use std::collections::BTreeMap;
@@ -15,9 +15,10 @@ use crate::check;
 use crate::check::counter::Counter;
 use crate::cli::shared::detail::{self, Detail};
 use crate::cli::shared::numbers;
+use crate::cli::shared::signals::Interrupted;
 use crate::cli::shared::stdout::{Unwritten, complain, remark, say, say_folded, say_lines};
 use crate::cli::simulate::known_run::{self, Shown};
-use crate::cli::simulate::{debug, environment, known, origin, run_flags, show, warnings};
+use crate::cli::simulate::{debug, environment, known, origin, real, run_flags, show, warnings};
 use crate::foreign::{self, runner};
 use crate::outcome::{Exit, Outcome, Verdict};
 use crate::plain::{self, counted};
@@ -25,18 +26,17 @@ use crate::report::availability::measured::{Measured, MeasuredKey};
 use crate::report::junit::{self, Case, Suite};
 use crate::report::schema::disks::{Disks, OrderedRun};
 use crate::report::schema::flags::RunFlags;
+use crate::report::schema::real::RealKey;
 use crate::report::schema::run::{CuredRun, RunEvidence, RunOutput, TimelineKey, TimelineLine};
 use crate::report::schema::warnings::WarningsKey;
 use crate::report::schema::{self, Joined};
 use crate::scenario::drawn::{Expect, Plan};
-use crate::sim::monitor::recorder::Trace;
+use crate::sim::RunOptions;
 use crate::sim::runner::Played;
-use crate::sim::{Finished, RunOptions};
 use crate::time::Instant;
 use crate::trace::core_log;
-use crate::trace::packed::PackedEvents;
-use crate::trace::run_timeline::{self, Entry};
-use crate::trace::states::NodeStates;
+use crate::trace::recorder::Trace;
+use crate::trace::run_timeline;
 
 /// Arguments of `run`.
 #[derive(Debug, clap::Args)]
@@ -50,18 +50,20 @@ pub struct Arguments {
     #[arg(long, short = 's', value_parser = show::parse_seed, allow_hyphen_values = true)]
     seed: Option<u64>,
     /// Stop at this virtual time, such as 14.207s or 500ms. The result goes to the folder SEED-until.
-    #[arg(long, value_parser = parse_time, allow_hyphen_values = true)]
+    #[arg(long, value_parser = parse_time, allow_hyphen_values = true, conflicts_with = "real")]
     until: Option<Instant>,
     /// Stop after this many messages, timers and disk operations; the run is then undecided. [default: 100000000]
     #[arg(long, value_parser = numbers::whole(1..=u64::MAX))]
     events_max: Option<u64>,
     /// The digest of the same run elsewhere. If this run has another one, the exit code is 6.
-    #[arg(long, value_name = "DIGEST", value_parser = show::parse_digest, conflicts_with = "until")]
+    #[arg(long, value_name = "DIGEST", value_parser = show::parse_digest, conflicts_with_all = ["until", "real"])]
     expect_digest: Option<u64>,
     #[command(flatten)]
     origin: origin::Arguments,
     #[command(flatten)]
     flags: run_flags::Arguments,
+    #[command(flatten)]
+    real: real::Arguments,
     #[command(flatten)]
     debug: debug::Arguments,
     #[command(flatten)]
@@ -98,15 +100,22 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     let (until, events_max) = (arguments.until, arguments.events_max);
     let options = RunOptions { trace: Trace::Recorded, until, events_max };
     let mut debugger = Some(&arguments.debug);
+    // Real nodes must be ended, and their files removed.
+    let interrupted = arguments.real.real.then(Interrupted::catch).transpose()?;
     let play = |named: &Named| {
-        let played = runner::run_packed(&plan_for(named, seed, quirks), options);
+        let plan = plan_for(named, seed, quirks);
+        let played = match &interrupted {
+            Some(interrupted) => arguments.real.run(&plan, interrupted),
+            None => runner::run_packed(&plan, options),
+        };
         debugger.take().into_iter().for_each(|debugger| debugger.end(&played.finished.outcome));
         played
     };
-    let flags = RunFlags { events_max, until_ns: until.map(|at| at.0), ..arguments.flags.flags() }.with_known(&known);
+    let flags = RunFlags { events_max, until_ns: until.map(|at| at.0), ..arguments.flags.flags() };
+    let flags = arguments.real.added_to(flags).with_known(&known);
     let replay_of = |named: &Named| show::replay(named, seed, &flags);
     let Shown { named, played, first_digest, known: again } = known_run::play(&known, named, play, replay_of);
-    let (named, Played { finished, earlier, states, warnings, missed_steps, timeline, .. }) = (&named, &played);
+    let (named, Played { finished, states, warnings, missed_steps, .. }) = (&named, &played);
     foreign::misfit(&finished.outcome).map_or(Ok(()), Err)?;
     // A violation has ended the run before `--until` did, so its line also serves `shrink` and `keep`.
     let verdict = &finished.outcome.verdict;
@@ -118,24 +127,10 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     let ordered = ordered::compare(&plan, &finished.outcome, options);
     let evidence = evidence::of_failure(&plan, finished, states);
     let evidence = shared_state::before(evidence, &plan, &finished.outcome, options);
-    let run = JudgedRun {
-        named,
-        plan: &plan,
-        finished,
-        earlier,
-        again: again.as_ref(),
-        flags: &flags,
-        replay,
-        warnings,
-        evidence,
-        states,
-        timeline,
-        ordered,
-        detail: arguments.detail.detail(),
-    };
-    let has_passed = *verdict == Verdict::Passed && until.is_none() && arguments.expect_digest.is_none();
-    let doubt = has_passed.then(|| arguments.origin.doubt_of_pass(named, &plan, &flags, &run.warnings)).flatten();
-    let folder = results::write_run(named, &show::results_root(), &plan, finished, run.remarks(until));
+    let (plan, played, again, flags, detail) = (&plan, &played, again.as_ref(), &flags, arguments.detail.detail());
+    let run = JudgedRun { named, plan, played, again, flags, replay, warnings, evidence, ordered, detail };
+    let doubt = run.doubt_of_pass(arguments);
+    let folder = results::write_run(named, &show::results_root(), plan, finished, run.remarks(until));
     let digest = if arguments.expect_digest == Some(first_digest) { first_digest } else { finished.outcome.digest };
     let case = run.case(began.elapsed()).with_digests((arguments.expect_digest.unwrap_or(digest), digest));
     let junit = arguments.junit.as_ref().map(|file| run.write_junit(file, case));
@@ -145,10 +140,11 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     if let Some(expected) = arguments.expect_digest.filter(|expected| *expected != digest) {
         return Ok(complain_of_digest(expected, digest));
     }
-    if let Some(again) = again.as_ref().filter(|_| !as_json) {
+    if let Some(again) = again.filter(|_| !as_json) {
         unsaid = unsaid.or(say_lines(plain::folded(again.text.trim_end())).err());
     }
     let exit = again.map_or_else(|| finished.outcome.exit_expecting(&plan.expect), |again| again.exit);
+    let exit = interrupted.and_then(|interrupted| interrupted.exit()).unwrap_or(exit);
     let exit = show::unless_unwritten(exit, folder.err().or(junit.and_then(Result::err)));
     Ok(show::unless_unwritten(exit, unsaid))
 }
@@ -163,16 +159,13 @@ fn complain_of_digest(expected: u64, found: u64) -> Exit {
 struct JudgedRun<'a> {
     named: &'a Named,
     plan: &'a Plan,
-    finished: &'a Finished,
-    earlier: &'a PackedEvents,
+    played: &'a Played,
     /// The known findings that the seed has met, and the result of its last run.
     again: Option<&'a known::Again>,
     flags: &'a RunFlags,
     replay: String,
     warnings: WarningsKey,
     evidence: String,
-    states: &'a NodeStates,
-    timeline: &'a [Entry],
     /// The same run with metadata in order.
     ordered: Option<OrderedRun>,
     detail: Detail,
@@ -184,13 +177,24 @@ impl JudgedRun<'_> {
         self.again.map(|again| again.result.clone()).filter(|cured| !cured.findings.is_empty())
     }
 
+    /// The warning for a whole simulated run that passes, if it may be the replay of a failure.
+    fn doubt_of_pass(&self, arguments: &Arguments) -> Option<String> {
+        let is_ordinary = arguments.until.is_none() && arguments.expect_digest.is_none() && !self.flags.real;
+        let has_passed = self.played.finished.outcome.verdict == Verdict::Passed && is_ordinary;
+        has_passed.then(|| arguments.origin.doubt_of_pass(self.named, self.plan, self.flags, &self.warnings))?
+    }
+
+    fn real(&self) -> RealKey {
+        RealKey::of(self.flags, &self.played.finished.outcome.exercised)
+    }
+
     fn remarks(&self, until: Option<Instant>) -> Remarks<'_> {
         Remarks {
             until,
             replay: Some(&self.replay),
             flags: Some(self.flags),
-            earlier: Some(self.earlier),
-            states: Some(self.states),
+            earlier: Some(&self.played.earlier),
+            states: Some(&self.played.states),
             known: self.cured(),
             ordered: self.ordered.clone(),
         }
@@ -212,30 +216,32 @@ impl JudgedRun<'_> {
     }
 
     fn last_outcome(&self) -> &Outcome {
-        self.again.map_or(&self.finished.outcome, |again| &again.outcome)
+        self.again.map_or(&self.played.finished.outcome, |again| &again.outcome)
     }
 
     fn say_json(&self, arguments: &Arguments, folder: Option<&Path>) -> Result<(), Unwritten> {
         let judged = results::judged_words(self.plan, self.last_outcome());
         let judged = judged.filter(|_| arguments.flags.core.consent.notices.are_wanted());
         judged.iter().for_each(|judged| complain(format_args!("kraftbed: {judged}")));
-        let output = show::run_output(&self.finished.outcome, &self.plan.expect, &self.replay);
+        let output = show::run_output(&self.played.finished.outcome, &self.plan.expect, &self.replay);
         let file = Joined { file: RunOutput { known: self.cured(), ..output }, keys: &self.warnings };
         let file = Joined { file, keys: Disks::of(self.plan, self.ordered.clone()) };
         let file = Joined { file, keys: self.flags.of_run(&self.named.scenario) };
         let numbers = self.named.scenario.numbers_of_steps(self.plan.seed);
-        let timeline = self.timeline.iter().map(|it| TimelineLine { at_nanoseconds: it.at.0, what: it.text(&numbers) });
+        let timeline =
+            self.played.timeline.iter().map(|it| TimelineLine { at_nanoseconds: it.at.0, what: it.text(&numbers) });
         let file = Joined { file, keys: TimelineKey { timeline: timeline.collect() } };
-        let file = Joined { file, keys: MeasuredKey::of(self.states.availability.as_ref()) };
+        let file = Joined { file, keys: MeasuredKey::of(self.played.states.availability.as_ref()) };
+        let file = Joined { file, keys: self.real() };
         let keys = RunEvidence { causes: &self.evidence, folder: folder.map(Path::to_string_lossy) };
         say_lines(schema::pretty(&Joined { file, keys }))
     }
 
     fn say_text(&self, arguments: &Arguments, folder: Option<&Path>) -> Result<(), Unwritten> {
-        let outcome = &self.finished.outcome;
+        let outcome = &self.played.finished.outcome;
         if arguments.trace {
-            let events = self.earlier.followed_by(&outcome.trace);
-            core_log::among(events, &core_log::parse(&self.finished.core_log)).try_for_each(say)?;
+            let events = self.played.earlier.followed_by(&outcome.trace);
+            core_log::among(events, &core_log::parse(&self.played.finished.core_log)).try_for_each(say)?;
         }
         let is_violated = matches!(outcome.verdict, Verdict::Violated(_));
         if !is_violated && self.detail == Detail::Brief {
@@ -259,26 +265,33 @@ impl JudgedRun<'_> {
     fn timeline_text(&self) -> String {
         let numbers = self.named.scenario.numbers_of_steps(self.plan.seed);
         let lines = match self.detail {
-            Detail::Brief => run_timeline::short_lines(self.timeline, &numbers),
-            Detail::Verbose => run_timeline::all_lines(self.timeline, &numbers),
+            Detail::Brief => run_timeline::short_lines(&self.played.timeline, &numbers),
+            Detail::Verbose => run_timeline::all_lines(&self.played.timeline, &numbers),
         };
         let heading = if lines.is_empty() { "timeline: no step, fault or election\n" } else { "timeline:\n" };
         let folded = lines.iter().map(|line| plain::folded_at(&plain::line(line), run_timeline::TEXT_COLUMN) + "\n");
-        let availability =
-            self.states.availability.as_ref().map(|measured| plain::folded(&Measured::of(measured).line()) + "\n");
+        let availability = self
+            .played
+            .states
+            .availability
+            .as_ref()
+            .map(|measured| plain::folded(&Measured::of(measured).line()) + "\n");
         heading.to_owned() + &String::from_iter(folded.chain(availability))
     }
 
     fn say_verdict(&self, folder: Option<&Path>) -> Result<(), Unwritten> {
-        let outcome = &self.finished.outcome;
+        let outcome = &self.played.finished.outcome;
         // A whole server shows no leader.
         let is_of_server = Counter::Checks.is_reached(&outcome.exercised, "nodes_start_again");
+        let unit = match self.flags.real {
+            true => "seconds".to_owned(),
+            false => format!("virtual seconds, digest {}", show::digest(outcome.digest)),
+        };
         let summary = format!(
-            "{}, {}{:.1} virtual seconds, digest {}",
+            "{}, {}{:.1} {unit}",
             counted(outcome.operations, "operation"),
             if is_of_server { String::new() } else { counted(outcome.leader_changes, "leader change") + ", " },
             outcome.virtual_time.as_secs_f64(),
-            show::digest(outcome.digest),
         );
         let judged = results::judged_words(self.plan, self.last_outcome()).map(|judged| match self.detail {
             Detail::Verbose => judged + "\n",
@@ -287,7 +300,7 @@ impl JudgedRun<'_> {
                 format!("{count}; --verbose lists the properties and faults that are left out\n")
             }
         });
-        let judged = judged.unwrap_or_default();
+        let judged = judged.unwrap_or_else(|| plain::folded(&self.real().lines()));
         match &outcome.verdict {
             Verdict::Passed if outcome.is_stopped => {
                 say_lines(plain::folded(&format!("{judged}PASSED until it was stopped: {summary}")))
@@ -297,7 +310,7 @@ impl JudgedRun<'_> {
                 say_folded(format_args!("UNDECIDED {why}"))?;
                 say_lines(format_args!(
                     "{}replay: {}\n{judged}{summary}",
-                    show::last_output(self.finished),
+                    show::last_output(&self.played.finished),
                     self.replay
                 ))
             }
@@ -308,12 +321,14 @@ impl JudgedRun<'_> {
     }
 
     fn failure_text(&self, folder: Option<&Path>) -> String {
-        let is_expected = self.finished.outcome.as_expected(&self.plan.expect) == Some(true);
+        let is_expected = self.played.finished.outcome.as_expected(&self.plan.expect) == Some(true);
         let word = self.again.map_or(show::word_of(is_expected), known::Again::heading);
         let evidence = show::evidence(self.named, self.plan, &self.evidence, self.ordered.as_ref(), self.detail);
-        let stored =
-            folder.map(|folder| show::Stored { folder, subject: evidence::subject(self.finished, self.states) });
-        show::stored_failure(&self.finished.outcome, word, &evidence, &self.replay, stored)
+        let stored = folder.map(|folder| show::Stored {
+            folder,
+            subject: evidence::subject(&self.played.finished, &self.played.states),
+        });
+        show::stored_failure(&self.played.finished.outcome, word, &evidence, &self.replay, stored)
     }
 }
 
@@ -327,6 +342,9 @@ fn prepare(arguments: &Arguments) -> Result<Option<(Named, FindingList)>, Box<dy
     arguments.debug.begin(&arguments.flags.core);
     let detail = if arguments.output == "json" { Detail::Verbose } else { arguments.detail.detail() };
     let (_, known) = arguments.flags.apply(&mut found, detail)?;
+    if found.len() == 1 {
+        arguments.real.select(&mut found, detail)?;
+    }
     if found.is_empty() && is_any {
         return Ok(None);
     }

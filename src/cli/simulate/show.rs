@@ -19,6 +19,7 @@ use crate::plant::Plant;
 use crate::report::index::commands::run_words;
 use crate::report::schema::disks::OrderedRun;
 use crate::report::schema::flags::RunFlags;
+use crate::report::schema::real::RealKey;
 use crate::report::schema::run::RunOutput;
 use crate::report::schema::{self, Hexadecimal};
 use crate::scenario::drawn::{Expect, Plan};
@@ -101,6 +102,14 @@ pub(super) fn replay_with(Named { path, scenario, .. }: &Named, seed: u64, flags
     let words = run_words(path, scenario.seed().is_none().then_some(seed), flags);
     let cores = builds::replay_options(scenario.cores(), scenario.core().into_iter().chain(scenario.chosen_upgrade()));
     format!("{} {words}{cores}{} --scenario-hash {}", program(), build::argument(), digest(scenario.hash()))
+}
+
+/// The line with the digest of a sweep. A sweep of real nodes has none, and says what it has checked.
+pub(super) fn digest_or_checks(of_sweep: u64, real: &RealKey) -> String {
+    match real.checked {
+        None => format!("digest {}", digest(of_sweep)),
+        Some(_) => plain::folded(real.lines().trim_end()),
+    }
 }
 
 /// This program as it was called, so that a printed line can be pasted into the shell it came from.

@@ -25,7 +25,7 @@ use crate::cli::simulate::shards::{self, Share};
 use crate::cli::simulate::shown_failures::{self, ShownFailure};
 use crate::cli::simulate::sweep_log::{self, Caller, SweepLog};
 use crate::cli::simulate::sweep_summary::{KeptFailure, Summary, replay, replay_of};
-use crate::cli::simulate::{baseline, environment, left_out, run_flags, selection, show, shrink};
+use crate::cli::simulate::{baseline, environment, left_out, real, run_flags, selection, show, shrink};
 use crate::foreign::kafka_build::adapter;
 use crate::foreign::{builds, pool};
 use crate::outcome::Exit;
@@ -74,17 +74,20 @@ pub struct Arguments {
     #[command(flatten)]
     flags: run_flags::Arguments,
     #[command(flatten)]
+    real: real::Arguments,
+    #[command(flatten)]
     baseline: baseline::Arguments,
     #[command(flatten)]
     coverage: code_coverage::Arguments,
     /// Make this share of the runs twice, and compare them: a ratio from 0 to 1. [default: 0.05; 1 without a ratio]
     #[arg(long, num_args = 0..=1, default_missing_value = "1", value_parser = parse_ratio, value_name = "RATIO")]
+    #[arg(conflicts_with = "real")]
     check_determinism: Option<(u64, u64)>,
     /// The runs whose results are kept: the smallest seed of each failure, or all. `--keep` alone means all.
     #[arg(long, num_args = 0..=1, value_parser = ["failures", "all"], default_value = "failures", default_missing_value = "all")]
     keep: String,
     /// Look for the smallest scenario that fails like the smallest seed of each failure, and write it to its folder.
-    #[arg(long)]
+    #[arg(long, conflicts_with = "real")]
     shrink: bool,
     /// Where sweep.json and index.html go, with copies of the runs to which the page links. [default: sim-results/sweep, and
     /// with --partition auto sim-results/shards/M-of-N]
@@ -142,7 +145,7 @@ pub(super) fn run_for(
     if !arguments.dry_run {
         arguments.partition.prepare_files(Stored::SCENARIOS, &index_folder, arguments.junit.as_deref())?;
     }
-    let Prepared { options, left_out, tests, measurement } = match prepare(caller, arguments, &index_folder) {
+    let Prepared { options, left_out, tests, measurement } = match prepare(caller, arguments, interrupted) {
         Ok(prepared) => prepared,
         // A signal also ends the build and the start of a core.
         Err(error) => return interrupted.exit().ok_or(error),
@@ -293,7 +296,7 @@ fn say_result(
 }
 
 fn index_folder(arguments: &Arguments) -> PathBuf {
-    let suffix = arguments.flags.flags().folder_suffix();
+    let suffix = arguments.real.added_to(arguments.flags.flags()).folder_suffix();
     arguments.index.clone().unwrap_or_else(|| arguments.partition.folder_with_suffix(index::SWEEP, &suffix))
 }
 
@@ -363,9 +366,10 @@ fn linked_runs(arguments: &Arguments, index: &mut Index, mildest: &mut MildestKe
     }
 }
 
-fn prepare(caller: Caller, arguments: &Arguments, index_folder: &Path) -> Result<Prepared, Box<dyn Error>> {
+fn prepare(caller: Caller, arguments: &Arguments, interrupted: &Interrupted) -> Result<Prepared, Box<dyn Error>> {
+    let index_folder = &index_folder(arguments);
     let session = if arguments.dry_run { None } else { arguments.coverage.begin() };
-    let flags = RunFlags { events_max: arguments.events_max, ..arguments.flags.flags() };
+    let flags = arguments.real.added_to(RunFlags { events_max: arguments.events_max, ..arguments.flags.flags() });
     let baseline = arguments.baseline.read(index_folder, &flags)?;
     let library = Library::choose(arguments.library.as_deref());
     let (mut scenarios, empty_folders) = if arguments.scenarios.is_empty() {
@@ -378,24 +382,18 @@ fn prepare(caller: Caller, arguments: &Arguments, index_folder: &Path) -> Result
     let kept = KeptKey { kept: scenarios.iter().filter_map(measurement).collect() };
     // Kept failures have their own numbers of runs.
     let usual = if kept.kept.len() == scenarios.len() && !arguments.shipped { 1 } else { 1000 };
-    let seeds = environment::SEEDS.or_flag(arguments.seeds, parse_seeds)?.unwrap_or(usual);
+    let chosen_seeds = environment::SEEDS.or_flag(arguments.seeds, parse_seeds)?;
     let chosen_jobs = environment::JOBS.or_flag(arguments.jobs, show::parse_jobs)?;
     let jobs = chosen_jobs.unwrap_or_else(show::default_jobs);
-    adapter::expect_runs(seeds / arguments.partition.share.1 / jobs.max(1) as u64);
-    if arguments.scenarios.is_empty()
-        && let Some(folder) = arguments.flags.core.folder_of_scenarios()?
-    {
-        scenarios = library.in_folder(folder)?.unwrap_or(scenarios);
-    }
-    if arguments.shipped {
-        let shipped = selection::shipped(&arguments.flags.core)?;
-        scenarios.extend(selection::not_among(&scenarios, shipped));
-    }
+    adapter::expect_runs(chosen_seeds.unwrap_or(usual) / arguments.partition.share.1 / jobs.max(1) as u64);
+    scenarios = with_defaults_of_core(arguments, &library, scenarios)?;
     if !empty_folders.is_empty() && !scenarios.is_empty() {
         remark(format_args!("no scenario is in {}; the sweep runs only the others", empty_folders.join(", ")));
     }
     arguments.flags.set_keys(&mut scenarios)?;
     let (left_out, known) = arguments.flags.apply(&mut scenarios, detail)?;
+    arguments.real.select(&mut scenarios, detail)?;
+    let seeds = chosen_seeds.unwrap_or(if flags.real { real::RUNS_EACH * scenarios.len() as u64 } else { usual });
     let seed_base = environment::SEED.or_flag(arguments.seed_base, show::parse_seed)?;
     let check_determinism = environment::CHECK_DETERMINISM.or_flag(arguments.check_determinism, parse_ratio)?;
     let mut settings = SweepSettings {
@@ -412,7 +410,8 @@ fn prepare(caller: Caller, arguments: &Arguments, index_folder: &Path) -> Result
         known,
         baseline,
         check_determinism: check_determinism.unwrap_or((5, 100)),
-        keep_all_below: (arguments.keep == "all").then(show::results_root),
+        keep_all_below: (arguments.keep == "all" || arguments.real.real).then(show::results_root),
+        real: arguments.real.runs(interrupted),
         #[cfg(test)]
         made_up: arguments.made_up.clone(),
     };
@@ -422,6 +421,24 @@ fn prepare(caller: Caller, arguments: &Arguments, index_folder: &Path) -> Result
         pool::keep_only(&Vec::from_iter(settings.scenarios.iter().flat_map(|named| named.scenario.cores())));
     }
     Ok(Prepared { options: settings, left_out, tests: kept, measurement })
+}
+
+/// A whole server has default scenarios of its own, and `--shipped` adds the shipped ones.
+fn with_defaults_of_core(
+    arguments: &Arguments,
+    library: &Library,
+    mut scenarios: Vec<Named>,
+) -> Result<Vec<Named>, Box<dyn Error>> {
+    if arguments.scenarios.is_empty()
+        && let Some(folder) = arguments.flags.core.folder_of_scenarios()?
+    {
+        scenarios = library.in_folder(folder)?.unwrap_or(scenarios);
+    }
+    if arguments.shipped {
+        let shipped = selection::shipped(&arguments.flags.core)?;
+        scenarios.extend(selection::not_among(&scenarios, shipped));
+    }
+    Ok(scenarios)
 }
 
 /// Writes the folders of failures. Where one cannot be written, the others are not tried.

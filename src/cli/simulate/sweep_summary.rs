@@ -26,6 +26,7 @@ use crate::report::index::{Index, Run};
 use crate::report::schema::baseline::BaselineKey;
 use crate::report::schema::disks::OrderedRun;
 use crate::report::schema::flags::RunFlags;
+use crate::report::schema::real::RealKey;
 use crate::report::schema::sweep::{FailureOutput, NondeterminismLine, SweepOutput, UndecidedRun};
 use crate::report::schema::{self, Hexadecimal, Joined};
 use crate::sim::RunOptions;
@@ -75,6 +76,7 @@ impl Summary<'_> {
         let keys = Joined { file: keys, keys: Joined { file: self.coverage, keys: &additions.mildest } };
         let keys = Joined { file: keys, keys: Joined { file: ScenariosRun::of(index), keys: &additions.flags } };
         let keys = Joined { file: keys, keys: Table::of(index, additions) };
+        let keys = Joined { file: keys, keys: RealKey::of(&self.options.flags, &self.result.exercised) };
         schema::pretty(&Joined { file: output(self.result, self.options, *exit, self.cpu), keys })
     }
 
@@ -97,12 +99,16 @@ impl Summary<'_> {
         }
         additions.kept.lines(index, &additions.builds, &self.options.flags).into_iter().try_for_each(say_folded)?;
         self.coverage.coverage.iter().flat_map(code_coverage::brief).try_for_each(say_folded)?;
-        say_totals(self.result, index, self.cpu)?;
-        if self.detail == Detail::Verbose {
+        say_totals(self.result, index)?;
+        let real = RealKey::of(&self.options.flags, &self.result.exercised);
+        if real.checked.is_none() {
+            say_speed(self.result, self.cpu)?;
+        }
+        if self.detail == Detail::Verbose && real.checked.is_none() {
             say_details(self.result, self.options, self.cpu)?;
         }
         page.map_or(Ok(()), |page| say(format_args!("page: {}", page.display())))?;
-        say(format_args!("digest {}", show::digest(self.result.digest)))?;
+        say_lines(show::digest_or_checks(self.result.digest, &real))?;
         notes.iter().try_for_each(say_folded)?;
         index.unchecked_words(*exit).map_or(Ok(()), say_folded)?;
         counts.map_or(Ok(()), say)?;
@@ -163,8 +169,8 @@ fn say_unsettled(result: &Sweep, options: &SweepSettings, log: &SweepLog<'_>) ->
     log.unfinished_words().map_or(Ok(()), say_folded)
 }
 
-/// Says how the runs ended, and how fast they were.
-fn say_totals(result: &Sweep, index: &Index, cpu: Duration) -> Result<(), Unwritten> {
+/// Says how the runs ended.
+fn say_totals(result: &Sweep, index: &Index) -> Result<(), Unwritten> {
     say_folded(format_args!(
         "{}: {} passed, {} failed{}, {} undecided{}{}{}",
         counted(result.runs, "run"),
@@ -179,7 +185,10 @@ fn say_totals(result: &Sweep, index: &Index, cpu: Duration) -> Result<(), Unwrit
         show::caught(result.caught),
         if result.partial { ", cut short" } else { "" },
         ScenariosRun::of(index).clause(),
-    ))?;
+    ))
+}
+
+fn say_speed(result: &Sweep, cpu: Duration) -> Result<(), Unwritten> {
     let (length, unit) = match result.virtual_time.as_secs_f64() {
         seconds @ ..60.0 => (seconds, "seconds"),
         seconds @ ..3600.0 => (seconds / 60.0, "minutes"),
@@ -254,7 +263,7 @@ fn failure_text(shown: &ShownFailure<'_>, index: &Index, options: &SweepSettings
     let smaller = smaller.map_or(String::new(), |command| format!("smaller: {command}\n"));
     let (runs, verb) = (counted(index.runs.len(), "run"), if count == 1 { "fails" } else { "fail" });
     let kind = failure.details.as_ref().map_or(String::new(), |details| format!("kind: {}\n", details.kind));
-    let keep = folder.filter(|_| failure.named.scenario.kept.is_none()).map_or(String::new(), |folder| {
+    let keep = folder.filter(|_| scenario.kept.is_none() && !options.flags.real).map_or(String::new(), |folder| {
         // The result has stored the other options. The core is named, so that `keep` need not ask for consent.
         let core = RunFlags::default().with_cores(scenario.core(), scenario.cores()).words();
         format!("keep it: {} keep {}{core}\n", show::program(), plain::path_word(folder.as_os_str().as_bytes()))

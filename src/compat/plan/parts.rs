@@ -25,8 +25,8 @@ use crate::sim::hosts::config;
 use crate::sim::hosts::work::WorkCounter;
 use crate::sim::image::CrashModel;
 use crate::sim::limits;
-use crate::sim::monitor::recorder::Trace;
 use crate::sim::{HostId, World};
+use crate::trace::recorder::Trace;
 
 impl<'p> World<'p> {
     /// A world at time zero: machines with empty disks, switched off.

@@ -82,7 +82,7 @@ impl Clients {
 impl Script {
     /// The progress, for messages.
     pub fn status(&self) -> String {
-        self.progress(0)
+        self.progress.words(0)
     }
 
     /// Whether this node stays down until a step starts it. In a world, the node's host knows that.

@@ -57,7 +57,7 @@ impl Members {
     }
 
     pub(crate) fn launch_all(&mut self) -> Result<(), SystemError> {
-        self.launch_together(&Vec::from_iter(self.plan.ids()))
+        self.launch_together(&Vec::from_iter(self.ids()))
     }
 
     /// As [`Members::launch`]. An interrupt ends the wait.
@@ -66,7 +66,10 @@ impl Members {
         let reports = nodes.iter().map(|&node| self.spawn(node)).collect::<Result<Vec<_>, _>>()?;
         let end = Instant::now() + START_WITHIN;
         for (&node, report) in nodes.iter().zip(reports) {
-            self.await_listening(node, report, end).map_err(|source| system(format!("start node {node}"), source))?;
+            self.await_listening(node, &report, end).map_err(|source| system(format!("start node {node}"), source))?;
+            if let Some(sockets) = &mut self.status_sockets {
+                sockets.insert(node, report);
+            }
         }
         Ok(())
     }
@@ -82,6 +85,7 @@ impl Members {
         let mut command = Command::new(&self.program);
         command.arg("serve").arg(self.plan.properties_file(node));
         command.args(["--parent", &std::process::id().to_string(), "--tell-listening"]);
+        command.args(self.status_sockets.is_some().then_some("--tell-status"));
         if let Some(metrics) = self.plan.metrics(node) {
             command.args(["--metrics", &metrics.to_string()]);
         }
@@ -91,7 +95,7 @@ impl Members {
         Ok(report)
     }
 
-    fn await_listening(&mut self, node: u16, mut report: UnixStream, end: Instant) -> io::Result<()> {
+    fn await_listening(&mut self, node: u16, mut report: &UnixStream, end: Instant) -> io::Result<()> {
         report.set_read_timeout(Some(END_POLL))?;
         while !self.interrupt.is_set() {
             match report.read(&mut [0]) {

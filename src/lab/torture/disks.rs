@@ -9,6 +9,7 @@ use std::path::{Path, PathBuf};
 
 use bytes::Bytes;
 
+use crate::check::final_state::first_difference;
 use crate::ids::Offset;
 use crate::lab::members::{SystemError, system};
 use crate::log::{FileName, SnapshotId};
@@ -139,8 +140,7 @@ fn read_from(segment: &Path, from: Offset) -> io::Result<Vec<u8>> {
 
 /// Where two nodes' logs differ first, in words.
 pub fn difference(one: &[RecordBatch], other: &[RecordBatch], to: Offset) -> Option<String> {
-    let differ = one.iter().zip(other).find(|(one, other)| one != other);
-    if let Some((one, other)) = differ {
+    if let Some((one, other)) = first_difference(one, other) {
         let words = |batch: &RecordBatch| {
             format!(
                 "{}..{}@{} crc {:08x}",

@@ -15,10 +15,12 @@ use std::net::{Ipv4Addr, SocketAddr};
 use std::thread::sleep;
 use std::time::{Duration, Instant};
 
+use crate::check::final_state::NodeLog;
 use crate::client::producer::{Idempotence, Settings};
 use crate::client::quorum_info::QuorumInfo;
 use crate::ids::Offset;
-use crate::lab::members::{ExitedNode, Members, Plan, QuorumKind, Signal, system};
+use crate::lab::logs;
+use crate::lab::members::{Members, Plan, QuorumKind, Signal, system};
 use crate::lab::relay::Relay;
 use crate::lab::torture::fault::VoterFault;
 use crate::lab::torture::load::{self, Load, LoadResult, Window};
@@ -426,8 +428,7 @@ impl Torture {
 
     /// A node that should run, and has ended.
     fn dead_node(&mut self) -> Option<RoundError> {
-        let ExitedNode { node, status, last_line } = self.members.ended().into_iter().next()?;
-        Some(RoundError::Died { node, status, last_line })
+        self.members.ended().into_iter().next().map(RoundError::from)
     }
 
     /// The leader's own view of the quorum.
@@ -449,8 +450,8 @@ impl Torture {
             .map_err(RoundError::of_read)?;
         judge(read, "read by a client")?;
         let mut first = None;
-        for node in self.members.plan().ids() {
-            let batches = disks::batches(&self.members.plan().log_directory(node), from, round.end)?;
+        for log in logs::each(&self.members, from, round.end) {
+            let NodeLog { node, batches } = log?;
             let mut ledger = told.ledger.clone();
             let data = batches.iter().filter(|batch| !batch.is_control());
             data.for_each(|batch| ledger.find(batch, round.promise));

@@ -5,7 +5,7 @@ use std::io;
 use std::process::ExitStatus;
 use std::time::Duration;
 
-use crate::lab::members::{SystemError, system};
+use crate::lab::members::{ExitedNode, SystemError, system};
 use crate::server::load::reading::ReadError;
 
 pub use crate::compat::campaign::torture_round_error::*;
@@ -92,6 +92,12 @@ impl std::error::Error for RoundError {}
 impl From<SystemError> for RoundError {
     fn from(error: SystemError) -> RoundError {
         RoundError::System(error)
+    }
+}
+
+impl From<ExitedNode> for RoundError {
+    fn from(ExitedNode { node, status, last_line }: ExitedNode) -> RoundError {
+        RoundError::Died { node, status, last_line }
     }
 }
 

@@ -55,7 +55,7 @@ fn distance(left: &str, right: &str) -> usize {
 }
 
 /// The keys that have an effect.
-const KEYS: &[&str] = &[
+pub(crate) const KEYS: &[&str] = &[
     "advertised.listeners",
     "broker.id",
     "cluster.id",

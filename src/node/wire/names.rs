@@ -36,7 +36,12 @@ impl Names {
             cluster: StrBytes::from_string(config.cluster_id.to_string()),
             topic: TopicName(StrBytes::from_string(config.topic.to_string())),
             topic_id: Uuid::from_bytes(config.topic_id),
-            client: StrBytes::from_string(format!("raft-client-{}", config.raft.id)),
+            client: StrBytes::from_string(client_id(config.raft.id)),
         }
     }
+}
+
+/// The client id in the requests of this node to its peers.
+pub(crate) fn client_id(node: ReplicaId) -> String {
+    format!("raft-client-{node}")
 }

@@ -19,6 +19,7 @@ use crate::report::index::scenarios_run::ScenariosRun;
 use crate::report::index::{FailureGroup, Index, Run, SweepOrigin, heat, property_tables, table};
 use crate::report::schema::baseline::ComparedFailure;
 use crate::report::schema::mildest::{MildestKey, MildestLine};
+use crate::report::schema::real::RealKey;
 use crate::report::schema::sweep::KnownFinding;
 use crate::sort::Sort;
 
@@ -98,6 +99,7 @@ fn made_by(maker: &SweepOrigin) -> String {
 }
 
 fn facts(index: &Index, additions: &Additions) -> String {
+    let real = RealKey::of(&additions.flags.of_command(index), &index.exercised);
     let mut facts = vec![
         ("digest", format!("0x{:016x}", index.digest())),
         ("events", digits(index.runs.iter().map(|run| run.events).sum())),
@@ -105,6 +107,9 @@ fn facts(index: &Index, additions: &Additions) -> String {
         ("operations", digits(index.totals.operations)),
         ("virtual time", virtual_time(index.totals.virtual_time.as_secs())),
     ];
+    if real.checked.is_some() {
+        facts = [vec![("operations", digits(index.totals.operations))], real.facts()].concat();
+    }
     let shards: Vec<String> = index.shards.iter().map(shard).collect();
     facts.push(("swept", shards.join("; ")));
     facts.extend(index.maker.core.iter().map(|core| ("core", core.clone())));

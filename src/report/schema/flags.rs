@@ -28,10 +28,14 @@ pub(crate) struct RunFlags {
     pub events_max: Option<u64>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub known: Option<KnownFlag>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub node_program: Option<String>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub plant: Vec<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub power_loss: Option<String>,
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub real: bool,
     /// Each `KEY=VALUE`, in the given order, because a later one may replace an earlier one.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub set: Vec<String>,
@@ -85,8 +89,10 @@ impl RunFlags {
             core_timeout_ns,
             events_max,
             known,
+            node_program,
             plant,
             power_loss,
+            real,
             set,
             strict,
             until_ns,
@@ -96,6 +102,8 @@ impl RunFlags {
         } = self;
         let known = known.as_ref().map(|known| format!(" --known {}", plain::path_word(known.value())));
         [
+            String::from(if *real { " --real" } else { "" }),
+            repeated("--node-program", node_program),
             repeated("--core", core),
             repeated("--core-patch", core_patch),
             repeated("--upgrade-to", upgrade_to),
@@ -124,8 +132,10 @@ impl RunFlags {
             core_patch,
             events_max,
             known,
+            node_program,
             plant,
             power_loss,
+            real,
             set,
             strict,
             until_ns,
@@ -138,6 +148,8 @@ impl RunFlags {
             ("--events-max", listed(events_max, "the default")),
             ("--known", listed(known.as_ref().map(KnownFlag::content), "the default")),
             ("the core", listed(core, "kraftbed's own")),
+            ("--real", String::from(if *real { "on" } else { "off" })),
+            ("--node-program", listed(node_program, "none")),
             ("--core-patch", listed(core_patch, "none")),
             ("--upgrade-to", listed(upgrade_to, "none")),
             ("--power-loss", listed(power_loss, "the default")),
@@ -159,8 +171,10 @@ impl RunFlags {
             core_timeout_ns: None,
             events_max: self.events_max,
             known: self.known.as_ref().map(|known| KnownFlag::new(known.value(), None)),
+            node_program: None,
             plant: Vec::new(),
             power_loss: self.power_loss.clone(),
+            real: self.real,
             set: self.set.clone(),
             strict: self.strict,
             until_ns: self.until_ns,
@@ -180,8 +194,10 @@ impl RunFlags {
             core_timeout_ns: self.core_timeout_ns,
             events_max: self.events_max,
             known: self.known.clone(),
+            node_program: self.node_program.clone(),
             plant: Vec::new(),
             power_loss: None,
+            real: self.real,
             set: Vec::new(),
             strict: false,
             until_ns: self.until_ns,
@@ -202,8 +218,10 @@ impl RunFlags {
             events_max: None,
             until_ns: None,
             known: self.known.clone(),
+            node_program: self.node_program.clone(),
             plant: self.plant.clone(),
             power_loss: None,
+            real: self.real,
             set: Vec::new(),
             strict: false,
             upgrade_to: self.upgrade_to.clone(),

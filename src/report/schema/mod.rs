@@ -43,6 +43,7 @@ pub(crate) mod list;
 pub(crate) mod mildest;
 pub mod perf;
 pub mod read;
+pub(crate) mod real;
 pub mod run;
 pub(crate) mod searches;
 mod seeds;

@@ -1,6 +1,6 @@
 //! The steps of a plan: when each is due, the nodes that it names, and its actions.
 //!
-//! `steps` reads them from a scenario, `write` writes them back, and `sim::drivers::script::script` carries them out.
+//! `steps` reads them from a scenario, `write` writes them back, and `script` interprets them.
 
 mod action;
 pub(crate) mod impairment;

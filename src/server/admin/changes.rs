@@ -121,7 +121,8 @@ pub(crate) fn controller(properties: Properties) -> Result<(ReplicaKey, Vec<List
     Ok((ReplicaKey { id: controller.id, directory: Some(meta.directory_id) }, controller.listeners))
 }
 
-fn key_in(quorum: &QuorumInfo, id: ReplicaId) -> Option<ReplicaKey> {
+/// The key with which this node is a voter.
+pub(crate) fn key_in(quorum: &QuorumInfo, id: ReplicaId) -> Option<ReplicaKey> {
     let voter = quorum.voters.iter().find(|voter| voter.id == id.as_i32())?;
     Some(ReplicaKey { id, directory: (voter.directory != [0; 16]).then_some(DirectoryId(voter.directory)) })
 }

@@ -16,13 +16,13 @@ use crate::sim::foreign::ForeignNodes;
 use crate::sim::hosts::Hosts;
 use crate::sim::membership::Membership;
 use crate::sim::monitor::Monitor;
-use crate::sim::monitor::recorder::{Recorder, Trace};
 use crate::sim::net::Network;
 use crate::sim::queue::Queue;
 use crate::sim::roster::Roster;
 use crate::sim::scheduled::Scheduled;
 use crate::sim::{HostId, NODES_MAX};
 use crate::time::Instant;
+use crate::trace::recorder::{Recorder, Trace};
 
 /// The simulated machines and their network.
 #[derive(Debug)]

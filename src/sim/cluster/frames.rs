@@ -118,9 +118,9 @@ mod tests {
     use crate::outcome::Verdict;
     use crate::raft::{Note, RoleKind};
     use crate::scenario::Scenario;
-    use crate::sim::monitor::recorder::Trace;
     use crate::sim::runner::{RunOptions, run};
     use crate::trace::EventKind;
+    use crate::trace::recorder::Trace;
 
     #[test]
     fn old_voters_elect_a_leader_without_a_pre_vote() {

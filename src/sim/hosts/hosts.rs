@@ -5,12 +5,13 @@ use std::ops::{Deref, DerefMut, Index, IndexMut};
 use crate::ids::ReplicaKey;
 use crate::raft::RoleKind;
 use crate::scenario::drawn::Plan;
+use crate::script::words::named;
 use crate::sim::HostId;
 use crate::sim::decide::Decider;
 use crate::sim::hosts::{Host, State, mixed_settings};
 use crate::sim::net::HostState;
 use crate::sim::roster::Roster;
-use crate::trace::{Place, words};
+use crate::trace::Place;
 
 /// The machines with nodes. The numbers after the last one belong to clients.
 #[derive(Debug)]
@@ -65,8 +66,7 @@ impl Hosts {
 
     /// The names of hosts in the trace.
     pub fn named(&self, hosts: &[HostId]) -> String {
-        let names: Vec<String> = hosts.iter().map(|&host| words::place(self.place(host))).collect();
-        if names.is_empty() { "no node".to_owned() } else { names.join(" ") }
+        named(hosts, self.len())
     }
 
     /// Gives up the machines, at the end of a run.

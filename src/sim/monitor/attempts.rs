@@ -34,12 +34,8 @@ enum Source {
 impl Attempts {
     /// Notes the next operation of the history.
     pub fn invoked(&mut self, now: Instant, ask: &Invocation) {
-        let (source, is_write) = match ask {
-            Invocation::Append { .. } => (Source::Client, true),
-            Invocation::Tail | Invocation::Read { .. } => (Source::Client, false),
-            Invocation::Key(operation) => (Source::Client, operation.command.writes().is_some()),
-            Invocation::Authored { .. } => (Source::Author, true),
-        };
+        let source = if let Invocation::Authored { .. } = ask { Source::Author } else { Source::Client };
+        let is_write = ask.is_write();
         self.of_history.push((source, Attempt { begin: now, end: None, is_write, ending: Ending::Open }));
     }
 
@@ -47,11 +43,7 @@ impl Attempts {
     pub fn returned(&mut self, now: Instant, index: usize, outcome: &Outcome) {
         let attempt = &mut self.of_history[index].1;
         attempt.end = Some(now);
-        attempt.ending = match outcome {
-            Outcome::Ok(_) => Ending::Succeeded,
-            Outcome::Failed => Ending::Failed,
-            Outcome::Open => Ending::Open,
-        };
+        attempt.ending = Ending::of(outcome);
     }
 
     fn on_topic_event(&mut self, now: Instant, event: TopicEvent<'_>) {

@@ -159,9 +159,9 @@ const NAMES_BETWEEN_AUDITS: u64 = 24;
 mod tests {
     use super::*;
     use crate::scenario::Scenario;
-    use crate::sim::monitor::recorder::Trace;
     use crate::sim::world::World;
     use crate::time::Instant;
+    use crate::trace::recorder::Trace;
 
     /// However long the log gets, an audit reads its newest segments only, and finds in them what a whole one does.
     #[test]

@@ -31,7 +31,7 @@
 //! | `leaders` | the elections of a run |
 //! | `cores` | the promises, disk errors and entries of a node with another core |
 //! | `results` | the end of a run, and its outcome |
-//! | `tracing`, [`recorder`], `run_digest` | the trace, and the digest of all events |
+//! | `tracing`, `run_digest` | the trace, and the digest of all events |
 
 mod attempts;
 pub mod audit;
@@ -57,7 +57,6 @@ mod memory;
 mod monitor;
 mod nodes;
 pub mod peer_requests;
-pub mod recorder;
 mod replay;
 mod results;
 pub(crate) mod run_digest;

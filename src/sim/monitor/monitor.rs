@@ -6,6 +6,7 @@ use crate::check::server_event::ServerEvent;
 use crate::check::{Detailed, End, Evidence, Ledger};
 use crate::node::wire::names::Names;
 use crate::scenario::drawn::Plan;
+use crate::script::demands::Leaders;
 use crate::sim::HostId;
 use crate::sim::decide::{Decider, Stream};
 use crate::sim::hosts::Host;
@@ -19,16 +20,15 @@ use crate::sim::monitor::deliveries::FrameTimes;
 use crate::sim::monitor::exchanges::Exchanges;
 use crate::sim::monitor::history::History;
 use crate::sim::monitor::labels::Claims;
-use crate::sim::monitor::leaders::Leaders;
 use crate::sim::monitor::logs::RecordedLog;
 use crate::sim::monitor::nodes::WatchedNode;
 use crate::sim::monitor::peer_requests::PeerRequests;
-use crate::sim::monitor::recorder::{Recorder, Trace};
 use crate::sim::monitor::replay::Replay;
 use crate::sim::monitor::run_digest::RunDigest;
 use crate::sim::monitor::run_judge::RunJudge;
 use crate::sim::monitor::upkeep::Upkeep;
 use crate::sim::roster::Roster;
+use crate::trace::recorder::{Recorder, Trace};
 
 /// Watches a cluster, judges it, and records its run.
 #[derive(Debug)]

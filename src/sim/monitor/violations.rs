@@ -10,6 +10,7 @@ use crate::check::kinds::{ViolationKind, process, servers};
 use crate::check::{self, CORE, NEVER_PANICS, NO_BUSY_LOOP, before_numbers};
 use crate::history::operation::{Operation, Outcome};
 use crate::ids::Epoch;
+use crate::script::demands::outage_over;
 use crate::sim::HostId;
 use crate::sim::foreign::CoreError;
 use crate::sim::foreign::declared::Promise;
@@ -87,31 +88,27 @@ impl Monitor {
         first_commit: Option<Epoch>,
         promise: Promise,
     ) -> bool {
-        let Some((least, most)) = cluster.plan.expect.leader_changes else { return false };
-        // A leader that is replaced before any record is committed belongs to the first election.
+        let Some(limits) = cluster.plan.expect.leader_changes else { return false };
         let first = match self.ledger().committed().is_empty() {
             true => first_commit.unwrap_or(Epoch::ZERO),
             false => self.ledger().committed_in(0),
         };
-        let changes = self.leaders.changes_since(Epoch::ZERO);
-        if changes >= least && self.leaders.changes_since(first) <= most {
-            return false;
-        }
-        let kind = Kind::LeaderChangesUnexpected { changes, least, most: Some(most).filter(|&most| most != u64::MAX) };
-        self.miss_demand(cluster, check::LEADER_CHANGES, &kind, (changes >= least).then_some(promise))
+        let Some(kind) = self.leaders.unexpected_changes(limits, first) else { return false };
+        let are_too_many = self.leader_changes() >= limits.0;
+        self.miss_demand(cluster, check::LEADER_CHANGES, &kind, are_too_many.then_some(promise))
     }
 
     /// The limit is the user's own, so it holds for every core.
     fn judge_longest_outage(&mut self, cluster: &ClusterView<'_>) -> bool {
         let Some(limit) = cluster.plan.outage_max.filter(|_| !self.has_violation()) else { return false };
-        let Some(measured) = self.availability(cluster.now).filter(|measured| measured.outages.is_some()) else {
-            self.run_judge.give_up("expect.longest_outage cannot be judged, because no write has succeeded".to_owned());
-            return false;
-        };
-        let Some(outage) = measured.longest_outage().filter(|outage| outage.length() > limit) else { return false };
-        let (began, length) = (outage.from.since(Instant::ZERO), outage.length());
-        let kind = Kind::OutageTooLong { partition: measured.partition, began, length, limit };
-        self.run_judge.violate(kind.violation(check::LONGEST_OUTAGE, cluster.now, None))
+        match outage_over(limit, self.availability(cluster.now)) {
+            Ok(None) => false,
+            Ok(Some(kind)) => self.run_judge.violate(kind.violation(check::LONGEST_OUTAGE, cluster.now, None)),
+            Err(why) => {
+                self.run_judge.give_up(why);
+                false
+            }
+        }
     }
 
     /// Reports a condition that has not come true, with the slow disk that may be the cause. Returns whether the run fails.

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use crate::scenario::Fault;
+use crate::script::orders::connect_only;
 use crate::sim::HostId;
 use crate::sim::cluster::Cluster;
 use crate::sim::cluster::faults::Source;
@@ -103,30 +103,10 @@ impl Cluster<'_> {
 
     /// Replaces the cuts between all nodes, and between nodes and the clients in the groups.
     pub(super) fn connect_only(&mut self, groups: &[Vec<HostId>], lasting: Option<Duration>) {
-        let named = groups.concat();
-        let clients = (self.hosts.len()..self.hosts.len() + self.clients.len()).map(|index| HostId(index as u32));
-        let hosts = Vec::from_iter(self.roster.nodes().chain(clients.filter(|client| named.contains(client))));
+        let (hosts, links) = connect_only(groups, self.hosts.len(), self.clients.len());
         self.heal_links(|from, to| hosts.contains(&from) && hosts.contains(&to));
-        let mut links = Vec::from_iter(hosts.iter().flat_map(|&from| hosts.iter().map(move |&to| (from, to))));
-        let is_link = |from: HostId, to: HostId| from != to && from.min(to).index() < self.hosts.len();
-        links
-            .retain(|&(from, to)| is_link(from, to) && !groups.iter().any(|it| it.contains(&from) && it.contains(&to)));
         self.cut(&links);
         self.end_cut_after(&Source::Step, &links, lasting);
-    }
-}
-
-/// Groups of hosts, in the words of the trace: `n0 n1 | n2`.
-pub(super) fn groups_in_words(groups: &[Vec<HostId>], hosts: &Hosts) -> String {
-    Vec::from_iter(groups.iter().map(|group| hosts.named(group))).join(" | ")
-}
-
-/// A cut between two groups of hosts, in the words of the trace.
-pub(crate) fn cut_in_words(kind: Fault, [some, others]: &[Vec<HostId>; 2], hosts: &Hosts) -> String {
-    let (these, those) = (hosts.named(some), hosts.named(others));
-    match kind {
-        Fault::CutOneWay => format!("cut one way: {these} to {those}"),
-        _ => format!("cut between {these} and {those}"),
     }
 }
 

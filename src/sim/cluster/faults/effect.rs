@@ -13,13 +13,13 @@ use crate::scenario::Fault;
 use crate::scenario::script::impairment::Impairment;
 use crate::scenario::script::moment::{FileMoment, Operation};
 use crate::scenario::script::{Action, Advertised, Format, Moment, Target};
+use crate::script::words::{cut_in_words, groups_in_words, impairment_in_words};
 use crate::sim::HostId;
-use crate::sim::cluster::faults::cuts::{cut_in_words, groups_in_words, list_links};
+use crate::sim::cluster::faults::cuts::list_links;
 use crate::sim::cluster::faults::enacted::{
     dies_in_recovery, nodes, nodes_or_clients, of_clock, of_crash, of_cuts, timed,
 };
 use crate::sim::cluster::faults::held::Link;
-use crate::sim::cluster::faults::impaired::in_words;
 use crate::sim::cluster::faults::rot::damage_in_words;
 use crate::sim::cluster::{Cluster, Hooks};
 use crate::sim::context::context;
@@ -438,8 +438,10 @@ impl Effect {
             Effect::Cut { ref links, lasting, .. } => {
                 format!("{} links cut for {:?}: {}", links.len(), rounded(lasting?), list_links(links, hosts))
             }
-            Effect::CutBetween { kind, ref groups, .. } => cut_in_words(kind, groups, hosts),
-            Effect::ConnectOnly { ref groups, .. } => format!("connected are only {}", groups_in_words(groups, hosts)),
+            Effect::CutBetween { kind, ref groups, .. } => cut_in_words(kind, groups, hosts.len()),
+            Effect::ConnectOnly { ref groups, .. } => {
+                format!("connected are only {}", groups_in_words(groups, hosts.len()))
+            }
             Effect::Reset { .. } => "a connection is reset".to_owned(),
             Effect::Heal { hosts: None } => "all links healed".to_owned(),
             Effect::Heal { hosts: Some(ref healed) } => format!("all links of {} healed", hosts.named(healed)),
@@ -454,9 +456,9 @@ impl Effect {
                 format!("n{} restarts, and advertises the host {}", host.0, hosts[host].host_advertised_as(address))
             }
             Effect::MoveWallClock { host, by_ms, .. } => format!("the wall clock of n{} moves by {by_ms} ms", host.0),
-            Effect::ImpairNode { ref impairment, host, .. } => in_words(impairment, &format!("n{}", host.0)),
+            Effect::ImpairNode { ref impairment, host, .. } => impairment_in_words(impairment, &format!("n{}", host.0)),
             Effect::ImpairLinks { ref impairment, groups: [ref some, ref others], .. } => {
-                in_words(impairment, &format!("{} and {}", hosts.named(some), hosts.named(others)))
+                impairment_in_words(impairment, &format!("{} and {}", hosts.named(some), hosts.named(others)))
             }
             Effect::PlanCrashInRecovery { .. }
             | Effect::KeepDown { .. }
@@ -476,7 +478,7 @@ mod tests {
     use super::*;
     use crate::scenario::Scenario;
     use crate::sim::decide::Decider;
-    use crate::sim::monitor::recorder::Trace;
+    use crate::trace::recorder::Trace;
     use crate::trace::typed::Kind;
     use crate::trace::{EventKind, Place};
 

@@ -11,8 +11,8 @@ use crate::scenario::script::{Action, Moment, Target};
 use crate::sim::HostId;
 use crate::sim::client_hosts::ClientHosts;
 use crate::sim::cluster::Cluster;
-use crate::sim::monitor::recorder::Trace;
 use crate::time::Instant;
+use crate::trace::recorder::Trace;
 
 /// An action, and the time at which it was carried out. Its targets are ids.
 pub(crate) type TimedAction = (Instant, Action);

@@ -13,7 +13,6 @@ use crate::plain::rounded;
 use crate::scenario::Fault;
 use crate::scenario::drawn::Plan;
 use crate::scenario::script::impairment::Impairment;
-use crate::scenario::text::show_duration;
 use crate::sim::HostId;
 use crate::sim::cluster::faults::{Effect, Source};
 use crate::sim::cluster::storage::is_sync;
@@ -199,39 +198,13 @@ impl Network {
     }
 }
 
-/// An impairment in words, of a node or of the link between two.
-pub(super) fn in_words(impairment: &Impairment, victim: &str) -> String {
-    let (size, (hit, all)) = (impairment.size(), impairment.odds);
-    let some_frames = format!("{hit} in {all} frames between {victim}");
-    let what = match impairment.kind {
-        Fault::SlowSync if hit < all => format!("{hit} in {all} syncs of {victim} take {size} longer"),
-        Fault::FailedSync if hit < all => format!("{hit} in {all} syncs of {victim} fail"),
-        Fault::DiskFull if hit < all => format!("the disk of {victim} is full for {hit} in {all} writes"),
-        Fault::SlowSync => format!("each sync of {victim} takes {size} longer"),
-        Fault::FailedSync => format!("each sync of {victim} fails"),
-        Fault::DiskFull => format!("the disk of {victim} is full"),
-        Fault::TaskStall => format!("tasks of {victim} stall for up to {size} at {hit} in {all} scheduling points"),
-        Fault::Drift => format!("the clocks of {victim} drift by {size}"),
-        Fault::Jump => format!("the wall clock of {victim} jumps by {size}"),
-        Fault::Jitter if hit == all => format!("each frame between {victim} takes {size} longer"),
-        Fault::Jitter | Fault::Stall => format!("{some_frames} take {size} longer"),
-        Fault::Reset => format!("{some_frames} reset their connection"),
-        Fault::Drop => format!("{some_frames} are lost"),
-        Fault::Duplicate => format!("{some_frames} arrive twice"),
-        Fault::Reorder => format!("{some_frames} are overtaken"),
-        other => unreachable!("{other:?} does not last"),
-    };
-    let lasting = impairment.lasting.map(|lasting| format!(", for {}", show_duration(lasting)));
-    what + &lasting.unwrap_or_default()
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
     use crate::scenario::Scenario;
-    use crate::sim::monitor::recorder::Trace;
     use crate::sim::world::World;
     use crate::time::Instant;
+    use crate::trace::recorder::Trace;
 
     const TEXT: &str = r#"{
         "about": "One clock runs fast, another jumps.", "version": 1, "voters": 3,

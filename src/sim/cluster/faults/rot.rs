@@ -252,8 +252,8 @@ const MAGIC_AT: usize = 16;
 mod tests {
     use crate::outcome::Verdict;
     use crate::scenario::Scenario;
-    use crate::sim::monitor::recorder::Trace;
     use crate::sim::runner::{RunOptions, run};
+    use crate::trace::recorder::Trace;
     use crate::trace::{Event, EventKind};
 
     #[test]

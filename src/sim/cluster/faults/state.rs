@@ -4,8 +4,8 @@ use crate::scenario::Fault;
 use crate::sim::HostId;
 use crate::sim::cluster::faults::{courses, cuts, enacted, fault_counts, held, timeline};
 use crate::sim::decide::{Decider, Stream};
-use crate::sim::monitor::recorder::Trace;
 use crate::time::Instant;
+use crate::trace::recorder::Trace;
 
 /// The faults in force, and the record of those that took effect.
 #[derive(Debug)]

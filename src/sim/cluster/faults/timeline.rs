@@ -7,10 +7,9 @@ use std::collections::BTreeSet;
 
 use crate::scenario::Fault;
 use crate::scenario::keys::{ADVERTISED, word_for};
-use crate::scenario::script::impairment::Impairment;
+use crate::script::words::{groups_in_words, size};
 use crate::sim::HostId;
 use crate::sim::cluster::Cluster;
-use crate::sim::cluster::faults::cuts::groups_in_words;
 use crate::sim::cluster::faults::held::Link;
 use crate::sim::cluster::faults::{Effect, Source};
 use crate::sim::hosts::{Downtime, Hosts};
@@ -139,7 +138,7 @@ impl Cluster<'_> {
         let node = |host: HostId| self.hosts.named(&[host]);
         let stops = |verb, host| (verb, node(host), Some(Lasts::Down(host, self.hosts[host].starts)));
         let crash = |kind| if kind == Fault::Power { "crash" } else { "kill" };
-        let (cut, groups) = (Some(Lasts::Cut(self.faults.cuts.begun)), |it| groups_in_words(it, &self.hosts));
+        let (cut, groups) = (Some(Lasts::Cut(self.faults.cuts.begun)), |it| groups_in_words(it, self.hosts.len()));
         Some(match *effect {
             Effect::Crash { host, kind, .. } | Effect::CrashInRecovery { host, kind } => stops(crash(kind), host),
             Effect::Stop(ref stop) => stops(crash(stop.kind), stop.host),
@@ -212,9 +211,4 @@ impl Cluster<'_> {
             cut: cut.map(|(from, to)| (from.0, to.0)).collect(),
         }
     }
-}
-
-/// ` by 200ms`, or nothing for a fault without a size.
-fn size(impairment: &Impairment) -> String {
-    if impairment.by == (0, 0) { String::new() } else { format!(" by {}", impairment.size()) }
 }

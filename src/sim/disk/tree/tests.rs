@@ -5,7 +5,7 @@ use crate::scenario::Scenario;
 use crate::scenario::power_loss::PowerLoss::{Ordered, Posix};
 use crate::sim::decide::{Decider, Stream};
 use crate::sim::image::CrashModel;
-use crate::sim::monitor::recorder::Trace;
+use crate::trace::recorder::Trace;
 
 const ALL_FAULTS: CrashModel = CrashModel { torn: true, sectors: true, entries: true };
 

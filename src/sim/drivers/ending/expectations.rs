@@ -17,7 +17,7 @@ impl Ending {
     /// Without `until`, `duration` takes its place.
     pub(crate) fn faults_are_over(&mut self, cluster: &mut Cluster<'_>, script: &Script) -> bool {
         let (elapsed, plan) = (cluster.now().since(Instant::ZERO), cluster.plan());
-        self.is_goal_reached |= script.until_holds(cluster).unwrap_or(elapsed >= plan.duration && script.is_done());
+        self.is_goal_reached |= script.progress.has_reached_goal(&*cluster, plan);
         if self.is_goal_reached {
             return !cluster.has_timed_fault_of_step();
         }
@@ -26,7 +26,10 @@ impl Ending {
             Some(until) => Some(until.at_most.unwrap_or(plan.duration)).filter(|owed| elapsed >= *owed).map(|owed| {
                 let lacks_leader = cluster.cores().evidence.has(Evidence::ROLE) && cluster.hosts().leader().is_none();
                 let leader = if lacks_leader { "; no node leads" } else { "" };
-                Kind::UntilNotTrue { owed, status: script.progress(cluster.history().acknowledged_writes) + leader }
+                Kind::UntilNotTrue {
+                    owed,
+                    status: script.progress.words(cluster.history().acknowledged_writes) + leader,
+                }
             }),
         };
         missed.is_some_and(|kind| !miss_condition(cluster, kind))

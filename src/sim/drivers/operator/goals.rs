@@ -5,7 +5,6 @@
 
 use std::cell::RefCell;
 use std::collections::VecDeque;
-use std::fmt;
 use std::rc::Rc;
 use std::time::Duration;
 
@@ -61,17 +60,6 @@ impl Goal {
             Goal::Remove(node) => Action::RemoveVoter { nodes: Target::Id(node.0), refused },
             Goal::Admit(_) => unreachable!("only the end of the faults gives this goal"),
             Goal::Upgrade => Action::UpgradeQuorum { refused },
-        }
-    }
-}
-
-impl fmt::Display for Goal {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Goal::Add(node) => write!(f, "add n{}", node.0),
-            Goal::Remove(node) => write!(f, "remove n{}", node.0),
-            Goal::Admit(node) => write!(f, "add n{} as an observer", node.0),
-            Goal::Upgrade => f.write_str("upgrade the quorum"),
         }
     }
 }
@@ -241,9 +229,9 @@ mod tests {
     use crate::outcome::Verdict;
     use crate::scenario::Scenario;
     use crate::sim::cluster::faults::enacted::TimedAction;
-    use crate::sim::monitor::recorder::Trace;
     use crate::sim::world::World;
     use crate::trace::EventKind;
+    use crate::trace::recorder::Trace;
 
     /// A run of a dynamic quorum with these further keys, which must pass, and the lines about its operator.
     fn run(keys: &str) -> (Vec<TimedAction>, Vec<String>) {

@@ -33,21 +33,10 @@ use crate::client::voter_changes::ChangeRequest;
 use crate::outcome::missed::MissedStep;
 use crate::prng::Prng;
 use crate::protocol::ConnectionId;
+pub(crate) use crate::script::orders::Goal;
 use crate::sim::HostId;
 use crate::sim::decide::Stream;
 use crate::time::Instant;
-
-/// A state of the voters that the operator brings about.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Goal {
-    /// The node votes with its present key. A dead key with its id is removed first.
-    Add(HostId),
-    Remove(HostId),
-    /// The node is a member of the cluster, at least as an observer.
-    Admit(HostId),
-    /// `kraft.version` is 1.
-    Upgrade,
-}
 
 #[derive(Debug)]
 pub(crate) struct Operator {

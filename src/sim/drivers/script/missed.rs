@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use crate::outcome::missed::{MissCause, MissedStep};
+use crate::outcome::missed::{ENDS_AT_ONCE, MissCause, MissedStep};
 use crate::scenario::Fault;
 use crate::scenario::script::Action;
 use crate::sim::HostId;
@@ -29,10 +29,7 @@ pub(crate) struct Missed {
 impl Missed {
     /// Notes a reason, unless the step has one that is at least as grave.
     pub fn add(&mut self, step: usize, cause: MissCause, why: String) {
-        self.steps.retain(|known| known.step != step || known.cause >= cause);
-        if self.steps.iter().all(|known| known.step != step) {
-            self.steps.push(MissedStep { step, cause, why });
-        }
+        MissedStep { step, cause, why }.add_to(&mut self.steps);
     }
 
     /// A step is about to carry out this action.
@@ -90,8 +87,7 @@ impl Missed {
             }
         }
         if let Some((step, _)) = self.open_ended.filter(|(_, at)| cluster.now().since(*at) <= PHASE_POLL) {
-            let why = "its fault ends at once, because all faults end after the last step; give the action `lasting`";
-            self.add(step, MissCause::Text, why.to_owned());
+            self.add(step, MissCause::Text, ENDS_AT_ONCE.to_owned());
         }
         for (step, kind, number) in std::mem::take(&mut self.impairments) {
             if !cluster.impairment_has_hit(number) {

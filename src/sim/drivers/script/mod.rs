@@ -1,15 +1,15 @@
-//! The steps of a scenario: each waits for its condition, then names nodes, then acts.
+//! The simulator as a driver of [`crate::script`], which interprets the steps of a scenario.
 //!
 //! | file | job |
 //! |---|---|
-//! | [`script`] | the progress of the steps |
-//! | `conditions` | the conditions for which steps wait |
-//! | [`targets`] | the nodes that a step means |
+//! | [`script`] | the progress of the steps, and their random choices |
+//! | `state` | the cluster as the interpreter sees it |
+//! | `orders` | carries out the interpreter's orders |
 //! | `missed` | the steps that did not do all that they should |
-//! | `effects` | the effect of an action on these nodes, or the reason why it has none |
+//! | `effects` | the effect of an action on a node, or the reason why it has none |
 
-mod conditions;
 pub(super) mod effects;
 pub(crate) mod missed;
+mod orders;
 pub mod script;
-pub mod targets;
+mod state;

@@ -6,13 +6,10 @@ use std::time::Duration;
 
 use crate::check::Evidence;
 use crate::check::event::ObservedEvent;
-use crate::client::{self, Audit, Client, ClientWork, Config, Delivery, Event, Output};
-use crate::digest::Digest;
-use crate::history::ClientId;
-use crate::prng::Prng;
+use crate::client::{self, Client, ClientWork, Config, Event, Output};
 use crate::protocol::errors;
-use crate::record::Compression;
-use crate::scenario::drawn::{Plan, Work};
+use crate::scenario::drawn::Plan;
+use crate::script::clients;
 use crate::sim::HostId;
 use crate::sim::cluster::{Answer, Cluster};
 use crate::sim::decide::Decider;
@@ -40,10 +37,8 @@ impl KafkaClients {
     pub fn new(plan: &Plan, planned: Vec<(Config, ClientWork)>) -> KafkaClients {
         let reader = Rc::new(RefCell::new(client::values::Reader::new(plan.plants)));
         let patience = planned.iter().map(|(config, _)| config.operation_timeout * 3).max().unwrap_or_default();
-        let client = |(number, (config, work))| {
-            let prng = Prng::new(plan.seed, Digest::of(format!("client {number}").as_bytes()));
-            Client::new(config, work, prng, Rc::clone(&reader))
-        };
+        let client =
+            |(number, (config, work))| Client::new(config, work, clients::prng(plan, number), Rc::clone(&reader));
         let clients: Vec<Client> = planned.into_iter().enumerate().map(client).collect();
         let timers = vec![Some(Instant::ZERO); clients.len()];
         KafkaClients { clients, timers, outputs: Vec::new(), events: Vec::new(), patience }
@@ -116,15 +111,8 @@ impl Workload for KafkaClients {
 
 /// The clients of a plan, each with its configuration and its share of its group's work.
 pub(crate) fn planned_clients(plan: &Plan, decider: &Decider, nodes: usize) -> Vec<(Config, ClientWork)> {
-    let mut clients = Vec::new();
-    for work in &plan.workload {
-        for index in 0..work.clients {
-            let mut config = session_config(plan, decider, clients.len(), nodes);
-            config.acks = work.acks;
-            clients.push((config, client_work(plan, work, index, clients.len())));
-        }
-    }
-    clients
+    let addresses = (0..nodes as u32).map(HostId).map(|node| for_clients(plan, node, client_listener(plan, node)));
+    clients::planned(plan, &Vec::from_iter(addresses), |stream, count| decider.stream(stream).index(count))
 }
 
 /// A packet as the input of a session, which accepts no connections.
@@ -152,42 +140,5 @@ fn report(cluster: &mut Cluster<'_>, client: usize, event: Event) {
         Event::RefusedUnfairly { error } => {
             cluster.show(None, ObservedEvent::RefusedUnfairly { client, error: &errors::describe(error) });
         }
-    }
-}
-
-fn session_config(plan: &Plan, decider: &Decider, client: usize, nodes: usize) -> Config {
-    let mut bootstrap: Vec<_> =
-        (0..nodes as u32).map(HostId).map(|node| for_clients(plan, node, client_listener(plan, node))).collect();
-    bootstrap.rotate_left(client % nodes);
-    let mut config = Config::new(bootstrap, &format!("client-{client}"), "__cluster_metadata");
-    config.request_timeout = plan.settings.request_timeout;
-    config.delivery = Delivery::AtMostOnce;
-    config.quirks = plan.plants;
-    // Users of another core may read at every node that answers.
-    config.reads_anywhere = !plan.cores.is_empty();
-    // One client in sixteen compresses its batches. With more, decompression would take most of the time, because the
-    // checks read every record many times. The neutral draw is no compression.
-    let draw = decider.stream(&format!("compression {client}")).index(64);
-    // kraftbed's leader stores a batch as it comes, and Kafka's core fails on a record that is larger than its compressed batch.
-    let is_mixed = (1..nodes).contains(&plan.cores.len());
-    config.compression = Compression::ALL.get(draw).copied().filter(|_| !is_mixed).unwrap_or_default();
-    config
-}
-
-/// One client's share of its group's work.
-fn client_work(plan: &Plan, work: &Work, index: u32, client: usize) -> ClientWork {
-    let share =
-        |total: u64| total / u64::from(work.clients) + u64::from(u64::from(index) < total % u64::from(work.clients));
-    let paced = work.rate.map(|(count, per)| per * work.clients / u32::try_from(count.max(1)).unwrap_or(u32::MAX));
-    let operations = work.operations.and_then(|operations| u32::try_from(operations.max(1)).ok());
-    let spread = operations.map(|operations| plan.duration * work.clients / operations);
-    ClientWork {
-        client: ClientId(client as u32),
-        kind: work.kind,
-        operations: work.operations.map(share),
-        pace: paced.or(spread),
-        value_bytes: work.value_bytes,
-        reads: work.reads,
-        audit: if plan.datagram { Audit::Skip } else { Audit::ReadAll },
     }
 }

@@ -3,7 +3,7 @@
 //! Recording never changes a run: it draws nothing and schedules nothing. Descriptions are made only while recording.
 
 use crate::history::operation::Operation;
-use crate::scenario::Fault;
+use crate::scenario::fault::Fault;
 use crate::time::Instant;
 use crate::trace::core_log::{CoreLog, LogLine};
 use crate::trace::operations::OperationEvent;

@@ -1,0 +1,64 @@
+//! The demands of a scenario's `expect`: the number of leader changes, and the longest outage.
+
+use std::time::Duration;
+
+use crate::check::kinds::driver::Kind;
+use crate::history::availability::Availability;
+use crate::ids::Epoch;
+use crate::script::HostId;
+use crate::time::Instant;
+
+/// The leaders of a run, in the order of their elections.
+#[derive(Debug, Default)]
+pub(crate) struct Leaders {
+    elected: Vec<(Instant, Epoch, HostId)>,
+    is_closed: bool,
+}
+
+impl Leaders {
+    /// Notes an election.
+    pub fn elected(&mut self, now: Instant, epoch: Epoch, node: HostId) {
+        if !self.is_closed {
+            self.elected.push((now, epoch, node));
+        }
+    }
+
+    /// Leaves out all later elections.
+    pub fn stop_counting(&mut self) {
+        self.is_closed = true;
+    }
+
+    /// The node that was elected last.
+    pub fn last(&self) -> Option<HostId> {
+        self.elected.last().map(|(.., node)| *node)
+    }
+
+    /// The number of elections after this time; `None` if the nodes have never shown a leader.
+    pub fn elected_after(&self, time: Instant) -> Option<u64> {
+        (!self.elected.is_empty()).then(|| self.elected.iter().filter(|(at, ..)| *at > time).count() as u64)
+    }
+
+    /// The number of times that another node became leader, among the leaders of this epoch and later ones.
+    pub fn changes_since(&self, epoch: Epoch) -> u64 {
+        let nodes = self.elected.iter().filter(|(_, led, _)| *led >= epoch).map(|(.., node)| node);
+        nodes.clone().zip(nodes.skip(1)).filter(|(before, after)| before != after).count() as u64
+    }
+
+    /// The violation if the changes are not within these limits. A leader that is replaced before the epoch of the first commit
+    /// belongs to the first election, and does not count against the upper limit.
+    pub fn unexpected_changes(&self, (least, most): (u64, u64), first_commit: Epoch) -> Option<Kind> {
+        let changes = self.changes_since(Epoch::ZERO);
+        let is_expected = changes >= least && self.changes_since(first_commit) <= most;
+        let most = Some(most).filter(|&most| most != u64::MAX);
+        (!is_expected).then_some(Kind::LeaderChangesUnexpected { changes, least, most })
+    }
+}
+
+/// The violation if an outage is longer than the limit. The error says why the run is undecided.
+pub(crate) fn outage_over(limit: Duration, measured: Option<Availability>) -> Result<Option<Kind>, String> {
+    let measured = measured.filter(|measured| measured.outages.is_some());
+    let measured = measured.ok_or("expect.longest_outage cannot be judged, because no write has succeeded")?;
+    let Some(outage) = measured.longest_outage().filter(|outage| outage.length() > limit) else { return Ok(None) };
+    let (began, length) = (outage.from.since(Instant::ZERO), outage.length());
+    Ok(Some(Kind::OutageTooLong { partition: measured.partition, began, length, limit }))
+}
