@@ -14,6 +14,7 @@ use kraftbed::trace::{EventKind, Place};
 
 use crate::KAFKA;
 use crate::support::adapters::{names_its_build, pass_with_equal_digests};
+use crate::support::program::{call, folder, printed};
 use crate::support::runs::{build, play, play_shipped, shipped, violating};
 use crate::swarm::SCENARIO;
 
@@ -25,6 +26,19 @@ fn kafka_passes_with_cures_and_a_seed_has_one_digest_in_two_processes() {
 #[test]
 fn a_result_names_the_library_and_the_runtime_and_a_second_run_builds_nothing() {
     names_its_build(KAFKA, ("kafka-raft-4.3.1.jar", "Java "));
+}
+
+#[test]
+fn sweeps_of_mixed_quorums_pass() {
+    let folder = folder("mixed-quorums");
+    printed(&folder, "sweep mixed_quorum --seeds 20", 0);
+    for nodes in [r#""2":"KAFKA""#, r#""0":"KAFKA","2":"KAFKA""#] {
+        let core = format!("core={{{}}}", nodes.replace("KAFKA", KAFKA));
+        let scenarios =
+            ["mixed_quorum", "light", "rolling_restart", "leader_isolated", "canRecoverAfterAllNodesKilled"];
+        let (code, printed) = call(&folder, &[&["sweep", "--seeds", "20", "--set", &core][..], &scenarios].concat());
+        assert!(code == 0 && printed.contains("20 passed"), "{printed}");
+    }
 }
 
 /// Node 0 is ours, the others are Kafka's.
