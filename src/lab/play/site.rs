@@ -11,6 +11,7 @@ use tempfile::TempDir;
 use crate::ids::{Endpoint, Listener};
 use crate::lab::members::{SystemError, system};
 use crate::server::net::binding::check_free;
+use crate::sort::Sort;
 
 /// Both are given up with the value.
 #[derive(Debug)]
@@ -50,7 +51,9 @@ fn make_folder(root: &Path) -> io::Result<(TempDir, File)> {
     // Without this lock, another run could find the new folder before it is locked.
     let one_at_a_time = File::open(root)?;
     let has_locks = one_at_a_time.lock().is_ok();
-    for entry in fs::read_dir(root)?.flatten().filter(|_| has_locks) {
+    let mut entries = Vec::from_iter(fs::read_dir(root)?.flatten().filter(|_| has_locks));
+    entries.sort_stable_by_key(fs::DirEntry::file_name);
+    for entry in entries {
         let is_of_run = entry.file_name().to_string_lossy().starts_with(PREFIX);
         if is_of_run && File::open(entry.path()).is_ok_and(|folder| folder.try_lock().is_ok()) {
             // Another user's folder stays.

@@ -26,6 +26,7 @@ use crate::scenario::drawn::Plan;
 use crate::script::HostId;
 use crate::script::cluster::{ClusterState, Process};
 use crate::script::demands::outage_over;
+use crate::sort::Sort;
 use crate::time::Instant;
 use crate::trace::run_timeline::add_outages;
 use crate::trace::states::NodeStates;
@@ -224,8 +225,9 @@ fn result(plan: &Plan, journal: &mut Journal, at: Instant) -> RealRun {
 
 /// Adds all files below a folder, whose own path in the result is `prefix`.
 fn read_folder(folder: &Path, prefix: &str, files: &mut Vec<(String, Vec<u8>)>) -> io::Result<()> {
-    for entry in fs::read_dir(folder)? {
-        let entry = entry?;
+    let mut entries = fs::read_dir(folder)?.collect::<io::Result<Vec<_>>>()?;
+    entries.sort_stable_by_key(fs::DirEntry::file_name);
+    for entry in entries {
         let name = format!("{prefix}{}", entry.file_name().to_string_lossy());
         if entry.file_type()?.is_dir() {
             read_folder(&entry.path(), &format!("{name}/"), files)?;
