@@ -90,6 +90,8 @@ fn the_steps_on_processes_mean_the_same_nodes_as_in_the_simulator() {
     assert!(Path::new(result).join("nodes/3/__cluster_metadata-0/00000000000000000000.log").is_file());
     let (_, error, code) = run(&["shrink", result]);
     assert!(code == Some(2) && error.contains("is a run of real nodes"), "{error}");
+    let (_, notice, _) = run(&["run", result]);
+    assert!(notice.contains("is a run of real nodes"), "{notice}");
 }
 
 #[test]
@@ -146,6 +148,20 @@ fn a_fault_that_needs_the_simulator_is_refused_with_its_place() {
     let (_, error, code) = run(&["run", "real-random.json", "--real"]);
     assert!(code == Some(2) && error.contains("--without kill,drift"), "{error}");
     play("real-random", &keys, "--without kill,drift", 0);
+}
+
+#[test]
+fn an_option_of_the_simulator_is_refused() {
+    for [command, option] in [["run", "--debug"], ["run", "--core-timeout=1s"], ["sweep", "--coverage"]] {
+        let (_, error, code) = run(&[command, "leader_killed", "--real", option]);
+        assert!(code == Some(2) && error.contains("--real"), "{option}: {error}");
+    }
+}
+
+#[test]
+fn a_node_that_never_starts_leaves_the_run_undecided() {
+    let (real, _) = play("real-unstarted", &json!({}), &broken_node("unstarted", "echo no disk >&2; exit 9"), 3);
+    assert!(real.to_string().contains("did not start (exit status: 9): no disk"), "{real:#}");
 }
 
 #[test]

@@ -18,6 +18,7 @@ pub(super) struct Arguments {
     /// Measure which code of the core the runs reach, with Go's cover, JaCoCo or llvm-cov. The reports go to the folder
     /// `coverage` beside sweep.json. With values, only the files count whose paths contain one of them.
     #[arg(long, value_name = "PATH", num_args = 0..=1, require_equals = true, value_delimiter = ',')]
+    #[arg(conflicts_with = "real")]
     coverage: Option<Vec<String>>,
 }
 

@@ -19,6 +19,7 @@ pub(crate) struct Arguments {
     /// waits for Enter.
     #[arg(long, value_name = "PORT", num_args = 0..=1, require_equals = true, default_missing_value = "5005")]
     #[arg(value_parser = numbers::whole(0..=u16::MAX))]
+    #[arg(conflicts_with = "real")]
     debug: Option<u16>,
     /// Of several JVMs, debug the core with this name or script. The default is that of --core, or else the first.
     #[arg(long, value_name = "CORE", requires = "debug")]

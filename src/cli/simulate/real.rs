@@ -23,7 +23,8 @@ pub(super) struct Arguments {
     /// Play the scenario on real processes, ports and files of this machine. A run takes the scenario's time, and does not replay
     /// exactly. A sweep has 10 runs for each scenario unless --seeds is given, and keeps all results. The names of the results'
     /// default folders end in -real.
-    #[arg(long, conflicts_with_all = ["core", "upgrade_to", "core_patch", "known", "plant", "power_loss", "events_max"])]
+    #[arg(long, conflicts_with_all = ["core", "upgrade_to", "core_patch", "core_timeout", "core_memory", "known"])]
+    #[arg(conflicts_with_all = ["plant", "power_loss", "events_max"])]
     pub real: bool,
     /// With --real, run the nodes with this program, such as a changed build of kraftbed. It gets the arguments of `kraftbed serve`.
     #[arg(long, value_name = "FILE", requires = "real", value_parser = parse_program)]

@@ -335,6 +335,11 @@ impl JudgedRun<'_> {
 /// Starts the cores, and returns the scenario with their known findings; `None` if they cannot play it.
 fn prepare(arguments: &Arguments) -> Result<Option<(Named, FindingList)>, Box<dyn Error>> {
     let mut found = Library::choose(arguments.library.as_deref()).find(&arguments.scenario)?;
+    let stored = found.first().and_then(|named| results::flags_beside(Path::new(&named.path)));
+    if stored.is_some_and(|flags| flags.real) && !arguments.real.real {
+        let folder = &arguments.scenario;
+        remark(format_args!("{folder} is a run of real nodes; without --real, its scenario runs in the simulator"));
+    }
     found.iter_mut().for_each(results::name_replay);
     arguments.flags.set_keys(&mut found)?;
     let is_any = !found.is_empty();

@@ -207,8 +207,13 @@ impl Nodes {
             return;
         }
         let panic = format!("{} ({})", exited.last_line, exited.status);
-        let (error, mut journal) = (RoundError::from(exited), self.journal.lock());
-        if error.is_environment() || !has_listened {
+        let mut journal = self.journal.lock();
+        if !has_listened {
+            let said = if exited.last_line.is_empty() { "it printed nothing" } else { &exited.last_line };
+            return journal.give_up(format!("node {} did not start ({}): {said}", node.0, exited.status));
+        }
+        let error = RoundError::from(exited);
+        if error.is_environment() {
             return journal.give_up(error.to_string());
         }
         let (now, kind) = (journal.now(), Kind::Panicked { assertion: before_numbers(&panic), panic });

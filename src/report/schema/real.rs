@@ -10,7 +10,8 @@ use crate::report::schema::flags::RunFlags;
 /// A simulated run lacks the key.
 #[derive(Debug, Default, Serialize, Deserialize)]
 pub(crate) struct RealKey {
-    /// The properties that have judged the real nodes.
+    /// The properties that have judged the real nodes. Such a result has the digest 0, counts no messages, and has real time in
+    /// the place of virtual time.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub checked: Option<Vec<String>>,
 }
@@ -24,8 +25,8 @@ impl RealKey {
     /// Names and values for a page; none for a simulated run.
     pub fn facts(&self) -> Vec<(&'static str, String)> {
         let Some(checked) = &self.checked else { return Vec::new() };
-        let checked = if checked.is_empty() { "nothing".to_owned() } else { checked.join(", ") };
-        vec![("checked", checked + "; the other properties need the simulator"), ("real nodes", NO_REPLAY.to_owned())]
+        let checked = if checked.is_empty() { "nothing".to_owned() } else { checked.join(", ") + "; nothing else" };
+        vec![("checked", checked), ("real nodes", LIMITS.to_owned())]
     }
 
     /// The same as lines for a terminal.
@@ -34,4 +35,4 @@ impl RealKey {
     }
 }
 
-const NO_REPLAY: &str = "a run does not replay exactly; its seed repeats the steps, but not the timing";
+const LIMITS: &str = "a run does not replay exactly, and most properties need the simulator";
