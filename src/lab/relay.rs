@@ -4,7 +4,7 @@
 //! reads next and is then closed on both sides: a request that ends in the middle for the node, or an answer that does for
 //! the client.
 //!
-//! A relay that knows the [`Links`] of a scenario instead holds bytes back while their direction is cut or delayed: see `linked`.
+//! A relay that knows the links of a scenario instead holds bytes back while their direction is cut or delayed: see `linked`.
 //!
 //! It is a tool for tests, for `torture` and for scenarios: threads for each direction, no limits.
 
