@@ -10,6 +10,7 @@ use openraft::async_runtime::WatchReceiver;
 use openraft::errors::{ClientWriteError, Fatal, RaftError};
 use openraft::raft::linearizable_read::LinearizerOption;
 use openraft::{ChangeMembers, EntryPayload, Precondition, ServerState};
+use tokio::task::AbortHandle;
 
 use crate::log_store::LogStore;
 use crate::network::{Network, Request};
@@ -29,6 +30,8 @@ pub struct Node {
     read_option: LinearizerOption,
     /// `None` if this node resigns only by a handover to its best successor.
     careless_resignation: Option<StrayCalls>,
+    /// The task that makes stray calls, if this node has one.
+    stray_caller: Option<AbortHandle>,
     /// The last entry at the start, if this node has restored its leadership. Only the alpha does that without an election.
     restored_up_to: Option<LogId>,
 }
@@ -64,19 +67,20 @@ impl Core for Node {
         let (election_timeout, takes_snapshots) = (start.election_timeout(), start.is_on("snapshots"));
         let keeps_lone_leader = start.is_on(cures::KEEP_LONE_LEADER);
         let stray_calls = StrayCalls { raft: raft.clone(), election_timeout, takes_snapshots, keeps_lone_leader };
-        let node = Self {
+        let mut node = Self {
             id: start.node,
             syncs_after_snapshot: start.is_on(cures::SYNC_AFTER_SNAPSHOT),
             raft,
             store,
             election_timeout,
             careless_resignation: (!start.is_on("best_successor")).then(|| stray_calls.clone()),
+            stray_caller: None,
             read_option: settings::read_option(&start),
             restored_up_to,
         };
         tasks::spawn(node.clone().supervise());
         if start.is_on("stray_calls") {
-            tasks::spawn(stray_calls.call_regularly());
+            node.stray_caller = Some(tasks::spawn(stray_calls.call_regularly()).abort_handle());
         }
         if takes_snapshots && start.is_on("timed_snapshots") {
             tasks::spawn(node.clone().compact_regularly());
@@ -138,6 +142,8 @@ impl Core for Node {
     }
 
     async fn shutdown(&self) {
+        // A stray campaign in the middle of the handover would make this node the leader again.
+        self.stray_caller.iter().for_each(AbortHandle::abort);
         if self.successor().is_some() {
             self.hand_over().await;
             let wait = self.raft.wait(Some(self.election_timeout));
