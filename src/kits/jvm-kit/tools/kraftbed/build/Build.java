@@ -73,7 +73,7 @@ public final class Build {
         Path output = Files.createDirectories(Path.of(options.get("--output")));
         List<Path> classPath = ClassPath.entriesOf(options.get("--class-path"), output.resolve("unpacked-jars"));
         String main = options.get("--main");
-        TestRules tests = options.containsKey("--tests") ? new TestRules(folders(options.get("--tests"))) : null;
+        TestRules tests = options.containsKey("--tests") ? TestRules.of(folders(options.get("--tests"))) : null;
         Program program =
             new Program(classPath, Jdk.read(Files.readAllLines(kit.resolve(JdkPatch.OWN_STATICS))), tests);
         if (program.type(main.replace('.', '/')) == null) {
@@ -92,6 +92,9 @@ public final class Build {
             jar.addLines("natives", rewrite.wrappedNatives().stream());
             jar.addLines("exceptions", program.files.keySet().stream().filter(rewrite::isListed)
                 .filter(program::isException).map(name -> name.replace('/', '.')));
+            jar.addLines("without-plain-points", program.files.keySet().stream()
+                .filter(name -> tests != null && tests.lacksPoints(program.type(name)))
+                .map(name -> program.files.get(name).origin()).distinct());
             jar.addLines("writable", folders(options.getOrDefault("--writable", "")).stream());
         }
         // A running sweep keeps the former file.

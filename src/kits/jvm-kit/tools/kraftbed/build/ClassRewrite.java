@@ -62,8 +62,8 @@ final class ClassRewrite {
     record Options(List<String> packages, Set<String> wrappedNatives, Map<String, MethodModel> interceptors,
         TestRules tests) {
         boolean isListed(String name) {
-            return (packages.isEmpty() || packages.stream().anyMatch(name::startsWith))
-                && (tests == null || tests.hasPoints(name));
+            boolean isOfPackages = packages.isEmpty() || packages.stream().anyMatch(name::startsWith);
+            return tests == null ? isOfPackages : tests.hasPoints(name) && (isOfPackages || tests.isOwn(name));
         }
     }
 
@@ -120,7 +120,7 @@ final class ClassRewrite {
         return method.code().orElse(null) instanceof CodeModel code && (statics != null && statics.changes(method)
             || Bytecode.has(method, ClassFile.ACC_SYNCHRONIZED) || !code.exceptionHandlers().isEmpty()
             || runsOnce(method) || ThreadEntry.isPossible(method) || KitClasses.mayBeAskedOf(method)
-            || assignsHash(method)
+            || assignsHash(method) || countsVainSteps() && EmptyLoops.areIn(code)
             // The code for an Around needs the newer version of the class file, too.
             || method.methodName().stringValue().endsWith(Bytecode.ADDED)
             || Bytecode.hasInstruction(method,
@@ -130,6 +130,10 @@ final class ClassRewrite {
     /** The constants of a shared class must not get the identity hashes of the first run. */
     private boolean runsOnce(MethodModel method) {
         return options.tests != null && Bytecode.isInitializer(method) && statics == null;
+    }
+
+    private boolean countsVainSteps() {
+        return isListed && options.tests != null;
     }
 
     private boolean assignsHash(MethodModel method) {
@@ -150,6 +154,9 @@ final class ClassRewrite {
         }
         if (isListed && Bytecode.has(method, ClassFile.ACC_SYNCHRONIZED)) {
             changed.before(this::addPoint);
+        }
+        if (countsVainSteps()) {
+            changed.withCountedVainSteps();
         }
         changed.withMarkedHandlers().withSimulatedMonitor(type.thisClass().asSymbol()).addTo(copy);
     }

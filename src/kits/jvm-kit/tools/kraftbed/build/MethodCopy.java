@@ -34,6 +34,7 @@ final class MethodCopy {
     private Consumer<CodeBuilder> before = _ -> { };
     private Consumer<CodeBuilder> after;
     private boolean marksHandlers;
+    private boolean countsVainSteps;
     private boolean hasBothMonitors;
 
     MethodCopy(MethodModel method, BiConsumer<CodeBuilder, CodeElement> instructions) {
@@ -73,6 +74,12 @@ final class MethodCopy {
         return this;
     }
 
+    /** Each exception handler, and each round of the {@link EmptyLoops}, counts towards the thread's spinning. */
+    MethodCopy withCountedVainSteps() {
+        countsVainSteps = true;
+        return this;
+    }
+
     /** If the method is synchronized, it gets a simulated monitor. */
     MethodCopy withSimulatedMonitor(ClassDesc owner) {
         if (!Bytecode.has(method, ClassFile.ACC_SYNCHRONIZED)) {
@@ -105,6 +112,7 @@ final class MethodCopy {
 
     private void write(CodeBuilder code, CodeModel original) {
         Handlers handlers = new Handlers(original);
+        EmptyLoops loops = new EmptyLoops();
         original.elementStream().filter(LineNumber.class::isInstance).findFirst()
             .filter(_ -> Bytecode.has(method, ClassFile.ACC_SYNCHRONIZED)).ifPresent(code::with);
         before.accept(code);
@@ -113,6 +121,9 @@ final class MethodCopy {
         for (CodeElement element : original) {
             if (after != null && element instanceof ReturnInstruction) {
                 after.accept(code);
+            }
+            if (countsVainSteps && loops.repeatsAt(element)) {
+                code.invokestatic(Bytecode.SIM, "repeats", MTD_void);
             }
             isInOpening = handlers.beginsAt(element) || isInOpening && !Handlers.endsOpening(element);
             if (element instanceof ExceptionCatch range) {
@@ -130,6 +141,9 @@ final class MethodCopy {
             }
             if (marksHandlers && handlers.beginsAt(element)) {
                 code.invokestatic(Bytecode.SIM, "caught", MTD_void);
+            }
+            if (countsVainSteps && handlers.beginsAt(element)) {
+                code.invokestatic(Bytecode.SIM, "handles", MTD_void);
             }
         }
         if (after != null) {

@@ -3,6 +3,7 @@ package kraftbed.build;
 import static java.lang.constant.ConstantDescs.CD_Object;
 import static java.lang.constant.ConstantDescs.CD_String;
 import static java.lang.constant.ConstantDescs.CD_int;
+import static java.lang.constant.ConstantDescs.CD_long;
 import static java.lang.constant.ConstantDescs.CD_void;
 import static java.lang.constant.ConstantDescs.MTD_void;
 
@@ -15,6 +16,7 @@ import java.lang.classfile.CodeModel;
 import java.lang.classfile.Instruction;
 import java.lang.classfile.MethodModel;
 import java.lang.classfile.Opcode;
+import java.lang.classfile.TypeKind;
 import java.lang.classfile.constantpool.NameAndTypeEntry;
 import java.lang.classfile.constantpool.PoolEntry;
 import java.lang.classfile.instruction.InvokeInstruction;
@@ -47,15 +49,33 @@ final class TestCode {
     }
 
     static void write(CodeBuilder code, MethodModel caller, InvokeInstruction call, Runnable writeCall) {
-        limitOf(call).ifPresentOrElse(limit -> code.getstatic(LIMIT, limit, LIMIT)
-            .loadConstant(Bytecode.key(Bytecode.ownerOf(caller), caller))
-            .invokevirtual(LIMIT, "meet", MethodTypeDesc.of(CD_void, CD_String)), code::dup);
+        if (limitOf(call).orElse(null) instanceof String limit) {
+            writeLimited(code, limit, Bytecode.key(Bytecode.ownerOf(caller), caller), call, writeCall);
+            return;
+        }
+        code.dup();
         writeCall.run();
         if (constructs(call)) {
             code.invokestatic(HASHES, "assign", Bytecode.TAKES_OBJECT);
-        } else if (readsHash(caller, call)) {
+        } else {
             code.invokestatic(HASHES, "afterRead", MethodTypeDesc.of(CD_int, CD_Object, CD_int));
         }
+    }
+
+    /** The runtime gets the result of a counter or of a log level, because a run that avoids the limit changes it. */
+    private static void writeLimited(CodeBuilder code, String limit, String subject, InvokeInstruction call,
+        Runnable writeCall) {
+        TypeKind result = TypeKind.from(call.typeSymbol().returnType());
+        if (!limit.equals("LOG_LEVELS") && !(limit.equals("COUNTERS") && result == TypeKind.LONG)) {
+            code.getstatic(LIMIT, limit, LIMIT).loadConstant(subject)
+                .invokevirtual(LIMIT, "meet", MethodTypeDesc.of(CD_void, CD_String));
+            writeCall.run();
+            return;
+        }
+        writeCall.run();
+        code.conversion(result.asLoadable(), TypeKind.LONG).getstatic(LIMIT, limit, LIMIT).dup_x2().pop()
+            .loadConstant(subject).invokevirtual(LIMIT, "meetWith", MethodTypeDesc.of(CD_long, CD_long, CD_String))
+            .conversion(TypeKind.LONG, result.asLoadable());
     }
 
     /** Whether a method uses the hash of {@code this}. Hibernate 6 tells the parameters of a query apart that way. */

@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ssl.SSLContext;
@@ -80,6 +81,9 @@ public final class JdkStatics {
         }
         if (value instanceof Map<?, ?> map) {
             return map instanceof ConcurrentMap ? new ConcurrentHashMap<>(map) : new HashMap<>(map);
+        }
+        if (value instanceof CopyOnWriteArrayList<?> list) {
+            return list.clone();
         }
         return value instanceof AtomicInteger counter ? new AtomicInteger(counter.get()) : value;
     }

@@ -7,7 +7,9 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.URL;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.jar.JarFile;
@@ -28,10 +30,12 @@ public final class ProgramClasses {
     private static ZipFile jar;
     private static Object classPath;
     private static List<Origin> origins;
+    /** The origins from which this JVM has loaded a class. */
+    private static BitSet used;
     /** Null unless this JVM observes its runs. */
     private static UnaryOperator<byte[]> editor;
 
-    private record Origin(URL url, Manifest manifest) { }
+    private record Origin(File file, URL url, Manifest manifest) { }
 
     private ProgramClasses() { }
 
@@ -40,10 +44,11 @@ public final class ProgramClasses {
         // The search opens all jars, so that no node is the first to do so.
         ClassLoader.getSystemResource("no such resource");
         origins = new ArrayList<>();
+        used = new BitSet();
         for (String entry : list("class-path")) {
             try (JarFile original = new File(entry).isFile() ? new JarFile(entry, false) : null) {
                 Manifest manifest = original == null ? null : original.getManifest();
-                origins.add(new Origin(new File(entry).toURI().toURL(), manifest));
+                origins.add(new Origin(new File(entry), new File(entry).toURI().toURL(), manifest));
             }
         }
         classPath = Memory.UNSAFE.getReference(
@@ -63,6 +68,27 @@ public final class ProgramClasses {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** The class file before the build's changes, or null. Call it without the hooks. */
+    static byte[] readOriginal(String name) {
+        if (!(jar.getEntry(name) instanceof ZipEntry rewritten)) {
+            return null;
+        }
+        File origin = originOf(rewritten).file;
+        try (JarFile files = origin.isFile() ? new JarFile(origin, false, ZipFile.OPEN_READ, Runtime.version())
+            : null) {
+            return files == null ? Files.readAllBytes(origin.toPath().resolve(name))
+                : files.getInputStream(files.getEntry(name)).readAllBytes();
+        } catch (IOException e) {
+            // The user's build may have removed the file since.
+            return null;
+        }
+    }
+
+    /** The jars and folders from which this JVM has loaded a class. */
+    public static List<File> usedOrigins() {
+        return used.stream().mapToObj(index -> origins.get(index).file).toList();
     }
 
     /** The jar or folder that has this class file, or null. */
@@ -86,6 +112,7 @@ public final class ProgramClasses {
     @Hook(value = "jdk/internal/loader/URLClassPath.getResource", when = "isRewritten", always = true)
     public static Object find(Object path, String name) {
         Origin origin = originOf(jar.getEntry(name));
+        used.set(Integer.parseInt(jar.getEntry(name).getComment()));
         // The editor itself consists of such classes.
         byte[] bytes = editor == null || name.startsWith("kraftbed/") ? read(name) : editor.apply(read(name));
         return new Resource() {

@@ -1,6 +1,7 @@
 package kraftbed.jvm.files;
 
 import kraftbed.jvm.descriptors.Descriptor;
+import kraftbed.jvm.threads.Effort;
 import kraftbed.jvm.threads.Sim;
 import sun.nio.fs.Errno;
 
@@ -60,6 +61,8 @@ final class OpenFile extends Descriptor {
         if (inode.real == null && at + bytes.length > inode.readEnd) {
             inode.readEnd = at + bytes.length;
             Sim.fiber().worked();
+        } else if (inode.real == null && bytes.length == 0) {
+            Sim.fiber().spendInVain(Effort.END_OF_STREAM);
         }
         return bytes;
     }

@@ -10,6 +10,7 @@ import kraftbed.jvm.descriptors.Descriptors;
 import kraftbed.jvm.jdk.Hook;
 import kraftbed.jvm.jdk.Memory;
 import kraftbed.jvm.network.TcpSocket.State;
+import kraftbed.jvm.threads.Effort;
 import kraftbed.jvm.threads.Fiber;
 import kraftbed.jvm.threads.Sim;
 import kraftbed.jvm.threads.Unsupported;
@@ -53,6 +54,12 @@ public final class SocketHooks {
         Descriptors.setNumber(accepted, Descriptors.add(listener.backlog.poll()));
         Sim.fiber().worked();
         return 1;
+    }
+
+    /** At the end of its stream, a socket answers each read without a system call. Real bytes undo the count. */
+    @Hook(value = "sun/nio/ch/NioSocketImpl.read", runs = Hook.Runs.BEFORE)
+    public static void beforeRead() {
+        Sim.fiber().spendInVain(Effort.END_OF_STREAM);
     }
 
     /** The JDK waits for the result with {@link #poll}, also in blocking mode. */

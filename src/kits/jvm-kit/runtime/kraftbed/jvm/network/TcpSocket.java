@@ -140,6 +140,7 @@ final class TcpSocket extends Descriptor {
             throw new ConnectionResetException("Connection reset");
         }
         if (received.isEmpty()) {
+            Sim.fiber().spendInVain(Effort.END_OF_STREAM);
             return IOStatus.EOF;
         }
         Draws random = Sim.process().random();

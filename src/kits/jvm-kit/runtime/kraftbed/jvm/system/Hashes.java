@@ -43,7 +43,7 @@ public final class Hashes {
     @DontInline
     public static int afterRead(Object object, int hash) {
         if (hash == 1 && (Memory.UNSAFE.getLongVolatile(object, 0) & HASH) == Long.lowestOneBit(HASH)) {
-            Limit.IDENTITY_HASHES.meet("");
+            return (int) Limit.IDENTITY_HASHES.meetWith(hash, "");
         }
         return hash;
     }

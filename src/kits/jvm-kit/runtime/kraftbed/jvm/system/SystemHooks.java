@@ -20,7 +20,7 @@ public final class SystemHooks {
 
     @Hook("java/lang/System.nanoTime")
     public static long nanoTime() {
-        return (UPTIME_MS + Sim.process().now()) * NANOS_PER_MILLI + nanosOfMilli();
+        return (UPTIME_MS + Sim.process().monotonicClock()) * NANOS_PER_MILLI + nanosOfMilli();
     }
 
     @Hook("java/lang/System.currentTimeMillis")

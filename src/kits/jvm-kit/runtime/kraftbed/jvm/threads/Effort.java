@@ -6,6 +6,10 @@ package kraftbed.jvm.threads;
  */
 public final class Effort {
     static final int POINT = 1;
+    /** One round of a loop that stores no value. */
+    static final int EMPTY_ROUND = 1 << 3;
+    static final int EXCEPTION = 1 << 6;
+    public static final int END_OF_STREAM = 1 << 6;
     static final int CLOCK = 1 << 7;
     /** A wait that another thread ends at the same instant. */
     public static final int HANDOVER = 1 << 11;
@@ -15,9 +19,11 @@ public final class Effort {
     private static final int LIMIT = 1 << 20;
     private static final int AFTER_SLEEP = 1 << 15;
     private static final int SLEEP_MS_MAX = 32;
+    private static final int DOUBLING_MS = 2000;
 
     private int spent;
     private int sleepMs;
+    private long spunMs;
 
     Effort() { }
 
@@ -35,11 +41,19 @@ public final class Effort {
     /** The thread sleeps for this time instead, and may do that much less afterwards. */
     int sleepOnly(int millis) {
         spent = LIMIT - AFTER_SLEEP / SLEEP_MS_MAX * millis;
+        spunMs += millis;
         return millis;
+    }
+
+    /** The amount of a step that achieves nothing. It grows while the thread spins, until a sleep allows one step. */
+    int ofVainStep(int amount) {
+        long doublings = Math.min(spunMs / DOUBLING_MS, Integer.numberOfTrailingZeros(AFTER_SLEEP / amount));
+        return amount << doublings;
     }
 
     void reset() {
         spent = 0;
         sleepMs = 0;
+        spunMs = 0;
     }
 }

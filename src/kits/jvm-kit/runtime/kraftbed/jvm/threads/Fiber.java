@@ -204,6 +204,13 @@ public final class Fiber {
         }
     }
 
+    /** The same for a step that achieves nothing. Only a test counts such steps. */
+    public void spendInVain(int amount) {
+        if (process.lone != null) {
+            spend(effort.ofVainStep(amount));
+        }
+    }
+
     /** It has used a file or a socket. */
     public void worked() {
         if (countsEffort()) {

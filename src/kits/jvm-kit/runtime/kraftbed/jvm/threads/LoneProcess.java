@@ -2,7 +2,6 @@ package kraftbed.jvm.threads;
 
 import java.time.Instant;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -24,12 +23,14 @@ public final class LoneProcess implements NodeProcess.Owner {
     private final Driver driver;
     private final long seed;
     private final Map<String, Integer> threadsByName = new HashMap<>();
-    private final Map<Limit, Map<String, Throwable>> meetings = new HashMap<>();
+    private final Meetings meetings = new Meetings();
+    private final Turns turns;
     private final long wallOffsetMs;
     private long digest;
     private int nanos;
     private Ending ending;
-    /** Null unless the run is recorded. */
+    private boolean dumpsTimeouts;
+    /** Null unless {@link #dumpsTimeouts}. */
     private Timeouts timeouts;
 
     /**
@@ -40,7 +41,8 @@ public final class LoneProcess implements NodeProcess.Owner {
 
     public enum Reason { FINISHED, CRASHED, BLOCKED, NOT_SIMULATED }
 
-    public record Ending(Reason reason, String text) { }
+    /** {@code stack} is that of the thread "main" if it stays blocked, or else of the thread that ends the run. */
+    public record Ending(Reason reason, String text, List<StackTraceElement> stack) { }
 
     public interface Driver {
         /** {@code id} is the same in other runs in which a thread has this name. */
@@ -72,6 +74,8 @@ public final class LoneProcess implements NodeProcess.Owner {
         wallOffsetMs = System.getProperty("kraftbed.date") instanceof String date
             ? Instant.parse(date).toEpochMilli() - NodeProcess.EPOCH_MS : 0;
         process = new NodeProcess(0, seed, new Answer(), this);
+        process.recordOverruns();
+        turns = new Turns(process);
     }
 
     /** Null outside the threads of such a process. */
@@ -84,9 +88,9 @@ public final class LoneProcess implements NodeProcess.Owner {
         return process.recordSteps();
     }
 
-    /** Lets a failure show the waits of the threads. Call it before {@link #run}. */
-    public void recordWaits() {
-        process.recordOverruns();
+    /** Lets a timeout show the waits of the threads. Call it before {@link #run}. */
+    public void dumpTimeouts() {
+        dumpsTimeouts = true;
     }
 
     /** The thread dump for an exception that the running thread has caught, if that is a timeout. May be null. */
@@ -94,9 +98,14 @@ public final class LoneProcess implements NodeProcess.Owner {
         return timeouts != null && timeouts.before(thrown) instanceof ThreadDump dump ? dump.fields() : null;
     }
 
-    /** The thread dump of a recorded run that has ended in a deadlock or stays blocked, and otherwise null. */
+    /** Whether a wait of the program has timed out in another thread than "main". Needs {@link #dumpTimeouts}. */
+    public boolean hasWorkerTimedOut() {
+        return timeouts != null && timeouts.hasWorkerTimedOut();
+    }
+
+    /** The thread dump of a run that has ended in a deadlock or stays blocked, and otherwise null. */
     public Map<String, Object> dumpOfEnding() {
-        List<Map<String, Object>> dumps = process.overruns == null ? List.of() : process.overruns.takeDumps();
+        List<Map<String, Object>> dumps = process.overruns.takeDumps();
         return dumps.isEmpty() ? null : dumps.getLast();
     }
 
@@ -112,18 +121,19 @@ public final class LoneProcess implements NodeProcess.Owner {
             code.run();
             end(Reason.FINISHED, "");
         });
-        timeouts = process.overruns == null ? null : new Timeouts(process, Fiber.of(main));
+        timeouts = dumpsTimeouts ? new Timeouts(process, Fiber.of(main)) : null;
         for (long next = process.finish(); ending == null; next = process.finish()) {
-            if (next < 0 || next > millisMax) {
-                ending = new Ending(Reason.BLOCKED, "");
-                if (process.overruns != null) {
-                    process.overruns.blameAtEnd("the test", null, List.of(main));
-                    process.overruns.onEnd(now());
-                }
-                break;
-            }
             process.answer().clear();
-            advance(Math.max(1, next - now()));
+            if (turns.endPause()) {
+                process.begin(now(), wallOffsetMs);
+            } else if (next < 0 || next > millisMax) {
+                ending = new Ending(Reason.BLOCKED, "", List.of(Fiber.of(main).stack()));
+                process.overruns.blameAtEnd("the test", null, List.of(main));
+                process.overruns.onEnd(now());
+                break;
+            } else {
+                advance(Math.max(1, next - now()));
+            }
         }
         process.discard();
         return ending;
@@ -194,9 +204,12 @@ public final class LoneProcess implements NodeProcess.Owner {
         return digest;
     }
 
-    /** The stacks with which the run has met this limit, by their subjects, the earliest first. */
-    public Map<String, Throwable> meetingsOf(Limit limit) {
-        return meetings.computeIfAbsent(limit, _ -> new LinkedHashMap<>());
+    public Meetings meetings() {
+        return meetings;
+    }
+
+    public Turns turns() {
+        return turns;
     }
 
     /** A random number for an identity hash, which does not shift the thread's other random numbers. */
@@ -227,7 +240,7 @@ public final class LoneProcess implements NodeProcess.Owner {
 
     /** Never returns. */
     void end(Reason reason, String text) {
-        ending = new Ending(reason, text);
+        ending = new Ending(reason, text, List.of(new Throwable().getStackTrace()));
         process.stop();
     }
 
@@ -265,6 +278,9 @@ public final class LoneProcess implements NodeProcess.Owner {
 
     void afterWait(long expiredMs) {
         Sim.fiber.strand.expiredWaitMs = expiredMs;
+        if (expiredMs > 0 && timeouts != null) {
+            timeouts.onExpiry(Sim.fiber);
+        }
         at(Site.WAKE);
     }
 

@@ -26,7 +26,7 @@ public final class NodeProcess {
     Draws random;
     /** Null unless the run is compared with another. */
     ThreadSteps steps;
-    /** Null unless the run is recorded. */
+    /** Null unless the run is recorded, or the process is a {@link LoneProcess}. */
     Overruns overruns;
     /** The last refusal of {@link MissingLibrary}, or null. */
     Error refusedLibrary;
@@ -218,7 +218,12 @@ public final class NodeProcess {
     }
 
     public long wallClock() {
-        return EPOCH_MS + now + wallOffset;
+        return EPOCH_MS + monotonicClock() + wallOffset;
+    }
+
+    /** The time that the program reads. */
+    public long monotonicClock() {
+        return lone == null ? now : now + lone.meetings().clockLeadMs;
     }
 
     public long startTime() {

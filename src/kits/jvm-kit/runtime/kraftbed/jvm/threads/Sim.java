@@ -81,6 +81,20 @@ public final class Sim {
         }
     }
 
+    /** In a build for tests, each round of a loop that stores no value has this call. */
+    public static void repeats() {
+        if (isOn()) {
+            fiber.spendInVain(Effort.EMPTY_ROUND);
+        }
+    }
+
+    /** In a build for tests, each exception handler of the program has this call. A loop may do nothing but fail. */
+    public static void handles() {
+        if (isOn()) {
+            fiber.spendInVain(Effort.EXCEPTION);
+        }
+    }
+
     /**
      * Each exception handler begins with this call. HotSpot 25.0.3 lets an exception enter compiled code that became
      * invalid while its frame was suspended. The return from a call makes it notice.

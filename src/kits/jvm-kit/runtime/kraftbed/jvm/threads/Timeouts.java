@@ -9,7 +9,7 @@ import kraftbed.jvm.threads.ThreadDump.Reason;
 import kraftbed.jvm.threads.ThreadDump.Work;
 
 /**
- * Dumps the threads of a recorded {@link LoneProcess} whenever a wait of its main thread times out or is interrupted.
+ * Dumps the threads of a {@link LoneProcess} whenever a wait of its main thread times out or is interrupted.
  * A test has no declared deadline, so only its failure shows which of these moments has mattered.
  */
 final class Timeouts {
@@ -20,6 +20,7 @@ final class Timeouts {
     /** The last dump for each line at which the main thread has waited. */
     private final Map<StackTraceElement, ThreadDump> byLine = new HashMap<>();
     private ThreadDump last;
+    private boolean hasWorkerTimedOut;
 
     Timeouts(NodeProcess process, Fiber main) {
         this.process = process;
@@ -31,6 +32,17 @@ final class Timeouts {
         if (main.deadline <= process.now() && main.waiting.holdUp == null && main.waiting.kind != Wait.Kind.TIMER) {
             keep(dump(main.deadline, "a wait of the test", main.waiting.since));
         }
+    }
+
+    /** A wait or a sleep of the running thread has reached its deadline. A pool's wait for a task does not count. */
+    void onExpiry(Fiber fiber) {
+        if (!hasWorkerTimedOut && fiber != main && fiber.waiting.kind != Wait.Kind.TIMER) {
+            hasWorkerTimedOut = Boolean.TRUE.equals(Sim.quietly(() -> Stacks.own(fiber.stack()).findAny().isPresent()));
+        }
+    }
+
+    boolean hasWorkerTimedOut() {
+        return hasWorkerTimedOut;
     }
 
     /** The thread has not been woken yet. */
