@@ -3,7 +3,7 @@
 //! The last word of a name is the type of the fact: a `node`, an `epoch`, an `offset`, a `value`, a `key`, or `operations` by
 //! their index in the history; plural for several. So a reader finds every epoch of a violation without knowing the property.
 
-mod crash;
+pub(super) mod crash;
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -56,8 +56,17 @@ impl Details {
         let end = text("trouble").filter(|_| self.kind == "core_ended");
         match text("panic").or(text("start_error")).map(crash::of_panic).or(end.map(crash::of_end)) {
             Some(crash) => format!("{property}: {}: {crash}", self.kind),
-            None => self.signature_by_check(property),
+            None => {
+                let origin = text(ORIGIN).map(|origin| format!(": {origin}"));
+                self.signature_by_check(property) + &origin.unwrap_or_default()
+            }
         }
+    }
+
+    /// The violation as a release without the fact [`ORIGIN`] has stored it; `None` if it lacks that fact.
+    pub(crate) fn without_origin(&self) -> Option<Details> {
+        let mut older = self.clone();
+        older.facts.0.remove(ORIGIN).map(|_| older)
     }
 
     /// The signature of a failure that is no crash. The results of commit 72ca10b and earlier have it for crashes, too.
@@ -72,6 +81,9 @@ impl Details {
 pub(crate) fn before_numbers(message: &str) -> String {
     message.split(|c: char| c.is_ascii_digit()).next().unwrap_or_default().trim_end().to_owned()
 }
+
+/// The fact that tells apart the failures of one check: the statement or the method that has thrown, without lines and values.
+pub(crate) const ORIGIN: &str = "origin";
 
 /// The facts that say which check failed: the assertion of a panic, the question that was answered wrongly, the rule that
 /// another core broke.

@@ -113,7 +113,8 @@ pub use step::{ClientResponse, NodeSettings, NodeTime};
 
 pub(crate) use allowances::Allowances;
 pub(crate) use built_in::{Description, ExercisedBy, Subject};
-pub(crate) use facts::before_numbers;
+pub(crate) use facts::crash::{without_closures, without_values};
+pub(crate) use facts::{ORIGIN, before_numbers};
 pub(crate) use node_voters::WrittenVoters;
 pub(crate) use process::never_panics::NEVER_PANICS;
 pub(crate) use registry::{descriptions, judging, not_for_kafka, only_for_ours};

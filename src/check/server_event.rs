@@ -35,6 +35,7 @@ pub(crate) enum ServerEvent<'a> {
     AssertionBroken {
         name: &'a str,
         details: &'a str,
+        origin: Option<&'a str>,
         client: Option<usize>,
         operations: &'a [usize],
         story: &'a [usize],

@@ -58,13 +58,13 @@ fn java(text: &str) -> Option<(&str, &str)> {
 }
 
 /// Compilers number closures by their order in the source: `run.func2`, `lambda$poll$3`.
-fn without_closures(function: &str) -> String {
+pub(crate) fn without_closures(function: &str) -> String {
     let is_name = |part: &&str| !part.trim_start_matches("func").bytes().all(|byte| byte.is_ascii_digit());
     Vec::from_iter(function.split(['.', '$']).filter(is_name)).join(".")
 }
 
 /// The message up to its first empty or indented line, with one `N` for each value or list of values.
-fn without_values(message: &str) -> String {
+pub(crate) fn without_values(message: &str) -> String {
     let lines = message.trim_start().lines().take_while(|line| line.starts_with(|first: char| !first.is_whitespace()));
     let mut words = Vec::from_iter(lines.flat_map(words).map(masked));
     words.dedup();

@@ -13,7 +13,8 @@ kinds! { on node;
 
     // assertions_hold
     AssertionBroken "assertion_broken"
-        { assertion: String, details: String, client: Option<usize>, operations: Vec<usize>, story: Option<Vec<usize>> }
+        { assertion: String, details: String, origin: Option<String>, client: Option<usize>, operations: Vec<usize>,
+          story: Option<Vec<usize>> }
         ("the assertion \"{assertion}\" is broken{}{}{details}",
          match (story, client) {
              (Some(_), _) => String::new(),

@@ -30,10 +30,12 @@ impl BuiltIn for AssertionsHold {
         let ObservedEvent::Server { event, .. } = seen.observation.what else { return Ok(()) };
         match *event {
             ServerEvent::AssertionHeld { count } => self.held += count,
-            ServerEvent::AssertionBroken { name, details, client, operations, story } => {
+            ServerEvent::AssertionBroken { name, details, origin, client, operations, story } => {
                 let (assertion, details, operations) = (name.to_owned(), details.to_owned(), operations.to_vec());
                 let story = Some(story.to_vec()).filter(|story| !story.is_empty());
-                return self.violated(seen, Kind::AssertionBroken { assertion, details, client, operations, story });
+                let origin = origin.map(str::to_owned);
+                return self
+                    .violated(seen, Kind::AssertionBroken { assertion, details, origin, client, operations, story });
             }
             _ => {}
         }
@@ -55,8 +57,14 @@ mod tests {
         let mut stage = Stage::of(AssertionsHold::default(), 3);
         stage.serve(1, ServerEvent::AssertionHeld { count: 2 }, &[]).unwrap();
         let mut message = |details, client| {
-            let broken =
-                ServerEvent::AssertionBroken { name: "no money is lost", details, client, operations: &[], story: &[] };
+            let broken = ServerEvent::AssertionBroken {
+                name: "no money is lost",
+                details,
+                origin: None,
+                client,
+                operations: &[],
+                story: &[],
+            };
             stage.serve(1, broken, &[]).unwrap_err()
         };
         assert_eq!(message("", None), r#"the assertion "no money is lost" is broken at node 1"#);

@@ -12,7 +12,8 @@
 //! later runs have ended, so a further failure never excuses another one.
 //!
 //! Panics are told apart by their words and by the function or file that they name, without values and line numbers.
-//! Baselines of earlier releases work, too; the oldest are compared only by property.
+//! The checks of a JUnit test or of an application's test are told apart by the statement that has failed.
+//! Baselines of earlier releases work, too. They lack that statement, and the oldest are compared only by property.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -82,12 +83,6 @@ impl Baseline {
         self.like(failure).is_some_and(|(likeness, _)| self.why_unseen(likeness, scenario).is_none())
     }
 
-    /// Whether the baseline has a failure in the scenario with this path.
-    pub fn has_failure_in(&self, path: &String) -> bool {
-        let mut failures = self.tally.failures.iter().filter(|(_, alike)| alike.runs.contains_key(path));
-        failures.any(|(likeness, _)| !self.departures(likeness).any(|absence| absence.scope.covers(Some(path))))
-    }
-
     /// Sorts the failures of a later sweep into old and new.
     pub fn compare(&self, index: &Index, additions: &Additions) -> Comparison {
         let now = Tally::of(index, &additions.kept, |failure| self.likeness(failure));
@@ -97,6 +92,8 @@ impl Baseline {
         let is_old = |failure| present[&self.likeness(failure)].status == Status::Old;
         let old = index.runs.iter().filter(|run| unexpected_failure(index, run).is_some_and(is_old));
         let old_runs: BTreeSet<(usize, u64)> = old.map(|run| (run.scenario, run.seed)).collect();
+        let old_failures = index.runs.iter().filter_map(|run| unexpected_failure(index, run)).filter(|it| is_old(it));
+        let old_unsure = old_failures.filter(|failure| self.is_vague(failure)).count() as u64;
         let mut rest = index.clone();
         for run in rest.runs.iter_mut().filter(|run| old_runs.contains(&(run.scenario, run.seed))) {
             (run.exit, run.trouble) = (Exit::Passed, None);
@@ -118,6 +115,7 @@ impl Baseline {
             file: self.file.clone(),
             new: rest.failed(),
             old: old_runs.len() as u64,
+            old_unsure,
             other_options: has_other_options.then(|| self.conditions.clone()),
             runs: self.tally.runs(),
             verdict: if is_risen { Exit::Violated } else { rest.exit() },
@@ -125,12 +123,19 @@ impl Baseline {
         Comparison { report, old_runs }
     }
 
-    /// The failures of the baseline that are like this one, with their likeness. The baseline may be older than a split of its kind.
+    /// The failures of the baseline that are like this one, with their likeness. The baseline may be older than a split of its kind,
+    /// or than the fact of its origin.
     fn like(&self, failure: &RunFailure) -> Option<(&String, &Alike)> {
         let unsplit =
             || Some(RunFailure { details: Some(kinds::before_split(failure.details.as_ref()?)?), ..failure.clone() });
         let find = |failure: &RunFailure| self.tally.failures.get_key_value(&self.likeness(failure));
-        find(failure).or_else(|| find(&unsplit()?))
+        find(failure).or_else(|| find(&unsplit()?)).or_else(|| find(&without_origin(failure)?))
+    }
+
+    /// Whether the baseline knows too little about the failures like this one to tell them from other bugs.
+    fn is_vague(&self, failure: &RunFailure) -> bool {
+        let lacks_origin = |then: &Alike| without_origin(failure).is_some() && without_origin(then.example()).is_none();
+        !self.has_details || self.like(failure).is_some_and(|(_, then)| lacks_origin(then))
     }
 
     fn judge(&self, alike: &Alike, now: &Tally, pairings: &[Pairing<'_>]) -> ComparedFailure {
@@ -160,7 +165,11 @@ impl Baseline {
             }
         }
         let before = Rate { failed: counts[0], of: self.tally.runs() }.words();
-        let how = if self.has_details { "" } else { "; the baseline names only the property" };
+        let how = match self.is_vague(failure) {
+            false => "",
+            true if self.has_details => "; the baseline does not name the assertion or the method",
+            true => "; the baseline names only the property",
+        };
         compared(failure, Status::Old, format!("{before} of the baseline failed like this{how}"), counts)
     }
 
@@ -282,7 +291,7 @@ impl Comparison {
 
     /// The result in a line.
     pub fn words(&self) -> String {
-        let BaselineReport { file, new, old, runs, more_frequent, other_options, .. } = &self.report;
+        let BaselineReport { file, new, old, old_unsure, runs, more_frequent, other_options, .. } = &self.report;
         let risen: String =
             more_frequent.iter().map(|finding| format!("; {} is more frequent", finding.name)).collect();
         let options = match other_options.as_ref().map(RunFlags::words).as_deref() {
@@ -290,8 +299,16 @@ impl Comparison {
             Some("") => ", made without the options of this sweep".to_owned(),
             Some(words) => format!(", made with other options:{words}"),
         };
+        let doubt = match old_unsure {
+            0 => String::new(),
+            count => format!(
+                ". An older kraftbed has made this baseline, which cannot tell similar failures apart, so {} may have a new \
+                 bug; record the baseline again",
+                counted(*count, "run")
+            ),
+        };
         format!(
-            "{} with a new failure, {old} with an old one{risen}; the baseline is {file}, of {}{options}",
+            "{} with a new failure, {old} with an old one{risen}; the baseline is {file}, of {}{options}{doubt}",
             counted(*new, "run"),
             counted(*runs, "run")
         )
@@ -308,6 +325,10 @@ impl RisenFinding {
 fn compared(failure: &RunFailure, status: Status, reason: String, [baseline_runs, runs]: [u64; 2]) -> ComparedFailure {
     let RunFailure { message, replay, signature, .. } = failure.clone();
     ComparedFailure { baseline_runs, message, reason, replay, runs, signature: signature.unwrap_or_default(), status }
+}
+
+fn without_origin(failure: &RunFailure) -> Option<RunFailure> {
+    Some(RunFailure { details: Some(failure.details.as_ref()?.without_origin()?), ..failure.clone() })
 }
 
 /// The facts that tell the code path.

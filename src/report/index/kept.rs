@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 use crate::outcome::Exit;
 use crate::outcome::core_build::CoreBuild;
 use crate::plain::{self, counted};
-use crate::report::index::Index;
+use crate::report::index::{Index, RunFailure};
 use crate::report::schema::flags::RunFlags;
 use crate::scenario::kept::Kept;
 
@@ -51,12 +51,18 @@ impl Measurement {
         };
         let runs = index.runs.iter().filter(|run| run.scenario == scenario);
         let signatures = Vec::from_iter(runs.clone().filter_map(|run| run.trouble.as_ref()?.signature.as_ref()));
+        // An earlier release has kept the signature without the origin of the failure.
+        let older = |failure: &RunFailure| {
+            Some(failure.details.as_ref()?.without_origin()?.signature(failure.property.as_ref()?))
+        };
+        let is_as_older =
+            runs.clone().any(|run| run.trouble.as_deref().and_then(older).as_ref() == Some(&self.failure));
         let decided = (runs.filter(|run| run.exit == Exit::Passed).count() + signatures.len()) as u64;
         let is_unjudged = |name: &String| self.failure.split(": ").any(|part| part == name);
         let [then, now] = [self.found_in.as_deref(), builds.first().map(|build| &*build.name)]
             .map(|name| name.unwrap_or("kraftbed's own node"));
         let doubt = match self.runs {
-            _ if signatures.contains(&&self.failure) => String::new(),
+            _ if signatures.contains(&&self.failure) || is_as_older => String::new(),
             _ if !signatures.is_empty() => ", in another way".to_owned(),
             _ if then != now => format!(", but with {then}, and this sweep tests {now}; see --core"),
             _ if index.maker.unjudged.iter().chain(&flags.waive).any(is_unjudged) => {

@@ -29,6 +29,8 @@ pub(crate) struct BaselineReport {
     pub new: u64,
     /// The number of runs with an old failure.
     pub old: u64,
+    /// So many of these runs may have a new failure, because an older baseline cannot tell similar failures apart.
+    pub old_unsure: u64,
     /// The baseline's options that can hide a bug, if those of this sweep differ.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub other_options: Option<RunFlags>,

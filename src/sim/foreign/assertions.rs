@@ -24,6 +24,8 @@ pub(crate) struct Broken {
     pub name: String,
     #[serde(default)]
     pub details: String,
+    /// Tells apart the failures with this name. It has no line number and no value.
+    pub origin: Option<String>,
     /// The operations that show it, by their `msg_id`.
     #[serde(default)]
     pub operations: Vec<usize>,

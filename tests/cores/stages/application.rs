@@ -9,7 +9,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use crate::support::debugger::follow;
-use crate::support::program::{folder, printed, shell};
+use crate::support::program::{folder, printed, read_json, shell};
 use crate::{ROOT, tested};
 
 #[test]
@@ -51,6 +51,27 @@ fn the_mistake_of_the_guide_replays_and_shrinks_and_is_kept() {
     let smaller = told.split_whitespace().find(|word| word.ends_with("smaller.json'")).expect("a replay");
     fails_with(&project, test, &[&smaller.replace('\'', "")], &["has no result", smaller]);
     fails_with(&project, test, &[ONE_JVM], &["-Dkraftbed.scenario='src/test/kraftbed/"]);
+}
+
+#[test]
+fn a_baseline_knows_a_check_in_another_line_and_no_other_check() {
+    let (project, test) = (project("application-baseline", "shop"), "ChecksTest#failsInItsSecondCheck");
+    let source = "src/test/java/shop/ChecksTest.java";
+    fails_with(&project, test, &[ONE_JVM], &["expected: <1> but was: <0>"]);
+    shell(&project, &format!("cp sim-results/*/sweep/sweep.json before.json && sed -i '1G' {source}"));
+    let compared = format!("{ONE_JVM} --baseline before.json");
+    assert!(!maven(&project, test, &[&compared]).unwrap().contains("older kraftbed"));
+
+    let before = fs::read_to_string(project.join("before.json")).expect("a baseline");
+    let origin = read_json(&project.join("before.json"))["failures"][0]["facts"]["origin"].take();
+    let origin = origin.as_str().expect("an origin");
+    let older = before.replace(&format!(": {origin}"), "").replace("\"origin\"", "\"other\"");
+    fs::write(project.join("older.json"), older).expect("a file");
+    let told = maven(&project, test, &[&format!("{ONE_JVM} --baseline older.json")]).unwrap();
+    assert!(told.contains("older kraftbed"), "{told}");
+
+    shell(&project, &format!("sed -i 's/paid = 1/paid = 0/' {source}"));
+    fails_with(&project, test, &[&compared], &["expected: <1> but was: <0>"]);
 }
 
 #[test]

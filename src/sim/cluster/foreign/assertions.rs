@@ -61,7 +61,7 @@ impl Cluster<'_> {
     }
 
     fn on_broken(&mut self, host: HostId, broken: &Broken) -> Result<(), Breach> {
-        let Broken { name, details, operations, story, about } = broken;
+        let Broken { name, details, origin, operations, story, about } = broken;
         if let Some(unknown) = operations.iter().find(|&&index| index >= self.history().operations().len()) {
             return Err((
                 Rule::ReferencesExist,
@@ -70,12 +70,14 @@ impl Cluster<'_> {
         }
         let client = self.is_client_machine(host).then(|| self.clients.number(host));
         let details = &String::from_iter(details.chars().take(CRASH_CHARS_MAX));
+        let origin = origin.as_ref().map(|origin| String::from_iter(origin.chars().take(CRASH_CHARS_MAX)));
+        let origin = origin.as_deref();
         let node = Some(host).filter(|_| client.is_none());
         if !about.is_empty() {
             let subjects = BrokerEvent { kind: BrokerEventKind::Subjects, about: about.clone() };
             self.monitor.record_broker_event(view_of!(self), host, None, subjects);
         }
-        self.show_server(node, ServerEvent::AssertionBroken { name, details, client, operations, story });
+        self.show_server(node, ServerEvent::AssertionBroken { name, details, origin, client, operations, story });
         Ok(())
     }
 }

@@ -27,8 +27,14 @@ record Report(String runs, List<String> knownFindings, List<String> neverMet, Op
         Optional<Json> shown = sweep.list("failures").stream()
             .filter(failure -> failure.has("folder") && isNew(failure, sweep))
             .max(Comparator.comparing(failure -> failure.text("causes").length()));
-        return new Report(sweep.text("runs_made") + " runs", names(sweep.list("known")), Situation.neverMet(sweep),
-            shown.map(failure -> Problem.of(failure, folder)));
+        return new Report(sweep.text("runs_made") + " runs" + doubtOf(sweep), names(sweep.list("known")),
+            Situation.neverMet(sweep), shown.map(failure -> Problem.of(failure, folder)));
+    }
+
+    private static String doubtOf(Json sweep) {
+        boolean isUnsure = sweep.has("baseline") && sweep.get("baseline").has("old_unsure")
+            && !sweep.get("baseline").text("old_unsure").equals("0");
+        return isUnsure ? " (an older kraftbed has made the baseline, which cannot tell the test's checks apart)" : "";
     }
 
     /** Reads the output of {@code run}. */

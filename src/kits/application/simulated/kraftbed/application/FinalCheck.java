@@ -102,7 +102,7 @@ final class FinalCheck {
         } catch (Throwable e) {
             String details = e instanceof AssertionError && e.getMessage() != null ? e.getMessage()
                 : Instance.inWords(e);
-            return new Failure("the test's own checks pass", details + placeOf(e), Story.ofOwnCheck());
+            return new Failure("the test's own checks pass", details + placeOf(e), Story.ofOwnCheck(), e);
         }
     }
 

@@ -75,7 +75,7 @@ final class HttpHandlers {
             return response;
         } catch (Exception | AssertionError e) {
             new Failure("the handler of " + service.program.name + " answers each request",
-                request + " gives " + Instance.inWords(e), List.of()).report();
+                request + " gives " + Instance.inWords(e), new Story(List.of(), List.of()), e).report();
             return HttpService.Response.status(UNAVAILABLE);
         }
     }
