@@ -11,7 +11,9 @@ use crate::plain::{self, counted};
 pub(crate) struct Explanation {
     /// The moment of a delay without which the test passes.
     pub compared: Option<u64>,
-    pub race: Option<Race>,
+    race: Option<Race>,
+    /// Whether two runs differ only in the order of the race's operations, and only one of these runs fails.
+    order_decides: bool,
     /// The last reads of the failing thread, the latest first.
     reads: Vec<Read>,
     /// Other threads at the moment of the failure.
@@ -21,9 +23,19 @@ pub(crate) struct Explanation {
     pub digests: Vec<String>,
 }
 
+/// How much speaks for a race. The weakest comes first.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Evidence {
+    NoPair,
+    Candidates,
+    /// The order decides, but the later operation does not precede the failure.
+    DecidingOrder,
+    Confirmed,
+}
+
 /// Two operations on one object that have the opposite order in the passing run. Each run may lack its later one.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-pub(crate) struct Race {
+struct Race {
     object: String,
     /// The last write before both, in the failing run.
     earlier: Option<Operation>,
@@ -66,12 +78,22 @@ struct Thread {
 }
 
 impl Explanation {
+    /// For the race that it names.
+    pub fn evidence(&self) -> Evidence {
+        match &self.race {
+            None => Evidence::NoPair,
+            Some(_) if !self.order_decides => Evidence::Candidates,
+            Some(race) if race.second.is_none() => Evidence::DecidingOrder,
+            Some(_) => Evidence::Confirmed,
+        }
+    }
+
     /// The race and the first read are always told. The rest is told as far as the room of so many lines allows.
     pub fn lines(&self, delays: &[Delay], room: usize) -> Vec<String> {
         let compared = delays.iter().find(|delay| Some(delay.moment) == self.compared);
         let without = compared.map(|it| format!("without the delay of \"{}\" at {} ms", it.thread, it.at_ms));
         let mut lines = match (&self.race, without) {
-            (Some(race), Some(without)) => race.lines(&without),
+            (Some(race), Some(without)) => race.lines(&without, self.evidence()),
             (None, Some(without)) => vec![format!("{without}, the test passes, {NO_PAIR}")],
             _ if delays.is_empty() => Vec::new(),
             (_, None) => vec![NO_PASSING_RUN.to_owned()],
@@ -98,8 +120,10 @@ impl Explanation {
 }
 
 impl Race {
-    fn lines(&self, without: &str) -> Vec<String> {
-        let mut lines = vec![format!("two threads race on {}. In this run:", self.object)];
+    fn lines(&self, without: &str, evidence: Evidence) -> Vec<String> {
+        let claim =
+            if evidence == Evidence::Confirmed { "two threads race" } else { "A and B are candidates for a race" };
+        let mut lines = vec![format!("{claim} on {}. In this run:", self.object)];
         lines.extend(self.earlier.iter().flat_map(|it| it.lines("before both, ")));
         lines.extend(self.first.lines("A: "));
         let passing = &self.second_passing;
@@ -116,6 +140,16 @@ impl Race {
             Some(first) => format!("  A: {}", first.sentence()),
             None => format!("  A: \"{}\" makes this operation later, or never", self.first.thread),
         });
+        let verdict = match evidence {
+            Evidence::Confirmed => {
+                "confirmed: of two runs that differ only in the order of A and B, the run with B first passes"
+            }
+            Evidence::DecidingOrder => "B does not precede the failure, but a run passes if only B is moved before A",
+            Evidence::Candidates | Evidence::NoPair => {
+                "not confirmed: no run has shown that the order of A and B alone decides"
+            }
+        };
+        lines.push(verdict.to_owned());
         lines
     }
 }

@@ -5,16 +5,15 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
-use crate::check::{Details, Facts};
+use crate::check::{Details, Fact, Facts, ORIGIN};
 use crate::digest::Digest;
-use crate::junit::results::{Results, RunResult, Verdict};
-use crate::junit::run::{CALM, Outcome};
+use crate::junit::results::{Results, RunResult, TestResult, Verdict};
+use crate::junit::run::{CALM, Category, Outcome};
 use crate::outcome::Exit;
 use crate::report::index::baseline::{Baseline, Comparison, LaterScenario};
 use crate::report::index::join::{Unjoinable, join};
 use crate::report::index::json::Additions;
 use crate::report::index::{Index, Run, RunFailure, Shard, SweepOrigin, Swept};
-use crate::report::schema::baseline::Status;
 
 /// A sweep that has ended.
 pub(crate) struct Judged {
@@ -23,9 +22,20 @@ pub(crate) struct Judged {
     pub comparison: Option<Comparison>,
     /// The tests that are failed or undecided only as in the baseline.
     pub old: BTreeSet<String>,
-    /// For each test with a new failure, the reasons why the failure counts as new.
-    pub new: BTreeMap<String, BTreeSet<String>>,
+    /// By the name of the test.
+    pub changes: BTreeMap<String, Change>,
     pub exit: Exit,
+}
+
+/// A test without its old failures.
+#[derive(Default)]
+pub(crate) struct Change {
+    pub verdict: Verdict,
+    /// That of the gravest new failure or timeout.
+    pub category: Option<Category>,
+    pub old_seeds: BTreeSet<u64>,
+    /// For each seed with a new failure, the reason why the failure counts as new.
+    pub reasons: BTreeMap<u64, String>,
 }
 
 impl Judged {
@@ -33,36 +43,64 @@ impl Judged {
     pub fn new(results: Results, baseline: Option<&Baseline>) -> Judged {
         let index = results.index();
         let mut comparison = baseline.map(|baseline| baseline.compare(&index, &Additions::default()));
-        let (mut old, mut new) = (BTreeSet::new(), BTreeMap::<_, BTreeSet<_>>::new());
+        let (mut old, mut changes) = (BTreeSet::new(), BTreeMap::new());
         let (mut runs, mut gravest) = (index.runs.iter(), Verdict::Skipped);
         for (name, test) in &results.tests {
-            let without_old = |(verdict, run): (Verdict, &Run)| {
-                let signature = run.trouble.as_ref().and_then(|it| it.signature.as_deref());
-                match comparison.as_ref().zip(signature).and_then(|(it, signature)| it.of_group(signature).next()) {
-                    Some(failure) if failure.status == Status::Old => return Verdict::Passed,
-                    // The race of a known flaky test can also show as a timeout.
-                    Some(_) if verdict == Verdict::TimesOut && baseline.is_some_and(|it| it.has_failure_in(name)) => {
-                        return Verdict::Passed;
-                    }
-                    Some(failure) => drop(new.entry(name.clone()).or_default().insert(failure.reason.clone())),
-                    None => {}
-                }
-                verdict
-            };
-            let verdict = test.verdicts_of_runs().zip(&mut runs).map(without_old).min().unwrap_or_default();
-            old.extend((verdict == Verdict::Passed && test.verdict < verdict).then(|| name.clone()));
-            gravest = gravest.min(verdict);
+            let change = Change::of(test, &mut runs, comparison.as_ref());
+            old.extend((change.verdict == Verdict::Passed && test.verdict < change.verdict).then(|| name.clone()));
+            gravest = gravest.min(change.verdict);
+            changes.insert(name.clone(), change);
         }
         let lacks_shares = !index.missing_shares().is_empty() || !index.interrupted_shares().is_empty();
         let exit = if lacks_shares && gravest == Verdict::Passed { Exit::Missed } else { gravest.exit() };
         comparison.iter_mut().for_each(|comparison| comparison.report.verdict = exit);
-        Judged { results, index, comparison, old, new, exit }
+        Judged { results, index, comparison, old, changes, exit }
+    }
+
+    /// The tests with a new failure or timeout of this category, and with no graver one.
+    pub fn tests_with(&self, category: Category) -> impl Iterator<Item = &String> {
+        self.changes.iter().filter(move |(_, change)| change.category == Some(category)).map(|(name, _)| name)
+    }
+
+    /// The position of a test in a list that begins with the gravest.
+    pub fn rank(&self, name: &str) -> impl Ord + use<> {
+        let (Change { verdict, category, .. }, own) = (&self.changes[name], self.results.tests[name].verdict);
+        let has_failed = verdict.exit() == Exit::Violated;
+        (own >= Verdict::NotRun, !has_failed, category.filter(|_| has_failed), *verdict, own)
     }
 
     /// For `--complete`: a sweep that was cut short does not pass.
     pub fn demand_all_runs(&mut self) {
         if self.exit == Exit::Passed && self.results.is_partial {
             self.exit = Exit::Missed;
+        }
+    }
+}
+
+impl Change {
+    /// Takes the test's runs from the runs of the index.
+    fn of<'a>(
+        test: &TestResult,
+        indexed: &mut impl Iterator<Item = &'a Run>,
+        comparison: Option<&Comparison>,
+    ) -> Change {
+        let (mut change, mut verdicts, mut categories) = (Change::default(), Vec::new(), Vec::new());
+        for ((own, verdict), run) in test.runs.values().zip(test.verdicts_of_runs()).zip(indexed) {
+            if comparison.is_some_and(|comparison| comparison.is_old(run)) {
+                change.old_seeds.insert(run.seed);
+                verdicts.push(Verdict::Passed);
+                continue;
+            }
+            let signature = run.trouble.as_ref().and_then(|it| it.signature.as_deref());
+            let compared = comparison.zip(signature).and_then(|(it, signature)| it.of_group(signature).next());
+            change.reasons.extend(compared.map(|failure| (run.seed, failure.reason.clone())));
+            verdicts.push(verdict);
+            categories.extend(own.ending.category.filter(|_| verdict != Verdict::MeetsLimit));
+        }
+        Change {
+            verdict: verdicts.into_iter().min().unwrap_or_default(),
+            category: categories.into_iter().min(),
+            ..change
         }
     }
 }
@@ -80,6 +118,7 @@ impl Results {
             whole.shares.0.extend(part.shares.0);
             whole.interrupted_shares.extend(part.interrupted_shares);
             whole.is_partial |= part.is_partial;
+            whole.undelayed_jars.extend(part.undelayed_jars);
             part.tests.into_iter().for_each(|(name, test)| whole.tests.entry(name).or_default().join(test));
         }
         Ok(whole)
@@ -91,7 +130,7 @@ impl Results {
         for (scenario, (name, test)) in self.tests.iter().enumerate() {
             index.scenarios.push(swept(name));
             for ((&seed, run), verdict) in test.runs.iter().zip(test.verdicts_of_runs()) {
-                let told = test.troubles.iter().find(|it| it.outcome == run.outcome && it.place == run.place);
+                let told = test.troubles.iter().find(|it| it.ending.is_like(&run.ending));
                 let replay =
                     || told.map(|it| it.replay_of_seed.as_ref().unwrap_or(&it.replay).clone()).unwrap_or_default();
                 let trouble =
@@ -123,21 +162,24 @@ impl Results {
     }
 }
 
-/// The run as a baseline compares it: by test and exception. Lines change with each edit, and so do not count.
+/// The run as a baseline compares it: by test and signature. Older results have only the class of the exception.
 ///
 /// A failure of the calm run is a kind of its own, so that a known flaky test is new when it begins to fail always.
 pub(crate) fn failure(test: &str, seed: u64, run: &RunResult, verdict: Verdict) -> Option<RunFailure> {
     let kind = match verdict {
         Verdict::NotRun | Verdict::Passed | Verdict::Skipped => return None,
         Verdict::Flaky | Verdict::AlwaysFails | Verdict::MeetsLimit => {
-            let exception = run.place.split(" at ").next().filter(|_| run.outcome == Outcome::Failed);
+            let exception = run.ending.place.split(" at ").next().filter(|_| run.ending.outcome == Outcome::Failed);
             format!("{}{}", exception.unwrap_or("stays blocked"), if seed == CALM { ", without delays" } else { "" })
         }
         undecided => undecided.words().to_owned(),
     };
-    let details = Details { kind: kind.clone(), facts: Facts::default() };
+    // A seed that does not replay has no failure of its own.
+    let origin = run.ending.signature.clone().filter(|_| verdict != Verdict::DoesNotReplay).map(Fact::Text);
+    let message = format!("{test}: {}", if origin.is_some() { run.ending.headline() } else { &kind });
+    let details = Details { kind, facts: Facts::default().with(ORIGIN, origin) };
     let (property, signature) = (Some(test.to_owned()), Some(details.signature(test)));
-    Some(RunFailure { property, details: Some(details), message: kind, signature, replay: String::new() })
+    Some(RunFailure { property, details: Some(details), message, signature, replay: String::new() })
 }
 
 /// A test in the place of a scenario.

@@ -9,6 +9,7 @@ use crate::foreign::limits::{self, Limits};
 use crate::foreign::{Process, Stop};
 use crate::junit::explanation::Explanation;
 use crate::junit::run::{CALM, Delay, Outcome, Run, Size, Test};
+use crate::junit::trials::Trial;
 
 /// One process of a program of tests.
 pub(crate) struct Jvm {
@@ -31,16 +32,18 @@ pub(crate) struct Request<'a> {
     pub log_level: Option<&'a str>,
     /// The moment whose sequel a run lists, or whose delay an explanation leaves out.
     pub followed: Option<u64>,
+    pub trial: Option<Trial>,
 }
 
 impl Request<'_> {
     /// The run without delays.
     pub fn calm(test: &Test) -> Request<'_> {
-        Request { test, seed: CALM, calm: Size::default(), delays: None, log_level: None, followed: None }
+        Request { test, seed: CALM, calm: Size::default(), delays: None, log_level: None, followed: None, trial: None }
     }
 
     fn message(self, kind: &str) -> Value {
-        let Request { test, seed, calm, delays, log_level, followed } = self;
+        let Request { test, seed, calm, delays, log_level, followed, trial } = self;
+        let lift = if let Some(Trial::WithoutLimits(lift)) = trial { Some(lift) } else { None };
         let listed =
             delays.into_iter().flatten().map(|it| json!({"moment": it.moment, "kind": it.kind, "amount": it.amount}));
         json!({
@@ -56,6 +59,9 @@ impl Request<'_> {
             "is_recorded": log_level.is_some(),
             "log_level": log_level,
             "followed": followed,
+            "dumps_timeouts": log_level.is_some() || trial.is_some(),
+            "loses_no_time": trial == Some(Trial::WithoutLostTime),
+            "lift": lift,
         })
     }
 }
@@ -109,7 +115,7 @@ impl Jvm {
     }
 
     /// If a JVM that has made other runs gives no answer, a new JVM tries again: those runs may have filled the memory.
-    pub fn run(&mut self, request: Request<'_>) -> Run {
+    pub fn run_once(&mut self, request: Request<'_>) -> Run {
         if request.test.ids.is_empty() {
             return Run { message: NO_INVOCATION.to_owned(), ..Run::default() };
         }

@@ -4,11 +4,13 @@
 //! no delays, and the seed 0. Every other seed draws a list of *delays*, which is all that its schedule differs by.
 //!
 //! [`selection`] reads the user's patterns, [`discovery`] finds their tests, [`jvm`] asks for runs, and [`sweep`] decides which
-//! runs to make. [`results`] judges each test, [`judged`] judges the whole sweep, and [`story`] and [`reports`] present the
-//! judgement. A [`saved`] run has its delays, from which [`shrinker`] removes those that the failure does not need. [`search`]
-//! makes its runs, and gets the [`explanation`].
+//! runs to make. [`trials`] show why a run has failed, and its [`symptom`] tells the failure from others. [`results`] judges
+//! each test, [`judged`] judges the whole sweep, and [`story`] and [`reports`] present the judgement. A [`saved`] run has its
+//! delays, from which [`shrinker`] removes those that the failure does not need. [`search`] makes its runs, and gets the
+//! [`explanation`].
 
 mod build_filter;
+mod deaths;
 pub(crate) mod discovery;
 pub(crate) mod explanation;
 pub(crate) mod invocations;
@@ -26,3 +28,5 @@ pub(crate) mod selection;
 pub(crate) mod shrinker;
 pub(crate) mod story;
 pub(crate) mod sweep;
+mod symptom;
+pub(crate) mod trials;

@@ -4,8 +4,10 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde::Serialize;
 
+use crate::junit::deaths::DyingThread;
 use crate::junit::judged::Judged;
 use crate::junit::results::{Results, TestResult, Verdict};
+use crate::junit::run::Category;
 use crate::junit::story;
 use crate::outcome::Exit;
 use crate::report::html::{escaped_text, filled, hash};
@@ -25,39 +27,65 @@ struct Json<'a> {
     #[serde(flatten)]
     baseline: BaselineKey<'a>,
     old_tests: &'a BTreeSet<String>,
+    /// The tests with a new failure or timeout, by the category of their gravest one.
+    categories: BTreeMap<Category, Vec<&'a String>>,
+    dying_threads: BTreeMap<&'a String, Vec<DyingThread<'a>>>,
     #[serde(flatten)]
     results: &'a Results,
 }
 
 /// The text of `tests.json`, and of `--output-format json`.
-pub(crate) fn json(Judged { results, index, comparison, old, exit, .. }: &Judged) -> String {
+pub(crate) fn json(judged: &Judged) -> String {
+    let Judged { results, index, comparison, old, changes, exit } = judged;
+    let categories = changes.values().filter_map(|change| change.category);
+    let categories = categories.map(|category| (category, judged.tests_with(category).collect())).collect();
+    let dying_threads = results.tests.iter().map(|(name, test)| (name, test.dying_threads()));
+    let dying_threads = dying_threads.filter(|(_, threads)| !threads.is_empty()).collect();
     let (baseline, digest) = (BaselineKey { baseline: comparison.as_ref().map(|it| &it.report) }, index.digest());
     let digest = format!("{digest:#018x}");
-    schema::pretty(&Json { verdict: *exit, counts: results.verdicts(), digest, baseline, old_tests: old, results })
+    schema::pretty(&Json {
+        verdict: *exit,
+        counts: results.verdicts(),
+        digest,
+        baseline,
+        old_tests: old,
+        categories,
+        dying_threads,
+        results,
+    })
 }
 
 /// The text of `index.html`. New failures come first.
 pub(crate) fn page(judged: &Judged) -> String {
     let Judged { results, index, comparison, old, exit, .. } = judged;
     let mut tests = Vec::from_iter(&results.tests);
-    tests.sort_stable_by_key(|(name, test)| (test.verdict >= Verdict::NotRun, old.contains(*name), test.verdict));
+    tests.sort_stable_by_key(|(name, _)| judged.rank(name));
     let (mut rows, mut troubles) = (String::new(), String::new());
     for (number, (name, test)) in tests.into_iter().enumerate() {
         let (mut shown, sentence) = (escaped_text(name), escaped_text(&test.sentence()));
         let as_before = if old.contains(name) { ", as in the baseline" } else { "" };
         if test.verdict < Verdict::NotRun {
             let story = Vec::from_iter(story::of_test(judged, name).lines().map(escaped_text)).join("\n");
-            let tone = tone(if old.contains(name) { Exit::Undecided } else { test.verdict.exit() });
+            let tone = tone(if old.contains(name) { Exit::Undecided } else { judged.changes[name].verdict.exit() });
             let head = format!("<h3>{shown} {sentence}{as_before}</h3>");
             troubles += &format!("<article class=\"{tone}\" id=\"t{number}\">{head}<pre>{story}</pre></article>\n");
             shown = format!("<a href=\"#t{number}\">{shown}</a>");
         } else if test.verdict != Verdict::Passed {
             shown = format!("{shown} {sentence}");
         }
-        let failed = test.runs.values().filter(|run| run.outcome.is_failure()).count();
+        let failed = test.runs.values().filter(|run| run.ending.outcome.is_failure()).count();
         let numbers =
             [test.runs.len(), failed, wall_ms(test) as usize].map(|it| format!("<td class=\"number\">{it}</td>"));
         rows += &format!("<tr><td>{}{as_before}</td>{}<td>{shown}</td></tr>\n", test.verdict.words(), numbers.concat());
+    }
+    for (name, test) in &results.tests {
+        for thread in test.dying_threads() {
+            let [name, sentence, replay] =
+                [name.clone(), thread.sentence(), thread.replay()].map(|it| escaped_text(&it));
+            troubles += &format!(
+                "<article class=\"unsure\"><h3>In {name}, {sentence}</h3><pre>replay: {replay}</pre></article>\n"
+            );
+        }
     }
     for (name, why) in &results.left_out {
         rows += &format!(
@@ -67,7 +95,9 @@ pub(crate) fn page(judged: &Judged) -> String {
         );
     }
     let missing = index.missing_words().map(|missing| format!("missing: {missing}"));
-    let notes = missing.into_iter().chain(comparison.iter().map(Comparison::words)).chain(results.unfollowed.clone());
+    let notes = story::of_categories(judged).into_iter().rev().chain(missing);
+    let notes = notes.chain(comparison.iter().map(Comparison::words)).chain(results.unfollowed.clone());
+    let notes = notes.chain(results.undelayed_words());
     let parts = [
         ("hash", hash(STYLE)),
         ("style", STYLE.to_owned()),
@@ -92,14 +122,15 @@ pub(crate) fn xml(judged: &Judged) -> String {
         let message = format!("the test {}", test.sentence());
         let cause =
             |message| Cause { kind: test.verdict.words().to_owned(), message, text: story::of_test(judged, name) };
-        let ending = match test.verdict.exit() {
+        let ending = match judged.changes[name].verdict.exit() {
             _ if judged.old.contains(name) => Ending::of_old(&message),
             Exit::Passed => Ending::Passed,
             Exit::NothingSelected => Ending::Skipped(message),
             Exit::Violated => Ending::Failure(cause(message)),
             _ => Ending::Error(cause(message)),
         };
-        classes.entry(class).or_default().push(case(method, wall_ms(test), ending));
+        let properties = test.dying_threads().iter().map(|thread| ("dying_thread", thread.sentence())).collect();
+        classes.entry(class).or_default().push(TestCase { properties, ..case(method, wall_ms(test), ending) });
     }
     if let Some(gaps) = Problem::of_gaps(&judged.index, judged.exit) {
         classes.entry("kraftbed").or_default().push(case("finishes", 0, gaps.into()));

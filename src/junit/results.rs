@@ -6,9 +6,10 @@ use std::path::PathBuf;
 use serde::{Deserialize, Serialize};
 
 use crate::foreign::junit_build::subject::Date;
-use crate::junit::run::{CALM, Limit, Outcome, Run};
+use crate::junit::deaths::Death;
+use crate::junit::run::{CALM, Category, Ending, Limit, Outcome, Run};
 use crate::outcome::Exit;
-use crate::plain::counted;
+use crate::plain::{self, counted};
 
 /// The content of `tests.json`.
 #[derive(Debug, Default, Serialize, Deserialize)]
@@ -35,6 +36,9 @@ pub(crate) struct Results {
     /// The reason why the build leaves out each of these tests, by name.
     #[serde(default)]
     pub left_out: BTreeMap<String, String>,
+    /// The jars that have run, and whose threads do not switch at plain fields.
+    #[serde(default)]
+    pub undelayed_jars: BTreeSet<String>,
     /// By name.
     pub tests: BTreeMap<String, TestResult>,
 }
@@ -58,15 +62,16 @@ pub(crate) struct TestResult {
 /// The part of a run that a sweep keeps.
 #[derive(Debug, Serialize, Deserialize)]
 pub(crate) struct RunResult {
-    pub outcome: Outcome,
-    #[serde(default, skip_serializing_if = "String::is_empty")]
-    pub place: String,
+    #[serde(flatten)]
+    pub ending: Ending,
     pub digest: String,
     /// The digest of the same seed in another JVM, if that digest differs.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub other_digest: Option<String>,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub limits: Vec<Limit>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub deaths: Vec<Death>,
     pub wall_ms: u64,
 }
 
@@ -74,8 +79,8 @@ pub(crate) struct RunResult {
 #[derive(Debug, Serialize, Deserialize)]
 pub(crate) struct Trouble {
     pub seed: u64,
-    pub outcome: Outcome,
-    pub place: String,
+    #[serde(flatten)]
+    pub ending: Ending,
     pub story: String,
     pub replay: String,
     /// If `replay` is that of a smaller run, the command for the whole seed, which needs no file.
@@ -148,13 +153,20 @@ impl Results {
         let cut = if self.is_partial { "; the sweep was cut short" } else { "" };
         format!("{} in {}: {}{cut}", counted(self.tests.len(), "test"), counted(runs, "run"), counts.join(", "))
     }
+
+    /// The code that has had fewer delays than the project's own, and how to include that code.
+    pub fn undelayed_words(&self) -> Option<String> {
+        let example = plain::word(self.undelayed_jars.first()?.trim_end_matches(".jar"));
+        let jars = some_of(self.undelayed_jars.iter());
+        Some(format!("no delays at plain fields and collections in {jars}; to include a jar, add --delay-in {example}"))
+    }
 }
 
 impl RunResult {
     /// The entry of a run that has taken this real time.
     pub fn new(run: &Run, wall_ms: u64) -> RunResult {
-        let (place, digest, limits) = (run.place.clone(), run.digest.clone(), run.limits.clone());
-        RunResult { outcome: run.outcome, place, digest, other_digest: None, limits, wall_ms }
+        let (digest, limits) = (run.digest.clone(), run.limits.clone());
+        RunResult { ending: run.ending(), digest, other_digest: None, limits, deaths: Vec::new(), wall_ms }
     }
 }
 
@@ -170,8 +182,8 @@ impl TestResult {
 
     /// Adds a run, or compares it with an earlier run of its seed, which it then replaces.
     pub fn add(&mut self, seed: u64, mut run: RunResult) {
-        if let Some(earlier) = self.runs.remove(&seed).filter(|_| run.outcome != Outcome::NoResult) {
-            let differs = (&earlier.digest, earlier.outcome) != (&run.digest, run.outcome);
+        if let Some(earlier) = self.runs.remove(&seed).filter(|_| run.ending.outcome != Outcome::NoResult) {
+            let differs = (&earlier.digest, earlier.ending.outcome) != (&run.digest, run.ending.outcome);
             run.other_digest = differs.then_some(earlier.digest).or(earlier.other_digest).or(run.other_digest);
             run.wall_ms = earlier.wall_ms;
         }
@@ -180,27 +192,32 @@ impl TestResult {
     }
 
     /// Whether no smaller seed has shown this trouble.
-    pub fn is_new(&self, seed: u64, outcome: Outcome, place: &str) -> bool {
-        !self.troubles.iter().any(|it| it.outcome == outcome && it.place == place && it.seed <= seed)
+    pub fn is_new(&self, seed: u64, ending: &Ending) -> bool {
+        !self.troubles.iter().any(|it| it.ending.is_like(ending) && it.seed <= seed)
     }
 
     /// Keeps it if [`TestResult::is_new`] holds.
     pub fn add_trouble(&mut self, new: Trouble) {
-        if self.is_new(new.seed, new.outcome, &new.place) {
-            self.troubles.retain(|it| it.outcome != new.outcome || it.place != new.place);
-            let rank = |it: &Trouble| (!it.outcome.is_failure(), it.seed);
+        if self.is_new(new.seed, &new.ending) {
+            self.troubles.retain(|it| !it.ending.is_like(&new.ending));
+            let rank = |it: &Trouble| (!it.ending.outcome.is_failure(), it.ending.category, it.seed);
             self.troubles.insert(self.troubles.partition_point(|it| rank(it) < rank(&new)), new);
         }
     }
 
     /// The verdict as the predicate of a sentence about the test.
     pub fn sentence(&self) -> String {
-        let seeded = || self.runs.range(CALM + 1..).map(|(_, run)| run.outcome);
+        let seeded = || self.runs.range(CALM + 1..).map(|(_, run)| run.ending.outcome);
         let share = |count: usize| format!("{count} of {}", counted(seeded().count(), "seed"));
         let failures = share(seeded().filter(|it| it.is_failure()).count());
         match self.verdict {
-            Verdict::Flaky if self.runs.get(&CALM).is_some_and(|it| it.outcome.is_failure()) => {
+            Verdict::Flaky if self.runs.get(&CALM).is_some_and(|it| it.ending.outcome.is_failure()) => {
                 format!("is flaky: it fails without delays, and with {failures}")
+            }
+            Verdict::Flaky
+                if self.runs.values().filter_map(|it| it.ending.category).min() == Some(Category::TightTimeBound) =>
+            {
+                format!("is flaky: it has a tight time bound, and fails with {failures}")
             }
             Verdict::Flaky => format!("is flaky: it fails with {failures}"),
             Verdict::MeetsLimit => "fails after meeting a limit of the simulator".to_owned(),
@@ -224,18 +241,19 @@ impl TestResult {
 
     /// The limits that may be the cause of the failures: the calm run has met them and failed, and no passed run has met them.
     pub fn suspected_limits(&self) -> Vec<&Limit> {
-        let met = self.runs.get(&CALM).filter(|run| run.outcome.is_failure()).into_iter().flat_map(|run| &run.limits);
-        let passed = || self.runs.values().filter(|run| run.outcome == Outcome::Passed);
+        let met =
+            self.runs.get(&CALM).filter(|run| run.ending.outcome.is_failure()).into_iter().flat_map(|run| &run.limits);
+        let passed = || self.runs.values().filter(|run| run.ending.outcome == Outcome::Passed);
         met.filter(|limit| !passed().any(|run| run.limits.contains(limit))).collect()
     }
 
     /// The verdict that each run calls for, in the order of the seeds.
     pub fn verdicts_of_runs(&self) -> impl Iterator<Item = Verdict> {
-        let has_passed = self.runs.values().any(|run| run.outcome == Outcome::Passed);
+        let has_passed = self.runs.values().any(|run| run.ending.outcome == Outcome::Passed);
         let lacks_seed = self.needs_seed && self.runs.range(CALM + 1..).next().is_none();
         let suspected = self.suspected_limits();
         let is_suspected = move |met: &Limit| suspected.iter().any(|limit| limit.name == met.name);
-        self.runs.values().map(move |run| match run.outcome {
+        self.runs.values().map(move |run| match run.ending.outcome {
             Outcome::Failed | Outcome::Blocked if run.limits.iter().any(&is_suspected) => Verdict::MeetsLimit,
             Outcome::Failed | Outcome::Blocked if has_passed => Verdict::Flaky,
             Outcome::Failed | Outcome::Blocked => Verdict::AlwaysFails,
@@ -253,6 +271,17 @@ impl TestResult {
         self.verdicts_of_runs().min().unwrap_or_default()
     }
 }
+
+/// The first names of a list, and the number of the others.
+pub(crate) fn some_of<'a>(mut names: impl Iterator<Item = &'a String>) -> String {
+    let first = Vec::from_iter(names.by_ref().take(NAMED_MAX).map(plain::line)).join(", ");
+    match names.count() {
+        0 => first,
+        more => format!("{first} and {more} more"),
+    }
+}
+
+const NAMED_MAX: usize = 4;
 
 /// The version of this file, and of a saved run.
 pub(crate) const VERSION: u32 = 1;

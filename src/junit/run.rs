@@ -5,7 +5,11 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
+use crate::check::without_values;
+use crate::junit::deaths::ReportedDeath;
 use crate::junit::explanation::Explanation;
+use crate::junit::symptom::Symptom;
+use crate::junit::trials::Diagnosis;
 use crate::trace::threads::ThreadDump;
 
 /// A test method, or one invocation of a parameterized method.
@@ -65,8 +69,19 @@ pub(crate) struct Run {
     /// `None` if JUnit has not reached the test.
     pub display_name: Option<String>,
     pub message: String,
-    /// The part of the message that equal failures of other seeds share.
+    /// The class of the exception and the line of the test.
     pub place: String,
+    /// `None` unless the run has failed or timed out, and in the files of commit 7589956e and earlier.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub symptom: Option<Symptom>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub diagnosis: Option<Diagnosis>,
+    /// The time that a failed run has lost, as lists of delays that interrupt no work.
+    #[serde(skip_serializing)]
+    pub slowdowns: Vec<Vec<Delay>>,
+    /// Whether another thread's wait has timed out, too. Only a run that dumps its threads at a timeout knows it.
+    #[serde(skip_serializing)]
+    pub has_worker_timed_out: bool,
     pub failed_at_ms: Option<u64>,
     pub virtual_ms: u64,
     pub size: Size,
@@ -74,9 +89,14 @@ pub(crate) struct Run {
     pub reach: Reach,
     /// The exceptions that have ended other threads, which JUnit ignores.
     pub uncaught: Vec<String>,
+    #[serde(skip_serializing)]
+    pub deaths: Vec<ReportedDeath>,
+    /// The jars that have run in this JVM, and whose threads do not switch at plain fields.
+    #[serde(skip_serializing)]
+    pub undelayed_jars: Vec<String>,
     pub limits: Vec<Limit>,
     pub delays: Vec<Delay>,
-    /// The threads of a recorded run at its timeout, at its deadlock, or when it stays blocked.
+    /// The threads of the run at its timeout, at its deadlock, or when it stays blocked.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub threads: Option<ThreadDump>,
     #[serde(skip_serializing)]
@@ -87,6 +107,74 @@ pub(crate) struct Run {
     /// Further runs in another JVM give it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub explanation: Option<Explanation>,
+}
+
+/// The end of a run, as far as a sweep compares it with the ends of other runs.
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+pub(crate) struct Ending {
+    pub outcome: Outcome,
+    #[serde(default)]
+    pub place: String,
+    /// It is equal for the same trouble. `None` without trouble, and in the results of commit 7589956e and earlier.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub signature: Option<String>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub category: Option<Category>,
+}
+
+/// The sort of a failure or a timeout. The gravest comes first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub(crate) enum Category {
+    WrongResult,
+    Hang,
+    TightTimeBound,
+}
+
+impl Run {
+    /// The parts that a sweep compares.
+    pub fn ending(&self) -> Ending {
+        let signature = match self.outcome {
+            Outcome::Absent | Outcome::Skipped | Outcome::Passed => None,
+            Outcome::TimedOut | Outcome::Failed | Outcome::Blocked => self.symptom.as_ref().map(Symptom::signature),
+            Outcome::NotSimulated | Outcome::NoResult => {
+                Some(without_values(self.message.lines().next().unwrap_or_default()))
+            }
+        };
+        Ending { outcome: self.outcome, place: self.place.clone(), signature, category: self.category() }
+    }
+
+    fn category(&self) -> Option<Category> {
+        let symptom = self.symptom.as_ref()?;
+        match self.outcome {
+            Outcome::TimedOut => Some(Category::TightTimeBound),
+            Outcome::Failed if self.diagnosis == Some(Diagnosis::TightTimeBound) => Some(Category::TightTimeBound),
+            Outcome::Failed if symptom.is_hang() => Some(Category::Hang),
+            Outcome::Failed => Some(Category::WrongResult),
+            Outcome::Blocked => Some(Category::Hang),
+            _ => None,
+        }
+    }
+}
+
+impl Ending {
+    /// Whether both runs have the same trouble. Older results tell troubles apart only by their places.
+    pub fn is_like(&self, other: &Ending) -> bool {
+        let has_same_cause = match (&self.signature, &other.signature) {
+            (Some(own), Some(others)) => own == others && self.category == other.category,
+            _ => self.place == other.place,
+        };
+        self.outcome == other.outcome && has_same_cause
+    }
+
+    /// The trouble in a few words.
+    pub fn headline(&self) -> &str {
+        match self.outcome {
+            Outcome::Blocked => "it stays blocked",
+            _ if self.place.is_empty() => self.signature.as_deref().unwrap_or_default(),
+            _ => &self.place,
+        }
+    }
 }
 
 /// A difference between the simulator and a real JVM that a run has met.
@@ -154,10 +242,14 @@ pub(crate) struct Delay {
     pub kind: DelayKind,
     /// Milliseconds, or how far a priority is lowered.
     pub amount: u32,
+    #[serde(default)]
     pub at_ms: u64,
+    #[serde(default)]
     pub thread: String,
     /// The innermost frame comes first.
+    #[serde(default)]
     pub stack: Vec<String>,
+    #[serde(default)]
     pub meanwhile: Vec<Activity>,
 }
 

@@ -4,7 +4,7 @@
 //! moment of its thread at which the test still fails. So the two runs that the adapter compares are equal up to the
 //! operation that must come late.
 
-use crate::junit::explanation::Explanation;
+use crate::junit::explanation::{Evidence, Explanation};
 use crate::junit::jvm::{Jvm, Request};
 use crate::junit::run::{Delay, DelayKind, Outcome, Run, Size};
 use crate::junit::saved::Saved;
@@ -110,12 +110,12 @@ impl Search<'_> {
         (delays, is_cut_short)
     }
 
-    /// Tries the latest delays until one shows a race, and moves that delay. `None` if the search is ended first.
+    /// Tries the latest delays until one shows an order that decides, and moves that delay. `None` if the search is ended first.
     fn compare(&mut self, delays: &mut Vec<Delay>) -> Option<Result<Explanation, String>> {
         let mut order = Vec::from_iter((0..delays.len()).rev().take(TRIED_MAX));
         // A freeze holds up no thread against another.
         order.sort_stable_by_key(|index| delays[*index].kind == DelayKind::Freeze);
-        let mut found = None;
+        let mut found: Option<(Vec<Delay>, Explanation)> = None;
         for index in order {
             let mut moved = delays.clone();
             let Some(passing) = self.postpone(&mut moved, index)? else { continue };
@@ -126,11 +126,11 @@ impl Search<'_> {
                 other => return Some(other.and(Err(CHANGED.to_owned()))),
             };
             explanation.compared = compared;
-            let has_race = explanation.race.is_some();
-            if has_race || found.is_none() {
+            let evidence = explanation.evidence();
+            if found.as_ref().is_none_or(|(_, best)| best.evidence() < evidence) {
                 found = Some((moved, explanation));
             }
-            if has_race {
+            if evidence >= Evidence::DecidingOrder {
                 break;
             }
         }
@@ -178,7 +178,9 @@ impl Search<'_> {
 }
 
 fn fails_alike(run: &Run, original: &Run) -> bool {
-    run.place == original.place && (run.outcome == original.outcome || run.outcome.is_failure())
+    // With fewer delays, a timeout may turn out to be a failure.
+    let is_proven = original.outcome == Outcome::TimedOut && run.outcome.is_failure() && run.place == original.place;
+    is_proven || run.ending().is_like(&original.ending())
 }
 
 fn attach(explanation: Explanation, run: &mut Run) -> Result<(), String> {
@@ -194,8 +196,8 @@ const CHANGED: &str = "the observed run differs from the run itself";
 /// So many delays are left out in turn.
 const TRIED_MAX: usize = 4;
 
-/// An explanation takes four runs, which record their operations.
-const OBSERVED_SLOWER: u32 = 10;
+/// An explanation takes four runs that record their operations, and up to 16 that confirm a race.
+const OBSERVED_SLOWER: u32 = 30;
 
 /// The runs of a short search have about so many scheduling points together.
 const SHORT_POINTS: u64 = 20_000_000;

@@ -1,13 +1,16 @@
 //! A run in words: how it has ended, and each delay with its thread, its source line, and the code that ran meanwhile.
 //!
-//! The race of an explanation takes the place of that code.
+//! A race whose order decides the test takes the place of that code.
 
 use std::cmp::Reverse;
+use std::collections::BTreeSet;
 
 use crate::foreign::junit_build::subject::Date;
+use crate::junit::explanation::Evidence;
 use crate::junit::judged::Judged;
-use crate::junit::results::{TestResult, Trouble, Verdict};
-use crate::junit::run::{CALM, Delay, DelayKind, Limit, Outcome, Run};
+use crate::junit::results::{TestResult, Trouble, Verdict, some_of};
+use crate::junit::run::{CALM, Category, Delay, DelayKind, Limit, Outcome, Run};
+use crate::junit::trials::Diagnosis;
 use crate::outcome::Exit;
 use crate::plain::{self, counted};
 use crate::report::story::threads;
@@ -36,6 +39,7 @@ pub(crate) fn of(run: &Run) -> String {
     lines.extend(
         run.threads.iter().map(threads::of_test).filter(|it| !it.is_empty()).map(|it| plain::folded(&it.join("\n  "))),
     );
+    lines.extend(run.diagnosis.map(|diagnosis| explanation_of(diagnosis).to_owned()));
     let mut beginning = if run.outcome.is_trouble() { delays(run) } else { Vec::new() };
     let room = LINES.saturating_sub(beginning.len() + lines.iter().map(|it| it.lines().count()).sum::<usize>());
     beginning.extend(run.explanation.iter().flat_map(|it| it.lines(&run.delays, room)));
@@ -53,19 +57,45 @@ pub(crate) fn of_difference(steps: Option<[String; 2]>) -> String {
     format!("kraftbed does not reset some state of the JDK or of a native library; the test is not at fault\n{steps}")
 }
 
-/// The lines about all troubles of a test.
+/// The lines about all troubles of a test. Beside a new failure, each old one gets only its headline.
 pub(crate) fn of_test(judged: &Judged, name: &str) -> String {
-    let test = &judged.results.tests[name];
-    let of = |Trouble { seed, story, replay, replay_of_seed, folder, .. }: &Trouble| {
-        let head = if *seed == CALM { "without delays".to_owned() } else { format!("with seed {seed}") };
+    let (test, change) = (&judged.results.tests[name], &judged.changes[name]);
+    let of = |Trouble { seed, ending, story, replay, replay_of_seed, folder }: &Trouble| {
+        if change.old_seeds.contains(seed) && !judged.old.contains(name) {
+            return plain::line(format_args!("old: {}, {}", ending.headline(), occasion(*seed)));
+        }
+        let new = change.reasons.get(seed).map(|reason| plain::line(format_args!("new: {reason}")) + "\n");
+        let head = new.unwrap_or_default() + &occasion(*seed);
         let files = folder.iter().map(|folder| format!("\nfiles: {}", plain::line(folder.display())));
         let whole = replay_of_seed.iter().map(|replay| format!("\nwhole seed: {}", plain::line(replay)));
         let further: String = files.chain(whole).collect();
         format!("{head}:\n{}{further}\nreplay: {}", indented(story), plain::line(replay))
     };
-    let new = judged.new.get(name).into_iter().flatten().map(|reason| plain::line(format_args!("new: {reason}")));
     let suspects = suspects(test, judged.results.date.as_ref());
-    Vec::from_iter(new.chain(suspects).chain(test.troubles.iter().map(of))).join("\n")
+    Vec::from_iter(suspects.into_iter().chain(test.troubles.iter().map(of))).join("\n")
+}
+
+/// The test and its verdict, with each of its different troubles.
+pub(crate) fn of_old_test(name: &str, test: &TestResult) -> String {
+    let headlines =
+        BTreeSet::from_iter(test.troubles.iter().map(|it| it.ending.headline()).filter(|it| !it.is_empty()));
+    let headlines = Vec::from_iter(headlines).join("; ");
+    format!("{name} {}{}{headlines}", test.sentence(), if headlines.is_empty() { "" } else { ": " })
+}
+
+/// A line for each category that a new failure or timeout has, the gravest last.
+pub(crate) fn of_categories(judged: &Judged) -> Vec<String> {
+    let line = |(category, words)| {
+        let count = judged.tests_with(category).count();
+        (count > 0)
+            .then(|| format!("{} with {words}: {}", counted(count, "test"), some_of(judged.tests_with(category))))
+    };
+    let categories = [
+        (Category::TightTimeBound, "only a tight time bound"),
+        (Category::Hang, "a hang"),
+        (Category::WrongResult, "a wrong result"),
+    ];
+    categories.into_iter().filter_map(line).collect()
 }
 
 /// A line for each difference from the project's own build that may be the cause of the test's failures.
@@ -85,10 +115,29 @@ pub(crate) fn word(exit: Exit) -> String {
     if exit == Exit::Violated { "FAILED".to_owned() } else { exit.word().replace('_', " ").to_uppercase() }
 }
 
+fn occasion(seed: u64) -> String {
+    if seed == CALM { "without delays".to_owned() } else { format!("with seed {seed}") }
+}
+
+fn explanation_of(diagnosis: Diagnosis) -> &'static str {
+    match diagnosis {
+        Diagnosis::TimesOutInSameOrder => {
+            "the timeout is not too short: the test fails in the same way if the delays take no time"
+        }
+        Diagnosis::NothingCanWake => {
+            "the timeout is not too short: no thread is left that could wake the waiting threads"
+        }
+        Diagnosis::TightTimeBound => {
+            "this is a tight time bound: slow threads alone fail the test, and the test passes if the delays take no time"
+        }
+    }
+}
+
 fn delays(run: &Run) -> Vec<String> {
     let (all, compared) = (&run.delays, run.explanation.as_ref().and_then(|it| it.compared));
     if all.len() <= TOLD_MAX {
-        let has_details = all.len() <= DETAILED_MAX && run.explanation.as_ref().is_none_or(|it| it.race.is_none());
+        let has_details = all.len() <= DETAILED_MAX
+            && run.explanation.as_ref().is_none_or(|it| it.evidence() < Evidence::DecidingOrder);
         let details = |delay| if has_details { details(delay) } else { Vec::new() };
         return all.iter().flat_map(|delay| [vec![sentence(delay)], details(delay)].concat()).collect();
     }

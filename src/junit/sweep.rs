@@ -20,7 +20,7 @@ use crate::foreign::limits;
 use crate::junit::discovery::Found;
 use crate::junit::jvm::{Jvm, Request};
 use crate::junit::results::{Results, RunResult, TestResult, Trouble, VERSION, Verdict};
-use crate::junit::run::{CALM, Outcome, Run, Size, Test};
+use crate::junit::run::{CALM, Ending, Outcome, Run, Size, Test};
 use crate::junit::saved::{self, Saved};
 use crate::junit::{judged, story};
 use crate::report::index::baseline::Baseline;
@@ -237,8 +237,7 @@ impl Sweep<'_> {
     /// A fresh JVM repeats and records a failure of a new kind, also after the time limit.
     fn count<'a>(&'a self, jvm: &Jvm, mut request: Request<'a>, mut run: Run, wall_ms: u64) {
         let name = request.test.name();
-        let is_new =
-            self.state().results.tests.get(&name).is_none_or(|it| it.is_new(request.seed, run.outcome, &run.place));
+        let is_new = self.state().results.tests.get(&name).is_none_or(|it| it.is_new(request.seed, &run.ending()));
         limits::set_time_limit(None);
         if (run.outcome.is_failure() || run.outcome == Outcome::TimedOut) && is_new {
             let recorded = Request { log_level: Some(self.settings.log_level), ..request };
@@ -255,27 +254,28 @@ impl Sweep<'_> {
 
     /// Does nothing unless this is the test's first run that does not replay.
     fn explain_difference(&self, jvm: &Jvm, request: Request<'_>) {
-        let (name, seed, outcome) = (request.test.name(), request.seed, Outcome::Passed);
-        let is_first =
-            |test: &TestResult| test.runs[&seed].other_digest.is_some() && test.is_new(u64::MAX, outcome, "");
+        let (name, seed) = (request.test.name(), request.seed);
+        let ending = Ending { outcome: Outcome::Passed, ..Ending::default() };
+        let is_first = |test: &TestResult| test.runs[&seed].other_digest.is_some() && test.is_new(u64::MAX, &ending);
         if !is_first(&self.state().results.tests[&name]) {
             return;
         }
         let story = story::of_difference(Jvm::new(&jvm.command).compare(request));
         let replay = (self.settings.replay)(&name, seed);
-        let trouble =
-            Trouble { seed, outcome, place: String::new(), story, replay, replay_of_seed: None, folder: None };
+        let trouble = Trouble { seed, ending, story, replay, replay_of_seed: None, folder: None };
         self.state().results.tests.entry(name).or_default().add_trouble(trouble);
     }
 
     fn keep(&self, request: Request<'_>, run: Run, wall_ms: u64) {
         let (name, seed) = (request.test.name(), request.seed);
         let saved = Saved::new(self.settings.subject, request, run);
-        let run = &saved.run;
+        let (run, ending) = (&saved.run, saved.run.ending());
         let State { results, runs, planned, failed, unwritten, .. } = &mut *self.state();
+        results.undelayed_jars.extend(run.undelayed_jars.iter().filter(|_| self.seed_count() > 0).cloned());
         let test = results.tests.entry(name.clone()).or_default();
         test.needs_seed = self.seed_count() > 0;
-        test.add(seed, RunResult::new(run, wall_ms));
+        let deaths = run.deaths.iter().map(|death| death.in_run((self.settings.replay)(&name, seed))).collect();
+        test.add(seed, RunResult { deaths, ..RunResult::new(run, wall_ms) });
         if run.outcome == Outcome::Skipped && seed == CALM {
             test.skip_reason.clone_from(&run.message);
         }
@@ -287,24 +287,16 @@ impl Sweep<'_> {
         if has_failed_anew {
             failed.insert(name.clone());
         }
-        let trouble = (run.outcome.is_trouble() && test.is_new(seed, run.outcome, &run.place)).then(|| {
+        let trouble = (run.outcome.is_trouble() && test.is_new(seed, &ending)).then(|| {
             let mut folder = request.log_level.map(|_| saved.folder(self.settings.folder));
             if let Some(Err(error)) = folder.as_ref().map(|folder| saved.write(&folder.join(saved::RUN))) {
                 (*unwritten, folder) = (Some(error), None);
             }
             let (story, replay) = (story::of(run), (self.settings.replay)(&name, seed));
-            Trouble {
-                seed,
-                outcome: run.outcome,
-                place: run.place.clone(),
-                story,
-                replay,
-                replay_of_seed: None,
-                folder,
-            }
+            Trouble { seed, ending: ending.clone(), story, replay, replay_of_seed: None, folder }
         });
         *runs += 1;
-        let is_news = has_failed_anew && test.is_new(u64::MAX, run.outcome, &run.place);
+        let is_news = has_failed_anew && test.is_new(u64::MAX, &ending);
         let news = trouble.as_ref().filter(|_| is_news).map(|trouble| (&*name, trouble));
         (self.settings.on_run)(Progress {
             runs: *runs,
@@ -321,7 +313,9 @@ impl Sweep<'_> {
         for (test, calm) in tests {
             let name = test.name();
             for (&seed, run) in &state.results.tests[&name].runs {
-                if run.outcome == Outcome::Passed && Digest::of(format!("{name} {seed}").as_bytes()) % whole < part {
+                if run.ending.outcome == Outcome::Passed
+                    && Digest::of(format!("{name} {seed}").as_bytes()) % whole < part
+                {
                     picked.push(Request { seed, calm: *calm, ..Request::calm(test) });
                 }
             }

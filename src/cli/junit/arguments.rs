@@ -36,6 +36,10 @@ pub(crate) struct Arguments {
     /// Put the .java, .scala and .class files of this folder in front of the class path. They may include new tests.
     #[arg(long, value_name = "FOLDER")]
     core_patch: Option<String>,
+    /// Let threads also switch at plain fields and at collections in the jars whose names contain this text, as they do in the
+    /// project's own classes.
+    #[arg(long, value_name = "JAR", value_delimiter = ',', value_parser = clap::builder::NonEmptyStringValueParser::new())]
+    delay_in: Vec<String>,
     /// Set a system property.
     #[arg(short = 'D', long, value_name = "NAME=VALUE")]
     define: Vec<String>,
@@ -133,6 +137,7 @@ impl Arguments {
             jvm_options: self.define.iter().map(|it| format!("-D{it}")).chain(self.jvm_option.clone()).collect(),
             build_options: self.build_option.clone(),
             date: self.date.clone(),
+            delayed_jars: self.delay_in.clone(),
         })
     }
 

@@ -25,7 +25,7 @@ use crate::junit::judged::Judged;
 use crate::junit::jvm::Jvm;
 use crate::junit::reports;
 use crate::junit::results::Results;
-use crate::junit::run::{CALM, Outcome, Test};
+use crate::junit::run::{CALM, Test};
 use crate::junit::sweep::{self, Progress, Settings};
 use crate::outcome::Exit;
 use crate::plain::{self, counted};
@@ -130,7 +130,7 @@ impl Sweep<'_> {
             Task::begin("sweeping the tests").within(deadline.map(|it| it.saturating_duration_since(Instant::now())));
         let on_run = |Progress { runs, planned, failed_tests, news }: Progress<'_>| {
             if let Some((name, trouble)) = news {
-                let what = if trouble.outcome == Outcome::Blocked { "it stays blocked" } else { &trouble.place };
+                let what = trouble.ending.headline();
                 complain(format_args!("kraftbed: {name} fails with seed {}: {what}", trouble.seed));
             }
             task.count(runs, Some(planned), "run");

@@ -30,6 +30,15 @@ impl Selected {
     pub fn find(arguments: &Arguments, subject: &Subject) -> Result<Selected, Box<dyn Error>> {
         let selection = Selection::parse(&arguments.tests)?;
         let Project { modules, unfollowed, missing_tests } = read(subject, &selection.modules())?;
+        // A replay reads only the module of its test.
+        let is_absent =
+            |text: &&String| arguments.seed.is_none() && !modules.iter().any(|module| module.has_jar_with(text));
+        if let Some(text) = subject.delayed_jars.iter().find(is_absent) {
+            return Err(format!(
+                "--delay-in: found \"{text}\"; expected a part of the name of a jar on the tests' class path"
+            )
+            .into());
+        }
         let (mut selected, mut matched) =
             (Selected { programs: [].into(), modules: Vec::new(), unfollowed }, Vec::new());
         let is_wanted = |module: &&Module| subject.patch.is_some() || discovery::may_have_tests(module, &selection);

@@ -57,15 +57,16 @@ impl Replay<'_> {
 
     fn run(&self, mut jvm: Jvm, request: Request<'_>) -> Result<Run, Box<dyn Error>> {
         let Arguments { debug, log_level, no_shrink, .. } = self.arguments;
+        let mut debugged = None;
         if let Some(port) = *debug {
             progress::stop();
             let (agent, advice) = debug::agent(port)?;
-            jvm = Jvm::new(&format!("{} {agent}", jvm.command));
-            jvm.patience = debug::NO_LIMIT;
+            debugged.insert(Jvm::new(&format!("{} {agent}", jvm.command))).patience = debug::NO_LIMIT;
             remark(format_args!("the test {advice}"));
         }
         let _task = Task::begin(format_args!("running {} with seed {}", request.test.name(), request.seed));
-        let mut run = jvm.run(Request { log_level: Some(log_level), ..request });
+        let run = debugged.as_mut().unwrap_or(&mut jvm).run_once(Request { log_level: Some(log_level), ..request });
+        let mut run = jvm.diagnose(request, run);
         if run.outcome.is_failure() && run.delays.is_empty() && debug.is_none() && !no_shrink {
             shrink::explain(&mut Jvms::new(&jvm.command), request, &mut run);
         }

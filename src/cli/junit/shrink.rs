@@ -18,13 +18,14 @@ use crate::foreign::junit_build::program::Program;
 use crate::junit::judged::Judged;
 use crate::junit::jvm::Request;
 use crate::junit::results::{Trouble, Verdict};
-use crate::junit::run::{CALM, Run};
+use crate::junit::run::{CALM, Category, Run};
 use crate::junit::saved::{self, Saved};
 use crate::junit::search::{self, Jvms, Settings, Smaller, Stage};
 use crate::junit::story;
 use crate::outcome::Exit;
 use crate::plain::{self, counted};
 use crate::progress::Task;
+use crate::sort::Sort;
 
 /// The search for one failure.
 pub(crate) struct Search<'a> {
@@ -104,16 +105,21 @@ impl Search<'_> {
 /// Gives each new failure its explanation, and each failure of a seed its smaller run. A short search ends at the deadline.
 pub(super) fn all(
     arguments: &Arguments,
-    Judged { results, old, .. }: &mut Judged,
+    Judged { results, changes, .. }: &mut Judged,
     programs: &BTreeMap<String, Program>,
     deadline: Option<Instant>,
     interrupted: &Interrupted,
 ) {
     let mut warm = BTreeMap::new();
-    let new =
-        results.tests.iter_mut().filter(|(name, test)| !old.contains(*name) && test.verdict != Verdict::MeetsLimit);
-    let troubles = new.flat_map(|(_, test)| &mut test.troubles);
-    for trouble in troubles.filter(|it| it.outcome.is_failure() || arguments.shrink && it.seed != CALM) {
+    let mut troubles = Vec::new();
+    for (name, test) in results.tests.iter_mut().filter(|(_, test)| test.verdict != Verdict::MeetsLimit) {
+        troubles.extend(test.troubles.iter_mut().filter(|it| !changes[name].old_seeds.contains(&it.seed)));
+    }
+    // A time limit may end the searches, and a tight time bound needs its story least.
+    troubles.sort_stable_by_key(|it| it.ending.category == Some(Category::TightTimeBound));
+    for trouble in
+        troubles.into_iter().filter(|it| it.ending.outcome.is_failure() || arguments.shrink && it.seed != CALM)
+    {
         let Some(folder) = trouble.folder.clone().filter(|_| interrupted.exit().is_none()) else { continue };
         let time_left = deadline.map_or(Duration::MAX, |it| it.saturating_duration_since(Instant::now()));
         let time_limit = if arguments.shrink { USUAL_TIME_LIMIT } else { time_left };

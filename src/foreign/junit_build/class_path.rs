@@ -24,6 +24,14 @@ impl ClassPath {
         self.entries.iter().find(|entry| layout::artifact(layout::file_name(entry)) == artifact)
     }
 
+    /// The jars whose file names contain this text, in any case.
+    pub fn jars_with(&self, text: &str) -> impl Iterator<Item = &PathBuf> {
+        let text = text.to_lowercase();
+        self.entries
+            .iter()
+            .filter(move |entry| entry.is_file() && layout::file_name(entry).to_lowercase().contains(&text))
+    }
+
     /// The entries with the project's own classes.
     pub fn folders(&self) -> Vec<PathBuf> {
         self.entries.iter().filter(|entry| entry.is_dir()).cloned().collect()

@@ -57,13 +57,15 @@ impl Program {
         let patch = patch.map(|patch| patch.find_or_build(&class_path.entries, &root, tell)).transpose()?;
         let counters = coverage.map(|asked| count(subject, module, patch.clone(), asked, tell)).transpose()?;
         let names = class_path.entries.iter().map(|entry| entry.as_os_str().as_bytes());
-        let name = format!("junit-{}", cache::hash(names.chain(subject.patch.iter().map(String::as_bytes))));
+        let choices = subject.patch.iter().chain(&subject.delayed_jars).map(String::as_bytes);
+        let name = format!("junit-{}", cache::hash(names.chain(choices)));
         let folder = counters.as_ref().map_or(root.join(name), |(_, temporary)| temporary.path().join("core"));
         let counting = counters.iter().map(|(built, _)| built.counting.clone());
-        let (own, packages) = match subject.source {
+        let (mut own, packages) = match subject.source {
             Source::Kafka(_) => (Vec::new(), server::PACKAGES),
             Source::Build | Source::ClassPath(_) => (class_path.folders(), ""),
         };
+        own.extend(subject.delayed_jars.iter().flat_map(|text| class_path.jars_with(text)).cloned());
         let entries = Vec::from_iter(
             [adapter].into_iter().chain(counting).chain(patch.clone()).chain(class_path.entries.clone()),
         );
@@ -157,7 +159,7 @@ fn count(
 pub(super) struct Rewrite {
     pub main: &'static str,
     pub entries: Vec<PathBuf>,
-    /// The folders of the project's own classes.
+    /// The folders of the project's own classes, and the jars that count as such.
     pub own: Vec<PathBuf>,
     /// Those in which threads switch; empty for all.
     pub packages: &'static str,

@@ -42,6 +42,13 @@ pub(crate) struct Module {
     pub(super) build: Option<Arc<BuildTool>>,
 }
 
+impl Module {
+    /// Whether `--delay-in` with this text names one of its jars.
+    pub fn has_jar_with(&self, text: &str) -> bool {
+        self.class_path.jars_with(text).next().is_some()
+    }
+}
+
 /// The tests that a build selects. An empty list has no effect.
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(default)]

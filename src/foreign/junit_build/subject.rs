@@ -21,6 +21,9 @@ pub(crate) struct Subject {
     /// The value of `--date`.
     #[serde(default)]
     pub date: Option<Date>,
+    /// The values of `--delay-in`.
+    #[serde(default)]
+    pub delayed_jars: Vec<String>,
 }
 
 /// Where the tests and their libraries come from.
@@ -65,6 +68,7 @@ impl Subject {
         let patch = self.patch.iter().map(|folder| ("--core-patch ", folder));
         let all = source.into_iter().chain(patch).chain(self.jvm_options.iter().map(|it| ("--jvm-option=", it)));
         let all = all.chain(self.build_options.iter().map(|it| ("--build-option=", it)));
+        let all = all.chain(self.delayed_jars.iter().map(|it| ("--delay-in=", it)));
         let date = self.date.iter().map(|date| format!(" --date {date}"));
         all.map(|(option, value)| format!(" {option}{}", plain::word(value))).chain(date).collect()
     }

@@ -1,6 +1,7 @@
 //! `kraftbed junit` on a Maven project with a test for each verdict, and on tests of Kafka.
 
 mod builds;
+mod causes;
 mod engines;
 mod limits;
 mod sweeps;
@@ -53,10 +54,10 @@ fn each_test_gets_its_verdict_also_in_shares() {
         assert!(folder.join(files).join("run.threads.txt").is_file(), "{name}");
     }
     for (method, race) in [
-        ("losesAnUpdate", "race on the field Stock.items"),
+        ("losesAnUpdate", "two threads race on the field Stock.items"),
         ("sleepsInPlaceOfWaiting", "does not get to the following place in time"),
-        ("deadlocks", "race on the monitor of a Stock"),
-        ("missesItsSignal", "race on the field FlakyTest.isReady"),
+        ("deadlocks", "two threads race on the monitor of a Stock"),
+        ("missesItsSignal", "two threads race on the field FlakyTest.isReady"),
     ] {
         let story = story(&tests, &format!("FlakyTest#{method}"));
         assert!([story, &report, &page].iter().all(|it| it.contains(race)), "{story}");
@@ -154,7 +155,7 @@ fn a_story_names_the_race_or_the_last_reads() {
         ("iterates", &["race on the ArrayList in RacesTest.orders", "\"clerk\" calls add(\"<milk>\")"]),
         ("checksAndThenActs", &["race on a ConcurrentHashMap", "containsKey(\"tea\"), which returns false"]),
         ("failsInATask", &["race on the field RacesTest.name", "A: at 0 ms, \"pool-1-thread-1\" reads null"]),
-        ("verifiesTooEarly", &["race on", "\"clerk\" calls add(", "verifiesTooEarly(RacesTest.java:80)"]),
+        ("verifiesTooEarly", &["candidates for a race", "\"clerk\" calls add(", "verifiesTooEarly(RacesTest.java:80)"]),
         ("racesOnlyWithTheClock", &["the test passes, but no two operations were found"]),
         (
             "failsWithoutDelays",
@@ -170,6 +171,8 @@ fn a_story_names_the_race_or_the_last_reads() {
         let story = story(&tests, &format!("RacesTest#{method}"));
         assert!(parts.iter().all(|part| story.contains(part)) && story.lines().count() <= 40, "{method}:\n{told}");
         assert!(story.lines().all(|line| told.contains(line)), "{told}");
+        let is_confirmable = parts[0].starts_with("race on ");
+        assert_eq!(story.contains("two threads race"), is_confirmable, "{method}:\n{told}");
     }
     assert!(printed(&folder, "junit #failsWithoutDelays --seed 0", 1).contains("\"clerk\" calls set(7)"));
 }

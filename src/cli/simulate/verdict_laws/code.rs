@@ -37,11 +37,16 @@ impl Code {
         Code { bugs: [&self.bugs[..], &[bug]].concat() }
     }
 
-    /// The run of this scenario and seed. A waived property fails no run.
-    pub fn outcome(&self, (scenario, seed): (u64, u64), waived: &[String]) -> Outcome {
+    /// The bug that ends the run of this scenario and seed. A waived property fails no run.
+    pub fn first_bug(&self, (scenario, seed): (u64, u64), waived: &[String]) -> Option<&Bug> {
         let is_checked = |bug: &&Bug| waived.iter().all(|name| name != bug.property());
         let is_met = |bug: &&Bug| Prng::new(seed, scenario * 1000 + bug.symptom).chance(bug.percent, 100);
-        let met = self.bugs.iter().filter(|bug| bug.scenario == scenario).filter(is_checked).find(is_met);
+        self.bugs.iter().filter(|bug| bug.scenario == scenario).filter(is_checked).find(is_met)
+    }
+
+    /// The result of that run.
+    pub fn outcome(&self, (scenario, seed): (u64, u64), waived: &[String]) -> Outcome {
+        let met = self.first_bug((scenario, seed), waived);
         let violation = |bug: &Bug| Violation {
             property: bug.property(),
             message: format!("symptom {}", bug.symptom),

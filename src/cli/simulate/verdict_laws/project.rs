@@ -12,6 +12,7 @@ use tempfile::TempDir;
 
 use crate::campaign::Named;
 use crate::campaign::attempts::MadeUpRuns;
+use crate::campaign::store::stored::Stored;
 use crate::cli::shared::signals::Interrupted;
 use crate::cli::simulate::sweep_log::Caller;
 use crate::cli::simulate::verdict_laws::code::Code;
@@ -21,6 +22,7 @@ use crate::outcome::Exit;
 /// The folder. In the words of a command, `@NAME` is a path in it.
 pub(super) struct Project {
     folder: TempDir,
+    stored: Stored,
     /// A sweep gets SIGTERM during its first run of this seed or a later one.
     pub signal_at_seed: Option<u64>,
 }
@@ -35,10 +37,15 @@ struct Line<Arguments: clap::Args> {
 impl Project {
     /// A project with the ordinary scenario [`ORDINARY`].
     pub fn new() -> Project {
-        let project = Project { folder: TempDir::new().expect("a folder"), signal_at_seed: None };
+        let project = Project { stored: Stored::SCENARIOS, ..Project::of_tests() };
         fs::create_dir(project.path("all")).expect("a folder");
         project.add_scenario("ordinary", ORDINARY);
         project
+    }
+
+    /// A project for `kraftbed junit`.
+    pub fn of_tests() -> Project {
+        Project { folder: TempDir::new().expect("a folder"), stored: Stored::TESTS, signal_at_seed: None }
     }
 
     /// The scenario has this number in the model of the code.
@@ -92,9 +99,9 @@ impl Project {
         self.checked(ended.inspect_err(|error| println!("{error}")).unwrap_or(Exit::Usage), out)
     }
 
-    /// The `sweep.json` of this folder; null if there is none.
+    /// The `sweep.json` or `tests.json` of this folder; null if there is none.
     pub fn result(&self, folder: &str) -> Value {
-        let text = fs::read_to_string(self.path(folder).join("sweep.json"));
+        let text = fs::read_to_string(self.path(folder).join(self.stored.file));
         text.map_or(Value::Null, |text| text.parse().expect("JSON"))
     }
 
@@ -103,7 +110,8 @@ impl Project {
         fs::read_to_string(self.path(&format!("{folder}.xml"))).unwrap_or_default()
     }
 
-    fn parse<Arguments: clap::Args>(&self, words: &str, out: &str) -> Arguments {
+    /// The arguments of a command that writes to the folder `out`.
+    pub fn parse<Arguments: clap::Args>(&self, words: &str, out: &str) -> Arguments {
         let line = format!("{words} --out @{out} --junit @{out}.xml");
         println!("$ {line}");
         let word = |word: &str| word.strip_prefix('@').map_or(PathBuf::from(word), |name| self.path(name));
@@ -111,7 +119,7 @@ impl Project {
     }
 
     /// After every command, each stored file says that it has passed only if the exit code does.
-    fn checked(&self, exit: Exit, out: &str) -> Exit {
+    pub fn checked(&self, exit: Exit, out: &str) -> Exit {
         let (result, report) = (self.result(out), self.report(out));
         let page = fs::read_to_string(self.path(out).join("index.html")).unwrap_or_default();
         let json_passes = result["verdict"] == "passed" || result["baseline"]["verdict"] == "passed";

@@ -1,11 +1,14 @@
 package kraftbed.junit;
 
+import java.io.File;
 import java.io.FileDescriptor;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import kraftbed.host.Launcher;
 import kraftbed.jvm.classes.ModuleServices;
 import kraftbed.jvm.classes.OriginalMembers;
+import kraftbed.jvm.classes.ProgramClasses;
 import kraftbed.jvm.json.Answer;
 import kraftbed.jvm.threads.ThreadSteps;
 import kraftbed.natives.NativeLibraries;
@@ -35,8 +38,16 @@ public final class Adapter {
             case "matching" -> Discovery.matching(request.text("regex"), request.texts("texts"));
             case "compare" -> stepsOf(request).firstDifference(stepsOf(request));
             case "explain" -> observer.explain(request);
-            default -> play(new TestRun(request));
+            default -> withLibraries(play(new TestRun(request)));
         };
+    }
+
+    /** Adds the jars that have run in this JVM, and whose threads do not switch at plain fields. */
+    private static Map<String, Object> withLibraries(Map<String, Object> result) {
+        List<String> lacking = ProgramClasses.list("without-plain-points");
+        result.put("undelayed_jars", ProgramClasses.usedOrigins().stream()
+            .filter(it -> lacking.contains(it.getPath()) && it.isFile()).map(File::getName).toList());
+        return result;
     }
 
     private static ThreadSteps stepsOf(Message request) {

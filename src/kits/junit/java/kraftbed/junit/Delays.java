@@ -20,6 +20,10 @@ final class Delays {
     private final Sequel sequel;
     /** The milliseconds in which a delay was under way. */
     private final BitSet delayed = new BitSet();
+    private final Slowdowns slowdowns = new Slowdowns();
+    /** The threads that are in the test's method. */
+    private final List<Thread> callers;
+    private boolean losesTime = true;
     private boolean isOn;
     private long beganMs;
     private long lengthMs;
@@ -28,11 +32,17 @@ final class Delays {
     private int count;
     private int threads;
 
-    Delays(LoneProcess process, Plan plan, Story story, Sequel sequel) {
+    Delays(LoneProcess process, Plan plan, Story story, Sequel sequel, List<Thread> callers) {
+        this.callers = callers;
         this.process = process;
         this.plan = plan;
         this.story = story;
         this.sequel = sequel;
+    }
+
+    /** The delays only change the order of the threads. Call it before the run. */
+    void loseNoTime() {
+        losesTime = false;
     }
 
     void begin() {
@@ -80,6 +90,10 @@ final class Delays {
         return story == null ? List.of() : story.delays();
     }
 
+    List<List<Map<String, Object>>> slowdowns() {
+        return slowdowns.told();
+    }
+
     private int at(Thread thread, Plan.Moment moment) {
         if (sequel != null) {
             sequel.onMoment(moment);
@@ -88,24 +102,45 @@ final class Delays {
             points++;
             weight += 1.0 / moment.visit();
         }
+        if (moment.site() == LoneProcess.Site.WAKE) {
+            slowdowns.onWake(moment, roleOf(thread));
+        }
         Delay delay = count < COUNT_MAX ? plan.at(moment) : null;
         int late = 0;
         if (delay != null && process.canWait()) {
             count++;
-            delayed.set((int) process.now(), (int) process.now() + delay.millis());
             if (story != null) {
                 story.onDelay(thread, moment, delay);
             }
-            switch (delay.kind()) {
-                case SWITCH, PRIORITY -> process.requeue(-delay.amount());
-                case PAUSE -> process.pause(delay.amount());
-                case FREEZE -> process.advance(delay.amount());
-                case PACKET, SYNC -> late = delay.amount();
+            if (delay.millis() == 0) {
+                process.requeue(-delay.amount());
+            } else if (losesTime) {
+                late = loseTime(thread, moment, delay);
+            } else if (delay.kind() == Delay.Kind.PAUSE) {
+                process.turns().pauseOffTheClock(delay.amount());
             }
         }
         if (story != null && isOn) {
             story.onMoment(thread, moment);
         }
         return late;
+    }
+
+    private Slowdowns.Role roleOf(Thread thread) {
+        return callers.contains(thread) ? Slowdowns.Role.TEST : Slowdowns.Role.WORKER;
+    }
+
+    /** Returns the additional milliseconds of a packet or a sync. */
+    private int loseTime(Thread thread, Plan.Moment moment, Delay delay) {
+        delayed.set((int) process.now(), (int) process.now() + delay.millis());
+        slowdowns.onLostTime(moment, delay, roleOf(thread));
+        switch (delay.kind()) {
+            case PAUSE -> process.pause(delay.amount());
+            case FREEZE -> process.advance(delay.amount());
+            default -> {
+                return delay.amount();
+            }
+        }
+        return 0;
     }
 }

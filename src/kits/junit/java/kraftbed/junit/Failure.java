@@ -12,14 +12,17 @@ import org.opentest4j.MultipleFailuresError;
 /**
  * The exception that has ended a test.
  *
- * @param place the class of the exception and the line of the test, which equal failures of other seeds share
+ * @param place the class of the exception and the line of the test
  */
-record Failure(String text, String place, boolean namesTimeout) {
+record Failure(String text, String place) {
     private static final int CAUSES_MAX = 8;
     private static final int FRAMES_MAX = 12;
     private static final int LETTERS_MAX = 2000;
     private static final Pattern TIMEOUT =
         Pattern.compile("(?i)TimeoutException|timed? out|(within|exceeded) (the )?timeout|within \\d+ ?m?s");
+    /** JUnit 4 and TestNG give these exceptions the stack of the test. */
+    private static final Pattern OF_ENGINE =
+        Pattern.compile("org\\.junit\\..*TestTimedOutException|org\\.testng\\..*ThreadTimeoutException");
 
     /** {@code test} is the name of the test's own method, or null before its call. */
     static Failure of(Throwable thrown, String test) {
@@ -28,8 +31,24 @@ record Failure(String text, String place, boolean namesTimeout) {
         List<StackTraceElement> frames = causes.stream().flatMap(Frames::of).toList();
         String line = frames.stream().filter(it -> it.getMethodName().equals(test))
             .findFirst().or(() -> frames.stream().findFirst()).map(it -> " at " + Frames.lineOf(it)).orElse("");
-        return new Failure(textOf(thrown), thrown.getClass().getSimpleName() + line,
-            causes.stream().anyMatch(it -> TIMEOUT.matcher(it.toString()).find()));
+        return new Failure(textOf(thrown), thrown.getClass().getSimpleName() + line);
+    }
+
+    static boolean namesTimeout(Throwable thrown) {
+        return causesOf(thrown).stream().anyMatch(it -> TIMEOUT.matcher(it.toString()).find());
+    }
+
+    /** {@code hasWaitedInVain} says whether the last wait of the failing thread has timed out. */
+    static Symptom.Kind kindOf(Throwable thrown, boolean hasWaitedInVain) {
+        boolean isOfEngine = OF_ENGINE.matcher(thrown.getClass().getName()).matches()
+            || thrown instanceof TimeoutException && Frames.of(thrown).findAny().isEmpty();
+        boolean isAssertion = thrown instanceof AssertionError || causesOf(thrown).getLast() instanceof AssertionError;
+        if (isOfEngine) {
+            return Symptom.Kind.TEST_TIMEOUT;
+        } else if (isAssertion && !namesTimeout(thrown)) {
+            return hasWaitedInVain ? Symptom.Kind.ASSERTION_AFTER_TIMEOUT : Symptom.Kind.ASSERTION;
+        }
+        return hasWaitedInVain || namesTimeout(thrown) ? Symptom.Kind.WAIT_TIMEOUT : Symptom.Kind.EXCEPTION;
     }
 
     static String textOf(Throwable thrown) {

@@ -44,7 +44,7 @@ final class MetLimits {
         // The methods of an exception are the user's code, which must not reach the real machine.
         MetLimits met = Objects.requireNonNullElse(process.inspect(() -> new MetLimits(failure)), new MetLimits(null));
         for (Limit limit : Limit.values()) {
-            process.meetingsOf(limit).forEach((subject, stack) -> {
+            process.meetings().of(limit).forEach((subject, stack) -> {
                 if (met.counts(limit, subject, stack)) {
                     met.places.putIfAbsent(nameOf(limit), placeOf(List.of(stack)));
                 }

@@ -1,6 +1,8 @@
 package kraftbed.junit;
 
+import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,19 +31,45 @@ final class Observer {
             ? List.of(plan, plan.without(moment)) : List.of(plan);
         BitSet shared = new BitSet();
         List<Recorder> recorders = plans.stream().map(it -> survey(request, it, shared)).toList();
-        String[] digests = new String[plans.size()];
+        List<Map<String, Object>> results = new ArrayList<>();
         Timeline[] runs = new Timeline[plans.size()];
         for (int i = 0; i < runs.length; i++) {
             TestRun run = new TestRun(request, plans.get(i), recorders.get(i));
-            digests[i] = (String) play.apply(run).get("digest");
+            results.add(play.apply(run));
             runs[i] = new Timeline(run.recorder, run.exception);
         }
-        Race race = runs.length == 1 ? null : Race.between(runs[0], runs[1]);
+        List<Race> candidates = runs.length == 1 ? List.of() : Race.between(runs[0], runs[1]);
+        // The story can only confirm a race whose operations both precede the failure.
+        Race decisive = candidates.stream().sorted(Comparator.comparing(it -> !it.precedesFailure(runs[0])))
+            .filter(it -> decides(it, request, results.getFirst())).findFirst().orElse(null);
+        Race race = decisive != null || candidates.isEmpty() ? decisive : candidates.getFirst();
         LastReads reads = new LastReads(runs[0], race);
-        Map<String, Object> told = new HashMap<>(Map.of("digests", List.of(digests), "reads", reads.reads(), "threads",
-            race == null ? reads.threads() : List.of()));
+        List<Object> digests = results.stream().map(it -> it.get("digest")).toList();
+        Map<String, Object> told = new HashMap<>(Map.of("digests", digests, "reads", reads.reads(), "threads",
+            race == null ? reads.threads() : List.of(), "order_decides", decisive != null));
         told.put("race", race == null ? null : race.told(runs[0], runs[1]));
         return told;
+    }
+
+    /** Whether two runs differ only in the order of the race's operations, and one fails as before and one passes. */
+    private boolean decides(Race race, Message request, Map<String, Object> failed) {
+        for (Swap.Side continuing : race.isSwappable() ? List.of(Swap.Side.values()) : List.<Swap.Side>of()) {
+            Swap swapped = new Swap(race, Swap.Side.B, continuing);
+            if (!steer(request, swapped).get("outcome").equals("passed") || !swapped.hasMet()) {
+                continue;
+            }
+            Swap control = new Swap(race, Swap.Side.A, continuing);
+            Map<String, Object> result = steer(request, control);
+            if (control.hasMet() && !result.get("outcome").equals("passed")
+                && result.get("place").equals(failed.get("place"))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private Map<String, Object> steer(Message request, Swap swap) {
+        return play.apply(new TestRun(request, Plan.of(request), Recorder.steering(sites, swap)));
     }
 
     private Recorder survey(Message request, Plan plan, BitSet shared) {

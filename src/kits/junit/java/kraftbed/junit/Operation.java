@@ -27,6 +27,8 @@ final class Operation {
     /** A {@link Timeline} sets the remaining fields. */
     int index;
     Timeline.Variable variable;
+    /** Counts the operations of its thread with its site and its stack, from 1 after the compared delay. */
+    int visit;
     /** The same operation in the other run, or null. */
     Operation twin;
     /** The number of operations on the shortest path to the failure, along threads and from writes to reads. */

@@ -4,6 +4,19 @@ package kraftbed.junit;
 public final class Probed {
     private Probed() { }
 
+    /** The thread is about to access a field, or to make a call. */
+    public static void begins(int site) {
+        if (recorder() instanceof Recorder recorder) {
+            recorder.beforeOperation(site);
+        }
+    }
+
+    public static void ends() {
+        if (recorder() instanceof Recorder recorder) {
+            recorder.afterOperation();
+        }
+    }
+
     public static void accessed(Object object, Object value, int site) {
         if (object != null && recorder() instanceof Recorder recorder) {
             recorder.onField(object, value, site);

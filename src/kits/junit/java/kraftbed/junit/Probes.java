@@ -144,13 +144,23 @@ final class Probes implements CodeTransform {
             }
         } else if (isWrite) {
             TypeKind kind = TypeKind.from(field.fieldTypeSymbol());
-            copyObject(code.storeLocal(kind, free), field).loadLocal(kind, free);
-            noteField(code, field, sites.ofWrite(field)).loadLocal(kind, free).with(access);
+            Site site = sites.ofWrite(field);
+            copyObject(begin(code, site).storeLocal(kind, free), field).loadLocal(kind, free);
+            end(noteField(code, field, site).loadLocal(kind, free).with(access));
         } else {
-            copyObject(code, field).with(access);
-            noteField(TypeKind.from(field.fieldTypeSymbol()).slotSize() == 1 ? code.dup_x1() : code.dup2_x1(), field,
-                sites.ofRead(field));
+            Site site = sites.ofRead(field);
+            copyObject(begin(code, site), field).with(access);
+            boolean isNarrow = TypeKind.from(field.fieldTypeSymbol()).slotSize() == 1;
+            end(noteField(isNarrow ? code.dup_x1() : code.dup2_x1(), field, site));
         }
+    }
+
+    private static CodeBuilder begin(CodeBuilder code, Site site) {
+        return code.loadConstant(site.number()).invokestatic(PROBED, "begins", MethodTypeDesc.of(CD_void, CD_int));
+    }
+
+    private static void end(CodeBuilder code) {
+        code.invokestatic(PROBED, "ends", MTD_void);
     }
 
     /** A constant stands for the object of a static field. */
@@ -165,6 +175,7 @@ final class Probes implements CodeTransform {
 
     private void call(CodeBuilder code, InvokeInstruction call, Site site) {
         List<ClassDesc> types = call.opcode() == Opcode.INVOKESTATIC ? List.of() : call.typeSymbol().parameterList();
+        begin(code, site);
         for (int i = types.size() - 1; i >= 0; i--) {
             code.storeLocal(TypeKind.from(types.get(i)), slotOf(i));
         }
@@ -185,7 +196,7 @@ final class Probes implements CodeTransform {
             case 1 -> box(code.dup(), result);
             default -> box(code.dup2(), result);
         }
-        code.aload(free).invokestatic(PROBED, "returned", MethodTypeDesc.of(CD_void, CD_Object, CD_Object));
+        end(code.aload(free).invokestatic(PROBED, "returned", MethodTypeDesc.of(CD_void, CD_Object, CD_Object)));
     }
 
     private int slotOf(int argument) {

@@ -2,6 +2,7 @@ package kraftbed.junit;
 
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -20,15 +21,16 @@ record Race(Operation first, Operation second, Operation secondPassing, Rank ran
     /** So many operations of the delayed thread are compared, and so many near the failure. */
     private static final int COMPARED_MAX = 100;
     private static final int NEAR = 10;
+    private static final int CANDIDATES_MAX = 4;
 
     /** The best comes first. A <i>result</i> is a value, or the end of a wait, that differs between the runs. */
     enum Rank { RESULT_OF_STEP, RESULT_NEAR_FAILURE, RESULT_AFTER_STEP, ORDER_OF_STEP, OTHER_RESULT }
 
-    /** Null if the runs show no such pair. */
-    static Race between(Timeline failing, Timeline passing) {
+    /** The likeliest pairs, each with other sites, the best first. */
+    static List<Race> between(Timeline failing, Timeline passing) {
         int begin = passing.recorder.stepBegin;
         if (begin < 0 || begin != failing.recorder.stepBegin) {
-            return null;
+            return List.of();
         }
         failing.match(passing);
         List<Operation> delayed = passing.operations.stream().skip(begin)
@@ -38,7 +40,17 @@ record Race(Operation first, Operation second, Operation secondPassing, Rank ran
         Search search = new Search(failing, passing, delayed.isEmpty() ? -1 : delayed.getLast().index);
         delayed.forEach(it -> search.around(it.twin, it));
         near.forEach(it -> search.around(it, it.twin));
-        return search.best;
+        return search.best.values().stream().sorted(search.order).limit(CANDIDATES_MAX).toList();
+    }
+
+    /** Whether both operations precede the failure. */
+    boolean precedesFailure(Timeline failing) {
+        return second != null && second.index < failing.endOfTest;
+    }
+
+    /** Whether a {@link Swap} can order the operations. The result of a call is decided before its return. */
+    boolean isSwappable() {
+        return first.phase != Operation.Phase.RETURN && secondPassing.phase != Operation.Phase.RETURN;
     }
 
     /** Whether the failing thread makes one of the two operations. */
@@ -52,7 +64,7 @@ record Race(Operation first, Operation second, Operation secondPassing, Rank ran
         List<Operation> earlier = first.variable.writesBefore(first.index);
         told.put("earlier", earlier.isEmpty() || first.site.kind() == Site.Kind.MONITOR ? null
             : Words.of(earlier.getLast(), failing));
-        told.put("second", second == null ? null : withCallBefore(second, failing));
+        told.put("second", precedesFailure(failing) ? withCallBefore(second, failing) : null);
         told.put("first_passing", first.twin == null ? null : Words.of(first.twin, passing));
         return told;
     }
@@ -80,7 +92,8 @@ record Race(Operation first, Operation second, Operation secondPassing, Rank ran
             // Of the operations that overtake the step, one that misses its effect tells most.
             .thenComparing(it -> it.rank == Rank.RESULT_OF_STEP && !it.first.differsFromTwin())
             .thenComparingInt(Race::distance).thenComparingInt(it -> it.first.distance).thenComparingInt(Race::gap);
-        private Race best;
+        /** By the sites of both operations. */
+        private final Map<List<Site>, Race> best = new LinkedHashMap<>();
 
         Search(Timeline failing, Timeline passing, int lastDelayed) {
             this.failing = failing;
@@ -111,7 +124,7 @@ record Race(Operation first, Operation second, Operation secondPassing, Rank ran
         private void offer(Operation first, Operation second, Operation secondPassing) {
             // The operations before the delay are in both runs, although they have no twins.
             if (first == null || secondPassing == null || first.index >= failing.end
-                || Math.min(first.index, secondPassing.index) < failing.recorder.stepBegin
+                || isOfCleanUp(secondPassing) || Math.min(first.index, secondPassing.index) < failing.recorder.stepBegin
                 || !precedes(first, second) || !precedes(secondPassing, first.twin)) {
                 return;
             }
@@ -119,14 +132,21 @@ record Race(Operation first, Operation second, Operation secondPassing, Rank ran
             boolean isOfStep = isDelayed && secondPassing.index < passing.recorder.stepEnd;
             boolean hasResult = first.differsFromTwin() || secondPassing.differsFromTwin();
             // The failing thread misses its later operations because it fails.
-            boolean isConsequence = second == null && secondPassing.strand.id == failing.failing.id;
+            boolean isConsequence = (second == null || second.index >= failing.end)
+                && secondPassing.strand.id == failing.failing.id;
             if (hasResult && !isConsequence || isOfStep) {
                 boolean isNear = first.distance <= NEAR || second != null && second.distance <= NEAR;
                 Race race = new Race(first, second, secondPassing, !hasResult ? Rank.ORDER_OF_STEP
                     : isOfStep ? Rank.RESULT_OF_STEP : isNear ? Rank.RESULT_NEAR_FAILURE
                     : isDelayed ? Rank.RESULT_AFTER_STEP : Rank.OTHER_RESULT);
-                best = best == null || order.compare(race, best) < 0 ? race : best;
+                best.merge(List.of(first.site, secondPassing.site), race,
+                    (earlier, later) -> order.compare(later, earlier) < 0 ? later : earlier);
             }
+        }
+
+        /** The clean-up cannot cause a failure of the test's method. */
+        private boolean isOfCleanUp(Operation inPassing) {
+            return inPassing.index >= passing.endOfTest && failing.end <= failing.recorder.endOfMethod();
         }
 
         private static boolean precedes(Operation earlier, Operation later) {

@@ -28,6 +28,10 @@ final class Recorder {
     int stepBegin = -1;
     int stepEnd = Integer.MAX_VALUE;
     Strand delayed;
+    /** Null unless the run is steered. */
+    private Swap swap;
+    /** The number of operations up to the end of the test's method, also those that are dropped. */
+    private int beforeEndOfMethod = Integer.MAX_VALUE;
     private final Sites sites;
     /** The sites that a survey has found. */
     private final BitSet shared;
@@ -82,6 +86,13 @@ final class Recorder {
         return new Recorder(sites, shared, true, null);
     }
 
+    /** It keeps no operation. */
+    static Recorder steering(Sites sites, Swap swap) {
+        Recorder recorder = new Recorder(sites, new BitSet(), false, null);
+        recorder.swap = swap;
+        return recorder;
+    }
+
     /** The recorder for the second run. The exception of the test may be null. */
     Recorder endSurvey(Throwable exception) {
         findShared();
@@ -127,6 +138,27 @@ final class Recorder {
 
     void endStep() {
         stepEnd = operations.size();
+    }
+
+    void endMethod() {
+        beforeEndOfMethod = dropped + operations.size();
+    }
+
+    /** The index of the first operation of the clean-up. */
+    int endOfMethod() {
+        return Math.max(0, beforeEndOfMethod - dropped);
+    }
+
+    void beforeOperation(int site) {
+        if (swap != null && stepBegin >= 0) {
+            swap.before(running(), site, () -> stack().hash);
+        }
+    }
+
+    void afterOperation() {
+        if (swap != null) {
+            swap.after();
+        }
     }
 
     void onLoad(Object value, int site) {

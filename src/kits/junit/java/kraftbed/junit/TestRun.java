@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import kraftbed.jvm.threads.Lift;
 import kraftbed.jvm.threads.LoneProcess;
 import kraftbed.kit.Invocation;
 import kraftbed.protocol.Message;
@@ -27,7 +28,9 @@ public final class TestRun implements LoneProcess.Driver, TestExecutionListener 
     private final Message request;
     private final Sequel sequel;
     private final Delays delays;
-    private final List<String> uncaught = new ArrayList<>();
+    private final Deaths deaths = new Deaths();
+    /** A factory or a data provider makes several tests, and each of them can fail. */
+    private final List<Throwable> failures = new ArrayList<>();
     private final Map<String, Object> result = new TreeMap<>();
     /** The threads that are in the test's method. */
     private final List<Thread> callers = new ArrayList<>();
@@ -44,12 +47,13 @@ public final class TestRun implements LoneProcess.Driver, TestExecutionListener 
     private boolean hadDelays;
     private long depth;
     private Thrown thrown;
+    private Symptom.Kind kind;
     private Outcome outcome = Outcome.ABSENT;
 
     /** With several results, the latest of these counts. */
     private enum Outcome { ABSENT, SKIPPED, PASSED, TIMED_OUT, FAILED, BLOCKED, NO_RESULT, NOT_SIMULATED }
 
-    /** The moment at which the test's method has thrown. Only a recorded run has {@code threads}. */
+    /** The moment at which the test's method has thrown. {@code threads} is null unless the request asks. */
     private record Thrown(long atMs, long expiredWaitMs, Map<String, Object> threads) { }
 
     TestRun(Message request) {
@@ -64,9 +68,15 @@ public final class TestRun implements LoneProcess.Driver, TestExecutionListener 
         process = new LoneProcess(request.number("seed"), this);
         log = new Log(process, request.text("log_level"), recorder);
         Story story = request.isOn("is_recorded") ? new Story(process, log) : null;
-        delays = new Delays(process, plan, story, sequel);
-        if (request.isOn("is_recorded")) {
-            process.recordWaits();
+        delays = new Delays(process, plan, story, sequel, callers);
+        if (request.isOn("dumps_timeouts")) {
+            process.dumpTimeouts();
+        }
+        if (request.isOn("loses_no_time")) {
+            delays.loseNoTime();
+        }
+        if (request.fields().get("lift") instanceof String lift) {
+            process.meetings().avoidBy(Lift.valueOf(lift.toUpperCase(Locale.ROOT)));
         }
     }
 
@@ -120,6 +130,9 @@ public final class TestRun implements LoneProcess.Driver, TestExecutionListener 
         }
         if (callers.isEmpty()) {
             delays.end();
+            if (recorder != null) {
+                recorder.endMethod();
+            }
         }
     }
 
@@ -142,18 +155,22 @@ public final class TestRun implements LoneProcess.Driver, TestExecutionListener 
         if (outcome == Outcome.BLOCKED || ending.reason() == LoneProcess.Reason.CRASHED) {
             result.putIfAbsent("threads", process.dumpOfEnding());
         }
+        if (!failures.isEmpty()) {
+            result.put("symptom", Symptom.of(kind, failures, method, process));
+            result.put("slowdowns", delays.slowdowns());
+            result.put("has_worker_timed_out", process.hasWorkerTimedOut());
+        } else if (outcome == Outcome.BLOCKED || ending.reason() == LoneProcess.Reason.CRASHED) {
+            result.put("symptom", Symptom.ofEnding(ending, method));
+        }
         result.putAll(Map.of("outcome", outcome.name().toLowerCase(Locale.ROOT), "digest",
             "0x%016x".formatted(process.digest()), "virtual_ms", process.now(), "size", delays.size(), "delays",
-            delays.told(), "uncaught", uncaught, "log", log.lines(), "sequel",
+            delays.told(), "uncaught", deaths.texts(), "deaths", deaths.told(process), "log", log.lines(), "sequel",
             sequel == null ? List.of() : sequel.moments));
         return result;
     }
 
     private void execute() {
-        Thread.setDefaultUncaughtExceptionHandler((thread, e) -> {
-            uncaught.add("the thread \"" + thread.getName() + "\" has died of " + Failure.textOf(e));
-            e.printStackTrace();
-        });
+        Thread.setDefaultUncaughtExceptionHandler(deaths);
         try {
             Platform.launcher().execute(target.selection(), this);
         } catch (RuntimeException | Error e) {
@@ -257,6 +274,7 @@ public final class TestRun implements LoneProcess.Driver, TestExecutionListener 
     }
 
     private void noteThrow(Throwable e) {
+        process.meetings().close();
         thrown = thrown == null ? new Thrown(process.now(), process.expiredWaitMs(), process.dumpOfTimeout(e)) : thrown;
     }
 
@@ -264,7 +282,8 @@ public final class TestRun implements LoneProcess.Driver, TestExecutionListener 
         noteThrow(cause);
         exception = exception == null ? cause : exception;
         Failure failure = Failure.of(cause, method);
-        boolean isTimeout = failure.namesTimeout() || thrown.expiredWaitMs > 0;
+        Symptom.Kind own = Failure.kindOf(cause, thrown.expiredWaitMs > 0);
+        boolean isTimeout = own.isTimeout();
         boolean isExcused = isTimeout && delays.explainTimeout(thrown.atMs, thrown.expiredWaitMs);
         result.putIfAbsent("threads", isTimeout ? thrown.threads : null);
         result.putIfAbsent("failed_at_ms", thrown.atMs);
@@ -277,7 +296,15 @@ public final class TestRun implements LoneProcess.Driver, TestExecutionListener 
             conclude(Outcome.NO_RESULT, "TestNG cannot start the test\n" + failure.text(), "");
         } else {
             String note = failedPredecessor == null ? "" : "\nthe earlier test \"" + failedPredecessor + "\" fails too";
-            conclude(isExcused ? Outcome.TIMED_OUT : Outcome.FAILED, failure.text() + note, failure.place());
+            Outcome found = isExcused ? Outcome.TIMED_OUT : Outcome.FAILED;
+            if (found.compareTo(outcome) > 0) {
+                kind = own;
+            } else if (!result.get("message").toString().contains(failure.place())) {
+                result.put("message", result.get("message") + "\na further test fails with " + failure.place());
+            }
+            kind = kind == null ? own : kind;
+            failures.add(cause);
+            conclude(found, failure.text() + note, failure.place());
         }
     }
 

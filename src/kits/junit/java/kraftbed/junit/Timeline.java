@@ -22,6 +22,8 @@ final class Timeline {
     final Recorder.Throw failure;
     /** The index of the first operation after the failure. */
     final int end;
+    /** The same for the moment at which the test itself fails or returns. Another thread may have failed earlier. */
+    final int endOfTest;
     /** The thread of the failure, or else the first thread. */
     final Recorder.Strand failing;
     /** The innermost frame of the project in the failure's exception, or null. */
@@ -50,7 +52,9 @@ final class Timeline {
         this.recorder = recorder;
         operations = recorder.operations;
         failure = recorder.throwOf(exception);
-        end = failure == null ? operations.size() : Math.max(0, failure.index());
+        int endOfMethod = Math.min(recorder.endOfMethod(), operations.size());
+        end = failure == null ? endOfMethod : Math.max(0, failure.index());
+        endOfTest = Math.max(end, endOfMethod);
         failing = failure == null ? recorder.strands.getFirst() : failure.strand();
         failingLine = failure == null ? null
             : Frames.of(failure.exception()).filter(Frames::isOfProject).findFirst().orElse(null);
@@ -132,7 +136,8 @@ final class Timeline {
         for (Operation it : operations.subList(recorder.stepBegin, operations.size())) {
             long place = Plan.mix(it.strand.id + it.stack.hash()) + 2L * it.site.number()
                 + (it.phase == Operation.Phase.RETURN ? 1 : 0);
-            found.put(Plan.mix(place) + visits.merge(place, 1, Integer::sum), it);
+            it.visit = visits.merge(place, 1, Integer::sum);
+            found.put(Plan.mix(place) + it.visit, it);
         }
         return found;
     }
