@@ -37,6 +37,9 @@ pub(crate) enum Evidence {
 #[derive(Clone, Debug, Serialize, Deserialize)]
 struct Race {
     object: String,
+    /// Whether the failing thread makes neither operation.
+    #[serde(default)]
+    is_between_workers: bool,
     /// The last write before both, in the failing run.
     earlier: Option<Operation>,
     first: Operation,
@@ -86,6 +89,11 @@ impl Explanation {
             Some(race) if race.second.is_none() => Evidence::DecidingOrder,
             Some(_) => Evidence::Confirmed,
         }
+    }
+
+    /// Whether the order of two other threads than the failing one decides the test.
+    pub fn confirms_race_of_workers(&self) -> bool {
+        self.evidence() == Evidence::Confirmed && self.race.as_ref().is_some_and(|race| race.is_between_workers)
     }
 
     /// The race and the first read are always told. The rest is told as far as the room of so many lines allows.

@@ -176,7 +176,7 @@ pub(crate) fn failure(test: &str, seed: u64, run: &RunResult, verdict: Verdict) 
     };
     // A seed that does not replay has no failure of its own.
     let origin = run.ending.signature.clone().filter(|_| verdict != Verdict::DoesNotReplay).map(Fact::Text);
-    let message = format!("{test}: {}", if origin.is_some() { run.ending.headline() } else { &kind });
+    let message = format!("{test}: {}", if origin.is_some() { run.ending.headline() } else { kind.clone() });
     let details = Details { kind, facts: Facts::default().with(ORIGIN, origin) };
     let (property, signature) = (Some(test.to_owned()), Some(details.signature(test)));
     Some(RunFailure { property, details: Some(details), message, signature, replay: String::new() })

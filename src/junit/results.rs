@@ -156,7 +156,8 @@ impl Results {
 
     /// The code that has had fewer delays than the project's own, and how to include that code.
     pub fn undelayed_words(&self) -> Option<String> {
-        let example = plain::word(self.undelayed_jars.first()?.trim_end_matches(".jar"));
+        let first = self.undelayed_jars.first()?.trim_end_matches(".jar");
+        let example = if self.undelayed_jars.len() == 1 { plain::word(first) } else { "NAME".to_owned() };
         let jars = some_of(self.undelayed_jars.iter());
         Some(format!("no delays at plain fields and collections in {jars}; to include a jar, add --delay-in {example}"))
     }
@@ -203,6 +204,13 @@ impl TestResult {
             let rank = |it: &Trouble| (!it.ending.outcome.is_failure(), it.ending.category, it.seed);
             self.troubles.insert(self.troubles.partition_point(|it| rank(it) < rank(&new)), new);
         }
+    }
+
+    /// Gives all runs with this ending the category that a search has found.
+    pub fn correct_category(&mut self, former: &Ending, category: Option<Category>) {
+        let of_runs = self.runs.values_mut().map(|run| &mut run.ending);
+        let endings = of_runs.chain(self.troubles.iter_mut().map(|trouble| &mut trouble.ending));
+        endings.filter(|ending| ending.is_like(former)).for_each(|ending| ending.category = category);
     }
 
     /// The verdict as the predicate of a sentence about the test.

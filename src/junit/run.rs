@@ -76,6 +76,9 @@ pub(crate) struct Run {
     pub symptom: Option<Symptom>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub diagnosis: Option<Diagnosis>,
+    /// The values that a failed assertion of equality has compared.
+    #[serde(skip_serializing)]
+    pub compared: Option<String>,
     /// The time that a failed run has lost, as lists of delays that interrupt no work.
     #[serde(skip_serializing)]
     pub slowdowns: Vec<Vec<Delay>>,
@@ -144,6 +147,14 @@ impl Run {
         Ending { outcome: self.outcome, place: self.place.clone(), signature, category: self.category() }
     }
 
+    /// Slow threads can also lead to a race between two workers, which no patience of the test would fix.
+    pub fn explain(&mut self, explanation: Explanation) {
+        if explanation.confirms_race_of_workers() {
+            self.diagnosis.take_if(|diagnosis| *diagnosis == Diagnosis::TightTimeBound);
+        }
+        self.explanation = Some(explanation);
+    }
+
     fn category(&self) -> Option<Category> {
         let symptom = self.symptom.as_ref()?;
         match self.outcome {
@@ -168,11 +179,12 @@ impl Ending {
     }
 
     /// The trouble in a few words.
-    pub fn headline(&self) -> &str {
+    pub fn headline(&self) -> String {
         match self.outcome {
-            Outcome::Blocked => "it stays blocked",
-            _ if self.place.is_empty() => self.signature.as_deref().unwrap_or_default(),
-            _ => &self.place,
+            Outcome::Blocked => "it stays blocked".to_owned(),
+            Outcome::TimedOut => format!("{}, under delays that explain the timeout", self.place),
+            _ if self.place.is_empty() => self.signature.clone().unwrap_or_default(),
+            _ => self.place.clone(),
         }
     }
 }

@@ -187,7 +187,7 @@ fn attach(explanation: Explanation, run: &mut Run) -> Result<(), String> {
     if explanation.digests.first() != Some(&run.digest) {
         return Err(CHANGED.to_owned());
     }
-    run.explanation = Some(explanation);
+    run.explain(explanation);
     Ok(())
 }
 

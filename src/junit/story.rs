@@ -107,7 +107,12 @@ pub(crate) fn suspects(test: &TestResult, date: Option<&Date>) -> Vec<String> {
         Verdict::MeetsLimit => Some("if the test also fails in your build, no limit is the cause".to_owned()),
         _ => None,
     };
-    test.suspected_limits().into_iter().map(limit).chain(advice).collect()
+    test.suspected_limits()
+        .into_iter()
+        .filter(|_| test.verdict == Verdict::MeetsLimit)
+        .map(limit)
+        .chain(advice)
+        .collect()
 }
 
 /// The word in front of a test, and in the last line of a command.

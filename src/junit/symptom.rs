@@ -24,6 +24,8 @@ pub(crate) struct Symptom {
 #[serde(rename_all = "snake_case")]
 pub(crate) enum SymptomKind {
     Assertion,
+    /// The test's own statement has thrown it, for example because a result is missing.
+    ExceptionInTest,
     Exception,
     /// The last wait before the assertion has timed out, which the test may have expected.
     AssertionAfterTimeout,
@@ -47,6 +49,11 @@ struct Part {
 }
 
 impl SymptomKind {
+    /// Whether a check or a wait of the test has failed, and not the code under test.
+    pub fn is_of_test(self) -> bool {
+        matches!(self, SymptomKind::Assertion | SymptomKind::ExceptionInTest) || self.is_timeout()
+    }
+
     /// Whether more time might have let the test pass.
     pub fn is_timeout(self) -> bool {
         matches!(self, SymptomKind::AssertionAfterTimeout | SymptomKind::WaitTimeout | SymptomKind::TestTimeout)
@@ -68,7 +75,9 @@ impl Symptom {
     /// Whether the test has waited for something that does not come.
     pub fn is_hang(&self) -> bool {
         match self.kind {
-            SymptomKind::Assertion | SymptomKind::Exception | SymptomKind::Crash => false,
+            SymptomKind::Assertion | SymptomKind::ExceptionInTest | SymptomKind::Exception | SymptomKind::Crash => {
+                false
+            }
             SymptomKind::AssertionAfterTimeout => self.has_waits(),
             SymptomKind::WaitTimeout | SymptomKind::TestTimeout | SymptomKind::Blocked | SymptomKind::Deadlock => true,
         }

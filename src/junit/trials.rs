@@ -80,7 +80,7 @@ impl Trials<'_> {
         }
         match run.outcome {
             Outcome::TimedOut => self.diagnose_timeout(run),
-            Outcome::Failed if kind == SymptomKind::Assertion || kind.is_timeout() => self.diagnose_failure(run),
+            Outcome::Failed if kind.is_of_test() => self.diagnose_failure(run),
             _ => Ok(()),
         }
     }
@@ -92,7 +92,10 @@ impl Trials<'_> {
                 return Ok(());
             }
             let lifted = self.play(self.request, Trial::WithoutLimits(lift))?;
-            if (lifted.outcome, &lifted.message) != (run.outcome, &run.message) {
+            // The text before the compared values may have a time.
+            let has_same_values =
+                run.compared.is_some() && run.compared == lifted.compared && run.place == lifted.place;
+            if lifted.outcome != run.outcome || lifted.message != run.message && !has_same_values {
                 return Ok(());
             }
             unavoided = Vec::from_iter(run.limits.iter().filter(|it| lifted.limits.contains(it)).cloned());

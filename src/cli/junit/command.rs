@@ -111,6 +111,8 @@ impl Sweep<'_> {
         let unmeasured = programs.iter().try_for_each(|(module, program)| self.write_coverage(module, program)).err();
         if !arguments.no_shrink && unwritten.is_none() {
             shrink::all(arguments, &mut judged, &programs, self.deadline, interrupted);
+            // A search can change the category of a failure.
+            judged = Judged { exit: judged.exit, ..Judged::new(judged.results, self.baseline.as_ref()) };
             unwritten = write(&judged);
         }
         match arguments.wants_json() {

@@ -34,8 +34,9 @@ impl Replay<'_> {
         let stored: Saved = saved::read(file)?;
         let mut run =
             self.run(Jvm::new(&modules::program_of(self.subject, &stored.test)?.command), stored.request())?;
-        run.explanation =
-            stored.run.explanation.clone().filter(|_| stored.run.digest == run.digest).or(run.explanation);
+        if let Some(explanation) = stored.run.explanation.clone().filter(|_| stored.run.digest == run.digest) {
+            run.explain(explanation);
+        }
         if run.delays.len() < stored.run.delays.len() {
             remark(
                 "some delays of the file did not occur, so the code has changed; only a sweep shows whether it is fixed",

@@ -18,7 +18,7 @@ use crate::foreign::junit_build::program::Program;
 use crate::junit::judged::Judged;
 use crate::junit::jvm::Request;
 use crate::junit::results::{Trouble, Verdict};
-use crate::junit::run::{CALM, Category, Run};
+use crate::junit::run::{CALM, Category, Ending, Run};
 use crate::junit::saved::{self, Saved};
 use crate::junit::search::{self, Jvms, Settings, Smaller, Stage};
 use crate::junit::story;
@@ -111,15 +111,17 @@ pub(super) fn all(
     interrupted: &Interrupted,
 ) {
     let mut warm = BTreeMap::new();
-    let mut troubles = Vec::new();
-    for (name, test) in results.tests.iter_mut().filter(|(_, test)| test.verdict != Verdict::MeetsLimit) {
-        troubles.extend(test.troubles.iter_mut().filter(|it| !changes[name].old_seeds.contains(&it.seed)));
+    let mut wanted = Vec::new();
+    for (name, test) in results.tests.iter().filter(|(_, test)| test.verdict != Verdict::MeetsLimit) {
+        let new = test.troubles.iter().enumerate().filter(|(_, it)| !changes[name].old_seeds.contains(&it.seed));
+        let new = new.filter(|(_, it)| it.ending.outcome.is_failure() || arguments.shrink && it.seed != CALM);
+        wanted.extend(new.map(|(index, it)| (name.clone(), index, it.ending.clone())));
     }
     // A time limit may end the searches, and a tight time bound needs its story least.
-    troubles.sort_stable_by_key(|it| it.ending.category == Some(Category::TightTimeBound));
-    for trouble in
-        troubles.into_iter().filter(|it| it.ending.outcome.is_failure() || arguments.shrink && it.seed != CALM)
-    {
+    wanted.sort_stable_by_key(|(_, _, ending)| ending.category == Some(Category::TightTimeBound));
+    for (name, index, ending) in wanted {
+        let test = results.tests.get_mut(&name).expect("invariant: the name is that of a test");
+        let trouble = &mut test.troubles[index];
         let Some(folder) = trouble.folder.clone().filter(|_| interrupted.exit().is_none()) else { continue };
         let time_left = deadline.map_or(Duration::MAX, |it| it.saturating_duration_since(Instant::now()));
         let time_limit = if arguments.shrink { USUAL_TIME_LIMIT } else { time_left };
@@ -133,21 +135,27 @@ pub(super) fn all(
         // The tests are sorted by module, so the JVMs of earlier modules can end.
         warm.retain(|module, _| *module == saved.test.module);
         let jvms = warm.entry(saved.test.module.clone()).or_insert_with_key(|it| Jvms::new(&programs[it].command));
-        retell(arguments, trouble, saved, &search, jvms).unwrap_or_else(remark);
+        match retell(arguments, trouble, saved, &search, jvms) {
+            Ok(told) if told.outcome == ending.outcome => test.correct_category(&ending, told.category),
+            Ok(_) => {}
+            Err(why) => remark(why),
+        }
     }
 }
 
+/// Returns the ending of the run that the story tells.
 fn retell(
     arguments: &Arguments,
     trouble: &mut Trouble,
     mut saved: Saved,
     search: &Search<'_>,
     jvms: &mut Jvms,
-) -> Result<(), Box<dyn Error>> {
+) -> Result<Ending, Box<dyn Error>> {
     if trouble.seed == CALM {
         explain(jvms, Request::calm(&saved.test), &mut saved.run);
         trouble.story = story::of(&saved.run);
-        return Ok(saved.write_without_log(&search.folder.join(saved::RUN))?);
+        saved.write_without_log(&search.folder.join(saved::RUN))?;
+        return Ok(saved.run.ending());
     }
     let runs_max = if arguments.shrink { u64::MAX } else { search::short_runs_max(saved.calm) };
     let (run, replay) = search.shrink(jvms, &saved, runs_max, &arguments.log_level)?;
@@ -158,7 +166,7 @@ fn retell(
     };
     trouble.story = format!("{undelayed}{}", story::of(&run));
     trouble.replay_of_seed = Some(std::mem::replace(&mut trouble.replay, replay));
-    Ok(())
+    Ok(run.ending())
 }
 
 /// Gives the failed run of this request its explanation, without a search.

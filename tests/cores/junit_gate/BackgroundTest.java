@@ -78,6 +78,16 @@ class BackgroundTest {
     }
 
     @Test
+    void spinsWhileItComputes() throws InterruptedException {
+        new Thread(() -> {
+            for (long sum = 1; !Thread.interrupted();) {
+                sum = 31 * sum + 7;
+            }
+        }).start();
+        Thread.sleep(2000);
+    }
+
+    @Test
     void registersATimeZone() {
         ZoneRulesProvider.registerProvider(new ZoneRulesProvider() {
             @Override

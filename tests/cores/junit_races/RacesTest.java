@@ -5,10 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicIntegerFieldUpdater;
 import org.junit.jupiter.api.Test;
@@ -85,6 +87,21 @@ class RacesTest {
         long began = System.currentTimeMillis();
         total++;
         assertTrue(System.currentTimeMillis() == began);
+    }
+
+    @Test
+    void overlapsOnlyIfATaskIsLate() throws Exception {
+        Callable<Long> add = () -> {
+            long before = total;
+            Thread.sleep(2);
+            total = before + 1;
+            return before;
+        };
+        var timer = Executors.newScheduledThreadPool(2);
+        var first = timer.submit(add);
+        timer.schedule(add, 5, TimeUnit.MILLISECONDS).get();
+        first.get();
+        assertEquals(2, total);
     }
 
     @Test

@@ -174,6 +174,8 @@ fn a_story_names_the_race_or_the_last_reads() {
         let is_confirmable = parts[0].starts_with("race on ");
         assert_eq!(story.contains("two threads race"), is_confirmable, "{method}:\n{told}");
     }
+    let late = printed(&folder, "junit #overlapsOnlyIfATaskIsLate --seeds 100 --jobs 1 --check-determinism 0", 1);
+    assert!(late.contains("1 test with a wrong result") && !late.contains("tight time bound"), "{late}");
     assert!(printed(&folder, "junit #failsWithoutDelays --seed 0", 1).contains("\"clerk\" calls set(7)"));
 }
 

@@ -7,6 +7,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kraftbed.jvm.threads.MissingLibrary;
+import org.opentest4j.AssertionFailedError;
 import org.opentest4j.MultipleFailuresError;
 
 /**
@@ -39,7 +40,7 @@ record Failure(String text, String place) {
     }
 
     /** {@code hasWaitedInVain} says whether the last wait of the failing thread has timed out. */
-    static Symptom.Kind kindOf(Throwable thrown, boolean hasWaitedInVain) {
+    static Symptom.Kind kindOf(Throwable thrown, String test, boolean hasWaitedInVain) {
         boolean isOfEngine = OF_ENGINE.matcher(thrown.getClass().getName()).matches()
             || thrown instanceof TimeoutException && Frames.of(thrown).findAny().isEmpty();
         boolean isAssertion = thrown instanceof AssertionError || causesOf(thrown).getLast() instanceof AssertionError;
@@ -48,7 +49,17 @@ record Failure(String text, String place) {
         } else if (isAssertion && !namesTimeout(thrown)) {
             return hasWaitedInVain ? Symptom.Kind.ASSERTION_AFTER_TIMEOUT : Symptom.Kind.ASSERTION;
         }
-        return hasWaitedInVain || namesTimeout(thrown) ? Symptom.Kind.WAIT_TIMEOUT : Symptom.Kind.EXCEPTION;
+        boolean isInTest = thrown.getCause() == null
+            && Frames.of(thrown).limit(1).anyMatch(it -> it.getMethodName().equals(test));
+        return hasWaitedInVain || namesTimeout(thrown) ? Symptom.Kind.WAIT_TIMEOUT
+            : isInTest ? Symptom.Kind.EXCEPTION_IN_TEST : Symptom.Kind.EXCEPTION;
+    }
+
+    /** The two values of an assertion of equality, or null. A truth value does not show what it was computed from. */
+    static String comparedBy(Throwable thrown) {
+        return thrown instanceof AssertionFailedError error && error.isExpectedDefined() && error.isActualDefined()
+            && error.getExpected().getType() != Boolean.class
+            ? error.getExpected().getStringRepresentation() + " " + error.getActual().getStringRepresentation() : null;
     }
 
     static String textOf(Throwable thrown) {

@@ -61,6 +61,7 @@ record Race(Operation first, Operation second, Operation secondPassing, Rank ran
     Map<String, Object> told(Timeline failing, Timeline passing) {
         Map<String, Object> told = new HashMap<>(Map.of("object", Words.ofVariable(first), "first",
             withCallBefore(first, failing), "second_passing", withCallBefore(secondPassing, passing)));
+        told.put("is_between_workers", !involves(failing));
         List<Operation> earlier = first.variable.writesBefore(first.index);
         told.put("earlier", earlier.isEmpty() || first.site.kind() == Site.Kind.MONITOR ? null
             : Words.of(earlier.getLast(), failing));

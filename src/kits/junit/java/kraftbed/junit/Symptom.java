@@ -25,7 +25,7 @@ final class Symptom {
 
     /** The values of {@code SymptomKind} in kraftbed's {@code src/junit/symptom.rs}. */
     enum Kind {
-        ASSERTION, EXCEPTION, ASSERTION_AFTER_TIMEOUT, WAIT_TIMEOUT, TEST_TIMEOUT, BLOCKED, CRASH;
+        ASSERTION, EXCEPTION_IN_TEST, EXCEPTION, ASSERTION_AFTER_TIMEOUT, WAIT_TIMEOUT, TEST_TIMEOUT, BLOCKED, CRASH;
 
         boolean isTimeout() {
             return this == ASSERTION_AFTER_TIMEOUT || this == WAIT_TIMEOUT || this == TEST_TIMEOUT;
@@ -77,8 +77,15 @@ final class Symptom {
     }
 
     private static Map<String, Object> told(Kind kind, List<Part> parts, String test) {
-        return Map.of("kind", kind.name().toLowerCase(Locale.ROOT), "parts", parts.stream().map(part ->
-            Map.of("exception", part.exception, "message", part.message, "places", placesOf(part, test))).toList());
+        return Map.of("kind", kind.name().toLowerCase(Locale.ROOT), "parts",
+            parts.stream().map(part -> told(part, test)).toList());
+    }
+
+    private static Map<String, Object> told(Part part, String test) {
+        // The statement says more about a throw of the test than a message with random ids.
+        boolean isThrownByTest = part.stack.length > 0 && part.stack[0].getMethodName().equals(test);
+        String message = isThrownByTest && !part.isOfStatement ? exceptionsIn(part.message) : part.message;
+        return Map.of("exception", part.exception, "message", message, "places", placesOf(part, test));
     }
 
     private static List<String> placesOf(Part part, String test) {

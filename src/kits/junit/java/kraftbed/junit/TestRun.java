@@ -157,6 +157,7 @@ public final class TestRun implements LoneProcess.Driver, TestExecutionListener 
         }
         if (!failures.isEmpty()) {
             result.put("symptom", Symptom.of(kind, failures, method, process));
+            result.put("compared", Failure.comparedBy(exception));
             result.put("slowdowns", delays.slowdowns());
             result.put("has_worker_timed_out", process.hasWorkerTimedOut());
         } else if (outcome == Outcome.BLOCKED || ending.reason() == LoneProcess.Reason.CRASHED) {
@@ -282,7 +283,7 @@ public final class TestRun implements LoneProcess.Driver, TestExecutionListener 
         noteThrow(cause);
         exception = exception == null ? cause : exception;
         Failure failure = Failure.of(cause, method);
-        Symptom.Kind own = Failure.kindOf(cause, thrown.expiredWaitMs > 0);
+        Symptom.Kind own = Failure.kindOf(cause, method, thrown.expiredWaitMs > 0);
         boolean isTimeout = own.isTimeout();
         boolean isExcused = isTimeout && delays.explainTimeout(thrown.atMs, thrown.expiredWaitMs);
         result.putIfAbsent("threads", isTimeout ? thrown.threads : null);

@@ -1,5 +1,6 @@
 package kraftbed.jvm;
 
+import java.time.zone.ZoneRulesProvider;
 import jdk.internal.module.Modules;
 import kraftbed.jvm.files.Disk;
 import kraftbed.jvm.threads.Sim;
@@ -11,6 +12,8 @@ public final class Boot {
     /** Makes the calling thread the one that runs all simulated threads. */
     public static void run() {
         exportToAllModules();
+        // Each process copies the registry of time zones. An initializer in a node would fill only one copy.
+        ZoneRulesProvider.getAvailableZoneIds();
         Sim.boot();
         Disk.boot();
     }

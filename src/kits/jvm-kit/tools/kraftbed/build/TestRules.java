@@ -55,11 +55,11 @@ record TestRules(List<Path> folders, Set<String> ofJars) {
         return ofJars.contains(file) || folders.stream().anyMatch(folder -> Files.exists(folder.resolve(file)));
     }
 
-    /** Whether a race on a plain field of this class can stay hidden. Matchers share no state between threads. */
+    /** Whether a race on a plain field of this class can stay hidden. Libraries for assertions do not count. */
     boolean lacksPoints(ClassModel type) {
         String name = Bytecode.nameOf(type);
         return type.fields().stream().anyMatch(TestRules::isPlain) && hasPoints(name)
-            && !name.startsWith("org/hamcrest/") && !isOwn(name);
+            && !name.matches("org/(hamcrest|awaitility)/.*") && !isOwn(name);
     }
 
     /** The further scheduling points of the project's own classes. JaCoCo's counters are synthetic. */

@@ -6,7 +6,7 @@ package kraftbed.jvm.threads;
  */
 public final class Effort {
     static final int POINT = 1;
-    /** One round of a loop that stores no value. */
+    /** One round of a loop that does nothing towards its own end. */
     static final int EMPTY_ROUND = 1 << 3;
     static final int EXCEPTION = 1 << 6;
     public static final int END_OF_STREAM = 1 << 6;

@@ -171,7 +171,8 @@ public final class Fiber {
         }
         if (isBlocked) {
             if (waiting.holdUp == null) {
-                waiting.wasWokenInVain = Sim.fiber == null && process.now() < deadline;
+                // A test's clock has nanoseconds, so its timer can also end just before the JDK's deadline.
+                waiting.wasWokenInVain = Sim.fiber == null && (process.now() < deadline || process.lone != null);
             }
             isBlocked = false;
             deadline = NEVER;

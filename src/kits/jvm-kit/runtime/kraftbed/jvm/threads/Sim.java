@@ -81,7 +81,7 @@ public final class Sim {
         }
     }
 
-    /** In a build for tests, each round of a loop that stores no value has this call. */
+    /** In a build for tests, each round of a loop that does nothing towards its own end has this call. */
     public static void repeats() {
         if (isOn()) {
             fiber.spendInVain(Effort.EMPTY_ROUND);

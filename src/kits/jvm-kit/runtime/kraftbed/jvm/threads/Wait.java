@@ -15,7 +15,7 @@ public final class Wait {
     Kind holdUp;
     /** The thread that this one has last started or woken, or null. That thread is the likeliest to work for it. */
     Fiber lastWoken;
-    /** Whether the end of a fault has woken it, so that the JDK repeats the same wait. */
+    /** Whether the end of a fault or an early timer has woken it, so that the JDK repeats the same wait. */
     boolean wasWokenInVain;
 
     /** The values of {@code awaits} in the protocol. */

@@ -35,7 +35,7 @@ class WrongTest {
     @Test
     void addsWronglyAfterReadingTheClock() {
         List<Instant> times = List.of(Instant.now(), Instant.now());
-        assertEquals(3, times.size());
+        assertEquals(3, times.size(), "at " + times);
     }
 
     @Test
