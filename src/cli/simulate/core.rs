@@ -83,9 +83,12 @@ new version there, and in its build files.")]
     Application {
         class_path: String,
         folder: PathBuf,
-        /// Add the SQL server and its driver.
+        /// Add H2 and its driver.
         #[arg(long)]
         sql: bool,
+        /// Add the PostgreSQL that is installed on this machine, and its driver.
+        #[arg(long)]
+        postgres: bool,
     },
     /// Writes the source of one of Kafka's classes into a folder, so that you can change it and test it with --core-patch.
     Source {
@@ -121,9 +124,9 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
             say(format_args!("kraftbed:{}:{}", kit.name(), kit.publish(repository, &|line| remark(line))?))?;
             Ok(Exit::Passed)
         }
-        Action::Application { class_path, folder, sql } => {
-            let sql = if *sql { application::Sql::Added } else { application::Sql::Absent };
-            application::build_core(class_path, folder, sql, &|line| remark(line)).map_err(CoreError::Silent)?;
+        Action::Application { class_path, folder, sql, postgres } => {
+            let databases = application::Databases { has_h2: *sql, has_postgres: *postgres };
+            application::build_core(class_path, folder, databases, &|line| remark(line)).map_err(CoreError::Silent)?;
             Ok(Exit::Passed)
         }
         Action::Source { core, class, folder } => run_source(core, class, &name::folder(folder)),

@@ -6,6 +6,7 @@ use std::process::Command;
 
 use crate::foreign::built_in::sources;
 use crate::foreign::junit_build::class_path::{self, ClassPath};
+use crate::foreign::junit_build::postgres;
 use crate::foreign::junit_build::program::{Rewrite, compile};
 use crate::foreign::jvm_kit::JvmKit;
 use crate::foreign::kafka_build::maven::Request;
@@ -14,15 +15,20 @@ use crate::foreign::kafka_build::{adapter, layout};
 use crate::foreign::{cache, tool};
 use crate::progress::Task;
 
-/// Whether a core has the SQL server. Spring Boot acts on the mere presence of that library.
+/// The database servers that a core has. Spring Boot acts on the mere presence of their libraries.
 #[derive(Clone, Copy)]
-pub(crate) enum Sql {
-    Added,
-    Absent,
+pub(crate) struct Databases {
+    pub has_h2: bool,
+    pub has_postgres: bool,
 }
 
 /// Writes the script `core` into this folder. The class path is that of the application's tests.
-pub(crate) fn build_core(class_path: &str, folder: &Path, sql: Sql, tell: &dyn Fn(&str)) -> Result<(), String> {
+pub(crate) fn build_core(
+    class_path: &str,
+    folder: &Path,
+    databases: Databases,
+    tell: &dyn Fn(&str),
+) -> Result<(), String> {
     let mut class_path = ClassPath { entries: class_path::of_user(class_path)? };
     class_path
         .jar("kafka-clients")
@@ -30,13 +36,21 @@ pub(crate) fn build_core(class_path: &str, folder: &Path, sql: Sql, tell: &dyn F
     let root = cache::root(tell)?;
     let kit = Kit::find(&root, tell)?;
     let mut files = [FOLDER, "kafka-common", "native-libraries"].map(sources).concat();
-    match sql {
-        Sql::Added => {
-            let is_h2 = |entry: &PathBuf| entry.is_file() && layout::file_name(entry).starts_with("h2-");
-            class_path.entries.retain(|entry| !is_h2(entry));
-            class_path.entries.extend(Request::of_kit("application/sql").jars(&root, tell)?);
+    if databases.has_h2 {
+        let is_h2 = |entry: &PathBuf| entry.is_file() && layout::file_name(entry).starts_with("h2-");
+        class_path.entries.retain(|entry| !is_h2(entry));
+        class_path.entries.extend(Request::of_kit("application/sql").jars(&root, tell)?);
+    } else {
+        files.retain(|(path, _)| !path.starts_with("sql/"));
+    }
+    if databases.has_postgres {
+        let (_, shim) = files.iter().find(|(path, _)| *path == SHIM).expect("invariant: the kit has the shim");
+        postgres::prepare(shim, &root, folder, tell)?;
+        if class_path.jar("postgresql").is_none() {
+            class_path.entries.extend(Request::of_kit("application/postgres").jars(&root, tell)?);
         }
-        Sql::Absent => files.retain(|(path, _)| !path.starts_with("sql/")),
+    } else {
+        files.retain(|(path, _)| !path.starts_with("postgres/"));
     }
     let adapter = compile(&kit, &files, &class_path, &root, "kraftbed needs kafka-clients 3.0 or later", tell)?;
     let entries = [vec![adapter], class_path.entries.clone()].concat();
@@ -46,7 +60,7 @@ pub(crate) fn build_core(class_path: &str, folder: &Path, sql: Sql, tell: &dyn F
 /// Builds the artifact if necessary. Returns its version, and the folder of the files.
 pub(in crate::foreign) fn build_artifact(kit: &JvmKit, tell: &dyn Fn(&str)) -> Result<(String, PathBuf), String> {
     let mut files = sources(FOLDER);
-    files.retain(|(path, _)| !path.starts_with("simulated/") && !path.starts_with("sql/"));
+    files.retain(|(path, _)| !["simulated/", "sql/", "postgres/"].iter().any(|folder| path.starts_with(folder)));
     let version = format!("1-{}", cache::hash(files.iter().map(|(_, text)| text)));
     let build = |place: &Path| {
         files.iter().try_for_each(|(path, text)| tool::write(&place.join(path), text))?;
@@ -63,5 +77,7 @@ pub(in crate::foreign) fn build_artifact(kit: &JvmKit, tell: &dyn Fn(&str)) -> R
 }
 
 const FOLDER: &str = "application";
+
+const SHIM: &str = "postgres/shim.c";
 
 const MAIN: &str = "kraftbed.application.Adapter";

@@ -2,7 +2,7 @@
 //!
 //! A [`subject::Subject`] is the user's choice of tests. [`project`] finds their classes and settings, and [`program`]
 //! passes them through the kit. `kafka_build` knows the jars of Kafka's tests. [`application`] does the same for the
-//! tests of a Kafka application.
+//! tests of a Kafka application, and `postgres` prepares their database server.
 //!
 //! `build_tool` lets Maven or Gradle write a `description` of the tests, by the `scripts` in `src/kits/junit-builds`.
 //! `last_build` keeps that description while the project is unchanged.
@@ -14,6 +14,7 @@ mod description;
 mod engines;
 mod jvm_settings;
 mod last_build;
+mod postgres;
 pub(crate) mod program;
 pub(crate) mod project;
 mod reactor;

@@ -1,9 +1,11 @@
 //! The log lines that name the subjects of a violation, at the places of its story and in its time.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
+use std::time::Duration;
 
 use regex_lite::Regex;
 
+use crate::check::without_values;
 use crate::report::story::Story;
 use crate::report::story::brokers::Focus;
 use crate::report::story::excerpt::{self, Entry, Ranked, Room, Window};
@@ -13,7 +15,8 @@ use crate::trace::Place;
 use crate::trace::brokers::About;
 use crate::trace::core_log::LogLine;
 
-/// The lines that fit beside the story: the index of each, and its text in one line of the terminal.
+/// The lines that fit beside the story: the index of each, and its text in one line of the terminal. An error
+/// that an application logs again and again is always among them, and is not cut.
 pub(crate) fn lines(past: &Past<'_>, story: &Story, focus: &Focus, log: &[LogLine]) -> Vec<(usize, String)> {
     let places = BTreeSet::from_iter(story.moments.iter().map(|moment| past.trace[moment.row].place));
     // An event of the world is a decision of the cluster, which any node may have made.
@@ -41,7 +44,29 @@ pub(crate) fn lines(past: &Past<'_>, story: &Story, focus: &Focus, log: &[LogLin
         let count = if alike > 1 { format!(" (×{alike})") } else { String::new() };
         (*index, cut(text, excerpt::COLUMNS - count.len()) + &count)
     };
-    excerpt::fitting(ranked, &entries, room).into_iter().map(in_words).collect()
+    let mut lines = BTreeMap::from_iter(excerpt::fitting(ranked, &entries, room).into_iter().map(in_words));
+    if let Some((indexes, text)) = lasting_error(log, focus, &context) {
+        lines.retain(|index, _| !indexes.contains(index));
+        lines.extend(indexes.last().map(|last| (*last, format!("{text} (logged {} times)", indexes.len()))));
+    }
+    lines.into_iter().collect()
+}
+
+/// The warning that the instances of an application repeat most often, and until the end of the run: its lines, and its text.
+fn lasting_error(log: &[LogLine], focus: &Focus, context: &Regex) -> Option<(Vec<usize>, String)> {
+    let is_of_instance =
+        |line: &LogLine| matches!(line.place, Place::Node(node) if focus.subjects.contains(&About::Instance(node)));
+    let text_of = |line: &LogLine| context.replace_all(&cut(&line.text, CHARS_READ), "").into_owned();
+    let mut by_words: BTreeMap<String, Vec<usize>> = BTreeMap::new();
+    for (index, line) in log.iter().enumerate().filter(|(_, line)| is_of_instance(line) && line.is_warning()) {
+        by_words.entry(without_values(&text_of(line))).or_default().push(index);
+    }
+    let end = log.last()?.at;
+    let lasts = |indexes: &Vec<usize>| indexes.last().is_some_and(|last| log[*last].at + LASTING_UNTIL >= end);
+    let repeated = by_words.into_values().filter(|indexes| indexes.len() >= REPEATS_MIN && lasts(indexes));
+    let indexes = repeated.max_by_key(Vec::len)?;
+    let text = text_of(&log[*indexes.last()?]);
+    Some((indexes, text))
 }
 
 fn names(line: &LogLine, subject: &About, focus: &Focus) -> bool {
@@ -69,6 +94,10 @@ const CONTEXT: &str = r"^[\d:.,TZ +-]{8,}|^\[[^\]]*\] |\[[A-Z]\w*[ :][^\]]*=[^\]
 const STORY_LINES_MAX: usize = 36;
 const LINES_MIN: usize = 4;
 const LINES_MAX: usize = 14;
+
+/// An error lasts if it is logged so often, the last time so shortly before the last line of the log.
+const REPEATS_MIN: usize = 5;
+const LASTING_UNTIL: Duration = Duration::from_secs(15);
 
 /// The later words of a line are mostly its arguments.
 const FORMAT_WORDS: usize = 8;

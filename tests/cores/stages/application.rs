@@ -1,6 +1,7 @@
 //! `mvn test` of Kafka applications: correct ones pass and replay, and each usual mistake fails with its story.
 
 mod libraries;
+mod postgres;
 mod services;
 mod speed;
 

@@ -10,6 +10,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import kraftbed.application.KraftbedTest;
+import kraftbed.application.SqlDatabase;
 import kraftbed.application.Testbed;
 
 /** The kit's database behaves as the reference says. Each test must pass. */
@@ -28,6 +29,8 @@ class SqlTest {
             try (Connection connection = DriverManager.getConnection(database.url(), "any", "password")) {
                 assertEquals(1, connection.createStatement().executeUpdate(upsert));
             }
+            String withParameter = upsert.replace("'it''s $1 returning'", "?") + " returning \"N\"";
+            assertEquals(4, database.number(withParameter, "it's $1 returning"));
             assertEquals("{\"a\":1}",
                 database.rows("update t set b = ?::jsonb returning b", "{\"a\": 1}").get(0).get("b"));
             assertEquals("[2]", database.rows("update t set b = '[2]' returning b").get(0).get("b"));
@@ -39,7 +42,11 @@ class SqlTest {
     /** Several threads hold locks and commit all the time, so that each fault meets open transactions. */
     @KraftbedTest(brokers = 1, seeds = 6)
     void keepsEachCommitWholeAndFreesAllLocks(Testbed bed) {
-        var database = bed.sqlDatabase("bank").setUp("""
+        transferAllTheTime(bed, bed.sqlDatabase("bank"));
+    }
+
+    static void transferAllTheTime(Testbed bed, SqlDatabase database) {
+        database.setUp("""
             create table accounts (id int primary key, sum int); insert into accounts values (0, 0), (1, 0);
             create table transfers (id bigserial primary key); create table lost (id bigint)""");
         bed.application("Transfers", () -> {

@@ -8,6 +8,7 @@ use crate::support::program::{folder, printed, shell};
 fn the_database_keeps_its_commits_and_understands_usual_statements_of_postgresql() {
     let told = maven(&project("application-sql", "shop"), "SqlTest", &[REPEATS_RUNS]).unwrap();
     assert_eq!(told.matches(" passes ").count(), 2, "{told}");
+    assert_eq!(told.matches("the database is H2").count(), 2, "{told}");
 }
 
 #[test]
@@ -47,9 +48,10 @@ fn an_executable_jar_runs_with_its_pool_jpa_flyway_and_the_settings_for_postgres
     shell(&project, &format!("sed -i s/KIT_VERSION/{version}/ pom.xml && mvn -B -q package -DskipTests"));
     let words = [
         "booksEachRecordOnce passes 5 runs",
+        "booksInARealPostgres passes 5 runs",
         "has no result",
         "exhausted for in-",
-        "Tests run: 2, Failures: 1, Errors: 0",
+        "Tests run: 3, Failures: 1, Errors: 0",
     ];
     let told = fails_with(&project, "LedgerTest", &[REPEATS_RUNS, "-Dkraftbed.seeds=5"], &words);
     assert!(!told.contains("u001b") && !told.contains(" --- ["), "the log lines have no colours and no prefix");

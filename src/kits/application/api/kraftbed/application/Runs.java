@@ -81,8 +81,11 @@ final class Runs {
     /** The tests of a class have one command, and so share its JVMs. A setting picks the method. */
     private String core() {
         String type = context.getRequiredTestClass().getName().replaceAll("[^\\w.]", "\\\\$0");
+        Libraries libraries = Libraries.of(bed);
+        String postgres = libraries.hasPostgres() ? " -Dkraftbed.postgres=" + libraries.postgresIn(BUILD) : "";
         // Two runs at once are no cheaper here, and would delay the first result.
-        return script() + " -Dkraftbed.worlds=1 -Dkraftbed.class=" + type + parameter("jvm").map(" "::concat).orElse("")
+        return script() + " -Dkraftbed.worlds=1 -Dkraftbed.class=" + type + postgres
+            + parameter("jvm").map(" "::concat).orElse("")
             + " +method_hash=" + Integer.toUnsignedLong(context.getRequiredTestMethod().getName().hashCode());
     }
 
@@ -133,7 +136,8 @@ final class Runs {
         }
         String known = String.join(", ", report.knownFindings());
         System.out.println("kraftbed: " + (scenario.startsWith(BUILD) ? name : scenario) + " passes " + report.runs()
-            + (known.isEmpty() ? "" : "; workarounds have repaired or excused these defects of Kafka: " + known));
+            + (known.isEmpty() ? "" : "; workarounds have repaired or excused these defects of Kafka: " + known)
+            + Libraries.of(bed).databasesInWords(BUILD).replace("\n", "\nkraftbed: "));
         // A kept scenario has only the faults that its bug needs.
         if (scenario.startsWith(BUILD) && !report.neverMet().isEmpty()) {
             System.out.println("kraftbed: these runs never met: " + String.join("; ", report.neverMet()));
@@ -154,9 +158,10 @@ final class Runs {
         }
     }
 
-    private String explain(Report.Problem failure, Path scenario) {
+    private String explain(Report.Problem failure, Path scenario) throws IOException {
         boolean hasOwnSeed = parameter("scenario").isPresent() && parameter("seed").isEmpty();
-        return failure.text() + (scenario.startsWith(BUILD) ? "\n" + Scenario.legend(bed) : "") + "\n" + logOf(failure)
+        return failure.text() + (scenario.startsWith(BUILD) ? "\n" + Scenario.legend(bed) : "")
+            + Libraries.of(bed).databasesInWords(BUILD) + "\n" + logOf(failure)
             + replayOf(scenario) + (hasOwnSeed ? "" : " -Dkraftbed.seed=" + failure.seed()) + "\n";
     }
 

@@ -21,14 +21,18 @@ import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 
 /**
- * A database server: H2 in its PostgreSQL mode. The server keeps all committed transactions, and accepts any user and
- * password. During the faults, connections break before and after statements and commits.
+ * A database server: a real PostgreSQL, or H2 in its PostgreSQL mode. The server keeps all committed transactions, and
+ * accepts any user and password. During the faults, connections break before and after statements and commits.
  */
 public final class SqlDatabase extends Dependency {
     static final int PORT = 5432;
 
+    final Engine engine;
+    final String databaseName;
     /** Each supplies SQL on the database's machine. */
     final List<Callable<String>> scripts = new ArrayList<>();
+
+    enum Engine { H2, POSTGRES }
 
     /** One row of a query. The names of columns may have any case. */
     public static final class Row {
@@ -38,7 +42,8 @@ public final class SqlDatabase extends Dependency {
             for (int i = 1; i <= found.getMetaData().getColumnCount(); i++) {
                 Object value = found.getObject(i);
                 // A large object is unreadable once its connection is closed.
-                boolean isText = value instanceof Clob || found.getMetaData().getColumnTypeName(i).equals("JSON");
+                String type = found.getMetaData().getColumnTypeName(i);
+                boolean isText = value instanceof Clob || type.equalsIgnoreCase("json") || type.equals("jsonb");
                 columns.putIfAbsent(found.getMetaData().getColumnLabel(i).toLowerCase(Locale.ROOT),
                     isText ? found.getString(i) : value instanceof Blob ? found.getBytes(i) : value);
             }
@@ -73,13 +78,16 @@ public final class SqlDatabase extends Dependency {
         }
     }
 
-    SqlDatabase(String name) {
+    SqlDatabase(Engine engine, String name, String databaseName) {
         super(name, null);
+        this.engine = engine;
+        this.databaseName = databaseName;
     }
 
     /** The JDBC URL. kraftbed adds the driver to the simulated processes. */
     public String url() {
-        return "jdbc:h2:tcp://" + host() + ":" + PORT + "/" + host();
+        String scheme = engine == Engine.H2 ? "jdbc:h2:tcp://" : "jdbc:postgresql://";
+        return scheme + host() + ":" + PORT + "/" + databaseName;
     }
 
     /** Runs these statements, with semicolons between them, before the first instance starts. */

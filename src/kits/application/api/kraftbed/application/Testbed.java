@@ -77,9 +77,21 @@ public final class Testbed {
         return topic;
     }
 
-    /** A SQL server with one database. The name is also the server's host name. */
+    /** The PostgreSQL that is installed on this machine. The name is that of its host, and of its one database. */
+    public SqlDatabase postgres(String name) {
+        return postgres(name, Application.hostOf(name));
+    }
+
+    /** The same for an application whose URL has another name for the database than for the host. */
+    public SqlDatabase postgres(String host, String database) {
+        require(database.matches("[\\w.-]{1,63}"), "the database \"" + database + "\"",
+            "1 to 63 letters, digits, dots, _ and -");
+        return add(new SqlDatabase(SqlDatabase.Engine.POSTGRES, host, database));
+    }
+
+    /** H2 in its PostgreSQL mode, which needs no installation. The name is also the server's host name. */
     public SqlDatabase sqlDatabase(String name) {
-        return add(new SqlDatabase(name));
+        return add(new SqlDatabase(SqlDatabase.Engine.H2, name, Application.hostOf(name)));
     }
 
     /** An HTTP server with this handler. The name is also the server's host name. */
@@ -162,6 +174,10 @@ public final class Testbed {
 
     List<Topic<?, ?>> inputs() {
         return topics.values().stream().filter(topic -> topic.input != null).toList();
+    }
+
+    boolean has(SqlDatabase.Engine engine) {
+        return dependencies.stream().anyMatch(it -> it instanceof SqlDatabase database && database.engine == engine);
     }
 
     /** The applications and then the dependencies, in the order of their machines. */

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -25,17 +26,38 @@ public final class Adapter {
     private static final String CLASS =
         ONLY_TEST == null ? System.getProperty("kraftbed.class") : ONLY_TEST.substring(0, ONLY_TEST.lastIndexOf('.'));
 
+    /** The real process that runs PostgreSQL; null in a core without that server. */
+    private static Process postgresController;
+
     private Adapter() { }
 
     public static void main(String[] arguments) throws Exception {
         NativeLibraries.load();
         long timeout = tests().mapToLong(Adapter::timeoutOf).max().orElseThrow(() -> new NoSuchMethodException(CLASS));
-        Core core = new Core("application", "with kafka-clients " + AppInfoParser.getVersion()).fault("wipe")
+        String version = "with kafka-clients " + AppInfoParser.getVersion() + prepareDatabases();
+        Core core = new Core("application", version).fault("wipe")
             .number("workload_timeout_ms", timeout, timeout);
         Fault.declare(core);
         Finding.declare(core);
         core.workload(new Workload<>(Driver::new).setUp(Driver::setUp).operation("write_input", 1, Driver::writeInput)
             .check(Driver::check)).describe(Requests::new).serve(ProgramProcess.class, ProgramProcess::start);
+    }
+
+    static Process postgresController() {
+        return postgresController;
+    }
+
+    /** Returns the words for the version of the core. Only a core with PostgreSQL has the class that starts it. */
+    private static String prepareDatabases() throws IOException, ReflectiveOperationException {
+        boolean hasH2 = ClassLoader.getSystemResource("kraftbed/application/SqlServer.class") != null;
+        String words = hasH2 ? " and H2" : "";
+        if (System.getProperty("kraftbed.postgres") instanceof String file) {
+            Path installation = Path.of("/proc/self/cwd").resolve(file).toRealPath();
+            postgresController = (Process) Class.forName("kraftbed.application.PostgresLink")
+                .getDeclaredMethod("startController", Path.class).invoke(null, installation);
+            words += " and " + Files.readAllLines(installation).getFirst();
+        }
+        return words;
     }
 
     /** Calls the test's method. Each process needs its own lambdas and serializers. */

@@ -37,9 +37,7 @@ final class DependencyProcess extends ProgramProcess {
         tell("starts " + application.name);
         switch (dependency) {
             case HttpService service -> HttpHandlers.serve(service);
-            // Only the core of a test with a SQL database has that class.
-            case SqlDatabase database -> ((Testbed.Code) Class.forName("kraftbed.application.SqlServer")
-                .getDeclaredConstructor(SqlDatabase.class).newInstance(database)).run();
+            case SqlDatabase database -> serverOf(database).run();
             default -> application.main.run();
         }
     }
@@ -55,6 +53,13 @@ final class DependencyProcess extends ProgramProcess {
             new Failure("the dependency " + application.name + " starts", inWords(thrown), List.of()).report();
         }
         Run.current().hints.add("The dependency " + application.name + " has died of " + inWords(thrown));
+    }
+
+    /** Only the core of a test with such a database has its class. */
+    private static Testbed.Code serverOf(SqlDatabase database) throws ReflectiveOperationException {
+        String name = database.engine == SqlDatabase.Engine.H2 ? "SqlServer" : "PostgresServer";
+        return (Testbed.Code) Class.forName("kraftbed.application." + name).getDeclaredConstructor(SqlDatabase.class)
+            .newInstance(database);
     }
 
     private static boolean listens(int node) {

@@ -12,7 +12,12 @@ import org.apache.kafka.common.TopicPartition;
  * @param process the instance that acts, or that a dependency serves; otherwise null
  */
 record Event(int number, Instance process, long millis, Fact fact) {
-    sealed interface Fact { }
+    sealed interface Fact {
+        /** The values that a dependency has got or given. */
+        default List<String> texts() {
+            return List.of();
+        }
+    }
 
     /** Kafka has stored a record of the test's input. */
     record Input(TopicPartition partition, long offset) implements Fact { }
@@ -38,6 +43,16 @@ record Event(int number, Instance process, long millis, Fact fact) {
 
     /** A dependency has changed a row, or answered a request, with these values. */
     record Served(List<String> texts) implements Fact { }
+
+    /**
+     * PostgreSQL has answered a statement, or lets it wait. The end of a transaction has the texts of its statements.
+     *
+     * @param transaction the same object for all its events; null for a statement that commits by itself
+     */
+    record Sql(Kind kind, String table, List<String> texts, Object transaction) implements Fact {
+        /** A {@code READ} has found rows. */
+        enum Kind { READ, WRITE, OTHER, WAIT, ERROR, COMMIT, ROLLBACK }
+    }
 
     /** The start, an exception or the exit of a dependency. */
     record OfDependency() implements Fact { }

@@ -102,7 +102,9 @@ final class FinalCheck {
         } catch (Throwable e) {
             String details = e instanceof AssertionError && e.getMessage() != null ? e.getMessage()
                 : Instance.inWords(e);
-            return new Failure("the test's own checks pass", details + placeOf(e), Story.ofOwnCheck(), e);
+            Story story = Ids.storyOf(details, bed) instanceof Story ofId ? ofId
+                : new Story(Story.ofOwnCheck(), List.of());
+            return new Failure("the test's own checks pass", details + placeOf(e), story, e);
         }
     }
 

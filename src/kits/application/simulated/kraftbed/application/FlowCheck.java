@@ -1,7 +1,6 @@
 package kraftbed.application;
 
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -10,9 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import kraftbed.kit.Subject;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -91,19 +88,10 @@ final class FlowCheck<K, V, R> {
     }
 
     private RecordStory storyOf(ConsumerRecord<K, V> input) {
-        Predicate<String> namesInput = names(idOf(input)).or(names(comparable(input.value())));
+        Predicate<String> namesInput = Ids.names(idOf(input)).or(Ids.names(comparable(input.value())));
         return new RecordStory(events, new TopicPartition(input.topic(), input.partition()), input.offset(),
-            fact -> fact instanceof Event.Served(var texts) ? texts.stream().anyMatch(namesInput)
-                : resultsIn(fact).stream().anyMatch(result -> idOf(input).equals(idOfResult(result))));
-    }
-
-    /** Tests whether a text has this id as whole words. */
-    private static Predicate<String> names(Object id) {
-        Object text = id instanceof ByteBuffer bytes ? new String(bytes.array(), StandardCharsets.UTF_8) : id;
-        // A timestamp has many numbers.
-        return text instanceof String || text instanceof Number || text instanceof UUID
-            ? Pattern.compile("(?<!\\w|\\d[-:.])" + Pattern.quote(text.toString()) + "(?!\\w|[-:.]\\d)").asPredicate()
-            : _ -> false;
+            fact -> fact.texts().stream().anyMatch(namesInput)
+                || resultsIn(fact).stream().anyMatch(result -> idOf(input).equals(idOfResult(result))));
     }
 
     @SuppressWarnings("unchecked")

@@ -11,11 +11,15 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.Executors;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** The server of an {@link HttpService}. */
 final class HttpHandlers {
     private static final int UNAVAILABLE = 503;
     private static final int REDIRECTION = 300;
+    private static final Pattern USUAL_HEADER = Pattern.compile("(?i)accept.*|authorization|connection|content-.*"
+        + "|cookie|host|http2-settings|keep-alive|te|transfer-encoding|upgrade|user-agent");
 
     private final HttpService service;
 
@@ -53,7 +57,7 @@ final class HttpHandlers {
             boolean isLost = fate.loss() == CallFaults.Loss.RESPONSE;
             List<String> texts =
                 List.of(request.path(), Objects.toString(request.uri().getQuery(), ""), request.body());
-            Run.current().tell(caller, new Event.Served(texts), "answers " + request
+            Run.current().tell(caller, new Event.Served(texts), "answers " + request + ownHeaders(headers)
                 + (caller == null ? "" : " from " + caller.machine()) + " by the status " + response.status()
                 + (fate.delayMs() > 0 ? ", after " + fate.delayMs() + " ms" : "")
                 + (isLost ? ", but the connection breaks before the response leaves" : ""));
@@ -64,6 +68,13 @@ final class HttpHandlers {
                 exchange.getResponseBody().write(body);
             }
         }
+    }
+
+    /** The headers that the application has chosen, such as a key for idempotency. */
+    private static String ownHeaders(Map<String, String> headers) {
+        String own = headers.entrySet().stream().filter(it -> !USUAL_HEADER.matcher(it.getKey()).matches())
+            .map(it -> it.getKey() + ": " + String.format("%.40s", it.getValue())).collect(Collectors.joining(", "));
+        return own.isEmpty() ? "" : " (" + own + ")";
     }
 
     private synchronized HttpService.Response handle(HttpService.Request request) {

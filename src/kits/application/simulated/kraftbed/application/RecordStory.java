@@ -10,7 +10,7 @@ import org.apache.kafka.common.TopicPartition;
 /** Follows one input record: its reads, its results, the commits of its offset, and what happened to its readers. */
 final class RecordStory {
     private static final int REPEATS_MAX = 3;
-    private static final int RESULTS_MAX = 8;
+    private static final int RESULTS_MAX = 12;
     private static final int SURROUNDING_MAX = 6;
     /** The end of a process so soon after a commit may explain a loss. */
     private static final int SOON_MS = 8000;
@@ -48,6 +48,9 @@ final class RecordStory {
 
     /** If no process has read the record and lived on, this also tells where the partition's next reader begins. */
     List<Event> ofLoss() {
+        // The last write is the likeliest to hand the record on, as an insert into an outbox does.
+        List.copyOf(picked).reversed().stream().map(new Overtaking(all)::of).filter(it -> !it.isEmpty()).findFirst()
+            .ifPresent(picked::addAll);
         Instance reader = reads.isEmpty() ? null : reads.getLast().process();
         if (reader == null) {
             pickNext(all.getFirst(), it -> it.fact().equals(new Event.Input(partition, offset)));

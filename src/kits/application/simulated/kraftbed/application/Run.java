@@ -31,6 +31,8 @@ final class Run {
     /** The addresses outside the simulation that a process has tried. */
     final Set<String> unreachable = new TreeSet<>();
     final Map<String, SimulatedDatabase.Content> databases = new HashMap<>();
+    /** The hosts whose PostgreSQL has had its first start. */
+    final Set<String> createdClusters = new HashSet<>();
     /** The share groups that are configured, and the topics that each has fetched. */
     final Set<String> shareGroups = new TreeSet<>();
     final Map<String, Set<String>> sharedTopics = new HashMap<>();
@@ -38,6 +40,8 @@ final class Run {
     final Set<TopicPartition> fetched = new HashSet<>();
     /** Sentences for a failure, about causes outside the application that this run has met. */
     final Set<String> hints = new LinkedHashSet<>();
+    /** The first internal error of H2, or null. */
+    String defectOfH2;
     Phase phase = Phase.CREATING_TOPICS;
 
     enum Phase { CREATING_TOPICS, STARTING, FAULTS, CHECKING }
@@ -74,7 +78,7 @@ final class Run {
             case Event.Response(var requests) when !(events.get(requests.getFirst()).fact() instanceof Event.Send) ->
                 Stream.of(event.process().subject());
             case Event.Response(var requests) -> requests.stream().map(events::get).flatMap(this::subjectsOf);
-            case Event.OfDependency _, Event.Served _, Event.TransactionEnd _ -> Stream.of();
+            case Event.OfDependency _, Event.Served _, Event.Sql _, Event.TransactionEnd _ -> Stream.of();
             case Event.Start _, Event.Trouble _ -> Stream.ofNullable(event.process()).map(Instance::subject);
         };
     }

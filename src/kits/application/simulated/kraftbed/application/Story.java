@@ -15,6 +15,7 @@ import org.apache.kafka.common.TopicPartition;
 record Story(List<Event> events, List<Subject> subjects) {
     private static final int EVENTS_MAX = 16;
     private static final int RETRIES = 5;
+    private static final int ERRORS_MAX = 3;
 
     /** The subjects, and the instances of the events. */
     Stream<Subject> withInstances() {
@@ -32,7 +33,7 @@ record Story(List<Event> events, List<Subject> subjects) {
         return latest(Story::isAboutInstance).limit(EVENTS_MAX).toList();
     }
 
-    /** An assertion names no record. Its usual cause is a repeated read, so this adds the first, with both effects. */
+    /** For an assertion that names no record. Its usual cause is a repeated read, so this adds the first one. */
     static List<Event> ofOwnCheck() {
         List<Event> story = new ArrayList<>(ofInstances());
         Map<TopicPartition, TreeMap<Long, Event>> readsByFirstOffset = new HashMap<>();
@@ -61,8 +62,11 @@ record Story(List<Event> events, List<Subject> subjects) {
         // A reader that retries shows its attempt between two reads.
         List<Event> retries = retriesOf(partition);
         if (!retries.isEmpty()) {
-            Run.current().events.subList(retries.get(1).number(), retries.getFirst().number()).stream()
-                .filter(it -> it.process() == retries.get(1).process()).limit(EVENTS_MAX / 2).forEach(story::add);
+            List<Event> attempt = Run.current().events.subList(retries.get(1).number(), retries.getFirst().number())
+                .stream().filter(it -> it.process() == retries.get(1).process()).toList();
+            List<Event> errors = attempt.stream().filter(Story::isFailureOfSql).limit(ERRORS_MAX).toList();
+            story.addAll(errors);
+            attempt.stream().limit(errors.isEmpty() ? EVENTS_MAX / 2 : ERRORS_MAX).forEach(story::add);
         }
         latest(it -> it.fact() instanceof Event.Commit commit && commit.offsets().containsKey(partition)).limit(1)
             .forEach(story::add);
@@ -85,12 +89,18 @@ record Story(List<Event> events, List<Subject> subjects) {
         return latest(event -> event.process() == process).limit(EVENTS_MAX / 2).toList();
     }
 
+    private static boolean isFailureOfSql(Event event) {
+        return event.fact() instanceof Event.Sql sql
+            && List.of(Event.Sql.Kind.ERROR, Event.Sql.Kind.ROLLBACK, Event.Sql.Kind.WAIT).contains(sql.kind());
+    }
+
     /** The first sends and writes of the reader after this read. */
     private static List<Event> effectsOf(Event read) {
         List<Event> all = Run.current().events;
         return all.subList(read.number(), all.size()).stream().filter(it -> it.process() == read.process())
             .filter(it -> it.fact() instanceof Event.Served || it.fact() instanceof Event.Send
-                || it.fact() instanceof Event.Write).limit(2).toList();
+                || it.fact() instanceof Event.Write
+                || it.fact() instanceof Event.Sql sql && sql.kind() == Event.Sql.Kind.WRITE).limit(2).toList();
     }
 
     private static Stream<Event> latest(Predicate<Event> isWanted) {

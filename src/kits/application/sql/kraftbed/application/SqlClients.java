@@ -73,7 +73,8 @@ public final class SqlClients {
     private static Dependency databaseAt(String url) {
         String host = url.replaceFirst("^jdbc:(?:postgresql|h2:tcp)://([^:/]*).*", "$1");
         return ProgramProcess.running() == null ? null : ProgramProcess.running().bed.dependencies.stream()
-            .filter(it -> it instanceof SqlDatabase && it.host().equalsIgnoreCase(host)).findAny().orElse(null);
+            .filter(it -> it instanceof SqlDatabase database && database.engine == SqlDatabase.Engine.H2)
+            .filter(it -> it.host().equalsIgnoreCase(host)).findAny().orElse(null);
     }
 
     /** H2 cannot roll back a change of the schema, so a broken migration would stay half done. */

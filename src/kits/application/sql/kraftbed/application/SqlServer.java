@@ -111,6 +111,16 @@ public final class SqlServer implements Testbed.Code {
         }
     }
 
+    /** H2 has this code for an exception in its own code. */
+    @Around("org.h2.server.TcpServerThread.sendError")
+    public static Object onError(Invocation call) throws Throwable {
+        DbException error = DbException.convert((Throwable) call.arguments()[1]);
+        if (isRunning && error.getErrorCode() == ErrorCode.GENERAL_ERROR_1 && Run.current().defectOfH2 == null) {
+            Run.current().defectOfH2 = String.format("%.400s", error.getMessage().replaceAll("\\s+", " "));
+        }
+        return call.proceed();
+    }
+
     /** PostgreSQL parses a text for a column of JSON, and H2 would quote the text. */
     @Around("org.h2.value.Value.convertToJson")
     public static Object convertToJson(Invocation call) throws Throwable {

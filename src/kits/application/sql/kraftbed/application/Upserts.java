@@ -6,6 +6,7 @@ import kraftbed.kafka.common.release.Internals;
 import kraftbed.kit.Around;
 import kraftbed.kit.Invocation;
 import org.h2.api.ErrorCode;
+import org.h2.command.Command;
 import org.h2.command.dml.Insert;
 import org.h2.command.dml.Update;
 import org.h2.message.DbException;
@@ -29,6 +30,16 @@ public final class Upserts {
         }
         Internals.set(insert, "rowNumber", insert.getRowCount() - 1);
         return count;
+    }
+
+    /** H2 gives the parameters only to the outermost statement, which for {@code RETURNING} is a query. */
+    @Around("org.h2.command.dml.Insert.handleOnDuplicate")
+    public static Object handleConflict(Invocation call) throws Throwable {
+        if (SqlServer.isRunning && call.receiver() instanceof Insert insert && insert.getParameters() == null) {
+            var outermost = (Command) valueOf(insert.getSession(), "currentCommand");
+            Internals.set(insert, "parameters", outermost.getParameters());
+        }
+        return call.proceed();
     }
 
     /** A row also counts if its values stay the same. */

@@ -27,6 +27,14 @@ public final class Unsupported {
         return giveUp(subject + " does not simulate " + name, new Throwable().getStackTrace());
     }
 
+    /** The same for a run that cannot go on for another reason, which no stack explains. */
+    public static Error undecided(String reason) {
+        Sim.run(null);
+        new PrintStream(new FileOutputStream(FileDescriptor.err), true).println(reason);
+        Runtime.getRuntime().halt(UNDECIDED);
+        return new Error(reason);
+    }
+
     static Error giveUp(String reason, StackTraceElement[] stack) {
         if (LoneProcess.current() instanceof LoneProcess lone && lone.canWait()) {
             lone.end(LoneProcess.Reason.NOT_SIMULATED, reason + Stacks.inLines(stack));
@@ -34,8 +42,6 @@ public final class Unsupported {
         Sim.run(null);
         PrintStream error = new PrintStream(new FileOutputStream(FileDescriptor.err), true);
         Stacks.ofThread(stack).forEach(frame -> error.println("\tat " + frame));
-        error.println(reason + ", in " + Stacks.inWords(stack));
-        Runtime.getRuntime().halt(UNDECIDED);
-        return new Error(reason);
+        return undecided(reason + ", in " + Stacks.inWords(stack));
     }
 }
