@@ -13,6 +13,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import kraftbed.host.Worlds;
 import kraftbed.jvm.threads.Sim;
 import kraftbed.jvm.threads.Unsupported;
 import kraftbed.postgres.Request;
@@ -30,6 +31,8 @@ final class PostgresServer implements Testbed.Code {
     private static final byte[] NO_BYTES = {};
 
     private final SqlDatabase database;
+    /** The controller's name for this server, among those of all runs that play at once. */
+    private final String name;
     private final Process controller = Adapter.postgresController();
     /** The receiver of each connection's output. */
     private final Map<Integer, Consumer<Response.Output>> receivers = new TreeMap<>();
@@ -41,12 +44,12 @@ final class PostgresServer implements Testbed.Code {
 
     PostgresServer(SqlDatabase database) {
         this.database = database;
+        name = Worlds.currentNumber() + " " + database.host();
     }
 
     @Override
     public void run() throws Exception {
-        Sim.process().afterEnd(
-            PostgresLink.later(controller, new Request(Request.Action.KILL, database.host(), 0, 0, NO_BYTES)));
+        Sim.process().afterEnd(PostgresLink.later(controller, new Request(Request.Action.KILL, name, 0, 0, NO_BYTES)));
         boolean isNew = Run.current().createdClusters.add(database.host());
         call(isNew ? Request.Action.CREATE : Request.Action.RECOVER, AimedFaults.draw(Integer.MAX_VALUE), NO_BYTES);
         if (isNew) {
@@ -96,10 +99,9 @@ final class PostgresServer implements Testbed.Code {
 
     /** The empty cluster has only the database "postgres". No session can rename its own database by SQL's command. */
     private void setUp() throws Exception {
-        String name = database.databaseName;
-        execute("postgres", "update pg_database set datname = '" + name.replace("'", "''") + "'");
+        execute("postgres", "update pg_database set datname = '" + database.databaseName.replace("'", "''") + "'");
         for (Callable<String> script : database.scripts) {
-            execute(name, script.call());
+            execute(database.databaseName, script.call());
         }
     }
 
@@ -129,10 +131,10 @@ final class PostgresServer implements Testbed.Code {
     }
 
     private void call(Request.Action action, int number, byte[] bytes) {
-        Request request = new Request(action, database.host(), System.currentTimeMillis(), number, bytes);
+        Request request = new Request(action, name, System.currentTimeMillis(), number, bytes);
         Response response = PostgresLink.exchange(controller, request);
         if (!response.trouble().isEmpty()) {
-            String running = transcripts().stream().flatMap(it -> it.runningStatement().stream())
+            String running = transcripts().stream().flatMap(Transcript::unansweredStatements)
                 .map(sql -> "; it runs " + sql).collect(Collectors.joining());
             throw Unsupported.undecided("PostgreSQL cannot go on: " + response.trouble() + running);
         }

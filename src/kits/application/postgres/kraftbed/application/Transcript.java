@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Follows the messages of one connection to PostgreSQL, and turns its statements into {@link Event}s. */
 final class Transcript {
@@ -55,8 +56,9 @@ final class Transcript {
         return calls.isEmpty();
     }
 
-    Optional<String> runningStatement() {
-        return Optional.ofNullable(running()).map(Execution::sql);
+    /** The server answers all statements of a call at once, so any of them may be the one that runs. */
+    Stream<String> unansweredStatements() {
+        return oldestCall().executions.stream().map(Execution::sql).filter(sql -> !sql.equals("BEGIN"));
     }
 
     String takeWorkOfCall() {

@@ -7,7 +7,7 @@ import java.io.IOException;
 /**
  * A request of the simulated machine to its real server. The server first lets its clock run up to {@code nowMs}.
  *
- * @param server the host name in the test
+ * @param server a name that no other server of this controller has at the same time
  * @param number the connection, or the seed of a start
  */
 public record Request(Action action, String server, long nowMs, int number, byte[] bytes) {

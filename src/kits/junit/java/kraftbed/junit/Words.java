@@ -106,7 +106,10 @@ final class Words {
         String call = site.name() + Arrays.stream(operation.arguments).skip(hidden).map(Words::ofValue)
             .collect(Collectors.joining(", ", "(", ")"));
         String result = site.result().equals("V") ? "" : " " + ofValue(operation.value);
-        return !operation.isComplete ? "calls " + call + ", which throws or does not return" : switch (operation.phase) {
+        if (!operation.isComplete) {
+            return "calls " + call + ", which throws or does not return";
+        }
+        return switch (operation.phase) {
             case WHOLE -> "calls " + call + (result.isEmpty() ? "" : ", which returns" + result);
             case BEGINNING -> "calls " + call + ", which later returns" + result;
             case RETURN -> "returns from " + call + (result.isEmpty() ? "" : " with" + result);

@@ -25,7 +25,7 @@ final class Conversation {
     private final Map<Long, World> worlds = new HashMap<>();
 
     /** One run: its machines by their ids, the memory that its clients share, and its faults. */
-    record World(Map<Long, Machine> machines, Map<Class<?>, Object> shared, FaultTimes faults) { }
+    record World(long number, Map<Long, Machine> machines, Map<Class<?>, Object> shared, FaultTimes faults) { }
 
     Conversation(Core.Description core, Hello hello, Answer answer) {
         this.answer = answer;
@@ -58,7 +58,7 @@ final class Conversation {
 
     private void answerForNode(Message message) {
         World world = worlds.computeIfAbsent(message.number("world"),
-            _ -> new World(new HashMap<>(), new HashMap<>(), new FaultTimes()));
+            number -> new World(number, new HashMap<>(), new HashMap<>(), new FaultTimes()));
         world.faults.follow(message);
         String type = message.text("type");
         long node = message.number("node");

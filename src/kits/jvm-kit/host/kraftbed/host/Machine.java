@@ -89,6 +89,10 @@ abstract class Machine implements Node, NodeProcess.Owner {
         return Sim.isOn() && Sim.process().owner() instanceof Machine machine ? machine : null;
     }
 
+    final long worldNumber() {
+        return world.number();
+    }
+
     /** Starts the first thread, if there is one. */
     abstract void start();
 
