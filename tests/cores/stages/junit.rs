@@ -150,12 +150,12 @@ fn a_story_names_the_race_or_the_last_reads() {
     let told = printed(&folder, "junit RacesTest --jobs 1 --check-determinism 0", 1);
     let tests = results(&folder, "junit");
     let expected: [(&str, &[&str]); 8] = [
-        ("addsToAStaticField", &["race on the field RacesTest.total", "reads 0", "writes 1", "(RacesTest.java:32)"]),
+        ("addsToAStaticField", &["race on the field RacesTest.total", "reads 0", "writes 1", "(RacesTest.java:34)"]),
         ("claimsWithAnUpdater", &["race on the field RacesTest.owner", "compareAndSet(0, 1), which returns false"]),
         ("iterates", &["race on the ArrayList in RacesTest.orders", "\"clerk\" calls add(\"<milk>\")"]),
         ("checksAndThenActs", &["race on a ConcurrentHashMap", "containsKey(\"tea\"), which returns false"]),
         ("failsInATask", &["race on the field RacesTest.name", "A: at 0 ms, \"pool-1-thread-1\" reads null"]),
-        ("verifiesTooEarly", &["candidates for a race", "\"clerk\" calls add(", "verifiesTooEarly(RacesTest.java:80)"]),
+        ("verifiesTooEarly", &["candidates for a race", "\"clerk\" calls add(", "verifiesTooEarly(RacesTest.java:82)"]),
         ("racesOnlyWithTheClock", &["the test passes, but no two operations were found"]),
         (
             "failsWithoutDelays",

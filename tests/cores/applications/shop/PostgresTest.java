@@ -103,6 +103,13 @@ class PostgresTest {
         bed.afterFaults(() -> { });
     }
 
+    /** H2 2.3.232 answers this query with an exception of its own code. */
+    @KraftbedTest(brokers = 1, seeds = 1)
+    void meetsAnErrorOfH2(Testbed bed) {
+        var database = idle(bed, bed.sqlDatabase("db"));
+        bed.afterFaults(() -> database.rows("select insert('a', 2, 2147483647, 'b')"));
+    }
+
     private static SqlDatabase idle(Testbed bed, SqlDatabase database) {
         bed.application("Idle", () -> Thread.currentThread().join()).instances(1);
         return database;

@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
 
 /** A service on PostgreSQL stores parcels, and announces them to a carrier. Each mistake needs its own story. */
 class ShippingTest {
-    private enum Mistake { NONE, IGNORES_AN_ERROR, REMEMBERS_A_POSITION, INVENTS_KEYS }
+    private enum Mistake { NONE, IGNORES_AN_ERROR, IGNORES_ALL_ERRORS, REMEMBERS_A_POSITION, INVENTS_KEYS }
 
     @KraftbedTest(brokers = 1, seeds = 3)
     void isCorrect(Testbed bed) {
@@ -37,6 +37,11 @@ class ShippingTest {
     @KraftbedTest(brokers = 1, seeds = 10)
     void ignoresAnError(Testbed bed) {
         describe(bed, Mistake.IGNORES_AN_ERROR);
+    }
+
+    @KraftbedTest(brokers = 1, seeds = 10)
+    void ignoresAllErrors(Testbed bed) {
+        describe(bed, Mistake.IGNORES_ALL_ERRORS);
     }
 
     @KraftbedTest(brokers = 1, seeds = 10)
@@ -93,11 +98,16 @@ class ShippingTest {
     }
 
     private static void store(Connection connection, String name, Mistake mistake) throws SQLException {
-        String onConflict = mistake == Mistake.IGNORES_AN_ERROR ? "" : " on conflict do nothing";
+        List<String> ignoredStates = switch (mistake) {
+            case IGNORES_AN_ERROR -> List.of("23505");
+            case IGNORES_ALL_ERRORS -> List.of("23505", "25P02");
+            default -> List.of();
+        };
+        String onConflict = ignoredStates.isEmpty() ? " on conflict do nothing" : "";
         try {
             prepare(connection, "insert into parcels (name) values (?)" + onConflict, name).executeUpdate();
         } catch (SQLException e) {
-            if (!"23505".equals(e.getSQLState())) {
+            if (!ignoredStates.contains(String.valueOf(e.getSQLState()))) {
                 throw e;
             }
         }

@@ -24,6 +24,7 @@ fn a_story_shows_the_statements_behind_each_mistake() {
     let project = project("postgres-mistakes", "shop");
     for (test, words) in [
         ("ignoresAnError", ["error 23505, duplicate key", "insert into parcels (name) values ('parcel "]),
+        ("ignoresAllErrors", ["has no result", "in place of a commit, because it has had error 23505"]),
         ("remembersAPosition", ["has no result", "select id, name from parcels where id > "]),
         ("inventsKeys", ["the key of parcel ", "Request-key: "]),
     ] {
@@ -61,6 +62,12 @@ fn an_endless_query_ends_its_run_and_no_process_outlives_a_kill() {
     assert!(unfolded.contains("real seconds without a wait; it runs do 'begin loop"), "{told}");
     assert!(told.contains("Failures: 0, Errors: 1"), "{told}");
     assert!(!abandoned.exists() && servers_below(scratch.path()).is_empty());
+}
+
+#[test]
+fn an_error_of_h2_leaves_the_run_undecided_and_names_the_real_server() {
+    let words = ["UNDECIDED", "H2 has had an internal error; bed.postgres gives the test a real PostgreSQL"];
+    fails_with(&project("postgres-h2", "shop"), "PostgresTest#meetsAnErrorOfH2", &[ONE_JVM], &words);
 }
 
 #[test]

@@ -222,6 +222,7 @@ final class Transcript {
         }
         if (transaction != null) {
             transaction.error = transaction.error == null ? error : transaction.error;
+            transaction.texts.addAll(running == null ? List.of() : running.texts());
             if (running != null && running.sql().matches("(?i)commit\\b.*")) {
                 endTransaction(Event.Sql.Kind.ROLLBACK, "rolls back for " + machine(), ", because its commit fails");
             }
