@@ -114,7 +114,7 @@ public final class SqlServer implements Testbed.Code {
     /** H2 has this code for an exception in its own code. */
     @Around("org.h2.server.TcpServerThread.sendError")
     public static Object onError(Invocation call) throws Throwable {
-        DbException error = DbException.convert((Throwable) call.arguments()[1]);
+        DbException error = DbException.convert((Throwable) call.arguments()[0]);
         if (isRunning && error.getErrorCode() == ErrorCode.GENERAL_ERROR_1 && Run.current().defectOfH2 == null) {
             Run.current().defectOfH2 = String.format("%.400s", error.getMessage().replaceAll("\\s+", " "));
         }
