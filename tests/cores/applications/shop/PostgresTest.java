@@ -92,7 +92,7 @@ class PostgresTest {
 
     @KraftbedTest(brokers = 1, seeds = 1)
     void hasAWrongSchema(Testbed bed) {
-        idle(bed, bed.postgres("db").setUp("create table t (id integr)"));
+        idle(bed, bed.postgres("db").setUp("create table ä (id int);\ncreate table t (id integr)"));
         bed.afterFaults(() -> { });
     }
 

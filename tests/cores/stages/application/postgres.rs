@@ -30,7 +30,7 @@ fn a_story_shows_the_statements_behind_each_mistake() {
     ] {
         fails_with(&project, &format!("ShippingTest#{test}"), &[ONE_JVM], &words);
     }
-    let words = ["the dependency db starts", "type \"integr\" does not exist"];
+    let words = ["the dependency db starts", "type \"integr\" does not exist, in line 2: create table t"];
     fails_with(&project, "PostgresTest#hasAWrongSchema", &[ONE_JVM], &words);
 }
 

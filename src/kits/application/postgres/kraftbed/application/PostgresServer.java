@@ -125,7 +125,8 @@ final class PostgresServer implements Testbed.Code {
         close(number);
         for (WireMessage answer : answers) {
             if (answer.type() == WireMessage.ERROR) {
-                throw new SQLException("the set-up of the database fails with " + answer.errorInWords());
+                String error = answer.errorInWords() + answer.placeOfErrorIn(sql);
+                throw new SQLException("the set-up of the database fails with " + error);
             }
         }
     }

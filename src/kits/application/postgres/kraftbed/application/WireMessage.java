@@ -94,12 +94,29 @@ record WireMessage(char type, byte[] body) {
 
     /** The SQLSTATE of an error, its message, and its detail. */
     String errorInWords() {
+        Map<Character, String> fields = fieldsOfError();
+        String detail = fields.containsKey('D') ? ": " + fields.get('D') : "";
+        return ("error " + fields.get('C') + ", " + fields.get('M') + detail).replaceAll("\\s+", " ");
+    }
+
+    /** The line of this script at which an error points; empty for an error without a position. */
+    String placeOfErrorIn(String script) {
+        String position = fieldsOfError().get('P');
+        if (position == null) {
+            return "";
+        }
+        long charactersBefore = Long.parseLong(position) - 1;
+        long linesBefore = script.codePoints().limit(charactersBefore).filter(it -> it == '\n').count();
+        String line = script.split("\n", -1)[(int) linesBefore].strip();
+        return String.format(", in line %d: %.200s", linesBefore + 1, line);
+    }
+
+    private Map<Character, String> fieldsOfError() {
         ByteBuffer rest = ByteBuffer.wrap(body);
         Map<Character, String> fields = new HashMap<>();
         for (String field = text(rest); !field.isEmpty(); field = text(rest)) {
             fields.put(field.charAt(0), field.substring(1));
         }
-        String detail = fields.containsKey('D') ? ": " + fields.get('D') : "";
-        return ("error " + fields.get('C') + ", " + fields.get('M') + detail).replaceAll("\\s+", " ");
+        return fields;
     }
 }
