@@ -3,7 +3,7 @@
 use std::fs;
 use std::path::Path;
 use std::process::{Command, Stdio};
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use super::{ONE_JVM, fails_with, maven, project};
 use crate::support::program::read_json;
@@ -93,9 +93,11 @@ fn parent_of(id: u32) -> Option<u32> {
 }
 
 fn wait_until(what: &str, holds: impl Fn() -> bool) {
-    let end = Instant::now() + Duration::from_secs(600);
-    while !holds() {
-        assert!(Instant::now() < end, "it never happens that {what}");
+    for _ in 0..6000 {
+        if holds() {
+            return;
+        }
         std::thread::sleep(Duration::from_millis(100));
     }
+    panic!("ten minutes have passed, and it has never happened that {what}");
 }
