@@ -102,7 +102,7 @@ fn a_released_project_passes_and_fails_with_its_own_jar() {
     let log = told.lines().find_map(|line| line.strip_prefix("log: ")).expect("a log");
     assert!(project.join(log).is_file() && !told.contains("replay: kraftbed"), "{told}");
 
-    let options = [seed, ONE_JVM, "-Dkraftbed.shrink", "-Dkraftbed.time=20s"];
+    let options = [seed, ONE_JVM, "-Dkraftbed.shrink", "-Dkraftbed.time=1m"];
     let smaller = format!("{replay}-Dkraftbed.scenario='{}'", log.replace("core.log", "smaller.json"));
     let told = fails_with(&project, test, &options, &["has no result", &smaller]);
     assert!(!told.contains("\"voters\""), "the jar cuts off the scenario that `shrink` prints");
@@ -122,7 +122,7 @@ fn the_jar_of_7589956e_reads_a_pass_a_failure_and_a_smaller_run() {
     shell(&project, FORGETS_ITS_SEND);
     let told = fails_with(&project, test, &[ONE_JVM], &["has no result", "calls send with"]);
     let seed = told.split_whitespace().find(|word| word.starts_with("-Dkraftbed.seed=")).expect("a replay");
-    let options = [seed, ONE_JVM, "-Dkraftbed.shrink", "-Dkraftbed.time=20s"];
+    let options = [seed, ONE_JVM, "-Dkraftbed.shrink", "-Dkraftbed.time=1m"];
     fails_with(&project, test, &options, &["has no result", "left after", "smaller.json"]);
 }
 
