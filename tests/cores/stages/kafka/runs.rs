@@ -35,7 +35,7 @@ fn sweeps_of_mixed_quorums_pass() {
     for nodes in [r#""2":"KAFKA""#, r#""0":"KAFKA","2":"KAFKA""#] {
         let core = format!("core={{{}}}", nodes.replace("KAFKA", KAFKA));
         let scenarios =
-            ["mixed_quorum", "light", "rolling_restart", "leader_isolated", "canRecoverAfterAllNodesKilled"];
+            ["mixed_quorum", "light", "rolling_restart", "leader_isolated", "canElectNewLeaderAfterOldLeaderFailure"];
         let (code, printed) = call(&folder, &[&["sweep", "--seeds", "20", "--set", &core][..], &scenarios].concat());
         assert!(code == 0 && printed.contains("20 passed"), "{printed}");
     }
