@@ -30,7 +30,7 @@ pub(crate) enum Lift {
     Shrinking,
 }
 
-/// What the trials have shown about a run that has lost time.
+/// The cause of a failure under delays, as the repeated runs have shown it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub(crate) enum Diagnosis {
