@@ -10,7 +10,10 @@
 //!
 //! Where several cores play the nodes, each has its own list, and a finding belongs only to nodes of its core.
 
+pub(crate) mod assessment;
+pub(crate) mod catalog;
 pub(crate) mod cures;
+pub(crate) mod entry;
 pub(crate) mod met;
 mod old_symptoms;
 mod reading;
@@ -26,6 +29,7 @@ use serde::Deserialize;
 use serde_json::Value;
 
 use crate::campaign::Named;
+use crate::campaign::known::assessment::{Assessment, UnhandledFinding};
 use crate::campaign::known::met::{LastRun, MetFinding, Recognised};
 use crate::campaign::known::reading::{parse, read, shipped};
 use crate::campaign::known::versions::Versions;
@@ -58,8 +62,14 @@ pub(crate) struct FindingList {
     pub include: Option<String>,
     /// A shipped core whose `known/old_symptoms.json` has further violations of these findings.
     pub old_symptoms_of: Option<String>,
+    /// The releases that the assessments are about, the oldest first; empty if these are the versions of the cores.
+    #[serde(default)]
+    pub releases: Vec<String>,
     /// The findings. The first that fits a violation counts.
     pub findings: Vec<ListedFinding>,
+    /// Further findings, which only `list findings` reads.
+    #[serde(default)]
+    pub unhandled: Vec<UnhandledFinding>,
     /// The value of `--known` that chose this list.
     #[serde(skip)]
     pub asked: Option<PathBuf>,
@@ -113,6 +123,8 @@ pub(crate) struct ListedFinding {
     /// The violations by which it shows. A finding whose cure reports needs none.
     #[serde(default)]
     pub violations: Vec<ListedViolation>,
+    /// `None` if another list has the assessment, or if a user's list has none.
+    pub assessment: Option<Assessment>,
     /// The built-in lists that have it, by path; empty for a list of the user, which is for all cores.
     #[serde(skip)]
     pub lists: Vec<&'static str>,

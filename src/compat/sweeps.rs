@@ -7,7 +7,6 @@ use std::time::Duration;
 use crate::campaign::store::index;
 use crate::campaign::sweep::{Update, run_sweep};
 use crate::campaign::{Named, Progress, Sweep, SweepSettings, coverage};
-use crate::cli::shared::detail::Detail;
 use crate::cli::shared::stdout::Unwritten;
 use crate::cli::simulate::known;
 use crate::compat::known::Known;
@@ -97,5 +96,5 @@ pub fn seen(result: &Sweep, options: &SweepOptions) -> Vec<KnownFinding> {
 
 /// Prints the known findings of a sweep, and those that are gone.
 pub fn say_seen(result: &Sweep, options: &SweepOptions) -> Result<(), Unwritten> {
-    known::say_seen(result, &options.settings(), Detail::Verbose)
+    known::say_seen(result, &options.settings())
 }

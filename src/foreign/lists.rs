@@ -26,6 +26,14 @@ pub(crate) struct ShippedList {
     pub core: Option<String>,
 }
 
+impl ShippedList {
+    /// The version that the list was made with, such as `4.3.1`, or else its series.
+    pub fn release(&self) -> &str {
+        let of_core = self.core.as_deref().and_then(|core| core.split_once(':'));
+        of_core.map_or_else(|| version_of(&self.path), |(_, version)| version)
+    }
+}
+
 /// The version of a core. A snapshot comes before its release.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct Version {

@@ -186,6 +186,11 @@ impl Shipped {
 }
 
 impl KafkaPart {
+    /// The row of its core.
+    pub fn core(self) -> &'static Shipped {
+        Shipped::find(self.name()).expect("invariant: both parts of Kafka are shipped")
+    }
+
     /// The name of its core.
     pub fn name(self) -> &'static str {
         match self {

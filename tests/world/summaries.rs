@@ -5,7 +5,7 @@ use std::fs;
 use serde_json::{Value, json};
 
 use crate::junit_schema::assert_valid;
-use crate::program::{Answer, Desk};
+use crate::program::{Answer, Desk, unfolded};
 
 /// Three scenarios. With [`PLANT`], each fails in every run; `power.json` has the harsher fault.
 fn desk(name: &str) -> Desk {
@@ -133,4 +133,24 @@ fn scenarios_are_listed_in_100_columns_and_faults_with_their_families() {
         assert!(families.contains(&pair.to_vec()), "{pair:?}: {faults}");
     }
     assert_eq!(desk.json(&["list", "faults"], 0)["faults"][0]["family"], "network");
+}
+
+#[test]
+fn the_headline_of_each_failure_stands_directly_above_the_verdict() {
+    let desk = desk("headlines");
+    let sweep = format!("sweep kill.json power.json --seeds 4 {PLANT}");
+    for share in [1, 2] {
+        call(&desk, &format!("{sweep} --partition slice:{share}/2 --out {share}"), 1);
+    }
+    for line in [sweep.as_str(), "merge 1 2"] {
+        let told = call(&desk, line, 1).stdout;
+        let end = Vec::from_iter(told[told.rfind("FAILED ").expect("a headline")..].lines());
+        let [headline @ .., replay, "VIOLATED"] = &end[..] else { panic!("{told}") };
+        let words = unfolded(&headline.join("\n"));
+        assert!(headline.len() <= 2 && words.starts_with("FAILED leaders_are_elected: node 0 leads "), "{told}");
+        assert!(words.ends_with(" (kill seed 1, and 3 other runs)"), "{told}");
+        assert!(replay.starts_with("replay: ") && replay.contains(" run kill.json --seed 1 "), "{told}");
+    }
+    let old = call(&desk, &format!("{sweep} --baseline sim-results/sweep --out later"), 0).stdout;
+    assert!(!old.contains("FAILED"), "{old}");
 }

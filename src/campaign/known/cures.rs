@@ -17,7 +17,7 @@ use std::borrow::{Borrow, Cow};
 use std::collections::BTreeSet;
 use std::convert::Infallible;
 
-use serde::Deserialize;
+use serde::{Deserialize, Serialize};
 
 use crate::campaign::Named;
 use crate::campaign::known::met::{LastRun, MetFinding, Recognised};
@@ -37,7 +37,7 @@ pub(crate) struct OlderCure {
 }
 
 /// The effect of a cure when the cause of its finding occurs.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub(crate) enum CureEffect {
     /// The cure changes the behaviour of the core, so that the harm does not occur.

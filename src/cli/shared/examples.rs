@@ -83,6 +83,8 @@ pub const LIST: &str = "\
 Examples:
   kraftbed list scenarios
   kraftbed list cores                      the values of --core, and the programs that each needs
+  kraftbed list findings --core kafka-server:4.1.2
+                                           the known defects of that release; `kraftbed core findings` reproduces them
   kraftbed list faults --output-format json";
 
 pub const SERVE: &str = "\

@@ -4,9 +4,8 @@ use std::path::{Path, PathBuf};
 
 use crate::campaign::store::index;
 use crate::campaign::store::stored::{Reader, Stored};
-use crate::campaign::verdict::JudgedSweep;
 use crate::cli::shared::detail::Detail;
-use crate::cli::shared::stdout::{Unwritten, remark, say_folded, say_lines};
+use crate::cli::shared::stdout::{Unwritten, remark, say_folded};
 use crate::cli::simulate::show;
 use crate::plain;
 use crate::report::index::baseline::{Baseline, Comparison};
@@ -62,14 +61,9 @@ pub(crate) fn new_text(signature: &str, comparison: Option<&Comparison>, replay:
     comparison.into_iter().flat_map(|comparison| comparison.of_group(signature)).map(lines).collect()
 }
 
-/// Says the known findings that have become more frequent, and the failures that are gone.
-pub(crate) fn say_changes(JudgedSweep { index, additions, comparison, .. }: &JudgedSweep) -> Result<(), Unwritten> {
-    let since_baseline = comparison.iter().flat_map(|comparison| &comparison.report.more_frequent);
-    for risen in index.risen_since_release(&additions.flags).iter().chain(since_baseline) {
-        say_folded(format_args!("FAILED: {}", plain::line(risen.words())))?;
-        say_lines(format_args!("replay: {}\n", plain::line(&risen.replay)))?;
-    }
-    let mut gone = comparison.iter().flat_map(Comparison::gone);
+/// Says the failures of the baseline that are gone.
+pub(crate) fn say_gone(comparison: Option<&Comparison>) -> Result<(), Unwritten> {
+    let mut gone = comparison.into_iter().flat_map(Comparison::gone);
     gone.try_for_each(|failure| say_folded(format_args!("GONE {}: {}", failure.signature, failure.reason)))
 }
 

@@ -1,16 +1,16 @@
 //! Chooses the list of known findings, and prints those of a sweep.
 
+use std::cmp::Reverse;
 use std::collections::BTreeSet;
 use std::ffi::OsStr;
 use std::os::unix::ffi::OsStrExt;
 use std::path::{Path, PathBuf};
 
 use crate::campaign::known::spelling::Names;
-use crate::campaign::known::{FindingList, ListedFinding, runs_in_words};
+use crate::campaign::known::{FindingList, ListedFinding, ShownBy, runs_in_words};
 use crate::campaign::{Library, Named, Sweep, SweepSettings};
-use crate::cli::shared::detail::Detail;
 use crate::cli::shared::stdout::{Unwritten, complain, remark, say_folded, say_lines};
-use crate::cli::simulate::show;
+use crate::cli::simulate::{few_lines, show};
 use crate::foreign::{builds, lists};
 use crate::outcome::{Exit, Outcome, Verdict};
 use crate::plain;
@@ -115,37 +115,73 @@ pub(crate) fn seen(result: &Sweep, options: &SweepSettings) -> Vec<KnownFinding>
     seen
 }
 
-/// Says the known findings of a sweep, and those that are gone. Verbose output has a command that shows each.
-pub(crate) fn say_seen(result: &Sweep, options: &SweepSettings, detail: Detail) -> Result<(), Unwritten> {
-    for KnownFinding { message, name, replay, runs, scenario, seed, ticket } in seen(result, options) {
+/// Says the known findings of a sweep in full, each with a command that shows it, and those that are gone.
+pub(crate) fn say_seen(result: &Sweep, options: &SweepSettings) -> Result<(), Unwritten> {
+    for KnownFinding { message, name, replay, runs, seed, ticket, .. } in seen(result, options) {
         let listed = options.known.findings.iter().find(|finding| finding.name == name);
-        let counts_window = listed.is_some_and(|finding| finding.counts_window);
-        let window = if counts_window { "; counts the cause, which often does no harm" } else { "" };
-        if detail == Detail::Brief {
-            let scenario = Path::new(&scenario).file_stem().unwrap_or_default().display();
-            let ticket = ticket.map_or(String::new(), |ticket| format!(", {ticket}"));
-            let (runs, effect) = (counted(runs, "run"), listed.map_or("", ListedFinding::effect_note));
-            say_folded(format_args!("KNOWN {name}: {runs}{effect}, first {scenario} seed {seed}{ticket}{window}"))?;
-            continue;
-        }
         let about = listed.map_or(String::new(), ListedFinding::description);
         say_folded(format_args!("KNOWN {}: {}", plain::line(&name), plain::line(about)))?;
         let ticket = ticket.unwrap_or_else(|| "none found".to_owned());
         let (all, verb) = (counted(result.runs, "run"), if runs == 1 { "shows" } else { "show" });
+        let window = window_note(listed);
         say_folded(format_args!("ticket: {}; {runs} of {all} {verb} it{window}", plain::line(&ticket)))?;
         say_folded(format_args!("seed {seed}: {}", plain::line(&message)))?;
         say_lines(format_args!("replay: {replay}\n"))?;
     }
-    for (finding, untried) in options.known.unseen(&result.known, &options.scenarios, &result.runs_of) {
-        let name = plain::line(&finding.name);
-        say_folded(match untried.is_empty() {
-            true => format!("GONE {name}: {} should have shown it", runs_in_words(finding.all_shown_by())),
-            false => {
-                format!("not seen: {name}; another variant of it may remain, and needs {}", runs_in_words(untried))
-            }
-        })?;
+    unseen_lines(result, options).into_iter().try_for_each(say_folded)
+}
+
+/// The known findings of a sweep, and those that are gone, folded into at most so many lines, from two on.
+pub(super) fn within(result: &Sweep, options: &SweepSettings, lines_max: usize) -> Vec<String> {
+    let mut seen = seen(result, options);
+    let seen_lines = few_lines::folded(seen.iter().map(|finding| brief_line(finding, options)));
+    let unseen_lines = few_lines::folded(unseen_lines(result, options));
+    if few_lines::count(&seen_lines) + few_lines::count(&unseen_lines) <= lines_max {
+        return [seen_lines, unseen_lines].concat();
     }
-    Ok(())
+    let gone = options.known.gone(&result.known, &options.scenarios, &result.runs_of);
+    let gone = Vec::from_iter(gone.iter().map(|finding| finding.name.clone()));
+    let room_of_gone = if seen.is_empty() { lines_max } else { 1 };
+    let mut lines = Vec::new();
+    if !gone.is_empty() {
+        lines.push(few_lines::list("GONE ", &gone, "; --verbose has all", room_of_gone));
+    }
+    if !seen.is_empty() {
+        seen.sort_stable_by_key(|finding| Reverse(finding.runs));
+        let names = Vec::from_iter(seen.iter().map(|finding| format!("{} ({})", finding.name, finding.runs)));
+        let head = format!("KNOWN {}, with their runs: ", counted(seen.len(), "finding"));
+        let room = lines_max - few_lines::count(&lines);
+        lines.insert(0, few_lines::list(&head, &names, "; the page and --verbose have all", room));
+    }
+    lines
+}
+
+fn brief_line(
+    KnownFinding { name, runs, scenario, seed, ticket, .. }: &KnownFinding,
+    options: &SweepSettings,
+) -> String {
+    let listed = options.known.findings.iter().find(|finding| finding.name == *name);
+    let scenario = Path::new(scenario).file_stem().unwrap_or_default().display();
+    let ticket = ticket.as_ref().map_or(String::new(), |ticket| format!(", {ticket}"));
+    let (runs, effect) = (counted(*runs, "run"), listed.map_or("", ListedFinding::effect_note));
+    format!("KNOWN {name}: {runs}{effect}, first {scenario} seed {seed}{ticket}{}", window_note(listed))
+}
+
+fn window_note(listed: Option<&ListedFinding>) -> &'static str {
+    let counts_window = listed.is_some_and(|finding| finding.counts_window);
+    if counts_window { "; counts the cause, which often does no harm" } else { "" }
+}
+
+/// A line for each finding that has not occurred, although one of its scenarios had enough runs.
+fn unseen_lines(result: &Sweep, options: &SweepSettings) -> Vec<String> {
+    let line = |(finding, untried): (&ListedFinding, Vec<&ShownBy>)| match untried.is_empty() {
+        true => format!("GONE {}: {} should have shown it", finding.name, runs_in_words(finding.all_shown_by())),
+        false => {
+            let (name, needed) = (&finding.name, runs_in_words(untried));
+            format!("not seen: {name}; another variant of it may remain, and needs {needed}")
+        }
+    };
+    options.known.unseen(&result.known, &options.scenarios, &result.runs_of).into_iter().map(line).collect()
 }
 
 /// The result of a seed that has met known findings.

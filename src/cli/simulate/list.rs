@@ -1,4 +1,4 @@
-//! `kraftbed list scenarios|faults|properties|plants|cores`: prints them, one on each line.
+//! `kraftbed list scenarios|faults|properties|plants|cores|findings`: prints them. `list_findings` has the findings.
 
 use std::collections::BTreeMap;
 use std::error::Error;
@@ -7,6 +7,7 @@ use std::path::PathBuf;
 use crate::campaign::{FindingList, Library};
 use crate::check;
 use crate::cli::shared::stdout::{say, say_lines};
+use crate::cli::simulate::list_findings::{self, Format, Question};
 use crate::foreign::built_in;
 use crate::foreign::shipped::{Adapter, KafkaPart, SHIPPED};
 use crate::outcome::Exit;
@@ -23,6 +24,12 @@ pub struct Arguments {
     /// The things to list.
     #[arg(value_enum)]
     what: What,
+    /// With findings: the name of one finding, to print its whole record.
+    #[arg(value_name = "FINDING")]
+    finding: Option<String>,
+    /// With findings: only those of this core and release, such as kafka-server:4.1.2. Nothing is built or started.
+    #[arg(long, value_name = "CORE")]
+    core: Option<String>,
     /// Print the whole description of each scenario, and not only as much as fits a line.
     #[arg(long, short = 'v')]
     verbose: bool,
@@ -35,7 +42,7 @@ pub struct Arguments {
     library: Option<PathBuf>,
 }
 
-#[derive(Clone, Copy, Debug, clap::ValueEnum)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, clap::ValueEnum)]
 enum What {
     /// Scenario files.
     Scenarios,
@@ -47,10 +54,16 @@ enum What {
     Plants,
     /// The Raft implementations that come with kraftbed, for --core.
     Cores,
+    /// The known defects of those cores, gravest first, with harm and advice. `kraftbed core findings` looks for them in runs.
+    Findings,
 }
 
 /// Runs it.
 pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
+    let (finding, core) = (arguments.finding.as_deref(), arguments.core.as_deref());
+    if let Some(given) = finding.or(core.map(|_| "--core")).filter(|_| arguments.what != What::Findings) {
+        return Err(format!("found \"{}\", which only `kraftbed list findings` takes", plain::line(given)).into());
+    }
     let (key, width, entries): (&str, usize, Vec<ListEntry>) = match arguments.what {
         What::Scenarios => {
             let all = Library::choose(arguments.library.as_deref()).all()?;
@@ -63,6 +76,10 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
         }
         What::Plants => ("plants", 34, Plant::ALL.iter().map(|plant| entry(plant.name(), plant.about())).collect()),
         What::Cores => ("cores", 16, cores()?),
+        What::Findings => {
+            let format = if arguments.output == "json" { Format::Json } else { Format::Text };
+            return list_findings::run(&Question { finding, core, format });
+        }
     };
     if arguments.output == "json" {
         say_lines(schema::pretty(&BTreeMap::from([(key, entries)])))?;

@@ -13,7 +13,7 @@ use crate::cli::junit::summary;
 use crate::cli::shared::detail::Detail;
 use crate::cli::shared::paths::warn_of_format;
 use crate::cli::shared::stdout::{Unwritten, complain, say, say_folded, say_lines};
-use crate::cli::simulate::{assertions, baseline, shards, show, warnings};
+use crate::cli::simulate::{assertions, baseline, few_lines, headlines, shards, show, warnings};
 use crate::junit::judged::Judged;
 use crate::junit::results::Results;
 use crate::junit::saved;
@@ -148,7 +148,7 @@ fn print(judged: &JudgedSweep, page: Option<&Path>) -> Result<(), Unwritten> {
     let JudgedSweep { index: ref joined, ref additions, ref comparison, exit } = *judged;
     let (comparison, flags) = (comparison.as_ref(), additions.flags.of_command(joined));
     say_failures(joined, &additions.mildest, comparison)?;
-    baseline::say_changes(judged)?;
+    baseline::say_gone(comparison)?;
     warnings::say_all(&additions.warnings, &joined.runs_by_path(), Detail::Brief)?;
     say_undecided(joined)?;
     say_gaps(joined)?;
@@ -176,6 +176,7 @@ fn print(judged: &JudgedSweep, page: Option<&Path>) -> Result<(), Unwritten> {
     joined.unchecked_words(exit).map_or(Ok(()), say_folded)?;
     joined.judged_words().map_or(Ok(()), say)?;
     comparison.map(Comparison::words).map_or(Ok(()), say)?;
+    headlines::say_all(judged)?;
     say(exit.word().to_uppercase())
 }
 
@@ -211,7 +212,7 @@ fn say_gaps(joined: &Index) -> Result<(), Unwritten> {
     for what in joined.never_exercised() {
         say(format_args!("never exercised: {what}"))?;
     }
-    assertions::lines(&joined.exercised, Detail::Brief).into_iter().try_for_each(say_folded)?;
+    assertions::within(&joined.exercised, few_lines::LINES_MAX).into_iter().try_for_each(say_lines)?;
     for told in joined.escapes() {
         say_folded(format_args!("not caught: {told}"))?;
     }

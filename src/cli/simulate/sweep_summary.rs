@@ -1,5 +1,6 @@
 //! The output of `sweep` after its last run: lines for people, or one JSON object.
 
+use std::collections::BTreeMap;
 use std::os::unix::ffi::OsStrExt;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
@@ -13,7 +14,7 @@ use crate::cli::shared::detail::Detail;
 use crate::cli::shared::stdout::{Unwritten, say, say_folded, say_lines};
 use crate::cli::simulate::shown_failures::ShownFailure;
 use crate::cli::simulate::sweep_log::{Caller, SweepLog};
-use crate::cli::simulate::{assertions, baseline, code_coverage, known, show, shrink, warnings};
+use crate::cli::simulate::{assertions, baseline, code_coverage, few_lines, headlines, known, show, shrink, warnings};
 use crate::foreign::builds;
 use crate::outcome::coverage::CoverageKey;
 use crate::outcome::{Exit, fault_counts};
@@ -86,13 +87,9 @@ impl Summary<'_> {
         self.say_failures()?;
         warnings::say_all(&additions.warnings, &index.runs_by_path(), self.detail)?;
         say_unsettled(self.result, self.options, self.log)?;
-        known::say_seen(self.result, self.options, self.detail)?;
+        self.say_known_and_coverage()?;
         for what in coverage::missing_marks(self.result, self.options) {
             say(format_args!("never exercised: {what}"))?;
-        }
-        // These lines are about the brokers. The test of an application names its own missed situations.
-        if self.log.caller == Caller::User {
-            assertions::lines(&self.result.exercised, self.detail).into_iter().try_for_each(say_folded)?;
         }
         if self.log.caller == Caller::User && *exit == Exit::Passed {
             Table::of(index, additions).lines(index).into_iter().try_for_each(say)?;
@@ -113,7 +110,26 @@ impl Summary<'_> {
         index.unchecked_words(*exit).map_or(Ok(()), say_folded)?;
         counts.map_or(Ok(()), say)?;
         comparison.as_ref().map(Comparison::words).map_or(Ok(()), say_folded)?;
+        // The test of an application shows the whole story of its failure.
+        if self.log.caller == Caller::User {
+            headlines::say_all(self.judged)?;
+        }
         say(exit.word().to_uppercase())
+    }
+
+    /// Without `--verbose`, both parts share [`few_lines::LINES_MAX`] lines.
+    fn say_known_and_coverage(&self) -> Result<(), Unwritten> {
+        // The coverage is about the brokers. The test of an application names its own missed situations.
+        let no_marks = BTreeMap::new();
+        let exercised = if self.log.caller == Caller::User { &self.result.exercised } else { &no_marks };
+        if self.detail == Detail::Verbose {
+            known::say_seen(self.result, self.options)?;
+            return assertions::lines(exercised, Detail::Verbose).into_iter().try_for_each(say_folded);
+        }
+        let least_coverage = few_lines::count(&assertions::within(exercised, assertions::LINES_MIN));
+        let known = known::within(self.result, self.options, few_lines::LINES_MAX - least_coverage);
+        let coverage = assertions::within(exercised, few_lines::LINES_MAX - few_lines::count(&known));
+        known.into_iter().chain(coverage).try_for_each(say_lines)
     }
 
     /// Says each failure, and those of the baseline that are gone.
@@ -135,7 +151,7 @@ impl Summary<'_> {
                 say_lines(failure_text(shown, index, self.options, self.detail) + &new)?;
             }
         }
-        baseline::say_changes(self.judged)
+        baseline::say_gone(comparison.as_ref())
     }
 }
 

@@ -3,12 +3,14 @@
 use std::error::Error;
 use std::os::unix::ffi::OsStrExt;
 
-use crate::campaign::FindingList;
 use crate::campaign::known::ListedFinding;
+use crate::campaign::known::assessment::Group;
+use crate::campaign::known::catalog::{Catalog, Record};
 use crate::cli::shared::stdout::{complain, say};
 use crate::cli::simulate::show;
-use crate::foreign::kafka_build::ticket::{self, FIXED};
+use crate::foreign::kafka_build::ticket::{self, Defects, FIXED};
 use crate::foreign::name::{self, KafkaPart};
+use crate::foreign::shipped::Adapter;
 use crate::outcome::Exit;
 use crate::plain;
 use crate::scenario::nearest;
@@ -27,24 +29,24 @@ pub(super) struct Arguments {
 
 /// Writes the folder, and says how to use it.
 pub(super) fn run(Arguments { finding, folder }: &Arguments) -> Result<Exit, Box<dyn Error>> {
-    let is_of_server = finding == ALL_OF_SERVER || with_backports(KafkaPart::Server).contains(&finding.as_str());
-    let part = if is_of_server { KafkaPart::Server } else { KafkaPart::RaftClient };
-    let core = part.name();
-    let findings: Vec<_> = FindingList::lists(None, core)?.into_iter().flat_map(|list| list.findings).collect();
-    let (names, folder) = (defects(part, finding, &findings)?, name::folder(folder));
+    let catalog = Catalog::of(KafkaPart::Server.core())?;
+    let (records, folder) = (records_of(finding, &catalog.records)?, name::folder(folder));
+    let Adapter::Kafka(part) = records[0].core.adapter else { unreachable!("invariant: the catalog is of Kafka") };
+    let version = records[0].assessment.backport_to.as_deref().unwrap_or(ticket::VERSION);
+    let defects = Defects { part, names: records.iter().map(|record| record.name.as_str()).collect(), version };
     let tell = |line: &str| complain(format_args!("kraftbed: {line}"));
-    ticket::write(part, &names, &folder, &tell).map_err(CoreError::Silent)?;
+    ticket::write(&defects, &folder, &tell).map_err(CoreError::Silent)?;
     let [pom, fixed] = ["pom.xml", FIXED].map(|part| plain::word(folder.join(part).as_os_str().as_bytes()));
-    let defect = findings.iter().find(|listed| names == [listed.name.as_str()]);
-    let about = if let [name] = names[..] { name } else { "all defects" };
+    let single = if let [record] = records[..] { Some(record) } else { None };
+    let about = single.map_or("all defects", |record| &record.name);
     say(format_args!(
         "wrote {}, about {about}: ticket.md, fix.patch, and a Maven project",
         plain::line(folder.display())
     ))?;
     say(format_args!("fails:    mvn -q -f {pom} test"))?;
     say(format_args!("passes:   mvn -q -f {pom} test -Pfixed"))?;
-    let (program, runs) = (show::program(), defect.map_or("--seeds 100".to_owned(), runs_of_variants));
-    let version = ticket::version(&names);
+    let runs = single.and_then(Record::listed).map_or("--seeds 100".to_owned(), runs_of_variants);
+    let (program, core) = (show::program(), part.name());
     say(format_args!("simulate: {program} sweep {runs} --core {core}:{version} --core-patch {fixed}"))?;
     Ok(Exit::Passed)
 }
@@ -56,30 +58,33 @@ fn runs_of_variants(defect: &ListedFinding) -> String {
     format!("{} --seeds {}", scenarios.join(" "), each * scenarios.len() as u64)
 }
 
-/// The defects that a word stands for. A further symptom stands for its cause.
-fn defects(part: KafkaPart, asked: &str, findings: &[ListedFinding]) -> Result<Vec<&'static str>, String> {
-    if asked == "all" || asked == ALL_OF_SERVER {
-        return Ok(ticket::names(part));
+/// The defects that a word stands for, all of one part of Kafka. A further symptom stands for its cause.
+fn records_of<'a>(asked: &str, records: &'a [Record]) -> Result<Vec<&'a Record>, String> {
+    let all_of = |part: KafkaPart| {
+        let is_counted = |record: &&Record| record.assessment.group == Some(Group::Ticket);
+        records.iter().filter(is_counted).filter(|record| record.core.name == part.name()).collect()
+    };
+    match asked {
+        "all" => return Ok(all_of(KafkaPart::RaftClient)),
+        ALL_OF_SERVER => return Ok(all_of(KafkaPart::Server)),
+        _ => {}
     }
-    let listed = findings.iter().find(|finding| finding.name == asked);
-    let cause = listed.and_then(|finding| finding.same_cause_as.as_deref()).unwrap_or(asked);
-    if let Some(name) = with_backports(part).into_iter().find(|name| *name == cause) {
-        return Ok(vec![name]);
+    let has_ticket = |record: &&Record| matches!(record.assessment.group, Some(Group::Ticket | Group::Backport));
+    let named = records.iter().find(|record| record.name == asked);
+    let cause = named.and_then(Record::listed).and_then(|finding| finding.same_cause_as.as_deref()).unwrap_or(asked);
+    if let Some(record) = records.iter().filter(has_ticket).find(|record| record.name == cause) {
+        return Ok(vec![record]);
     }
-    let names = [KafkaPart::RaftClient, KafkaPart::Server].map(with_backports).concat();
-    let (shown, expected) =
-        (plain::line(asked), format!("expected all, {ALL_OF_SERVER}, or one of {}", names.join(", ")));
-    Err(match (listed, nearest(asked, &names)) {
-        (Some(listed), _) if listed.ticket.is_some() => format!("{shown} has a ticket already: {}", listed.ticket()),
-        (Some(_), _) => format!("{shown} has no test and no fix; {expected}"),
+    let names = Vec::from_iter(records.iter().map(|record| record.name.as_str()));
+    let with_ticket = Vec::from_iter(records.iter().filter(has_ticket).map(|record| record.name.as_str()));
+    let shown = plain::line(asked);
+    let expected = format!("expected all, {ALL_OF_SERVER}, or one of {}", with_ticket.join(", "));
+    Err(match (named, nearest(asked, &names)) {
+        (Some(Record { ticket: Some(ticket), .. }), _) => format!("{shown} has a ticket already: {ticket}"),
+        (Some(_), _) => format!("{shown} has no test and no fix; `kraftbed list findings {shown}` shows its record"),
         (None, Some(near)) => format!("no finding in Kafka is called \"{shown}\"; did you mean {near}?"),
         (None, None) => format!("no finding in Kafka is called \"{shown}\"; {expected}"),
     })
-}
-
-fn with_backports(part: KafkaPart) -> Vec<&'static str> {
-    let backports = ticket::backports().filter(|_| part == KafkaPart::Server).map(|(name, _)| name);
-    ticket::names(part).into_iter().chain(backports).collect()
 }
 
 const ALL_OF_SERVER: &str = "all-server";

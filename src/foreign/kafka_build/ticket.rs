@@ -12,40 +12,33 @@ use crate::foreign::name::KafkaPart;
 use crate::foreign::tool;
 use crate::plain;
 
-/// The names of the defects of [`VERSION`] that have a ticket, the gravest first.
-pub(crate) fn names(part: KafkaPart) -> Vec<&'static str> {
-    stored(part, "gravest_first.txt").lines().collect()
+/// The defects of one folder.
+pub(crate) struct Defects<'a> {
+    pub part: KafkaPart,
+    /// Each of these findings has a ticket, a test and a fix.
+    pub names: Vec<&'a str>,
+    /// The release whose sources the fixes change.
+    pub version: &'a str,
 }
 
-/// The tickets that ask for the backport of a fix in the server, each with the release whose sources its fix changes.
-pub(crate) fn backports() -> impl Iterator<Item = (&'static str, &'static str)> {
-    stored(KafkaPart::Server, "backports.txt").lines().filter_map(|line| line.split_once(' '))
-}
-
-/// The release whose sources the fixes of these defects change. A backport has a folder of its own.
-pub(crate) fn version(names: &[&str]) -> &'static str {
-    backports().find(|(name, _)| names == [*name]).map_or(VERSION, |(_, version)| version)
-}
-
-/// Writes the folder for some of those defects. It must be empty or missing.
-pub(crate) fn write(part: KafkaPart, names: &[&str], folder: &Path, tell: &dyn Fn(&str)) -> Result<(), String> {
+/// Writes the folder, which must be empty or missing.
+pub(crate) fn write(defects: &Defects<'_>, folder: &Path, tell: &dyn Fn(&str)) -> Result<(), String> {
+    let Defects { part, ref names, version } = *defects;
     if folder.is_file() || (folder.is_dir() && !layout::files_below(folder)?.is_empty()) {
         let found = if folder.is_file() { "is a file" } else { "has files already" };
         return Err(format!("{} {found}; expected a new or empty folder", plain::line(folder.display())));
     }
-    let mut files = patched_files(part, names, tell)?;
-    files.push(("pom.xml".to_owned(), stored(part, "pom.xml").replace(VERSION, version(names))));
+    let mut files = patched_files(defects, tell)?;
+    files.push(("pom.xml".to_owned(), stored(part, "pom.xml").replace(VERSION, version)));
     let texts: Vec<&str> = names.iter().map(|name| stored(part, &format!("tickets/{name}.md"))).collect();
-    files.push((
-        "ticket.md".to_owned(),
-        format!("{}\n{}", texts.join("\n"), REPRODUCE.replace(VERSION, version(names))),
-    ));
+    files.push(("ticket.md".to_owned(), format!("{}\n{}", texts.join("\n"), REPRODUCE.replace(VERSION, version))));
     files.into_iter().try_for_each(|(path, text)| tool::write(&folder.join(path), text))
 }
 
 /// Path and text of the patch, and of each file that it changes or adds, except Kafka's own tests.
-fn patched_files(part: KafkaPart, names: &[&str], tell: &dyn Fn(&str)) -> Result<Vec<(String, String)>, String> {
-    let (mut files, mut patch, version) = (Vec::new(), String::new(), version(names));
+fn patched_files(defects: &Defects<'_>, tell: &dyn Fn(&str)) -> Result<Vec<(String, String)>, String> {
+    let Defects { part, ref names, version } = *defects;
+    let (mut files, mut patch) = (Vec::new(), String::new());
     for (path, edits) in edits::parse(names.iter().map(|name| stored(part, &format!("fixes/{name}.edits")))) {
         let Origin { artifact, is_test, class } = Origin::of(path).expect("invariant: a fix changes a module's source");
         let request = if is_test { test_sources(&artifact, version) } else { Request::sources(&artifact, version) };
@@ -138,7 +131,7 @@ fn capitalized(word: &str) -> String {
 }
 
 /// The version whose sources the fixes change, except backports.
-const VERSION: &str = "4.3.1";
+pub(crate) const VERSION: &str = "4.3.1";
 
 /// The folder of the changed files.
 pub(crate) const FIXED: &str = "fixed";

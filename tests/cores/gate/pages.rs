@@ -32,23 +32,6 @@ fn the_readme_and_the_guide_show_what_their_command_for_a_finding_prints() {
     assert_eq!(story.matches(" n1 appends ").count(), 2, "{told}");
 }
 
-#[test]
-fn every_known_finding_is_on_the_page() {
-    let page = repository::read(PAGE);
-    for (name, _) in ["kafka", "kafka-server"].into_iter().flat_map(findings_of) {
-        assert!(page.contains(&format!("`{name}`")), "FINDINGS.md lacks {name}");
-    }
-}
-
-#[test]
-fn the_page_names_the_findings_that_are_only_excused() {
-    let page = repository::read(PAGE);
-    let section = page.split("\n## ").find(|it| it.starts_with("Repaired or only excused")).expect("a section");
-    for (name, finding) in findings_of("kafka-server") {
-        assert_eq!(section.contains(&format!("`{name}`")), finding["cure_effect"] == "excuses", "{name}");
-    }
-}
-
 /// An application inherits the workarounds of the brokers' release, and its clients can be of any other release.
 #[test]
 fn the_repairs_in_the_clients_of_applications_are_on_with_any_brokers() {
@@ -63,25 +46,9 @@ fn the_repairs_in_the_clients_of_applications_are_on_with_any_brokers() {
     }
 }
 
-#[test]
-fn the_table_has_the_tickets_of_each_core_in_their_order() {
-    let page = repository::read(PAGE);
-    for folder in ["", "../kafka-server/"] {
-        let mut order = repository::read(&format!("src/cores/kafka/{folder}defects/gravest_first.txt"));
-        if !folder.is_empty() {
-            order += &repository::read("src/cores/kafka-server/defects/backports.txt");
-        }
-        let link = format!("`]({folder}defects/tickets/");
-        let names = page.lines().filter_map(|row| Some(row.strip_prefix("| [`")?.split_once(&link)?.0));
-        assert_eq!(Vec::from_iter(names), Vec::from_iter(order.lines().filter_map(|line| line.split(' ').next())));
-    }
-}
-
 /// The name and the entry of each finding in any version of a core.
 fn findings_of(core: &str) -> Vec<(String, Value)> {
     let list: Value = repository::read(&format!("src/cores/{core}/known/all.json")).parse().expect("JSON");
     let named = |finding: &Value| (finding["name"].as_str().expect("a name").to_owned(), finding.clone());
     list["findings"].as_array().expect("the findings").iter().map(named).collect()
 }
-
-const PAGE: &str = "src/cores/kafka/FINDINGS.md";

@@ -1,6 +1,6 @@
-//! The runs with which the page of findings and the tickets show the findings in Kafka's Raft client.
+//! The runs with which the stage and the tickets show the findings in Kafka's Raft client.
 //!
-//! The list of known findings names the scenario, and a search finds the seed. The pages follow these runs.
+//! The list of known findings names the scenario, and a search finds the seed. The tickets follow these runs.
 
 use kraftbed::campaign::Known;
 use kraftbed::campaign::known::Cured;

@@ -4,11 +4,16 @@ use std::fs;
 use std::path::Path;
 use std::process::Command;
 
+use serde_json::Value;
+
 use crate::repository;
 
 /// The names of the defects in the Raft client that have a ticket.
 pub fn tickets() -> Vec<String> {
-    repository::read("src/cores/kafka/defects/gravest_first.txt").lines().map(str::to_owned).collect()
+    let list: Value = repository::read("src/cores/kafka/known/all.json").parse().expect("JSON");
+    let findings = list["findings"].as_array().expect("the findings").iter();
+    let with_ticket = findings.filter(|finding| finding["assessment"]["group"] == "ticket");
+    with_ticket.map(|finding| finding["name"].as_str().expect("a name").to_owned()).collect()
 }
 
 /// Runs the tests of a folder. Returns the numbers of all tests and of those that passed.

@@ -1,4 +1,4 @@
-//! The commands on the page of findings show their findings, and fixed versions pass them.
+//! The runs of the list and of the tickets show their findings, and fixed versions pass them.
 
 use std::path::Path;
 
@@ -13,15 +13,15 @@ use crate::support::tickets::tickets;
 use crate::{KAFKA, ROOT, repository, seeds};
 
 #[test]
-fn every_command_of_the_page_shows_its_finding_and_the_cure_takes_it_away() {
+fn each_finding_has_a_run_that_shows_it_and_the_cure_takes_it_away() {
     seeds::all(shown::findings().into_iter().map(|finding| {
         let Shown { scenario, seed, core, message } = shown::search(&finding)?;
+        if !tickets().contains(&finding) {
+            return Ok(());
+        }
         let word = if core.contains(' ') { format!("'{core}'") } else { core.to_owned() };
         let run = format!("{scenario} --seed {seed} --core {word}");
         let place = format!(r"\b{scenario} --seed \d+ --core ('[^']*'|[\w:.]+)");
-        if !tickets().contains(&finding) {
-            return is_on_page("FINDINGS", &place, &run);
-        }
         let ticket = format!("defects/tickets/{finding}");
         is_on_page(&ticket, &place, &run)?;
         match play_named(&shipped(&scenario, core), seed).outcome.verdict {
