@@ -26,36 +26,53 @@ class OfflineLogAbortsMetadataUpdateTest {
     @Test
     void testRestartWithinSession(@TempDir Path directory) throws Exception {
         try (SingleNode node = new SingleNode(directory)) {
-            Path failing = node.logDirectory;
-            Path healthy = directory.resolve("healthy");
-            // The stopped broker stays the leader until its session expires, as after a crash.
-            node.set("controlled.shutdown.enable", "false");
-            node.set("metadata.log.dir", directory.resolve("metadata").toString());
-            node.set("log.dirs", failing + "," + healthy);
-            node.format();
-            // The first start has one directory, which therefore gets all partitions.
-            node.set("log.dirs", failing.toString());
-            node.start();
-            try (Admin admin = Admin.create(settings(node))) {
-                admin.createTopics(List.of(new NewTopic(TOPIC, PARTITIONS, (short) 1))).all().get();
-            }
-            appendToEachPartition(node, 0);
-            node.stop();
-
-            Path saved = Files.move(failing, directory.resolve("saved"));
-            Files.createFile(failing);
-            node.set("log.dirs", failing + "," + healthy);
-            node.start();
-            node.stop();
-            // With such logs, the next start would halt the JVM.
-            assertEquals(List.of(), List.of(healthy.toFile().list((parent, name) -> name.startsWith(TOPIC))),
-                "DEFECT: partitions of the failed directory have a second log");
-
-            Files.delete(failing);
-            Files.move(saved, failing);
-            node.start();
-            appendToEachPartition(node, 1);
+            restartWithFailedDirectory(node, 0, directory);
         }
+    }
+
+    /** A restarted controller of 3.9 gives no broker a session, so 3.9 needs a controller that keeps running. */
+    @Test
+    void testRestartWhileControllerRuns(@TempDir Path first, @TempDir Path second) throws Exception {
+        try (SingleNode controller = new SingleNode(first); SingleNode broker = new SingleNode(second)) {
+            controller.set("broker.session.timeout.ms", "9000");
+            controller.format();
+            controller.start();
+            broker.join(controller);
+            restartWithFailedDirectory(broker, 1, second);
+        }
+    }
+
+    private static void restartWithFailedDirectory(SingleNode node, int id, Path directory) throws Exception {
+        Path failing = node.logDirectory;
+        Path healthy = directory.resolve("healthy");
+        // The stopped broker stays the leader until its session expires, as after a crash.
+        node.set("controlled.shutdown.enable", "false");
+        node.set("metadata.log.dir", directory.resolve("metadata").toString());
+        node.set("log.dirs", failing + "," + healthy);
+        node.format();
+        // The first start has one directory, which therefore gets all partitions.
+        node.set("log.dirs", failing.toString());
+        node.start();
+        try (Admin admin = Admin.create(settings(node))) {
+            List<Integer> replicas = List.of(id);
+            admin.createTopics(List.of(new NewTopic(TOPIC, Map.of(0, replicas, 1, replicas, 2, replicas)))).all().get();
+        }
+        appendToEachPartition(node, 0);
+        node.stop();
+
+        Path saved = Files.move(failing, directory.resolve("saved"));
+        Files.createFile(failing);
+        node.set("log.dirs", failing + "," + healthy);
+        node.start();
+        node.stop();
+        // With such logs, the next start would halt the JVM.
+        assertEquals(List.of(), List.of(healthy.toFile().list((parent, name) -> name.startsWith(TOPIC))),
+            "DEFECT: partitions of the failed directory have a second log");
+
+        Files.delete(failing);
+        Files.move(saved, failing);
+        node.start();
+        appendToEachPartition(node, 1);
     }
 
     private static Map<String, Object> settings(SingleNode node) {
