@@ -31,8 +31,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /**
- * A removed replica has no part in later elections. Before each test, a partition with one record moves from [0, 1] to
- * [1, 2] while broker 1 is down.
+ * A removed replica has no part in later elections. Before each test, a partition on brokers 0 and 1 has one record.
+ * Before 4.3, a reassignment waits for all its target replicas, so only the test with a single target applies.
  */
 @Timeout(300)
 class RemovedReplicaStaysEligibleTest {
@@ -44,7 +44,7 @@ class RemovedReplicaStaysEligibleTest {
 
     @BeforeEach
     @Timeout(300)
-    void move(@TempDir Path directory) throws Exception {
+    void start(@TempDir Path directory) throws Exception {
         for (int id = 0; id < 3; id++) {
             brokers.add(new SingleNode(Files.createDirectory(directory.resolve("broker" + id))));
         }
@@ -61,10 +61,6 @@ class RemovedReplicaStaysEligibleTest {
         NewTopic topic = new NewTopic(PARTITION.topic(), Map.of(0, List.of(0, 1)));
         admin.createTopics(List.of(topic.configs(Map.of("min.insync.replicas", "2")))).all().get();
         send("acknowledged");
-
-        brokers.get(1).stop();
-        reassign(1, 2);
-        await(() -> Files.notExists(brokers.get(0).logDirectory.resolve(PARTITION.toString())));
     }
 
     @AfterEach
@@ -77,6 +73,8 @@ class RemovedReplicaStaysEligibleTest {
 
     @Test
     void testReplicaThatIsAddedAgainMustCatchUp() throws Exception {
+        brokers.get(1).stop();
+        moveTo(1, 2);
         // The proxy keeps broker 0 behind, as the copying of a large partition does.
         newLeader.loseResponses();
         reassign(1, 2, 0);
@@ -92,9 +90,21 @@ class RemovedReplicaStaysEligibleTest {
 
     @Test
     void testLastKnownLeaderReturnsAfterUncleanShutdown() throws Exception {
-        brokers.get(2).stop();
+        brokers.get(1).stop();
+        moveTo(1, 2);
+        assertLeaderAfterCrashOf(brokers.subList(1, 3));
+    }
+
+    @Test
+    void testSingleTargetReturnsAfterUncleanShutdown() throws Exception {
+        moveTo(1);
+        assertLeaderAfterCrashOf(brokers.subList(1, 2));
+    }
+
+    private void assertLeaderAfterCrashOf(List<SingleNode> replicas) throws Exception {
+        replicas.forEach(SingleNode::stop);
         await(() -> !hasLeader());
-        for (SingleNode node : brokers.subList(1, 3)) {
+        for (SingleNode node : replicas) {
             // Without this file, the broker registers as it does after a kill.
             Files.delete(node.logDirectory.resolve(".kafka_cleanshutdown"));
             node.start();
@@ -105,6 +115,12 @@ class RemovedReplicaStaysEligibleTest {
         }
 
         assertTrue(hasLeader(), "DEFECT: all brokers are up, and no leader is elected: " + partition());
+    }
+
+    /** Returns when broker 0 has deleted its log. */
+    private void moveTo(Integer... target) throws Exception {
+        reassign(target);
+        await(() -> Files.notExists(brokers.get(0).logDirectory.resolve(PARTITION.toString())));
     }
 
     private void reassign(Integer... target) throws Exception {
