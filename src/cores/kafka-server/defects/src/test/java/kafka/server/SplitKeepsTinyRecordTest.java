@@ -41,7 +41,7 @@ class SplitKeepsTinyRecordTest {
                 producer.send(new ProducerRecord<>(TOPIC, "a".repeat(2000)));
                 Future<?> tiny = producer.send(new ProducerRecord<>(TOPIC, "b"));
                 while (!tiny.isDone()) {
-                    assertTrue(splits(producer) < SPLITS_MAX, "DEFECT: the producer splits two records without end");
+                    assertTrue(splits(producer) < SPLITS_MAX, "DEFECT: the producer splits two records in vain");
                     Thread.sleep(10);
                 }
                 tiny.get();
