@@ -25,7 +25,7 @@
         <plugins>
           <plugin>
             <groupId>net.alchim31.maven</groupId><artifactId>scala-maven-plugin</artifactId><version>4.9.2</version>
-            <configuration><scalaVersion>2.13.18</scalaVersion><recompileMode>all</recompileMode><sendJavaToScalac>false</sendJavaToScalac></configuration>
+            <configuration><scalaVersion>2.13.18</scalaVersion><recompileMode>all</recompileMode></configuration>
             <executions><execution><goals><goal>compile</goal></goals></execution></executions>
           </plugin>
         </plugins>
