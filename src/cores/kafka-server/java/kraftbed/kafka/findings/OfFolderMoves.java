@@ -40,6 +40,7 @@ public final class OfFolderMoves {
         move.ifPresent(ownMoves()::add);
         call.proceed();
         move.ifPresent(ownMoves()::remove);
+        source.ifPresent(log -> OfVerifications.handOver(log, call.arguments()[1]));
         return null;
     }
 

@@ -52,6 +52,7 @@ public enum Finding {
     FOLDER_MOVE_DROPS_LEADER_EPOCH("restore_leader_epoch"),
     FOLDER_MOVE_FAILS_REMOTE_COPY("allow_failed_copy"),
     FOLDER_MOVE_LOSES_ITS_STATE("allow_lost_move_state"),
+    FOLDER_MOVE_LOSES_VERIFICATION("hand_over_verifications"),
     FOLLOWER_INDEX_HIDES_ABORT("limit_stable_offset"),
     FORMER_SHARE_COORDINATOR_DENIES_STATE("allow_denied_share_state"),
     GAP_IN_SHARE_STATE_IS_SKIPPED("fill_share_state"),

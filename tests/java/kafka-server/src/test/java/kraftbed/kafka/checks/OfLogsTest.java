@@ -8,6 +8,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import kraftbed.kafka.findings.OfFolderMoves;
@@ -29,7 +30,13 @@ class OfLogsTest {
 
     private record LocalLog(File dir) { }
 
-    private record Log(LocalLog localLog) { }
+    private record Producers(Map<Long, ?> verificationStates) { }
+
+    private record Log(LocalLog localLog, Producers producerStateManager) {
+        Log(LocalLog localLog) {
+            this(localLog, new Producers(Map.of()));
+        }
+    }
 
     @Test
     void onlyAnInterruptedMoveLosesItsCopy(@TempDir Path folder) throws Throwable {
