@@ -111,6 +111,7 @@ public enum Finding {
     TIED_ASSIGNORS_NEVER_SETTLE("keep_tied_assignor"),
     TIERED_START_IGNORES_METADATA_VERSION("fetch_from_local_start"),
     TRUNCATION_HIDES_VOTER_CHANGES("reread_voters"),
+    UNKNOWN_TOPIC_FAILS_SHARE_AUTHORIZATION("skip_nameless_topic"),
     UNKNOWN_TOPIC_ID_STOPS_METADATA("skip_unknown_topic_id"),
     UNREADY_AUTHORIZER_HAS_NO_ERROR_CODE("allow_unready_authorizer"),
     UNSTARTED_ACCEPTOR_FAILS_TO_CLOSE("allow_unstarted_acceptor"),
