@@ -74,6 +74,7 @@ public enum Finding {
     LISTING_FAILS_AFTER_DISCONNECT("allow_failed_listing"),
     LOADED_SHARE_MEMBER_HAS_NO_SESSION("start_share_sessions"),
     LOST_HEARTBEAT_LOSES_STREAMS_TASKS("repeat_streams_tasks"),
+    MIN_ISR_CHANGE_FORGETS_LAST_LEADER("keep_last_leader"),
     OFFLINE_LOG_ABORTS_METADATA_UPDATE("mark_partition_offline"),
     OFFSET_FETCH_TIMEOUT_FAILS_POLL("ignore_wrapped_timeout"),
     POLL_READS_LOST_PARTITION("pause_lost_partitions"),
