@@ -34,6 +34,7 @@ public enum Finding {
     DELETED_TOPIC_BLOCKS_TRANSACTION("allow_blocked_transaction"),
     DELETED_TOPIC_FAILS_SHARE_FETCH("skip_nameless_metric"),
     DELETED_TOPIC_KEEPS_CONFIGS("ignore_stale_configs"),
+    DELETED_TOPIC_STOPS_METADATA_REPLAY("skip_deleted_topic"),
     DIRECTORY_ASSIGNMENT_ERASES_ELIGIBLE_LEADERS("keep_eligible_leaders"),
     DISK_ERROR_IN_RECOVERY_EMPTIES_SEGMENT("pass_on_disk_error"),
     DOWNGRADE_SKIPS_REBALANCE("rebalance_at_downgrade"),
