@@ -69,6 +69,7 @@ public enum Finding {
     LATE_MARKER_ENDS_NEXT_TRANSACTION("fence_late_markers"),
     LATE_REQUEST_JOINS_NEXT_TRANSACTION("fence_late_requests"),
     LATE_RESPONSE_MEETS_RESET_PRODUCER("skip_expired_batch"),
+    LATE_WRITE_REWINDS_SHARE_STATE("keep_share_start"),
     LEADERLESS_PARTITION_MISSES_MARKER("await_leader"),
     LEADER_CHANGE_FAILS_POLL("refetch_after_validation"),
     LEADER_WITHOUT_ADDRESS_ANSWERS("restart_without_address"),
