@@ -11,6 +11,8 @@ public final class Times {
     public static final Duration RECORD_LOCK = Duration.ofSeconds(3);
     /** In request timeouts. The promises need an expiry well above the delivery timeout and the scenario's outages. */
     private static final int EXPIRY = 12;
+    /** In election timeouts. */
+    private static final int SESSION = 6;
 
     private Times() { }
 
@@ -27,6 +29,11 @@ public final class Times {
     /** The members' {@code max.poll.interval.ms}. */
     public static Duration ofRebalance(Node node) {
         return areDefault(node) ? Duration.ofMinutes(5) : node.electionTimeout().multipliedBy(12);
+    }
+
+    /** The session of a member of a consumer group or a share group. */
+    public static Duration ofSession(Node node) {
+        return areDefault(node) ? Duration.ofSeconds(45) : node.electionTimeout().multipliedBy(SESSION);
     }
 
     /** Requires a timeout, unless the run keeps the defaults. */
@@ -66,7 +73,8 @@ public final class Times {
     /** For the kind of group whose settings have this prefix. */
     static void addSession(Settings all, Node node, String group) {
         long election = node.electionTimeout().toMillis();
-        all.require(group + "min.session.timeout.ms", election).require(group + "session.timeout.ms", 6 * election);
+        all.require(group + "min.session.timeout.ms", election);
+        all.require(group + "session.timeout.ms", SESSION * election);
         all.require(group + "min.heartbeat.interval.ms", election).require(group + "heartbeat.interval.ms", election);
     }
 

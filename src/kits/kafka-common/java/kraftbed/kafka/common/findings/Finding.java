@@ -58,6 +58,7 @@ public enum Finding {
     FORMER_SHARE_COORDINATOR_DENIES_STATE("allow_denied_share_state"),
     GAP_IN_SHARE_STATE_IS_SKIPPED("fill_share_state"),
     GROUP_LEADER_OUTLASTS_POLL_TIMEOUT("allow_waiting_group_leader"),
+    HEARTBEAT_WAITS_FOR_LONGEST_BACKOFF("drop_heartbeat_jitter"),
     INTERRUPTED_FOLDER_MOVE_LEAVES_TWO_LOGS("delete_second_log"),
     LAG_REQUEST_EXPIRES_AT_ONCE("use_wall_clock"),
     LARGE_BATCH_STOPS_SHARE_GROUP("fetch_one_batch"),
