@@ -32,6 +32,7 @@ import static kraftbed.kafka.common.findings.Finding.REMOTE_METADATA_TASK_POLLS_
 import static kraftbed.kafka.common.findings.Finding.REMOTE_TASK_PRECEDES_ITS_METADATA;
 import static kraftbed.kafka.common.findings.Finding.REMOVAL_FROM_EMPTY_GROUP_THROWS;
 import static kraftbed.kafka.common.findings.Finding.RESPONSE_MEETS_REMOVED_METRICS;
+import static kraftbed.kafka.common.findings.Finding.SEARCH_BY_TIME_PRECEDES_REMOTE_METADATA;
 import static kraftbed.kafka.common.findings.Finding.SHARE_OFFSETS_LACK_THEIR_GROUP;
 import static kraftbed.kafka.common.findings.Finding.UNREADY_AUTHORIZER_HAS_NO_ERROR_CODE;
 import static kraftbed.kafka.common.findings.Finding.UNSTARTED_ACCEPTOR_FAILS_TO_CLOSE;
@@ -48,6 +49,7 @@ final class KnownAllowances {
     static final List<Allowance> ALL = List.of(
         server("Produce", "NotEnoughReplicas", repair(FIRST_BATCH_IS_OVERTAKEN)),
         server("ConsumerGroupHeartbeat", "CoordinatorLoadInProgress", repair(UPGRADE_BEFORE_FIRST_GENERATION_FAILS)),
+        server("ListOffsets", "ReplicaNotAvailable", repair(SEARCH_BY_TIME_PRECEDES_REMOTE_METADATA)),
         // A recovery that ends a log early deletes the later producer snapshots twice, and expects this exception.
         logged("Utils.atomicMoveWithFallback", "NoSuchFile", RECENT_OWN_START)
             .calledBy("LogLoader.deleteProducerSnapshotsAsync"),
