@@ -13,6 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import kraftbed.kafka.causes.Exemption;
 import kraftbed.kafka.causes.Scope;
+import kraftbed.kafka.causes.Timeline;
 import kraftbed.kit.Always;
 import kraftbed.kit.Checklist;
 import kraftbed.kit.Node;
@@ -50,7 +51,7 @@ public final class Traffic {
 
     private record Sender(String client, String request) { }
 
-    private record Heartbeats(int server, int correlation, int accepted) { }
+    private record Heartbeats(int server, int correlation, int accepted, long lastMs) { }
 
     private record Repeats(int count, List<Errors> errors, boolean isRecent) { }
 
@@ -132,8 +133,9 @@ public final class Traffic {
         if (request.apiKey() == ApiKeys.BROKER_HEARTBEAT
             || sender.request.endsWith("Heartbeat") && members.contains(sender.client)) {
             boolean isFenced = response instanceof BrokerHeartbeatResponse broker && broker.data().isFenced();
-            onHeartbeat(sender, new Heartbeats(server, request.correlationId(), errors.isEmpty() && !isFenced ? 1 : 0),
-                errors, scope);
+            int accepted = errors.isEmpty() && !isFenced ? 1 : 0;
+            onHeartbeat(sender, new Heartbeats(server, request.correlationId(), accepted, Timeline.nowMs()), errors,
+                scope);
         } else if (response instanceof FetchResponse fetch) {
             fetch.data().responses().forEach(topic -> topic.partitions().stream()
                 .filter(it -> FetchResponse.recordsSize(it) > 0)
@@ -147,9 +149,10 @@ public final class Traffic {
         if (before != null && before.server == now.server && now.correlation - before.correlation > 0) {
             STAYS.check(!isHealthy(before) || errors.stream().noneMatch(it -> REFUSAL.matcher(it.name()).matches())
                 || Exemption.FENCING.covers(scope.get()),
-                "the %s of the client %s gets %s, after %d accepted ones since the faults", sender.request,
-                Subject.client(sender.client), errors, before.accepted);
-            heartbeats.put(sender, new Heartbeats(now.server, now.correlation, now.accepted * (before.accepted + 1)));
+                "the %s of the client %s gets %s, after %d accepted ones since the faults, the last %d ms earlier",
+                sender.request, Subject.client(sender.client), errors, before.accepted, now.lastMs - before.lastMs);
+            heartbeats.put(sender,
+                new Heartbeats(now.server, now.correlation, now.accepted * (before.accepted + 1), now.lastMs));
         }
     }
 

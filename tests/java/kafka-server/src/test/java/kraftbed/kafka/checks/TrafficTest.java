@@ -49,11 +49,13 @@ class TrafficTest {
         for (Errors error : List.of(Errors.REBALANCE_IN_PROGRESS, Errors.UNKNOWN_MEMBER_ID)) {
             for (String member : List.of("reader", "other")) {
                 respond(member, new HeartbeatResponseData(), 3);
+                run.nowMs += 2000;
                 respond(member, new HeartbeatResponseData().setErrorCode(error.code()), 1);
             }
         }
         assertEquals(List.of("no healthy broker or member is fenced or refused: the Heartbeat of the client reader "
-            + "gets [UNKNOWN_MEMBER_ID], after 3 accepted ones since the faults"), run.failures);
+            + "gets [UNKNOWN_MEMBER_ID], after 3 accepted ones since the faults, the last 2000 ms earlier"),
+            run.failures);
     }
 
     @Test
