@@ -21,13 +21,13 @@ jobs:
       cores: ${{ steps.list.outputs.cores }}
       stages: ${{ steps.stages.outputs.stages }}
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       - run: cargo build --profile fast --locked
       - id: stages
         run: echo "stages=$(.ci/stages | jq -Rnc '[inputs]')" >>"$GITHUB_OUTPUT"
       - id: list
         run: echo "cores=$(target/fast/kraftbed list cores | grep -o '^[a-z-]\+' | uniq | jq -Rnc '[inputs]')" >>"$GITHUB_OUTPUT"
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: program
           path: target/fast/kraftbed
@@ -41,7 +41,7 @@ jobs:
       matrix:
         shard: [0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15]
     steps:
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v8
         with:
           name: program
       # An artifact does not keep the permissions of its files.
@@ -51,7 +51,7 @@ jobs:
         env:
           KRAFTBED_SHARD: ${{ strategy.job-index }}
           KRAFTBED_SHARDS: ${{ strategy.job-total }}
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         if: always()
         with:
           name: shard-${{ strategy.job-index }}
@@ -64,17 +64,17 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 20
     steps:
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v8
         with:
           name: program
       - run: chmod +x kraftbed
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v8
         with:
           pattern: shard-*
           path: sim-results
           merge-multiple: true
       - run: ./kraftbed merge sim-results/shards/* --complete -o sim-results/sweep
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         if: always()
         with:
           name: sweep
@@ -94,15 +94,15 @@ jobs:
       SEEDS: ${{ matrix.core == 'kafka-server' && 2000 || 5000 }}
     steps:
       - if: matrix.core == 'kafka-server'
-        uses: actions/setup-java@v4
+        uses: actions/setup-java@v5
         with: { distribution: temurin, java-version: 25 }
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v8
         with:
           name: program
       - run: chmod +x kraftbed
       # The runner's image has Python, Go, cargo, a JDK and Maven.
       - run: ./kraftbed sweep --core ${{ matrix.core }} --seeds "$SEEDS" --seed-base "$((GITHUB_RUN_NUMBER * SEEDS))" --time-limit 45m
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         if: always()
         with:
           name: core-${{ matrix.core }}
@@ -125,8 +125,8 @@ jobs:
       matrix:
         go: ["1.25", "1.26", "1.27"]
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-go@v5
+      - uses: actions/checkout@v7
+      - uses: actions/setup-go@v6
         with:
           go-version: ${{ matrix.go }}
           cache: false
@@ -139,6 +139,6 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       - run: cargo bench --locked --bench bugs -- real/
       - run: cargo bench --locked --bench bugs -- --check

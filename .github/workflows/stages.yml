@@ -19,7 +19,7 @@ jobs:
         stage: ${{ fromJSON(inputs.stages) }}
     steps:
       # A test builds the adapter of a released commit.
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with: { fetch-depth: 0 }
       - run: rustup toolchain install 1.95.0 --profile minimal --component rustfmt,clippy,llvm-tools && rustup default 1.95.0
       # The test with network namespaces needs root. Docker's firewall would drop the packets that cross its bridge.
