@@ -567,9 +567,9 @@ fn an_interrupted_sweep_keeps_what_it_found() {
     let words = ["sweep", "standard", "--seeds", "1000000", "--plant", "restarts_as_leader", "-v", "--output", "json"];
     let mut sweep =
         desk.command(&words).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().expect("the program starts");
-    // The first line of progress says that runs were made.
+    // The notice of the first failure says that runs were made.
     let mut progress = BufReader::new(sweep.stderr.take().expect("piped")).lines();
-    assert!(progress.any(|line| line.expect("text").contains("/1000000 runs")));
+    assert!(progress.any(|line| line.expect("text").contains(" fails leaders_are_elected")));
     // `timeout` sends each signal twice, too.
     let process = sweep.id().to_string();
     let kill = shell::kill().args(["-INT", &process, &process]).status().expect("a shell starts");

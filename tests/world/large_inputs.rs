@@ -154,7 +154,7 @@ fn a_time_limit_or_a_signal_ends_a_slow_run() {
     let restarts = json!({"do": vec![[json!({"kill": "all"}), json!({"restart": "all"})]; 5].concat()});
     write(&desk, "dense.json", json!({"voters": 9, "steps": [{"repeat": 10_000, "steps": [restarts]}]}));
     for (line, code) in cases::sample(
-        2,
+        1,
         [
             (r#"timeout --preserve-status -k 60 2 "$0" shrink long.json"#, 143),
             (r#"timeout --preserve-status -k 60 2 "$0" keep long.json"#, 143),

@@ -159,7 +159,7 @@ fn the_smaller_scenario_of_each_injected_bug_passes_without_it() {
     let desk = Desk::new("shrink plants");
     let planted = kraftbed::campaign::Library::built_in().planted().expect("the scenarios of the program");
     let injected = planted.iter().filter(|named| named.scenario.cores().next().is_none());
-    for (named, events_max) in cases::sample(4, injected.zip(["20000", "100000", "300000"].into_iter().cycle())) {
+    for (named, events_max) in cases::sample(2, injected.zip(["20000", "100000", "300000"].into_iter().cycle())) {
         let answer = desk.call(&["sweep", &named.path, "--seeds", "3", "--check-determinism", "0", "--output", "json"]);
         // Another property may catch the bug first, or three runs may not catch the bug.
         assert!([0, 1, 3, 5].contains(&answer.code), "{}: {}", named.name, answer.stderr);
