@@ -13,7 +13,7 @@ use crate::foreign::name::CoreName;
 use crate::foreign::pool::{self, Choice};
 use crate::foreign::tape::Tape;
 use crate::foreign::{builds, built_in, limits};
-use crate::outcome::{Outcome, Verdict};
+use crate::outcome::{Exit, Outcome, Verdict};
 use crate::progress::Task;
 use crate::scenario::drawn::Plan;
 use crate::sim::foreign::core::{is_misfit, split_settings};
@@ -50,7 +50,8 @@ pub(crate) fn play_until_overdue(plan: &Plan, options: RunOptions) -> Played {
         (played.earlier, played.states.changes) = Default::default();
     }
     let outcome = &mut played.finished.outcome;
-    if outcome.is_stopped && outcome.verdict == Verdict::Passed && limits::is_overdue() {
+    let has_no_result = outcome.verdict == Verdict::Passed || outcome.exit() == Exit::NothingSelected;
+    if outcome.is_stopped && has_no_result && limits::is_overdue() {
         outcome.verdict = Verdict::Undecided("the time limit or a signal has stopped the run".to_owned());
     }
     played
