@@ -1,11 +1,11 @@
-//! The build script: puts the bundle (the scenarios, kits and adapters) and the commit into the program, so that it works
-//! without a checkout.
+//! The build script: puts the bundle (the scenarios, kits and adapters), the manual and the commit into the program, so
+//! that it works without a checkout.
 //!
-//! `bundle` and `campaign::store::build` read its output. Markdown pages are no part of the program: they count neither for
-//! its digest nor for the `+` after its commit.
+//! `bundle` and `campaign::store::build` read its output. The manual's pages count neither for the program's digest
+//! nor for the `+` after its commit.
 //!
-//! A commit or an edit of the bundle compiles only release builds again, so that an installed program has that commit and
-//! those files. A development build reads the bundle from its checkout.
+//! A commit, or an edit of the bundle or of a page, compiles only release builds again, so that an installed program has that
+//! commit and those files. A development build reads the bundle and the pages from its checkout.
 #![expect(clippy::disallowed_methods, reason = "a build script works on files")]
 
 use std::env;
@@ -18,6 +18,8 @@ mod checkout;
 #[path = "digest.rs"]
 #[expect(dead_code, reason = "the script needs only a part of it")]
 mod digest;
+#[path = "bundle/topics.rs"]
+mod topics;
 
 use digest::Digest;
 
@@ -27,6 +29,7 @@ fn main() {
     // With `include_str!`, the compiler itself would watch each file.
     let bundle = checkout::bundle(&root).unwrap_or_else(|why| panic!("{why}"));
     fs::write(out.join("bundle.rs"), format!("&{bundle:?}")).expect("the folder can be written");
+    embed_pages(&root, &out);
     let folders = checkout::FOLDERS.map(|folder| root.join(folder));
     // Always set, because `cargo test` and `cargo run` pass the variable on to a build that they start.
     println!("cargo::rustc-env=KRAFTBED_DEVELOPED_IN={}", if is_release() { Path::new("") } else { &root }.display());
@@ -36,6 +39,18 @@ fn main() {
     }
     println!("cargo::rustc-env=KRAFTBED_COMMIT={}", commit(&root).unwrap_or_default());
     println!("cargo::rustc-env=KRAFTBED_COMPILED={}", compiled(&root, &folders));
+}
+
+fn embed_pages(root: &Path, out: &Path) {
+    let mut pages = Vec::new();
+    for (_, page) in topics::TOPICS {
+        let file = root.join(page);
+        pages.push((page, checkout::read(&file).unwrap_or_else(|why| panic!("{why}"))));
+        if is_release() {
+            println!("cargo::rerun-if-changed={}", file.display());
+        }
+    }
+    fs::write(out.join("pages.rs"), format!("&{pages:?}")).expect("the folder can be written");
 }
 
 fn is_release() -> bool {

@@ -10,12 +10,17 @@ pub fn bundle(root: &Path) -> Result<Vec<(String, String)>, String> {
     let mut files = Vec::new();
     for folder in FOLDERS {
         for path in files_below(&root.join(folder))? {
-            let text = fs::read_to_string(&path).map_err(|error| format!("{}: {error}", path.display()))?;
+            let text = read(&path)?;
             let name = path.strip_prefix(root).expect("invariant: the file was found below the root");
             files.push((name.to_string_lossy().into_owned(), text));
         }
     }
     Ok(files)
+}
+
+/// The text of a file.
+pub fn read(file: &Path) -> Result<String, String> {
+    fs::read_to_string(file).map_err(|error| format!("{}: {error}", file.display()))
 }
 
 /// The program's files below a folder, sorted by path.

@@ -22,6 +22,15 @@ pub(crate) fn text(path: &str) -> Option<&'static str> {
     files().find(|(found, _)| *found == path).map(|(_, text)| text)
 }
 
+/// The text of the page with this path in [`TOPICS`](crate::bundle::TOPICS).
+pub(crate) fn page(path: &str) -> Result<String, String> {
+    if let Some(root) = named_checkout().or_else(own_checkout) {
+        return checkout::read(&root.join(path));
+    }
+    let (_, text) = EMBEDDED_PAGES.iter().find(|(found, _)| *found == path).expect("invariant: each topic is embedded");
+    Ok((*text).to_owned())
+}
+
 /// Whether the files differ from the files that the program was built with.
 pub(crate) fn is_edited() -> bool {
     of_checkout().is_some() && !files().eq(EMBEDDED.iter().copied())
@@ -50,13 +59,21 @@ fn of_checkout() -> Option<&'static Files> {
 }
 
 fn read_checkout() -> Result<Option<Files>, String> {
-    if let Some(named) = std::env::var_os(CHECKOUT).filter(|folder| !folder.is_empty()) {
+    if let Some(named) = named_checkout() {
         let expected = |why| format!("{why}; expected a checkout of kraftbed in {CHECKOUT}");
-        return checkout::bundle(&PathBuf::from(named)).map(Some).map_err(expected);
+        return checkout::bundle(&named).map(Some).map_err(expected);
     }
-    // A development build can outlive its checkout, or be run by a user who cannot enter the checkout.
+    own_checkout().map(|own| checkout::bundle(&own)).transpose()
+}
+
+fn named_checkout() -> Option<PathBuf> {
+    std::env::var_os(CHECKOUT).filter(|folder| !folder.is_empty()).map(PathBuf::from)
+}
+
+/// A development build can outlive its checkout, or be run by a user who cannot enter the checkout.
+fn own_checkout() -> Option<PathBuf> {
     let own = PathBuf::from(env!("KRAFTBED_DEVELOPED_IN"));
-    (own.is_absolute() && own.join("Cargo.toml").exists()).then(|| checkout::bundle(&own)).transpose()
+    (own.is_absolute() && own.join("Cargo.toml").exists()).then_some(own)
 }
 
 type Files = Vec<(String, String)>;
@@ -69,3 +86,5 @@ static OF_CHECKOUT: LazyLock<Result<Option<Files>, String>> = LazyLock::new(read
 static DIGEST: LazyLock<u64> = LazyLock::new(compute_digest);
 
 static EMBEDDED: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/bundle.rs"));
+
+static EMBEDDED_PAGES: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/pages.rs"));

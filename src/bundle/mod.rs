@@ -4,10 +4,14 @@
 //! the place of the embedded files, so that an edit needs no compiler. That checkout is the folder in the variable
 //! `KRAFTBED_CHECKOUT`, or else, for a development build, the folder that the program was built from.
 //!
+//! The pages of the manual are embedded and replaced in the same way. They are no part of the bundle, so they change no digest.
+//!
 //! **Invariants**
 //! - A process reads the files once, so that all its runs have the same files.
 
 mod checkout;
 mod in_use;
+mod topics;
 
-pub(crate) use in_use::{below, check, digest, is_edited, text};
+pub(crate) use in_use::{below, check, digest, is_edited, page, text};
+pub(crate) use topics::TOPICS;

@@ -22,6 +22,7 @@ use crate::cli::servers::storage;
 use crate::cli::servers::torture;
 use crate::cli::servers::verifiable_producer;
 use crate::cli::shared::examples;
+use crate::cli::shared::help;
 use crate::cli::shared::long_help;
 use crate::cli::shared::manual;
 use crate::cli::shared::numbers;
@@ -87,7 +88,7 @@ enum Command {
     Report(report::Arguments),
     /// Checks whether recorded histories are linearizable.
     Check(check::Arguments),
-    /// Lists scenarios, faults, properties, injected bugs or cores.
+    /// Lists scenarios, faults, properties, injected bugs, cores or known findings.
     #[command(after_help = examples::LIST)]
     List(list::Arguments),
     /// Runs one node on real ports.
@@ -140,6 +141,9 @@ pub fn main() -> ExitCode {
     let line = names::translate(std::env::args_os().collect());
     if line.asks_for_help() {
         return line.help(Arguments::command().term_width(COLUMNS));
+    }
+    if let Some(request) = help::Request::parse(&line.words, Arguments::command) {
+        return ended(help::run(request, Arguments::command()));
     }
     match parse(line.words.iter().cloned()) {
         Ok(arguments) => run(arguments.command),
@@ -240,6 +244,8 @@ Examples:
   kraftbed sweep --seeds 1000               a thousand simulated runs of kraftbed's own core
   kraftbed sweep --seeds 100 --core etcd    a hundred of another core; `kraftbed list cores` names them
   kraftbed help sweep                       the options of a command
+  kraftbed help contents                    the pages of the manual; `kraftbed help TOPIC` prints one
+  kraftbed help --search replace disk       the sections of the manual that have these words
 
 Exit codes: 0 passed, 1 safety violated, 2 usage or scenario error, 3 undecided, 4 nothing run or checked,
 5 no progress, 6 nondeterminism, 7 threshold or coverage missed, 101 panic of kraftbed, 130/143 interrupted.

@@ -350,7 +350,7 @@ fn advice(rule: Rule) -> &'static str {
             "A line holds an array of messages. Answer with an array of as many answers, in the same order."
         }
         Rule::ValidJson => {
-            "Compare the line with the tables of src/foreign/PROTOCOL.md: names, types, and base64 for bytes."
+            "Compare the line with the tables of `kraftbed help protocol`: names, types, and base64 for bytes."
         }
         Rule::SameAnswers => {
             "Something differs from process to process: the order in which a hash map is iterated, a random number that does \

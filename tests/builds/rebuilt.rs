@@ -18,12 +18,13 @@ const BUNDLED: [&str; 5] = [
 
 const COMPILED: &str = "src/server/mod.rs";
 
-const REAL: [&str; 6] = [
+const REAL: [&str; 7] = [
     ".ci/install",
     "src/build.rs",
     "src/bundle/checkout.rs",
     "src/bundle/in_use.rs",
     "src/bundle/mod.rs",
+    "src/bundle/topics.rs",
     "src/digest.rs",
 ];
 
@@ -31,16 +32,17 @@ const MAIN: &str = r#"mod bundle; mod digest;
 fn main() {
     let files = Vec::from_iter(bundle::below("src").chain(bundle::below("scenarios")));
     print!("{:?}", (env!("KRAFTBED_COMMIT"), env!("KRAFTBED_COMPILED"), bundle::is_edited(), files));
+    print!("\n{:?}", bundle::page("src/README.md").map(|page| page.ends_with("More.\n")));
 }"#;
 
 struct Package(PathBuf);
 
 impl Package {
     /// The copies of one test share a `target` folder.
-    fn new(test_and_copy: &str, pages: &[&str]) -> Package {
+    fn new(test_and_copy: &str) -> Package {
         let package = Package(folder::of_this_run().join("rebuilt").join(test_and_copy));
         let _ = fs::remove_dir_all(&package.0);
-        for file in REAL.iter().chain(pages) {
+        for file in REAL.into_iter().chain(pages().iter().map(String::as_str)) {
             package.add(file, &fs::read_to_string(Path::new(ROOT).join(file)).expect("the checkout has it"));
         }
         package.add("Cargo.toml", "[package]\nname = 'kraftbed'\nedition = '2024'\nbuild = 'src/build.rs'\n");
@@ -76,6 +78,11 @@ impl Package {
     }
 }
 
+fn pages() -> Vec<String> {
+    let listed = call(Path::new(ROOT), "git", &["ls-files", "*.md", ":!*/defects/tickets/*", ":!tests/released"]);
+    listed.stdout.lines().map(str::to_owned).collect()
+}
+
 fn call(folder: &Path, program: &str, words: &[&str]) -> Answer {
     let mut command = Command::new(program);
     command.args(words).env("KRAFTBED_CHECKOUT", "").current_dir(folder);
@@ -85,24 +92,21 @@ fn call(folder: &Path, program: &str, words: &[&str]) -> Answer {
 }
 
 #[test]
-fn pages_are_no_part_of_the_program() {
-    let pages =
-        call(Path::new(ROOT), "git", &["ls-files", "src/*.md", "scenarios/*.md", ":!*/defects/tickets/*"]).stdout;
-    let pages: Vec<&str> = pages.lines().collect();
-    let package = Package::new("pages/copy", &pages);
+fn an_edit_of_a_page_compiles_only_the_release_build_and_changes_no_digest() {
+    let package = Package::new("pages/copy");
     let programs = ["dev", "release"].map(|profile| (profile, package.build(profile).1));
-    for page in pages {
-        package.add(page, "More.\n");
+    for page in pages() {
+        package.add(&page, "More.\n");
     }
     for (profile, program) in programs {
-        assert!(!program.contains('+'), "{program}");
-        assert_eq!(package.build(profile), (false, program));
+        assert!(!program.contains('+') && program.ends_with("Ok(false)"), "{program}");
+        assert_eq!(package.build(profile), (profile == "release", program.replace("Ok(false)", "Ok(true)")));
     }
 }
 
 #[test]
 fn an_edit_of_the_bundle_compiles_only_the_release_build() {
-    let package = Package::new("bundle/copy", &["scenarios/README.md"]);
+    let package = Package::new("bundle/copy");
     let [_, _] = ["dev", "release"].map(|profile| package.build(profile));
     for file in BUNDLED.into_iter().chain(["scenarios/clocks/new.json", "src/kits/a/new.go"]) {
         let edit = format!("an edit of {file}");
@@ -119,7 +123,7 @@ fn an_edit_of_the_bundle_compiles_only_the_release_build() {
 
 #[test]
 fn a_program_has_its_bundle_without_its_checkout() {
-    let package = Package::new("gone/copy", &[]);
+    let package = Package::new("gone/copy");
     let programs =
         [("dev", "debug"), ("release", "release")].map(|(profile, folder)| (folder, package.build(profile).1));
     fs::remove_dir_all(&package.0).expect("the folder can be written");
@@ -131,7 +135,7 @@ fn a_program_has_its_bundle_without_its_checkout() {
 
 #[test]
 fn the_gate_builds_again_only_for_rust_and_always_has_the_files_of_the_checkout() {
-    let package = Package::new("gate/copy", &["README.md", "scenarios/README.md"]);
+    let package = Package::new("gate/copy");
     let program = package.0.join("target/installed/bin/kraftbed");
     let install = || {
         let checkout = call(&package.0, "bash", &[".ci/install"]).stdout.trim_end().to_owned();
@@ -157,7 +161,7 @@ fn the_gate_builds_again_only_for_rust_and_always_has_the_files_of_the_checkout(
 
 #[test]
 fn a_commit_compiles_only_the_release_build() {
-    let package = Package::new("commit/copy", &[]);
+    let package = Package::new("commit/copy");
     package.add("scenarios/a.json", " ");
     let [(_, program), _] = ["dev", "release"].map(|profile| package.build(profile));
     let commit = package.commit();
@@ -167,7 +171,7 @@ fn a_commit_compiles_only_the_release_build() {
 
 #[test]
 fn a_target_folder_keeps_nothing_of_another_copy() {
-    let [first, second] = ["copies/first", "copies/second"].map(|copy| Package::new(copy, &[]));
+    let [first, second] = ["copies/first", "copies/second"].map(Package::new);
     assert!(first.build("dev").1.contains("copies/first"));
     assert!(second.build("dev").1.contains("copies/second"));
     fs::remove_dir_all(&second.0).expect("the folder can be written");

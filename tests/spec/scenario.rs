@@ -112,8 +112,9 @@ fn every_block_of_the_language_by_example_is_a_scenario() {
         let block = serde_json::from_str(block).expect("is JSON");
         assert_eq!(Schema::shipped().objection(&block), None);
     }
+    let page_of_keys = read("scenarios/KEYS.md");
     for word in keys::SCENARIO.iter().chain(keys::ACTIONS).chain(keys::CONDITION) {
-        assert!(pages.contains(word), "the pages do not mention {word}");
+        assert!(page_of_keys.contains(&format!("| `{word}` |")), "the page of keys lacks {word}");
     }
     let settings = &Schema::shipped().root["definitions"]["settings"]["properties"];
     for name in keys::settings() {

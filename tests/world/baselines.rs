@@ -89,8 +89,9 @@ fn every_way_in_which_a_process_ends_has_its_headline_and_replay_line() {
     desk.write("core.py", CORE.replace("    print(line", end));
     let told = call(&desk, (1, Value::Null), "sweep calm.json --seeds 12 --jobs 1 --check-determinism 0").stdout;
     assert!(told.contains("12 failed in 12 ways"), "{told}");
+    let (stories, headlines) = told.split_once("\ndigest ").expect("the totals");
     for line in ["\nFAILED core_keeps_rules: the core has ended with 7 of ", "\nreplay: "] {
-        assert_eq!(told.matches(line).count(), 12, "{told}");
+        assert_eq!([stories, headlines].map(|part| part.matches(line).count()), [12, 12], "{told}");
     }
 }
 

@@ -239,6 +239,29 @@ fn desk_with_reporting_cure(name: &str) -> Desk {
 }
 
 #[test]
+fn many_known_findings_take_five_lines_and_the_other_outputs_have_all() {
+    let desk = desk_with_reporting_cure("many findings");
+    let names = Vec::from_iter((10..50).map(|number| format!("a_node_fails_in_the_way_{number}")));
+    let report = r#"[{"cure": "mended", "finding": "fails", "text": "a node would fail"}]"#;
+    let reports = format!(r#"[{{"cure": "mended", "finding": name, "text": "harm"}} for name in {names:?}]"#);
+    desk.write("adapter.py", desk.read("adapter.py").replace(report, &reports));
+    let finding = |name: &str| json!({ "name": name, "about": "Harm.", "ticket": null, "cure": "mended", "shown_by": { "scenario": "kill", "seeds": 1 } });
+    let findings = Vec::from_iter(names.iter().map(String::as_str).chain(["is_fixed"]).map(finding));
+    desk.write("list.json", json!({ "about": "Many findings.", "findings": findings }).to_string());
+    let sweep = ["sweep", "kill.json", "--seeds", "1", "--core", FAILS_AFTER_RESTART, "--known", "list.json"];
+    let brief = desk.call(&sweep).printed;
+    let known = brief.lines().skip_while(|line| !line.starts_with("KNOWN 40 findings, "));
+    let known = Vec::from_iter(known.take_while(|line| !line.starts_with("1 run: 1 passed")));
+    assert!(known.len() == 5 && known[4].starts_with("GONE is_fixed"), "{brief}");
+    let page = desk.read("sim-results/sweep/index.html");
+    let [verbose, json] =
+        [["--verbose"].as_slice(), &["--output", "json"]].map(|more| desk.call(&[&sweep, more].concat()));
+    for output in [page, verbose.stdout, json.stdout] {
+        assert!(names.iter().all(|name| output.contains(name)), "{output}");
+    }
+}
+
+#[test]
 fn a_finding_whose_workaround_reports_excuses_no_violation() {
     let desk = desk_with_reporting_cure("reporting");
     let known = run(&desk, FAILS_AFTER_RESTART);

@@ -28,7 +28,7 @@ fn the_list_of_4_1_2_has_the_backport_and_the_raft_client_and_no_later_defect() 
     let output = without_tools.env("PATH", "").env_remove("KRAFTBED_JDK").output().expect("the program starts");
     assert!(output.status.success() && output.stderr.is_empty(), "{output:?}");
     let text = String::from_utf8(output.stdout).expect("UTF-8");
-    assert!(text.contains("\ndirectory_assignment_erases_eligible_leaders (controller; run)\n  harm: "), "{text}");
+    assert!(text.contains("\ndirectory_assignment_erases_eligible_leaders (controller; run; "), "{text}");
     assert!(text.contains("\ninstall_leaves_hole (Raft client; "), "{text}");
     assert!(!text.contains("\nleaderless_partition_misses_marker"), "{text}");
     let marks = ["\n  advice (tried): ", "\n  advice (untried): ", "\n  advice: none known\n"];

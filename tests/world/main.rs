@@ -27,6 +27,7 @@ mod findings;
 #[path = "../support/folder.rs"]
 mod folder;
 mod foreign;
+mod generated;
 mod golden;
 mod help;
 mod jobs;
@@ -40,7 +41,9 @@ mod known_lists;
 mod large_inputs;
 mod library;
 mod limits;
+mod list_findings;
 mod main_faults;
+mod manual;
 mod memory;
 mod mildest;
 mod missed_steps;

@@ -33,7 +33,10 @@ fn a_failure_after_kills_does_not_hide_behind_one_after_a_power_loss() {
         whole.stderr
     );
     assert!(told.contains("4 of 4 runs fail this way") && told.contains("page: sim-results/mild/1/"), "{told}");
-    assert!(matches!(&replays(&told)[..], [replay] if replay.contains(" mild.json --seed 1 ")), "{told}");
+    assert!(
+        matches!(&replays(&told)[..], [replay, last] if replay.contains(" mild.json --seed 1 ") && last == replay),
+        "{told}"
+    );
     let index = file("whole");
     assert_eq!((&index["failures"][0]["scenario"], &index["failures"][0]["count"]), (&"harsh.json".into(), &4.into()));
     assert_eq!(index["mildest"][0]["severity"], "kills");

@@ -42,6 +42,7 @@ pub(crate) enum Handling {
 }
 
 impl Catalog {
+    /// Reads the shipped lists of the core.
     pub fn of(core: &'static Shipped) -> Result<Catalog, String> {
         let mut catalog = Catalog::of_own_lists(core)?;
         if core.adapter == Adapter::Kafka(KafkaPart::Server) {
@@ -102,6 +103,7 @@ impl Catalog {
 }
 
 impl Record {
+    /// The evidence for an affected release.
     pub fn evidence(&self, release: &str) -> Evidence {
         self.assessment.releases.evidence(release)
     }

@@ -15,6 +15,7 @@ use crate::foreign::shipped::Adapter;
 pub(crate) struct FindingEntry {
     /// The defect, in a sentence or two.
     pub about: String,
+    /// A way to avoid the harm.
     pub advice: Option<AdviceEntry>,
     /// Of Kafka: the part whose release decides.
     pub component: Option<Component>,
@@ -30,6 +31,7 @@ pub(crate) struct FindingEntry {
     pub fails_runs: bool,
     /// The table of the finding on the page of its core.
     pub group: Option<Group>,
+    /// The effect on a cluster or a client.
     pub harm: String,
     pub name: String,
     /// A lower rank is graver.
@@ -39,6 +41,7 @@ pub(crate) struct FindingEntry {
     /// The affected releases, the oldest first.
     pub releases: Vec<ReleaseEntry>,
     pub releases_in_words: ReleaseWords,
+    /// The reason why the finding has no ticket, or details of its cause.
     pub remark: Option<String>,
     /// The command whose runs meet the finding.
     pub reproduce: Option<String>,
@@ -48,6 +51,7 @@ pub(crate) struct FindingEntry {
     pub ticket: Option<String>,
     /// The flag of the adapter that keeps the finding from failing a run.
     pub workaround: Option<String>,
+    /// `repairs` or `excuses`.
     pub workaround_effect: Option<CureEffect>,
     /// The command that writes a JUnit test and a fix.
     pub write_test: Option<String>,
@@ -66,6 +70,7 @@ pub(crate) struct AdviceEntry {
 /// A release that has a finding.
 #[derive(Clone, Debug, Serialize)]
 pub(crate) struct ReleaseEntry {
+    /// `run`, `read` or `inferred`.
     pub evidence: Evidence,
     pub release: String,
 }

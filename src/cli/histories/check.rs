@@ -249,9 +249,9 @@ fn history_output(file: String, read: &CheckedFile) -> CheckedHistory {
 
 const AFTER_HELP: &str = "\
 Reads Jepsen's and Knossos' EDN and the same in JSON, lines of a Jepsen log and history.txt, Porcupine's key-value
-maps, JSON lines as kraftbed writes them, and histories in eight columns. tests/histories/FORMATS.md has examples. A
-note counts what was skipped in a file, and names the first line and column. A file without any operation cannot be
-read.
+maps, JSON lines as kraftbed writes them, and histories in eight columns. `kraftbed help history-formats` has
+examples. A note counts what was skipped in a file, and names the first line and column. A file without any operation
+cannot be read.
 
 Every key is checked. One violation is explained in full, and the other violated or undecided keys are named or
 counted; with --output-format json, all are named. After a violation, keys that need a long search get 10 s more, or

@@ -27,7 +27,7 @@ Properties, with their defaults. A node warns of unknown keys.
   process.roles
       A node that is only a broker never votes.
   listeners, advertised.listeners [PLAINTEXT://:9092]
-      To change them, see \"Move a voter\" in src/server/OPERATIONS.md.
+      To change them, see `kraftbed help operations#move-a-voter`.
   controller.listener.names, listener.security.protocol.map
       As in Kafka, but every listener must be PLAINTEXT.
   cluster.id [that of the directory]
@@ -104,6 +104,9 @@ A list of known findings is a JSON object:
   findings       The list.
   core, cores    Where this command looks for them: one core, or several versions.
   include        A core, such as kafka:4.3.1. Its shipped findings are added, and then hold for any core.
+  releases, unhandled
+                 Optional, and only for `kraftbed list findings`: the examined releases, and the findings that runs do
+                 not recognise.
 
 A finding:
   name, about    A word for it, and the core's bug in a sentence.
@@ -129,7 +132,8 @@ A finding:
   counts_window  Optional. true if the cause of the finding is in many runs in which it does no harm.
   needs_application
                  Optional. true if only the JUnit test of an application shows it. This command leaves it out.
-  same_cause_as  Optional: the name of the finding of which this one is a further symptom.";
+  same_cause_as  Optional: the name of the finding of which this one is a further symptom.
+  assessment     Optional, and only for `kraftbed list findings`: the harm, the advice, and the affected releases.";
 
 const CIRCUMSTANCES: &str = "\
 Circumstances of the accused node (for idle_ticks, its role and voters count at the last of these ticks):

@@ -2,6 +2,7 @@
 
 pub(crate) mod detail;
 pub mod examples;
+pub(crate) mod help;
 pub(crate) mod long_help;
 pub mod manual;
 pub(crate) mod numbers;

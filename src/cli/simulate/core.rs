@@ -47,7 +47,7 @@ enum Action {
 Exit codes: 0 all rules were kept, as far as they were tried; 1 a rule was broken, or a run failed; 2 the core does not
 start, or does not answer `hello`; 3 it does not answer later.")]
     Check {
-        /// A command that speaks the protocol of src/foreign/PROTOCOL.md; or one of `kraftbed list cores`.
+        /// A command that speaks the protocol of `kraftbed help protocol`; or one of `kraftbed list cores`.
         #[arg(value_name = "COMMAND", value_parser = core_name::parse)]
         core: String,
         #[command(flatten)]
@@ -101,7 +101,8 @@ new version there, and in its build files.")]
         folder: String,
     },
     /// Looks for the known findings of a core in each of its versions, and prints a table in Markdown: after how many runs each is
-    /// seen. Takes minutes for a Raft library, and can take days for whole Kafka.
+    /// seen. Takes minutes for a Raft library, and can take days for whole Kafka. `kraftbed list findings` prints
+    /// the findings at once, with harm and advice.
     #[command(after_help = examples::FINDINGS, after_long_help = long_help::findings())]
     Findings(findings::Arguments),
     /// Writes a folder about a defect in Kafka that can be filed as it is: the ticket's text, a JUnit test that needs only Maven, and the

@@ -22,7 +22,7 @@ use crate::sim::foreign::features::Feature;
 #[group(skip)]
 pub struct Arguments {
     /// Run another core on the nodes: one of `kraftbed list cores`, such as kafka-server, etcd or toy,
-    /// or a command that speaks the protocol of src/foreign/PROTOCOL.md. It also replaces a core that
+    /// or a command that speaks the protocol of `kraftbed help protocol`. It also replaces a core that
     /// a scenario gives to all nodes.
     #[arg(long, value_parser = parse, allow_hyphen_values = true)]
     pub(super) core: Option<String>,

@@ -158,7 +158,6 @@ fn say_record(entry: &FindingEntry, section: &Section) -> Result<(), Unwritten> 
     say_field("further symptom of", entry.same_cause_as.as_ref())?;
     say_field("conditions", entry.conditions.as_ref())?;
     say_advice(entry.advice.as_ref())?;
-    say_field("trial", entry.advice.as_ref().and_then(|advice| advice.trial.as_ref()))?;
     let ReleaseWords { affected, inferred, note, read, run } = &entry.releases_in_words;
     for (label, releases) in [("affected", affected), ("  run", run), ("  read", read), ("  inferred", inferred)] {
         say_field(label, Some(releases).filter(|releases| !releases.is_empty()))?;
@@ -184,11 +183,10 @@ fn handling(entry: &FindingEntry) -> String {
 }
 
 fn say_advice(advice: Option<&AdviceEntry>) -> Result<(), Unwritten> {
-    match advice {
-        Some(AdviceEntry { text, tried: true, .. }) => say_field("advice (tried)", Some(text)),
-        Some(AdviceEntry { text, tried: false, .. }) => say_field("advice (untried)", Some(text)),
-        None => say("  advice: none known"),
-    }
+    let Some(AdviceEntry { text, trial, tried }) = advice else { return say("  advice: none known") };
+    say_field(if *tried { "advice (tried)" } else { "advice (untried)" }, Some(text))?;
+    // A trial can cover only a part of the advice.
+    say_field("trial", trial.as_ref())
 }
 
 fn say_field(label: &str, value: Option<&String>) -> Result<(), Unwritten> {

@@ -274,7 +274,7 @@ impl fmt::Display for ParseErrorKind {
                  --order times or --order lines says which is right"
             ),
             ParseErrorKind::NoOperation => f.write_str(
-                "no operation of a client is in this file: expected operations as tests/histories/README.md shows them",
+                "no operation of a client is in this file: expected operations as `kraftbed help history-formats` shows them",
             ),
             ParseErrorKind::Note { text } => write_line(text, NOTE_LETTERS_MAX, f),
             ParseErrorKind::Renamed { value, name } => write!(

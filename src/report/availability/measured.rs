@@ -7,12 +7,14 @@ use serde::{Deserialize, Serialize};
 use crate::history::availability::{Availability, THRESHOLD};
 use crate::plain::{self, counted};
 
-/// A figure that could not be measured has no key.
+/// The key `availability` of a run. A figure that could not be measured has no key.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Measured {
+    /// A time without a successful write is an outage if it is longer than this.
     pub threshold_nanoseconds: u64,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub longest_outage_nanoseconds: Option<u64>,
+    /// The sum of all outages.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub total_outage_nanoseconds: Option<u64>,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
@@ -22,9 +24,13 @@ pub(crate) struct Measured {
     pub partition: Option<String>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub latency_nanoseconds: Option<Latency>,
+    /// The number of operations that succeeded.
     pub succeeded: u64,
+    /// The number of operations that failed.
     pub failed: u64,
+    /// The number of operations without a known result.
     pub open: u64,
+    /// The number of elections after the first successful write.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub elections: Option<u64>,
 }
@@ -36,7 +42,7 @@ pub(crate) struct Span {
     pub to: u64,
 }
 
-/// Of the successful operations.
+/// The latencies of the successful operations.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Latency {
     pub median: u64,

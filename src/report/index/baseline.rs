@@ -5,7 +5,7 @@
 //! a failure is *old* only if all of this holds:
 //!
 //! - The baseline has a failure like it. For a kept file, the baseline has that failure in the same file.
-//! - The failure has not left the baseline: see `absence.rs`.
+//! - The failure has not left the baseline through its absence.
 //! - The failure has not become more frequent than chance explains. `Tally::pairings` lists the rates that are compared.
 //!
 //! A new bug can also look like a known finding, so those must not become more frequent either. No limit depends on how the

@@ -54,6 +54,7 @@ pub(crate) struct ComparedFailure {
     /// The number of this sweep's runs that failed like this.
     pub runs: u64,
     pub signature: String,
+    /// `new`, `old` or `gone`.
     pub status: Status,
 }
 
@@ -76,7 +77,7 @@ pub(crate) enum Status {
     Gone,
 }
 
-/// The runs in which a failure of the baseline has not occurred. `report/index/absence.rs` counts them.
+/// The runs in which a failure of the baseline has not occurred.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub(crate) struct Absence {
     /// The text that is equal for failures that are alike.

@@ -24,6 +24,7 @@ pub(crate) struct WarningsKey {
 /// One such step, as the run with the gravest cause and then the smallest seed shows it.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub(crate) struct MissedStepLine {
+    /// The reason of the miss, in words.
     pub why: String,
     #[serde(default)]
     pub cause: MissCause,

@@ -1,0 +1,43 @@
+//! The sections of the manual that repeat the documentation of a module, so that a user's question does not end in the source.
+
+use regex_lite::Regex;
+
+use crate::generated::page::Page;
+use crate::repository;
+
+/// A block is called `documentation of PATH`, or `documentation of PATH, from HEADING`.
+#[test]
+fn the_exact_rules_are_the_documentation_of_their_modules() {
+    for path in ["src/RULES.md", "src/foreign/PROTOCOL.md"] {
+        let mut page = Page::read(path);
+        for block in page.blocks() {
+            let source = block.strip_prefix("documentation of ").expect(&block);
+            let text = match source.split_once(", from ") {
+                Some((file, heading)) => {
+                    of_module(file).split_once(&format!("# {heading}\n\n")).expect(heading).1.to_owned()
+                }
+                None => of_module(source),
+            };
+            page.set_block(&block, &with_bold_headings(&text));
+        }
+        page.finish();
+    }
+}
+
+/// The lines `//!` of a file.
+pub fn of_module(file: &str) -> String {
+    let source = repository::read(file);
+    let lines = source.lines().filter_map(|line| line.strip_prefix("//!"));
+    without_links(&String::from_iter(lines.map(|line| format!("{}\n", line.strip_prefix(' ').unwrap_or(line)))))
+}
+
+/// The links of rustdoc lead nowhere on a page.
+pub fn without_links(text: &str) -> String {
+    let link = Regex::new(r"\[(`[^`]+`)\](\([\w:]+\))?|\[([^\]]+)\]\([\w:]+\)").expect("a pattern");
+    link.replace_all(text, "$1$3").into_owned()
+}
+
+/// The headings of a module must not begin new sections of the page.
+fn with_bold_headings(text: &str) -> String {
+    Regex::new(r"(?m)^#+ (.*)$").expect("a pattern").replace_all(text, "**$1**").into_owned()
+}

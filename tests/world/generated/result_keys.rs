@@ -1,0 +1,111 @@
+//! The page of the keys in JSON results, from the structs that write these results.
+//!
+//! The code reads lines, not syntax, because rustfmt decides where lines begin.
+
+use regex_lite::Regex;
+
+use crate::generated::documentation::without_links;
+use crate::generated::page::{Page, table};
+use crate::repository;
+
+/// The headings of the page, each with its modules below `src`.
+const SECTIONS: &[(&str, &[&str])] = &[
+    ("verdict.json, and the output of run", &["report/schema/run", "report/schema/disks", "report/schema/real"]),
+    (
+        "sweep.json, and the output of sweep",
+        &["report/schema/sweep", "report/index/scenarios_run", "report/schema/mildest"],
+    ),
+    ("Options of a result", &["report/schema/flags", "report/index/commands"]),
+    ("Warnings and missed steps", &["report/schema/warnings"]),
+    ("Availability", &["report/availability/measured", "report/availability/distribution"]),
+    ("Baselines", &["report/schema/baseline"]),
+    ("Shards and kept files", &["report/schema/shards", "report/index/kept"]),
+    ("Coverage of code", &["outcome/coverage"]),
+    ("linearizability.json, and the output of check", &["report/schema/history"]),
+    ("The output of shrink and keep", &["report/schema/searches"]),
+    ("The output of compare", &["report/schema/compare"]),
+    ("The output of hunt", &["report/schema/hunt"]),
+    ("The output of list", &["report/schema/list", "campaign/known/entry"]),
+    ("The output of bench", &["report/schema/bench"]),
+    ("The output of producer-perf-test", &["report/schema/perf"]),
+    ("The output of torture", &["report/schema/torture"]),
+];
+
+#[test]
+fn the_page_of_result_keys_has_the_fields_of_the_structs() {
+    let mut text = String::new();
+    for (heading, modules) in SECTIONS {
+        text += &format!("## {heading}\n\n");
+        for module in *modules {
+            let source = repository::read(&format!("src/{module}.rs"));
+            let objects = String::from_iter(source.split("\n}\n").filter_map(object));
+            assert!(!objects.is_empty(), "{module} has no struct for JSON");
+            text += &objects;
+        }
+    }
+    let mut page = Page::read("sim-results/KEYS.md");
+    page.set_block("keys", &text);
+    page.finish();
+}
+
+/// The description and the table of an item of the source; `None` unless the item is a struct for JSON.
+fn object(item: &str) -> Option<String> {
+    let opening =
+        Regex::new(r"\n(?:pub(?:\(\w+\))? )?struct (\w+)(?:<'a>)? \{\n").expect("a pattern").captures(item)?;
+    let whole = opening.get(0).expect("a match");
+    let (head, body) = (item[..whole.start()].rsplit("\n\n").next()?, &item[whole.end()..]);
+    if !head.contains("Serialize") {
+        return None;
+    }
+    let (mut rows, mut above) = (Vec::new(), String::new());
+    let field = Regex::new(r"^    (?:pub(?:\(\w+\))? )?(\w+): (.*),$").expect("a pattern");
+    for line in body.lines() {
+        match field.captures(line) {
+            Some(field) => rows.extend(row(&field[1], &field[2], &std::mem::take(&mut above))),
+            None => above += &format!("{line}\n"),
+        }
+    }
+    Some(format!("**{}.** {}\n\n{}\n", &opening[1], comment(head), table(["key", "value", "meaning"], rows)))
+}
+
+/// `above` has the comment and the attributes of the field.
+fn row(name: &str, rust_type: &str, above: &str) -> Option<[String; 3]> {
+    let renamed = above.split_once("rename = \"").and_then(|(_, rest)| rest.split('"').next());
+    let key = match above.contains("#[serde(flatten)]") {
+        true => "all keys of".to_owned(),
+        false => format!("`{}`", renamed.unwrap_or(name)),
+    };
+    let value = match rust_type.strip_prefix("Option<").and_then(|inner| inner.strip_suffix('>')) {
+        Some(inner) if above.contains("skip_serializing_if") => format!("{}, or absent", json_type(inner)),
+        Some(inner) => format!("{}, or null", json_type(inner)),
+        None => json_type(rust_type),
+    };
+    (!above.contains("#[serde(skip)]")).then(|| [key, value, comment(above)])
+}
+
+fn json_type(rust_type: &str) -> String {
+    let rust_type = rust_type.trim_start_matches("&'a ").trim_start_matches("&'static ");
+    if let Some(elements) = rust_type.strip_prefix('[') {
+        return format!("list of {}", json_type(elements.split([';', ']']).next().expect("a type")));
+    }
+    match rust_type.strip_suffix('>').and_then(|generic| generic.split_once('<')) {
+        Some(("Vec" | "BTreeSet", element)) => format!("list of {}", json_type(element)),
+        Some(("BTreeMap", both)) => format!("object of {}", json_type(both.split_once(", ").expect("two types").1)),
+        Some(("Option" | "Box", inner)) => json_type(inner),
+        Some(("Cow", _)) => "text".to_owned(),
+        Some((name, _)) => name.to_owned(),
+        None => match rust_type {
+            "String" | "str" | "Exit" | "Hexadecimal" => "text".to_owned(),
+            "u8" | "u16" | "u32" | "u64" | "usize" | "i32" | "i64" | "f64" => "number".to_owned(),
+            "bool" => "true or false".to_owned(),
+            tuple if tuple.starts_with('(') => "list".to_owned(),
+            name => name.to_owned(),
+        },
+    }
+}
+
+/// The lines `///` as one line.
+fn comment(lines: &str) -> String {
+    let lines = lines.lines().filter_map(|line| line.trim_start().strip_prefix("/// "));
+    without_links(&Vec::from_iter(lines).join(" "))
+}
