@@ -308,7 +308,7 @@ impl fmt::Display for Library {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self.is_built_in {
             true => f.write_str("the scenarios that are part of kraftbed"),
-            false => write!(f, "the scenarios in {}", self.root.display()),
+            false => write!(f, "the scenarios in the folder {}", self.root.display()),
         }
     }
 }

@@ -152,7 +152,7 @@ fn a_violation_is_told_in_words_with_the_line_that_replays_it() {
     let answer = desk.call(&words);
     assert_eq!(answer.code, 1, "{}", answer.stdout);
     let lines: Vec<&str> = answer.stdout.lines().collect();
-    assert_eq!(lines[0], "6 runs of standard, from the scenarios in scenarios");
+    assert_eq!(lines[0], "6 runs of standard, from the scenarios in the folder scenarios");
     assert!(lines[1].starts_with("FAILED leaders_are_elected: "), "{}", lines[1]);
     assert!(lines[2].starts_with("the rule: "), "{}", lines[2]);
     assert_eq!(lines.last(), Some(&"VIOLATED"));

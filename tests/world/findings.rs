@@ -250,9 +250,9 @@ fn many_known_findings_take_five_lines_and_the_other_outputs_have_all() {
     desk.write("list.json", json!({ "about": "Many findings.", "findings": findings }).to_string());
     let sweep = ["sweep", "kill.json", "--seeds", "1", "--core", FAILS_AFTER_RESTART, "--known", "list.json"];
     let brief = desk.call(&sweep).printed;
-    let known = brief.lines().skip_while(|line| !line.starts_with("KNOWN 40 findings, "));
+    let known = brief.lines().skip_while(|line| !line.starts_with("KNOWN: 40 findings, "));
     let known = Vec::from_iter(known.take_while(|line| !line.starts_with("1 run: 1 passed")));
-    assert!(known.len() == 5 && known[4].starts_with("GONE is_fixed"), "{brief}");
+    assert!(known.len() == 5 && known[4].starts_with("GONE: is_fixed"), "{brief}");
     let page = desk.read("sim-results/sweep/index.html");
     let [verbose, json] =
         [["--verbose"].as_slice(), &["--output", "json"]].map(|more| desk.call(&[&sweep, more].concat()));

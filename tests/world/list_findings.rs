@@ -31,7 +31,8 @@ fn the_list_of_4_1_2_has_the_backport_and_the_raft_client_and_no_later_defect() 
     assert!(text.contains("\ndirectory_assignment_erases_eligible_leaders (controller; run; "), "{text}");
     assert!(text.contains("\ninstall_leaves_hole (Raft client; "), "{text}");
     assert!(!text.contains("\nleaderless_partition_misses_marker"), "{text}");
-    let marks = ["\n  advice (tried): ", "\n  advice (untried): ", "\n  advice: none known\n"];
+    let marks =
+        ["\n  advice (tried): ", "\n  advice (tried in part): ", "\n  advice (untried): ", "\n  advice: none known\n"];
     let advices: usize = marks.iter().map(|mark| text.matches(mark).count()).sum();
     assert_eq!(advices, text.matches("\n  harm: ").count());
 }
@@ -63,8 +64,10 @@ fn a_name_shows_the_whole_record_and_whether_the_release_has_the_defect() {
     {
         assert!(affected.contains(part), "{part}: {affected}");
     }
-    let newer = record("kafka-server:9.0.0");
-    assert!(newer.stdout.contains("9.0.0: affected (inferred)") && newer.stderr.contains("9.0.0 was not examined"));
+    let newer = record("kafka-server:4.4.9");
+    assert!(newer.stdout.contains("4.4.9: affected (inferred)") && newer.stderr.contains("4.4.9 was not examined"));
+    let by_ticket = desk.call(&["list", "findings", "kafka-20734"]).stdout;
+    assert!(by_ticket.starts_with("leaderless_partition_misses_marker (kafka-server, broker)\n"), "{by_ticket}");
 }
 
 #[test]
@@ -73,7 +76,9 @@ fn a_wrong_question_gets_one_error_that_says_what_is_expected() {
     for (line, told) in [
         ("list findings install_leaves_whole", "did you mean install_leaves_hole?"),
         ("list findings install_leaves_hole --core etcd", "no finding of etcd 3.7.0 is called"),
-        ("list findings --core kafka-server:3.8.1", "expected a release from 3.9.0 on"),
+        ("list findings --core kafka-server:3.8.1", "expected one of the examined releases: 3.9.0, "),
+        ("list findings --core kafka-server:4.12", "expected one of the examined releases: 3.9.0, "),
+        ("list findings 4.1.2", "--core kafka-server:4.1.2"),
         ("list findings --core kafka-server:./kafka", "expected a release, such as kafka-server:4.4.0"),
         ("list findings --core zookeeper", "expected one of toy, etcd,"),
         ("list faults --core etcd", "only `kraftbed list findings` takes"),

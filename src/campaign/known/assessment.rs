@@ -84,6 +84,9 @@ pub(crate) struct Advice {
     pub text: String,
     /// The trial and its result; `None` if the advice only follows from the cause.
     pub tried: Option<String>,
+    /// Whether that trial has covered only a part of the advice.
+    #[serde(default)]
+    pub in_part: bool,
 }
 
 /// The releases with the defect, and the evidence for each.

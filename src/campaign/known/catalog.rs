@@ -77,18 +77,18 @@ impl Catalog {
         Ok(Catalog { releases, records })
     }
 
-    /// The release whose findings hold for this one: itself, or else the newest earlier release of its series, or else the
-    /// oldest of its series, or else the newest earlier release. `None` for a release before all series.
+    /// The release whose findings hold for this one: itself, or else the nearest release of its series. `None` for a text
+    /// that is no release, and for a series that was not examined.
     pub fn nearest_release(&self, asked: &str) -> Option<&String> {
-        let version = Version::parse(asked)?;
-        let is_earlier = |release: &&String| Version::parse(release).is_some_and(|it| it <= version);
+        if let Some(exact) = self.releases.iter().find(|release| *release == asked) {
+            return Some(exact);
+        }
+        let version = Version::parse(asked).filter(|version| version.to_string() == asked)?;
         let is_in_series =
             |release: &&String| Version::parse(release).is_some_and(|it| it.series() == version.series());
-        let exact = self.releases.iter().find(|release| *release == asked);
-        exact
-            .or_else(|| self.releases.iter().filter(is_in_series).rfind(is_earlier))
-            .or_else(|| self.releases.iter().find(is_in_series))
-            .or_else(|| self.releases.iter().rfind(is_earlier))
+        let is_earlier = |release: &&String| Version::parse(release).is_some_and(|it| it <= version);
+        let mut series = self.releases.iter().filter(is_in_series);
+        series.clone().rfind(is_earlier).or_else(|| series.next())
     }
 
     /// Some of the releases in words, such as `3.9.1, 4.0.1 to 4.4.0`.
@@ -204,10 +204,12 @@ mod tests {
     fn an_unlisted_release_gets_the_findings_of_the_nearest_one() {
         let releases = ["3.9.1", "4.0.0", "4.0.1", "4.0.2", "4.1.1"].map(str::to_owned).to_vec();
         let catalog = Catalog { releases, records: Vec::new() };
-        for (asked, nearest) in [("4.0.1", "4.0.1"), ("4.0.7", "4.0.2"), ("4.1.0", "4.1.1"), ("5.0.0", "4.1.1")] {
+        for (asked, nearest) in [("4.0.1", "4.0.1"), ("4.0.7", "4.0.2"), ("4.1.0", "4.1.1")] {
             assert_eq!(catalog.nearest_release(asked).expect(asked), nearest);
         }
-        assert_eq!(catalog.nearest_release("3.8.1"), None);
+        for other in ["3.8.1", "5.0.0", "4.0", "4.01", "4.0.1x", "7.9.0-ccs"] {
+            assert_eq!(catalog.nearest_release(other), None, "{other}");
+        }
         let words = |numbers: &[usize]| catalog.words(&Vec::from_iter(numbers.iter().map(|it| &catalog.releases[*it])));
         assert_eq!([words(&[0, 2, 3, 4]), words(&[0, 1, 3])], ["3.9.1, 4.0.1 to 4.1.1", "3.9.1, 4.0.0, 4.0.2"]);
     }

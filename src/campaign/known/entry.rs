@@ -63,8 +63,17 @@ pub(crate) struct AdviceEntry {
     pub text: String,
     /// The trial and its result.
     pub trial: Option<String>,
-    /// False if the advice only follows from the cause.
-    pub tried: bool,
+    /// `yes`, `in_part`, or `no` if the advice only follows from the cause.
+    pub tried: Tried,
+}
+
+/// The part of an advice that a trial has covered.
+#[derive(Clone, Copy, Debug, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub(crate) enum Tried {
+    Yes,
+    InPart,
+    No,
 }
 
 /// A release that has a finding.
@@ -129,8 +138,13 @@ impl FindingEntry {
 }
 
 impl From<Advice> for AdviceEntry {
-    fn from(Advice { text, tried }: Advice) -> AdviceEntry {
-        AdviceEntry { text, tried: tried.is_some(), trial: tried }
+    fn from(Advice { text, tried: trial, in_part }: Advice) -> AdviceEntry {
+        let tried = match trial {
+            Some(_) if in_part => Tried::InPart,
+            Some(_) => Tried::Yes,
+            None => Tried::No,
+        };
+        AdviceEntry { text, trial, tried }
     }
 }
 

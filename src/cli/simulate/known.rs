@@ -144,12 +144,13 @@ pub(super) fn within(result: &Sweep, options: &SweepSettings, lines_max: usize) 
     let room_of_gone = if seen.is_empty() { lines_max } else { 1 };
     let mut lines = Vec::new();
     if !gone.is_empty() {
-        lines.push(few_lines::list("GONE ", &gone, "; --verbose has all", room_of_gone));
+        lines.push(few_lines::list("GONE: ", &gone, "; --verbose has all", room_of_gone));
     }
     if !seen.is_empty() {
         seen.sort_stable_by_key(|finding| Reverse(finding.runs));
         let names = Vec::from_iter(seen.iter().map(|finding| format!("{} ({})", finding.name, finding.runs)));
-        let head = format!("KNOWN {}, with their runs: ", counted(seen.len(), "finding"));
+        // Programs take the word after "KNOWN " for the name of a finding.
+        let head = format!("KNOWN: {}, with their runs: ", counted(seen.len(), "finding"));
         let room = lines_max - few_lines::count(&lines);
         lines.insert(0, few_lines::list(&head, &names, "; the page and --verbose have all", room));
     }

@@ -24,7 +24,7 @@ pub struct Arguments {
     /// The things to list.
     #[arg(value_enum)]
     what: What,
-    /// With findings: the name of one finding, to print its whole record.
+    /// With findings: the name or the ticket of a finding, to print its whole record.
     #[arg(value_name = "FINDING")]
     finding: Option<String>,
     /// With findings: only those of this core and release, such as kafka-server:4.1.2. Nothing is built or started.

@@ -6,7 +6,7 @@ use std::error::Error;
 use crate::campaign::known::assessment::{Component, Evidence};
 use crate::campaign::known::catalog::Catalog;
 use crate::campaign::known::cures::CureEffect;
-use crate::campaign::known::entry::{AdviceEntry, FindingEntry, ReleaseWords};
+use crate::campaign::known::entry::{AdviceEntry, FindingEntry, ReleaseWords, Tried};
 use crate::cli::shared::stdout::{Unwritten, remark, say, say_folded, say_lines};
 use crate::cli::simulate::show;
 use crate::foreign::name::{CoreName, Origin};
@@ -48,16 +48,11 @@ pub(super) fn run(question: &Question<'_>) -> Result<Exit, Box<dyn Error>> {
             cores.map(Section::of_all_releases).collect::<Result<_, _>>()?
         }
     };
-    if let Some(name) = question.finding {
-        let (section, entry) = find(name, &sections)?;
-        match question.format {
-            Format::Json => say_json(&[entry])?,
-            Format::Text => say_record(entry, section)?,
-        }
-    } else if question.format == Format::Json {
-        say_json(&Vec::from_iter(sections.iter().flat_map(Section::affecting)))?;
-    } else {
-        say_sections(&sections)?;
+    match (question.finding.map(|name| find(name, &sections)).transpose()?, question.format) {
+        (Some(found), Format::Json) => say_json(&Vec::from_iter(found.into_iter().map(|(_, entry)| entry)))?,
+        (Some(found), Format::Text) => found.into_iter().try_for_each(|(section, entry)| say_record(entry, section))?,
+        (None, Format::Json) => say_json(&Vec::from_iter(sections.iter().flat_map(Section::affecting)))?,
+        (None, Format::Text) => say_sections(&sections)?,
     }
     Ok(Exit::Passed)
 }
@@ -76,7 +71,7 @@ impl Section {
         let unknown = || format!("--core is \"{shown}\", expected one of {names}, with or without :VERSION");
         let name = CoreName::parse(core).ok_or_else(unknown)?;
         let catalog = Catalog::of(name.shipped)?;
-        let (Some(oldest), Some(newest)) = (catalog.releases.first(), catalog.releases.last()) else {
+        let Some(newest) = catalog.releases.last() else {
             return Section::of_all_releases(name.shipped);
         };
         let asked = match name.kafka().map(|kafka| kafka.origin).or(name.origin) {
@@ -89,8 +84,14 @@ impl Section {
             }
             None => newest,
         };
-        let too_old = || format!("--core is \"{shown}\", expected a release from {oldest} on; no other was examined");
-        let release = catalog.nearest_release(asked).ok_or_else(too_old)?;
+        let examined = catalog.releases.join(", ");
+        let unexamined = || format!("--core is \"{shown}\", expected one of the examined releases: {examined}");
+        let release = catalog.nearest_release(asked).ok_or_else(unexamined)?;
+        if name.shipped.adapter == Adapter::Kafka(KafkaPart::RaftClient) {
+            remark(format_args!(
+                "the core kafka is only the Raft client; --core kafka-server:{asked} lists all of Kafka"
+            ));
+        }
         let (title, program) = (format!("{} {asked}", name.shipped.name), show::program());
         let entries = catalog.records.iter().map(|record| FindingEntry::new(record, &catalog, Some(release), &program));
         let mut entries = Vec::from_iter(entries);
@@ -106,17 +107,26 @@ impl Section {
     }
 }
 
-fn find<'a>(name: &str, sections: &'a [Section]) -> Result<(&'a Section, &'a FindingEntry), String> {
+/// The findings with this name or this ticket. Several cores can have a finding of one name.
+fn find<'a>(asked: &str, sections: &'a [Section]) -> Result<Vec<(&'a Section, &'a FindingEntry)>, String> {
     let all = sections.iter().flat_map(|section| section.entries.iter().map(move |entry| (section, entry)));
-    let names = Vec::from_iter(all.clone().map(|(_, entry)| entry.name.as_str()));
-    all.clone().find(|(_, entry)| entry.name == name).ok_or_else(|| {
-        let of_core = if let [section] = sections { format!(" of {}", section.title) } else { String::new() };
-        let hint = match nearest(name, &names) {
-            Some(near) => format!("did you mean {near}?"),
-            None => "`kraftbed list findings` shows all".to_owned(),
-        };
-        format!("no finding{of_core} is called \"{}\"; {hint}", plain::line(name))
-    })
+    let has_ticket = |entry: &FindingEntry| {
+        let mut tickets = entry.ticket.iter().flat_map(|tickets| tickets.split(", "));
+        tickets.any(|ticket| ticket.eq_ignore_ascii_case(asked))
+    };
+    let found = Vec::from_iter(all.clone().filter(|(_, entry)| entry.name == asked || has_ticket(entry)));
+    if !found.is_empty() {
+        return Ok(found);
+    }
+    let names = Vec::from_iter(all.map(|(_, entry)| entry.name.as_str()));
+    let of_core = if let [section] = sections { format!(" of {}", section.title) } else { String::new() };
+    let hint = match nearest(asked, &names) {
+        Some(near) => format!("did you mean {near}?"),
+        None => {
+            "expected a name or a ticket. For a release, give an option such as --core kafka-server:4.1.2".to_owned()
+        }
+    };
+    Err(format!("no finding{of_core} is called \"{}\"; {hint}", plain::line(asked)))
 }
 
 fn say_json(entries: &[&FindingEntry]) -> Result<(), Unwritten> {
@@ -124,16 +134,17 @@ fn say_json(entries: &[&FindingEntry]) -> Result<(), Unwritten> {
 }
 
 fn say_sections(sections: &[Section]) -> Result<(), Unwritten> {
+    if sections.iter().flat_map(Section::affecting).next().is_some() {
+        say_lines(LEGEND)?;
+    }
     for section in sections {
         let count = section.affecting().count();
         let order = if count > 1 { ", gravest first" } else { "" };
-        say_lines(format_args!("{}: {}{order}\n", plain::line(&section.title), counted(count, "known finding")))?;
+        say(format_args!("{}: {}{order}", section.title, counted(count, "known finding")))?;
+        say("")?;
         section.affecting().try_for_each(say_entry)?;
     }
-    match sections.iter().flat_map(Section::affecting).next() {
-        Some(_) => say_lines(LEGEND),
-        None => Ok(()),
-    }
+    Ok(())
 }
 
 fn say_entry(entry: &FindingEntry) -> Result<(), Unwritten> {
@@ -142,6 +153,7 @@ fn say_entry(entry: &FindingEntry) -> Result<(), Unwritten> {
     say_folded(format_args!("{} ({})", entry.name, Vec::from_iter(labels.into_iter().flatten()).join("; ")))?;
     say_field("harm", Some(&entry.harm))?;
     say_field("conditions", entry.conditions.as_ref())?;
+    say_field("releases", entry.releases_in_words.note.as_ref())?;
     say_advice(entry.advice.as_ref())?;
     say("")
 }
@@ -168,7 +180,15 @@ fn say_record(entry: &FindingEntry, section: &Section) -> Result<(), Unwritten> 
     say_field("seen first by", Some(&entry.credit))?;
     say_field("ticket", Some(&entry.ticket.clone().unwrap_or_else(|| "none found".to_owned())))?;
     say_field("in the simulator", Some(&handling(entry)))?;
-    entry.reproduce.iter().try_for_each(|command| say(format_args!("reproduce: {command}")))?;
+    if let Some(command) = &entry.reproduce {
+        if entry.evidence.is_some_and(|evidence| evidence != Evidence::Run) {
+            say_folded(format_args!(
+                "  No run of {} is recorded, so the command may name another release.",
+                section.title
+            ))?;
+        }
+        say(format_args!("reproduce: {command}"))?;
+    }
     entry.write_test.iter().try_for_each(|command| say(format_args!("test and fix: {command}")))
 }
 
@@ -184,8 +204,12 @@ fn handling(entry: &FindingEntry) -> String {
 
 fn say_advice(advice: Option<&AdviceEntry>) -> Result<(), Unwritten> {
     let Some(AdviceEntry { text, trial, tried }) = advice else { return say("  advice: none known") };
-    say_field(if *tried { "advice (tried)" } else { "advice (untried)" }, Some(text))?;
-    // A trial can cover only a part of the advice.
+    let label = match tried {
+        Tried::Yes => "advice (tried)",
+        Tried::InPart => "advice (tried in part)",
+        Tried::No => "advice (untried)",
+    };
+    say_field(label, Some(text))?;
     say_field("trial", trial.as_ref())
 }
 
@@ -194,6 +218,9 @@ fn say_field(label: &str, value: Option<&String>) -> Result<(), Unwritten> {
 }
 
 const LEGEND: &str = "\
-run: a test or a simulation has shown the defect in the release. read: the release's source has the cause. inferred: the
-release was not examined, and no fix is known. An untried advice only follows from the cause. No maintainer has confirmed
-a finding without a ticket. `kraftbed list findings NAME` prints a whole record, with the command that reproduces it.";
+`kraftbed list findings NAME` prints the whole record of a finding, with the command that reproduces it.
+  run       A test or a simulation has shown the defect in the release.
+  read      The source of the release has the cause.
+  inferred  The release was not examined, and no fix is known.
+An untried advice only follows from the cause. The maintainers have confirmed none of kraftbed's own reports.
+";

@@ -205,10 +205,14 @@ impl Record {
     fn advice_for_table(&self) -> String {
         let advice = &self.0["advice"];
         match (advice["text"].as_str(), advice["trial"].as_str()) {
-            (Some(text), Some(trial)) => format!("*Tried:* {text} *The trial:* {trial}"),
+            (Some(text), Some(trial)) => format!("*Tried{}:* {text} *The trial:* {trial}", self.extent_of_trial()),
             (Some(text), None) => format!("*Untried:* {text}"),
             (None, _) => String::new(),
         }
+    }
+
+    fn extent_of_trial(&self) -> &'static str {
+        if self.0["advice"]["tried"] == "in_part" { " in part" } else { "" }
     }
 
     fn evidence_for_ticket(&self) -> String {
@@ -228,7 +232,7 @@ impl Record {
     fn advice_for_ticket(&self) -> String {
         let advice = &self.0["advice"];
         match (advice["text"].as_str(), advice["trial"].as_str()) {
-            (Some(text), Some(trial)) => format!("{text} *This advice was tried.* {trial}"),
+            (Some(text), Some(trial)) => format!("{text} *This advice was tried{}.* {trial}", self.extent_of_trial()),
             (Some(text), None) => format!("{text} *This advice is untried.*"),
             (None, _) => "No way is known.".to_owned(),
         }

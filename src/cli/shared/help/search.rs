@@ -120,7 +120,11 @@ fn add_commands(parent: &mut clap::Command, path: &str, documents: &mut Vec<Docu
 
 fn stems_of(search: &str) -> Vec<String> {
     let search = search.to_lowercase();
-    let words = search.split_whitespace().map(|word| word.trim_matches(|letter: char| !letter.is_alphanumeric()));
+    let is_punctuation = |letter: char| !letter.is_alphanumeric();
+    // The end of `C++` belongs to the word.
+    let is_ending = |letter: char| is_punctuation(letter) && letter != '+';
+    let words =
+        search.split_whitespace().map(|word| word.trim_start_matches(is_punctuation).trim_end_matches(is_ending));
     let words = Vec::from_iter(words.filter(|word| !word.is_empty()));
     let is_filler = |word: &&str| FILLERS.contains(word) && !words.iter().all(|word| FILLERS.contains(word));
     let stem = |word: &str| {

@@ -51,7 +51,7 @@ fn a_sweep_counts_what_cures_report_and_goes_on_without_a_cure_that_does_not_fit
         ("truncation_to_snapshot", "truncation_leaves_no_epoch"),
     ];
     let scenarios = shown.map(|(scenario, _)| scenario).join(" ");
-    let sweep = format!("sweep {scenarios} --seeds 7 --jobs 1 --core {KAFKA} --core-patch my-patch");
+    let sweep = format!("sweep {scenarios} --seeds 7 --jobs 1 --verbose --core {KAFKA} --core-patch my-patch");
     let search = seeds::find("seven findings in one sweep", 20, |seed| {
         let (code, printed) = call_line(&folder, &format!("{sweep} --seed-base {seed}"));
         assert_eq!(code, 0, "{printed}");
