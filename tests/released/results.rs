@@ -50,7 +50,7 @@ fn the_resolved_scenario_of_whole_kafka_is_a_scenario() {
 fn a_sweep_of_whole_kafka_is_merged() {
     let folder = folder("sweep");
     let told = call(&folder, "merge", &["fb8a05ca/kafka"], "merged", 1);
-    for words in ["value 10 was sent once", "types of requests: 26 of 89", "digest 0xaf469c5deb72345c"] {
+    for words in ["value 10 was sent once", "the runs reached 1 of 21 operations", "digest 0xaf469c5deb72345c"] {
         assert!(told.contains(words), "{told}");
     }
     assert!(fs::read_to_string(folder.join("merged/index.html")).expect("a page").contains("NEVER ARRIVES"));

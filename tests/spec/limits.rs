@@ -27,25 +27,29 @@ fn read(path: &str) -> String {
 #[test]
 fn limits_are_the_same_in_reader_schema_and_page() {
     let schema: serde_json::Value = serde_json::from_str(&read("scenarios/schema.json")).expect("is JSON");
-    let page = read("scenarios/REFERENCE.md");
+    let page = read("scenarios/KEYS.md");
+    let has_limit = |key: &str, most: u64| {
+        let mut rows = page.lines().filter(|row| row.starts_with(&format!("| `{key}` |")));
+        rows.any(|row| [" ", "."].iter().any(|end| row.contains(&format!("t most {most}{end}"))))
+    };
     let work = "/definitions/work/properties";
     let limits = [
-        ("voters", "/properties", VOTERS_MAX, "`voters`"),
-        ("clients", work, CLIENTS_MAX.into(), "`clients` of all groups together"),
-        ("operations", work, OPERATIONS_MAX, "`operations` of a group"),
-        ("value_bytes", work, VALUE_BYTES_MAX, "`value_bytes`"),
+        ("voters", "/properties", VOTERS_MAX, "voters"),
+        ("clients", work, CLIENTS_MAX.into(), "workload"),
+        ("operations", work, OPERATIONS_MAX, "operations"),
+        ("value_bytes", work, VALUE_BYTES_MAX, "value_bytes"),
     ];
-    for (key, place, most, said) in limits {
+    for (key, place, most, row) in limits {
         with(key, most).unwrap_or_else(|error| panic!("{key} may be {most}: {error}"));
         let refusal = with(key, most + 1).expect_err("it is above the limit").to_string();
         assert!(refusal.contains(&format!("to {most}")), "{refusal}");
         let limit = schema.pointer(&format!("{place}/{key}/allOf/1/maximum"));
         assert_eq!(limit.and_then(serde_json::Value::as_u64), Some(most), "{key} in the schema");
-        assert!(page.contains(&format!("| {said} | {most} |")), "{key} is not on the page with {most}");
+        assert!(has_limit(row, most), "{key} is not on the page with {most}");
     }
     let nodes = u64::from(NODES_MAX);
     with("observers", nodes - 1).expect("with one voter these are as many nodes as there may be");
     let refusal = with("observers", nodes).expect_err("one more").to_string();
     assert!(refusal.contains(&format!("at most {nodes}")), "{refusal}");
-    assert!(page.contains(&format!("| `voters` and `observers` together | {nodes} |")));
+    assert!(has_limit("observers", nodes));
 }

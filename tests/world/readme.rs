@@ -209,10 +209,6 @@ fn all_hold(page: &str, folder: &str, commands: impl Fn() -> Vec<Command>) {
     let desk = Desk::new(&format!("pages/{folder}"));
     let histories = std::os::unix::fs::symlink(format!("{ROOT}/tests"), desk.folder.join("tests"));
     histories.expect("a link can be made");
-    // The README's commands run in a checkout.
-    if page == "README.md" {
-        std::os::unix::fs::symlink(format!("{ROOT}/scenarios"), desk.folder.join("scenarios")).expect("a link");
-    }
     // `.ci/rewrite` sets this variable to its stage.
     let stage = std::env::var("KRAFTBED_REWRITE").unwrap_or_default();
     for number in 0..commands().len() {
