@@ -6,8 +6,10 @@ import kraftbed.kafka.findings.OfCoordinatorLoads;
 import kraftbed.kit.Around;
 import kraftbed.kit.Faults;
 import kraftbed.kit.Invocation;
+import kraftbed.kit.Node;
+import org.apache.kafka.clients.producer.internals.TransactionManager;
 
-/** Aims the kit's pauses of threads at changes of leaders, and at coordinators that load their state. */
+/** Aims pauses of threads at changes of leaders, at coordinators that load their state, and at open transactions. */
 public final class CriticalMoments {
     private CriticalMoments() { }
 
@@ -34,5 +36,17 @@ public final class CriticalMoments {
     public static Object ofGroupCoordinator(Invocation call) throws Throwable {
         Faults.aimPause();
         return OfCoordinatorLoads.load(call);
+    }
+
+    /** The kit's pauses do not reach clients, and its random switches of threads almost never fall at this place. */
+    @Around("org.apache.kafka.clients.producer.internals.RecordAccumulator.hasIncomplete")
+    public static Object ofSender(Invocation call) throws Throwable {
+        boolean hasBatches = (boolean) call.proceed();
+        if (!hasBatches && Node.current().isOn("preempted_senders")
+            && valueOf(call.receiver(), "transactionManager") instanceof TransactionManager manager
+            && (boolean) valueOf(manager, "transactionStarted")) {
+            Thread.sleep(1);
+        }
+        return hasBatches;
     }
 }

@@ -33,7 +33,7 @@ public final class Configuration {
             .number("weight_change_voters", 0, 0).number("settings_seed", 1 << 29, (1 << 30) - 1).flag("short_timers")
             .flag("two_log_folders").flag("authentication").flag("quotas").flag("share_groups")
             .flag("counters_near_limits").flag("small_limits").option("default_timeouts").option("short_expiry")
-            .option("tiered_storage");
+            .option("tiered_storage").option("preempted_senders");
     }
 
     public static List<Integer> brokers(Node node) {
