@@ -1,5 +1,7 @@
 //! Whole Apache Kafka: it passes, it replays, and injected bugs are caught.
 
+mod gravest;
+
 use std::fs;
 use std::ops::RangeInclusive;
 use std::path::Path;
@@ -20,7 +22,7 @@ fn each_scenario_of_whole_kafka_reaches_its_situation() {
 fn a_run_after_another_replays_in_a_fresh_jvm_with_requests_leaders_and_log_lines() {
     let folder = folder("kafka-server");
     let core = "kafka_partition_leader --core kafka-server";
-    let summary = printed(&folder, &format!("sweep {core} --seeds 2 --seed-base 1 {ONE_JVM}"), 0);
+    let summary = printed(&folder, &format!("sweep {core} --seeds 2 --seed-base 1 --verbose {ONE_JVM}"), 0);
     for list in ["types of requests", "methods of Admin", "server settings"] {
         assert!(summary.contains(&format!("\n{list}: ")), "{summary}");
     }
@@ -122,12 +124,6 @@ fn a_default_sweep_finds_the_late_end_of_a_transaction_in_3_9() {
 }
 
 #[test]
-fn a_default_sweep_finds_that_a_disk_error_in_a_recovery_deletes_synced_records() {
-    let sweep = "sweep --core kafka-server --known none";
-    failure_of_sweep(&folder("kafka-server-full-disk"), sweep, 1..=300, &["a restart keeps the records"]);
-}
-
-#[test]
 fn the_last_replica_in_sync_loses_records_only_without_eligible_replicas() {
     let folder = folder("kafka-server-last-replica");
     let sweep = |scenario| printed(&folder, &format!("sweep {scenario} --core kafka-server --seeds 8 {ONE_JVM}"), 0);
@@ -137,14 +133,7 @@ fn the_last_replica_in_sync_loses_records_only_without_eligible_replicas() {
 
 #[test]
 fn sweeps_meet_the_defects_of_brokers() {
-    let names = [
-        "follower_index_hides_abort",
-        "retry_after_restart_is_duplicated",
-        "deleted_topic_keeps_configs",
-        "leaderless_partition_misses_marker",
-        "removed_leader_goes_on",
-        "coordinator_acts_on_unreplicated_record",
-    ];
+    let names = ["deleted_topic_keeps_configs", "removed_leader_goes_on"];
     seeds::all(names.map(|name| meets("kafka-server", name)));
 }
 
@@ -155,6 +144,8 @@ fn each_test_of_the_defects_fails_until_the_fixes_are_applied() {
     let copy = folder.join("all");
     let (tests, passed) = maven(&copy, "-P!fixed", "4.3.1-released");
     assert_eq!(passed, 0);
+    // Only `format_does_not_sync_bootstrap` is gone in the newest release.
+    assert_eq!(maven(&copy, "-P4.4.0", "4.4.0-released"), (tests, 1));
     assert_eq!(maven(&copy, "-Pfixed", "4.3.1-fixed"), (tests, tests));
 }
 
