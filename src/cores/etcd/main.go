@@ -1,5 +1,5 @@
 // Command etcd runs nodes of etcd's Raft core (go.etcd.io/raft) for kraftbed's simulator: each line of standard input is an array of
-// messages, each line of standard output the array of their answers. kraftbed's src/foreign/PROTOCOL.md describes the protocol.
+// messages, each line of standard output the array of their answers. `kraftbed help protocol` describes the protocol.
 //
 // main.go and the package protocol are the conversation, and know no Raft library. To test another core, replace the three
 // functions that they call: hello in hello.go, and newNode and step in node.go. All other files serve those three.

@@ -1,4 +1,4 @@
-"""The part of an adapter that is not about Raft: it speaks kraftbed's protocol (src/foreign/PROTOCOL.md).
+"""The part of an adapter that is not about Raft: it speaks kraftbed's protocol (`kraftbed help protocol`).
 
 A core derives its node from `Conversation`, and calls `serve`. This file needs no change.
 """

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""A small Raft for kraftbed. To test your own core, replace HELLO and the class Node (src/foreign/README.md).
+"""A small Raft for kraftbed. To test your own core, replace HELLO and the class Node (`kraftbed help adapters`).
 
 `--vote-twice` injects a bug, and the setting `+vote_once` is its workaround.
 """

@@ -1,4 +1,4 @@
-// Whole servers: key-value stores that open their own files and sockets. SERVERS.md is the manual.
+// Whole servers: key-value stores that open their own files and sockets. `kraftbed help go-servers` is the manual.
 
 package kit
 

@@ -1,5 +1,5 @@
 // Package protocol reads the messages of kraftbed's simulator, and writes the answers. kraftbed's
-// src/foreign/PROTOCOL.md describes both. An adapter without goroutines can use it without the rest of the kit.
+// `kraftbed help protocol` describes both. An adapter without goroutines can use it without the rest of the kit.
 package protocol
 
 import (
