@@ -49,16 +49,14 @@ pub(super) fn within(exercised: &BTreeMap<String, u64>, lines_max: usize) -> Vec
         let met = list.iter().filter(|(_, uses)| *uses > 0).count();
         shares.push(format!("{met} of {} {}", list.len(), list[0].0.list));
     }
-    vec![few_lines::list("the runs reached ", &shares, "; the page and --verbose have all", LINES_MIN)]
+    vec![few_lines::list("the runs reached ", &shares, "; the page has all", LINES_MIN)]
 }
 
 fn of_checklist(items: &[(ChecklistItem<'_>, u64)], detail: Detail) -> String {
     let missed = Vec::from_iter(items.iter().filter(|(_, uses)| *uses == 0).map(|(item, _)| item.name));
     let never_met = match missed.len() {
         0 => String::new(),
-        count if count > NAMES_MAX && detail != Detail::Verbose => {
-            "; the page and --verbose list the others".to_owned()
-        }
+        count if count > NAMES_MAX && detail != Detail::Verbose => "; the page lists the others".to_owned(),
         _ => format!("; never met: {}", missed.join(", ")),
     };
     plain::line(format!("{}: {} of {}{never_met}", items[0].0.list, items.len() - missed.len(), items.len()))
@@ -80,13 +78,12 @@ mod tests {
         Counter::Used.add(&mut marks, ChecklistItem { list: "requests", name: "Fetch" }, 3);
         Counter::Used.add(&mut marks, ChecklistItem { list: "requests", name: "Vote" }, 0);
         (10..40).for_each(|it| Counter::Used.add(&mut marks, ChecklistItem { list: "ids", name: &it.to_string() }, 0));
-        let brief = ["ids: 0 of 30; the page and --verbose list the others", "requests: 1 of 2; never met: Vote"];
+        let brief = ["ids: 0 of 30; the page lists the others", "requests: 1 of 2; never met: Vote"];
         assert_eq!(lines(&marks, Detail::Brief), brief);
         assert!(lines(&marks, Detail::Verbose)[0].ends_with("38, 39"));
         assert_eq!(within(&marks, 2), brief);
         Counter::Sometimes.add(&mut marks, "a leader is cut off", 0);
-        let counts =
-            "the runs reached 0 of 1 situations, 0 of 30 ids, 1 of 2 requests; the page and --verbose have all";
+        let counts = "the runs reached 0 of 1 situations, 0 of 30 ids, 1 of 2 requests; the page has all";
         assert_eq!(within(&marks, 2), [counts]);
     }
 }
