@@ -15,9 +15,11 @@ pub(crate) struct CoreBuild {
     pub core: String,
     /// The hash of each jar or module, by its name.
     pub libraries: BTreeMap<String, String>,
+    /// The name of the code under test.
     pub name: String,
     /// The compiler, interpreter or virtual machine, with its version; empty if the core does not say.
     pub runtime: String,
+    /// The version of the code under test.
     pub version: String,
 }
 
@@ -25,6 +27,7 @@ pub(crate) struct CoreBuild {
 #[derive(Debug, Default, Serialize, Deserialize)]
 #[serde(default)]
 pub(crate) struct StoredBuilds {
+    /// The cores that have played nodes.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub core_builds: Vec<CoreBuild>,
     /// The unjudged properties that are about other kinds of core. The others lack facts that the

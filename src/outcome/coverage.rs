@@ -5,6 +5,7 @@ use serde::Serialize;
 /// A further key of a sweep's output.
 #[derive(Debug, Default, Serialize)]
 pub(crate) struct CoverageKey {
+    /// One entry for each core.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub coverage: Vec<Coverage>,
 }
@@ -12,11 +13,15 @@ pub(crate) struct CoverageKey {
 /// The coverage of one core.
 #[derive(Debug, Default, Serialize)]
 pub(crate) struct Coverage {
+    /// The name of the core.
     pub core: String,
     /// The unit of all sizes: `statement` for Go, and `line` for Java and Rust.
     pub unit: &'static str,
+    /// The size of the code that a run has executed.
     pub reached: u64,
+    /// The size of all code.
     pub total: u64,
+    /// The sizes by source file.
     pub files: Vec<File>,
     /// The functions that no run entered, largest first.
     pub never_entered: Vec<Function>,
@@ -35,29 +40,39 @@ pub(crate) struct Coverage {
 /// A source file of the code under test.
 #[derive(Debug, PartialEq, Eq, Serialize)]
 pub(crate) struct File {
+    /// The path.
     pub file: String,
+    /// The size of the code that a run has executed.
     pub reached: u64,
+    /// The size of all code.
     pub total: u64,
 }
 
 /// A function, with the line at which it begins.
 #[derive(Debug, PartialEq, Eq, Serialize)]
 pub(crate) struct Function {
+    /// The name.
     pub name: String,
+    /// The path of the source file.
     pub file: String,
+    /// The number of the first line.
     pub line: usize,
+    /// The size, in the unit of the coverage.
     pub size: u64,
 }
 
 /// The numbers of the changed lines of a file. A removal counts as a change of a line beside it.
 #[derive(Debug, Default, PartialEq, Eq, Serialize)]
 pub(crate) struct PatchedFile {
+    /// The path.
     pub file: String,
     /// Without both sources, all lines count as changed.
     pub is_compared: bool,
+    /// Lines that a run has executed.
     pub reached: Vec<usize>,
     /// Reached, with a branch that no run took.
     pub partly_reached: Vec<usize>,
+    /// Lines that no run has executed.
     pub never_reached: Vec<usize>,
     /// Lines without instructions, such as constants and declarations.
     pub not_measured: Vec<usize>,

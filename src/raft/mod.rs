@@ -163,7 +163,7 @@
 //! - Java compares epochs to decide whether its log continues a snapshot. Here the log must have the snapshot's last record.
 //! - The quorum-state is rewritten at the start only if it changes.
 //! - In Java a voter without a quorum-state votes at once, even if it had voted before its disk was replaced. Here it
-//!   first asks all other voters, and votes again only after it has recovered (`recovering.rs`).
+//!   first asks all other voters, and votes again only after it has recovered.
 //! - In Java a removed voter never campaigns, which can leave a quorum without a leader. Here it does (R21).
 //! - Java adds an observer that was caught up at any time. Here it must have been within the last fetch timeout.
 //! - In Java a node that has voted for itself restarts as a candidate. In a dynamic quorum it does so here only if it knows no

@@ -33,6 +33,7 @@ pub(crate) struct FindingEntry {
     pub group: Option<Group>,
     /// The effect on a cluster or a client.
     pub harm: String,
+    /// The name, which `list findings NAME` takes.
     pub name: String,
     /// A lower rank is graver.
     pub rank: u32,
@@ -40,6 +41,7 @@ pub(crate) struct FindingEntry {
     pub real_servers: Option<String>,
     /// The affected releases, the oldest first.
     pub releases: Vec<ReleaseEntry>,
+    /// The same releases as ranges.
     pub releases_in_words: ReleaseWords,
     /// The reason why the finding has no ticket, or details of its cause.
     pub remark: Option<String>,
@@ -60,6 +62,7 @@ pub(crate) struct FindingEntry {
 /// A way for an operator to avoid the harm of a finding.
 #[derive(Clone, Debug, Serialize)]
 pub(crate) struct AdviceEntry {
+    /// The advice.
     pub text: String,
     /// The trial and its result.
     pub trial: Option<String>,
@@ -81,17 +84,22 @@ pub(crate) enum Tried {
 pub(crate) struct ReleaseEntry {
     /// `run`, `read` or `inferred`.
     pub evidence: Evidence,
+    /// The version, such as `4.3.1`.
     pub release: String,
 }
 
 /// The releases of a finding as ranges, such as `4.0.0 to 4.4.0`; empty for none.
 #[derive(Clone, Debug, Serialize)]
 pub(crate) struct ReleaseWords {
+    /// All releases with the finding.
     pub affected: String,
+    /// The releases with the evidence `inferred`.
     pub inferred: String,
     /// A remark on the releases that the ranges cannot express.
     pub note: Option<String>,
+    /// The releases with the evidence `read`.
     pub read: String,
+    /// The releases with the evidence `run`.
     pub run: String,
 }
 

@@ -20,13 +20,16 @@ pub(crate) struct Distributions(pub BTreeMap<String, BTreeMap<Figure, Distributi
 pub(crate) struct Distribution {
     /// The number of runs with each rounded value.
     pub counts: BTreeMap<u64, u64>,
+    /// The run with the highest value.
     pub worst: Worst,
 }
 
 /// The highest value, which is not rounded, and the smallest seed that has it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Worst {
+    /// The value, in the unit of the figure.
     pub value: u64,
+    /// The seed of that run.
     pub seed: u64,
 }
 

@@ -12,16 +12,19 @@ use crate::plain::{self, counted};
 pub(crate) struct Measured {
     /// A time without a successful write is an outage if it is longer than this.
     pub threshold_nanoseconds: u64,
+    /// The duration of the longest outage.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub longest_outage_nanoseconds: Option<u64>,
     /// The sum of all outages.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub total_outage_nanoseconds: Option<u64>,
+    /// The outages, in the order of time.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub outages: Vec<Span>,
     /// The partition of whole Kafka that has these outages.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub partition: Option<String>,
+    /// The latencies of the successful operations.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub latency_nanoseconds: Option<Latency>,
     /// The number of operations that succeeded.
@@ -38,21 +41,27 @@ pub(crate) struct Measured {
 /// An outage, in nanoseconds of the run or history.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Span {
+    /// The beginning.
     pub from: u64,
+    /// The end.
     pub to: u64,
 }
 
 /// The latencies of the successful operations.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Latency {
+    /// The 50th percentile.
     pub median: u64,
+    /// The 99th percentile.
     pub p99: u64,
+    /// The maximum.
     pub longest: u64,
 }
 
 /// The key in a file. A run without operations lacks it, and so does an older result.
 #[derive(Debug, Default, Serialize, Deserialize)]
 pub(crate) struct MeasuredKey {
+    /// The outages and latencies.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub availability: Option<Measured>,
 }

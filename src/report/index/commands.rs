@@ -8,13 +8,14 @@ use crate::plain;
 use crate::report::index::{Index, Run, SweepOrigin, Swept};
 use crate::report::schema::flags::{FlagsOfRun, KnownFlag, RunFlags};
 
-/// The keys. The results of commit 7589956e and earlier lack all of them.
+/// The keys of `sweep.json` about options. The results of commit 7589956e and earlier lack all of them.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 #[serde(default)]
 pub(crate) struct FlagsOfSweep {
     /// The program as the user has called it, as a word of a shell.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub called_as: Option<String>,
+    /// The options that decide the runs.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub options: Option<RunFlags>,
     /// The options of each run that has met known findings, with their workarounds and waivers; by path and seed.

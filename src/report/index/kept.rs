@@ -22,10 +22,15 @@ pub(crate) struct KeptKey {
 /// The fields of the key `kept` of a scenario.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub(crate) struct Measurement {
+    /// The number of measured runs that had the failure.
     failed: u64,
+    /// The property and the kind of the violation.
     failure: String,
+    /// The core that had the failure; null for kraftbed's own.
     found_in: Option<String>,
+    /// The number of runs that a sweep gives to the scenario; null if the failure is too rare to tell.
     runs: Option<u64>,
+    /// The number of measured runs.
     tried: u64,
 }
 

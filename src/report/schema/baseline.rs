@@ -5,9 +5,10 @@ use serde::{Deserialize, Serialize};
 use crate::outcome::Exit;
 use crate::report::schema::flags::RunFlags;
 
-/// The key. A sweep without a baseline lacks it.
+/// A key of `sweep.json`. A sweep without a baseline lacks it.
 #[derive(Serialize)]
 pub(crate) struct BaselineKey<'a> {
+    /// The comparison with `--baseline`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub baseline: Option<&'a BaselineReport>,
 }
@@ -53,6 +54,7 @@ pub(crate) struct ComparedFailure {
     pub replay: String,
     /// The number of this sweep's runs that failed like this.
     pub runs: u64,
+    /// Equal for failures that probably have the same cause.
     pub signature: String,
     /// `new`, `old` or `gone`.
     pub status: Status,
@@ -61,6 +63,7 @@ pub(crate) struct ComparedFailure {
 /// A known finding that more runs meet than in the baseline, or with the release. A new mistake may look like it.
 #[derive(Debug, Serialize)]
 pub(crate) struct RisenFinding {
+    /// The name, as `list findings` shows it.
     pub name: String,
     /// Both rates, in words.
     pub rates: String,
@@ -86,7 +89,9 @@ pub(crate) struct Absence {
     pub has_left: bool,
     /// Only sweeps with these options count.
     pub options: RunFlags,
+    /// The runs of each scenario in the scope.
     pub scenarios: Vec<AbsenceCount>,
+    /// The scenarios whose runs count.
     pub scope: Scope,
     /// The number of sweeps that have had the failure, including the baseline.
     pub sightings: u64,
@@ -108,7 +113,9 @@ pub(crate) enum Scope {
 pub(crate) struct AbsenceCount {
     /// So many of the `runs` had the failure.
     pub failed: u64,
+    /// The number of runs up to the last sweep with the failure.
     pub runs: u64,
+    /// The number of runs after that sweep.
     pub runs_since: u64,
     /// The path in the baseline; null for the scenarios that the baseline lacks.
     pub scenario: Option<String>,

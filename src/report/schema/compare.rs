@@ -18,6 +18,7 @@ pub(crate) struct CompareOutput {
     pub notes: Vec<String>,
     /// The path of the page; null if it could not be written.
     pub page: Option<String>,
+    /// One row for each scenario and figure.
     pub rows: Vec<RowLine>,
     /// The sweeps, in the order of the command line.
     pub sides: Vec<SideLine>,
@@ -30,21 +31,28 @@ pub(crate) struct CompareOutput {
 /// A sweep.
 #[derive(Debug, Serialize)]
 pub(crate) struct SideLine {
+    /// The cores of the sweep, with their versions.
     pub core_builds: Vec<CoreBuild>,
     /// Runs with an unexpected violation.
     pub failed: u64,
+    /// The letter that stands for the sweep in the output.
     pub letter: char,
+    /// The options that decide the runs.
     pub options: RunFlags,
+    /// The place of the sweep, as the command line gives it.
     pub path: String,
     /// The build of kraftbed, in words.
     pub program: String,
+    /// The number of all runs.
     pub runs: u64,
 }
 
 /// One figure of one scenario.
 #[derive(Debug, Serialize)]
 pub(crate) struct RowLine {
+    /// The figure, with its unit.
     pub figure: Figure,
+    /// The scenario whose runs are compared.
     pub scenario: String,
     /// One for each side; null if that side has not measured the figure.
     pub sides: Vec<Option<CellLine>>,
@@ -57,14 +65,19 @@ pub(crate) struct CellLine {
     pub better: Option<DifferenceLine>,
     /// Whether the runs could show a difference; null if the side was not compared.
     pub enough_runs: Option<bool>,
+    /// The 50th percentile.
     pub median: u64,
+    /// The 90th percentile.
     pub p90: u64,
+    /// The 99th percentile.
     pub p99: u64,
     /// Whether the side is worse by more than `--max-regression`.
     pub regression: bool,
+    /// The number of runs that have measured the figure.
     pub runs: u64,
     /// Null unless the side is worse beyond chance.
     pub worse: Option<DifferenceLine>,
+    /// The maximum.
     pub worst: u64,
 }
 
@@ -73,8 +86,11 @@ pub(crate) struct CellLine {
 pub(crate) struct DifferenceLine {
     /// An upper bound, corrected for the number of tests.
     pub p_value: f64,
+    /// The number of this side's runs above the threshold.
     pub runs_above: u64,
+    /// The number of the first side's runs above the threshold.
     pub runs_above_in_a: u64,
+    /// The threshold, in the unit of the figure.
     pub threshold: u64,
 }
 

@@ -5,13 +5,14 @@ use serde::{Deserialize, Serialize};
 use crate::scenario::drawn::Plan;
 use crate::scenario::power_loss::PowerLoss;
 
-/// The keys. Both are absent for most runs.
+/// The keys about the model of a power loss. Both are absent for most runs.
 #[derive(Debug, Default, Serialize, Deserialize)]
 #[serde(default)]
 pub(crate) struct Disks {
     /// `ordered`, if the run had that model.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub power_loss: Option<String>,
+    /// The result of the same seed with `--power-loss ordered`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub with_ordered: Option<OrderedRun>,
 }

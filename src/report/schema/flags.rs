@@ -16,37 +16,52 @@ use crate::time::Instant;
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 pub(crate) struct RunFlags {
+    /// `--core`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub core: Option<String>,
+    /// `--core-memory`, in bytes.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub core_memory_bytes: Option<u64>,
+    /// `--core-patch`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub core_patch: Option<String>,
+    /// `--core-timeout`, in nanoseconds.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub core_timeout_ns: Option<u64>,
+    /// `--events-max`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub events_max: Option<u64>,
+    /// `--known`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub known: Option<KnownFlag>,
+    /// `--node-program`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub node_program: Option<String>,
+    /// Each `--plant`.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub plant: Vec<String>,
+    /// `--power-loss`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub power_loss: Option<String>,
+    /// `--real`.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub real: bool,
     /// Each `KEY=VALUE`, in the given order, because a later one may replace an earlier one.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub set: Vec<String>,
+    /// `--strict`.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub strict: bool,
+    /// `--until`, in nanoseconds.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub until_ns: Option<u64>,
+    /// `--upgrade-to`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub upgrade_to: Option<String>,
+    /// Each `--waive`.
     #[serde(skip_serializing_if = "BTreeSet::is_empty")]
     pub waive: BTreeSet<String>,
+    /// Each `--without`.
     #[serde(skip_serializing_if = "BTreeSet::is_empty")]
     pub without: BTreeSet<String>,
 }
@@ -73,6 +88,7 @@ pub(crate) enum FilePath {
 #[derive(Debug, Default, Serialize, Deserialize)]
 #[serde(default)]
 pub(crate) struct FlagsOfRun {
+    /// The options that decide the run.
     pub options: RunFlags,
     /// The waivers that the scenario's text has.
     #[serde(skip_serializing_if = "Vec::is_empty")]

@@ -95,13 +95,16 @@ pub struct CoreOperation {
 pub(crate) struct KeyVerdicts {
     /// The number of all keys; 0 for a log, and if the check did not get to them.
     pub keys: usize,
+    /// The keys on which the check has reached a limit.
     pub undecided_keys: Vec<UndecidedKey>,
     /// The reason why the log beside the keys is undecided.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub undecided_log: Option<String>,
+    /// The keys that are not linearizable.
     pub violated_keys: Vec<ViolatedKey>,
 }
 
+/// The name of a key of a history.
 #[derive(Debug, Serialize)]
 pub(crate) struct KeyName {
     /// The element of a set whose elements are checked separately.
@@ -114,12 +117,16 @@ pub(crate) struct KeyName {
 /// The fields are those of [`HistoryVerdict`]. They are empty if the key is only named.
 #[derive(Debug, Serialize)]
 pub(crate) struct ViolatedKey {
+    /// The operations that conflict.
     pub core: Vec<CoreOperation>,
+    /// The message as data.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub explanation: Option<Explanation>,
     #[serde(flatten)]
     pub name: KeyName,
+    /// The kind of the violation.
     pub kind: Option<&'static str>,
+    /// The violation in a sentence.
     pub message: Option<String>,
 }
 
@@ -132,6 +139,7 @@ pub(crate) struct Explanation {
     pub claims: Vec<Value>,
 }
 
+/// A key without a verdict.
 #[derive(Debug, Serialize)]
 pub(crate) struct UndecidedKey {
     #[serde(flatten)]
@@ -146,7 +154,9 @@ pub(crate) type CheckedHistory = Joined<Joined<HistoryVerdict, KeyVerdicts>, Mea
 /// [`CheckOutput`], with the further keys of each history.
 #[derive(Serialize)]
 pub(crate) struct CheckOutputWithKeys {
+    /// Each has the keys of `HistoryVerdict`, `KeyVerdicts` and `MeasuredKey`.
     pub histories: Vec<CheckedHistory>,
+    /// The counts of all histories.
     pub total: CheckTotal,
 }
 

@@ -28,15 +28,19 @@ pub(crate) struct MildestLine {
     pub folder: Option<String>,
     /// The violation in a sentence.
     pub message: String,
+    /// The command that repeats that run.
     pub replay: String,
     /// The number of runs with this signature and severity.
     pub runs: u64,
     /// The path of the scenario.
     pub scenario: String,
+    /// The seed of that run.
     #[serde(flatten, with = "seeds::seed")]
     pub seed: u64,
+    /// The worst fault: `no_fault`, `timing`, `kills`, `power_losses`, `disk_errors` or `disk_damage`.
     #[serde(with = "StoredSeverity")]
     pub severity: Severity,
+    /// Equal for failures that probably have the same cause.
     pub signature: String,
 }
 

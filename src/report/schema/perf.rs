@@ -39,15 +39,22 @@ pub struct PerfOutput {
 
 /// Times in microseconds: the mean, percentiles and the longest.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-#[expect(missing_docs, reason = "the names say it")]
 pub struct LatencySummary {
+    /// The maximum.
     pub max_us: u64,
+    /// The arithmetic mean.
     pub mean_us: f64,
+    /// The median.
     pub p50_us: u64,
+    /// The 75th percentile.
     pub p75_us: u64,
+    /// The 95th percentile.
     pub p95_us: u64,
+    /// The 99.99th percentile.
     pub p9999_us: u64,
+    /// The 99.9th percentile.
     pub p999_us: u64,
+    /// The 99th percentile.
     pub p99_us: u64,
 }
 

@@ -168,6 +168,7 @@ pub(crate) struct RunEvidence<'a> {
 /// The key `timeline` in the output of `run`: all steps, random faults and elections.
 #[derive(Debug, Serialize)]
 pub(crate) struct TimelineKey {
+    /// The lines, in the order of time.
     pub timeline: Vec<TimelineLine>,
 }
 

@@ -7,6 +7,7 @@ use serde::Serialize;
 pub(crate) struct ShrinkOutput {
     /// The events that led to the violation of the smaller scenario, as text.
     pub causes: String,
+    /// The path of the smaller scenario.
     pub file: String,
     /// The nodes and actions that are left, in words.
     pub left: String,
@@ -33,10 +34,12 @@ pub(crate) enum Limit {
 pub(crate) struct KeepOutput {
     /// So many of the `tried` new seeds have the failure.
     pub failed: u64,
+    /// The path of the kept scenario.
     pub file: String,
     /// The runs that miss the bug less than once in 1,000 sweeps; null if the failure is too rare to tell.
     pub runs: Option<u64>,
     /// The command that sweeps the folder of the file.
     pub test: String,
+    /// The number of new seeds that were run.
     pub tried: u64,
 }

@@ -4,13 +4,14 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde::{Deserialize, Serialize};
 
-/// The keys. Most sweeps lack both.
+/// Keys of `sweep.json`. Most sweeps lack both.
 #[derive(Debug, Default, Serialize, Deserialize)]
 #[serde(default)]
 pub(crate) struct ShardKeys {
     /// The shares that ended early, but not for a time limit or a signal; by their names, such as `slice:2/4`.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub stopped_shares: BTreeMap<String, Stop>,
+    /// The repeated runs, which `merge` compares.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub with_release: Option<ReleaseRuns>,
 }

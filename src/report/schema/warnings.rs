@@ -26,6 +26,7 @@ pub(crate) struct WarningsKey {
 pub(crate) struct MissedStepLine {
     /// The reason of the miss, in words.
     pub why: String,
+    /// The reason of the miss, for programs.
     #[serde(default)]
     pub cause: MissCause,
     /// The number of runs in which the step missed.
@@ -36,6 +37,7 @@ pub(crate) struct MissedStepLine {
     /// The path of its scenario.
     #[serde(default)]
     pub scenario: String,
+    /// The seed of that run.
     #[serde(flatten, with = "seeds::seed")]
     pub seed: u64,
 }
@@ -43,12 +45,15 @@ pub(crate) struct MissedStepLine {
 /// One kind of warning, as the run with the smallest seed shows it.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub(crate) struct Warning {
+    /// The warning in a sentence.
     pub message: String,
+    /// The property that has warned.
     pub property: String,
     /// The command with which that run fails at this warning.
     pub replay: String,
     /// The number of runs that have this kind.
     pub runs: u64,
+    /// The seed of that run.
     #[serde(flatten, with = "seeds::seed")]
     pub seed: u64,
 }

@@ -5,12 +5,16 @@ use regex_lite::Regex;
 use crate::generated::page::Page;
 use crate::repository;
 
-/// A block is called `documentation of PATH`, or `documentation of PATH, from HEADING`.
+/// A block is called `documentation of PATH`, `documentation of PATH, from HEADING`, or `warned allowances`.
 #[test]
 fn the_exact_rules_are_the_documentation_of_their_modules() {
     for path in ["src/RULES.md", "src/foreign/PROTOCOL.md"] {
         let mut page = Page::read(path);
         for block in page.blocks() {
+            if block == "warned allowances" {
+                page.set_block(&block, &warned_allowances());
+                continue;
+            }
             let source = block.strip_prefix("documentation of ").expect(&block);
             let text = match source.split_once(", from ") {
                 Some((file, heading)) => {
@@ -22,6 +26,15 @@ fn the_exact_rules_are_the_documentation_of_their_modules() {
         }
         page.finish();
     }
+}
+
+/// A list of the rows in the judge's table of allowances that give a warning.
+fn warned_allowances() -> String {
+    let row = Regex::new(r"((?:    /// .*\n)+)    \w+ => Warned,").expect("a pattern");
+    let source = repository::read("src/check/allowances.rs");
+    let item =
+        |comment: &str| format!("- {}\n", comment.replace("\n    ///", "").trim_start_matches("    /// ").trim());
+    row.captures_iter(&source).map(|found| item(&found[1])).collect()
 }
 
 /// The lines `//!` of a file.

@@ -1,4 +1,4 @@
-//! The page of the keys in JSON results, from the structs that write these results.
+//! The page of the keys in JSON results, from the types that write these results.
 //!
 //! The code reads lines, not syntax, because rustfmt decides where lines begin.
 
@@ -15,7 +15,7 @@ const SECTIONS: &[(&str, &[&str])] = &[
         "sweep.json, and the output of sweep",
         &["report/schema/sweep", "report/index/scenarios_run", "report/schema/mildest"],
     ),
-    ("Options of a result", &["report/schema/flags", "report/index/commands"]),
+    ("Options of a result", &["report/schema/flags", "report/index/commands", "outcome/core_build"]),
     ("Warnings and missed steps", &["report/schema/warnings"]),
     ("Availability", &["report/availability/measured", "report/availability/distribution"]),
     ("Baselines", &["report/schema/baseline"]),
@@ -31,6 +31,22 @@ const SECTIONS: &[(&str, &[&str])] = &[
     ("The output of torture", &["report/schema/torture"]),
 ];
 
+/// The enums that are values of keys, each with its module below `src`.
+const CHOICES: &[(&str, &str)] = &[
+    ("Component", "campaign/known/assessment"),
+    ("CureEffect", "campaign/known/cures"),
+    ("Evidence", "campaign/known/assessment"),
+    ("Figure", "report/availability/figure"),
+    ("Group", "campaign/known/assessment"),
+    ("KnownFlag", "report/schema/flags"),
+    ("Limit", "report/schema/searches"),
+    ("MissCause", "outcome/missed"),
+    ("Scope", "report/schema/baseline"),
+    ("Status", "report/schema/baseline"),
+    ("Stop", "report/schema/shards"),
+    ("Tried", "campaign/known/entry"),
+];
+
 #[test]
 fn the_page_of_result_keys_has_the_fields_of_the_structs() {
     let mut text = String::new();
@@ -42,6 +58,13 @@ fn the_page_of_result_keys_has_the_fields_of_the_structs() {
             assert!(!objects.is_empty(), "{module} has no struct for JSON");
             text += &objects;
         }
+    }
+    text += "## Choices\n\n";
+    text.extend(CHOICES.iter().map(|(name, module)| choice(name, &repository::read(&format!("src/{module}.rs")))));
+    for kind in
+        Regex::new(r"(?m)^\|[^|]*\| (?:list of |object of )*([A-Z]\w+)").expect("a pattern").captures_iter(&text)
+    {
+        assert!(text.contains(&format!("**{}.**", &kind[1])), "the page does not describe {}", &kind[1]);
     }
     let mut page = Page::read("sim-results/KEYS.md");
     page.set_block("keys", &text);
@@ -68,19 +91,48 @@ fn object(item: &str) -> Option<String> {
     Some(format!("**{}.** {}\n\n{}\n", &opening[1], comment(head), table(["key", "value", "meaning"], rows)))
 }
 
+/// The description of an enum whose variants are written in snake case, and a list of its values.
+fn choice(name: &str, source: &str) -> String {
+    let (before, after) = source.split_once(&format!(" enum {name} {{\n")).expect(name);
+    let (head, body) = (before.rsplit("\n\n").next().expect(name), after.split("\n}").next().expect(name));
+    let variant = Regex::new(r"^    ([A-Z]\w*)(.*),$").expect("a pattern");
+    let word_boundary = Regex::new(r"(.)([A-Z])").expect("a pattern");
+    let (mut values, mut above) = (String::new(), String::new());
+    for line in body.lines() {
+        let Some(found) = variant.captures(line) else {
+            above += &format!("{line}\n");
+            continue;
+        };
+        let snake_case = word_boundary.replace_all(&found[1], "${1}_$2").to_lowercase();
+        let word = renamed(&above).unwrap_or(&snake_case);
+        let value = if found[2].is_empty() { format!("`{word}`") } else { format!("an object with the key `{word}`") };
+        values += &match comment(&above).as_str() {
+            "" => format!("- {value}\n"),
+            meaning => format!("- {value}: {meaning}\n"),
+        };
+        above.clear();
+    }
+    format!("**{name}.** {}\n\n{values}\n", comment(head))
+}
+
+fn renamed(attributes: &str) -> Option<&str> {
+    attributes.split_once("rename = \"").and_then(|(_, rest)| rest.split('"').next())
+}
+
 /// `above` has the comment and the attributes of the field.
 fn row(name: &str, rust_type: &str, above: &str) -> Option<[String; 3]> {
-    let renamed = above.split_once("rename = \"").and_then(|(_, rest)| rest.split('"').next());
-    let key = match above.contains("#[serde(flatten)]") {
-        true => "all keys of".to_owned(),
-        false => format!("`{}`", renamed.unwrap_or(name)),
-    };
+    if above.contains("#[serde(skip)]") {
+        return None;
+    }
+    let is_flattened = above.contains("#[serde(flatten)]");
+    assert!(is_flattened || !comment(above).is_empty(), "the key {name} has no description");
+    let key = if is_flattened { "all keys of".to_owned() } else { format!("`{}`", renamed(above).unwrap_or(name)) };
     let value = match rust_type.strip_prefix("Option<").and_then(|inner| inner.strip_suffix('>')) {
         Some(inner) if above.contains("skip_serializing_if") => format!("{}, or absent", json_type(inner)),
         Some(inner) => format!("{}, or null", json_type(inner)),
         None => json_type(rust_type),
     };
-    (!above.contains("#[serde(skip)]")).then(|| [key, value, comment(above)])
+    Some([key, value, comment(above)])
 }
 
 fn json_type(rust_type: &str) -> String {
@@ -95,8 +147,10 @@ fn json_type(rust_type: &str) -> String {
         Some(("Cow", _)) => "text".to_owned(),
         Some((name, _)) => name.to_owned(),
         None => match rust_type {
-            "String" | "str" | "Exit" | "Hexadecimal" => "text".to_owned(),
+            "String" | "str" | "char" | "Exit" | "Hexadecimal" | "Severity" => "text".to_owned(),
             "u8" | "u16" | "u32" | "u64" | "usize" | "i32" | "i64" | "f64" => "number".to_owned(),
+            "Facts" | "CheckedHistory" => "object".to_owned(),
+            "Value" => "any JSON".to_owned(),
             "bool" => "true or false".to_owned(),
             tuple if tuple.starts_with('(') => "list".to_owned(),
             name => name.to_owned(),
