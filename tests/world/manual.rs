@@ -6,7 +6,7 @@ use std::path::Path;
 use regex_lite::Regex;
 
 use crate::program::{Desk, ROOT};
-use crate::{readme, repository};
+use crate::{cases, readme, repository};
 
 /// Each topic of the table of contents, with the path of its page from `src`.
 fn topics() -> Vec<(String, String)> {
@@ -44,7 +44,7 @@ fn each_topic_prints_its_page_and_each_command_of_a_link_works() {
         cited.extend(citation.captures_iter(&answer.printed).map(|citation| citation[1].to_owned()));
     }
     assert!(cited.len() > 50, "{cited:?}");
-    for section in cited {
+    for section in cases::sample(10, cited) {
         let answer = desk.call(&["help", &section]);
         assert!(answer.code == 0 && answer.printed.starts_with('#'), "{section}: {}", answer.stderr);
     }

@@ -148,7 +148,8 @@ fn a_share_that_was_interrupted_has_not_passed() {
     let desk = Desk::new("killed");
     desk.write("calm.json", CALM);
     let words = ["sweep", "calm.json", "--seeds", "1000000", "--index", "shard", "--junit", "shard.xml", "--verbose"];
-    let mut sweep = desk.command(&words).stderr(Stdio::piped()).stdout(Stdio::null()).spawn().expect("it starts");
+    let mut sweep = desk.command(&[&words[..], &ONE_JOB].concat());
+    let mut sweep = sweep.stderr(Stdio::piped()).stdout(Stdio::null()).spawn().expect("it starts");
     let mut progress = BufReader::new(sweep.stderr.take().expect("piped")).lines();
     assert!(progress.next().expect("a line").expect("text").contains("/1000000 runs"));
     assert!(shell::kill().args(["-TERM", &sweep.id().to_string()]).status().expect("a shell starts").success());
@@ -176,7 +177,7 @@ fn a_killed_job_leaves_no_earlier_result_of_its_share() {
     desk.write("calm.json", CALM);
     let job = |seeds: &str, number: &str| {
         let mut job = desk.command(&["sweep", "calm.json", "--seeds", seeds, "--partition", "auto/2", "--verbose"]);
-        job.env("KRAFTBED_SHARD", number).stdout(Stdio::null()).stderr(Stdio::piped());
+        job.args(ONE_JOB).env("KRAFTBED_SHARD", number).stdout(Stdio::null()).stderr(Stdio::piped());
         job
     };
     for number in ["0", "1"] {
@@ -368,3 +369,6 @@ fn unexpected_changes_of_leader_are_told_with_every_leader() {
     desk.write("calm.json", CALM);
     assert!(desk.call(&["run", "calm.json"]).stdout.contains("\nfaults: none\n"));
 }
+
+/// A sweep computes for ten seconds before its first line of progress, on all processors unless it is told otherwise.
+const ONE_JOB: [&str; 2] = ["--jobs", "1"];

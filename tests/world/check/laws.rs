@@ -26,18 +26,19 @@ fn expected(histories: &[History]) -> BTreeSet<usize> {
 #[test]
 fn the_verdict_on_a_key_depends_only_on_its_operations_and_their_times() {
     let desk = Desk::new("check-equal-times");
+    let count = if cases::are_all() { 3_000 } else { 600 };
     for (model, seed) in MODELS
         .into_iter()
         .flat_map(|model| cases::sample(1, Vec::from_iter(0..8)).into_iter().map(move |seed| (model, seed)))
     {
         let mut prng = Prng::new(seed, model as u64);
-        let mut histories = Vec::from_iter((0..3_000).map(|_| random::bent(&mut prng, model)));
+        let mut histories = Vec::from_iter((0..count).map(|_| random::bent(&mut prng, model)));
         for history in histories.iter_mut().step_by(4) {
             history.0.sort_by_key(|operation| operation.invoked);
             history.0.iter_mut().enumerate().for_each(|(index, it)| (it.index, it.client) = (index, it.client % 2));
         }
         let (expected, file) = (expected(&histories), definition::file_of(&histories));
-        assert!((300..2_700).contains(&expected.len()), "{model:?}: {}", expected.len());
+        assert!((count / 10..count * 9 / 10).contains(&expected.len()), "{model:?}: {}", expected.len());
         for text in [&file, &clients_shuffled(&file, &mut prng)] {
             if let Some(&key) = violated(&desk, text).symmetric_difference(&expected).next() {
                 panic!("violated: {}\n{}", expected.contains(&key), definition::file_of(&histories[key..=key]));
