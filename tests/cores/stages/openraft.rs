@@ -90,7 +90,7 @@ fn behaviours(trace: &str) -> Vec<Behaviour> {
         let [_, place, ref event @ ..] = words[..] else { continue };
         let node = nodes.entry(place).or_default();
         match *event {
-            ["fault", "shutdown:", leader, "is", "asked", "to", "stop", ..] => {
+            ["test:", leader, "is", "asked", "by", "the", "examiner", "to", "stop", ..] => {
                 resigned_epoch = Some(nodes[leader].epoch)
             }
             ["starts", "again", ..] => node.is_starting = true,
