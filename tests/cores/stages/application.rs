@@ -47,7 +47,7 @@ fn the_mistake_of_the_guide_replays_and_shrinks_and_is_kept() {
     let told = fails_with(&project, test, &[ONE_JVM], &words);
     let seed = told.split_whitespace().find(|word| word.starts_with("-Dkraftbed.seed=")).expect("a replay");
     let headline = told.lines().find(|line| line.starts_with("the assertion")).expect("a message");
-    let options = [seed, ONE_JVM, "-Dkraftbed.shrink", "-Dkraftbed.keep", "-Dkraftbed.time=2m"];
+    let options = [seed, ONE_JVM, SHRINK, "-Dkraftbed.keep", LONG_TIME];
     let told = fails_with(&project, test, &options, &[headline, "left after", "src/test/kraftbed/"]);
     let smaller = told.split_whitespace().find(|word| word.ends_with("smaller.json'")).expect("a replay");
     fails_with(&project, test, &[&smaller.replace('\'', "")], &["has no result", smaller]);
@@ -102,7 +102,7 @@ fn a_released_project_passes_and_fails_with_its_own_jar() {
     let log = told.lines().find_map(|line| line.strip_prefix("log: ")).expect("a log");
     assert!(project.join(log).is_file() && !told.contains("replay: kraftbed"), "{told}");
 
-    let options = [seed, ONE_JVM, "-Dkraftbed.shrink", "-Dkraftbed.time=1m"];
+    let options = [seed, ONE_JVM, SHRINK, LONG_TIME];
     let smaller = format!("{replay}-Dkraftbed.scenario='{}'", log.replace("core.log", "smaller.json"));
     let told = fails_with(&project, test, &options, &["has no result", &smaller]);
     assert!(!told.contains("\"voters\""), "the jar cuts off the scenario that `shrink` prints");
@@ -122,7 +122,7 @@ fn the_jar_of_7589956e_reads_a_pass_a_failure_and_a_smaller_run() {
     shell(&project, FORGETS_ITS_SEND);
     let told = fails_with(&project, test, &[ONE_JVM], &["has no result", "calls send with"]);
     let seed = told.split_whitespace().find(|word| word.starts_with("-Dkraftbed.seed=")).expect("a replay");
-    let options = [seed, ONE_JVM, "-Dkraftbed.shrink", "-Dkraftbed.time=1m"];
+    let options = [seed, ONE_JVM, SHRINK, LONG_TIME];
     fails_with(&project, test, &options, &["has no result", "left after", "smaller.json"]);
 }
 
@@ -172,7 +172,11 @@ fn project(name: &str, package: &str) -> PathBuf {
 fn maven(project: &Path, tests: &str, options: &[&str]) -> Result<String, String> {
     let mut maven = Command::new("mvn");
     maven.args(["--batch-mode", "--quiet", "test", &format!("-Dtest={tests}")]).args(options);
-    let output = maven.env("KRAFTBED", tested::program()).current_dir(project).output().expect("Maven starts");
+    match options.contains(&SHRINK) {
+        true => maven.env("KRAFTBED", format!("{ROOT}/tests/cores/applications/short-searches")),
+        false => maven.env("KRAFTBED", tested::program()),
+    };
+    let output = maven.env("PROGRAM", tested::program()).current_dir(project).output().expect("Maven starts");
     let told = String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned();
     println!("{told}");
     if output.status.success() { Ok(told) } else { Err(told) }
@@ -190,6 +194,11 @@ fn fails_with(project: &Path, test: &str, options: &[&str], texts: &[&str]) -> S
 
 /// The mistake of the guide.
 const FORGETS_ITS_SEND: &str = r"sed -i 's/\.get();/;/' src/main/java/shop/Invoices.java";
+
+const SHRINK: &str = "-Dkraftbed.shrink";
+
+/// The script `short-searches` ends the searches long before this time, also on a busy machine.
+const LONG_TIME: &str = "-Dkraftbed.time=1h";
 
 /// The start of a JVM costs as much as five runs.
 const ONE_JVM: &str = "-Dkraftbed.options=--jobs 1 --check-determinism 0";
