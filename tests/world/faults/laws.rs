@@ -174,6 +174,11 @@ impl<'a> Follower<'a> {
         match &event.kind {
             EventKind::Sent { to, .. } => return self.on_sent(event.place, *to),
             EventKind::Received { from, .. } => return self.on_received(*from, event),
+            // A recovery can remove segments below a snapshot whose writer ended before it could report the snapshot.
+            EventKind::Disk { what } if what.starts_with("remove") && what.ends_with("below a snapshot") => {
+                self.on_disk(event.place, what)?;
+                self.model.node(event.place).has_log_start = true;
+            }
             EventKind::Disk { what } => return self.on_disk(event.place, what),
             EventKind::Tick | EventKind::Lost { .. } | EventKind::Violated { .. } => return Ok(()),
             EventKind::Fault { kind, what } => self.on_fault(kind.map(|kind| kind.name()), what)?,
