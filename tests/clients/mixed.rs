@@ -48,6 +48,8 @@ fn play(kafka: &Kafka, sides: [Side; 3]) -> Result<(), Failed> {
 
 /// Waits until these nodes have new records of a leader among them, and compares their logs up to there. Returns that leader.
 fn await_copies(quorum: &Quorum, ids: &[usize]) -> Result<usize, Failed> {
+    // The start of a JVM must not use up the time for the commit.
+    ids.iter().for_each(|&id| quorum.await_listening(id));
     let length_before = ids.iter().map(|&id| log(quorum, id).len()).max().unwrap_or(0);
     let (leader, logs) = quorum.wait_for("new records on all running nodes", || {
         let (leader, epoch) = election(quorum, ids[0]).filter(|(leader, _)| ids.contains(leader))?;

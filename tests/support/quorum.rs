@@ -234,8 +234,8 @@ pub fn free_ports(count: usize) -> Vec<u16> {
 const FIRST_PORT: u16 = 12_000;
 const PORTS: u32 = 9_000;
 
-/// How long anything here may take. On a loaded machine, the JVM of Kafka's test server needs half a minute to start.
-const PATIENCE: Duration = Duration::from_secs(90);
+/// How long anything here may take. Elections take a few seconds at worst; a loaded machine is slower.
+const PATIENCE: Duration = Duration::from_secs(30);
 
 /// How often a condition is looked at.
 const POLL: Duration = Duration::from_millis(20);
