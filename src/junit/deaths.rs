@@ -20,9 +20,11 @@ pub(crate) struct ReportedDeath {
 /// The death of a thread in one run.
 #[derive(Debug, Serialize, Deserialize)]
 pub(crate) struct Death {
+    /// The name of the thread.
     thread: String,
     /// The class of the exception, and its line.
     place: String,
+    /// Equal for the same kind of death.
     signature: String,
     /// The command that replays the run.
     replay: String,
@@ -33,7 +35,7 @@ pub(crate) struct Death {
 pub(crate) struct DyingThread<'a> {
     #[serde(flatten)]
     first: &'a Death,
-    /// The first seed is that of `replay`.
+    /// The seeds with this death. The first seed is that of `replay`.
     seeds: Vec<u64>,
 }
 

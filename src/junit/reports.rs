@@ -19,16 +19,22 @@ use crate::report::schema::baseline::BaselineKey;
 use crate::report::xml::{self, Cause, Ending, TestCase, TestSuite};
 use crate::sort::Sort;
 
+/// `tests.json`, and `junit --output-format json`.
 #[derive(Serialize)]
-struct Json<'a> {
+struct TestsFile<'a> {
+    /// The word of the exit code.
     verdict: Exit,
+    /// The number of tests with each `Verdict`.
     counts: BTreeMap<Verdict, usize>,
+    /// The digest of all runs.
     digest: String,
     #[serde(flatten)]
     baseline: BaselineKey<'a>,
+    /// The tests that fail, or are undecided, only as in the baseline.
     old_tests: &'a BTreeSet<String>,
-    /// The tests with a new failure or timeout, by the category of their gravest one.
+    /// The tests with a new failure or timeout, by the `Category` of their gravest one.
     categories: BTreeMap<Category, Vec<&'a String>>,
+    /// The threads that die of an exception only under delays, by the name of the test.
     dying_threads: BTreeMap<&'a String, Vec<DyingThread<'a>>>,
     #[serde(flatten)]
     results: &'a Results,
@@ -43,7 +49,7 @@ pub(crate) fn json(judged: &Judged) -> String {
     let dying_threads = dying_threads.filter(|(_, threads)| !threads.is_empty()).collect();
     let (baseline, digest) = (BaselineKey { baseline: comparison.as_ref().map(|it| &it.report) }, index.digest());
     let digest = format!("{digest:#018x}");
-    schema::pretty(&Json {
+    schema::pretty(&TestsFile {
         verdict: *exit,
         counts: results.verdicts(),
         digest,

@@ -7,14 +7,16 @@ use serde::{Deserialize, Serialize};
 
 use crate::foreign::junit_build::subject::Date;
 use crate::junit::deaths::Death;
-use crate::junit::run::{CALM, Category, Ending, Limit, Outcome, Run};
+use crate::junit::run::{CALM, Category, Ending, MetLimit, Outcome, Run};
 use crate::outcome::Exit;
 use crate::plain::{self, counted};
 
-/// The content of `tests.json`.
+/// The tests of a sweep, with their runs.
 #[derive(Debug, Default, Serialize, Deserialize)]
 pub(crate) struct Results {
+    /// The version of this schema, 1.
     pub version: u32,
+    /// The version of kraftbed.
     pub kraftbed: String,
     /// A hash of the selected tests and the seeds, which all shares of one sweep have.
     pub sweep: String,
@@ -28,7 +30,7 @@ pub(crate) struct Results {
     /// Whether `merge` has made these results, so that all shares are expected.
     #[serde(default)]
     pub is_joined: bool,
-    /// The start of each run's clock; `None` in the results of commit fb8a05ca.
+    /// The start of each run's clock, as `2026-12-15T12:00:00Z`. The results of commit fb8a05ca lack the date.
     pub date: Option<Date>,
     /// A sentence for each setting of the project that kraftbed cannot follow.
     #[serde(default)]
@@ -39,13 +41,14 @@ pub(crate) struct Results {
     /// The jars that have run, and whose threads do not switch at plain fields.
     #[serde(default)]
     pub undelayed_jars: BTreeSet<String>,
-    /// By name.
+    /// The tests, by name.
     pub tests: BTreeMap<String, TestResult>,
 }
 
 /// All runs of one test.
 #[derive(Debug, Default, Serialize, Deserialize)]
 pub(crate) struct TestResult {
+    /// The gravest verdict that one of the runs calls for.
     pub verdict: Verdict,
     /// Whether the test can only pass with a seed, because the sweep has asked for seeds.
     #[serde(default)]
@@ -53,7 +56,7 @@ pub(crate) struct TestResult {
     /// The reason that the engine gives for a skipped run.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub skip_reason: String,
-    /// By seed.
+    /// The runs, by seed. Seed 0 is the run without delays.
     pub runs: BTreeMap<u64, RunResult>,
     /// The smallest seed of each kind of trouble.
     pub troubles: Vec<Trouble>,
@@ -64,28 +67,36 @@ pub(crate) struct TestResult {
 pub(crate) struct RunResult {
     #[serde(flatten)]
     pub ending: Ending,
+    /// The digest of the run: runs with equal digests are equal.
     pub digest: String,
     /// The digest of the same seed in another JVM, if that digest differs.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub other_digest: Option<String>,
+    /// The limits of the simulator that the run has met.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub limits: Vec<Limit>,
+    pub limits: Vec<MetLimit>,
+    /// The other threads that have died of an exception.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub deaths: Vec<Death>,
+    /// Real time, in milliseconds.
     pub wall_ms: u64,
 }
 
 /// A run that has failed, is undecided, or does not replay.
 #[derive(Debug, Serialize, Deserialize)]
 pub(crate) struct Trouble {
+    /// The seed.
     pub seed: u64,
     #[serde(flatten)]
     pub ending: Ending,
+    /// The failure and its cause, as text.
     pub story: String,
+    /// The command that repeats the run.
     pub replay: String,
     /// If `replay` is that of a smaller run, the command for the whole seed, which needs no file.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub replay_of_seed: Option<String>,
+    /// The folder of the run's files, if they were written.
     pub folder: Option<PathBuf>,
 }
 
@@ -93,13 +104,21 @@ pub(crate) struct Trouble {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub(crate) enum Verdict {
+    /// A run has failed, and another run has passed.
     Flaky,
+    /// A run has failed, and no run has passed.
     AlwaysFails,
+    /// One seed has given two different runs.
     DoesNotReplay,
+    /// The test needs a call that is not simulated.
     NotSimulated,
+    /// The test has failed after meeting a limit of the simulator, on which the failure can depend.
     MeetsLimit,
+    /// A run has no result.
     NoResult,
+    /// A run has timed out, and the delays explain the timeout.
     TimesOut,
+    /// The sweep has ended before the test ran with a seed.
     #[default]
     NotRun,
     Passed,
@@ -248,7 +267,7 @@ impl TestResult {
     }
 
     /// The limits that may be the cause of the failures: the calm run has met them and failed, and no passed run has met them.
-    pub fn suspected_limits(&self) -> Vec<&Limit> {
+    pub fn suspected_limits(&self) -> Vec<&MetLimit> {
         let met =
             self.runs.get(&CALM).filter(|run| run.ending.outcome.is_failure()).into_iter().flat_map(|run| &run.limits);
         let passed = || self.runs.values().filter(|run| run.ending.outcome == Outcome::Passed);
@@ -260,7 +279,7 @@ impl TestResult {
         let has_passed = self.runs.values().any(|run| run.ending.outcome == Outcome::Passed);
         let lacks_seed = self.needs_seed && self.runs.range(CALM + 1..).next().is_none();
         let suspected = self.suspected_limits();
-        let is_suspected = move |met: &Limit| suspected.iter().any(|limit| limit.name == met.name);
+        let is_suspected = move |met: &MetLimit| suspected.iter().any(|limit| limit.name == met.name);
         self.runs.values().map(move |run| match run.ending.outcome {
             Outcome::Failed | Outcome::Blocked if run.limits.iter().any(&is_suspected) => Verdict::MeetsLimit,
             Outcome::Failed | Outcome::Blocked if has_passed => Verdict::Flaky,
@@ -306,7 +325,7 @@ mod tests {
     fn verdict_with_limit(runs: &[(u64, Outcome)], seeds: &[u64]) -> Verdict {
         let mut test = TestResult { needs_seed: true, ..TestResult::default() };
         for &(seed, outcome) in runs {
-            let limit = Limit { name: "weak references".to_owned(), place: String::new() };
+            let limit = MetLimit { name: "weak references".to_owned(), place: String::new() };
             let limits = Vec::from_iter(seeds.contains(&seed).then_some(limit));
             test.add(seed, RunResult::new(&Run { outcome, limits, ..Run::default() }, 0));
         }

@@ -97,7 +97,7 @@ pub(crate) struct Run {
     /// The jars that have run in this JVM, and whose threads do not switch at plain fields.
     #[serde(skip_serializing)]
     pub undelayed_jars: Vec<String>,
-    pub limits: Vec<Limit>,
+    pub limits: Vec<MetLimit>,
     pub delays: Vec<Delay>,
     /// The threads of the run at its timeout, at its deadlock, or when it stays blocked.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -115,12 +115,15 @@ pub(crate) struct Run {
 /// The end of a run, as far as a sweep compares it with the ends of other runs.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub(crate) struct Ending {
+    /// How the run has ended.
     pub outcome: Outcome,
+    /// The class of the exception, and the line of the test.
     #[serde(default)]
     pub place: String,
-    /// It is equal for the same trouble. `None` without trouble, and in the results of commit 7589956e and earlier.
+    /// Equal for the same trouble. Runs without trouble lack the signature, and so do the results of commit 7589956e and earlier.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub signature: Option<String>,
+    /// The sort of the failure or timeout.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub category: Option<Category>,
 }
@@ -191,7 +194,8 @@ impl Ending {
 
 /// A difference between the simulator and a real JVM that a run has met.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct Limit {
+pub(crate) struct MetLimit {
+    /// The name of the limit.
     pub name: String,
     /// The first line of the project that has met the limit.
     pub place: String,
@@ -216,10 +220,12 @@ pub(crate) enum Outcome {
     Absent,
     Skipped,
     Passed,
-    /// It has failed by a timeout that the delays explain.
+    /// The test has failed by a timeout that the delays explain.
     TimedOut,
     Failed,
+    /// The test has not ended.
     Blocked,
+    /// The test has made a call that is not simulated.
     NotSimulated,
     /// The JVM has ended or was too slow, or the class cannot be loaded.
     #[default]

@@ -9,7 +9,7 @@ use crate::foreign::junit_build::subject::Date;
 use crate::junit::explanation::Evidence;
 use crate::junit::judged::Judged;
 use crate::junit::results::{TestResult, Trouble, Verdict, some_of};
-use crate::junit::run::{CALM, Category, Delay, DelayKind, Limit, Outcome, Run};
+use crate::junit::run::{CALM, Category, Delay, DelayKind, MetLimit, Outcome, Run};
 use crate::junit::trials::Diagnosis;
 use crate::outcome::Exit;
 use crate::plain::{self, counted};
@@ -100,7 +100,7 @@ pub(crate) fn of_categories(judged: &Judged) -> Vec<String> {
 
 /// A line for each difference from the project's own build that may be the cause of the test's failures.
 pub(crate) fn suspects(test: &TestResult, date: Option<&Date>) -> Vec<String> {
-    let limit = |Limit { name, place }: &Limit| plain::line(format_args!("limit: \"{name}\", met in {place}"));
+    let limit = |MetLimit { name, place }: &MetLimit| plain::line(format_args!("limit: \"{name}\", met in {place}"));
     let clock = |date| format!("the simulated clock starts at {date}; --date sets another date");
     let advice = match test.verdict {
         Verdict::AlwaysFails => date.map(clock),

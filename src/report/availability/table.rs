@@ -12,20 +12,24 @@ use crate::report::html::escaped_text;
 use crate::report::index::Index;
 use crate::report::index::json::Additions;
 
-/// The key `availability` as it is written.
+/// The key `availability` of a sweep.
 #[derive(Serialize)]
 pub(crate) struct Table<'a> {
+    /// By scenario, and then by `Figure`.
     #[serde(skip_serializing_if = "Option::is_none")]
-    availability: Option<BTreeMap<&'a str, Rows<'a>>>,
+    availability: Option<BTreeMap<&'a str, BTreeMap<Figure, Percentiles<'a>>>>,
 }
 
-type Rows<'a> = BTreeMap<Figure, Row<'a>>;
-
+/// One figure in the runs of one scenario, in the unit of the figure.
 #[derive(Serialize)]
-struct Row<'a> {
+struct Percentiles<'a> {
+    /// The number of runs that have measured the figure.
     runs: u64,
+    /// The 50th percentile.
     median: u64,
+    /// The 90th percentile.
     p90: u64,
+    /// The 99th percentile.
     p99: u64,
     /// The command of the worst run.
     replay: Option<String>,
@@ -44,7 +48,7 @@ impl<'a> Table<'a> {
                 let [median, p90, p99] = [50, 90, 99].map(|percent| distribution.percentile(percent));
                 let worst = runs.iter().find(|run| run.seed == distribution.worst.seed);
                 let replay = worst.map(|run| additions.flags.replay_without_doubt(index, run));
-                Row { runs: distribution.runs(), median, p90, p99, replay, distribution }
+                Percentiles { runs: distribution.runs(), median, p90, p99, replay, distribution }
             };
             (scenario.as_str(), figures.iter().map(|(figure, distribution)| (*figure, row(distribution))).collect())
         };
@@ -76,7 +80,7 @@ impl<'a> Table<'a> {
     pub fn section(&self, index: &Index) -> String {
         let heads = String::from_iter(HEADS.map(|head| format!("<th scope=\"col\" class=\"number\">{head}</th>")));
         let open = if index.scenarios.len() <= SCENARIOS_SHOWN_MAX { " open" } else { "" };
-        let table = |(scenario, rows): (&&str, &Rows<'_>)| {
+        let table = |(scenario, rows): (&&str, &BTreeMap<Figure, Percentiles<'_>>)| {
             let worst =
                 rows.get(&Figure::LongestOutage).map(|row| Figure::LongestOutage.words(row.distribution.worst.value));
             let summary =
@@ -98,7 +102,7 @@ impl<'a> Table<'a> {
     }
 }
 
-impl Row<'_> {
+impl Percentiles<'_> {
     fn cells(&self, figure: Figure) -> [String; 6] {
         let worst = self.distribution.worst;
         let [median, p90, p99, value] = [self.median, self.p90, self.p99, worst.value].map(|value| figure.words(value));

@@ -8,7 +8,7 @@ use crate::generated::documentation::without_links;
 use crate::generated::page::{Page, table};
 use crate::repository;
 
-/// The headings of the page, each with its modules below `src`.
+/// The headings of the page, each with its modules below `src`. `module::Name` takes only one struct of a module.
 const SECTIONS: &[(&str, &[&str])] = &[
     ("verdict.json, and the output of run", &["report/schema/run", "report/schema/disks", "report/schema/real"]),
     (
@@ -17,11 +17,18 @@ const SECTIONS: &[(&str, &[&str])] = &[
     ),
     ("Options of a result", &["report/schema/flags", "report/index/commands", "outcome/core_build"]),
     ("Warnings and missed steps", &["report/schema/warnings"]),
-    ("Availability", &["report/availability/measured", "report/availability/distribution"]),
+    (
+        "Availability",
+        &["report/availability/measured", "report/availability/table", "report/availability/distribution"],
+    ),
     ("Baselines", &["report/schema/baseline"]),
     ("Shards and kept files", &["report/schema/shards", "report/index/kept"]),
     ("Coverage of code", &["outcome/coverage"]),
     ("linearizability.json, and the output of check", &["report/schema/history"]),
+    (
+        "tests.json, and the output of junit",
+        &["junit/reports", "junit/results", "junit/run::Ending", "junit/run::MetLimit", "junit/deaths"],
+    ),
     ("The output of shrink and keep", &["report/schema/searches"]),
     ("The output of compare", &["report/schema/compare"]),
     ("The output of hunt", &["report/schema/hunt"]),
@@ -33,6 +40,7 @@ const SECTIONS: &[(&str, &[&str])] = &[
 
 /// The enums that are values of keys, each with its module below `src`.
 const CHOICES: &[(&str, &str)] = &[
+    ("Category", "junit/run"),
     ("Component", "campaign/known/assessment"),
     ("CureEffect", "campaign/known/cures"),
     ("Evidence", "campaign/known/assessment"),
@@ -41,10 +49,12 @@ const CHOICES: &[(&str, &str)] = &[
     ("KnownFlag", "report/schema/flags"),
     ("Limit", "report/schema/searches"),
     ("MissCause", "outcome/missed"),
+    ("Outcome", "junit/run"),
     ("Scope", "report/schema/baseline"),
     ("Status", "report/schema/baseline"),
     ("Stop", "report/schema/shards"),
     ("Tried", "campaign/known/entry"),
+    ("Verdict", "junit/results"),
 ];
 
 #[test]
@@ -52,10 +62,12 @@ fn the_page_of_result_keys_has_the_fields_of_the_structs() {
     let mut text = String::new();
     for (heading, modules) in SECTIONS {
         text += &format!("## {heading}\n\n");
-        for module in *modules {
+        for path in *modules {
+            let (module, only) = path.split_once("::").map_or((*path, None), |(module, name)| (module, Some(name)));
             let source = repository::read(&format!("src/{module}.rs"));
-            let objects = String::from_iter(source.split("\n}\n").filter_map(object));
-            assert!(!objects.is_empty(), "{module} has no struct for JSON");
+            let is_wanted = |item: &&str| only.is_none_or(|name| item.contains(&format!("struct {name} {{")));
+            let objects = String::from_iter(source.split("\n}\n").filter(is_wanted).filter_map(object));
+            assert!(!objects.is_empty(), "{path} has no struct for JSON");
             text += &objects;
         }
     }
@@ -127,11 +139,14 @@ fn row(name: &str, rust_type: &str, above: &str) -> Option<[String; 3]> {
     let is_flattened = above.contains("#[serde(flatten)]");
     assert!(is_flattened || !comment(above).is_empty(), "the key {name} has no description");
     let key = if is_flattened { "all keys of".to_owned() } else { format!("`{}`", renamed(above).unwrap_or(name)) };
-    let value = match rust_type.strip_prefix("Option<").and_then(|inner| inner.strip_suffix('>')) {
-        Some(inner) if above.contains("skip_serializing_if") => format!("{}, or absent", json_type(inner)),
-        Some(inner) => format!("{}, or null", json_type(inner)),
-        None => json_type(rust_type),
+    let without_value = if above.contains("skip_serializing_if") {
+        ", or absent"
+    } else if rust_type.starts_with("Option<") {
+        ", or null"
+    } else {
+        ""
     };
+    let value = json_type(rust_type) + without_value;
     Some([key, value, comment(above)])
 }
 
@@ -147,7 +162,7 @@ fn json_type(rust_type: &str) -> String {
         Some(("Cow", _)) => "text".to_owned(),
         Some((name, _)) => name.to_owned(),
         None => match rust_type {
-            "String" | "str" | "char" | "Exit" | "Hexadecimal" | "Severity" => "text".to_owned(),
+            "String" | "str" | "char" | "Date" | "PathBuf" | "Exit" | "Hexadecimal" | "Severity" => "text".to_owned(),
             "u8" | "u16" | "u32" | "u64" | "usize" | "i32" | "i64" | "f64" => "number".to_owned(),
             "Facts" | "CheckedHistory" => "object".to_owned(),
             "Value" => "any JSON".to_owned(),
