@@ -56,7 +56,7 @@ pub(crate) struct TestResult {
     /// The reason that the engine gives for a skipped run.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub skip_reason: String,
-    /// The runs, by seed. Seed 0 is the run without delays.
+    /// The runs, by seed. The run without delays has the key `0`.
     pub runs: BTreeMap<u64, RunResult>,
     /// The smallest seed of each kind of trouble.
     pub troubles: Vec<Trouble>,
