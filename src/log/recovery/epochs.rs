@@ -2,7 +2,8 @@
 //!
 //! A second scan ignores the checkpoint. The batches are right if they confirm each other: the epoch rises at each LEADER_CHANGE
 //! record and nowhere else. One damaged epoch field breaks that rule, unless its batch is the only one of its epoch. The checkpoint
-//! must confirm such an epoch. A snapshot that ends at the start of the log counts as the batch before the first one.
+//! must confirm such an epoch, and must not name a later one for the batch that no other batch has. A snapshot that ends at the
+//! start of the log counts as the batch before the first one.
 
 use std::ops::Range;
 
@@ -49,7 +50,13 @@ impl EpochRuns {
             return false;
         };
         let is_listed = checkpoint.entries().iter().any(|entry| entry.epoch == run.epoch && entry.start < disputed.end);
-        !disputed.is_empty() && !self.is_irregular && (batches > 1 || is_listed)
+        // The checkpoint also lists epochs before the log, and damage may give the first batch one of those. Its own epoch then
+        // has no batch. (`an_epoch_before_the_log_confirms_no_batch`.)
+        let has_no_batch = |epoch| self.runs.iter().all(|(other, _)| other.epoch != epoch);
+        let named = checkpoint.epoch_at(disputed.start);
+        let drops_epoch = named.is_some_and(|named| named > run.epoch && has_no_batch(named));
+        let is_confirmed_alone = is_listed && !drops_epoch;
+        !disputed.is_empty() && !self.is_irregular && (batches > 1 || is_confirmed_alone)
     }
 }
 
@@ -104,5 +111,63 @@ impl Recovery {
     pub(super) fn is_whole_without_checkpoint(&self) -> bool {
         let Dispute::Decided { end_by_batches } = self.dispute else { return false };
         self.texts.checkpoint.is_some() && self.texts.recovery_point.is_some_and(|point| point <= end_by_batches)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::ids::{Epoch, ReplicaId};
+    use crate::record::BatchBuilder;
+    use crate::time::Timestamp;
+
+    const BATCHES: usize = 6;
+
+    #[test]
+    fn no_changed_epoch_of_a_batch_is_confirmed() {
+        for epochs in logs() {
+            for (start, damaged) in (0..BATCHES).flat_map(|start| (start..BATCHES).map(move |at| (start, at))) {
+                let wrong_epochs = (0..=2 * BATCHES as u32 + 1).map(Epoch).filter(|wrong| *wrong != epochs[damaged]);
+                for wrong in wrong_epochs {
+                    let is_confirmed = is_ever_confirmed(&epochs, start, damaged, wrong);
+                    assert!(!is_confirmed, "{epochs:?} from offset {start} on, with {wrong} at offset {damaged}");
+                }
+            }
+        }
+    }
+
+    /// The epochs of all logs with one record in each batch. There is an unused epoch between any two.
+    fn logs() -> impl Iterator<Item = Vec<Epoch>> {
+        let epoch_at = |rises: u32, offset: usize| Epoch(2 + 2 * (rises & ((1 << offset) - 1)).count_ones());
+        (0..1 << (BATCHES - 1)).map(move |rises| (0..BATCHES).map(|offset| epoch_at(rises, offset)).collect())
+    }
+
+    /// Whether the wrong epoch is confirmed with or without a snapshot at the start, by a checkpoint that is cleaned or not.
+    fn is_ever_confirmed(epochs: &[Epoch], start: usize, damaged: usize, wrong: Epoch) -> bool {
+        let offset = |index: usize| Offset(index as u64);
+        let mut whole = EpochIndex::default();
+        for (index, &epoch) in epochs.iter().enumerate() {
+            whole.begin(epoch, offset(index));
+        }
+        let mut cleaned = whole.clone();
+        cleaned.forget_below(offset(start));
+        let snapshot = start.checked_sub(1).map(|last| SnapshotId { end: offset(start), epoch: epochs[last] });
+        [None, snapshot].into_iter().any(|snapshot| {
+            let mut runs = snapshot.map(EpochRuns::after).unwrap_or_default();
+            let mut end = offset(start);
+            for index in start..epochs.len() {
+                let epoch = if index == damaged { wrong } else { epochs[index] };
+                // A scan stops at an epoch that falls.
+                if runs.runs.last().is_some_and(|(last, _)| epoch < last.epoch) {
+                    break;
+                }
+                let begins_epoch = index == 0 || epochs[index - 1] != epochs[index];
+                let change = ControlRecord::LeaderChange { leader: ReplicaId(1), voters: vec![], granting: vec![] };
+                let controls = [if begins_epoch { change } else { ControlRecord::KRaftVersion(1) }];
+                runs.add(&BatchBuilder::control(end, epoch, Timestamp(0), &controls), &controls);
+                end = offset(index + 1);
+            }
+            [&whole, &cleaned].into_iter().any(|checkpoint| runs.confirm(offset(damaged)..end, checkpoint))
+        })
     }
 }
