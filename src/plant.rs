@@ -227,6 +227,7 @@ only_plants {
     NewestSnapshotOffered "newest_snapshot_offered": "a leader offers its newest snapshot, so an emptied node lacks the older retained records",
     CleansWholeSnapshots "cleans_whole_snapshots": "cleaning removes all segments below a snapshot, although fewer are enough",
     StartSkipsCleaning "start_skips_cleaning": "a node writes to its disk before it cleans a log that exceeds the retention",
+    StartIgnoresRetention "start_ignores_retention": "a start removes all segments below its newest snapshot, although the retention keeps them",
 }
 }
 

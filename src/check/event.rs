@@ -25,7 +25,7 @@ use crate::raft::note::{Note, SnapshotNote};
 use crate::raft::view::{Progress, View};
 use crate::raft::voters::VoterSet;
 use crate::record::{DecodeError, RecordBatch};
-use crate::time::Instant;
+use crate::time::{Instant, Timestamp};
 
 /// Something that happened in a run.
 #[derive(Clone, Copy, Debug)]
@@ -246,6 +246,12 @@ pub(crate) enum ObservedEvent<'a> {
     FileOperation {
         op: &'a FileOp,
         files: &'a dyn Files,
+    },
+    /// A start of kraftbed's own node has decided to remove one of these files for its retention, at this time of its clock.
+    CleansAtStart {
+        file: FileName,
+        files: &'a dyn Files,
+        wall: Timestamp,
     },
     Damage(DamageEvent<'a>),
     /// A recovery has found damage that no fault has caused.

@@ -104,6 +104,10 @@ impl DiskIsBounded {
             ObservedEvent::SnapshotNoted(SnapshotNote::Saved { .. } | SnapshotNote::Restored { .. }) => {
                 *unsaved = Unsaved::default()
             }
+            ObservedEvent::CleansAtStart { file, files, wall } => {
+                retention.latest = retention.latest.max(wall);
+                return retention.on_removal(settings, files, file);
+            }
             ObservedEvent::FileOperation { op, files } if runs => {
                 let is_first = std::mem::take(&mut retention.is_new);
                 let excess = is_first.then(|| excess_after_start(settings, files)).flatten();

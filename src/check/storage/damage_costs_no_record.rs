@@ -6,7 +6,7 @@
 //! - A leader that has found damage hands over as soon as another voter has all committed records. Such a voter exists whenever the
 //!   high watermark rises. A process that has handed over once may wait before it does so again.
 //!
-//! Two other properties have the rest of the rule. `disk_is_bounded` lets a running node remove only what its retention allows.
+//! Two other properties have the rest of the rule. `disk_is_bounded` lets cleaning remove only what the retention allows.
 //! `recovery_keeps_durable` lets a start lose nothing if the damaged file follows from the log.
 //!
 //! Source: Alagappan et al., "Protocol-Aware Recovery for Consensus-Based Storage" (FAST 2018).

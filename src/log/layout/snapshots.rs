@@ -88,6 +88,10 @@ impl Layout {
         now: Timestamp,
     ) -> Option<(Cleaning, Vec<FileOp>)> {
         let segments: Vec<_> = self.segments.iter().map(|segment| (segment.base(), segment.bytes())).collect();
+        let mut settings = *settings;
+        if settings.plants.contains(Plant::StartIgnoresRetention) {
+            settings.retention_bytes = Some(0);
+        }
         let cleaning = settings.cleaning(&segments, &self.snapshots, *self.snapshots.keys().next_back()?, now)?;
         // A killed process may have left the name of the newest snapshot unsynced.
         let mut out = vec![SYNC_NAMES];

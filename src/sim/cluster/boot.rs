@@ -70,7 +70,8 @@ impl Cluster<'_> {
                 Ok(Ok(decision)) => Box::new(decision),
             };
             self.hosts[host].repairs_damage = has_seen_damage && self.reveal_damage(host, &decision);
-            operations = std::mem::take(&mut decision.repairs.cleaning);
+            self.monitor.show_start_cleaning(view_of!(self), host, &decision.repairs.cleaning, wall);
+            operations.clone_from(&decision.repairs.cleaning);
             operations.append(&mut decision.repairs.operations);
             self.hosts[host].decision = Some(decision);
         }
@@ -120,6 +121,7 @@ impl Cluster<'_> {
     }
 
     fn boot_finished(&mut self, hooks: &mut impl Hooks, host: HostId) {
+        self.remove_missing_orphan(host);
         let now = self.hosts[host].clock.read(self.now);
         let state = &mut self.hosts[host];
         let Decision { repairs, ready } = *state.decision.take().expect("invariant: the start has decided");

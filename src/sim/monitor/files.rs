@@ -25,6 +25,22 @@ impl Monitor {
         }
     }
 
+    /// Shows the removals with which a start will clean its log. The start has chosen them at the time `wall` of its clock.
+    pub(crate) fn show_start_cleaning(
+        &mut self,
+        cluster: &ClusterView<'_>,
+        host: HostId,
+        cleaning: &[FileOp],
+        wall: Timestamp,
+    ) {
+        for op in cleaning {
+            if let FileOp::Remove { file } = *op {
+                let what = ObservedEvent::CleansAtStart { file, files: &cluster.hosts[host].disk, wall };
+                self.show(cluster, Some(host), what);
+            }
+        }
+    }
+
     /// Adds an operation to the digest and the trace.
     #[inline]
     pub(crate) fn record_file_op(&mut self, cluster: &ClusterView<'_>, host: HostId, op: &FileOp, remark: &str) {

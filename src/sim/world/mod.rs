@@ -6,6 +6,8 @@
 //! | `finish` | the results |
 //! | [`size`] | counts of objects that must not accumulate |
 
+#[cfg(test)]
+mod damage_tests;
 pub(crate) mod finish;
 pub mod size;
 pub mod world;

@@ -160,7 +160,19 @@ impl Cluster<'_> {
         point.is_some()
     }
 
-    /// Shows the judge a repair that takes intact records out of a damaged log.
+    /// Ends the damage of a missing index whose segment is gone. A start removes such an index, but cannot see this one.
+    pub(in crate::sim::cluster) fn remove_missing_orphan(&mut self, host: HostId) {
+        let state = &mut self.hosts[host];
+        let Some(&Harm { file, kind: HarmKind::Missing }) = state.harms().first() else { return };
+        let (FileName::Index(base) | FileName::TimeIndex(base)) = file else { return };
+        if !state.disk.names.contains_key(&FileName::Segment(base)) {
+            let removal = FileOp::Remove { file };
+            state.disk.carry_out(&removal);
+            state.follow_harms(&removal);
+        }
+    }
+
+    /// Shows the judge a repair that takes intact records out of a damaged log. Cleaning is no repair: the retention must allow it.
     pub(in crate::sim::cluster) fn show_removal(&mut self, host: HostId, op: &FileOp) {
         let state = &self.hosts[host];
         let (file, from) = match *op {
@@ -172,7 +184,8 @@ impl Cluster<'_> {
         let bytes = Bytes::copy_from_slice(&state.disk.files[number].cache);
         let has_batch_at =
             |at: usize| bytes.get(at + MAGIC_AT) == Some(&2) && RecordBatch::parse_from(&bytes, at).is_ok();
-        if (from..bytes.len()).any(has_batch_at) {
+        let is_cleaning = decision.repairs.cleaning.contains(op);
+        if !is_cleaning && (from..bytes.len()).any(has_batch_at) {
             let is_kept = decision.repairs.aside.iter().any(|aside| aside.file == file && aside.kept == Kept::Whole);
             self.show(Some(host), ObservedEvent::Damage(DamageEvent::Removes { file, is_kept }));
         }
