@@ -48,8 +48,9 @@ const SEEDS_OF_HARMLESS: u64 = 4;
 
 #[test]
 fn every_plant_that_does_harm_is_caught_and_its_resolved_scenario_fails_again() {
-    let harmful = cases::sample(8, Quirk::ALL.iter().filter(|plant| !plant.is_harmless()));
-    let planted = harmful.iter().map(|plant| shipped(plant.name()));
+    let mut harmful = Library::new(format!("{ROOT}/scenarios")).planted().expect("they ship");
+    harmful.retain(|named| named.scenario.expect().violates.is_some());
+    let planted = cases::sample(8, harmful).into_iter();
     seeds::all(planted.map(|named| caught(&named, Trace::Recorded).map(|finished| assert_replays(&named, &finished))));
 }
 
