@@ -39,6 +39,9 @@ pub struct Config {
     pub verbose: bool,
     /// The largest accepted frame, 100 MiB. (Kafka: `socket.request.max.bytes`.)
     pub frame_bytes_max: usize,
+    /// The most bytes of all requests that wait in a real node, 64 MiB. The unsent responses have a bound of the same size.
+    /// (Kafka: `queued.max.request.bytes`.)
+    pub queued_bytes_max: usize,
     /// The most connections that are served at once, 1,000; more connections wait. (Kafka: `max.connections`.)
     pub connections_max: usize,
     /// The most connections beyond `connections_max`: those of voters, and those that wait. 1,000, and three for each
@@ -77,6 +80,7 @@ impl Config {
             machine: MachineKind::Log,
             verbose: false,
             frame_bytes_max: 100 << 20,
+            queued_bytes_max: 64 << 20,
             connections_max: 1000,
             connections_extra_max: 1000 + 3 * voters.saturating_sub(1),
             requests_in_flight_max: 16,

@@ -92,6 +92,7 @@ impl ServerConfig {
         let mut own = settings.listening(roles, &mut warnings)?;
         settings.check_broker_traffic(roles, &own.bound)?;
         let quorum = settings.quorum(id, roles, &own, &mut warnings)?;
+        settings.check_default_listener(&own, quorum.address_of(id))?;
         own.set_address(id, roles, &quorum, &mut warnings);
         let membership = settings.membership(roles, quorum.source, &own, &mut warnings)?;
         let mut raft = raft::Config::new(id, quorum::voter_set(id, quorum.members, &own));
@@ -222,8 +223,17 @@ impl Settings<'_> {
             node.timestamp_after_max = Duration::from_millis(millis);
         }
         self.bytes(&["socket.request.max.bytes"], &mut node.frame_bytes_max)?;
+        self.limit_queued_requests(node)?;
         self.bytes(&["fetch.max.bytes"], &mut node.fetch_bytes_max)?;
         node.fetch_bytes_max = node.fetch_bytes_max.min(RECORDS_BYTES_MAX);
+        Ok(())
+    }
+
+    /// In Kafka, a number below 1 means no limit.
+    fn limit_queued_requests(&self, node: &mut Config) -> Result<(), SettingsError> {
+        let Some(property) = self.given("queued.max.request.bytes") else { return Ok(()) };
+        let bytes = usize::try_from(signed_number(property)?).ok();
+        node.queued_bytes_max = bytes.filter(|&bytes| bytes > 0).unwrap_or(usize::MAX);
         Ok(())
     }
 
@@ -246,10 +256,8 @@ impl Settings<'_> {
     fn idle_max(&self) -> Result<Duration, SettingsError> {
         const KEY: &str = "connections.max.idle.ms";
         let Some(property) = self.given(KEY) else { return Ok(Duration::from_secs(600)) };
-        match property.value.trim().parse::<i64>() {
-            Ok(millis) => Ok(u64::try_from(millis).map_or(Duration::MAX, Duration::from_millis)),
-            Err(_) => Err(wrong(property, format!("expected a number, found {:?}", property.value.trim()))),
-        }
+        let millis = signed_number(property)?;
+        Ok(u64::try_from(millis).map_or(Duration::MAX, Duration::from_millis))
     }
 
     /// The first of these keys that is set. If a second one is set, it must have the same value.
@@ -303,6 +311,11 @@ fn replica_id(property: &Property, text: &str) -> Result<ReplicaId, SettingsErro
 fn number<T: FromStr>(property: &Property) -> Result<T, SettingsError> {
     let text = property.value.trim();
     text.parse().map_err(|_| wrong(property, format!("expected a number of 0 or more, found {text:?}")))
+}
+
+fn signed_number(property: &Property) -> Result<i64, SettingsError> {
+    let text = property.value.trim();
+    text.parse().map_err(|_| wrong(property, format!("expected a number, found {text:?}")))
 }
 
 /// A time in milliseconds. In Kafka it is a 32-bit number.

@@ -72,6 +72,33 @@ fn a_node_without_configured_voters_is_the_only_voter() {
 }
 
 #[test]
+fn a_node_without_listeners_listens_on_loopback() {
+    for rest in ["", "quorum.voters=1@127.0.0.1:9092", "controller.quorum.bootstrap.servers=h:9092"] {
+        let config = read(&format!("node.id=1\nlog.dirs=d\n{rest}")).expect("well-formed");
+        assert_eq!(config.listeners[0].endpoint, Endpoint::new("localhost", 9092), "{rest}");
+        assert_eq!(config.node.advertised, config.listeners, "{rest}");
+    }
+}
+
+#[test]
+fn a_node_that_other_machines_look_for_needs_listeners() {
+    for rest in ["quorum.voters=1@h:9092,2@i:9092", "advertised.listeners=PLAINTEXT://h:9092"] {
+        let told = read(&format!("node.id=1\nlog.dirs=d\n{rest}")).expect_err("it cannot be reached").to_string();
+        assert!(told.starts_with("listeners is missing") && told.contains("its address is h:9092"), "{told}");
+    }
+}
+
+#[test]
+fn waiting_requests_have_a_bound_unless_it_is_turned_off() {
+    let bound = |line: &str| read(&format!("node.id=1\nlog.dirs=d\n{line}")).map(|config| config.node.queued_bytes_max);
+    assert_eq!(bound(""), Ok(64 << 20));
+    assert_eq!(bound("queued.max.request.bytes=1000"), Ok(1000));
+    assert_eq!(bound("queued.max.request.bytes=-1"), Ok(usize::MAX));
+    let told = bound("queued.max.request.bytes=1M").expect_err("no number").to_string();
+    assert_eq!(told, "line 3: queued.max.request.bytes: expected a number, found \"1M\"");
+}
+
+#[test]
 fn an_address_that_differs_from_the_list_of_voters_causes_a_warning() {
     let config = read("node.id=1\nlisteners=PLAINTEXT://h:9092\nlog.dirs=d\nquorum.voters=1@h:9093,2@i:9093");
     assert_eq!(

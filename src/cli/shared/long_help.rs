@@ -26,8 +26,8 @@ Properties, with their defaults. A node warns of unknown keys.
       An observer makes itself a voter, in place of its former disk. Turn it off before you remove the voter.
   process.roles
       A node that is only a broker never votes.
-  listeners, advertised.listeners [PLAINTEXT://:9092]
-      To change them, see `kraftbed help operations#move-a-voter`.
+  listeners, advertised.listeners [PLAINTEXT://localhost:9092]
+      PLAINTEXT://:9092 is every interface. To change them, see `kraftbed help operations#move-a-voter`.
   controller.listener.names, listener.security.protocol.map
       As in Kafka, but every listener must be PLAINTEXT.
   cluster.id [that of the directory]
@@ -45,6 +45,9 @@ Properties, with their defaults. A node warns of unknown keys.
       The records in one response to a replica, and to a consumer.
   internal.metadata.max.batch.size.in.bytes [8 MiB], socket.request.max.bytes [100 MiB]
       The largest batch, and the largest request.
+  queued.max.request.bytes [64 MiB]
+      The memory for all waiting requests, and as much again for unsent responses; -1 for no limit. At the limit,
+      producers and consumers wait.
   log.message.timestamp.before.max.ms [no limit], log.message.timestamp.after.max.ms [1 hour]
       How far the timestamp of a record may be from the leader's clock.
   metadata.log.segment.bytes [1 GiB]

@@ -97,6 +97,7 @@ pub(crate) const KEYS: &[&str] = &[
     "metadata.max.retention.ms",
     "node.id",
     "process.roles",
+    "queued.max.request.bytes",
     "quorum.bootstrap.servers",
     "quorum.bootstrap.voters",
     "quorum.election.backoff.max.ms",

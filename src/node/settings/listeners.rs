@@ -26,7 +26,7 @@ pub(super) struct Listening {
 
 impl Settings<'_> {
     pub(super) fn listening(&self, roles: Roles, warnings: &mut Vec<String>) -> Result<Listening, SettingsError> {
-        let default = Property { key: "listeners".into(), value: "PLAINTEXT://:9092".into(), origin: Origin::Override };
+        let default = Property { key: "listeners".into(), value: DEFAULT_LISTENER.into(), origin: Origin::Override };
         let property = self.given("listeners").unwrap_or(&default);
         let mut bound = listeners(property)?;
         if let Some((_, twice)) =
@@ -63,6 +63,26 @@ impl Settings<'_> {
             None => bound[0].name.clone(),
         };
         Ok(Listening { bound, advertised, is_first_configured, name_for_peers })
+    }
+
+    /// Refuses a node without `listeners` that other machines would look for at `listed`, or at its advertised address. Such a
+    /// voter could win an election, and then no follower could fetch from it.
+    pub(super) fn check_default_listener(
+        &self,
+        own: &Listening,
+        listed: Option<&Endpoint>,
+    ) -> Result<(), SettingsError> {
+        if self.given("listeners").is_some() {
+            return Ok(());
+        }
+        let advertised = own.advertised.iter().map(|at| &at.endpoint);
+        let is_public = |address: &&Endpoint| !address.is_loopback() && !is_everywhere(address);
+        let Some(public) = advertised.chain(listed).find(is_public) else { return Ok(()) };
+        let reason = format!(
+            "listeners is missing, so the node would listen only on localhost, but its address is {public}. To listen on \
+             every interface, set listeners=PLAINTEXT://:9092"
+        );
+        Err(SettingsError { at: Vec::new(), reason })
     }
 
     /// Parses `advertised.listeners`. It may name only bound listeners, at addresses to which a client can connect.
@@ -227,3 +247,6 @@ fn is_secure(protocol: &str) -> bool {
 }
 
 const PLAIN: &str = "PLAINTEXT";
+
+/// Kafka's default is every interface. A node has no authentication, so only `listeners` opens it to the network.
+const DEFAULT_LISTENER: &str = "PLAINTEXT://localhost:9092";

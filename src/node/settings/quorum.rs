@@ -73,6 +73,11 @@ impl Settings<'_> {
 }
 
 impl Quorum {
+    /// The address of a voter.
+    pub(super) fn address_of(&self, id: ReplicaId) -> Option<&Endpoint> {
+        self.members.iter().find(|(member, _)| *member == id).map(|(_, address)| address)
+    }
+
     /// Bootstrap servers have no ids, so the voters are those of the log. A controller that is the only server in the list, as in
     /// Kafka's sample files, needs no `storage format --standalone`.
     fn bootstrapped(
@@ -108,7 +113,7 @@ impl Listening {
     /// machines cannot use that address, the listener keeps the host name of this machine.
     /// Warns if the other nodes would look for this node at an address that it does not advertise.
     pub(super) fn set_address(&mut self, id: ReplicaId, roles: Roles, quorum: &Quorum, warnings: &mut Vec<String>) {
-        let Some((_, listed)) = quorum.members.iter().find(|(member, _)| *member == id) else {
+        let Some(listed) = quorum.address_of(id) else {
             if roles != Roles::Broker && quorum.source == VoterSource::List {
                 warnings.push(format!("node {id} is not a voter, so it is an observer"));
             }
