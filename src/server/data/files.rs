@@ -27,6 +27,7 @@ use rustix::io::{Errno, pwritev, retry_on_intr};
 use crate::log::file::{Directory, PARTITION_DIRECTORY};
 use crate::log::{FileName, FileOp, FileRange};
 use crate::server::clock::Clock;
+use crate::server::data::lock::HeldLock;
 use crate::server::data::zeros::Unwritten;
 use crate::sort::Sort;
 
@@ -40,7 +41,7 @@ pub struct DataDirectory {
     sync_times: Vec<Duration>,
     /// The thread that closes the segment which was removed last.
     closer: AssertUnwindSafe<Option<JoinHandle<()>>>,
-    lock: Arc<File>,
+    lock: Arc<HeldLock>,
 }
 
 /// Whether another directory than this one holds a log. An empty folder is none: a start that was refused leaves one.
@@ -101,7 +102,7 @@ impl DataDirectory {
             Err(TryLockError::Error(source)) => return Err(failed("lock", &lock_path, source)),
         }
         create_directory(&root.join(PARTITION_DIRECTORY))?;
-        Ok(DataDirectory::locked(root, Arc::new(lock)))
+        Ok(DataDirectory::locked(root, Arc::new(HeldLock(lock))))
     }
 
     /// The same directory for another thread, which must work on other files.
@@ -109,7 +110,7 @@ impl DataDirectory {
         DataDirectory::locked(&self.root, Arc::clone(&self.lock))
     }
 
-    fn locked(root: &Path, lock: Arc<File>) -> DataDirectory {
+    fn locked(root: &Path, lock: Arc<HeldLock>) -> DataDirectory {
         let (open, sync_times, closer) = (Vec::new(), Vec::new(), AssertUnwindSafe(None));
         DataDirectory { root: root.to_path_buf(), open, clock: Clock::start(), sync_times, closer, lock }
     }

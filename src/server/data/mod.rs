@@ -2,7 +2,7 @@
 //!
 //! | file | job |
 //! |---|---|
-//! | [`files`] | locks, lists and reads the directory, and carries out one file operation |
+//! | [`files`], `lock` | locks, lists and reads the directory, and carries out one file operation |
 //! | `zeros` | says where zeros are written ahead of appends, so that syncs take less time |
 //! | [`disk`] | carries out the operations of a running node in order, on its thread or on the disk thread |
 //! | `reader` | the thread that reads for a running node |
@@ -18,6 +18,7 @@ mod background;
 pub mod disk;
 pub mod files;
 pub(crate) mod initial_voters;
+pub(crate) mod lock;
 pub(super) mod reader;
 pub mod release;
 pub mod start;

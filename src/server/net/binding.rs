@@ -33,9 +33,23 @@ pub fn bind(listener: &Listener) -> Result<Vec<TcpListener>, BindError> {
 /// A socket that is bound and does not listen. Like for a listener, connections that have ended do not keep the port.
 fn reserve(address: SocketAddr) -> io::Result<OwnedFd> {
     let family = if address.is_ipv4() { AddressFamily::INET } else { AddressFamily::INET6 };
-    let socket = net::socket(family, SocketType::STREAM, None)?;
+    let socket = private_socket(family)?;
     sockopt::set_socket_reuseaddr(&socket, true)?;
     net::bind(&socket, &address)?;
+    Ok(socket)
+}
+
+/// A socket that child processes do not inherit. They would keep its port for as long as they run.
+#[cfg(not(target_vendor = "apple"))]
+fn private_socket(family: AddressFamily) -> io::Result<OwnedFd> {
+    Ok(net::socket_with(family, SocketType::STREAM, net::SocketFlags::CLOEXEC, None)?)
+}
+
+/// macOS needs two calls for the same.
+#[cfg(target_vendor = "apple")]
+fn private_socket(family: AddressFamily) -> io::Result<OwnedFd> {
+    let socket = net::socket(family, SocketType::STREAM, None)?;
+    rustix::io::fcntl_setfd(&socket, rustix::io::FdFlags::CLOEXEC)?;
     Ok(socket)
 }
 
@@ -83,5 +97,18 @@ impl fmt::Display for BindError {
 impl std::error::Error for BindError {
     fn source(&self) -> Option<&(dyn std::error::Error + 'static)> {
         Some(&self.source)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use rustix::io::{FdFlags, fcntl_getfd};
+
+    use super::*;
+
+    #[test]
+    fn a_child_process_does_not_inherit_the_socket_that_tries_a_port() {
+        let socket = reserve(SocketAddr::from(([127, 0, 0, 1], 0))).unwrap();
+        assert!(fcntl_getfd(&socket).unwrap().contains(FdFlags::CLOEXEC));
     }
 }
