@@ -19,11 +19,12 @@ use crate::log::{Gone, LoadId, Measure, Stored};
 use crate::raft::context::Context;
 use crate::raft::message::SnapshotChunk;
 use crate::raft::parked::Parked;
+use crate::raft::role::Role;
 use crate::raft::role::leader::Leader;
 use crate::raft::role::leader::fetches::ParkedFetch;
 use crate::raft::role::leader::reads::ParkedRead;
 use crate::raft::role::leader::snapshots::ParkedChunk;
-use crate::raft::{ErrorCode, Ticket};
+use crate::raft::{ErrorCode, Replica, Ticket};
 use crate::time::Instant;
 
 /// The requests that wait for the disk.
@@ -36,6 +37,8 @@ pub(in crate::raft) struct Loads {
     queued: VecDeque<Ticket>,
     /// Whether the next turn is for the most urgent request.
     is_urgent_next: bool,
+    /// Whether the driver has no memory for the records of consumers. Only replicas get turns then.
+    is_memory_full: bool,
 }
 
 /// A request that needs records from the disk.
@@ -120,7 +123,7 @@ impl Loads {
     }
 
     /// Starts disk reads for waiting requests, up to the limit.
-    fn begin(&mut self, ctx: &mut Context) {
+    pub(super) fn begin(&mut self, ctx: &mut Context) {
         while self.under_way.len() < ctx.config.loads_max {
             let Some(ticket) = self.take_next() else { return };
             if let Some(parked) = self.waiting.get(ticket) {
@@ -135,6 +138,10 @@ impl Loads {
     fn take_next(&mut self) -> Option<Ticket> {
         let is_read =
             |ticket: Ticket| self.waiting.get(ticket).is_some_and(|parked| matches!(parked.what, Loading::Read(_)));
+        if self.is_memory_full {
+            let index = self.queued.iter().position(|ticket| !is_read(*ticket))?;
+            return self.queued.remove(index);
+        }
         let index = match self.is_urgent_next {
             true => 0,
             false => {
@@ -143,6 +150,20 @@ impl Loads {
             }
         };
         self.queued.remove(index)
+    }
+}
+
+impl Replica {
+    /// Takes the bytes that further responses may take in the driver. With none, consumers wait for the disk until a later step.
+    pub(crate) fn set_response_room(&mut self, room_bytes: usize) {
+        if let Role::Leader(leader) = &mut self.role {
+            leader.loads.is_memory_full = room_bytes == 0;
+        }
+    }
+
+    /// Whether a consumer waits for the disk because the driver had no memory.
+    pub(crate) fn awaits_response_room(&self) -> bool {
+        matches!(&self.role, Role::Leader(leader) if leader.loads.is_memory_full && !leader.loads.queued.is_empty())
     }
 }
 
