@@ -57,6 +57,8 @@ pub struct Config {
     pub wait_ms_max: u32,
     /// The largest Fetch response, 50 MiB.
     pub fetch_bytes_max: usize,
+    /// A further limit for a consumer's Fetch, which a real node lowers while unsent responses fill its memory.
+    pub(crate) consumer_share_bytes: usize,
     /// How far a record's timestamp may lie behind the leader's clock; unlimited by default. (Kafka:
     /// `log.message.timestamp.before.max.ms`.)
     pub timestamp_before_max: Duration,
@@ -87,6 +89,7 @@ impl Config {
             postponed_max: 500,
             wait_ms_max: 60_000,
             fetch_bytes_max: 50 << 20,
+            consumer_share_bytes: usize::MAX,
             timestamp_before_max: Duration::from_millis(i64::MAX as u64),
             timestamp_after_max: Duration::from_secs(3600),
             inflated_bytes_max: INFLATED_BYTES_MAX,

@@ -19,6 +19,7 @@ use std::collections::BTreeMap;
 use bytes::Bytes;
 use litemap::LiteMap;
 
+use crate::node::backlog::counted_bytes;
 use crate::protocol::ConnectionId;
 
 pub use crate::compat::node::connection_limiter::*;
@@ -33,6 +34,8 @@ pub struct ConnectionLimiter {
     regular: usize,
     /// The first request of each waiting client. Connection ids ascend, so the first entry is the oldest connection.
     waiting: BTreeMap<ConnectionId, Bytes>,
+    /// The counted bytes of these requests.
+    waiting_bytes: usize,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -60,7 +63,14 @@ pub enum RequestSource {
 impl ConnectionLimiter {
     /// All slots are free.
     pub fn new(regular_max: usize, extra_max: usize) -> ConnectionLimiter {
-        ConnectionLimiter { regular_max, extra_max, taken: LiteMap::new(), regular: 0, waiting: BTreeMap::new() }
+        ConnectionLimiter {
+            regular_max,
+            extra_max,
+            taken: LiteMap::new(),
+            regular: 0,
+            waiting: BTreeMap::new(),
+            waiting_bytes: 0,
+        }
     }
 
     /// Adds a new connection. Returns the connection that must be closed for it, which may be the new one itself.
@@ -95,6 +105,7 @@ impl ConnectionLimiter {
             RequestSource::Stranger => {
                 self.taken.insert(connection, Slot::Waiting);
                 self.waiting.insert(connection, request.clone());
+                self.waiting_bytes += counted_bytes(request);
                 return false;
             }
         }
@@ -109,6 +120,7 @@ impl ConnectionLimiter {
     /// The request that has waited longest, with its connection, if a regular slot is free.
     pub fn admit(&mut self) -> Option<(ConnectionId, Bytes)> {
         let (connection, request) = if self.has_room() { self.waiting.pop_first()? } else { return None };
+        self.waiting_bytes -= counted_bytes(&request);
         self.take_regular_slot(connection);
         Some((connection, request))
     }
@@ -118,7 +130,14 @@ impl ConnectionLimiter {
         if self.taken.remove(&connection) == Some(Slot::Regular) {
             self.regular -= 1;
         }
-        self.waiting.remove(&connection);
+        if let Some(request) = self.waiting.remove(&connection) {
+            self.waiting_bytes -= counted_bytes(&request);
+        }
+    }
+
+    /// The bytes of the waiting requests that count in the node's backlog.
+    pub(super) fn waiting_bytes(&self) -> usize {
+        self.waiting_bytes
     }
 
     /// The number of slots that are taken.

@@ -11,6 +11,7 @@
 //! **Invariants**
 //! - A closed connection is forgotten at once, whichever side closed it. Frames that still arrive on it are ignored.
 //! - Every connection in `connections` is also counted in `limiter`.
+//! - `in_slots` is the sum of the waiting bytes of all `connections`.
 
 use std::collections::VecDeque;
 
@@ -18,6 +19,7 @@ use bytes::Bytes;
 
 use crate::log::Measure;
 use crate::node::Config;
+use crate::node::backlog::{Backlog, counted_bytes};
 use crate::node::connection_limiter::{ConnectionLimiter, RequestSource};
 use crate::node::metrics::Metrics;
 use crate::node::output::Output;
@@ -26,6 +28,7 @@ use crate::protocol::connection::{Inbound, Slot};
 use crate::protocol::{ConnectionId, Frame};
 use crate::raft::Replica;
 use crate::raft::step::Input;
+use crate::record::RecordBatch;
 use crate::time::Instant;
 
 /// The inbound connections of a node.
@@ -34,6 +37,9 @@ pub(super) struct InboundConnections {
     /// In ascending order.
     connections: Vec<(ConnectionId, Inbound)>,
     limiter: ConnectionLimiter,
+    in_slots: Backlog,
+    /// The most bytes of the requests whose connections wait to be served.
+    unserved_bytes_max: usize,
     /// Proposals that wait for room in the replica, in order.
     postponed: VecDeque<Postponed>,
     postponed_max: usize,
@@ -54,6 +60,9 @@ impl InboundConnections {
         InboundConnections {
             connections: Vec::new(),
             limiter: ConnectionLimiter::new(config.connections_max, config.connections_extra_max),
+            in_slots: Backlog::default(),
+            // Half of what may wait inside the node. The other half stays for the connections that are served.
+            unserved_bytes_max: config.queued_bytes_max / 4,
             postponed: VecDeque::new(),
             postponed_max: config.postponed_max,
             requests_in_flight_max: config.requests_in_flight_max,
@@ -100,13 +109,15 @@ impl InboundConnections {
 
     /// Reserves the position of the response to a request. Returns it with the listener of the connection.
     pub fn open_slot(&mut self, connection: ConnectionId, request: &Bytes) -> (Slot, usize) {
+        let request_bytes = counted_bytes(request);
+        self.in_slots.request_bytes += request_bytes;
         let inbound = self.opened(connection);
         inbound.client.get_or_insert_with(|| client_id(request));
-        (inbound.open_slot(), inbound.listener)
+        (inbound.open_counted_slot(request_bytes), inbound.listener)
     }
 
     /// Whether the request with the last slot is served now. If not, the slot is free again, and the request comes back
-    /// from [`InboundConnections::next_admitted`].
+    /// from [`InboundConnections::next_admitted`]. If there is no memory to keep the request, its connection is closed.
     pub fn admits(
         &mut self,
         connection: ConnectionId,
@@ -114,13 +125,21 @@ impl InboundConnections {
         request: &Bytes,
         out: &mut Vec<Output>,
     ) -> bool {
-        let is_admitted = self.limiter.on_request(connection, source, request);
-        if !is_admitted {
-            self.opened(connection).take_back_slot();
-            let line = format!("client {:?} waits until another connection ends", self.client_of(connection));
-            out.push(Output::Complaint { about: MAX_CONNECTIONS, line });
+        if self.limiter.on_request(connection, source, request) {
+            return true;
         }
-        is_admitted
+        self.opened(connection).take_back_slot();
+        self.in_slots.request_bytes -= counted_bytes(request);
+        let client = self.client_of(connection);
+        if self.limiter.waiting_bytes() > self.unserved_bytes_max {
+            let line = format!("closed the connection of client {client:?}: too many requests wait for a connection");
+            out.push(Output::Complaint { about: MAX_CONNECTIONS, line });
+            self.close(connection, out);
+            return false;
+        }
+        let line = format!("client {client:?} waits until another connection ends");
+        out.push(Output::Complaint { about: MAX_CONNECTIONS, line });
+        false
     }
 
     /// A waiting connection for which there is room now, with its request.
@@ -168,10 +187,12 @@ impl InboundConnections {
     ) -> Option<usize> {
         let index = self.find(connection).ok()?;
         let inbound = &mut self.connections[index].1;
+        self.in_slots -= backlog_of(inbound);
         inbound.answer(slot, response);
         while let Some(frame) = inbound.next_frame() {
             out.push(Output::Frame { connection, frame });
         }
+        self.in_slots += backlog_of(inbound);
         Some(inbound.in_flight())
     }
 
@@ -203,7 +224,8 @@ impl InboundConnections {
     pub fn forget(&mut self, connection: ConnectionId) {
         self.limiter.leave(connection);
         if let Ok(index) = self.find(connection) {
-            self.connections.remove(index);
+            let (_, inbound) = self.connections.remove(index);
+            self.in_slots -= backlog_of(&inbound);
         }
     }
 
@@ -215,6 +237,15 @@ impl InboundConnections {
     /// Whether neither side has closed this connection.
     pub fn is_open(&self, connection: ConnectionId) -> bool {
         self.find(connection).is_ok()
+    }
+
+    /// The bytes of all requests and responses that wait here.
+    pub fn backlog(&self) -> Backlog {
+        let of_closed = self.postponed.iter().filter(|postponed| !self.is_open(postponed.connection));
+        let mut backlog = self.in_slots;
+        backlog.request_bytes += self.limiter.waiting_bytes();
+        backlog.request_bytes += of_closed.map(Postponed::size_bytes).sum::<usize>();
+        backlog
     }
 
     /// When the first postponed proposal expires.
@@ -243,6 +274,18 @@ impl InboundConnections {
     fn find(&self, connection: ConnectionId) -> Result<usize, usize> {
         self.connections.binary_search_by_key(&connection, |(id, _)| *id)
     }
+}
+
+impl Postponed {
+    fn size_bytes(&self) -> usize {
+        let Input::Propose { batches, .. } = &self.input else { unreachable!("only proposals are postponed") };
+        batches.iter().map(RecordBatch::size_bytes).sum()
+    }
+}
+
+fn backlog_of(inbound: &Inbound) -> Backlog {
+    let (request_bytes, response_bytes) = inbound.waiting_bytes();
+    Backlog { request_bytes, response_bytes }
 }
 
 /// The subject of log lines about too many connections: the property that limits them.

@@ -13,6 +13,7 @@
 //! | `start/` | from a directory to a node: formatting, recovery, and the refusals |
 //! | `applied` | the state machine and the other state that a snapshot saves |
 //! | `inbound`, [`connection_limiter`] | connections from other hosts: admission and backpressure |
+//! | `backlog` | the bytes of the requests and responses that wait in the node |
 //! | `serve/` | the Kafka API: from a request to an input of the replica, and from its answer to a response |
 //! | `peer/` | connections to the other nodes, their listeners, and duplicate node ids |
 //! | `wire/` | encodes and decodes the messages between replicas, for `serve/` and `peer/` |
@@ -20,6 +21,7 @@
 //! | [`metrics`], [`vote_right`] | counters, and the reason why a voter does not vote |
 
 pub(crate) mod applied;
+pub(crate) mod backlog;
 #[cfg(test)]
 mod cluster_tests;
 pub mod config;

@@ -38,7 +38,8 @@ pub struct Slot(pub u64);
 /// The state of a slot.
 #[derive(Debug)]
 enum Answered {
-    NotYet,
+    /// With the bytes of the request that count as waiting.
+    NotYet(usize),
     With(Frame),
     /// With `acks=0`, the client expects no response.
     Silently,
@@ -52,21 +53,26 @@ impl Inbound {
 
     /// Registers a new request. Returns its position in the order of responses.
     pub fn open_slot(&mut self) -> Slot {
-        self.slots.push_back(Answered::NotYet);
+        self.open_counted_slot(0)
+    }
+
+    /// The same for a request whose bytes count in [`Inbound::waiting_bytes`].
+    pub(crate) fn open_counted_slot(&mut self, request_bytes: usize) -> Slot {
+        self.slots.push_back(Answered::NotYet(request_bytes));
         Slot(self.first.0 + self.slots.len() as u64 - 1)
     }
 
     /// Removes the slot of the last request, which will be handled later.
     pub fn take_back_slot(&mut self) {
         let slot = self.slots.pop_back();
-        assert!(matches!(slot, Some(Answered::NotYet)), "only an unanswered request can be kept");
+        assert!(matches!(slot, Some(Answered::NotYet(_))), "only an unanswered request can be kept");
     }
 
     /// Sets the response of a slot; `None` if the client expects none.
     pub fn answer(&mut self, slot: Slot, frame: Option<Frame>) {
         let index = slot.0.checked_sub(self.first.0).expect("invariant: a slot is answered once") as usize;
         let answered = &mut self.slots[index];
-        assert!(matches!(answered, Answered::NotYet), "a slot is answered twice");
+        assert!(matches!(answered, Answered::NotYet(_)), "a slot is answered twice");
         *answered = frame.map_or(Answered::Silently, Answered::With);
     }
 
@@ -74,7 +80,7 @@ impl Inbound {
     pub fn next_frame(&mut self) -> Option<Frame> {
         loop {
             match self.slots.front()? {
-                Answered::NotYet => return None,
+                Answered::NotYet(_) => return None,
                 Answered::With(_) | Answered::Silently => self.first.0 += 1,
             }
             if let Some(Answered::With(frame)) = self.slots.pop_front() {
@@ -86,6 +92,19 @@ impl Inbound {
     /// The number of requests that are unanswered, or whose response waits for an earlier one.
     pub fn in_flight(&self) -> usize {
         self.slots.len()
+    }
+
+    /// The counted bytes of the unanswered requests, and the bytes of the responses that wait for an earlier one.
+    pub(crate) fn waiting_bytes(&self) -> (usize, usize) {
+        let (mut request_bytes, mut response_bytes) = (0, 0);
+        for slot in &self.slots {
+            match slot {
+                Answered::NotYet(bytes) => request_bytes += bytes,
+                Answered::With(frame) => response_bytes += frame.size_bytes(),
+                Answered::Silently => {}
+            }
+        }
+        (request_bytes, response_bytes)
     }
 }
 

@@ -7,12 +7,12 @@
 //! ```
 //!
 //! Outgoing frames are lists of buffers, so that record bodies need not be copied. Incoming bytes are split into
-//! frames. Large ones are slices of the read buffer. Small ones are copied, because the log keeps the records of a
+//! frames. A large frame is read into a buffer of its own. Small ones are copied, because the log keeps the records of a
 //! frame in memory, and a slice would keep the whole buffer.
 
 use std::fmt;
 
-use bytes::{Buf, Bytes, BytesMut};
+use bytes::{Buf, Bytes};
 use smallvec::{SmallVec, smallvec};
 
 /// An outgoing frame as a list of buffers. The first one begins with the length, and record bodies are shared.
@@ -52,14 +52,13 @@ impl Frame {
 
 /// Splits a stream of bytes from a socket into frames.
 ///
-/// The driver reads into [`FrameCutter::space`], reports the number of bytes with [`FrameCutter::filled`], and takes
-/// whole frames with [`FrameCutter::next_frame`] until there is none. Memory grows in proportion to the received bytes,
-/// not to the announced length.
+/// The driver reads into [`FrameCutter::space`], and takes whole frames with [`FrameCutter::next_frame`] until there is none.
+/// An announced length takes no memory: a large frame gets its buffer only after its first 32 KiB.
 #[derive(Debug)]
 pub struct FrameCutter {
-    /// `filled` received bytes, followed by zeros to read into.
-    buffer: BytesMut,
-    filled: usize,
+    buffer: Vec<u8>,
+    /// The bytes at the front of the buffer that have left in frames.
+    taken: usize,
     frame_bytes_max: usize,
 }
 
@@ -83,78 +82,92 @@ impl std::error::Error for FrameError {}
 impl FrameCutter {
     /// Refuses frames with more than `frame_bytes_max` bytes, not counting the length field.
     pub fn new(frame_bytes_max: usize) -> FrameCutter {
-        FrameCutter { buffer: BytesMut::new(), filled: 0, frame_bytes_max }
+        FrameCutter { buffer: Vec::new(), taken: 0, frame_bytes_max }
     }
 
-    /// The space for the next read, which is never empty.
-    pub fn space(&mut self) -> &mut [u8] {
-        if self.buffer.len() - self.filled < SPACE_BYTES_MIN {
-            // Each growth may copy the buffer, so a large frame gets room for its rest in few steps.
-            let length =
-                self.buffer[..self.filled].first_chunk().map_or(0, |length| u32::from_be_bytes(*length) as usize);
-            let rest = (LENGTH_BYTES + length).saturating_sub(self.filled).min(GROWTH_MAX * self.filled);
-            self.buffer.resize(self.filled + READ_BYTES.max(rest + SPACE_BYTES_MIN), 0);
-        }
-        &mut self.buffer[self.filled..]
-    }
-
-    /// Registers that the first `count` bytes of [`FrameCutter::space`] were read.
-    pub fn filled(&mut self, count: usize) {
-        assert!(count <= self.buffer.len() - self.filled, "more was read than there was room for");
-        self.filled += count;
-    }
-
-    /// Whether all received bytes have left in frames.
-    pub fn is_empty(&self) -> bool {
-        self.filled == 0
+    /// The buffer for the next read, which appends to it and fills at most its spare capacity. That is never empty.
+    pub fn space(&mut self) -> &mut Vec<u8> {
+        self.drop_taken();
+        let received = self.buffer.len();
+        let room = match self.missing_bytes() {
+            Some(missing) if self.large_frame_bytes().is_some() => missing,
+            Some(missing) if received + missing > SMALL_FRAME_BYTES_MAX => SMALL_FRAME_BYTES_MAX - received,
+            _ => SMALL_FRAME_BYTES_MAX,
+        };
+        self.buffer.reserve_exact(room);
+        &mut self.buffer
     }
 
     /// Adds a copy of these bytes.
-    pub fn push(&mut self, mut chunk: &[u8]) {
-        while !chunk.is_empty() {
-            let space = self.space();
-            let count = chunk.len().min(space.len());
-            space[..count].copy_from_slice(&chunk[..count]);
-            self.filled(count);
-            chunk = &chunk[count..];
-        }
+    pub fn push(&mut self, chunk: &[u8]) {
+        self.drop_taken();
+        self.buffer.extend_from_slice(chunk);
     }
 
     /// The next whole frame, without its length field; `None` until more bytes arrive.
     pub fn next_frame(&mut self) -> Result<Option<Bytes>, FrameError> {
-        let Some(length) = self.buffer[..self.filled].first_chunk::<LENGTH_BYTES>() else {
-            return Ok(None);
-        };
+        let Some(frame_bytes) = self.announced_bytes()? else { return Ok(None) };
+        let Some(frame) = self.pending().get(LENGTH_BYTES..frame_bytes) else { return Ok(None) };
+        if frame_bytes == self.buffer.capacity() {
+            let mut frame = Bytes::from(std::mem::take(&mut self.buffer));
+            frame.advance(LENGTH_BYTES);
+            return Ok(Some(frame));
+        }
+        let frame = Bytes::copy_from_slice(frame);
+        self.taken += frame_bytes;
+        Ok(Some(frame))
+    }
+
+    /// Frees the unused space of a connection that is not read from for a while. The buffer of a large frame stays.
+    pub(crate) fn shrink(&mut self) {
+        if self.large_frame_bytes().is_none() {
+            self.drop_taken();
+            self.buffer.shrink_to_fit();
+        }
+    }
+
+    /// The size of the buffer of a large frame, from the moment at which [`FrameCutter::space`] would allocate it.
+    pub(crate) fn large_frame_bytes(&self) -> Option<usize> {
+        let received = self.pending().len();
+        let missing = self.missing_bytes()?;
+        (received >= SMALL_FRAME_BYTES_MAX).then_some(received + missing)
+    }
+
+    /// Whether all received bytes have left in frames.
+    pub fn is_empty(&self) -> bool {
+        self.pending().is_empty()
+    }
+
+    /// The bytes that the next frame still lacks; `None` if it is whole, or its length is not known.
+    fn missing_bytes(&self) -> Option<usize> {
+        let frame_bytes = self.announced_bytes().ok()??;
+        frame_bytes.checked_sub(self.pending().len()).filter(|&missing| missing > 0)
+    }
+
+    /// The size of the next frame with its length field; `None` until that field has arrived.
+    fn announced_bytes(&self) -> Result<Option<usize>, FrameError> {
+        let Some(length) = self.pending().first_chunk::<LENGTH_BYTES>() else { return Ok(None) };
         let found = i32::from_be_bytes(*length);
         let length = usize::try_from(found).ok().filter(|&length| length <= self.frame_bytes_max);
         let length = length.ok_or(FrameError { found, allowed: self.frame_bytes_max })?;
-        if self.filled < LENGTH_BYTES + length {
-            return Ok(None);
-        }
-        self.filled -= LENGTH_BYTES + length;
-        if length < SHARED_BYTES_MIN {
-            let frame = Bytes::copy_from_slice(&self.buffer[LENGTH_BYTES..LENGTH_BYTES + length]);
-            self.buffer.advance(LENGTH_BYTES + length);
-            return Ok(Some(frame));
-        }
-        Ok(Some(self.buffer.split_to(LENGTH_BYTES + length).freeze().slice(LENGTH_BYTES..)))
+        Ok(Some(LENGTH_BYTES + length))
+    }
+
+    fn pending(&self) -> &[u8] {
+        &self.buffer[self.taken..]
+    }
+
+    fn drop_taken(&mut self) {
+        self.buffer.drain(..self.taken);
+        self.taken = 0;
     }
 }
 
 /// The size of the length field.
 pub const LENGTH_BYTES: usize = 4;
 
-/// The size of the space for a read.
-const READ_BYTES: usize = 64 << 10;
-
-/// The least space for a read. If less is left, the buffer grows.
-const SPACE_BYTES_MIN: usize = 16 << 10;
-
-/// The buffer grows by at most this many times the received bytes of a frame: from the first read to a whole fetch of 1 MiB.
-const GROWTH_MAX: usize = 16;
-
-/// The least size of a frame that is a slice of the read buffer.
-const SHARED_BYTES_MIN: usize = 16 << 10;
+/// The largest frame that needs no buffer of its own, and the size of a read of such frames.
+pub(crate) const SMALL_FRAME_BYTES_MAX: usize = 32 << 10;
 
 #[cfg(test)]
 mod tests {
@@ -204,6 +217,22 @@ mod tests {
         drop(cutter);
         let frame = frame.try_into_mut().expect("the frame has no other owner");
         assert!(frame.capacity() < 100, "{} bytes for 3", frame.capacity());
+    }
+
+    #[test]
+    fn a_connection_between_frames_keeps_no_buffer() {
+        let stream = [&200_000u32.to_be_bytes()[..], &[7; 200_000], &[0, 0, 0, 1, 7]].concat();
+        let mut cutter = FrameCutter::new(1 << 20);
+        let (mut rest, mut sizes) = (&stream[..], Vec::new());
+        while !rest.is_empty() {
+            let space = cutter.space();
+            let (read, later) = rest.split_at(rest.len().min(space.capacity() - space.len()));
+            space.extend_from_slice(read);
+            rest = later;
+            sizes.extend(cutter.next_frame().expect("allowed").map(|frame| frame.len()));
+            cutter.shrink();
+        }
+        assert_eq!((sizes, cutter.buffer.capacity()), (vec![200_000, 1], 0));
     }
 
     #[test]

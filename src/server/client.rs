@@ -108,7 +108,12 @@ impl Client {
 
 /// The sockets of a client.
 pub(crate) fn network() -> io::Result<Network> {
-    Network::new(Limits { frame_bytes_max: FRAME_BYTES_MAX, idle_max: IDLE_MAX, names: Policy::All })
+    Network::new(Limits {
+        frame_bytes_max: FRAME_BYTES_MAX,
+        queued_bytes_max: usize::MAX,
+        idle_max: IDLE_MAX,
+        names: Policy::All,
+    })
 }
 
 /// Largest frame that a broker may send, 100 MiB.

@@ -16,7 +16,7 @@
 //! |---|---|
 //! | [`run`] | the loop, and `serve`: from a properties file to exit |
 //! | `config_file`, `providers` | reads the properties of a node; replaces variables such as `${env:NAME}` in properties |
-//! | `net/` | sockets, host names, and the limits of connections |
+//! | `net/`, `limits` | sockets, host names, and the limits of connections and of their memory |
 //! | `data/` | the data directory: the system calls of a start, reads and file operations, and `storage allow-vote` |
 //! | [`clock`], [`entropy`], [`signals`] | clocks, random numbers, SIGTERM and Ctrl-C |
 //! | [`console`], [`metrics`], [`vote_right_monitor`], `snapshot_monitor`, `voter_monitor`, `bootstrap_monitor` | the log, the metrics, the reason why a node does not vote, the news of snapshots and voters, and the lack of a leader |
@@ -34,6 +34,7 @@ pub(crate) mod config_file;
 pub mod console;
 pub(crate) mod data;
 pub mod entropy;
+mod limits;
 pub mod load;
 pub mod metrics;
 pub(crate) mod net;

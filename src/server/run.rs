@@ -16,7 +16,7 @@ use crate::ids::{DirectoryId, Endpoint, Listener};
 use crate::log::{DiskSeq, Gone};
 use crate::node::output::Output;
 use crate::node::settings::{ServerConfig, ServerSettings};
-use crate::node::{Config, Input, Node};
+use crate::node::{Input, Node};
 use crate::protocol::ConnectionId;
 use crate::raft::note::Note;
 use crate::raft::{Voter, VoterNote, VoterSet};
@@ -30,11 +30,12 @@ use crate::server::data::files::{DataDirectory, FileError};
 use crate::server::data::reader::Reader;
 use crate::server::data::start::{StartError, start};
 use crate::server::entropy;
+use crate::server::limits;
 use crate::server::load::myself::{Plan, SelfLoad};
 use crate::server::metrics::{Watched, Watchers};
-use crate::server::net::addresses::{Policy, misleading_name};
-use crate::server::net::binding::{BindError, check_free, raise_descriptor_limit};
-use crate::server::net::network::{Event, Limits, Network};
+use crate::server::net::addresses::misleading_name;
+use crate::server::net::binding::{BindError, check_free};
+use crate::server::net::network::{Event, Network};
 use crate::server::signals::Signals;
 use crate::server::snapshot_monitor::SnapshotMonitor;
 use crate::server::vote_right_monitor::VoteRightMonitor;
@@ -159,15 +160,10 @@ impl Server {
         let config = &mut settings.config;
         let clock = Clock::start();
         let console = Console::new(config.node.raft.id, Log(options.log_level));
-        leave_descriptors_for_files(&mut config.node, &console);
+        limits::leave_descriptors_for_files(&mut config.node, &console);
         let node = &config.node;
         let mut directory = DataDirectory::open(Path::new(&config.log_dir)).map_err(StartError::File)?;
-        let limits = Limits {
-            frame_bytes_max: node.frame_bytes_max.max(REQUEST_BYTES_LEAST),
-            idle_max: config.connection_idle_max.max(IDLE_LEAST),
-            names: if node.raft.voters.is_empty() { Policy::All } else { Policy::Trusted },
-        };
-        let mut network = Network::new(limits)?;
+        let mut network = Network::new(limits::of_network(config))?;
         let mut signals = Signals::catch()?;
         network.watch_signals(signals.source())?;
         // A start may take minutes, because it looks up names and may read the whole log. It can be interrupted anywhere.
@@ -270,10 +266,15 @@ impl Server {
         for warning in self.network.hits().take_warnings() {
             self.console.log(Level::Warn, "SocketServer", warning);
         }
-        if self.node.deadline().is_some_and(|deadline| deadline <= self.clock.monotonic()) {
+        if self.may_read_again() || self.node.deadline().is_some_and(|deadline| deadline <= self.clock.monotonic()) {
             self.step(Input::Tick);
         }
         Ok(())
+    }
+
+    /// Whether there is memory again for a consumer whose records are on the disk.
+    fn may_read_again(&self) -> bool {
+        self.node.replica().awaits_response_room() && self.network.response_room() > 0
     }
 
     /// Gives the node the load's frames and the load the node's answers, without a socket between them.
@@ -313,7 +314,8 @@ impl Server {
 
     /// How long the poll may sleep.
     fn patience(&self) -> Option<Duration> {
-        if self.disk.has_work() || self.reader.has_work() || self.life == ServerPhase::Stopped {
+        if self.disk.has_work() || self.reader.has_work() || self.may_read_again() || self.life == ServerPhase::Stopped
+        {
             return Some(Duration::ZERO);
         }
         let load = self.self_load.as_ref().and_then(SelfLoad::deadline);
@@ -434,6 +436,7 @@ impl Server {
         if self.life == ServerPhase::Stopped {
             return;
         }
+        self.node.set_response_room(self.network.response_room());
         self.node.handle(self.clock.now(), input, &mut self.outputs);
         if let Some(id) = self.node.take_duplicate_id() {
             let what = format_args!(
@@ -443,6 +446,7 @@ impl Server {
             self.network.hits().add("node.id", self.clock.monotonic(), what);
         }
         self.execute_outputs();
+        self.network.set_backlog(self.node.backlog());
     }
 
     fn execute_outputs(&mut self) {
@@ -528,19 +532,6 @@ fn endpoints(voters: &VoterSet) -> impl Iterator<Item = &Endpoint> {
     voters.iter().filter_map(|voter| voters.endpoint(voter.key.id))
 }
 
-/// Lowers the node's limits for connections if the system allows it few open files.
-fn leave_descriptors_for_files(node: &mut Config, console: &Console) {
-    let wanted = node.connections_max;
-    // The node closes connections beyond its limits, but only after the network has accepted them.
-    node.fit_connections(raise_descriptor_limit() / 4 * 3);
-    let served = node.connections_max;
-    // Kafka's default, the largest number, means no limit.
-    if served < wanted && wanted < i32::MAX as usize {
-        let what = format_args!("serves {served} clients, not {wanted}: ulimit -Hn allows too few open files");
-        console.log(Level::Warn, "SocketServer", what);
-    }
-}
-
 impl fmt::Display for ServeError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
@@ -579,12 +570,6 @@ impl From<io::Error> for ServeError {
         ServeError::System(error)
     }
 }
-
-/// The size up to which every request is accepted, 16 KiB. Those of voters are much smaller.
-const REQUEST_BYTES_LEAST: usize = 16 << 10;
-
-/// How long every connection may be idle, 1 s. Replicas wait for new records for up to half a second.
-const IDLE_LEAST: Duration = Duration::from_secs(1);
 
 /// How long a connection may take to stand, 500 ms. Then the log may say that there is no answer.
 const ANSWER_WITHIN: Duration = Duration::from_millis(500);

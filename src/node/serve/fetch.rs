@@ -82,7 +82,8 @@ fn read_limits(
     let bytes = |wish: i32| usize::try_from(wish).unwrap_or(0);
     // A read returns at least one batch, whatever the limit. With 0, it would not wait for that batch.
     let partition_bytes_max = bytes(position.partition_max_bytes).max(1);
-    let bytes_max = bytes(asked.max_bytes).min(partition_bytes_max).min(cx.config.fetch_bytes_max);
+    let own_bytes_max = cx.config.fetch_bytes_max.min(cx.config.consumer_share_bytes);
+    let bytes_max = bytes(asked.max_bytes).min(partition_bytes_max).min(own_bytes_max);
     match has_errors {
         true => ReadLimits { bytes_min: 0, bytes_max, deadline: cx.now.monotonic },
         false => ReadLimits {

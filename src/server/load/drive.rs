@@ -59,7 +59,12 @@ impl Lost {
 impl Drive {
     /// `clients` producers of the same settings, each with connections of its own.
     pub fn new(settings: &Settings, clients: u32, mut prng: Prng) -> io::Result<Drive> {
-        let limits = Limits { frame_bytes_max: FRAME_BYTES_MAX, idle_max: IDLE_MAX, names: Policy::All };
+        let limits = Limits {
+            frame_bytes_max: FRAME_BYTES_MAX,
+            queued_bytes_max: usize::MAX,
+            idle_max: IDLE_MAX,
+            names: Policy::All,
+        };
         let producer = |client: u64| {
             let first_connection = ConnectionId(settings.first_connection.0 + (client << CLIENT_SHIFT));
             Producer::new(Settings { first_connection, ..settings.clone() }, Prng::new(prng.word(), client))

@@ -4,6 +4,7 @@
 //! |---|---|
 //! | [`network`] | all listeners and connections, on one poll |
 //! | [`connection`] | one socket: from bytes to whole frames, and back |
+//! | `memory`, `transfer` | the bounds on the bytes of requests and responses, and the clients that stall |
 //! | [`binding`] | opens the sockets of a configured listener |
 //! | [`addresses`] | resolves host names without making the node wait |
 //! | `rotation` | lets the addresses of a name take turns |
@@ -13,5 +14,7 @@ pub mod addresses;
 pub mod binding;
 pub mod connection;
 pub mod limit_counters;
+mod memory;
 pub mod network;
 mod rotation;
+mod transfer;

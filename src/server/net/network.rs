@@ -8,6 +8,7 @@
 //! **Invariants**
 //! - a connection that the node closed is never heard of again;
 //! - a peer that does not read, does not speak or never ends a frame costs bounded memory and no one else's turn;
+//! - the requests and responses of all inbound connections together are bounded by [`Limits::queued_bytes_max`];
 //! - a connection on which nothing moves for [`Limits::idle_max`] is closed;
 //! - a name is looked up by another thread (`server::addresses`); only the connection that needs it waits;
 //! - running out of file descriptors pauses accepting and ends nothing. How many connections may stand is the node's
@@ -31,10 +32,13 @@ use crate::server::net::addresses::{Addresses, Policy};
 use crate::server::net::binding::{BindError, bind, raise_descriptor_limit};
 use crate::server::net::connection::{Connection, Incoming, Stage};
 use crate::server::net::limit_counters::LimitCounters;
+use crate::server::net::memory::Memory;
 use crate::server::net::rotation::Rotation;
 use crate::time::Instant;
 
+mod accepting;
 mod connecting;
+mod waiting;
 
 /// All sockets of one node.
 #[derive(Debug)]
@@ -53,6 +57,9 @@ pub struct Network {
     /// Connections whose endpoint is being looked up. The node opens few.
     unresolved: Vec<(ConnectionId, Endpoint)>,
     limits: Limits,
+    memory: Memory,
+    /// When stalled connections are looked for; `None` while memory is not short.
+    stall_check: Option<Instant>,
     /// The most connections that leave enough file descriptors for the node's files.
     connections_max: usize,
     /// Events of connections, delivered before any frame.
@@ -81,6 +88,8 @@ pub struct Network {
 pub struct Limits {
     /// Largest request accepted, without its length field.
     pub frame_bytes_max: usize,
+    /// The most bytes of waiting requests, and of unsent responses. (Kafka: `queued.max.request.bytes`.)
+    pub queued_bytes_max: usize,
     /// How long nothing may move on a connection before it is closed. (Kafka: `connections.max.idle.ms`.)
     pub idle_max: Duration,
     /// The endpoints whose names are looked up.
@@ -126,6 +135,8 @@ impl Network {
             waker,
             unresolved: Vec::new(),
             limits,
+            memory: Memory::new(limits.queued_bytes_max),
+            stall_check: None,
             connections_max: raise_descriptor_limit(),
             news: VecDeque::new(),
             ready: VecDeque::new(),
@@ -182,11 +193,13 @@ impl Network {
 
     /// Sleeps until something is ready or the timeout has passed. Does not sleep when the last turn left something over.
     pub fn wait(&mut self, timeout: Option<Duration>, now: Instant) -> io::Result<()> {
+        self.close_stalled();
         for id in std::mem::take(&mut self.rested) {
             self.get_ready(id);
         }
-        let is_busy = !self.ready.is_empty() || !self.news.is_empty();
-        let timeout = if is_busy { Some(Duration::ZERO) } else { timeout };
+        let is_busy = !self.ready.is_empty() || !self.news.is_empty() || self.memory.has_work();
+        let until_stall_check = self.stall_check.map(|at| at.max(now).since(now));
+        let timeout = if is_busy { Some(Duration::ZERO) } else { timeout.into_iter().chain(until_stall_check).min() };
         let sleep = Clock::start();
         let polled = self.poll.poll(&mut self.events, timeout);
         // A lone voter may sleep for hours. With the time from before, the connection that wakes it would count as idle.
@@ -220,11 +233,11 @@ impl Network {
 
     /// The next thing that happened; `None` ends the turn.
     pub fn next_event(&mut self) -> Option<Event> {
-        if let Some(event) = self.news.pop_front() {
+        if let Some(event) = self.news.pop_front().or_else(|| self.end_waits()) {
             return Some(event);
         }
         while let Some(&id) = self.ready.front() {
-            // One that is held or choked is queued again when it may go on.
+            // One that is held, choked or waiting is queued again when it may go on.
             let Some(connection) = self.connections.get_mut(&id).filter(|connection| connection.may_read()) else {
                 self.leave_ready();
                 // A request that the node has not handled yet is forgotten if its client gives up.
@@ -234,7 +247,12 @@ impl Network {
                 continue;
             };
             match connection.read(self.now) {
-                Incoming::Frame(frame) => return Some(Event::Frame { connection: id, frame }),
+                Incoming::Frame(frame) => {
+                    if let Some(event) = self.on_frame(id, frame) {
+                        return Some(event);
+                    }
+                }
+                Incoming::NeedsBuffer(bytes) => self.on_large_frame(id, bytes),
                 Incoming::Later => {
                     let has_more = connection.is_readable;
                     self.leave_ready();
@@ -281,7 +299,10 @@ impl Network {
     pub fn send(&mut self, id: ConnectionId, frame: Frame) {
         let Some(connection) = self.connections.get_mut(&id) else { return };
         let was_choked = connection.is_choked();
-        if !connection.queue(frame) {
+        self.memory.unsent_bytes -= connection.unsent_response_bytes();
+        let is_queued = connection.queue(frame, self.now);
+        self.memory.unsent_bytes += connection.unsent_response_bytes();
+        if !is_queued {
             let what = format_args!("closed connection {id}: the peer does not read what it asked for");
             self.hits.add("outgoing bytes", self.now, what);
             let event = self.lose(id);
@@ -303,6 +324,7 @@ impl Network {
             return self.forget(id);
         }
         connection.stage = Stage::Closing;
+        self.memory.leave(id);
         self.closing.push_back((now + CLOSE_WITHIN, id));
     }
 
@@ -342,7 +364,10 @@ impl Network {
             return;
         }
         let was_choked = !connection.may_read();
-        match (connection.write(self.now), &connection.stage) {
+        self.memory.unsent_bytes -= connection.unsent_response_bytes();
+        let written = connection.write(self.now);
+        self.memory.unsent_bytes += connection.unsent_response_bytes();
+        match (written, &connection.stage) {
             (Ok(()), Stage::Closing) if connection.is_drained() => self.forget(id),
             (Ok(()), _) if was_choked && connection.may_read() => self.rest(id),
             (Ok(()), _) => {}
@@ -379,51 +404,9 @@ impl Network {
         // The configured limit is for requests: a Fetch response is as large as this side has asked for.
         let least = if id.is_outbound() { RESPONSE_BYTES_MAX } else { 0 };
         let frame_bytes_max = self.limits.frame_bytes_max.max(least);
-        self.connections.insert(id, Connection::new(socket, stage, frame_bytes_max, self.now));
+        self.connections.insert(id, Connection::new(id, socket, stage, frame_bytes_max, self.now));
         self.idle_check.get_or_insert(self.now + self.limits.idle_max);
         Ok(())
-    }
-
-    fn accept(&mut self, acceptor: usize, now: Instant) {
-        for _ in 0..ACCEPTS_PER_TURN {
-            if self.connections.len() >= self.connections_max {
-                let most = self.connections_max;
-                let what = format_args!("accepts no more than {most} connections: files need the other descriptors");
-                self.hits.add("file descriptors", now, what);
-                self.accept_again = Some(now + ACCEPT_BACKOFF);
-                return;
-            }
-            let Acceptor { socket, listener } = &self.acceptors[acceptor];
-            let listener = *listener;
-            match socket.accept() {
-                Ok((socket, peer)) => self.admit(socket, peer, listener),
-                Err(error) if error.kind() == io::ErrorKind::WouldBlock => return,
-                // The peer has given up already.
-                Err(error) if matches!(error.kind(), io::ErrorKind::ConnectionAborted | io::ErrorKind::Interrupted) => {
-                }
-                // Out of descriptors or memory: connections wait in the backlog until there are some again.
-                Err(error) => {
-                    self.hits.add("file descriptors", now, format_args!("cannot accept a connection: {error}"));
-                    self.accept_again = Some(now + ACCEPT_BACKOFF);
-                    return;
-                }
-            }
-        }
-        self.accept_again = Some(now);
-    }
-
-    fn admit(&mut self, socket: TcpStream, peer: SocketAddr, listener: usize) {
-        let id = ConnectionId(self.next_inbound);
-        match self.add(id, socket, Stage::Open) {
-            Ok(()) => {
-                self.next_inbound += 1;
-                self.news.push_back(Event::Opened { connection: id, listener });
-                self.get_ready(id);
-            }
-            Err(error) => {
-                self.hits.add("file descriptors", self.now, format_args!("lost a connection from {peer}: {error}"))
-            }
-        }
     }
 
     fn on_time(&mut self, now: Instant) {
@@ -448,6 +431,8 @@ impl Network {
 
     /// Closes what has been idle for too long, and finds out when to look again. (Kafka: `IdleExpiryManager`.)
     fn close_idle(&mut self, now: Instant) {
+        // A connection that waits for memory is not idle.
+        self.connections.values_mut().filter(|connection| connection.is_waiting()).for_each(|it| it.used_at = now);
         let used = self.connections.iter().map(|(&id, connection)| (id, connection.used_at + self.limits.idle_max));
         let (idle, others): (Vec<_>, Vec<_>) = used.partition(|&(_, until)| until <= now);
         self.idle_check = others.iter().map(|&(_, until)| until).min();
@@ -481,7 +466,7 @@ impl Network {
     fn leave_ready(&mut self) {
         let left = self.ready.pop_front().and_then(|id| self.connections.get_mut(&id));
         if let Some(connection) = left {
-            connection.is_queued = false;
+            connection.end_turn();
         }
     }
 
@@ -494,7 +479,10 @@ impl Network {
 
     fn forget(&mut self, id: ConnectionId) {
         // Dropping the socket closes it and removes it from the poll.
-        self.connections.remove(&id);
+        if let Some(connection) = self.connections.remove(&id) {
+            self.memory.unsent_bytes -= connection.unsent_response_bytes();
+            self.memory.leave(id);
+        }
     }
 }
 
@@ -560,12 +548,6 @@ const RESPONSE_BYTES_MAX: usize = 100 << 20;
 
 /// How long a connection that was closed may take to drain, 5 s.
 const CLOSE_WITHIN: Duration = Duration::from_secs(5);
-
-/// Connections accepted by one listener before everybody else has a turn, 64.
-const ACCEPTS_PER_TURN: usize = 64;
-
-/// How long nothing is accepted after the system ran out of descriptors, 100 ms.
-const ACCEPT_BACKOFF: Duration = Duration::from_millis(100);
 
 #[cfg(test)]
 #[path = "network_tests.rs"]

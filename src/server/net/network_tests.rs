@@ -5,7 +5,12 @@ use std::net::TcpStream as StdStream;
 
 use super::*;
 
-const LIMITS: Limits = Limits { frame_bytes_max: 1 << 20, idle_max: Duration::from_secs(600), names: Policy::Trusted };
+const LIMITS: Limits = Limits {
+    frame_bytes_max: 1 << 20,
+    queued_bytes_max: 64 << 20,
+    idle_max: Duration::from_secs(600),
+    names: Policy::Trusted,
+};
 
 /// A network that listens on a free port of both loopback addresses, and that port.
 fn listening() -> (Network, u16) {

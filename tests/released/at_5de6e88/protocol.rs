@@ -131,8 +131,6 @@ fn protocol_frame_Frame_payload<'s>(a: &'s protocol::frame::Frame) -> bytes::Byt
 fn protocol_frame_Frame_traits(it: protocol::frame::Frame) -> impl Clone + Debug + Eq + PartialEq + Send + Sync + std::panic::RefUnwindSafe + std::panic::UnwindSafe { it }
 fn protocol_frame_FrameCutter(it: &protocol::frame::FrameCutter) { match it { protocol::frame::FrameCutter { .. } => () } }
 fn protocol_frame_FrameCutter_new(a: usize) -> protocol::frame::FrameCutter { protocol::frame::FrameCutter::new(a) }
-fn protocol_frame_FrameCutter_space<'s>(a: &'s mut protocol::frame::FrameCutter) -> &'s mut [u8] { protocol::frame::FrameCutter::space(a) }
-fn protocol_frame_FrameCutter_filled<'s>(a: &'s mut protocol::frame::FrameCutter, b: usize) { protocol::frame::FrameCutter::filled(a, b) }
 fn protocol_frame_FrameCutter_is_empty<'s>(a: &'s protocol::frame::FrameCutter) -> bool { protocol::frame::FrameCutter::is_empty(a) }
 fn protocol_frame_FrameCutter_push<'s>(a: &'s mut protocol::frame::FrameCutter, b: &[u8]) { protocol::frame::FrameCutter::push(a, b) }
 fn protocol_frame_FrameCutter_next_frame<'s>(a: &'s mut protocol::frame::FrameCutter) -> Result<Option<bytes::Bytes>, protocol::frame::FrameError> { protocol::frame::FrameCutter::next_frame(a) }
