@@ -444,7 +444,7 @@ impl Torture {
         reader
             .read(from, round.end, |fetched| {
                 for batch in fetched.batches.iter().filter(|batch| !batch.is_control() && batch.base_offset() >= from) {
-                    read.find(batch, round.promise);
+                    read.find(batch);
                 }
             })
             .map_err(RoundError::of_read)?;
@@ -454,7 +454,7 @@ impl Torture {
             let NodeLog { node, batches } = log?;
             let mut ledger = told.ledger.clone();
             let data = batches.iter().filter(|batch| !batch.is_control());
-            data.for_each(|batch| ledger.find(batch, round.promise));
+            data.for_each(|batch| ledger.find(batch));
             judge(ledger, &format!("in the files of node {node}"))?;
             match &first {
                 None => first = Some(batches),
@@ -474,7 +474,7 @@ impl Torture {
         let Cleaning { node: config, replay, .. } = self.cleaning.as_mut().expect("invariant: the nodes clean");
         let batches = witness.finish(round.end)?;
         let mut ledger = told.ledger;
-        batches.iter().filter(|batch| !batch.is_control()).for_each(|batch| ledger.find(batch, round.promise));
+        batches.iter().filter(|batch| !batch.is_control()).for_each(|batch| ledger.find(batch));
         judge(ledger, "read by a client")?;
         replay.extend(batches);
         let mut oldest = round.end;

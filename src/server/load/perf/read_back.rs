@@ -2,11 +2,11 @@
 
 use std::io;
 
-use crate::client::producer::{Acks, Idempotence};
+use crate::client::producer::Acks;
 use crate::client::values;
 use crate::history::ClientId;
 use crate::ids::Offset;
-use crate::server::load::ledger::{DeliveryGuarantee, Report};
+use crate::server::load::ledger::Report;
 use crate::server::load::perf::{FollowUp, PATIENCE, Test};
 use crate::server::load::reading::{Consumed, Fetched, ReadError};
 
@@ -30,14 +30,10 @@ impl Test<'_> {
         if !verify && self.history.is_none() {
             return Ok((None, consumed));
         }
-        let promise = match self.plan.settings.idempotence {
-            Idempotence::On => DeliveryGuarantee::ExactlyOnce,
-            Idempotence::Off => DeliveryGuarantee::AtLeastOnce,
-        };
         let (mut ledger, mut serial) = (std::mem::take(&mut self.ledger), 0);
         reader.read(from, end, |fetched: &Fetched<'_>| {
             for batch in fetched.batches.iter().filter(|batch| !batch.is_control() && batch.base_offset() >= from) {
-                ledger.find(batch, promise);
+                ledger.find(batch);
             }
             if let Some(history) = &mut self.history {
                 serial += 1;
