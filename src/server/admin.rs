@@ -5,6 +5,7 @@
 #![expect(clippy::disallowed_types, clippy::disallowed_methods, reason = "real sockets, and time to wait for them")]
 
 pub(crate) mod changes;
+pub(crate) mod majority;
 
 use std::fmt;
 use std::io::{self, Read, Write};

@@ -224,18 +224,42 @@ fn the_commands_say_what_they_do_and_why_they_cannot() {
         format!(" controller 2 with directory id {two} and endpoints: PLAINTEXT://localhost:{}\n", quorum.port(2));
     assert_eq!(done(&quorum, 2, &format!("{ADD} --dry-run")), format!("DRY RUN of adding{added}"));
     start(&mut quorum, 1);
-    assert_refused(&quorum, 2, ADD, "The time is over, but the change may still take effect");
+    assert_refused(&quorum, 2, ADD, "2 of the 2 voters after it must run, found 1. Down, or not ready to vote: node 2");
+    assert_refused(&quorum, 2, &format!("{ADD} --force"), "The time is over, but the change may still take effect");
     assert_refused(&quorum, 1, &format!("{REMOVE} 2"), "node 2 is no voter");
     assert_refused(&quorum, 1, &format!("{REMOVE} 1 -d {two}"), "error 127, VoterNotFound");
-    assert_refused(&quorum, 1, &format!("{REMOVE} 1"), "error 127, VoterNotFound");
+    assert_refused(&quorum, 1, &format!("{REMOVE} 1"), "the only voter cannot be removed");
     assert_refused(&quorum, 1, ADD, "error 126, DuplicateVoter");
     let removing = format!("DRY RUN of removing  KRaft controller 1 with directory id {one}\n");
-    assert_eq!(done(&quorum, 1, &format!("{REMOVE} 1 --dry-run")), removing);
+    assert_eq!(done(&quorum, 1, &format!("{REMOVE} 1 --dry-run --force")), removing);
     let voter = format!(
         "{{\"id\": 1, \"directoryId\": \"{one}\", \"endpoints\": [\"PLAINTEXT://localhost:{}\"]}}",
         quorum.port(1)
     );
     assert!(done(&quorum, 1, DESCRIBE).contains(&voter));
+}
+
+#[test]
+fn a_removal_that_leaves_no_running_majority_is_refused() {
+    let mut quorum = dynamic("no-majority", 3, "");
+    done(&quorum, 1, STANDALONE);
+    (1..=3).for_each(|id| start(&mut quorum, id));
+    (2..=3).for_each(|id| drop(done(&quorum, id, ADD)));
+    done(&quorum, 1, &format!("{REMOVE} 2 --dry-run"));
+    // The leader has just had a fetch of this node.
+    quorum.kill(3);
+    for rest in ["2", "1 --dry-run"] {
+        assert_refused(
+            &quorum,
+            1,
+            &format!("{REMOVE} {rest}"),
+            "Down, or not ready to vote: node 3. Nothing was changed",
+        );
+    }
+    await_voters(&quorum, &[1, 2, 3]);
+    done(&quorum, 1, &format!("{REMOVE} 3"));
+    done(&quorum, 1, &format!("{REMOVE} 2"));
+    await_voters(&quorum, &[1]);
 }
 
 #[test]

@@ -1,5 +1,7 @@
 //! `kraftbed quorum add-controller|remove-controller`, with the options and the output of Kafka's `kafka-metadata-quorum.sh`.
 
+use std::time::Duration;
+
 use crate::cli::servers::admin_options::{Servers, waiting};
 use crate::cli::servers::serve::directory_id;
 use crate::cli::shared::numbers;
@@ -7,6 +9,8 @@ use crate::cli::shared::stdout::say;
 use crate::client::voter_changes::ChangeRequest;
 use crate::ids::{DirectoryId, ReplicaId, ReplicaKey};
 use crate::server::admin::changes::{self, Admin};
+use crate::server::admin::majority::{FETCHES_WITHIN, UnsafeChange};
+use crate::server::client_config::Patience;
 
 #[derive(Debug, clap::Args)]
 pub(super) struct Add {
@@ -15,6 +19,9 @@ pub(super) struct Add {
     /// Print what would be done, but do not do it.
     #[arg(long)]
     dry_run: bool,
+    /// Make the change also if it leaves no running majority. The quorum then has no leader until more voters run.
+    #[arg(long)]
+    force: bool,
 }
 
 #[derive(Debug, clap::Args)]
@@ -30,6 +37,9 @@ pub(super) struct Remove {
     /// Print what would be done, but do not do it.
     #[arg(long)]
     dry_run: bool,
+    /// Make the change also if it leaves no running majority. The quorum then has no leader until more voters run.
+    #[arg(long)]
+    force: bool,
 }
 
 impl Add {
@@ -40,12 +50,30 @@ impl Add {
             properties.ok_or("You must supply the configuration file of the controller with --command-config.")?;
         let (key, listeners) = changes::controller(properties)?;
         let endpoints: Vec<String> = listeners.iter().map(|at| format!("{}://{}", at.name, at.endpoint)).collect();
+        let request = ChangeRequest::Add { key, listeners };
+        if !self.force {
+            self.check_majority(&admin, &request).map_err(|error| error.to_string())?;
+        }
         if !self.dry_run {
-            change(&admin, &ChangeRequest::Add { key, listeners })?;
+            change(&admin, &request)?;
         }
         let verb = if self.dry_run { "DRY RUN of adding" } else { "Added" };
         let endpoints = endpoints.join(", ");
         say(format_args!("{verb} {} and endpoints: {endpoints}", named(key))).map_err(|error| error.to_string())
+    }
+
+    fn check_majority(&self, admin: &Admin, request: &ChangeRequest) -> Result<(), UnsafeChange> {
+        if !self.dry_run {
+            // The new node may still be starting.
+            let within = admin.patience.whole.max(FETCHES_WITHIN);
+            return admin.check_majority(request, within, waiting(admin, LEADER));
+        }
+        // As with Kafka's tool, a dry run also shows the new voter while no quorum runs.
+        let impatient = Admin { patience: Patience { whole: Duration::ZERO, ..admin.patience }, ..admin.clone() };
+        match impatient.check_majority(request, FETCHES_WITHIN, |_| {}) {
+            Err(UnsafeChange::Undescribed(_)) => Ok(()),
+            checked => checked,
+        }
     }
 }
 
@@ -54,14 +82,19 @@ impl Remove {
     pub fn run(&self, before: &Servers) -> Result<(), String> {
         let ((admin, _), id) = (self.servers.admin(before)?, ReplicaId(self.controller_id));
         let key = match self.controller_directory_id {
-            None => admin.voter(id, waiting(&admin, "a leader that answers")).map_err(|error| error.to_string())?,
+            None => admin.voter(id, waiting(&admin, LEADER)).map_err(|error| error.to_string())?,
             directory => ReplicaKey { id, directory },
         };
         if key.directory.is_none() {
             return Err(changes::STATIC.into());
         }
+        let request = ChangeRequest::Remove { key };
+        if !self.force {
+            let checked = admin.check_majority(&request, FETCHES_WITHIN, waiting(&admin, LEADER));
+            checked.map_err(|error| error.to_string())?;
+        }
         if !self.dry_run {
-            change(&admin, &ChangeRequest::Remove { key })?;
+            change(&admin, &request)?;
         }
         // Kafka's line has two blanks, too.
         let verb = if self.dry_run { "DRY RUN of removing " } else { "Removed " };
@@ -77,3 +110,5 @@ pub(super) fn change(admin: &Admin, request: &ChangeRequest) -> Result<(), Strin
 fn named(ReplicaKey { id, directory }: ReplicaKey) -> String {
     format!("controller {id} with directory id {}", directory.expect("invariant: a change names a directory"))
 }
+
+const LEADER: &str = "a leader that answers";

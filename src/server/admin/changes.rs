@@ -7,7 +7,7 @@
 use std::path::Path;
 use std::time::{Duration, Instant};
 
-use crate::client::quorum_info::{self, Bootstrap, QuorumInfo};
+use crate::client::quorum_info::{self, Bootstrap, QuorumInfo, ReplicaInfo};
 use crate::client::voter_changes::{ChangeRequest, ChangeResponse};
 use crate::ids::{DirectoryId, Endpoint, Listener, ReplicaId, ReplicaKey};
 use crate::log::checkpoint::read_meta;
@@ -123,8 +123,13 @@ pub(crate) fn controller(properties: Properties) -> Result<(ReplicaKey, Vec<List
 
 /// The key with which this node is a voter.
 pub(crate) fn key_in(quorum: &QuorumInfo, id: ReplicaId) -> Option<ReplicaKey> {
-    let voter = quorum.voters.iter().find(|voter| voter.id == id.as_i32())?;
-    Some(ReplicaKey { id, directory: (voter.directory != [0; 16]).then_some(DirectoryId(voter.directory)) })
+    quorum.voters.iter().filter_map(key_of).find(|key| key.id == id)
+}
+
+/// `None` for a negative id.
+pub(super) fn key_of(replica: &ReplicaInfo) -> Option<ReplicaKey> {
+    let directory = (replica.directory != [0; 16]).then_some(DirectoryId(replica.directory));
+    Some(ReplicaKey { id: ReplicaId::from_i32(replica.id)?, directory })
 }
 
 /// Whether the voters are as this request wants them.
