@@ -8,7 +8,8 @@
 //! | timeouts | `quorum.*` | `quorum.*` | `controller.quorum.*` |
 //!
 //! The defaults are today's for every generation. If two keys for the same setting have different values, the file is
-//! refused with both places. Unknown keys only cause warnings, because Kafka's own files contain hundreds of keys.
+//! refused with both places. Unknown keys only cause warnings, because Kafka's own files contain hundreds of keys. But a
+//! misspelt key is refused if the node would otherwise lead alone, or start in another directory.
 
 mod controller;
 pub(crate) mod keys;
@@ -32,6 +33,7 @@ use crate::raft::{self, VoterSet};
 
 pub(crate) use controller::Controller;
 pub(crate) use keys::{has_effect, is_provider_key};
+pub(crate) use misread::misreading;
 pub(crate) use server::{Membership, ServerSettings, VoterSource};
 
 /// The configuration of a server and its node.
@@ -86,6 +88,7 @@ impl ServerConfig {
 
     fn with_membership(properties: &Properties) -> Result<(ServerConfig, Membership), SettingsError> {
         let settings = Settings { properties };
+        settings.check_spelling()?;
         let mut warnings = settings.unknown_keys();
         warnings.extend(settings.misread_texts());
         let (id, roles) = (settings.replica_id()?, settings.roles()?);

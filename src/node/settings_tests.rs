@@ -199,18 +199,32 @@ fn contradictions_name_both_places() {
 
 #[test]
 fn unknown_keys_are_warned_about_with_the_nearest_known_one() {
-    let config = read("node.id=1\nlog.dirs=d\nlisteners=PLAINTEXT://h:1\nquorum.voter=1@a:1\nlog.dirs=e\nzzz=1");
+    let config = read("node.id=1\nlog.dirs=d\nlisteners=PLAINTEXT://h:1\nmax.conections=10\nlog.dirs=e\nzzz=1");
     let config = config.expect("well-formed");
     assert_eq!(
         config.warnings,
         [
             "log.dirs is set at line 2 and again at line 5; the last value counts",
-            "line 4: quorum.voter is no known key; the nearest known key is quorum.voters",
+            "line 4: max.conections is no known key; the nearest known key is max.connections",
             "line 6: zzz is no known key",
             "no voters are named, so node 1 is the only one",
         ]
     );
     assert_eq!(config.log_dir, "e");
+}
+
+#[test]
+fn a_misspelt_key_never_makes_a_node_lead_alone_or_leave_its_directory() {
+    for (found, meant) in [
+        ("controller.quorum.voter", "controller.quorum.voters"),
+        ("CONTROLLER_QUORUM_BOOTSTRAP_SERVERS", "controller.quorum.bootstrap.servers"),
+        ("metadata.log.dirs", "metadata.log.dir"),
+        ("clusterId", "cluster.id"),
+    ] {
+        let told = read(&format!("node.id=1\nlog.dirs=d\n{found}=x")).expect_err("it is misspelt");
+        assert_eq!(told, format!("line 3: expected the key {meant}, found {found}"));
+    }
+    read("node.id=1\nlog.dirs=d\nclient.id=x\nbootstrap.servers=h:1").expect("these are keys of clients");
 }
 
 #[test]
@@ -423,25 +437,15 @@ fn the_first_of_several_directories_has_the_log() {
 }
 
 #[test]
-fn a_path_in_utf_8_causes_a_warning() {
-    let config =
-        read("node.id=1\nlisteners=PLAINTEXT://h:1\nquorum.voters=1@h:1\nlog.dirs=/dätä").expect("well-formed");
-    assert_eq!(config.log_dir, "/dÃ¤tÃ¤");
-    let told = "line 4: log.dirs is read as ISO-8859-1, as in Java: /dÃ¤tÃ¤. For /dätä, write /d\\u00e4t\\u00e4";
-    assert_eq!(config.warnings, [told]);
-}
-
-#[test]
-fn shell_syntax_in_a_path_causes_a_warning() {
-    for (dirs, expected) in [
-        ("\"/data\"", "line 4: log.dirs is \"/data\", as in Java: quotes are part of a value"),
-        ("/a,'/b'", "line 4: log.dirs is /a,'/b', as in Java: quotes are part of a value"),
-        ("/a # big", "line 4: log.dirs is /a # big, as in Java: # begins a comment only at the start of a line"),
-        ("~/data", "line 4: log.dirs is ~/data, as in Java: ~ and $ are not replaced"),
-        ("/a/${USER}", "line 4: log.dirs is /a/${USER}, as in Java: ~ and $ are not replaced"),
+fn a_name_that_java_reads_in_another_way_causes_a_warning() {
+    for (name, expected) in [
+        ("dätä", "cluster.id is read as ISO-8859-1, as in Java: dÃ¤tÃ¤. For dätä, write d\\u00e4t\\u00e4"),
+        ("\"mine\"", "cluster.id is \"mine\", as in Java: quotes are part of a value"),
+        ("a # big", "cluster.id is a # big, as in Java: # begins a comment only at the start of a line"),
+        ("a${USER}", "cluster.id is a${USER}, as in Java: ~ and $ are not replaced"),
     ] {
-        let text = format!("node.id=1\nlisteners=PLAINTEXT://h:1\nquorum.voters=1@h:1\nlog.dirs={dirs}");
-        assert_eq!(read(&text).expect("well-formed").warnings, [expected]);
+        let text = format!("node.id=1\nlisteners=PLAINTEXT://h:1\nquorum.voters=1@h:1\nlog.dirs=d\ncluster.id={name}");
+        assert_eq!(read(&text).expect("well-formed").warnings, [format!("line 5: {expected}")]);
     }
     let plain = "node.id=1\nlisteners=PLAINTEXT://h:1\nquorum.voters=1@h:1\nlog.dirs=/a b/c~1$\ncluster.id=it's no.#1";
     assert_eq!(read(plain).expect("well-formed").warnings, [] as [&str; 0]);

@@ -5,7 +5,7 @@ use std::path::Path;
 use crate::limited;
 use crate::log::FileName;
 use crate::node::settings::properties::{Properties, Property};
-use crate::node::settings::{Controller, ServerSettings, has_effect};
+use crate::node::settings::{Controller, ServerSettings, has_effect, misreading};
 use crate::server::providers::{Providers, Variable};
 
 /// The configuration in a file, which is read only once, because it may be a pipe. An error does not name the file.
@@ -23,6 +23,7 @@ pub(crate) fn settings_of(
     }
     let literal = literal_directory(&properties);
     let providers = replace_variables(&mut properties)?;
+    check_new_directories(&properties).map_err(|why| providers.hide(&why))?;
     let mut settings = ServerSettings::of(&properties).map_err(|error| providers.hide(&error.to_string()))?;
     let config = &mut settings.config;
     config.warnings.iter_mut().for_each(|warning| *warning = providers.hide(warning));
@@ -62,6 +63,22 @@ fn replaced(Property { key, value, .. }: &Property, providers: &mut Providers) -
         }
         None => providers.replace(key, value),
     }
+}
+
+/// Refuses a directory that does not exist yet, if the missing part of its path looks misread.
+fn check_new_directories(properties: &Properties) -> Result<(), String> {
+    for property in DIRECTORY_KEYS.iter().filter_map(|key| properties.find(key)) {
+        let is_list = property.key != "metadata.log.dir";
+        for directory in property.value.split(|character| is_list && character == ',') {
+            let path = Path::new(directory.trim());
+            let existing = path.ancestors().find(|above| above.exists());
+            let missing = existing.and_then(|existing| path.strip_prefix(existing).ok()).unwrap_or(path);
+            if let Some(sentence) = misreading(property, &missing.to_string_lossy()) {
+                return Err(format!("{sentence}. If you mean that very name, create the directory first"));
+            }
+        }
+    }
+    Ok(())
 }
 
 /// The warning if the log is in a directory that has a variable in its name, as earlier versions made them. The node

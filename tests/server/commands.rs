@@ -1,7 +1,9 @@
 //! Commands that work with real nodes and their directories: `storage`, `quorum`, `dump-log`, and what `serve` logs.
 
+use std::fs::Permissions;
 use std::io::{BufRead, BufReader, Read};
 use std::net::TcpListener;
+use std::os::unix::fs::PermissionsExt;
 use std::path::PathBuf;
 use std::process::{Command, Stdio};
 use std::time::{Duration, Instant};
@@ -300,22 +302,37 @@ fn no_text_forges_a_line_of_the_log() {
     }
 }
 
-/// A directory with another name than its owner meant is found before a node runs on it.
+/// In a directory with another name than its owner meant, a node would start without its records.
 #[test]
-fn storage_warns_of_what_serve_warns_of() {
-    let (_, file, data) = stage("storage-warns");
+fn a_directory_with_a_misread_name_is_used_only_if_it_exists() {
+    let (_, file, data) = stage("misread");
     let text = std::fs::read_to_string(&file).expect("properties");
+    let format = |dirs: &str| {
+        std::fs::write(&file, text.replace(&data, dirs)).expect("a file of this test");
+        run(&["storage", "format", "-t", "x", "-c", &file])
+    };
+    let commented = format!("{data} # the big disk");
     for (dirs, expected) in [
-        (format!("{data}é"), format!("log.dirs is read as ISO-8859-1, as in Java: {data}Ã©. For {data}é, write")),
-        (format!("{data} # the big disk"), "# begins a comment only at the start of a line".into()),
+        (&format!("{data}é"), &*format!("log.dirs is read as ISO-8859-1, as in Java: {data}Ã©. For {data}é, write")),
+        (&commented, "# begins a comment only at the start of a line"),
+        (&format!("'{data}'"), "quotes are part of a value"),
+        (&format!("{data},~/more"), "~ and $ are not replaced"),
     ] {
-        std::fs::write(&file, text.replace(&data, &dirs)).expect("a file of this test");
-        let (out, error, code) = run(&["storage", "format", "-t", "x", "-c", &file]);
-        assert_eq!(code, Some(0), "{out}{error}");
-        assert!(error.starts_with(&format!("{file}: line ")) && error.contains(&expected), "{error}");
-        let (_, error, code) = run(&["storage", "info", "-c", &file]);
-        assert!(code == Some(0) && error.contains(&expected), "{error}");
+        let (_, error, code) = format(dirs);
+        assert!(code == Some(1) && error.contains(expected), "{error}");
     }
+    std::fs::create_dir(&commented).expect("a directory of this test");
+    let (_, error, code) = format(&format!("{commented}/below"));
+    assert_eq!((error.as_str(), code), ("", Some(0)));
+}
+
+/// Kafka's sample files have their data in `/tmp`.
+#[test]
+fn a_new_data_directory_in_a_shared_folder_is_private() {
+    let (directory, file, data) = stage("shared-folder");
+    std::fs::set_permissions(&directory, Permissions::from_mode(0o1777)).expect("a directory of this test");
+    assert_eq!(run(&["storage", "format", "-t", "x", "-c", &file]).2, Some(0));
+    assert_eq!(std::fs::metadata(&data).expect("it is formatted").permissions().mode() & 0o777, 0o700);
 }
 
 /// Recovery removes damaged records, which their own node, a lone voter, would have kept for a repair.
@@ -410,24 +427,6 @@ fn start_and_stop(name: &str, flags: &[&str]) -> String {
         }
     }
     panic!("no quorum came up:\n{told}");
-}
-
-/// Two nodes without the records of the first one could elect a leader.
-#[test]
-fn a_quorum_continues_with_as_many_nodes_as_before() {
-    let directory = folder::of_this_run().join("quorum-size");
-    let _ = std::fs::remove_dir_all(&directory);
-    std::fs::create_dir_all(&directory).expect("target/tmp can be written");
-    let (place, file) = (directory.to_str().expect("text"), directory.join("node-1.properties"));
-    std::fs::write(&file, format!("node.id=1\nlog.dirs={place}/node-1\n")).expect("target/tmp can be written");
-    let (out, error, code) = run(&["storage", "format", "-t", "x", "-c", file.to_str().expect("text")]);
-    assert_eq!(code, Some(0), "{out}{error}");
-    // Files that an earlier, larger quorum has left say nothing about this one.
-    for node in [2, 3] {
-        std::fs::copy(&file, directory.join(format!("node-{node}.properties"))).expect("target/tmp can be written");
-    }
-    let (_, error, code) = run(&["quorum", "start", "--dir", place]);
-    assert!(code == Some(1) && error.contains("was started with --nodes 1"), "{error}");
 }
 
 /// When its terminal is closed, the command is killed, and cannot stop its nodes.

@@ -1,6 +1,6 @@
 //! The known keys of properties files, and the warnings about all others.
 
-use crate::node::settings::Settings;
+use crate::node::settings::{Settings, SettingsError};
 
 /// Whether a node uses the value of this key.
 pub(crate) fn has_effect(key: &str) -> bool {
@@ -13,6 +13,22 @@ pub(crate) fn is_provider_key(key: &str) -> bool {
 }
 
 impl Settings<'_> {
+    /// Refuses an unknown key that is nearly one of [`VITAL`], unless the setting is also given under a right name.
+    pub(super) fn check_spelling(&self) -> Result<(), SettingsError> {
+        let unset = VITAL.iter().filter(|names| names.iter().all(|name| self.properties.find(name).is_none()));
+        for meant in unset.copied().flatten() {
+            let is_near = |key: &str| {
+                let key = key.to_ascii_lowercase();
+                key.len().abs_diff(meant.len()) <= TYPOS_MAX && distance(meant, &key) <= TYPOS_MAX
+            };
+            if let Some(found) = self.properties.iter().find(|found| !has_effect(&found.key) && is_near(&found.key)) {
+                let reason = format!("expected the key {meant}, found {}", found.key);
+                return Err(SettingsError { at: vec![found.origin], reason });
+            }
+        }
+        Ok(())
+    }
+
     /// One sentence for each key that is set twice, and one for each unknown key.
     pub(super) fn unknown_keys(&self) -> Vec<String> {
         let repeated = self.properties.repeated();
@@ -53,6 +69,22 @@ fn distance(left: &str, right: &str) -> usize {
     }
     row[right.len()]
 }
+
+/// The settings whose default puts a node into another quorum or directory, each with all its names.
+const VITAL: &[&[&str]] = &[
+    &[
+        "controller.quorum.voters",
+        "controller.quorum.bootstrap.servers",
+        "quorum.voters",
+        "quorum.bootstrap.servers",
+        "quorum.bootstrap.voters",
+    ],
+    &["cluster.id"],
+    &["metadata.log.dir"],
+];
+
+/// The most wrong characters in a key that counts as misspelt.
+const TYPOS_MAX: usize = 3;
 
 /// The keys that have an effect.
 pub(crate) const KEYS: &[&str] = &[

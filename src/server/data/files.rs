@@ -13,7 +13,7 @@
 use std::fmt;
 use std::fs::{self, File, OpenOptions, TryLockError};
 use std::io::{self, IoSlice, Read, Seek, SeekFrom, Write};
-use std::os::unix::fs::FileExt;
+use std::os::unix::fs::{DirBuilderExt, FileExt, MetadataExt};
 use std::panic::AssertUnwindSafe;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -299,7 +299,7 @@ pub fn read_range(root: &Path, range: FileRange) -> Result<Option<Bytes>, FileEr
 }
 
 /// As [`DataDirectory::list`], without the lock.
-pub(in crate::server) fn list_files(root: &Path) -> Result<Vec<(FileName, u64)>, FileError> {
+pub(crate) fn list_files(root: &Path) -> Result<Vec<(FileName, u64)>, FileError> {
     let mut listing = Vec::new();
     for below in ["", PARTITION_DIRECTORY] {
         let directory = root.join(below);
@@ -380,7 +380,9 @@ pub(super) fn create_directory(path: &Path) -> Result<(), FileError> {
     }
     let above = path.parent().filter(|above| !above.as_os_str().is_empty()).unwrap_or(Path::new("."));
     create_directory(above)?;
-    match fs::create_dir(path) {
+    // In a folder in which all users may write, such as /tmp, they must not read the records.
+    let is_shared = fs::metadata(above).is_ok_and(|above| above.mode() & 0o002 != 0);
+    match fs::DirBuilder::new().mode(if is_shared { 0o700 } else { 0o777 }).create(path) {
         Err(source) if !path.is_dir() => Err(failed("create directory", path, source)),
         _ => sync_directory(above),
     }
