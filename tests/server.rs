@@ -28,8 +28,12 @@ mod shell;
 
 #[path = "server/load.rs"]
 mod load;
+#[path = "server/memory.rs"]
+mod memory;
 #[path = "server/own_nodes.rs"]
 mod own_nodes;
+#[path = "server/quorum_folder.rs"]
+mod quorum_folder;
 #[path = "server/retention.rs"]
 mod retention;
 #[path = "server/scenarios.rs"]

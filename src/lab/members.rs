@@ -106,6 +106,8 @@ pub struct Members {
     processes: Vec<Option<Child>>,
     /// In the order of the ids.
     ports: Vec<HeldPorts>,
+    /// Where the nodes listen, in the order of the ids.
+    endpoints: Vec<Endpoint>,
     /// The sockets on which new processes send their status, by id; `None` if the nodes send none.
     status_sockets: Option<BTreeMap<u16, UnixStream>>,
     interrupt: Interrupt,
@@ -131,17 +133,35 @@ impl HeldPorts {
 }
 
 impl QuorumKind {
-    /// The line by which nodes find each other, and which they tell to clients. The voters have the first endpoints.
-    fn property(self, voters: impl Iterator<Item = u16>, endpoints: &[Endpoint]) -> String {
-        let (key, items): (_, Vec<String>) = match self {
-            QuorumKind::Static => ("voters", voters.zip(endpoints).map(|(node, at)| format!("{node}@{at}")).collect()),
-            QuorumKind::Dynamic => ("bootstrap.servers", endpoints.iter().map(Endpoint::to_string).collect()),
+    /// The key of the list by which nodes find each other, and which they tell to clients.
+    pub(crate) fn key(self) -> &'static str {
+        match self {
+            QuorumKind::Static => "controller.quorum.voters",
+            QuorumKind::Dynamic => "controller.quorum.bootstrap.servers",
+        }
+    }
+
+    /// That list. The voters have the first endpoints.
+    pub(crate) fn list(self, voters: impl Iterator<Item = u16>, endpoints: &[Endpoint]) -> String {
+        let items: Vec<String> = match self {
+            QuorumKind::Static => endpoints.iter().zip(voters).map(|(at, node)| format!("{node}@{at}")).collect(),
+            QuorumKind::Dynamic => endpoints.iter().map(Endpoint::to_string).collect(),
         };
-        format!("controller.quorum.{key}={}", items.join(","))
+        items.join(",")
+    }
+
+    fn property(self, voters: impl Iterator<Item = u16>, endpoints: &[Endpoint]) -> String {
+        format!("{}={}", self.key(), self.list(voters, endpoints))
     }
 }
 
 impl Plan {
+    /// One node in this folder, without a port.
+    pub(crate) fn in_folder(directory: &Path) -> Plan {
+        let (advertised, overrides) = (Vec::new(), Vec::new());
+        Plan { nodes: 1, base_port: 0, advertised, metrics_base_port: None, directory: directory.into(), overrides }
+    }
+
     /// `host:port,…` of all nodes, as clients are told.
     pub fn bootstrap(&self) -> String {
         let endpoints: Vec<String> = self.clients_endpoints().iter().map(Endpoint::to_string).collect();
@@ -200,7 +220,7 @@ impl Plan {
         })
     }
 
-    fn properties(&self, node: u16, kind: QuorumKind) -> String {
+    pub(super) fn properties(&self, node: u16, kind: QuorumKind) -> String {
         let quorum = kind.property(self.ids(), &self.clients_endpoints());
         self.properties_with(node, &quorum, self.advertised.get(usize::from(node) - 1), &self.overrides)
     }
@@ -213,10 +233,9 @@ impl Plan {
         overrides: &[(String, String)],
     ) -> String {
         let directory = self.log_directory(node).display().to_string();
-        // A comma splits log.dirs, but not metadata.log.dir. That one takes precedence over a log.dirs among the overrides.
-        let key = if directory.contains(',') { "metadata.log.dir" } else { "log.dirs" };
+        let key = directory_key(&directory);
         let mut text = format!(
-            "# Written by kraftbed.\nnode.id={node}\nlisteners=PLAINTEXT://{}\n{quorum}\n{key}={}\n",
+            "{HEADER}\nnode.id={node}\nlisteners=PLAINTEXT://{}\n{quorum}\n{key}={}\n",
             self.endpoint(node),
             escape(&directory)
         );
@@ -224,8 +243,7 @@ impl Plan {
             text += &format!("advertised.listeners=PLAINTEXT://{advertised}\n");
         }
         for (key, value) in overrides {
-            // A key has blanks only within it.
-            text += &format!("{}={}\n", escape(key).replace(' ', "\\ "), escape(value));
+            text += &property_line(key, value);
         }
         text
     }
@@ -258,7 +276,14 @@ impl Members {
         fs::create_dir_all(&plan.directory).map_err(|source| system(shown(&plan.directory), source))?;
         let processes = ids.clone().map(|_| None).collect();
         let ports = ids.clone().map(|_| HeldPorts::default()).collect();
-        Ok(Members { plan, program, ids, processes, ports, status_sockets: None, interrupt: Interrupt::default() })
+        let endpoints = ids.clone().map(|node| plan.endpoint(node)).collect();
+        let interrupt = Interrupt::default();
+        Ok(Members { plan, program, ids, processes, ports, endpoints, status_sockets: None, interrupt })
+    }
+
+    /// Where a node listens.
+    pub(crate) fn endpoint(&self, node: u16) -> &Endpoint {
+        &self.endpoints[self.index(node)]
     }
 
     /// The nodes.
@@ -387,7 +412,7 @@ impl Members {
     /// is cut off knows only older ones.
     pub fn leader(&self, nodes: &[u16]) -> Option<(i32, u16)> {
         let running = nodes.iter().copied().filter(|&node| self.ports(node).are_held() && !self.interrupt.is_set());
-        let told = running.filter_map(|node| admin::leader(&self.plan.endpoint(node)).ok());
+        let told = running.filter_map(|node| admin::leader(self.endpoint(node)).ok());
         let newest = told.filter_map(|(leader, epoch)| Some((epoch, leader?))).max();
         newest.and_then(|(epoch, leader)| Some((epoch, u16::try_from(leader).ok()?)))
     }
@@ -395,8 +420,8 @@ impl Members {
     /// Names a node that holds its port and does not answer, such as a paused one.
     pub(crate) fn silence(&self) -> Option<String> {
         let mut listening = self.ids().filter(|&node| self.ports(node).are_held() && !self.interrupt.is_set());
-        let node = listening.find(|&node| admin::leader(&self.plan.endpoint(node)).is_err())?;
-        Some(format!("node {node} does not answer on {}", self.plan.endpoint(node)))
+        let node = listening.find(|&node| admin::leader(self.endpoint(node)).is_err())?;
+        Some(format!("node {node} does not answer on {}", self.endpoint(node)))
     }
 
     fn take_process(&mut self, node: u16) -> Option<Child> {
@@ -420,6 +445,18 @@ impl Drop for Members {
             self.kill(node);
         }
     }
+}
+
+/// A line of a properties file.
+pub(super) fn property_line(key: &str, value: &str) -> String {
+    // A key has blanks only within it.
+    format!("{}={}\n", escape(key).replace(' ', "\\ "), escape(value))
+}
+
+/// The key that can name this data directory. A comma splits log.dirs, but not metadata.log.dir. That one takes precedence over a
+/// log.dirs among the overrides.
+pub(super) fn directory_key(directory: &str) -> &'static str {
+    if directory.contains(',') { "metadata.log.dir" } else { "log.dirs" }
 }
 
 /// Ends this process when its parent ends. A parent that is killed, or whose terminal is closed, can end nothing itself.
@@ -481,6 +518,9 @@ impl std::fmt::Display for SystemError {
 }
 
 impl std::error::Error for SystemError {}
+
+/// The line by which kraftbed knows the properties files that it has written.
+pub(super) const HEADER: &str = "# Written by kraftbed.";
 
 /// How often a process that was asked to stop is looked at.
 const END_POLL: Duration = Duration::from_millis(10);

@@ -1,33 +1,57 @@
 //! A local quorum in the foreground: started, described as it runs, stopped with Ctrl-C.
 //!
 //! A node that dies by itself is reported and not restarted, so that the user sees whether the others go on. A signal asks
-//! each node once to stop (SIGTERM), and waits.
+//! each node once to stop (SIGTERM), and waits. `folder` keeps the settings with the data, and `setup` joins them with the
+//! options of a start.
 
 #![expect(clippy::disallowed_types, clippy::disallowed_methods, reason = "processes are waited for in real time")]
 
-use std::fmt;
-use std::path::{Path, PathBuf};
+mod error;
+mod folder;
+mod node_file;
+mod setup;
+
+use std::collections::BTreeSet;
+use std::path::PathBuf;
 use std::process::ExitStatus;
 use std::thread::sleep;
 use std::time::{Duration, Instant};
 
 use crate::ids::Endpoint;
-use crate::lab::members::{ExitedNode, Members, Plan, QuorumKind, Signal, SystemError, system};
-use crate::node::Properties;
-use crate::node::settings::VoterSource;
-use crate::server::data::files::{DataDirectory, FileError};
-use crate::server::data::start::{recorded_voters, trace_of_use};
-use crate::server::data::storage::random_uuid;
-use crate::server::run::read_properties;
+use crate::lab::members::{ExitedNode, Members, Signal, system};
+use crate::lab::quorum::folder::Folder;
+use crate::lab::quorum::node_file::NodeFile;
+use crate::lab::quorum::setup::reachable;
+use crate::node::ServerConfig;
 use crate::server::signals::Interrupt;
+
+pub use error::QuorumError;
+
+/// The options of one start. Those that are not given keep the values that the folder has.
+#[derive(Clone, Debug)]
+pub(crate) struct Options {
+    /// An absolute path.
+    pub directory: PathBuf,
+    pub nodes: Option<u16>,
+    pub base_port: Option<u16>,
+    /// Whether the quorum must be dynamic.
+    pub is_dynamic: bool,
+    /// Properties for every node.
+    pub overrides: Vec<(String, String)>,
+}
 
 /// An event of the quorum, for the terminal.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub enum Event {
+    /// A warning about the properties of the nodes.
+    Warning(String),
     /// A node's process runs.
     Started { node: u16, endpoint: Endpoint, process: u32, properties: PathBuf },
     /// A leader was elected, or another one.
     Leads { node: u16, epoch: i32 },
+    /// The first leader was elected, and clients can use this topic at these addresses.
+    Ready { topic: String, bootstrap: Vec<Endpoint> },
     /// A node's process ended by itself.
     Died(ExitedNode),
     /// The watcher was asked to stop and asks the nodes.
@@ -36,67 +60,20 @@ pub enum Event {
     Stopped { node: u16, status: ExitStatus },
 }
 
-/// Why a quorum could not be started, or did not end well.
-#[derive(Debug)]
-pub enum QuorumError {
-    /// A file or a process could not be made.
-    System(SystemError),
-    /// More nodes than ports above the first.
-    Ports,
-    /// The quorum in this folder runs already, or its files cannot be read.
-    File(FileError),
-    /// The quorum in this folder was started with another number of nodes.
-    OtherSize {
-        directory: PathBuf,
-        nodes: usize,
-    },
-    AllDied,
-    /// Nodes that did not stop in time were killed.
-    Killed {
-        nodes: Vec<u16>,
-    },
-    /// No leader was elected in time.
-    NoLeader,
-}
-
-impl fmt::Display for QuorumError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            QuorumError::System(error) => error.fmt(f),
-            QuorumError::Ports => write!(f, "the last node's port would be above 65535"),
-            QuorumError::File(error) => error.fmt(f),
-            QuorumError::OtherSize { directory, nodes } => write!(
-                f,
-                "the quorum in {} was started with --nodes {nodes}. With another number, it could lose records: name that \
-                 number, or another folder with --dir",
-                directory.display()
-            ),
-            QuorumError::AllDied => write!(f, "every node has died"),
-            QuorumError::Killed { nodes } => {
-                write!(f, "killed nodes that did not stop within {STOP_WITHIN:?}: {nodes:?}")
-            }
-            QuorumError::NoLeader => write!(f, "no node leads after {LEADER_WITHIN:?}"),
-        }
-    }
-}
-
-impl std::error::Error for QuorumError {}
-
-impl From<SystemError> for QuorumError {
-    fn from(error: SystemError) -> QuorumError {
-        QuorumError::System(error)
-    }
-}
-
 /// Starts a quorum and watches it until a signal arrives. `tell` gets each event as it happens.
-pub fn watch(plan: &Plan, tell: impl FnMut(Event)) -> Result<(), QuorumError> {
-    watch_as(plan, QuorumKind::Static, tell)
-}
-
-/// As [`watch`], with the kind of a new quorum.
-pub(crate) fn watch_as(plan: &Plan, kind: QuorumKind, mut tell: impl FnMut(Event)) -> Result<(), QuorumError> {
+pub(crate) fn watch(options: &Options, mut tell: impl FnMut(Event)) -> Result<(), QuorumError> {
     let interrupt = Interrupt::on_signals().map_err(|source| system("catch signals", source))?;
-    let mut members = start(plan, kind, &interrupt, &mut tell)?;
+    let folder = Folder::open(&options.directory)?;
+    let files = setup::node_files(options, &folder)?;
+    let configs = files.iter().map(|file| Ok(file.settings()?.config)).collect::<Result<Vec<_>, QuorumError>>()?;
+    warnings(&configs).for_each(|warning| tell(Event::Warning(warning)));
+    let mut members = start(&folder, &files, &configs, &interrupt)?;
+    for NodeFile { node, path, .. } in files {
+        let process = members.process_id(node).expect("invariant: no end was reported yet");
+        tell(Event::Started { node, endpoint: members.endpoint(node).clone(), process, properties: path });
+    }
+    let bootstrap = configs.iter().map(|config| reachable(&config.node.advertised[0].endpoint)).collect();
+    let mut ready = Some(Event::Ready { topic: configs[0].node.topic.to_string(), bootstrap });
     let patience = Instant::now() + LEADER_WITHIN;
     let mut leader = None;
     while !interrupt.is_set() {
@@ -109,12 +86,14 @@ pub(crate) fn watch_as(plan: &Plan, kind: QuorumKind, mut tell: impl FnMut(Event
         if let Some((epoch, node)) = newest.filter(|_| newest > leader) {
             leader = newest;
             tell(Event::Leads { node, epoch });
+            ready.take().into_iter().for_each(&mut tell);
         }
         if leader.is_none() && Instant::now() > patience {
             let silence = members.silence().map(std::io::Error::other);
             stop(&mut members, &mut tell)?;
-            let named = silence.map(|silence| system(QuorumError::NoLeader.to_string(), silence).into());
-            return Err(named.unwrap_or(QuorumError::NoLeader));
+            let no_leader = QuorumError::NoLeader { after: LEADER_WITHIN };
+            let named = silence.map(|silence| system(no_leader.to_string(), silence).into());
+            return Err(named.unwrap_or(no_leader));
         }
         sleep(PAUSE);
     }
@@ -122,77 +101,26 @@ pub(crate) fn watch_as(plan: &Plan, kind: QuorumKind, mut tell: impl FnMut(Event
     stop(&mut members, &mut tell)
 }
 
+/// Writes the files and starts the nodes. If a port is in use, no file changes.
 fn start(
-    plan: &Plan,
-    kind: QuorumKind,
+    folder: &Folder,
+    files: &[NodeFile],
+    configs: &[ServerConfig],
     interrupt: &Interrupt,
-    tell: &mut impl FnMut(Event),
 ) -> Result<Members, QuorumError> {
-    if plan.base_port.checked_add(plan.nodes - 1).is_none() {
-        return Err(QuorumError::Ports);
-    }
-    let kind = check_folder(plan, kind)?;
-    let members = Members::start(with_cluster_id(plan)?, kind, interrupt)?;
-    for node in plan.ids() {
-        let process = members.process_id(node).expect("invariant: no end was reported yet");
-        let (endpoint, properties) = (plan.endpoint(node), plan.properties_file(node));
-        tell(Event::Started { node, endpoint, process, properties });
-    }
+    let endpoints = configs.iter().map(|config| reachable(&config.listeners[0].endpoint)).collect();
+    let mut members = Members::at_endpoints(folder.directory(), endpoints, interrupt)?;
+    folder.write(files)?;
+    members.format_if_new()?;
+    folder.write_record(files.len() as u16)?;
+    members.launch_all()?;
     Ok(members)
 }
 
-/// Unless the user names a `cluster.id`, a quorum goes on with that of its directories, and a new quorum gets a random one.
-fn with_cluster_id(plan: &Plan) -> Result<Plan, SystemError> {
-    let mut plan = plan.clone();
-    if plan.overrides.iter().any(|(key, _)| key == CLUSTER_ID) {
-        return Ok(plan);
-    }
-    let moved = plan.overrides.iter().filter(|(key, _)| ["log.dirs", "metadata.log.dir"].contains(&key.as_str()));
-    let moved = moved.flat_map(|(_, list)| list.split(',')).map(|directory| PathBuf::from(directory.trim()));
-    let stored = moved.chain(plan.ids().map(|node| plan.log_directory(node))).find_map(|directory| {
-        let meta = Properties::parse(&std::fs::read(directory.join("meta.properties")).ok()?).ok()?;
-        Some(meta.find(CLUSTER_ID)?.value.clone())
-    });
-    let failed = |error: String| system("draw a cluster id", std::io::Error::other(error));
-    let id = stored.map_or_else(random_uuid, Ok).map_err(|error| failed(error.to_string()))?;
-    plan.overrides.push((CLUSTER_ID.to_owned(), id));
-    Ok(plan)
-}
-
-/// Refuses a folder whose quorum runs, because its properties files would be replaced. Also refuses another number of nodes
-/// than before: nodes that lack the newest records could be a majority, elect a leader, and remove these records. Returns the kind
-/// of the quorum: a dynamic one stays dynamic, with any number of nodes.
-fn check_folder(plan: &Plan, kind: QuorumKind) -> Result<QuorumKind, QuorumError> {
-    // Where this file is missing or cannot be understood, there is no quorum to continue.
-    let Ok(before) = read_properties(&plan.properties_file(1), &[]) else { return Ok(kind) };
-    let log_dir = Path::new(&before.config.log_dir);
-    if !log_dir.is_dir() {
-        return Ok(kind);
-    }
-    let directory = DataDirectory::open(log_dir).map_err(QuorumError::File)?;
-    if trace_of_use(&directory).map_err(QuorumError::File)?.is_none() {
-        return Ok(kind);
-    }
-    if before.membership.source == VoterSource::Log || recorded_voters(&before).is_some() {
-        return Ok(QuorumKind::Dynamic);
-    }
-    if kind == QuorumKind::Dynamic {
-        let why =
-            "this quorum is static. Start it without --dynamic, and run `features upgrade --feature kraft.version=1`";
-        return Err(system(plan.directory.display().to_string(), std::io::Error::other(why)).into());
-    }
-    match nodes_in(&plan.properties_file(1)) {
-        nodes if nodes == usize::from(plan.nodes) => Ok(kind),
-        nodes => Err(QuorumError::OtherSize { directory: plan.directory.clone(), nodes }),
-    }
-}
-
-/// The number of nodes in the quorum of this properties file. An earlier, larger quorum may have left more files in the
-/// folder.
-fn nodes_in(properties: &Path) -> usize {
-    let text = std::fs::read_to_string(properties).unwrap_or_default();
-    let voters = text.lines().find_map(|line| line.strip_prefix("controller.quorum.voters="));
-    voters.map_or(1, |voters| voters.split(',').count())
+/// The warnings that the nodes write only to their logs, each once.
+fn warnings(configs: &[ServerConfig]) -> impl Iterator<Item = String> {
+    let all = configs.iter().flat_map(|config| config.warnings.iter().cloned());
+    BTreeSet::from_iter(all).into_iter()
 }
 
 /// Asks every node to stop, and waits.
@@ -208,10 +136,8 @@ fn stop(members: &mut Members, tell: &mut impl FnMut(Event)) -> Result<(), Quoru
         sleep(PAUSE / 10);
     }
     let nodes = members.running();
-    if nodes.is_empty() { Ok(()) } else { Err(QuorumError::Killed { nodes }) }
+    if nodes.is_empty() { Ok(()) } else { Err(QuorumError::Killed { nodes, after: STOP_WITHIN }) }
 }
-
-const CLUSTER_ID: &str = "cluster.id";
 
 /// How often the watcher looks.
 const PAUSE: Duration = Duration::from_millis(200);

@@ -126,7 +126,7 @@ pub const CRATES: &[(&str, &str)] = &[
     // JaCoCo's report and POMs, the changed lines of a patch, and temporary files.
     ("roxmltree", "foreign/coverage/jacoco foreign/junit_build/reactor"),
     ("similar", "foreign/coverage/changes"),
-    ("tempfile", "foreign/coverage/session foreign/junit_build lab/play/site"),
+    ("tempfile", "foreign/coverage/session foreign/junit_build lab/play/site lab/quorum/folder"),
     ("clap", "cli"),
     // Completions and manual pages, from what clap knows.
     ("clap_complete", "cli"),

@@ -9,12 +9,11 @@ use crate::cli::servers::serve::{key_and_value, warn_of_overrides};
 use crate::cli::shared::numbers;
 use crate::cli::shared::signals;
 use crate::cli::shared::stdout::{complain, say, say_lines};
-use crate::ids::Offset;
-use crate::lab::members::{ExitedNode, Plan, QuorumKind};
-use crate::lab::quorum::{Event, watch_as};
+use crate::ids::{Endpoint, Offset};
+use crate::lab::members::ExitedNode;
+use crate::lab::quorum::{Event, Options, watch};
 use crate::server::admin;
 use crate::server::clock::wall;
-use crate::server::run::read_properties;
 
 /// The arguments.
 #[derive(Debug, clap::Args)]
@@ -33,27 +32,27 @@ enum Action {
     Describe(Describe),
     /// Makes a running observer a voter. --command-config names its properties, and its log directory must be on this machine.
     AddController(Add),
-    /// Removes a voter. If its node runs, it goes on as an observer.
+    /// Removes a voter, unless that leaves no running majority. If its node runs, it goes on as an observer.
     RemoveController(Remove),
 }
 
 #[derive(Debug, clap::Args)]
 struct Start {
-    /// How many nodes.
-    #[arg(long, default_value_t = 3, value_parser = numbers::whole::<u16>(1..=99))]
-    nodes: u16,
+    /// How many nodes. [default: as before, or 3]
+    #[arg(long, value_parser = numbers::whole::<u16>(1..=99))]
+    nodes: Option<u16>,
     /// The log names the voters, so that add-controller and remove-controller can change them. If such a quorum goes on with more
     /// nodes, the further ones are observers.
     #[arg(long)]
     dynamic: bool,
-    /// Port of the first node; the others follow it.
-    #[arg(long, default_value_t = 9092, value_parser = numbers::whole(0..=u16::MAX))]
-    base_port: u16,
-    /// Where properties, logs and data are kept; a quorum that was there before goes on. Default: kraftbed-quorum in the
-    /// directory for temporary files.
+    /// Port of the first node; the others follow it. [default: as before, or 9092]
+    #[arg(long, value_parser = numbers::whole(0..=u16::MAX))]
+    base_port: Option<u16>,
+    /// Where settings, logs and data are kept, for this user alone. A quorum that was there before goes on with its settings.
+    /// [default: kraftbed-quorum]
     #[arg(long)]
     dir: Option<PathBuf>,
-    /// A property for every node; may be given several times.
+    /// A property for every node, which stays in their files; may be given several times.
     #[arg(long = "override", value_name = "KEY=VALUE", value_parser = key_and_value)]
     overrides: Vec<(String, String)>,
 }
@@ -91,43 +90,43 @@ pub fn run(arguments: &Arguments) -> ExitCode {
 
 impl Start {
     fn run(&self) -> Result<(), String> {
-        let directory = self.dir.clone().unwrap_or_else(|| std::env::temp_dir().join("kraftbed-quorum"));
+        let directory = self.dir.clone().unwrap_or_else(default_folder);
         let directory = std::path::absolute(&directory).map_err(|error| format!("{}: {error}", directory.display()))?;
-        let overrides = self.overrides.clone();
-        let (nodes, base_port, advertised) = (self.nodes, self.base_port, Vec::new());
-        let plan = Plan { nodes, base_port, advertised, metrics_base_port: None, directory, overrides };
-        let mut has_led = false;
-        let kind = if self.dynamic { QuorumKind::Dynamic } else { QuorumKind::Static };
-        if base_port.checked_add(nodes - 1).is_some() {
-            warn_of_overrides(plan.warnings(kind));
-        }
-        let watched = watch_as(&plan, kind, |event| {
-            // The quorum goes on when its output is closed.
-            let _ = say(describe_event(&event));
-            if matches!(event, Event::Leads { .. }) && !has_led {
-                has_led = true;
-                if let Ok(read) = read_properties(&plan.properties_file(1), &[]) {
-                    let _ = say(format_args!("the only topic is {}", read.config.node.topic));
-                }
-                let _ = say(format_args!("bootstrap.servers={}", plan.bootstrap()));
-            }
-        });
-        watched.map_err(|error| error.to_string())
+        let Start { nodes, base_port, dynamic: is_dynamic, .. } = *self;
+        let options = Options { directory, nodes, base_port, is_dynamic, overrides: self.overrides.clone() };
+        watch(&options, show).map_err(|error| error.to_string())
     }
 }
 
-fn describe_event(event: &Event) -> String {
-    match event {
+/// Before a new quorum begins there, the user learns of one that an earlier release has left in its default folder.
+fn default_folder() -> PathBuf {
+    let (folder, former) = (PathBuf::from(FOLDER), std::env::temp_dir().join(FOLDER));
+    if !folder.exists() && former.join("node-1.properties").exists() {
+        let former = former.display();
+        complain(format_args!("a new quorum begins in {FOLDER}; to go on with the earlier one, pass --dir {former}"));
+    }
+    folder
+}
+
+fn show(event: Event) {
+    let text = match event {
+        Event::Warning(warning) => return warn_of_overrides(vec![warning]),
         Event::Started { node, endpoint, process, properties } => {
             format!("node {node} on {endpoint}, process {process}: {}", properties.display())
         }
         Event::Leads { node, epoch } => format!("node {node} leads in epoch {epoch}"),
+        Event::Ready { topic, bootstrap } => {
+            let _ = say(format_args!("the only topic is {topic}"));
+            format!("bootstrap.servers={}", Vec::from_iter(bootstrap.iter().map(Endpoint::to_string)).join(","))
+        }
         Event::Died(ExitedNode { node, status, last_line }) => {
             format!("node {node} died, {status}; the last line of its log: {last_line}")
         }
         Event::Stopping => "stopping".into(),
         Event::Stopped { node, status } => format!("node {node} stopped, {status}"),
-    }
+    };
+    // The quorum goes on when its output is closed.
+    let _ = say(text);
 }
 
 impl Describe {
@@ -165,3 +164,5 @@ impl Describe {
         Ok(())
     }
 }
+
+const FOLDER: &str = "kraftbed-quorum";

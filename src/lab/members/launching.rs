@@ -7,26 +7,28 @@ use std::io::{self, ErrorKind, Read};
 use std::os::fd::OwnedFd;
 use std::os::unix::net::UnixStream;
 use std::os::unix::process::CommandExt;
+use std::path::Path;
 use std::process::Command;
 use std::time::{Duration, Instant};
 
-use crate::ids::Listener;
-use crate::lab::members::{END_POLL, Members, Plan, QuorumKind, SystemError, shown, system};
+use crate::ids::{Endpoint, Listener};
+use crate::lab::members::{END_POLL, Members, Plan, QuorumKind, SystemError, shown, system, vouch};
 use crate::server::net::binding::check_free;
 use crate::server::signals::Interrupt;
 
 impl Plan {
     /// Fails if another process listens on a port of one of these nodes.
     pub(crate) fn check_ports(&self, nodes: impl IntoIterator<Item = u16>) -> Result<(), SystemError> {
-        for node in nodes {
-            for endpoint in [Some(self.endpoint(node)), self.metrics(node)].into_iter().flatten() {
-                let listener = Listener { name: "PLAINTEXT".into(), endpoint };
-                let what = format!("node {node} cannot listen on port {}", listener.endpoint.port);
-                check_free(&listener).map_err(|error| system(what, error.source))?;
-            }
-        }
-        Ok(())
+        nodes.into_iter().try_for_each(|node| check_ports(node, self.endpoint(node), self.metrics(node)))
     }
+}
+
+fn check_ports(node: u16, own: Endpoint, metrics: Option<Endpoint>) -> Result<(), SystemError> {
+    for endpoint in std::iter::once(own).chain(metrics) {
+        let what = format!("node {node} cannot listen on port {}", endpoint.port);
+        check_free(&Listener { name: "PLAINTEXT".into(), endpoint }).map_err(|error| system(what, error.source))?;
+    }
+    Ok(())
 }
 
 impl Members {
@@ -49,6 +51,26 @@ impl Members {
         Ok(members)
     }
 
+    /// Nodes whose properties files the caller writes, and which listen at these endpoints. Fails if a port is in use.
+    pub(crate) fn at_endpoints(
+        directory: &Path,
+        endpoints: Vec<Endpoint>,
+        interrupt: &Interrupt,
+    ) -> Result<Members, SystemError> {
+        let nodes = endpoints.len() as u16;
+        let mut members = Members::in_directory(Plan { nodes, ..Plan::in_folder(directory) }, 1..nodes + 1)?;
+        members.endpoints = endpoints;
+        members.interrupt = interrupt.clone();
+        members.check_ports(members.ids())?;
+        Ok(members)
+    }
+
+    /// Formats the directories of the nodes, unless one of them has data.
+    pub(crate) fn format_if_new(&self) -> Result<(), SystemError> {
+        let formatted = vouch(&self.plan, self.ids());
+        formatted.map_err(|error| system("format the voters", io::Error::other(error.to_string())))
+    }
+
     /// Starts a node that does not run, and waits until it holds its ports or has ended. Returns the process's id. The node ends
     /// with the thread that calls this.
     pub fn launch(&mut self, node: u16) -> Result<u32, SystemError> {
@@ -62,7 +84,7 @@ impl Members {
 
     /// As [`Members::launch`]. An interrupt ends the wait.
     pub(crate) fn launch_together(&mut self, nodes: &[u16]) -> Result<(), SystemError> {
-        self.plan.check_ports(nodes.iter().copied())?;
+        self.check_ports(nodes.iter().copied())?;
         let reports = nodes.iter().map(|&node| self.spawn(node)).collect::<Result<Vec<_>, _>>()?;
         let end = Instant::now() + START_WITHIN;
         for (&node, report) in nodes.iter().zip(reports) {
@@ -72,6 +94,10 @@ impl Members {
             }
         }
         Ok(())
+    }
+
+    fn check_ports(&self, mut nodes: impl Iterator<Item = u16>) -> Result<(), SystemError> {
+        nodes.try_for_each(|node| check_ports(node, self.endpoint(node).clone(), self.plan.metrics(node)))
     }
 
     /// Returns the socket on which the new process reports.

@@ -130,6 +130,36 @@ impl Properties {
     }
 }
 
+/// The bytes of a file without the lines of one key. Further lines can be appended to the result.
+pub(crate) fn without_key(bytes: &[u8], key: &str) -> Vec<u8> {
+    let bytes = latin_1(bytes);
+    let has_key = |(number, text): &(usize, Vec<u8>)| unescape(split_key(text).0, *number).is_ok_and(|it| it == key);
+    let logical = logical_lines(&bytes);
+    let mut starts = logical.iter().peekable();
+    let (mut kept, mut is_dropped, mut is_continued) = (Vec::new(), false, false);
+    for (number, line) in (1..).zip(natural_lines(&bytes)) {
+        let start = starts.next_if(|(first, _)| *first == number);
+        if !is_continued {
+            is_dropped = start.is_some_and(has_key);
+        }
+        is_continued = (is_continued || start.is_some()) && continues(line);
+        if !is_dropped {
+            kept.extend_from_slice(line);
+            kept.push(b'\n');
+        }
+    }
+    // An empty line ends the last value.
+    if is_continued && !is_dropped {
+        kept.push(b'\n');
+    }
+    kept
+}
+
+/// Whether a line ends with an odd number of backslashes, so that the last one is not itself escaped.
+fn continues(line: &[u8]) -> bool {
+    line.iter().rev().take_while(|&&byte| byte == b'\\').count() % 2 == 1
+}
+
 /// The bytes as Java expects them: without a byte-order mark, and UTF-16 converted to ISO-8859-1 with escapes.
 fn latin_1(bytes: &[u8]) -> Cow<'_, [u8]> {
     let Some(units) = encoding::units(bytes) else {
@@ -155,8 +185,7 @@ fn logical_lines(bytes: &[u8]) -> Vec<(usize, Vec<u8>)> {
         if !is_continued {
             lines.push((index + 1, Vec::new()));
         }
-        // An odd number of backslashes: the last one is not itself escaped.
-        is_continued = line.iter().rev().take_while(|&&byte| byte == b'\\').count() % 2 == 1;
+        is_continued = continues(line);
         let joined = &mut lines.last_mut().expect("invariant: a line was begun").1;
         joined.extend_from_slice(&line[..line.len() - usize::from(is_continued)]);
     }

@@ -82,17 +82,14 @@ fn server_clock_Clock_until<'s>(a: &'s server::clock::Clock, b: time::Instant) -
 fn server_clock_Clock_traits(it: server::clock::Clock) -> impl Clone + Copy + Debug + Send + Sync + std::panic::RefUnwindSafe + std::panic::UnwindSafe { it }
 fn server_clock_wall() -> time::Timestamp { server::clock::wall() }
 fn server_connection_Connection(it: &server::connection::Connection) { match it { server::connection::Connection { socket, stage, is_held, is_readable, is_writable, is_queued, used_at, .. } => { let _: *const mio::net::TcpStream = socket; let _: *const server::connection::Stage = stage; let _: *const bool = is_held; let _: *const bool = is_readable; let _: *const bool = is_writable; let _: *const bool = is_queued; let _: *const time::Instant = used_at; } } }
-fn server_connection_Connection_new(a: mio::net::TcpStream, b: server::connection::Stage, c: usize, d: time::Instant) -> server::connection::Connection { server::connection::Connection::new(a, b, c, d) }
 fn server_connection_Connection_may_read<'s>(a: &'s server::connection::Connection) -> bool { server::connection::Connection::may_read(a) }
 fn server_connection_Connection_is_choked<'s>(a: &'s server::connection::Connection) -> bool { server::connection::Connection::is_choked(a) }
 fn server_connection_Connection_is_abandoned<'s>(a: &'s server::connection::Connection) -> bool { server::connection::Connection::is_abandoned(a) }
 fn server_connection_Connection_begin_turn<'s>(a: &'s mut server::connection::Connection) { server::connection::Connection::begin_turn(a) }
 fn server_connection_Connection_read<'s>(a: &'s mut server::connection::Connection, b: time::Instant) -> server::connection::Incoming { server::connection::Connection::read(a, b) }
-fn server_connection_Connection_queue<'s>(a: &'s mut server::connection::Connection, b: protocol::frame::Frame) -> bool { server::connection::Connection::queue(a, b) }
 fn server_connection_Connection_is_drained<'s>(a: &'s server::connection::Connection) -> bool { server::connection::Connection::is_drained(a) }
 fn server_connection_Connection_write<'s>(a: &'s mut server::connection::Connection, b: time::Instant) -> std::io::Result<()> { server::connection::Connection::write(a, b) }
 fn server_connection_Connection_traits(it: server::connection::Connection) -> impl Debug + Send + Sync + std::panic::RefUnwindSafe + std::panic::UnwindSafe { it }
-fn server_connection_Incoming(it: &server::connection::Incoming) { match it { server::connection::Incoming::Frame(f0) => { let _: *const bytes::Bytes = f0; }, server::connection::Incoming::Later => (), server::connection::Incoming::Over => (), server::connection::Incoming::Nonsense(f0) => { let _: *const protocol::frame::FrameError = f0; } } }
 fn server_connection_Incoming_traits(it: server::connection::Incoming) -> impl Debug + Send + Sync + std::panic::RefUnwindSafe + std::panic::UnwindSafe { it }
 fn server_connection_Stage(it: &server::connection::Stage) { match it { server::connection::Stage::Connecting { others } => { let _: *const std::collections::VecDeque<std::net::SocketAddr> = others; }, server::connection::Stage::Open => (), server::connection::Stage::Closing => () } }
 fn server_connection_Stage_traits(it: server::connection::Stage) -> impl Debug + Send + Sync + std::panic::RefUnwindSafe + std::panic::UnwindSafe { it }
@@ -188,7 +185,6 @@ fn server_load_ledger_DeliveryGuarantee_traits(it: server::load::ledger::Deliver
 fn server_load_ledger_Ledger(it: &server::load::ledger::Ledger) { match it { server::load::ledger::Ledger { .. } => () } }
 fn server_load_ledger_Ledger_new(a: client::producer::settings::Acks) -> server::load::ledger::Ledger { server::load::ledger::Ledger::new(a) }
 fn server_load_ledger_Ledger_note<'s>(a: &'s mut server::load::ledger::Ledger, b: usize, c: &client::producer::Ended) { server::load::ledger::Ledger::note(a, b, c) }
-fn server_load_ledger_Ledger_find<'s>(a: &'s mut server::load::ledger::Ledger, b: &record::batch::RecordBatch, c: server::load::ledger::DeliveryGuarantee) { server::load::ledger::Ledger::find(a, b, c) }
 fn server_load_ledger_Ledger_close(a: server::load::ledger::Ledger) -> server::load::ledger::Report { server::load::ledger::Ledger::close(a) }
 fn server_load_ledger_Ledger_traits(it: server::load::ledger::Ledger) -> impl Clone + Debug + Default + Send + Sync + std::panic::RefUnwindSafe + std::panic::UnwindSafe { it }
 fn server_load_ledger_Promise(it: server::load::ledger::Promise) -> server::load::ledger::DeliveryGuarantee { it }
@@ -330,7 +326,6 @@ fn server_metrics_Watchers_traits(it: server::metrics::Watchers) -> impl Debug +
 fn server_network_Event(it: &server::network::Event) { match it { server::network::Event::Opened { connection, listener } => { let _: *const protocol::ConnectionId = connection; let _: *const usize = listener; }, server::network::Event::Frame { connection, frame } => { let _: *const protocol::ConnectionId = connection; let _: *const bytes::Bytes = frame; }, server::network::Event::Closed { connection } => { let _: *const protocol::ConnectionId = connection; }, server::network::Event::Woken => (), server::network::Event::Signalled => () } }
 fn server_network_Event_connection<'s>(a: &'s server::network::Event) -> Option<protocol::ConnectionId> { server::network::Event::connection(a) }
 fn server_network_Event_traits(it: server::network::Event) -> impl Debug + Send + Sync + std::panic::RefUnwindSafe + std::panic::UnwindSafe { it }
-fn server_network_Limits(it: &server::network::Limits) { match it { server::network::Limits { frame_bytes_max, idle_max, names } => { let _: *const usize = frame_bytes_max; let _: *const std::time::Duration = idle_max; let _: *const server::addresses::Policy = names; } } }
 fn server_network_Limits_traits(it: server::network::Limits) -> impl Clone + Copy + Debug + Send + Sync + std::panic::RefUnwindSafe + std::panic::UnwindSafe { it }
 fn server_network_Network(it: &server::network::Network) { match it { server::network::Network { .. } => () } }
 fn server_network_Network_connect<'s>(a: &'s mut server::network::Network, b: protocol::ConnectionId, c: &ids::Endpoint, d: time::Instant) { server::network::Network::connect(a, b, c, d) }
@@ -352,11 +347,8 @@ fn server_network_Network_resume<'s>(a: &'s mut server::network::Network, b: pro
 fn server_network_Network_is_drained<'s>(a: &'s server::network::Network) -> bool { server::network::Network::is_drained(a) }
 fn server_network_Network_flush<'s>(a: &'s mut server::network::Network) { server::network::Network::flush(a) }
 fn server_network_Network_traits(it: server::network::Network) -> impl Debug + Send { it }
-fn server_quorum_Event(it: &server::quorum::Event) { match it { server::quorum::Event::Started { node, endpoint, process, properties } => { let _: *const u16 = node; let _: *const ids::Endpoint = endpoint; let _: *const u32 = process; let _: *const std::path::PathBuf = properties; }, server::quorum::Event::Leads { node, epoch } => { let _: *const u16 = node; let _: *const i32 = epoch; }, server::quorum::Event::Died(f0) => { let _: *const server::members::ExitedNode = f0; }, server::quorum::Event::Stopping => (), server::quorum::Event::Stopped { node, status } => { let _: *const u16 = node; let _: *const std::process::ExitStatus = status; } } }
 fn server_quorum_Event_traits(it: server::quorum::Event) -> impl Clone + Debug + Eq + PartialEq + Send + Sync + std::panic::RefUnwindSafe + std::panic::UnwindSafe { it }
-fn server_quorum_QuorumError(it: &server::quorum::QuorumError) { match it { server::quorum::QuorumError::System(f0) => { let _: *const server::members::SystemError = f0; }, server::quorum::QuorumError::Ports => (), server::quorum::QuorumError::File(f0) => { let _: *const server::files::FileError = f0; }, server::quorum::QuorumError::OtherSize { directory, nodes } => { let _: *const std::path::PathBuf = directory; let _: *const usize = nodes; }, server::quorum::QuorumError::AllDied => (), server::quorum::QuorumError::Killed { nodes } => { let _: *const Vec<u16> = nodes; }, server::quorum::QuorumError::NoLeader => () } }
 fn server_quorum_QuorumError_traits(it: server::quorum::QuorumError) -> impl Debug + From<server::members::SystemError> + Send + Sync + std::error::Error + std::fmt::Display { it }
-fn server_quorum_watch(a: &server::members::Plan, b: impl FnMut(server::quorum::Event)) -> Result<(), server::quorum::QuorumError> { server::quorum::watch(a, b) }
 fn server_relay_Relay(it: &server::relay::Relay) { match it { server::relay::Relay { .. } => () } }
 fn server_relay_Relay_start(a: std::net::SocketAddr) -> std::io::Result<server::relay::Relay> { server::relay::Relay::start(a) }
 fn server_relay_Relay_endpoint<'s>(a: &'s server::relay::Relay) -> ids::Endpoint { server::relay::Relay::endpoint(a) }
