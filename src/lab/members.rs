@@ -449,8 +449,8 @@ impl Drop for Members {
 
 /// A line of a properties file.
 pub(super) fn property_line(key: &str, value: &str) -> String {
-    // A key has blanks only within it.
-    format!("{}={}\n", escape(key).replace(' ', "\\ "), escape(value))
+    // A key has blanks only within it. In a value, a colon needs no escape, and addresses are easier to edit without.
+    format!("{}={}\n", escape(key).replace(' ', "\\ "), escape(value).replace("\\:", ":"))
 }
 
 /// The key that can name this data directory. A comma splits log.dirs, but not metadata.log.dir. That one takes precedence over a
