@@ -92,15 +92,6 @@ impl Quorum {
         fs::read_to_string(self.directory.join(format!("{id}.{stream}"))).unwrap_or_default()
     }
 
-    /// The most memory that a running node has held; `None` where the system has no `/proc`.
-    pub fn peak_mebibytes(&self, id: usize) -> Option<u64> {
-        let process = self.nodes[id - 1].process.as_ref().expect("the node runs");
-        let status = fs::read_to_string(format!("/proc/{}/status", process.id())).ok()?;
-        let peak = status.lines().find_map(|line| line.strip_prefix("VmHWM:"))?;
-        let kibibytes: u64 = peak.trim().strip_suffix(" kB")?.parse().ok()?;
-        Some(kibibytes >> 10)
-    }
-
     /// Starts a node that is down.
     pub fn launch(&mut self, id: usize) {
         let start = self.start.clone();
