@@ -13,7 +13,7 @@
 //! - One command at a time uses a folder.
 //! - A file that kraftbed did not write is never replaced, and never appended to.
 
-#![expect(clippy::disallowed_types, clippy::disallowed_methods, reason = "real files")]
+#![expect(clippy::disallowed_methods, reason = "real files")]
 
 use std::fs::{self, DirBuilder, File, Permissions, TryLockError};
 use std::io::{self, ErrorKind, Write};
@@ -28,6 +28,7 @@ use crate::lab::quorum::QuorumError;
 use crate::lab::quorum::node_file::NodeFile;
 use crate::node::Properties;
 use crate::server::data::lock::HeldLock;
+use crate::sort::Sort;
 
 /// A folder that exists, and that this process has locked.
 #[derive(Debug)]
@@ -62,6 +63,7 @@ impl Folder {
         Ok(Folder { names: Plan::in_folder(directory), is_new, _lock: HeldLock(opened) })
     }
 
+    /// Its absolute path.
     pub fn directory(&self) -> &Path {
         &self.names.directory
     }
@@ -96,7 +98,7 @@ impl Folder {
         }
         let (log, data) = (self.names.said_file(node), self.names.log_directory(node));
         let is_free = |path: &PathBuf| {
-            let is_empty_folder = fs::read_dir(path).is_ok_and(|mut entries| entries.next().is_none());
+            let is_empty_folder = names_in(path).is_ok_and(|names| names.is_empty());
             is_empty_folder || path.symlink_metadata().is_err()
         };
         match [path, log, data].into_iter().find(|path| !is_free(path)) {
@@ -121,9 +123,8 @@ impl Folder {
             }
         }
         // A folder that also holds other things, such as the home directory, stays as its user has set it.
-        let mut entries = fs::read_dir(self.directory()).map_err(at(self.directory()))?.flatten();
-        if entries.all(|entry| entry.file_name() == RECORD || entry.file_name().to_string_lossy().starts_with("node-"))
-        {
+        let names = names_in(self.directory()).map_err(at(self.directory()))?;
+        if names.iter().all(|name| name == RECORD || name.starts_with("node-")) {
             make_private(self.directory()).map_err(at(self.directory()))?;
         }
         Ok(())
@@ -183,6 +184,14 @@ fn as_generated(bytes: &[u8]) -> (u16, Option<PathBuf>) {
     let data = first(["log.dirs", "metadata.log.dir"]).map(|data| Path::new(&data.value));
     let directory = data.filter(|data| data.ends_with("node-1")).and_then(Path::parent);
     (u16::try_from(nodes).unwrap_or(u16::MAX), directory.map(Path::to_owned))
+}
+
+/// The names of a folder's entries, sorted.
+fn names_in(folder: &Path) -> io::Result<Vec<String>> {
+    let names = fs::read_dir(folder)?.map(|entry| Ok(entry?.file_name().to_string_lossy().into_owned()));
+    let mut names = names.collect::<io::Result<Vec<_>>>()?;
+    names.sort_stable_by_key(String::clone);
+    Ok(names)
 }
 
 /// Gives a file this content. After a crash it has the old content or the new one.

@@ -20,6 +20,7 @@ pub(super) struct NodeFile {
 }
 
 impl NodeFile {
+    /// Fails only on a malformed escape. [`NodeFile::settings`] checks the values.
     pub fn parse(node: u16, path: PathBuf, bytes: Vec<u8>) -> Result<NodeFile, QuorumError> {
         match Properties::parse(&bytes) {
             Ok(properties) => Ok(NodeFile { node, path, bytes, properties }),
@@ -37,20 +38,24 @@ impl NodeFile {
         self.replace(bytes);
     }
 
+    /// Removes all lines of a key.
     pub fn remove(&mut self, key: &str) {
         if self.properties.find(key).is_some() {
             self.replace(without_key(&self.bytes, key));
         }
     }
 
+    /// The value that counts, without blanks at its ends.
     pub fn value(&self, key: &str) -> Option<&str> {
         self.properties.find(key).map(|property| property.value.trim())
     }
 
+    /// The properties, with their variables not replaced.
     pub fn properties(&self) -> &Properties {
         &self.properties
     }
 
+    /// The content to write.
     pub fn bytes(&self) -> &[u8] {
         &self.bytes
     }

@@ -50,6 +50,7 @@ struct Line {
 }
 
 impl Memory {
+    /// Requests may take `bytes_max`, and responses as much again.
     pub fn new(bytes_max: usize) -> Memory {
         Memory {
             bytes_max,

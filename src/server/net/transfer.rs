@@ -14,10 +14,12 @@ pub(super) struct Transfer {
 }
 
 impl Transfer {
+    /// A transfer that begins now.
     pub fn new(now: Instant) -> Transfer {
         Transfer { began: now, stepped: now, bytes_since_step: 0 }
     }
 
+    /// Counts bytes that were read or written.
     pub fn on_moved(&mut self, bytes: usize, now: Instant) {
         self.bytes_since_step += bytes;
         if self.bytes_since_step >= STEP_BYTES {
