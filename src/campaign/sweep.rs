@@ -12,7 +12,7 @@
 use std::borrow::Cow;
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::sync::{Mutex, PoisonError};
 use std::time::{Duration, Instant};
@@ -250,6 +250,8 @@ pub(crate) enum Update<'a> {
         states: &'a NodeStates,
         difference: Option<String>,
     },
+    /// The sweep keeps all runs, and this one has another folder than the usual one.
+    OtherFolder(&'a Named, u64, &'a Path),
     /// A signal has stopped this run, so it does not count.
     Unfinished(&'a Named, u64),
 }
@@ -378,8 +380,10 @@ impl Sweeper<'_> {
             (self.report)(Update::Undecided(&named, finished, states));
         }
         sweep.made.push(entry);
-        if let Some(error) = made.unwritten {
-            sweep.unwritten.get_or_insert(error);
+        match made.other_folder {
+            Ok(Some(folder)) => (self.report)(Update::OtherFolder(&named, made.outcome.seed, &folder)),
+            Ok(None) => {}
+            Err(error) => _ = sweep.unwritten.get_or_insert(error),
         }
     }
 

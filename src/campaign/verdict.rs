@@ -2,8 +2,9 @@
 
 use std::path::Path;
 
-use crate::campaign::store::files::{self, WriteError};
-use crate::campaign::store::index;
+use crate::campaign::store::files::WriteError;
+use crate::campaign::store::purpose::Purpose;
+use crate::campaign::store::{index, outputs};
 use crate::outcome::Exit;
 use crate::report::index::baseline::{Baseline, Comparison};
 use crate::report::index::json::Additions;
@@ -57,7 +58,7 @@ impl JudgedSweep {
         let Some(file) = report_file else { return indexed };
         // The report may go to another disk.
         let report = junit::of_sweep(index, &additions.flags, *exit, comparison.as_ref());
-        files::put(file, report.as_bytes()).and(indexed)
+        outputs::write(file, Purpose::JunitReport, report.as_bytes()).and(indexed)
     }
 }
 

@@ -18,11 +18,6 @@ pub(crate) mod hunt {
     pub use crate::compat::plants::{PlantResult, hunt};
 }
 
-pub(crate) mod place {
-    #[doc(hidden)]
-    pub use crate::campaign::store::place::remove as empty;
-}
-
 pub(crate) mod torture_load {
     #[doc(hidden)]
     pub use crate::lab::torture::load::LoadResult as Told;
@@ -74,7 +69,7 @@ pub(crate) mod root {
     pub use crate::campaign::store::place;
     pub mod results {
         pub use crate::campaign::store::files::{
-            LINEARIZABILITY, PAGE, SCENARIO, SMALLER, VERDICT, WriteError, apart, is_same, put, put_apart, put_at_once,
+            LINEARIZABILITY, PAGE, SCENARIO, SMALLER, VERDICT, WriteError, apart, is_same, put, put_at_once,
         };
         pub use crate::campaign::store::history::write_history;
         pub use crate::campaign::store::results::*;

@@ -288,7 +288,7 @@ impl Sweep<'_> {
             failed.insert(name.clone());
         }
         let trouble = (run.outcome.is_trouble() && test.is_new(seed, &ending)).then(|| {
-            let mut folder = request.log_level.map(|_| saved.folder(self.settings.folder));
+            let mut folder = request.log_level.map(|_| saved.folder(self.settings.folder, saved::RUN, None));
             if let Some(Err(error)) = folder.as_ref().map(|folder| saved.write(&folder.join(saved::RUN))) {
                 (*unwritten, folder) = (Some(error), None);
             }

@@ -49,7 +49,7 @@ impl Ending {
 }
 
 /// The text with which every document begins.
-pub(crate) const BEGINNING: &str = "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites name=\"kraftbed\"";
+const BEGINNING: &str = "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites name=\"kraftbed\"";
 
 /// The document of a command that has no result. Build servers would show an empty one as passed.
 pub(crate) fn unfinished() -> String {

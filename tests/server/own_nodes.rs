@@ -144,7 +144,7 @@ fn an_interrupted_load_tool_writes_its_own_history() {
         for does_node_hang in [false, true] {
             let quorum = Quorum::start("load-interrupted", 1);
             let file = quorum.properties(1).with_file_name("history.jsonl");
-            fs::write(&file, "an older history").expect("target/tmp can be written");
+            fs::write(&file, "{\"kraftbed_history\":1}\n").expect("target/tmp can be written");
             let common =
                 format!("--topic __cluster_metadata --throughput 100 --bootstrap-server {}", quorum.bootstrap());
             let line = format!("{tool} {common} --history ../load-interrupted/history.jsonl");

@@ -111,7 +111,7 @@ pub const CRATES: &[(&str, &str)] = &[
     // A page's policy names its code by hash, and browsers compute SHA-2. A built core is named by its content.
     ("sha2", "report foreign/cache"),
     // The pattern of the environment variables that a config provider may read, and patterns of tests.
-    ("regex_lite", "server/providers report/story/logged foreign/junit_build"),
+    ("regex_lite", "server/providers report/story/logged foreign/junit_build campaign/store/purpose"),
     // Latencies of the load tools, at a precision that whole milliseconds lack.
     ("hdrhistogram", "server/load"),
     // Tables whose hash and equality are the caller's: states of a search, texts. What is taken out of one is sorted.

@@ -440,8 +440,7 @@ fn the_replay_line_of_a_pinned_seed_can_be_pasted() {
 #[test]
 fn one_folder_that_cannot_be_written_ends_the_sweep() {
     let desk = Desk::new("one folder");
-    std::fs::create_dir_all(desk.folder.join("sim-results/light")).expect("made");
-    desk.write("sim-results/light/1", "in the way");
+    desk.write("sim-results/light", "in the way");
     let words = ["sweep", "light", "--seeds", "60", "--jobs", "2", "--keep", "all", "--junit", "junit.xml"];
     let told = desk.json(&words, 7);
     assert!(told["runs"].as_u64() < Some(60) && told["verdict"] == "missed", "{told}");

@@ -122,7 +122,7 @@ fn results_that_cannot_be_compared_say_why() {
         ("compare one short.json", "short.json is not the result of a sweep"),
         ("compare one absent", "absent: found no sweep.json"),
         ("compare one one --max-regression 0.1", "such as 10%"),
-        ("compare one one -o one/sweep.json", "read or written by the same command"),
+        ("compare one one -o one/sweep.json", "cannot write one/sweep.json: found another file"),
     ] {
         assert_has(&call(&desk, line, 2).stderr, why);
     }

@@ -131,6 +131,7 @@ fn a_replay_that_logging_changes_is_explained_and_kept() {
             crash.replace("bad describer", "real bug")
         );
         desk.write("toy.py", toy_in_one_file().replace(tick, &both));
+        let _ = std::fs::remove_dir_all(desk.folder.join("sim-results"));
         let sweep = desk.call(&["sweep", "foreign.json", "--core", "python3 toy.py", "--seeds", "1"]);
         let has = |text: &str| sweep.stdout.contains(text);
         assert!(sweep.code == code && words.into_iter().all(has), "{}", sweep.stdout);

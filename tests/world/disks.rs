@@ -92,7 +92,7 @@ fn a_failure_says_whether_it_needs_all_that_posix_allows() {
     let ordered = desk.json(&["run", "appends_not_synced", "--power-loss", "ordered"], 0);
     assert_eq!((&ordered["power_loss"], &ordered["with_ordered"]), (&json!("ordered"), &Value::Null));
     assert!(ordered["replay"].as_str().is_some_and(|replay| replay.contains(" --power-loss ordered")));
-    let again = desk.json(&["run", "sim-results/appends_not_synced/1"], 0);
+    let again = desk.json(&["run", ordered["folder"].as_str().expect("a folder")], 0);
     assert_eq!((&again["power_loss"], &again["digest"]), (&ordered["power_loss"], &ordered["digest"]));
     let smaller = desk.call(&["shrink", "appends_not_synced", "--power-loss", "ordered", "--events-max", "9000"]);
     assert!(smaller.stdout.contains(r#""power_loss": "ordered""#), "{}{}", smaller.stdout, smaller.stderr);

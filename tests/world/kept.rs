@@ -184,7 +184,7 @@ fn only_the_replay_of_a_failure_is_told_that_it_proves_no_fix() {
     let seed = result.rsplit('/').next().expect("a seed");
     let is_doubted = |line: &str| call(&desk, line, 0).stderr.contains("its passing proves no fix");
     assert!(is_doubted(&format!("run kills.json --seed {seed}")));
-    assert!(!is_doubted(&format!("run {result}")), "that result has passed now");
+    assert!(!is_doubted(&format!("run {result}-2")), "that result has passed");
     assert!(!is_doubted("run kills.json --seed 99"));
     desk.write("shrunk.json", kills(r#""seed": 5,"#));
     assert!(is_doubted("run shrunk.json"));

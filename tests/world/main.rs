@@ -59,6 +59,7 @@ mod progress;
 mod purposes;
 mod reading;
 mod readme;
+mod replacing;
 #[path = "../support/repository.rs"]
 mod repository;
 mod rules;

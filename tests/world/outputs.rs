@@ -52,7 +52,7 @@ fn shards_joined_are_the_whole_sweep() {
     assert_eq!(desk.read("junit.xml").matches("<testcase ").count(), 8);
 
     // Failures are printed even if the result cannot be written.
-    let answer = desk.call(&["merge", "shard1", "shard2", "shard3", "-o", "junit.xml"]);
+    let answer = desk.call(&["merge", "shard1", "shard2", "shard3", "-o", "junit.xml/below"]);
     assert!(answer.code == 1 && answer.stderr.contains("cannot write junit.xml/"), "{}", answer.stderr);
 
     let answer = desk.call(&["merge", "shard1", "shard3", "-o", "two"]);

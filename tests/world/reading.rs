@@ -203,10 +203,10 @@ fn what_is_no_one_page_is_refused_and_nothing_read_is_written_over() {
     assert_eq!(desk.call(&["sweep", "calm.json", "--seeds", "1"]).code, 0);
     let refusals: [(&[&str], &str); 9] = [
         (&["own.edn", "own.edn"], "unexpected argument 'own.edn' found"),
-        (&["own.edn", "-o", "own.edn"], "cannot write own.edn: it is own.edn, which is read"),
-        (&["own.edn", "-o", "./link.html"], "cannot write ./link.html: it is own.edn"),
-        (&["own.edn", "-o", "hard.html"], "cannot write hard.html: it is own.edn"),
-        (&["sim-results/calm/1", "-o", "sim-results/calm/1/trace.kbed"], "trace.kbed, which is read"),
+        (&["own.edn", "-o", "own.edn"], "cannot write own.edn: found another file"),
+        (&["own.edn", "-o", "./link.html"], "cannot write ./link.html: found another file"),
+        (&["own.edn", "-o", "hard.html"], "cannot write hard.html: found another file"),
+        (&["sim-results/calm/1", "-o", "sim-results/calm/1/trace.kbed"], "trace.kbed: found another file"),
         (
             &["sim-results/calm"],
             "sim-results/calm: holds results, and a page shows one: name it, such as sim-results/calm/1",

@@ -8,7 +8,7 @@ use std::os::unix::fs::{FileExt, MetadataExt};
 use std::path::{Path, PathBuf};
 
 use crate::outcome::core_build::{CoreBuild, StoredBuilds};
-use crate::report::xml;
+use crate::sort::Sort;
 
 /// A result that could not be written.
 #[derive(Debug)]
@@ -42,7 +42,7 @@ pub(crate) fn keys_in<Keys: serde::de::DeserializeOwned + Default>(file: &Path) 
     std::fs::read(file).ok().and_then(|bytes| serde_json::from_slice(&bytes).ok()).unwrap_or_default()
 }
 
-/// Writes a file, and the folders above it.
+/// Writes a file, and the folders above it. It replaces any file, so a path that a user can choose needs `outputs::write`.
 pub fn put(path: &Path, bytes: &[u8]) -> Result<(), WriteError> {
     put_in_parts(path, &|file| file.write_all(bytes))
 }
@@ -52,16 +52,39 @@ pub(crate) fn make_folder(folder: &Path) -> Result<(), WriteError> {
     std::fs::create_dir_all(folder).map_err(|error| WriteError::new(folder, error))
 }
 
+/// The paths in a folder, in order; none if it cannot be read.
+pub(crate) fn entries(folder: &Path) -> Vec<PathBuf> {
+    let mut paths = Vec::from_iter(std::fs::read_dir(folder).into_iter().flatten().flatten().map(|entry| entry.path()));
+    paths.sort_stable();
+    paths
+}
+
+/// Removes a file, a link, or a folder with everything in it, if it exists.
+pub(crate) fn remove(path: &Path) -> Result<(), WriteError> {
+    let removed = match std::fs::symlink_metadata(path) {
+        Ok(facts) if facts.is_dir() => std::fs::remove_dir_all(path),
+        Ok(_) => std::fs::remove_file(path),
+        Err(_) => Ok(()),
+    };
+    removed.map_err(|error| WriteError::new(path, error))
+}
+
+/// `NAME`, `NAME-2`, `NAME-3`, …
+pub(crate) fn numbered(name: &str) -> impl Iterator<Item = String> + use<> {
+    let name = name.to_owned();
+    std::iter::once(name.clone()).chain((2u64..).map(move |number| format!("{name}-{number}")))
+}
+
 /// Writes the first of `NAME.json`, `NAME-2.json`, … that the folder lacks, and returns its path.
 pub(crate) fn put_new(folder: &Path, name: &str, bytes: &[u8]) -> Result<PathBuf, WriteError> {
-    let (mut path, mut number) = (folder.join(format!("{name}.json")), 1);
-    loop {
+    make_folder(folder)?;
+    for path in numbered(name).map(|name| folder.join(name + ".json")) {
         match std::fs::File::create_new(&path).and_then(|mut file| file.write_all(bytes)) {
-            Err(error) if error.kind() == std::io::ErrorKind::AlreadyExists => number += 1,
+            Err(error) if error.kind() == std::io::ErrorKind::AlreadyExists => {}
             written => return written.map_err(|error| WriteError::new(&path, error)).map(|()| path),
         }
-        path = folder.join(format!("{name}-{number}.json"));
     }
+    unreachable!("invariant: the names do not end")
 }
 
 /// Like [`put`], for a file that is too large to be kept in memory.
@@ -94,20 +117,6 @@ pub fn put_at_once(path: &Path, bytes: &[u8]) -> Result<(), WriteError> {
     // If the disk is full, the unfinished file must not keep its space.
     put(&unfinished, bytes).inspect_err(|_| drop(std::fs::remove_file(&unfinished)))?;
     std::fs::rename(&unfinished, path).map_err(|error| WriteError::new(path, error))
-}
-
-/// Marks the JUnit report of an earlier command as unfinished. Any other file stays, and so does one that cannot be written: the
-/// command says so when it writes its own report.
-pub(crate) fn void_junit(path: &Path) {
-    if path.is_file() && std::fs::read_to_string(path).is_ok_and(|text| text.starts_with(xml::BEGINNING)) {
-        let _ = put(path, xml::unfinished().as_bytes());
-    }
-}
-
-/// Writes a file that must not be one of these, which were read or written before.
-pub fn put_apart(path: &Path, bytes: &[u8], others: &[PathBuf]) -> Result<(), WriteError> {
-    apart(path, others)?;
-    put(path, bytes)
 }
 
 /// Whether a file is none of these, by whatever names and links.
@@ -160,3 +169,18 @@ pub const LINEARIZABILITY: &str = "linearizability.json";
 
 /// The log lines of another core, and its standard error.
 pub(crate) const CORE_LOG: &str = "core.log";
+
+/// The operations of a run's clients.
+pub(crate) const HISTORY: &str = "history.jsonl";
+
+/// All events of a run, in a compact format.
+pub(crate) const TRACE: &str = "trace.kbed";
+
+/// All events of a run, as JSON.
+pub(super) const EVENTS: &str = "events.jsonl";
+
+/// The parameters and the verdict of a run, as text.
+pub(super) const SUMMARY: &str = "summary.txt";
+
+/// The folder with the files of each node.
+pub(super) const NODES: &str = "nodes";

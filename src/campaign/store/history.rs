@@ -1,8 +1,10 @@
 //! The history of a run as a file, and the verdict on that history alone.
 
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
-use crate::campaign::store::files::{WriteError, put};
+use crate::campaign::store::files::{self, WriteError};
+use crate::campaign::store::outputs;
+use crate::campaign::store::purpose::Purpose;
 use crate::client::Kind;
 use crate::history;
 use crate::history::format::{Format, Hints, lines};
@@ -16,15 +18,14 @@ use crate::scenario::drawn::Plan;
 pub fn write_history(file: &Path, history: &[history::Operation]) -> Result<(), WriteError> {
     let mut text = lines::HEADER.to_owned();
     history.iter().enumerate().for_each(|(index, operation)| lines::write(index, operation, &mut text));
-    put(file, text.as_bytes())
+    outputs::write(file, Purpose::History, text.as_bytes())
 }
 
-/// Empties the history of an earlier test, so that it cannot pass for the history of a test that is killed. If that fails, so does
-/// [`write_history`], which reports the error.
-pub(crate) fn void_history(file: &Path) {
-    if file.is_file() {
-        let _ = put(file, b"");
-    }
+/// Refuses another file, or an input, in the place of a history. Empties the history of an earlier test, so that it cannot pass for the history of
+/// a test that is killed.
+pub(crate) fn reserve_history(file: &Path, inputs: &[PathBuf]) -> Result<(), WriteError> {
+    files::apart(file, inputs)?;
+    outputs::reserve(file, Purpose::History, b"")
 }
 
 /// The content of `history.jsonl`.

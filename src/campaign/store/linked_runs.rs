@@ -6,11 +6,11 @@ use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::{fs, io};
 
-use crate::campaign::store::files::{PAGE, VERDICT, WriteError, is_same};
+use crate::campaign::store::files::{self, PAGE, WriteError, is_same};
 use crate::campaign::store::index::parts_of;
+use crate::campaign::store::place::{self, RunIdentity};
 use crate::report::index::Index;
 use crate::report::schema::mildest::MildestKey;
-use crate::sort::Sort;
 
 /// The results that lie outside the folder of a page.
 #[derive(Debug, Default)]
@@ -36,47 +36,46 @@ impl LinkedRuns {
         let original = Path::new("/").join(parts.join("/"));
         let [.., scenario, seed] = &parts[..] else { return None };
         // The link may come from another person's file, and name any folder.
-        if ![VERDICT, PAGE].iter().all(|file| original.join(file).is_file()) {
-            return None;
-        }
+        let run = RunIdentity::read(&original).filter(|_| original.join(PAGE).is_file())?;
         if parts.starts_with(&parts_of(&self.folder)) {
             return Some(link);
         }
         // Two machines may have given one name to the results of two scenarios.
-        let names = (2u64..).map(|number| format!("{scenario}-{number}"));
-        let mut links = [scenario.clone()].into_iter().chain(names).map(|name| format!("{RUNS}/{name}/{seed}"));
-        let free = links.find(|link| self.links.values().all(|taken| taken != link))?;
+        let mut links = files::numbered(scenario).map(|name| format!("{RUNS}/{name}/{seed}"));
+        let is_free =
+            |link: &String| !self.links.values().any(|it| it == link) && run.may_take(&self.folder.join(link));
+        let free = links.find(is_free)?;
         Some(self.links.entry(original).or_insert(free).clone())
     }
 
-    /// Makes the copies. Each replaces an earlier result in its place.
+    /// Makes the copies. Each replaces an earlier result in its place, and no other file.
     pub fn copy(&self) -> Result<(), WriteError> {
         for (original, link) in &self.links {
             let copy = self.folder.join(link);
             if is_same(original, &copy) {
                 continue;
             }
-            let removed = if copy.join(VERDICT).is_file() { fs::remove_dir_all(&copy) } else { Ok(()) };
-            removed.and_then(|()| copy_folder(original, &copy)).map_err(|error| WriteError::new(&copy, error))?;
+            // The verdict goes last and comes first, so that the folder of a killed command still counts as a result.
+            place::files_of_result(&copy).iter().rev().try_for_each(|path| files::remove(path))?;
+            copy_all(&place::files_of_result(original), &copy).map_err(|error| WriteError::new(&copy, error))?;
         }
         Ok(())
     }
 }
 
-/// Leaves out symbolic links. A hard link costs no space, and keeps the holes of a node's files.
-fn copy_folder(from: &Path, to: &Path) -> io::Result<()> {
-    let mut entries = fs::read_dir(from)?.collect::<io::Result<Vec<_>>>()?;
-    entries.sort_stable_by_key(fs::DirEntry::file_name);
-    fs::create_dir_all(to)?;
-    for entry in entries {
-        let (kind, original, copy) = (entry.file_type()?, entry.path(), to.join(entry.file_name()));
+/// Leaves out symbolic links, and names that the folder has. A hard link costs no space, and keeps the holes of a node's files.
+fn copy_all(originals: &[PathBuf], folder: &Path) -> io::Result<()> {
+    fs::create_dir_all(folder)?;
+    for original in originals {
+        let copy = folder.join(original.file_name().unwrap_or_default());
+        if original.is_symlink() || copy.is_symlink() || copy.exists() {
+            continue;
+        }
         // The page's folder may lie in a result.
-        if kind.is_dir() && !to.canonicalize()?.starts_with(original.canonicalize()?) {
-            copy_folder(&original, &copy)?;
-        } else if kind.is_file() {
-            // A copy that was interrupted may have left a link to the original, which must not be overwritten.
-            let _ = fs::remove_file(&copy);
-            fs::hard_link(&original, &copy).or_else(|_| fs::copy(&original, &copy).map(drop))?;
+        if original.is_dir() && !folder.canonicalize()?.starts_with(original.canonicalize()?) {
+            copy_all(&files::entries(original), &copy)?;
+        } else if original.is_file() {
+            fs::hard_link(original, &copy).or_else(|_| fs::copy(original, &copy).map(drop))?;
         }
     }
     Ok(())

@@ -1,46 +1,137 @@
-//! Which folder a result goes to: `<scenario>/<seed>`, where it replaces the earlier result of the same scenario file.
+//! Which folder a result goes to, and which earlier result it replaces there.
+//!
+//! The usual folder is `<scenario>/<seed>`. If that has a failed run which the new run does not repeat, or files that are no result,
+//! the new result goes to `<seed>-2`, `<seed>-3`, and so on. Files that a user has put beside a result stay.
 //!
 //! Scenario files in different folders may have one name. Their results would replace each other, so a result that finds
 //! another file's result in its place goes to `<folder>-<scenario>/<seed>`, where `<folder>` is that of its own file.
 #![expect(clippy::disallowed_methods, clippy::disallowed_types, reason = "results are files, and threads write them")]
 
 use std::fs::File;
-use std::io;
 use std::path::{Component, Path, PathBuf};
 use std::sync::{Mutex, PoisonError};
 
-use crate::campaign::store::files::{SMALLER, VERDICT, WriteError, is_same, put, put_at_once};
-use crate::report::schema::run::{FolderOwner, RunVerdict};
+use serde::Deserialize;
+
+use crate::campaign::store::files::{self, PAGE, SMALLER, VERDICT, WriteError, is_same, put_at_once};
+use crate::campaign::store::outputs;
+use crate::campaign::store::purpose::Purpose;
+use crate::report::export::Target;
+use crate::report::schema::flags::RunFlags;
+use crate::report::schema::run::FolderOwner;
 use crate::report::schema::{self, Hexadecimal};
+use crate::report::story::threads;
 
-pub use crate::compat::campaign::place::*;
-
-/// A scenario file, as a result remembers it.
-#[derive(Clone, Copy, Debug)]
-pub struct Source<'a> {
-    /// The name of the scenario.
-    pub name: &'a str,
-    /// The path of its file.
-    pub file: &'a str,
-    /// The hash of its text.
-    pub hash: u64,
+/// The keys of a verdict that decide whether one result may replace another. Old and unfinished results lack some.
+#[derive(Debug, Default, Deserialize)]
+#[serde(default)]
+pub(super) struct RunIdentity {
+    pub scenario_file: Option<String>,
+    pub scenario_hash: Option<Hexadecimal>,
+    pub options: Option<RunFlags>,
+    pub plants: Vec<String>,
+    /// The violated property.
+    pub property: Option<String>,
+    /// A run of real nodes has none.
+    pub digest: Option<Hexadecimal>,
+    pub virtual_nanoseconds: u64,
 }
 
-/// Empties the folder for a result, and marks it as that of this scenario. The returned file locks the folder until it is dropped,
-/// because other threads and processes may write the same result. If an earlier result has this digest, it is of the same run, and
-/// its smaller scenario stays.
-pub fn claim(root: &Path, source: Source<'_>, run: &str, digest: u64) -> Result<(PathBuf, Option<File>), WriteError> {
+impl RunIdentity {
+    /// `None` if the folder has no verdict of kraftbed.
+    pub fn read(folder: &Path) -> Option<RunIdentity> {
+        Some(files::keys_in::<RunIdentity>(&folder.join(VERDICT))).filter(|run| run.scenario_hash.is_some())
+    }
+
+    /// Whether the result of this run may be written to this folder.
+    pub fn may_take(&self, folder: &Path) -> bool {
+        let Some(earlier) = RunIdentity::read(folder) else {
+            return !folder.is_file() && files::entries(folder).is_empty();
+        };
+        if !self.has_scenario_of(&earlier) || outputs::check(&folder.join(PAGE), Purpose::RunPage).is_err() {
+            return false;
+        }
+        let has_input = self.scenario_file.as_ref().and_then(|file| Path::new(file).parent());
+        let has_input = has_input.is_some_and(|of_input| is_same(of_input, folder));
+        // No command can make a run of real nodes again.
+        let is_real_failure = earlier.property.is_some() && earlier.digest.is_none();
+        if has_input || is_real_failure {
+            return self.has_options_of(&earlier) && self.has_course_of(&earlier);
+        }
+        earlier.property.is_none() || (self.has_options_of(&earlier) && self.property == earlier.property)
+    }
+
+    /// An edited file is the same scenario, and so is a copy with the same text. So is that of a result which names no file.
+    fn has_scenario_of(&self, earlier: &RunIdentity) -> bool {
+        let Some((file, other)) = self.scenario_file.as_ref().zip(earlier.scenario_file.as_ref()) else { return true };
+        self.scenario_hash == earlier.scenario_hash || is_same(Path::new(file), Path::new(other))
+    }
+
+    /// An edit of the scenario counts like `--set`.
+    fn has_options_of(&self, earlier: &RunIdentity) -> bool {
+        let has_flags = earlier.options.is_none() || self.options == earlier.options;
+        has_flags && self.plants == earlier.plants && self.scenario_hash == earlier.scenario_hash
+    }
+
+    fn has_course_of(&self, earlier: &RunIdentity) -> bool {
+        (self.digest, self.virtual_nanoseconds) == (earlier.digest, earlier.virtual_nanoseconds)
+    }
+}
+
+/// Chooses the folder for a run, removes the earlier result in it, and marks it as that of the run's scenario. `usual` is the usual
+/// name of the folder. The returned file locks the folder until it is dropped, because other threads and processes may write the
+/// same result.
+pub(super) fn claim(
+    root: &Path,
+    scenario: &str,
+    run: &RunIdentity,
+    usual: &str,
+) -> Result<(PathBuf, Option<File>), WriteError> {
     static CLAIMS: Mutex<()> = Mutex::new(());
     let _one_at_a_time = CLAIMS.lock().unwrap_or_else(PoisonError::into_inner);
     let _one_process_at_a_time = lock(root);
-    let mut folders = names(source).map(|name| root.join(name).join(run));
-    let folder = folders.find(|folder| is_free(folder, source)).expect("invariant: the names do not end");
-    let claimed = lock(&folder);
-    let smaller = smaller_of(&folder, digest);
-    clear(&folder)?;
-    put_at_once(&folder.join(VERDICT), (schema::compact(&owner(source)) + "\n").as_bytes())?;
-    smaller.map_or(Ok(()), |text| put(&folder.join(SMALLER), &text))?;
+    let is_of_scenario =
+        |parent: &PathBuf| RunIdentity::read(&parent.join(usual)).is_none_or(|earlier| run.has_scenario_of(&earlier));
+    let mut parents = names(scenario, run.scenario_file.as_deref().unwrap_or_default()).map(|name| root.join(name));
+    let parent = parents.find(is_of_scenario).expect("invariant: the names do not end");
+    // The lock comes first, because the verdict of a run that is being written is not there yet.
+    let mut folders = files::numbered(usual).map(|name| parent.join(name)).map(|folder| (lock(&folder), folder));
+    let (claimed, folder) = folders.find(|(_, folder)| run.may_take(folder)).expect("invariant: the names do not end");
+    files::make_folder(&folder)?;
+    // A search for a smaller scenario takes minutes, and the replay of a run must not remove its result.
+    if !RunIdentity::read(&folder).is_some_and(|earlier| run.has_course_of(&earlier)) {
+        derived_files(&folder).try_for_each(|path| files::remove(&path))?;
+    }
+    recorded_files(&folder).try_for_each(|path| files::remove(&path))?;
+    let scenario_hash = run.scenario_hash.map(|hash| hash_text(hash.0)).unwrap_or_default();
+    let owner = FolderOwner { scenario_file: run.scenario_file.clone(), scenario_hash };
+    put_at_once(
+        &folder.join(VERDICT),
+        (schema::compact(&owner)
+            + "
+")
+        .as_bytes(),
+    )?;
     Ok((folder, claimed))
+}
+
+/// All paths of the result in a folder, the verdict first. Some may be missing.
+pub(super) fn files_of_result(folder: &Path) -> Vec<PathBuf> {
+    [folder.join(VERDICT)].into_iter().chain(recorded_files(folder)).chain(derived_files(folder)).collect()
+}
+
+/// The paths that a run writes beside its verdict.
+fn recorded_files(folder: &Path) -> impl Iterator<Item = PathBuf> {
+    use files::{CORE_LOG, EVENTS, HISTORY, LINEARIZABILITY, NODES, SCENARIO, SUMMARY, TRACE};
+    let names = [SCENARIO, TRACE, EVENTS, HISTORY, LINEARIZABILITY, SUMMARY, CORE_LOG, threads::FILE, NODES, PAGE];
+    names.into_iter().map(|name| folder.join(name))
+}
+
+/// The files that `shrink` and `export` have added to a result.
+fn derived_files(folder: &Path) -> impl Iterator<Item = PathBuf> {
+    let exports = Target::ALL.map(|target| (target.file(), Purpose::Export));
+    let all = exports.into_iter().chain([(SMALLER, Purpose::SmallerScenario)]);
+    all.filter_map(|(name, purpose)| Some(folder.join(name)).filter(|file| outputs::is_earlier(file, purpose)))
 }
 
 /// Creates a folder if it is missing, and waits until no other process holds its lock. Some file systems have no locks; any other
@@ -50,44 +141,9 @@ fn lock(folder: &Path) -> Option<File> {
     folder.lock().ok().map(|()| folder)
 }
 
-/// Removes everything in a folder. The folder itself stays, because it is locked.
-fn clear(folder: &Path) -> Result<(), WriteError> {
-    let fail = |error| WriteError::new(folder, error);
-    // If the folder could not be created before, this error says why.
-    std::fs::create_dir_all(folder).map_err(fail)?;
-    let entries = std::fs::read_dir(folder).map_err(fail)?.map(|entry| Ok(entry?.path()));
-    let mut paths = entries.collect::<io::Result<Vec<PathBuf>>>().map_err(fail)?;
-    paths.sort();
-    let remove = |path: PathBuf| match path.is_dir() && !path.is_symlink() {
-        true => std::fs::remove_dir_all(path),
-        false => std::fs::remove_file(path),
-    };
-    paths.into_iter().try_for_each(remove).map_err(fail)
-}
-
-/// The smaller scenario in a folder, if `shrink` made it of the same run. Its search took minutes, and the replay of a run must not
-/// remove it.
-fn smaller_of(folder: &Path, digest: u64) -> Option<Vec<u8>> {
-    let verdict: RunVerdict = serde_json::from_slice(&std::fs::read(folder.join(VERDICT)).ok()?).ok()?;
-    let is_same_run = verdict.digest == Some(Hexadecimal(digest));
-    is_same_run.then(|| std::fs::read(folder.join(SMALLER)).ok()).flatten()
-}
-
-/// Removes a folder with everything in it, if it exists.
-pub fn remove(folder: &Path) -> Result<(), WriteError> {
-    match folder.exists() {
-        true => std::fs::remove_dir_all(folder).map_err(|error| WriteError::new(folder, error)),
-        false => Ok(()),
-    }
-}
-
 /// A scenario's hash as results show it.
 pub fn hash_text(hash: u64) -> String {
     format!("0x{hash:016x}")
-}
-
-fn owner(source: Source<'_>) -> FolderOwner {
-    FolderOwner { scenario_file: Some(source.file.to_owned()), scenario_hash: hash_text(source.hash) }
 }
 
 /// The scenario's name as that of a folder. Dots alone, or no name at all, would lead to another folder.
@@ -97,54 +153,57 @@ pub(crate) fn folder_name(scenario: &str) -> String {
 }
 
 /// `light`, `mine-light`, `home-mine-light`, …, `light-2`, `light-3`, …
-fn names(source: Source<'_>) -> impl Iterator<Item = String> {
-    let path = std::path::absolute(source.file).unwrap_or_default();
+fn names(scenario: &str, file: &str) -> impl Iterator<Item = String> {
+    let path = std::path::absolute(file).unwrap_or_default();
     let folders = path.parent().into_iter().flat_map(Path::components).filter_map(|part| match part {
         Component::Normal(name) => Some(name.to_string_lossy().into_owned()),
         _ => None,
     });
     let folders: Vec<String> = folders.collect();
-    let name = folder_name(source.name);
+    let name = folder_name(scenario);
     let longer = folders.into_iter().rev().scan(name.clone(), |name, folder| {
         *name = format!("{folder}-{name}");
         Some(name.clone())
     });
-    let numbered = (2u64..).map({
-        let name = name.clone();
-        move |number| format!("{name}-{number}")
-    });
+    let numbered = files::numbered(&name).skip(1);
     std::iter::once(name).chain(longer.collect::<Vec<_>>()).chain(numbered)
-}
-
-/// Whether a folder holds no result, or an earlier one of the same scenario. An edited file is the same scenario, and so is a
-/// copy with the same text. Results that name no file are replaced.
-fn is_free(folder: &Path, source: Source<'_>) -> bool {
-    let Ok(verdict) = std::fs::read(folder.join(VERDICT)) else { return true };
-    let FolderOwner { scenario_file, scenario_hash } = serde_json::from_slice(&verdict).unwrap_or_default();
-    let Some(file) = scenario_file else { return true };
-    scenario_hash == hash_text(source.hash) || is_same(Path::new(&file), Path::new(source.file))
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
+    fn passed(file: &str, hash: u64) -> RunIdentity {
+        let (scenario_file, scenario_hash) = (Some(file.to_owned()), Some(Hexadecimal(hash)));
+        RunIdentity { scenario_file, scenario_hash, ..RunIdentity::default() }
+    }
+
     #[test]
     fn a_folder_is_not_free_while_its_verdict_is_written() {
-        let ours = Source { name: "light", file: "/a/light.json", hash: 1 };
-        let theirs = Source { name: "light", file: "/b/light.json", hash: 2 };
-        let root = std::env::temp_dir().join(format!("kraftbed-place-{}", std::process::id()));
-        let (folder, _claimed) = claim(&root, ours, "1", 0).expect("the folder can be made");
-        let verdict = schema::compact(&owner(ours));
+        let (ours, theirs) = (passed("/a/light.json", 1), passed("/b/light.json", 2));
+        let root = tempfile::TempDir::new().expect("a folder");
+        let (folder, _claimed) = claim(root.path(), "light", &ours, "1").expect("the folder can be made");
+        let verdict = std::fs::read(folder.join(VERDICT)).expect("the folder is marked");
         std::thread::scope(|scope| {
-            let writer =
-                scope.spawn(|| (0..2000).try_for_each(|_| put_at_once(&folder.join(VERDICT), verdict.as_bytes())));
+            let writer = scope.spawn(|| (0..2000).try_for_each(|_| put_at_once(&folder.join(VERDICT), &verdict)));
             while !writer.is_finished() {
-                assert!(!is_free(&folder, theirs), "another scenario would empty the folder");
+                assert!(!theirs.may_take(&folder), "another scenario would empty the folder");
             }
             writer.join().expect("no panic").expect("the folder can be written");
         });
-        remove(&root).expect("the folder can be removed");
+    }
+
+    #[test]
+    fn a_failed_run_of_real_nodes_is_replaced_only_by_itself() {
+        let folder = tempfile::TempDir::new().expect("a folder");
+        let verdict = r#"{"scenario_hash": "0x0000000000000001", "property": "a", "virtual_nanoseconds": 7}"#;
+        files::put(&folder.path().join(VERDICT), verdict.as_bytes()).expect("a file");
+        let failed = |virtual_nanoseconds| RunIdentity {
+            property: Some("a".to_owned()),
+            virtual_nanoseconds,
+            ..passed("/a/light.json", 1)
+        };
+        assert_eq!([7, 8].map(|time| failed(time).may_take(folder.path())), [true, false]);
     }
 
     #[test]
@@ -157,8 +216,7 @@ mod tests {
 
     #[test]
     fn a_scenario_has_more_names_than_there_are_others() {
-        let source = Source { name: "light", file: "/a/b/light.json", hash: 1 };
-        let first: Vec<String> = names(source).take(5).collect();
+        let first: Vec<String> = names("light", "/a/b/light.json").take(5).collect();
         assert_eq!(first, ["light", "b-light", "a-b-light", "light-2", "light-3"]);
     }
 }

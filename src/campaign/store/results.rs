@@ -22,11 +22,11 @@ use std::path::{Path, PathBuf};
 
 use crate::campaign::Named;
 use crate::campaign::store::files::{
-    CORE_LOG, LINEARIZABILITY, PAGE, SCENARIO, SMALLER, VERDICT, WriteError, keys_in, put, put_at_once, put_in_parts,
-    put_sparse,
+    CORE_LOG, EVENTS, HISTORY, LINEARIZABILITY, NODES, PAGE, SCENARIO, SMALLER, SUMMARY, TRACE, VERDICT, WriteError,
+    keys_in, put, put_at_once, put_in_parts, put_sparse,
 };
 use crate::campaign::store::history::{linearizability, text_of_run};
-use crate::campaign::store::place::{self, Source};
+use crate::campaign::store::place::{self, RunIdentity};
 use crate::campaign::store::{build, evidence, panics};
 use crate::check::{self, Evidence, kinds};
 use crate::foreign::builds;
@@ -72,8 +72,7 @@ pub(crate) struct Remarks<'a> {
     pub states: Option<&'a NodeStates>,
 }
 
-/// Writes a recorded run of a scenario file below `root`, and returns its folder. The result of another file with the same
-/// name stays; [`place`] says where the new one goes then.
+/// Writes a recorded run of a scenario file below `root`, and returns its folder. [`place`] says which earlier results stay.
 pub(crate) fn write_run(
     named: &Named,
     root: &Path,
@@ -81,10 +80,18 @@ pub(crate) fn write_run(
     finished: &Finished,
     remarks: Remarks<'_>,
 ) -> Result<PathBuf, WriteError> {
-    let source = Source { name: &plan.name, file: &named.path, hash: plan.hash };
-    let run = run_name(plan, remarks.until) + &remarks.flags.map(RunFlags::folder_suffix).unwrap_or_default();
-    let (folder, _claimed) = place::claim(root, source, &run, finished.outcome.digest)?;
+    let options = remarks.flags.map(|flags| flags.as_played(&named.scenario)).unwrap_or_default();
+    let RunVerdict { scenario_file, scenario_hash, plants, property, digest, virtual_nanoseconds, .. } =
+        verdict(plan, finished, Some(&named.path), "");
+    let (digest, options) = (digest.filter(|_| !options.real), Some(options));
+    let run = RunIdentity { scenario_file, scenario_hash, options, plants, property, digest, virtual_nanoseconds };
+    let (folder, _claimed) = place::claim(root, &plan.name, &run, &usual_name(plan, &remarks))?;
     fill(folder, Some(named), plan, finished, remarks)
+}
+
+/// The name of a run's folder, unless that folder is taken.
+pub(crate) fn usual_name(plan: &Plan, remarks: &Remarks<'_>) -> String {
+    run_name(plan, remarks.until) + &remarks.flags.map(RunFlags::folder_suffix).unwrap_or_default()
 }
 
 pub(crate) fn run_name(plan: &Plan, until: Option<Instant>) -> String {
@@ -120,10 +127,10 @@ pub(crate) fn fill(
     })?;
     write_events(&folder, earlier.unwrap_or(&PackedEvents::default()), &outcome.trace, states)?;
     let history = states.operations.history(&finished.history);
-    put(&folder.join("history.jsonl"), text_of_run(plan, &history).as_bytes())?;
+    put(&folder.join(HISTORY), text_of_run(plan, &history).as_bytes())?;
     let linearizability = linearizability(plan, &history);
     put(&folder.join(LINEARIZABILITY), linearizability.as_bytes())?;
-    put(&folder.join("summary.txt"), summary(plan, finished, states, &real).as_bytes())?;
+    put(&folder.join(SUMMARY), summary(plan, finished, states, &real).as_bytes())?;
     if !finished.core_log.is_empty() {
         put(&folder.join(CORE_LOG), finished.core_log.as_bytes())?;
     }
@@ -132,7 +139,7 @@ pub(crate) fn fill(
     }
     for (node, files) in finished.disks.iter().enumerate() {
         for (path, bytes) in files {
-            put_sparse(&folder.join("nodes").join(node.to_string()).join(path), bytes)?;
+            put_sparse(&folder.join(NODES).join(node.to_string()).join(path), bytes)?;
         }
     }
     if matches!(outcome.verdict, Verdict::Violated(_)) && !outcome.trace.is_empty() {
@@ -153,8 +160,8 @@ fn write_events(
     states: &NodeStates,
 ) -> Result<(), WriteError> {
     let (count, events) = (earlier.count() + later.len(), || earlier.followed_by(later));
-    put_in_parts(&folder.join("trace.kbed"), &|file| trace::codec::write(count, events(), Some(states), file))?;
-    put_in_parts(&folder.join("events.jsonl"), &|file| {
+    put_in_parts(&folder.join(TRACE), &|file| trace::codec::write(count, events(), Some(states), file))?;
+    put_in_parts(&folder.join(EVENTS), &|file| {
         events().try_for_each(|event| writeln!(file, "{}", timeline::json_line_with(&event, &states.operations)))
     })
 }
@@ -174,7 +181,7 @@ pub(crate) fn flags_beside(file: &Path) -> Option<RunFlags> {
     verdict_beside(file).map(|_| keys_in::<FlagsOfRun>(&file.with_file_name(VERDICT)).options)
 }
 
-/// The verdict of the result that a run of this plan will replace.
+/// The verdict of the result in the usual folder of a run of this plan.
 pub(crate) fn earlier_verdict(root: &Path, plan: &Plan, flags: &RunFlags) -> Option<RunVerdict> {
     let run = run_name(plan, None) + &flags.folder_suffix();
     let verdict = verdict_beside(&root.join(place::folder_name(&plan.name)).join(run).join(SCENARIO));

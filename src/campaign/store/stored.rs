@@ -3,6 +3,8 @@
 use std::path::{Path, PathBuf};
 
 use crate::campaign::store::files::{self, WriteError, put_at_once};
+use crate::campaign::store::outputs;
+use crate::campaign::store::purpose::Purpose;
 use crate::outcome::Exit;
 use crate::report::index::Index;
 use crate::report::index::absence::Absences;
@@ -18,6 +20,7 @@ pub(crate) struct Stored {
     pub file: &'static str,
     /// The usual folder, below the results.
     pub folder: &'static str,
+    purpose: Purpose,
 }
 
 /// Reads the file of a sweep.
@@ -25,10 +28,10 @@ pub(crate) type Reader<'a> = &'a dyn Fn(&Path) -> Result<Index, String>;
 
 impl Stored {
     /// The results of `kraftbed sweep`.
-    pub const SCENARIOS: Stored = Stored { file: "sweep.json", folder: "sweep" };
+    pub const SCENARIOS: Stored = Stored { file: "sweep.json", folder: "sweep", purpose: Purpose::SweepResult };
 
     /// The results of `kraftbed junit`.
-    pub const TESTS: Stored = Stored { file: "tests.json", folder: "junit" };
+    pub const TESTS: Stored = Stored { file: "tests.json", folder: "junit", purpose: Purpose::TestsResult };
 
     /// The file in this folder, or in the usual folder below.
     pub fn find(self, folder: &Path) -> Result<PathBuf, String> {
@@ -36,13 +39,22 @@ impl Stored {
         self.places(folder).into_iter().find(|file| file.is_file()).ok_or_else(wrong)
     }
 
-    /// The paths of the file and of the page.
-    pub fn files(self, folder: &Path) -> [PathBuf; 2] {
-        [self.file, PAGE].map(|file| folder.join(file))
+    /// The paths that a sweep replaces or removes.
+    pub fn files(self, folder: &Path) -> [PathBuf; 3] {
+        [folder.join(self.file), self.earlier(folder), folder.join(PAGE)]
+    }
+
+    /// Refuses a folder in which a sweep would destroy other files.
+    pub fn check(self, folder: &Path) -> Result<(), WriteError> {
+        outputs::check_folder(folder)?;
+        outputs::check(&folder.join(self.file), self.purpose)?;
+        outputs::check(&self.earlier(folder), self.purpose)?;
+        outputs::check(&folder.join(PAGE), Purpose::SweepPage)
     }
 
     /// `merge` may read the files at any time, and a job may be killed at any time.
     pub fn write(self, folder: &Path, [json, page]: [&str; 2]) -> Result<(), WriteError> {
+        self.check(folder)?;
         put_at_once(&folder.join(self.file), json.as_bytes())?;
         let _ = std::fs::remove_file(self.earlier(folder));
         put_at_once(&folder.join(PAGE), page.as_bytes())
@@ -50,6 +62,7 @@ impl Stored {
 
     /// Takes the result of an earlier sweep out of use, so that it does not pass for that of a job which is killed.
     pub fn set_aside(self, folder: &Path) -> Result<(), WriteError> {
+        self.check(folder)?;
         if folder.join(self.file).is_file() {
             let _ = std::fs::rename(folder.join(self.file), self.earlier(folder));
         }
@@ -58,8 +71,8 @@ impl Stored {
 
     /// Removes the file and the page.
     pub fn remove(self, folder: &Path) -> Result<(), WriteError> {
-        let mut files = self.files(folder).into_iter().filter(|file| file.exists());
-        files.try_for_each(|file| std::fs::remove_file(&file).map_err(|error| WriteError::new(&file, error)))
+        self.check(folder)?;
+        [self.file, PAGE].iter().try_for_each(|file| files::remove(&folder.join(file)))
     }
 
     /// Reads the earlier sweep in this file or folder, for a command with these options that writes its own result to `output`.
@@ -107,7 +120,8 @@ impl Stored {
                 ));
             }
             _ => {
-                put_at_once(copy, text.as_bytes()).map_err(|error| error.to_string())?;
+                let copied = outputs::check(copy, self.purpose).and_then(|()| put_at_once(copy, text.as_bytes()));
+                copied.map_err(|error| error.to_string())?;
                 Vec::new()
             }
         };
@@ -125,7 +139,7 @@ impl Stored {
     }
 
     /// The file of the sweep before, from the start of a sweep until it has written its own.
-    fn earlier(self, folder: &Path) -> PathBuf {
+    pub fn earlier(self, folder: &Path) -> PathBuf {
         folder.join(self.file).with_extension("earlier.json")
     }
 }

@@ -3,6 +3,7 @@
 
 use std::collections::BTreeMap;
 use std::error::Error;
+use std::path::PathBuf;
 use std::time::Instant;
 
 use serde_json::json;
@@ -51,6 +52,7 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     }
     let is_sweep = !arguments.list && arguments.seed.is_none();
     if is_sweep {
+        arguments.baseline.check(Stored::TESTS, &folder)?;
         arguments.partition.prepare_files(Stored::TESTS, &folder, arguments.junit.as_deref())?;
     }
     let baseline = summary::read_baseline(&arguments.baseline, &folder)?;
@@ -100,6 +102,9 @@ fn list(arguments: &Arguments, selected: &Selected) -> Result<(), Unwritten> {
 impl Sweep<'_> {
     fn report(&self, Selected { programs, modules, unfollowed }: Selected) -> Result<Exit, Box<dyn Error>> {
         let (Sweep { arguments, interrupted, .. }, folder) = (self, self.arguments.folder());
+        for module in programs.keys().filter(|_| arguments.coverage.is_some()) {
+            code_coverage::reserve(&self.folder_of_coverage(module))?;
+        }
         let (results, mut unwritten) = self.run(modules)?;
         let mut judged = Judged::new(Results { unfollowed, ..results }, self.baseline.as_ref());
         if arguments.complete {
@@ -158,9 +163,13 @@ impl Sweep<'_> {
         Ok(sweep::run(&settings, modules))
     }
 
+    fn folder_of_coverage(&self, module: &str) -> PathBuf {
+        self.arguments.folder().join("coverage").join(module.trim_start_matches("../"))
+    }
+
     fn write_coverage(&self, module: &str, program: &Program) -> Result<(), Box<dyn Error>> {
         let _task = Task::begin("writing the reports of coverage");
-        let folder = self.arguments.folder().join("coverage").join(module.trim_start_matches("../"));
+        let folder = self.folder_of_coverage(module);
         let Some(mut coverage) = program.coverage(&folder)? else { return Ok(()) };
         code_coverage::write_summary(&mut coverage, &folder)?;
         Ok(code_coverage::brief(&coverage).iter().try_for_each(|line| self.say(line))?)

@@ -80,7 +80,7 @@ impl Replay<'_> {
         calm.into_iter().for_each(|calm| test.add(CALM, RunResult::new(calm, 0)));
         test.add(*seed, RunResult::new(run, 0));
         let exit = test.verdicts_of_runs().last().unwrap_or_default().exit();
-        let file = saved.folder(&self.arguments.folder()).join(file);
+        let file = saved.folder(&self.arguments.folder(), file, self.arguments.delays.as_deref()).join(file);
         let (unwritten, log) = (saved.write(&file).err(), file.with_extension("log").display().to_string());
         let date = (*seed == CALM).then(|| self.subject.date());
         let suspects = story::suspects(&test, date.as_ref()).into_iter().filter(|_| run.outcome.is_failure());

@@ -6,7 +6,8 @@ use std::error::Error;
 use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
 
-use crate::campaign::store::files;
+use crate::campaign::store::files::{self, WriteError};
+use crate::campaign::store::outputs;
 use crate::cli::junit::arguments::{Arguments, LOG_LEVEL};
 use crate::cli::junit::command::replay_line;
 use crate::cli::junit::modules;
@@ -46,6 +47,7 @@ impl Search<'_> {
             remark(format_args!("{} with seed {} does not fail", saved.test.name(), saved.seed));
             return Ok(Exit::NothingSelected);
         }
+        self.check_place()?;
         if saved.subject.names_code() {
             let options = saved.subject.options();
             consent.allow_named(&format!("{} names the code to test:{options}", file.display()), &options)?;
@@ -53,9 +55,19 @@ impl Search<'_> {
         let mut jvms = Jvms::new(&modules::program_of(&saved.subject, &saved.test)?.command);
         let (smaller, replay) = self.shrink(&mut jvms, &saved, u64::MAX, LOG_LEVEL)?;
         say_lines(story::of(&smaller))?;
-        say(format_args!("log: {}", self.file().with_extension("log").display()))?;
+        if !outputs::is_stream(&self.file()) {
+            say(format_args!("log: {}", self.file().with_extension("log").display()))?;
+        }
         say(format_args!("replay: {replay}"))?;
         Ok(self.interrupted.exit().unwrap_or(Exit::Passed))
+    }
+
+    /// The file of a whole run has the same mark as that of a smaller one.
+    fn check_place(&self) -> Result<(), WriteError> {
+        let file = self.file();
+        files::apart(&file, &[self.folder.join(saved::RUN)])?;
+        if file.ends_with(saved::RUN) { outputs::check_unused(&file) } else { Ok(()) }?;
+        saved::check(&file)
     }
 
     fn file(&self) -> PathBuf {

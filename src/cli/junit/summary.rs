@@ -3,7 +3,9 @@
 use std::cmp::Reverse;
 use std::path::Path;
 
-use crate::campaign::store::files::{self, WriteError};
+use crate::campaign::store::files::WriteError;
+use crate::campaign::store::outputs;
+use crate::campaign::store::purpose::Purpose;
 use crate::campaign::store::stored::{PAGE, Stored};
 use crate::cli::shared::stdout::{Unwritten, say, say_folded, say_lines};
 use crate::cli::simulate::{baseline, shards};
@@ -23,7 +25,7 @@ pub(crate) fn read_baseline(asked: &baseline::Arguments, folder: &Path) -> Resul
 
 /// Writes `tests.json` and the page to the folder, and a JUnit report if the user has asked for one.
 pub(crate) fn write(judged: &Judged, folder: &Path, junit: Option<&Path>) -> Result<(), WriteError> {
-    let put = |file| files::put_apart(file, reports::xml(judged).as_bytes(), &Stored::TESTS.files(folder));
+    let put = |file| outputs::write(file, Purpose::JunitReport, reports::xml(judged).as_bytes());
     let report = junit.map_or(Ok(()), put);
     Stored::TESTS.write(folder, [&reports::json(judged), &reports::page(judged)]).and(report)
 }

@@ -1,5 +1,4 @@
 //! `kraftbed bench`: a real quorum under fixed loads, beside the machine's limits.
-#![expect(clippy::disallowed_methods, reason = "results are files")]
 
 use std::error::Error;
 use std::fmt::Display;
@@ -9,7 +8,8 @@ use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 use std::time::Duration;
 
-use crate::campaign::store::files;
+use crate::campaign::store::{files, outputs};
+use crate::cli::servers::bench_folder::DataFolder;
 use crate::cli::servers::bench_tables;
 use crate::cli::servers::serve::{key_and_value, warn_of_overrides};
 use crate::cli::shared::numbers;
@@ -100,6 +100,10 @@ pub struct FloorArguments {
 
 /// Runs one process of the floor.
 pub fn run_floor(arguments: &FloorArguments) -> ExitCode {
+    if let Err(error) = outputs::check_unused(&arguments.file) {
+        complain(format_args!("kraftbed bench-floor: {error}"));
+        return ExitCode::FAILURE;
+    }
     let done = match arguments.role.as_str() {
         "lead" => floor::lead_by(&arguments.file, arguments.nodes, arguments.frame_bytes, arguments.writes),
         _ => floor::follow_by(arguments.port, &arguments.file, arguments.writes),
@@ -117,7 +121,7 @@ pub fn run_floor(arguments: &FloorArguments) -> ExitCode {
 pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     let (old, floors) = arguments.baseline.as_deref().map(read_result).transpose()?.unzip();
     let folder = show::results_root().join("bench");
-    let directory = std::path::absolute(folder.join(format!("data-{}", std::process::id())))?;
+    let data = DataFolder::new(&folder)?;
     let cleaning = arguments.clean.then(|| ("kraftbed.log.cleanup".to_owned(), "delete".to_owned()));
     // A value of a history begins with its number.
     let bytes_least = if arguments.check { u64::BITS / 8 } else { 1 };
@@ -130,7 +134,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
         batch_bytes: arguments.batch_bytes as usize,
         base_port: arguments.base_port,
         overrides: cleaning.into_iter().chain(arguments.overrides.clone()).collect(),
-        directory: directory.clone(),
+        directory: data.path.clone(),
         check: arguments.check,
     };
     warn_of_overrides(measured_quorum::plan(&options, 1).warnings(QuorumKind::Static));
@@ -145,26 +149,22 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     let measured = bench_apart(&options, go_on, &floors.unwrap_or_default(), &interrupted.interrupt(), &mut further);
     drop(task);
     // After an error, the logs of the nodes may say more.
-    match measured.as_ref().is_ok_and(|measured| measured.error.is_none()) {
-        true => _ = fs::remove_dir_all(&directory),
-        false if directory.exists() => {
-            remove_data(&directory);
-            complain(format_args!("files: {}", directory.display()));
-        }
-        false => {}
+    if measured.as_ref().is_ok_and(|measured| measured.error.is_none()) {
+        data.remove();
+    } else if let Some(logs) = data.keep_logs() {
+        complain(format_args!("files: {}", logs.display()));
     }
     let measured = measured?;
     let is_violated = measured.rows.iter().any(Row::is_violated);
     let result = written(&measured);
     let text = json_of(&result, &further);
-    let file = folder.join(format!("{}.json", wall().0));
-    let unwritten = files::put(&file, format!("{text}\n").as_bytes()).err();
+    let file = files::put_new(&folder, &wall().0.to_string(), format!("{text}\n").as_bytes());
 
     let misses = misses_of(&result, old.as_ref(), arguments);
     let said = match arguments.output.as_str() {
         "json" => say_lines(text),
         _ => {
-            let place = unwritten.is_none().then(|| format!("result: {}", file.display()));
+            let place = file.as_ref().ok().map(|file| format!("result: {}", file.display()));
             bench_tables::lines(&result, &further).into_iter().chain(place).try_for_each(say)
         }
     };
@@ -176,7 +176,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
         (None, false) => Exit::Missed,
     };
     let exit = show::unless_unwritten(exit, measured.error);
-    Ok(show::unless_unwritten(show::unless_unwritten(exit, unwritten), said.err()))
+    Ok(show::unless_unwritten(show::unless_unwritten(exit, file.err()), said.err()))
 }
 
 /// Tells which thresholds hold. Returns their misses, and the rows that are worse than in the earlier result.
@@ -197,19 +197,6 @@ fn misses_of(result: &BenchResult, old: Option<&BenchResult>, arguments: &Argume
         misses.extend(worse.unwrap_or_else(|reason| vec![format!("--baseline: {reason}")]));
     }
     misses
-}
-
-/// Removes the data of all nodes, such as `3-nodes/node-1`, because it may have filled the disk. Their logs stay.
-fn remove_data(directory: &Path) {
-    let folders = |of: &Path| -> Vec<PathBuf> {
-        let entries = fs::read_dir(of).into_iter().flatten().flatten();
-        let mut folders: Vec<PathBuf> = entries.map(|entry| entry.path()).filter(|path| path.is_dir()).collect();
-        folders.sort();
-        folders
-    };
-    for data in folders(directory).iter().flat_map(|quorum| folders(quorum)) {
-        let _ = fs::remove_dir_all(data);
-    }
 }
 
 fn read_result(path: &Path) -> Result<(BenchResult, Vec<EarlierFloor>), String> {

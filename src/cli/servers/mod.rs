@@ -3,6 +3,7 @@
 mod admin_options;
 pub mod allow_vote;
 pub mod bench;
+mod bench_folder;
 mod bench_tables;
 mod controllers;
 pub mod dump_log;

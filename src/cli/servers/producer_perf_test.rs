@@ -4,7 +4,7 @@ use std::fmt::Display;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
-use crate::campaign::store::history::{void_history, write_history};
+use crate::campaign::store::history::{reserve_history, write_history};
 use crate::cli::servers::producer_properties::{Sources, absolute, thread_died};
 use crate::cli::shared::numbers;
 use crate::cli::shared::signals::Interrupted;
@@ -171,7 +171,10 @@ pub fn run(arguments: &Arguments) -> ExitCode {
 /// Makes the test, and prints and writes its results.
 fn measure(arguments: &Arguments, plan: &Plan, further: &Further) -> ExitCode {
     let output = arguments.ours.output;
-    arguments.ours.history.iter().for_each(|file| void_history(file));
+    let reserve = |file| reserve_history(file, arguments.payload_file.as_slice());
+    if let Some(Err(error)) = arguments.ours.history.as_deref().map(reserve) {
+        return thread_died(&error);
+    }
     let summary = run_with(plan, further, Prng::new(plan.seed, 0), &mut |line| match line {
         Line::Progress(text) if output == Output::Text => say(&text),
         Line::Progress(text) | Line::Trouble(text) => complain(text),

@@ -6,7 +6,7 @@ use std::fs::{self, File, TryLockError};
 use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
 
-use crate::campaign::store::files;
+use crate::campaign::store::files::{self, WriteError};
 use crate::cli::servers::serve::{key_and_value, warn_of_overrides};
 use crate::cli::shared::numbers;
 use crate::cli::shared::signals::Interrupted;
@@ -34,7 +34,7 @@ pub struct Arguments {
     #[arg(long, default_value_t = 1, value_parser = numbers::whole(1..=u64::MAX))]
     first: u64,
     /// Nodes of the quorum.
-    #[arg(long, default_value_t = 3, value_parser = numbers::whole::<u16>(1..=9))]
+    #[arg(long, default_value_t = 3, value_parser = numbers::whole::<u16>(1..=NODES_MAX))]
     nodes: u16,
     /// Port of the first node; the others follow it.
     #[arg(long, default_value_t = 19092, value_parser = numbers::whole::<u16>(1..=65000))]
@@ -51,7 +51,7 @@ pub struct Arguments {
     /// A property for every node; may be given several times.
     #[arg(long = "override", value_name = "KEY=VALUE", value_parser = key_and_value)]
     overrides: Vec<(String, String)>,
-    /// The folder of the quorum, which must be empty or missing. Default: sim-results/torture/SEED, whose earlier content is
+    /// The folder of the quorum, which must be empty or missing. Default: sim-results/torture/SEED, whose earlier run is
     /// removed. A folder in which a round has failed is kept, and the next run uses SEED-2.
     #[arg(long)]
     dir: Option<PathBuf>,
@@ -201,7 +201,7 @@ fn options(arguments: &Arguments) -> Result<(Options, File), Box<dyn Error>> {
     let claimed = claim(&directory)?;
     match &arguments.dir {
         None => clear(&directory)?,
-        Some(given) if fs::read_dir(given)?.next().is_some() => {
+        Some(given) if !files::entries(given).is_empty() => {
             return Err(
                 format!("--dir {}: expected a directory that is empty or does not exist", given.display()).into()
             );
@@ -252,10 +252,9 @@ const JOINING: [&str; 2] = ["controller.quorum.bootstrap.servers", "controller.q
 /// failure: real processes do not repeat a run exactly, so it may not fail again.
 fn own_folder(root: &Path, seed: u64) -> PathBuf {
     // The data of the nodes stays beside a result only after a failure.
-    let has_data = |folder: &Path| (1..=9).any(|node| folder.join(format!("node-{node}")).exists());
+    let has_data = |folder: &Path| (1..=NODES_MAX).any(|node| folder.join(format!("node-{node}")).exists());
     let has_failed = |folder: &PathBuf| folder.join(RESULT).exists() && has_data(folder);
-    let others = (2u64..).map(|number| root.join(format!("{seed}-{number}")));
-    let mut folders = std::iter::once(root.join(seed.to_string())).chain(others);
+    let mut folders = files::numbered(&seed.to_string()).map(|name| root.join(name));
     folders.find(|folder| !has_failed(folder)).expect("invariant: the names do not end")
 }
 
@@ -271,25 +270,20 @@ fn claim(folder: &Path) -> Result<File, String> {
     }
 }
 
-/// Removes everything in a folder.
-fn clear(folder: &Path) -> Result<(), Box<dyn Error>> {
-    remove_data(folder)?;
-    for entry in fs::read_dir(folder)? {
-        let path = entry?.path();
-        fs::remove_file(&path).map_err(|error| format!("{}: {error}", path.display()))?;
-    }
-    Ok(())
+/// Removes the files of an earlier run. Other files stay.
+fn clear(folder: &Path) -> Result<(), WriteError> {
+    files_of_nodes(folder).chain([folder.join(RESULT)]).try_for_each(|path| files::remove(&path))
 }
 
 /// Removes the data of a clean run; its result is enough.
-fn remove_data(directory: &Path) -> Result<(), Box<dyn Error>> {
-    for entry in fs::read_dir(directory)? {
-        let path = entry?.path();
-        if path.is_dir() {
-            fs::remove_dir_all(&path).map_err(|error| format!("{}: {error}", path.display()))?;
-        }
-    }
-    Ok(())
+fn remove_data(directory: &Path) -> Result<(), WriteError> {
+    files_of_nodes(directory).filter(|path| path.is_dir()).try_for_each(|path| files::remove(&path))
+}
+
+/// The data, the log and the properties of each node in the folder of a quorum.
+fn files_of_nodes(folder: &Path) -> impl Iterator<Item = PathBuf> {
+    let of_node = |node| ["", ".log", ".properties"].map(|ending| folder.join(format!("node-{node}{ending}")));
+    (1..=NODES_MAX).flat_map(of_node)
 }
 
 impl TortureResult<'_> {
@@ -461,9 +455,21 @@ fn parse_fault(text: &str) -> Result<Fault, String> {
 /// The result of all rounds, in the folder of the quorum.
 const RESULT: &str = "torture.json";
 
+const NODES_MAX: u16 = 9;
+
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_run_removes_only_the_files_of_an_earlier_one() {
+        let folder = tempfile::TempDir::new().expect("a folder");
+        let [ours, theirs] = [["node-1/data", "node-1.log", RESULT], ["node-1.txt", "notes/a", "plot.png"]];
+        let path = |name: &str| folder.path().join(name);
+        ours.iter().chain(&theirs).for_each(|name| files::put(&path(name), b"text").expect("a file"));
+        clear(folder.path()).expect("the folder can be written");
+        assert!(theirs.iter().all(|name| path(name).exists()) && !ours.iter().any(|name| path(name).exists()));
+    }
 
     #[test]
     fn the_folder_of_a_failed_round_stays() {

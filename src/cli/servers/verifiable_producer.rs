@@ -9,7 +9,7 @@ use std::process::ExitCode;
 
 use serde::Serialize;
 
-use crate::campaign::store::history::{void_history, write_history};
+use crate::campaign::store::history::{reserve_history, write_history};
 use crate::cli::servers::producer_properties::{Sources, thread_died};
 use crate::cli::shared::numbers;
 use crate::cli::shared::stdout::{complain, say};
@@ -84,7 +84,9 @@ pub fn run(arguments: &Arguments) -> ExitCode {
         Ok(prng) => prng,
         Err(error) => return thread_died(&error),
     };
-    arguments.history.iter().for_each(|file| void_history(file));
+    if let Some(Err(error)) = arguments.history.as_deref().map(|file| reserve_history(file, &[])) {
+        return thread_died(&error);
+    }
     let mut out = BufWriter::new(std::io::stdout());
     let throughput = arguments.throughput;
     // Every line is flushed at once for its reader; a closed output does not stop the producer.

@@ -5,6 +5,8 @@ use std::path::PathBuf;
 
 use clap_complete::Shell;
 
+use crate::campaign::store::outputs;
+use crate::campaign::store::purpose::Purpose;
 use crate::cli::shared::offered;
 use crate::cli::shared::stdout::{say, say_lines};
 use crate::outcome::Exit;
@@ -44,9 +46,22 @@ pub fn completions(arguments: &Completions, program: clap::Command) -> Result<Ex
 
 /// Writes the manual pages into the folder.
 pub fn man(arguments: &Man, program: clap::Command) -> Result<Exit, Box<dyn Error>> {
-    let fail = |error| format!("{}: {error}", arguments.folder.display());
-    std::fs::create_dir_all(&arguments.folder).map_err(fail)?;
-    clap_mangen::generate_to(program, &arguments.folder).map_err(fail)?;
+    let mut program = program.disable_help_subcommand(true);
+    program.build();
+    let pages = Vec::from_iter(pages_of(&program).into_iter().map(|it| (arguments.folder.join(it.get_filename()), it)));
+    outputs::check_folder(&arguments.folder)?;
+    pages.iter().try_for_each(|(file, _)| outputs::check(file, Purpose::ManualPage))?;
+    for (file, page) in pages {
+        let mut text = Vec::new();
+        page.render(&mut text)?;
+        outputs::write(&file, Purpose::ManualPage, &text)?;
+    }
     say(format_args!("written to {}", arguments.folder.display()))?;
     Ok(Exit::Passed)
+}
+
+/// The pages of a command and of all commands below it.
+fn pages_of(command: &clap::Command) -> Vec<clap_mangen::Man> {
+    let below = command.get_subcommands().filter(|command| !command.is_hide_set()).flat_map(pages_of);
+    below.chain([clap_mangen::Man::new(command.clone())]).collect()
 }

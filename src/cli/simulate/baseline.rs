@@ -2,6 +2,7 @@
 
 use std::path::{Path, PathBuf};
 
+use crate::campaign::store::files::{self, WriteError};
 use crate::campaign::store::index;
 use crate::campaign::store::stored::{Reader, Stored};
 use crate::cli::shared::detail::Detail;
@@ -28,7 +29,12 @@ impl Arguments {
         self.read_as(Stored::SCENARIOS, &|file| index::read(file, output), output, flags)
     }
 
-    /// The same for any kind of sweep.
+    /// Refuses a baseline that a command with this `output` removes.
+    pub fn check(&self, stored: Stored, output: &Path) -> Result<(), WriteError> {
+        files::apart(&stored.earlier(output), self.baseline.as_slice())
+    }
+
+    /// The same as `read`, for any kind of sweep.
     pub fn read_as(
         &self,
         stored: Stored,

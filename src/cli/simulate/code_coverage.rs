@@ -3,8 +3,10 @@
 use std::error::Error;
 use std::path::{Path, PathBuf};
 
-use crate::campaign::store::files;
-use crate::foreign::coverage::session::{RESULTS, Session};
+use crate::campaign::store::files::{self, WriteError};
+use crate::campaign::store::outputs;
+use crate::campaign::store::purpose::Purpose;
+use crate::foreign::coverage::session::{PAGES, RESULTS, Session};
 use crate::outcome::coverage::{Coverage, CoverageKey, File, Function, PatchedFile};
 use crate::plain::{self, counted};
 use crate::progress::Task;
@@ -45,10 +47,7 @@ impl Measurement {
         }
         let name = |number| if number == 1 { "coverage".to_owned() } else { format!("coverage-{number}") };
         let folders = Vec::from_iter((1..=cores).map(|number| index_folder.join(name(number))));
-        for folder in &folders {
-            files::make_folder(folder)?;
-            RESULTS.iter().chain(&[SUMMARY]).for_each(|file| drop(std::fs::remove_file(folder.join(file))));
-        }
+        folders.iter().try_for_each(|folder| reserve(folder))?;
         Ok(Measurement { session, folders })
     }
 
@@ -63,11 +62,22 @@ impl Measurement {
     }
 }
 
+/// Refuses a folder with the reports of another tool. Removes those of an earlier sweep, and marks the folder with a summary.
+pub(crate) fn reserve(folder: &Path) -> Result<(), WriteError> {
+    let (summary, reports) = (folder.join(SUMMARY), RESULTS.map(|name| folder.join(name)));
+    let pages = folder.join(PAGES);
+    outputs::check_folder(folder)?;
+    outputs::check_with_companions(&summary, Purpose::CoverageSummary, &[&reports[..], &[pages]].concat())?;
+    outputs::write(&summary, Purpose::CoverageSummary, b"coverage of this sweep: not measured yet\n")?;
+    reports.iter().try_for_each(|report| files::remove(report))
+}
+
 /// Sorts the files by their lines that no run reached, and writes the summary of all files.
 pub(crate) fn write_summary(coverage: &mut Coverage, folder: &Path) -> Result<(), String> {
     coverage.files.retain(|file| file.total > 0);
     coverage.files.sort_stable_by_key(|file| std::cmp::Reverse(file.total - file.reached));
-    files::put(&folder.join(SUMMARY), whole(coverage).as_bytes()).map_err(|error| error.to_string())
+    let written = outputs::write(&folder.join(SUMMARY), Purpose::CoverageSummary, whole(coverage).as_bytes());
+    written.map_err(|error| error.to_string())
 }
 
 /// The lines for the terminal.
@@ -138,3 +148,24 @@ const FUNCTIONS_SHOWN: usize = 10;
 
 const OWN_NODE: &str = "--coverage needs --core, because kraftbed's own node is part of this program; to measure that \
     node, install cargo-llvm-cov, and run in kraftbed's checkout: cargo llvm-cov run --html -- sweep --jobs 1";
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_reports_of_another_tool_stay_and_those_of_a_sweep_go() {
+        for name in ["lcov.info", "html/style.css", SUMMARY] {
+            let folder = tempfile::TempDir::new().expect("a folder");
+            let (folder, file) = (folder.path(), folder.path().join(name));
+            files::put(&file, b"of another tool").expect("a file");
+            assert!(reserve(folder).is_err() && file.exists(), "{name}");
+            files::remove(&file).expect("a file");
+            reserve(folder).expect("the folder is free");
+            write_summary(&mut Coverage { unit: "line", ..Coverage::default() }, folder).expect("the summary");
+            files::put(&folder.join("lcov.info"), b"of the sweep").expect("a file");
+            reserve(folder).expect("the folder is that of a sweep");
+            assert!(!folder.join("lcov.info").exists());
+        }
+    }
+}

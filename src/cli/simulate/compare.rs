@@ -3,7 +3,8 @@
 use std::error::Error;
 use std::path::{Path, PathBuf};
 
-use crate::campaign::store::files;
+use crate::campaign::store::outputs;
+use crate::campaign::store::purpose::Purpose;
 use crate::campaign::store::stored::Stored;
 use crate::cli::shared::paths::warn_of_format;
 use crate::cli::shared::stdout::{Unwritten, say, say_lines};
@@ -41,6 +42,7 @@ pub(crate) struct Arguments {
 /// Compares the sweeps.
 pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     warn_of_format(Some(&arguments.out));
+    outputs::check(&arguments.out, Purpose::Comparison)?;
     let named = Vec::from_iter([&arguments.first].into_iter().chain(&arguments.later));
     if named.len() > SIDES_MAX {
         return Err(format!("expected at most {SIDES_MAX} sweeps, found {}", named.len()).into());
@@ -48,7 +50,7 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     let inputs: Vec<PathBuf> = named.iter().map(|path| find(path)).collect::<Result<_, _>>()?;
     let sides: Vec<Side> = named.iter().zip(&inputs).map(|(path, file)| read(path, file)).collect::<Result<_, _>>()?;
     let compared = Compared::new(&sides, arguments.max_regression)?;
-    let unwritten = files::put_apart(&arguments.out, page::render(&compared).as_bytes(), &inputs).err();
+    let unwritten = outputs::write(&arguments.out, Purpose::Comparison, page::render(&compared).as_bytes()).err();
     let page = unwritten.is_none().then(|| arguments.out.display().to_string());
     let exit = show::unless_unwritten(compared.exit(), unwritten);
     let said = match arguments.output.as_str() {

@@ -4,7 +4,8 @@
 use std::error::Error;
 use std::path::PathBuf;
 
-use crate::campaign::store::{files, results};
+use crate::campaign::store::purpose::Purpose;
+use crate::campaign::store::{files, outputs, results};
 use crate::cli::shared::paths::warn_of_format;
 use crate::cli::shared::stdout::say;
 use crate::outcome::Exit;
@@ -27,14 +28,15 @@ pub struct Arguments {
 /// Makes the file, and says where it is.
 pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     warn_of_format(arguments.output.as_deref());
-    let trace = arguments.run.join("trace.kbed");
+    let output = arguments.output.clone().unwrap_or_else(|| arguments.run.join(arguments.to.file()));
+    outputs::check(&output, Purpose::Export)?;
+    let trace = arguments.run.join(files::TRACE);
     let bytes = std::fs::read(&trace)
         .map_err(|error| format!("{}: {error}: expected a file that `run` left", trace.display()))?;
     let (events, states) =
         codec::decode_with_states(&bytes).map_err(|error| format!("{}: {error}", trace.display()))?;
-    let output = arguments.output.clone().unwrap_or_else(|| arguments.run.join(arguments.to.file()));
     let text = arguments.to.export_run((&events, &states), &results::log_of(&arguments.run));
-    files::put_apart(&output, text.as_bytes(), &[trace])?;
+    outputs::write(&output, Purpose::Export, text.as_bytes())?;
     say(output.display())?;
     Ok(Exit::Passed)
 }

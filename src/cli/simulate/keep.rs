@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use crate::campaign::keeper::{Budget, Failure, KeepOptions, KeptFile, keep};
 use crate::campaign::shrinker::trials::Failed;
-use crate::campaign::store::{files, results};
+use crate::campaign::store::{files, outputs, results};
 use crate::campaign::{FindingList, Named, flags};
 use crate::check;
 use crate::cli::shared::numbers;
@@ -15,7 +15,7 @@ use crate::cli::shared::signals::Interrupted;
 use crate::cli::shared::stdout::{Unwritten, complain, remark, say, say_folded, say_lines};
 use crate::cli::simulate::failed_run::FailedRun;
 use crate::cli::simulate::{failed_run, show};
-use crate::foreign::{self, limits, runner};
+use crate::foreign::{self, builds, limits, runner};
 use crate::outcome::{Exit, Verdict};
 use crate::plain::{self, counted};
 use crate::progress::Task;
@@ -52,6 +52,7 @@ pub(crate) struct Arguments {
 pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     results::silence_panics();
     let interrupted = Interrupted::catch()?;
+    outputs::check_folder(&arguments.to)?;
     let FailedRun { named, plan, known, flags } = arguments.run.find("keep")?;
     let failure = failure_of(arguments, &named, &plan, &known);
     if let Some(exit) = interrupted.exit() {
@@ -138,7 +139,11 @@ fn failure_of(
     };
     // The text of the scenario would bring back the faults that are left out.
     let has_all_faults = named.scenario.without.is_empty() && stored_flags.without.is_empty();
-    let original = original.filter(|_| has_all_faults).map(|it| it.scenario.root);
+    // The result may name any file. The search replaces its core, but would start the commands of its roles.
+    let allowed = builds::commands(plan.all_cores());
+    let is_allowed =
+        |file: &Named| builds::commands(file.scenario.cores_of_roles()).iter().all(|it| allowed.contains(it));
+    let original = original.filter(|file| has_all_faults && is_allowed(file)).map(|it| it.scenario.root);
     let (name, seed) = stored.as_ref().map_or((&named.name, plan.seed), |it| (&it.scenario, it.seed));
     let message = stored.as_ref().and_then(|it| it.message.as_deref()).or(outcome.verdict.message());
     let about = format!("Kept from {name} with seed {seed}: {}", show::headline(message.unwrap_or_default()));

@@ -4,16 +4,17 @@ use std::error::Error;
 use std::path::{Path, PathBuf};
 
 use crate::campaign::release;
+use crate::campaign::store::files::{self, WriteError};
+use crate::campaign::store::index;
 use crate::campaign::store::linked_runs::LinkedRuns;
 use crate::campaign::store::stored::Stored;
-use crate::campaign::store::{files, index};
 use crate::campaign::verdict::JudgedSweep;
 use crate::check::kinds;
 use crate::cli::junit::summary;
 use crate::cli::shared::detail::Detail;
 use crate::cli::shared::paths::warn_of_format;
 use crate::cli::shared::stdout::{Unwritten, complain, say, say_folded, say_lines};
-use crate::cli::simulate::{assertions, baseline, few_lines, headlines, shards, show, warnings};
+use crate::cli::simulate::{assertions, baseline, few_lines, headlines, junit_report, shards, show, warnings};
 use crate::junit::judged::Judged;
 use crate::junit::results::Results;
 use crate::junit::saved;
@@ -58,8 +59,7 @@ pub struct Arguments {
 /// Joins them; the end is that of one sweep of all their runs.
 pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     warn_of_format(Some(&arguments.output));
-    arguments.junit.iter().for_each(|file| files::void_junit(file));
-    set_earlier_result_aside(arguments);
+    prepare_files(arguments)?;
     let has = |stored: Stored| arguments.shards.iter().any(|shard| stored.find(shard).is_ok());
     if has(Stored::TESTS) && !has(Stored::SCENARIOS) {
         return merge_tests(arguments);
@@ -68,11 +68,6 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     let (mut joined, mut additions) = index::join(names, &files, &arguments.output)?;
     note_absent_shards(arguments, Stored::SCENARIOS, &joined)?;
     let linked = LinkedRuns::relink(&mut joined, &mut additions.mildest, &arguments.output);
-    let written = [index::JSON, index::HTML].map(|file| arguments.output.join(file));
-    written.iter().try_for_each(|file| files::apart(file, &files))?;
-    if let Some(junit) = &arguments.junit {
-        files::apart(junit, &[&files[..], &written].concat())?;
-    }
     let baseline = arguments.baseline.read(&arguments.output, &additions.flags.of_command(&joined))?;
     // As in an undivided sweep, a baseline replaces the comparison with the release, and a failed sweep needs none.
     if baseline.is_some() || joined.failed() > 0 {
@@ -91,23 +86,30 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     Ok(show::unless_unwritten(exit, said.err()))
 }
 
-/// If this command refuses its shards or is killed, no earlier result may pass for its own. A shard's own result stays.
-fn set_earlier_result_aside(arguments: &Arguments) {
+/// Refuses places that have other files, or a shard's own result. If this command refuses its shards or is killed, no earlier result
+/// may pass for its own.
+fn prepare_files(arguments: &Arguments) -> Result<(), WriteError> {
     let shards_with = |stored: Stored| Vec::from_iter(arguments.shards.iter().flat_map(|shard| stored.find(shard)));
-    let kinds = [Stored::SCENARIOS, Stored::TESTS].map(|stored| (stored, shards_with(stored)));
-    let is_kind_unknown = kinds.iter().all(|(_, shards)| shards.is_empty());
-    for (stored, shards) in kinds.iter().filter(|(_, shards)| is_kind_unknown || !shards.is_empty()) {
-        let earlier = arguments.output.join(stored.file);
-        if earlier.is_file() && files::apart(&earlier, shards).is_ok() {
-            // If the folder cannot be changed, the command says so when it writes its own result.
-            let _ = stored.set_aside(&arguments.output);
-        }
+    let all = [Stored::SCENARIOS, Stored::TESTS];
+    // Without any shard, the command may be meant for either kind.
+    let kinds = all.into_iter().find(|stored| !shards_with(*stored).is_empty()).map_or(all.to_vec(), |it| vec![it]);
+    let inputs = Vec::from_iter(kinds.iter().flat_map(|stored| shards_with(*stored)));
+    let written = Vec::from_iter(kinds.iter().flat_map(|stored| stored.files(&arguments.output)));
+    junit_report::reserve(arguments.junit.as_deref(), &[&inputs[..], &written].concat())?;
+    written.iter().try_for_each(|file| files::apart(file, &inputs))?;
+    for stored in &kinds {
+        arguments.baseline.check(*stored, &arguments.output)?;
+        stored.check(&arguments.output)?;
     }
+    for stored in kinds.iter().filter(|stored| arguments.output.join(stored.file).is_file()) {
+        // If the folder cannot be changed, the command says so when it writes its own result.
+        let _ = stored.set_aside(&arguments.output);
+    }
+    Ok(())
 }
 
 fn merge_tests(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     let (names, files) = find_shards(arguments, Stored::TESTS)?;
-    arguments.junit.iter().try_for_each(|junit| files::apart(junit, &files))?;
     let parts: Result<Vec<_>, _> = files.iter().map(|file| saved::read(file)).collect();
     let results = Results::join(names.into_iter().zip(parts?).collect())?;
     note_absent_shards(arguments, Stored::TESTS, &results.index())?;

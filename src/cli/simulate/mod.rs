@@ -18,6 +18,7 @@ mod few_lines;
 mod findings;
 mod headlines;
 pub mod hunt;
+mod junit_report;
 pub(crate) mod keep;
 pub mod known;
 pub(crate) mod known_run;

@@ -5,7 +5,8 @@ use std::error::Error;
 use std::os::unix::ffi::OsStrExt;
 use std::path::{Path, PathBuf};
 
-use crate::campaign::store::{evidence, files, index, results};
+use crate::campaign::store::purpose::Purpose;
+use crate::campaign::store::{evidence, files, index, outputs, results};
 use crate::cli::histories::deciding::Flags;
 use crate::cli::shared::paths::warn_of_format;
 use crate::cli::shared::signals::Interrupted;
@@ -56,15 +57,14 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     let interrupted = Interrupted::catch()?;
     let _task = Task::begin(format_args!("making the page of {}", result.display()));
     let is_run = result.is_dir() && (result.join(files::VERDICT).exists() || folders::history_in(result).is_none());
-    let (page, place, read) = match is_run {
-        true => (of_run(result)?, result.join(files::PAGE), FILES_READ.map(|file| result.join(file)).to_vec()),
-        false => {
-            let (page, file) = of_history(result, &arguments.flags, &interrupted)?;
-            (page, with_html(&file), vec![file])
-        }
+    let usual = || match is_run {
+        true => result.join(files::PAGE),
+        false => with_html(&folders::history_in(result).unwrap_or_else(|| result.clone())),
     };
-    let output = arguments.output.clone().unwrap_or(place);
-    files::put_apart(&output, page.as_bytes(), &read)?;
+    let output = arguments.output.clone().unwrap_or_else(usual);
+    outputs::check(&output, Purpose::RunPage)?;
+    let page = if is_run { of_run(result)? } else { of_history(result, &arguments.flags, &interrupted)? };
+    outputs::write(&output, Purpose::RunPage, page.as_bytes())?;
     say(output.display())?;
     Ok(interrupted.exit().unwrap_or(Exit::Passed))
 }
@@ -104,18 +104,15 @@ fn of_subject(folder: &Path, name: &str) -> Result<Vec<String>, String> {
 
 /// A description of a folder that holds no result.
 fn what_it_is(folder: &Path) -> String {
-    let mut inner: Vec<PathBuf> =
-        std::fs::read_dir(folder).into_iter().flatten().flatten().map(|of| of.path()).collect();
-    inner.sort();
-    match inner.iter().find(|inner| inner.join(FILES_READ[0]).exists()) {
+    match files::entries(folder).iter().find(|inner| inner.join(FILES_READ[0]).exists()) {
         _ if folder.join(index::JSON).exists() => format!("is the index of a sweep: its page is its {}", index::HTML),
         Some(result) => format!("holds results, and a page shows one: name it, such as {}", result.display()),
         None => format!("found no {}, expected a folder that `run` left, or a history", FILES_READ[0]),
     }
 }
 
-/// Decides a history as `check` does, and shows it. Also returns the file that was read.
-fn of_history(path: &Path, flags: &Flags, interrupted: &Interrupted) -> Result<(String, PathBuf), String> {
+/// Decides a history as `check` does, and shows it.
+fn of_history(path: &Path, flags: &Flags, interrupted: &Interrupted) -> Result<String, String> {
     let options = flags.options(STEPS_MAX);
     let (file, read) = flags.check(path, &options, interrupted);
     let read = read.map_err(|error| format!("{}:{error}", file.display()))?;
@@ -125,7 +122,7 @@ fn of_history(path: &Path, flags: &Flags, interrupted: &Interrupted) -> Result<(
     if interrupted.exit().is_some() {
         complain(format_args!("kraftbed: the page is partial: {}", page::PARTIAL));
     }
-    Ok((page, file))
+    Ok(page)
 }
 
 fn with_html(file: &Path) -> PathBuf {
@@ -143,7 +140,7 @@ fn wrong(path: &Path, error: impl std::fmt::Display) -> String {
 }
 
 /// The files that a page needs.
-const FILES_READ: [&str; 2] = ["verdict.json", "trace.kbed"];
+const FILES_READ: [&str; 2] = [files::VERDICT, files::TRACE];
 
 const NAMES_SHOWN: usize = 12;
 

@@ -7,8 +7,9 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use crate::campaign::store::files::WriteError;
+use crate::campaign::store::purpose::Purpose;
 use crate::campaign::store::results::Remarks;
-use crate::campaign::store::{build, evidence, files, results};
+use crate::campaign::store::{build, evidence, outputs, results};
 use crate::campaign::sweep::plan_for;
 use crate::campaign::{FindingList, Library, Named, ordered, shared_state};
 use crate::check;
@@ -18,7 +19,7 @@ use crate::cli::shared::numbers;
 use crate::cli::shared::signals::Interrupted;
 use crate::cli::shared::stdout::{Unwritten, complain, remark, say, say_folded, say_lines};
 use crate::cli::simulate::known_run::{self, Shown};
-use crate::cli::simulate::{debug, environment, known, origin, real, run_flags, show, warnings};
+use crate::cli::simulate::{debug, environment, junit_report, known, origin, real, run_flags, show, warnings};
 use crate::foreign::{self, runner};
 use crate::outcome::{Exit, Outcome, Verdict};
 use crate::plain::{self, counted};
@@ -86,7 +87,7 @@ pub struct Arguments {
 /// Runs it.
 pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     results::silence_panics();
-    arguments.junit.iter().for_each(|file| files::void_junit(file));
+    junit_report::reserve(arguments.junit.as_deref(), &[])?;
     let Some((named, known)) = prepare(arguments)? else { return Ok(Exit::NothingSelected) };
     let (named, seed) = (&named, seed_of(arguments, &named)?);
     let quirks = arguments.flags.plants();
@@ -207,7 +208,7 @@ impl JudgedRun<'_> {
         properties.extend((!self.plan.cores.is_empty()).then(|| ("core", self.plan.all_core_words())));
         properties.extend(self.flags.of_run(scenario).properties());
         let suite = Suite { name: name.clone(), properties, cases: vec![case] };
-        files::put(file, junit::document(&[suite]).as_bytes())
+        outputs::write(file, Purpose::JunitReport, junit::document(&[suite]).as_bytes())
     }
 
     fn case(&self, took: Duration) -> Case {

@@ -2,10 +2,11 @@
 
 use std::path::{Path, PathBuf};
 
-use crate::campaign::store::files::{self, WriteError};
+use crate::campaign::store::files::WriteError;
 use crate::campaign::store::stored::Stored;
 use crate::cli::shared::stdout::{Unwritten, say, say_folded};
 use crate::cli::simulate::environment::value_of;
+use crate::cli::simulate::junit_report;
 use crate::cli::simulate::show::results_root;
 use crate::report::index::Index;
 use crate::report::index::json::SHARES_MAX;
@@ -31,12 +32,10 @@ impl Share {
         results_root().join(name)
     }
 
-    /// Refuses a JUnit report in place of the results. If this job is killed, no earlier report may pass for its own.
+    /// Refuses places that have other files. If this job is killed, no earlier result or report may pass for its own.
     pub(crate) fn prepare_files(self, stored: Stored, folder: &Path, junit: Option<&Path>) -> Result<(), WriteError> {
-        if let Some(junit) = junit {
-            files::apart(junit, &stored.files(folder))?;
-            files::void_junit(junit);
-        }
+        junit_report::reserve(junit, &stored.files(folder))?;
+        stored.check(folder)?;
         // `merge` would take an earlier result for a share. A whole sweep is made even if its folder cannot be written.
         stored.set_aside(folder).or_else(|error| if self.share.1 > 1 { Err(error) } else { Ok(()) })
     }

@@ -12,8 +12,9 @@ use crate::campaign::shrinker::demands::is_demand;
 use crate::campaign::shrinker::simplifications::parts_in_words;
 use crate::campaign::shrinker::{NotShrunk, Progress, ShrinkOptions, Shrunk, shrink};
 use crate::campaign::store::files::WriteError;
+use crate::campaign::store::purpose::Purpose;
 use crate::campaign::store::results::Remarks;
-use crate::campaign::store::{evidence, files, results};
+use crate::campaign::store::{evidence, files, outputs, results};
 use crate::campaign::{Named, ordered};
 use crate::cli::junit::shrink::Search;
 use crate::cli::shared::numbers;
@@ -68,6 +69,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     }
     let (FailedRun { named, plan, flags, .. }, jobs) = (arguments.run.find("shrink")?, arguments.run.jobs()?);
     let named = &named;
+    check_place(named, arguments.file.as_deref())?;
     let options = ShrinkOptions { jobs, events_max: arguments.events_max.unwrap_or(usual_events_max(&plan)) };
     let began = Instant::now();
     let shrunk = match search_smaller(&plan, &options, time_limit, &interrupted) {
@@ -86,6 +88,15 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     let output = output(&shrunk, &file?, &flags, limit);
     if arguments.run.is_json() { say_lines(schema::pretty(&output)) } else { say_shrunk(&shrunk, &output, &options) }?;
     Ok(interrupted.exit().unwrap_or(Exit::Passed))
+}
+
+/// Refuses another file, or the scenario itself, in the place of the smaller scenario.
+fn check_place(named: &Named, asked: Option<&Path>) -> Result<(), WriteError> {
+    let input = Path::new(&named.path);
+    let usual = results::folder_of(input).map(|folder| folder.join(files::SMALLER));
+    let Some(file) = asked.or(usual.as_deref()) else { return Ok(()) };
+    files::apart(file, &[input.to_owned()])?;
+    outputs::check(file, Purpose::SmallerScenario)
 }
 
 /// Says why there is no smaller scenario, and returns how the command ends.
@@ -191,7 +202,7 @@ pub(crate) fn write_original(
 /// Writes the smaller scenario to `file`, or else into the folder of the original run, and returns its path.
 pub(crate) fn write_smaller(text: &str, folder: &Path, file: Option<&Path>) -> Result<PathBuf, WriteError> {
     let file = file.map_or_else(|| folder.join(files::SMALLER), Path::to_owned);
-    files::put(&file, text.as_bytes())?;
+    outputs::write(&file, Purpose::SmallerScenario, text.as_bytes())?;
     Ok(file)
 }
 

@@ -12,7 +12,7 @@ use crate::campaign::store::files::WriteError;
 use crate::campaign::store::linked_runs::LinkedRuns;
 use crate::campaign::store::results::Remarks;
 use crate::campaign::store::stored::Stored;
-use crate::campaign::store::{files, index, results};
+use crate::campaign::store::{index, results};
 use crate::campaign::sweep::{Mildest, Update, plan_for, run_sweep};
 use crate::campaign::verdict::{self, JudgedSweep};
 use crate::campaign::{Failure, Library, Named, Sweep, SweepSettings, ordered, release};
@@ -143,6 +143,7 @@ pub(super) fn run_for(
 ) -> Result<Exit, Box<dyn Error>> {
     let index_folder = index_folder(arguments);
     if !arguments.dry_run {
+        arguments.baseline.check(Stored::SCENARIOS, &index_folder)?;
         arguments.partition.prepare_files(Stored::SCENARIOS, &index_folder, arguments.junit.as_deref())?;
     }
     let Prepared { options, left_out, tests, measurement } = match prepare(caller, arguments, interrupted) {
@@ -483,7 +484,7 @@ fn make_smaller(
         let Ok(shrunk) = shrink::search_smaller(&plan, &search, shrink::USUAL_TIME_LIMIT, interrupted) else {
             continue;
         };
-        files::put(&folder.join(files::SMALLER), shrunk.text.as_bytes())?;
+        shrink::write_smaller(&shrunk.text, folder, None)?;
     }
     Ok(())
 }

@@ -11,7 +11,7 @@ use crate::campaign::sweep::{Update, plan_for};
 use crate::campaign::{Named, Progress, SweepSettings};
 use crate::cli::shared::detail::Notices;
 use crate::cli::shared::progress;
-use crate::cli::shared::stdout::complain_lines;
+use crate::cli::shared::stdout::{complain_lines, remark};
 use crate::cli::simulate::sweep_summary::replay_of;
 use crate::cli::simulate::{show, warnings};
 use crate::outcome::{Exit, Verdict};
@@ -105,6 +105,13 @@ impl SweepLog<'_> {
             Update::Undecided(named, finished, states) => self.on_undecided(named, finished, states),
             Update::OtherReplay { named, finished, states, difference } => {
                 self.on_other_replay(named, finished, states, difference)
+            }
+            Update::OtherFolder(named, seed, folder) => {
+                remark(format_args!(
+                    "{} seed {seed}: the usual folder is taken; files: {}",
+                    named.name,
+                    folder.display()
+                ));
             }
             Update::Unfinished(named, seed) => self.unfinished.entry(named.name.clone()).or_default().extend([seed]),
         }

@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use crate::campaign::Named;
 use crate::campaign::store::files::WriteError;
 use crate::campaign::store::results::{self, Remarks};
-use crate::campaign::store::{evidence, history, place};
+use crate::campaign::store::{evidence, files, history};
 use crate::cli::simulate::shrink;
 use crate::compat::plan::plan::Plan;
 use crate::compat::plan::runs::with_processes::fit;
@@ -35,12 +35,11 @@ pub fn write(
 ) -> Result<PathBuf, WriteError> {
     let folder =
         root.join(crate::campaign::store::place::folder_name(&plan.name)).join(results::run_name(&plan.live(), until));
-    place::remove(&folder)?;
+    files::remove(&folder)?;
     results::fill(folder, None, &plan.live(), finished, Remarks { until, replay, ..Remarks::default() })
 }
 
-/// Writes a run of a scenario file, as [`write()`] does. The result of another file with the same name stays; [`place`] says
-/// where the new one goes then.
+/// Writes a run of a scenario file, as [`write()`] does. The result of another file with the same name stays.
 pub fn write_of(
     named: &Named,
     root: &Path,

@@ -216,6 +216,9 @@ static STATE: Mutex<Option<State>> = Mutex::new(None);
 /// The files that the tools write to the folder of a core.
 pub(crate) const RESULTS: [&str; 5] = [go::PROFILE, llvm::PROFILE, jacoco::PROFILE, jacoco::COUNTERS, PAGE];
 
+/// The folder of [`PAGE`], which the tools fill with further pages.
+pub(crate) const PAGES: &str = "html";
+
 /// The folder with a folder for each process.
 const PROCESSES: &str = "processes";
 

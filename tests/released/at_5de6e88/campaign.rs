@@ -197,12 +197,7 @@ fn campaign_library_play(a: &mut Vec<campaign::library::Named>, b: Option<&str>,
 fn campaign_library_read(a: &std::path::Path) -> Result<String, campaign::library::LoadError> { campaign::library::read(a) }
 const _: &[(&str, &[&str])] = campaign::marks::DEMANDED;
 const _: &[(&str, &str)] = campaign::marks::RARE;
-fn campaign_place_Source<'a>(it: &campaign::place::Source<'a>) { match it { campaign::place::Source { name, file, hash } => { let _: *const &'a str = name; let _: *const &'a str = file; let _: *const u64 = hash; } } }
-fn campaign_place_Source_traits<'a>(it: campaign::place::Source<'a>) -> impl Clone + Copy + Debug + Send + Sync + std::panic::RefUnwindSafe + std::panic::UnwindSafe { it }
-fn campaign_place_claim(a: &std::path::Path, b: campaign::place::Source<'_>, c: &str, d: u64) -> Result<(std::path::PathBuf, Option<std::fs::File>), campaign::results::WriteError> { campaign::place::claim(a, b, c, d) }
-fn campaign_place_empty(a: &std::path::Path) -> Result<(), campaign::results::WriteError> { campaign::place::empty(a) }
 fn campaign_place_hash_text(a: u64) -> String { campaign::place::hash_text(a) }
-fn campaign_place_remove(a: &std::path::Path) -> Result<(), campaign::results::WriteError> { campaign::place::remove(a) }
 fn campaign_reading_LoadError(it: &campaign::reading::LoadError) { match it { campaign::reading::LoadError::Io(f0) => { let _: *const std::io::Error = f0; }, campaign::reading::LoadError::Packed { unpacked_bytes, error } => { let _: *const usize = unpacked_bytes; let _: *const std::io::Error = error; } } }
 fn campaign_reading_LoadError_traits(it: campaign::reading::LoadError) -> impl Debug + Send + Sync + std::error::Error + std::fmt::Display { it }
 fn campaign_reading_Loaded(it: &campaign::reading::Loaded) { match it { campaign::reading::Loaded::Whole(f0) => { let _: *const Vec<u8> = f0; }, campaign::reading::Loaded::Part { bytes, why } => { let _: *const Vec<u8> = bytes; let _: *const history::engine::Exhausted = why; } } }
@@ -226,7 +221,6 @@ fn campaign_results_apart(a: &std::path::Path, b: &[std::path::PathBuf]) -> Resu
 fn campaign_results_checked(a: &scenario::plan::Plan, b: &[history::Operation]) -> Result<campaign::check::Checked, campaign::check::Unreadable> { campaign::results::checked(a, b) }
 fn campaign_results_is_same(a: &std::path::Path, b: &std::path::Path) -> bool { campaign::results::is_same(a, b) }
 fn campaign_results_put(a: &std::path::Path, b: &[u8]) -> Result<(), campaign::results::WriteError> { campaign::results::put(a, b) }
-fn campaign_results_put_apart(a: &std::path::Path, b: &[u8], c: &[std::path::PathBuf]) -> Result<(), campaign::results::WriteError> { campaign::results::put_apart(a, b, c) }
 fn campaign_results_put_at_once(a: &std::path::Path, b: &[u8]) -> Result<(), campaign::results::WriteError> { campaign::results::put_at_once(a, b) }
 fn campaign_results_replay_of(a: &std::path::Path) -> String { campaign::results::replay_of(a) }
 fn campaign_results_silence_panics() { campaign::results::silence_panics() }
