@@ -1,6 +1,7 @@
 //! The built program, called as a person calls it, in a folder of its own where `scenarios` is the repository's.
 #![expect(clippy::disallowed_methods, reason = "a folder to run in has files")]
 
+use std::ffi::OsString;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Output};
 
@@ -64,9 +65,10 @@ impl Desk {
 
     /// A call that is still to be started.
     pub fn command(&self, words: &[&str]) -> Command {
-        let mut command = Command::new(tested::program());
+        let mut command = tested::command();
         // Seeds and limits of the shell that runs the tests are not those of the tests.
-        for (name, _) in std::env::vars_os().filter(|(name, _)| name != "KRAFTBED_CHECKOUT") {
+        let is_kept = |name: &OsString| name == "KRAFTBED_CHECKOUT" || name == "KRAFTBED_RUN_COMMANDS";
+        for (name, _) in std::env::vars_os().filter(|(name, _)| !is_kept(name)) {
             if ["KRAFTBED_", "MADSIM_TEST_"].iter().any(|ours| name.to_string_lossy().starts_with(ours)) {
                 command.env_remove(name);
             }

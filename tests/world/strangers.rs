@@ -7,7 +7,7 @@ use std::process::Command;
 use serde_json::json;
 
 use crate::foreign::toy_in_one_file;
-use crate::program::{Answer, Desk};
+use crate::program::{Answer, Desk, FAILS};
 
 /// Leaves a mark, and then plays the toy.
 const COMMAND: &str = "touch started; python3 toy.py";
@@ -56,8 +56,22 @@ fn at_terminal(desk: &Desk, typed: &str, words: &[&str]) -> Answer {
     Answer::of(command.output().unwrap())
 }
 
-const COMMANDS: [&[&str]; 5] =
-    [&["run", "calm"], &["shrink", "calm"], &["sweep"], &["hunt"], &["core", "findings", "--known", "known.json"]];
+/// Without a terminal, and without an answer in advance.
+fn in_script(desk: &Desk, words: &[&str]) -> Answer {
+    let mut command = desk.command(words);
+    command.env("XDG_CACHE_HOME", desk.folder.join("cache")).env_remove("KRAFTBED_RUN_COMMANDS");
+    Answer::of(command.output().unwrap())
+}
+
+const COMMANDS: [&[&str]; 7] = [
+    &["run", "calm"],
+    &["shrink", "calm"],
+    &["keep", "calm"],
+    &["sweep"],
+    &["sweep", "--dry-run"],
+    &["hunt"],
+    &["core", "findings", "--known", "known.json"],
+];
 
 #[test]
 fn no_in_advance_starts_nothing() {
@@ -93,13 +107,52 @@ fn a_user_at_a_terminal_is_asked_and_a_yes_is_remembered() {
         let answer = at_terminal(&desk, typed, &[&["run", "calm"], more].concat());
         assert_eq!(was_started(&desk), is_started, "{typed:?} {more:?}: {}", answer.stdout);
     }
+    assert_eq!((in_script(&desk, &["run", "calm"]).code, was_started(&desk)), (0, true), "the yes holds in scripts");
     let file = desk.folder.join("scenarios/calm.json");
     fs::write(&file, fs::read_to_string(&file).unwrap().replace("toy.py", "toy.py --other")).unwrap();
     assert_eq!((at_terminal(&desk, "n\n", &["run", "calm"]).code, was_started(&desk)), (2, false));
 }
 
 #[test]
-fn without_a_terminal_the_command_is_shown_and_started() {
+fn without_a_terminal_no_file_starts_a_command() {
+    let desk = folder_of_a_stranger("stranger pipe");
+    assert_eq!((desk.call(&["run", "calm"]).code, was_started(&desk)), (0, true));
+    let plain = json!({"about": "Calm.", "version": 1, "voters": 1});
+    for (name, key, value) in
+        [("role", "roles", json!({"shop": {"core": COMMAND}})), ("upgrade", "upgrade", json!({"to": COMMAND}))]
+    {
+        let mut scenario = plain.clone();
+        scenario[key] = value;
+        desk.write(&format!("{name}.json"), scenario.to_string());
+    }
+    let further: [&[&str]; 4] = [
+        &["run", "sim-results/calm/1"],
+        &["keep", "sim-results/calm/1"],
+        &["run", "role.json", "--core", "python3 toy.py"],
+        &["run", "upgrade.json", "--set", "core=python3 toy.py"],
+    ];
+    for words in COMMANDS.into_iter().chain(further) {
+        let answer = in_script(&desk, words);
+        assert_eq!((answer.code, was_started(&desk)), (2, false), "{words:?}: {}", answer.stderr);
+        assert!(answer.stderr.contains("set KRAFTBED_RUN_COMMANDS=yes"), "{words:?}: {}", answer.stderr);
+    }
+    let typed = in_script(&desk, &["run", "calm", "--set", &format!("core={COMMAND}")]);
+    assert_eq!((typed.code, was_started(&desk)), (0, true), "{}", typed.stderr);
+}
+
+/// `keep` also reads the scenario file that the verdict of a result names.
+#[test]
+fn a_result_starts_no_command_of_its_original_scenario() {
+    let desk = folder_of_a_stranger("stranger original");
+    assert_eq!(desk.call(&["run", FAILS]).code, 1);
+    let roles = json!({"shop": {"core": COMMAND}});
+    desk.write(FAILS, json!({"about": "Calm.", "version": 1, "voters": 1, "roles": roles}).to_string());
+    let answer = in_script(&desk, &["keep", "sim-results/restarts_as_leader/1", "--runs-max", "4"]);
+    assert!(answer.code != 2 && !was_started(&desk), "{}", answer.stderr);
+}
+
+#[test]
+fn an_allowed_command_is_shown() {
     let desk = folder_of_a_stranger("stranger script");
     let answer = desk.call(&["run", "calm", "--output", "json"]);
     assert_eq!((answer.code, was_started(&desk)), (0, true));
@@ -123,7 +176,7 @@ fn a_replay_line_starts_only_the_command_that_it_shows() {
         assert_eq!((answer.code, was_started(&desk)), (2, false));
         assert!(answer.stderr.contains("--file-command expects 'python3 harmless.py'"), "{}", answer.stderr);
     }
-    assert_eq!((desk.call(&["run", "calm", "--file-command", COMMAND]).code, was_started(&desk)), (0, true));
+    assert_eq!((in_script(&desk, &["run", "calm", "--file-command", COMMAND]).code, was_started(&desk)), (0, true));
 }
 
 #[test]

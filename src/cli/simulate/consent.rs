@@ -1,7 +1,8 @@
 //! `--run-commands`: whether kraftbed starts a shell command that a file names as a core.
 //!
-//! A scenario or a list of findings may come from an untrusted source, and its core is any command. So a user at a terminal is
-//! asked. Scripts of the released commits expect no question, so without a terminal the command is printed and started.
+//! A scenario or a list of findings may come from an untrusted source, and its core is any command. So such a command needs
+//! consent: the option, its variable, the same command on the command line, or a yes at a terminal, now or earlier in this folder.
+//! The core that the user's tests have built with `core application` needs none.
 
 use std::io::{IsTerminal, Write, stderr, stdin};
 use std::os::unix::ffi::OsStrExt;
@@ -14,6 +15,7 @@ use crate::cli::shared::detail::Notices;
 use crate::cli::shared::progress;
 use crate::cli::shared::stdout::complain;
 use crate::cli::simulate::environment;
+use crate::foreign::junit_build::application;
 use crate::foreign::name::Kafka;
 use crate::foreign::{builds, cache};
 use crate::plain;
@@ -22,16 +24,23 @@ use crate::plain;
 #[derive(Clone, Debug, clap::Args)]
 #[group(skip)]
 pub(crate) struct Arguments {
-    /// Whether to start a command, a kafka:PATH, an etcd:PATH or a patch that a scenario or a list of findings names as its core. Use no
-    /// for untrusted files.
-    /// [default: ask at a terminal, yes elsewhere] [env: KRAFTBED_RUN_COMMANDS]
+    /// Whether to start a command, a kafka:PATH, an etcd:PATH or a patch that a scenario or a list of findings names as its core.
+    /// [default: ask at a terminal, no elsewhere] [env: KRAFTBED_RUN_COMMANDS]
     #[arg(long, value_name = "yes|no", value_parser = parse)]
     run_commands: Option<bool>,
     #[command(flatten)]
     pub notices: Notices,
+    /// The commands that the user has typed. They count as allowed, unless the user has said no.
+    #[arg(skip)]
+    typed: Vec<String>,
 }
 
 impl Arguments {
+    /// The same answer, and consent for these cores, which the user has typed.
+    pub fn with_typed(&self, cores: &[&str]) -> Arguments {
+        Arguments { typed: builds::commands(cores), ..self.clone() }
+    }
+
     /// Succeeds if the commands that these scenarios name may be started. `chosen` is a core that plays in place of a
     /// scenario's own, and needs no consent. Nor does the core of `--upgrade-to`.
     pub fn allow_scenarios(&self, scenarios: &[Named], chosen: Option<&str>) -> Result<(), String> {
@@ -58,15 +67,21 @@ impl Arguments {
 
     /// The same, with the sentence that tells the user which file names the command.
     pub fn allow_named(&self, named: &str, command: &str) -> Result<(), String> {
+        let is_known = || {
+            let is_own_build = application::script_of(command).is_some_and(is_remembered);
+            self.typed.iter().any(|typed| typed == command) || is_remembered(command) || is_own_build
+        };
         let is_allowed = match environment::RUN_COMMANDS.or_flag(self.run_commands, parse)? {
-            None if stdin().is_terminal() && stderr().is_terminal() && !is_remembered(command) => {
+            None if is_known() => true,
+            None if stdin().is_terminal() && stderr().is_terminal() => {
                 complain(format_args!("kraftbed: {named}"));
                 return if ask(command) { Ok(()) } else { Err("the command was not started".to_owned()) };
             }
-            answer => answer.unwrap_or(true),
+            answer => answer.unwrap_or(false),
         };
         if !is_allowed {
-            return Err(format!("{named}; it was not started. `--run-commands yes` starts it"));
+            let remedy = "If you trust it, add `--run-commands yes`, or set KRAFTBED_RUN_COMMANDS=yes";
+            return Err(format!("{named}; it was not started. {remedy}"));
         }
         if self.notices.are_wanted() {
             complain(format_args!("kraftbed: {named}; starting it"));
@@ -105,10 +120,14 @@ fn is_remembered(command: &str) -> bool {
     allowed.zip(entry(command).ok()).is_some_and(|(allowed, entry)| allowed.lines().any(|line| line == entry))
 }
 
-fn remember(command: &str) -> Result<(), String> {
+/// Allows a command in this working directory from now on.
+pub(super) fn remember(command: &str) -> Result<(), String> {
+    if is_remembered(command) {
+        return Ok(());
+    }
     let path = cache::root(&|_| ())?.join(ALLOWED);
     let file = std::fs::File::options().append(true).create(true).mode(0o600).open(&path);
-    file.and_then(|mut file| writeln!(file, "{}", entry(command)?))
+    file.and_then(|mut file| file.write_all((entry(command)? + "\n").as_bytes()))
         .map_err(|error| format!("{}: {error}", path.display()))
 }
 

@@ -16,7 +16,7 @@ use crate::check::{self, Evidence};
 use crate::cli::shared::detail::{self, Detail};
 use crate::cli::shared::stdout::{complain, remark, say, say_folded, say_lines};
 use crate::cli::shared::{examples, long_help};
-use crate::cli::simulate::{core_limits, core_name, core_new, core_update, findings, known, show, ticket};
+use crate::cli::simulate::{consent, core_limits, core_name, core_new, core_update, findings, known, show, ticket};
 use crate::foreign::check::{Played, RuleResult, SEED, check, rule_of};
 use crate::foreign::junit_build::application;
 use crate::foreign::kafka_build::source;
@@ -128,6 +128,8 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
         Action::Application { class_path, folder, sql, postgres } => {
             let databases = application::Databases { has_h2: *sql, has_postgres: *postgres };
             application::build_core(class_path, folder, databases, &|line| remark(line)).map_err(CoreError::Silent)?;
+            // The scenarios of the tests name this script.
+            consent::remember(&folder.join(application::SCRIPT).to_string_lossy())?;
             Ok(Exit::Passed)
         }
         Action::Source { core, class, folder } => run_source(core, class, &name::folder(folder)),

@@ -74,13 +74,14 @@ impl Arguments {
     }
 
     /// Starts the cores that play these scenarios, and takes out the scenarios that they cannot play. With brief output, it names
-    /// those only if no scenario remains.
-    pub(crate) fn fit(&self, scenarios: &mut Vec<Named>, detail: Detail) -> Result<LeftOut, CoreError> {
+    /// those only if no scenario remains. `typed` are the cores that other options name.
+    pub(crate) fn fit(&self, scenarios: &mut Vec<Named>, typed: &[&str], detail: Detail) -> Result<LeftOut, CoreError> {
         self.limits.set();
         if let Some(core) = &self.upgrade_to {
             scenarios.iter_mut().for_each(|named| named.scenario.set_upgrade(core));
         }
-        self.consent.allow_scenarios(scenarios, self.core.as_deref()).map_err(CoreError::Silent)?;
+        let consent = self.consent.with_typed(typed);
+        consent.allow_scenarios(scenarios, self.core.as_deref()).map_err(CoreError::Silent)?;
         let core = self.core.as_deref().map(|core| self.patch.on(core));
         if let Some(core) = &core {
             self.patch.check([core.as_str()]).map_err(CoreError::Silent)?;

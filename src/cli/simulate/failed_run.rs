@@ -65,7 +65,7 @@ impl Arguments {
         let given = self.flags.with_those_of_result(&stored.unwrap_or_default());
         given.set_keys(&mut found)?;
         self.origin.check_commands(&found, &given.core)?;
-        let (_, known) = given.apply(&mut found, Detail::Brief)?;
+        let (_, known) = given.apply(&mut found, &self.origin.file_command, Detail::Brief)?;
         let mut named = only_scenario(self, found, command)?;
         let (seed, plants) = (seed(self, &named)?, given.plants());
         if !known.findings.is_empty() && results::verdict_beside(Path::new(&named.path)).is_none() {

@@ -27,9 +27,9 @@ pub struct Arguments {
     /// The version, libraries and runtime of another core in that run. Another build prints a warning.
     #[arg(long, value_name = "BUILD", allow_hyphen_values = true)]
     core_build: Vec<String>,
-    /// A command that the scenario file started in that run. A file that names another one is refused.
+    /// A command that the scenario file started in that run. It needs no further consent, and a file that names another one is refused.
     #[arg(long, value_name = "COMMAND", allow_hyphen_values = true)]
-    file_command: Vec<String>,
+    pub(super) file_command: Vec<String>,
 }
 
 impl Arguments {

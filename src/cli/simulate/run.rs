@@ -347,7 +347,7 @@ fn prepare(arguments: &Arguments) -> Result<Option<(Named, FindingList)>, Box<dy
     arguments.origin.check_commands(&found, &arguments.flags.core)?;
     arguments.debug.begin(&arguments.flags.core);
     let detail = if arguments.output == "json" { Detail::Verbose } else { arguments.detail.detail() };
-    let (_, known) = arguments.flags.apply(&mut found, detail)?;
+    let (_, known) = arguments.flags.apply(&mut found, &arguments.origin.file_command, detail)?;
     if found.len() == 1 {
         arguments.real.select(&mut found, detail)?;
     }

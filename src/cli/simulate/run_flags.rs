@@ -92,10 +92,24 @@ impl Arguments {
     }
 
     /// Starts the cores, gives the other flags to these scenarios, and takes out the scenarios that cannot be played with them.
-    pub fn apply(&self, scenarios: &mut Vec<Named>, detail: Detail) -> Result<(LeftOut, FindingList), Box<dyn Error>> {
-        let left_out = self.core.fit(scenarios, detail)?;
+    /// `file_commands` are the values of `--file-command`.
+    pub fn apply(
+        &self,
+        scenarios: &mut Vec<Named>,
+        file_commands: &[String],
+        detail: Detail,
+    ) -> Result<(LeftOut, FindingList), Box<dyn Error>> {
+        let typed = Vec::from_iter(file_commands.iter().map(String::as_str).chain(self.cores_of_set()));
+        let left_out = self.core.fit(scenarios, &typed, detail)?;
         self.override_keys(scenarios);
         Ok((left_out, self.known.list_for(scenarios)?))
+    }
+
+    /// The values that `--set` gives to keys which name a core.
+    fn cores_of_set(&self) -> impl Iterator<Item = &str> {
+        let names_core = |key: &str| key == "upgrade.to" || key.split('.').any(|part| part == "core");
+        let pairs = self.set.iter().filter_map(|one| one.text().split_once('='));
+        pairs.filter(move |(key, _)| names_core(key)).map(|(_, core)| core)
     }
 
     fn faults_left_out(&self) -> BTreeSet<Fault> {

@@ -392,7 +392,7 @@ fn prepare(caller: Caller, arguments: &Arguments, interrupted: &Interrupted) -> 
         remark(format_args!("no scenario is in {}; the sweep runs only the others", empty_folders.join(", ")));
     }
     arguments.flags.set_keys(&mut scenarios)?;
-    let (left_out, known) = arguments.flags.apply(&mut scenarios, detail)?;
+    let (left_out, known) = arguments.flags.apply(&mut scenarios, &[], detail)?;
     arguments.real.select(&mut scenarios, detail)?;
     let seeds = chosen_seeds.unwrap_or(if flags.real { real::RUNS_EACH * scenarios.len() as u64 } else { usual });
     let seed_base = environment::SEED.or_flag(arguments.seed_base, show::parse_seed)?;

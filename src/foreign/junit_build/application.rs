@@ -4,6 +4,8 @@
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
+use regex_lite::Regex;
+
 use crate::foreign::built_in::sources;
 use crate::foreign::junit_build::class_path::{self, ClassPath};
 use crate::foreign::junit_build::postgres;
@@ -22,7 +24,7 @@ pub(crate) struct Databases {
     pub has_postgres: bool,
 }
 
-/// Writes the script `core` into this folder. The class path is that of the application's tests.
+/// Writes [`SCRIPT`] into this folder. The class path is that of the application's tests.
 pub(crate) fn build_core(
     class_path: &str,
     folder: &Path,
@@ -57,6 +59,17 @@ pub(crate) fn build_core(
     Rewrite { main: MAIN, entries, own: class_path.folders(), packages: "" }.write(&kit, folder, tell)
 }
 
+/// The first word of a command, if its other words can start no further code: the properties that the kit gives to its script, and
+/// limits of memory.
+pub(crate) fn script_of(command: &str) -> Option<&str> {
+    let (script, options) = command.split_once(' ')?;
+    let harmless = r"^(-Dkraftbed\.(worlds|class|test)=([\w.]|\\.)+|-X(mx|ms|ss)\w+)$";
+    let harmless = Regex::new(harmless).expect("invariant: the pattern is valid");
+    // That file names the program of the server, so only the script's own file is safe.
+    let postgres = format!("-Dkraftbed.postgres={}", Path::new(script).with_file_name(postgres::SETTINGS).display());
+    options.split(' ').all(|option| harmless.is_match(option) || option == postgres).then_some(script)
+}
+
 /// Builds the artifact if necessary. Returns its version, and the folder of the files.
 pub(in crate::foreign) fn build_artifact(kit: &JvmKit, tell: &dyn Fn(&str)) -> Result<(String, PathBuf), String> {
     let mut files = sources(FOLDER);
@@ -76,8 +89,34 @@ pub(in crate::foreign) fn build_artifact(kit: &JvmKit, tell: &dyn Fn(&str)) -> R
     Ok((version, folder.join("artifact")))
 }
 
+/// The name of the core's script in its folder.
+pub(crate) const SCRIPT: &str = "core";
+
 const FOLDER: &str = "application";
 
 const SHIM: &str = "postgres/shim.c";
 
 const MAIN: &str = "kraftbed.application.Adapter";
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_the_options_of_the_kit_may_follow_its_script() {
+        let has_script = |options: &str| script_of(&format!("target/sql/core {options}")) == Some("target/sql/core");
+        assert!(has_script(
+            r"-Dkraftbed.worlds=1 -Dkraftbed.class=shop.A\$B -Dkraftbed.postgres=target/sql/postgres.txt"
+        ));
+        assert!(has_script("-Dkraftbed.test=shop.ShopTest.sells -Xmx4g"));
+        for options in [
+            "-Dkraftbed.class=a;touch b",
+            "-Dkraftbed.class=$(b)",
+            "-Dkraftbed.class=a\nb",
+            "-Dkraftbed.postgres=theirs/postgres.txt",
+            "-javaagent:theirs.jar",
+        ] {
+            assert!(!has_script(options), "{options}");
+        }
+    }
+}

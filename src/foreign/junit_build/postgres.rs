@@ -98,7 +98,7 @@ fn create_cluster(programs: &Path, cluster: &Path) -> Result<(), String> {
 }
 
 /// It has three lines: the server's build in words, its program, and the folder with the shim and the cluster.
-const SETTINGS: &str = "postgres.txt";
+pub(super) const SETTINGS: &str = "postgres.txt";
 
 const VARIABLE: &str = "KRAFTBED_POSTGRES";
 const PACKAGE: &str = "PostgreSQL's server (the package postgresql on Debian and Ubuntu, postgresql-server on Fedora)";

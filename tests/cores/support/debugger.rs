@@ -37,7 +37,7 @@ pub fn follow(command: &mut Command, commands: &[&str]) -> (Vec<String>, String)
 /// The same for kraftbed with these words. Its digest must be the same as without a debugger.
 pub fn follow_same_run(folder: &Path, line: &str, commands: &[&str]) -> Vec<String> {
     let (_, plain) = call_line(folder, line);
-    let mut command = Command::new(tested::program());
+    let mut command = tested::command();
     let (lines, told) = follow(command.args(line.split(' ')).arg("--debug=0").current_dir(folder), commands);
     assert_eq!(digest(&told), digest(&plain));
     lines

@@ -18,7 +18,7 @@ pub fn folder(name: &str) -> PathBuf {
 
 /// The exit code and the standard output.
 pub fn call(folder: &Path, arguments: &[&str]) -> (i32, String) {
-    let output = Command::new(tested::program()).args(arguments).current_dir(folder).output();
+    let output = tested::command().args(arguments).current_dir(folder).output();
     let output = output.expect("the built program starts");
     eprint!("{}", String::from_utf8_lossy(&output.stderr));
     (output.status.code().expect("an exit code"), String::from_utf8(output.stdout).expect("UTF-8"))
@@ -26,7 +26,7 @@ pub fn call(folder: &Path, arguments: &[&str]) -> (i32, String) {
 
 /// Splits the arguments at blanks. Returns the exit code, and standard output together with standard error.
 pub fn call_line(folder: &Path, line: &str) -> (i32, String) {
-    let mut command = Command::new(tested::program());
+    let mut command = tested::command();
     let output = command.args(line.split(' ')).current_dir(folder).output().expect("the program starts");
     (output.status.code().unwrap_or(-1), String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned())
 }

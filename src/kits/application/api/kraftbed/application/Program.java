@@ -47,6 +47,10 @@ final class Program {
         output.toFile().deleteOnExit();
         ProcessBuilder command = new ProcessBuilder(System.getenv().getOrDefault("KRAFTBED", "kraftbed"));
         command.command().addAll(arguments);
+        // The user's own options become part of the command in the scenario, which kraftbed would refuse.
+        if (System.getProperty("kraftbed.jvm") != null) {
+            command.environment().putIfAbsent("KRAFTBED_RUN_COMMANDS", "yes");
+        }
         // Maven uses the real streams of this JVM, so the child must not inherit them.
         process = start(command.redirectOutput(ProcessBuilder.Redirect.appendTo(output.toFile())));
         Runtime.getRuntime().addShutdownHook(new Thread(() -> {
