@@ -121,6 +121,7 @@ pub fn run_floor(arguments: &FloorArguments) -> ExitCode {
 pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     let (old, floors) = arguments.baseline.as_deref().map(read_result).transpose()?.unzip();
     let folder = show::results_root().join("bench");
+    let interrupted = Interrupted::catch()?;
     let data = DataFolder::new(&folder)?;
     let cleaning = arguments.clean.then(|| ("kraftbed.log.cleanup".to_owned(), "delete".to_owned()));
     // A value of a history begins with its number.
@@ -139,7 +140,6 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     };
     warn_of_overrides(measured_quorum::plan(&options, 1).warnings(QuorumKind::Static));
     let task = Task::begin("measuring");
-    let interrupted = Interrupted::catch()?;
     let go_on = |what: &str, done, total| {
         task.count(done as u64, Some(total as u64), "load");
         task.note(format!("now {what}"));
