@@ -7,6 +7,7 @@ pub const TOPICS: &[(&str, &str)] = &[
     ("contents", "src/README.md"),
     ("start", "README.md"),
     ("glossary", "scenarios/GLOSSARY.md"),
+    ("changelog", "src/CHANGELOG.md"),
     ("scenarios", "scenarios/README.md"),
     ("scenarios-reference", "scenarios/REFERENCE.md"),
     ("scenario-keys", "scenarios/KEYS.md"),

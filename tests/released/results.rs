@@ -6,6 +6,9 @@
 //! | `fb8a05ca/kafka` | `sweep kafka_duplicates --seeds 1` with the same core; its trace has version 5 |
 //! | `fb8a05ca/junit` | two shares of `junit FlakyTest#losesAnUpdate --seeds 8 --shrink` in `tests/cores/junit_project` |
 //! | `7589956e` | the command of `71d7556f`; its trace has version 6 |
+//! | `f4dfce89/baseline`, `f4dfce89/run` | `sweep light --seeds 6 --plant acks_when_flushed`, and its first run |
+//! | `f4dfce89/availability` | `sweep leader_killed --seeds 10` |
+//! | `f4dfce89/kept` | `keep standard --seed 2 --plant restarts_as_leader --runs-max 200` |
 //!
 //! The nodes' files, Kafka's log, and the files that follow from the others are left out. The `+` behind the commit 71d7556f
 //! stands for a change of kraftbed's own node, which takes no part in that run. A replay needs a JVM, so the stages
@@ -74,6 +77,34 @@ fn results_of_junit_are_a_baseline() {
     assert!(told.contains("OLD shop.FlakyTest#losesAnUpdate is flaky"), "{told}");
     let told = call(&folder, "merge --baseline old.json", &shares[1..], "half", 7);
     assert!(told.contains("missing: slice:1/2"), "{told}");
+}
+
+#[test]
+fn a_result_of_our_node_gives_its_page() {
+    let folder = folder("own-page");
+    call(&folder, "report", &["f4dfce89/run"], "report.html", 0);
+    let page = fs::read_to_string(folder.join("report.html")).expect("a page");
+    assert!(page.contains("values below offset 2 are acknowledged, but the committed log ends at 1"));
+}
+
+#[test]
+fn a_sweep_of_our_node_is_a_baseline() {
+    let sweep = "sweep light --seeds 6 --plant acks_when_flushed --baseline";
+    let told = call(&folder("baseline"), sweep, &["f4dfce89/baseline"], "sweep", 0);
+    assert!(told.contains("0 runs with a new failure, 6 with an old one"), "{told}");
+}
+
+#[test]
+fn sweeps_of_availability_are_compared() {
+    let told = call(&folder("compare"), "compare", &["f4dfce89/availability"; 2], "compare.html", 0);
+    assert!(told.contains("B differs from A by no more than chance"), "{told}");
+}
+
+#[test]
+fn a_kept_file_fails_with_its_bug_and_passes_without() {
+    let told = call(&folder("kept-bug"), "sweep --plant restarts_as_leader", &["f4dfce89/kept"], "sweep", 1);
+    assert!(told.contains("leaders_are_elected"), "{told}");
+    call(&folder("kept"), "sweep", &["f4dfce89/kept"], "sweep", 0);
 }
 
 fn folder(name: &str) -> PathBuf {

@@ -33,6 +33,46 @@ fn directories_of_earlier_releases_open_whole_and_stay_whole() {
     }
 }
 
+/// Each quorum has the numbers below 200. The dynamic one grew from node 1, and had other ports.
+#[test]
+fn quorums_of_the_last_release_go_on_with_their_records() {
+    let quorums = [
+        ("static", 3, None, 0),
+        ("cleaned", 3, Some("kraftbed.log.cleanup=delete"), 77),
+        ("dynamic", 3, None, 0),
+        ("own-bootstrap-server", 1, None, 0),
+    ];
+    for (name, count, property, first) in quorums {
+        let mut quorum = Quorum::prepare(&format!("released-{name}"), count, with_snapshots(property.as_slice()));
+        for id in 1..=count {
+            copy_released(&format!("{name}/node{id}"), &quorum.log_directory(id));
+            if matches!(name, "dynamic" | "own-bootstrap-server") {
+                use_bootstrap_servers(&quorum, id, &quorum.bootstrap());
+            }
+            quorum.launch(id);
+        }
+        produce(&mut client(&quorum, count), &numbers(200..210));
+        let start = if first == 0 { Offset::ZERO } else { Offset(u64::from(first) + 1) };
+        assert_eq!(read_from(&mut client(&quorum, count), start), numbers(first..210), "{name}");
+        assert!((1..=count).all(|id| strays(&quorum, id).is_empty()), "{name}");
+    }
+}
+
+/// Copies a log directory that commit f4dfce89 has written.
+pub fn copy_released(name: &str, to: &Path) {
+    for folder in ["", PARTITION] {
+        copy(&bytes(&format!("written-by/f4dfce89/{name}/{folder}")), &to.join(folder), |_| true);
+    }
+}
+
+/// Replaces the list of voters in the properties of a node.
+pub fn use_bootstrap_servers(quorum: &Quorum, id: usize, servers: &str) {
+    let text = fs::read_to_string(quorum.properties(id)).expect("a file of this test");
+    let others = Vec::from_iter(text.lines().filter(|line| !line.starts_with("quorum.bootstrap."))).join("\n");
+    let text = format!("{others}\ncontroller.quorum.bootstrap.servers={servers}\n");
+    fs::write(quorum.properties(id), text).expect("a file of this test");
+}
+
 #[test]
 fn a_lone_voter_goes_on_after_kafkas_snapshot() {
     let cases: [(&str, Harm, usize); 4] = [
