@@ -14,6 +14,8 @@
 //! | at or above the recovery point | the incomplete end that any power loss may leave; valid batches after it are removed, too, because sectors that were not synced survive in any order | none |
 //! | below it | synced data is missing: the disk has lost it, or the files were changed by hand | [`Recovered::recovering`] (R11); with a single voter, [`RecoveryError`] |
 //!
+//! If the recovery point is lost, any record may have been below it.
+//!
 //! Zeros at the end of a file, with or without an end mark before them, are reserved space. They are removed without a
 //! message.
 //!
@@ -45,6 +47,7 @@ use crate::log::layout::{Found, Settings};
 use crate::log::recovery::advice::{Advice, COPY_FROM_VOTER, Refused};
 use crate::log::recovery::aside::Aside;
 use crate::log::recovery::epochs::Dispute;
+use crate::log::recovery::loss::Synced;
 use crate::log::recovery::repair::Indexes;
 use crate::log::recovery::scan::Scan;
 use crate::log::recovery::skip::Skip;
@@ -192,11 +195,10 @@ enum Phase {
 struct Texts {
     meta: Option<MetaProperties>,
     quorum: Option<QuorumState>,
-    /// `None` if the file never existed; then no record was certainly durable.
-    recovery_point: Option<Offset>,
-    /// Whether a file that R11 depends on is unreadable. Recovery must then assume that synced data is missing.
-    is_evidence_lost: bool,
+    synced: Synced,
     marker: Option<Epoch>,
+    /// Whether the marker of R11 is unreadable. Recovery must then assume that synced data is missing.
+    is_marker_lost: bool,
     checkpoint: Option<EpochIndex>,
     /// Whether `partition.metadata` contains the topic's id.
     is_topic_named: bool,
@@ -289,7 +291,7 @@ impl Recovery {
     /// Where a file of the log is missing or empty whose records were durable once: its first offset, and that of the next file. No
     /// power loss removes such a file. The repairs would remove all later ones, too, so a driver may refuse the first repair.
     pub fn missing_file(&self) -> Option<(Offset, Offset)> {
-        self.scan.gap().filter(|(from, _)| self.texts.recovery_point.is_some_and(|point| *from < point))
+        self.scan.gap().filter(|(from, _)| self.texts.synced.may_include(*from))
     }
 
     fn plants(&self) -> Plants {
@@ -315,7 +317,7 @@ impl Recovery {
         };
         let kept = self.files.keys().copied().filter(|file| !is_durable(file)).collect();
         let (start, end) = (self.scan.start(), self.scan.end());
-        let recovery_point = self.texts.recovery_point.unwrap_or(Offset::ZERO);
+        let recovery_point = self.texts.synced.point().unwrap_or(Offset::ZERO);
         let settings =
             Settings { segment_bytes: self.options.segment_bytes, preallocate_bytes: self.options.preallocate_bytes };
         let snapshot = |(&file, &length): (&FileName, &u64)| match file {
@@ -401,12 +403,18 @@ impl Recovery {
             FileName::QuorumState => self.texts.quorum = Some(QuorumState::parse(bytes).map_err(refuse)?),
             // Without the recovery point it is unknown which records were durable, so recovery assumes the worst.
             FileName::RecoveryPoint => match checkpoint::read_recovery_point(bytes) {
-                Ok(point) => self.texts.recovery_point = point,
-                Err(error) => self.lose_evidence(file, bytes, error),
+                Ok(point) => self.texts.synced = point.map_or(Synced::Unrecorded, Synced::Below),
+                Err(error) => {
+                    self.texts.synced = Synced::Unknown;
+                    self.cuts.push(unreadable(file, bytes, error, ASSUMES_LOSS));
+                }
             },
             FileName::Recovering => match checkpoint::read_marker(bytes) {
                 Ok(epoch) => self.texts.marker = Some(epoch),
-                Err(error) => self.lose_evidence(file, bytes, error),
+                Err(error) => {
+                    self.texts.is_marker_lost = true;
+                    self.cuts.push(unreadable(file, bytes, error, ASSUMES_LOSS));
+                }
             },
             // The checkpoint is rebuilt from the batches, as in Kafka. Only the comparison with the batches is lost.
             FileName::LeaderEpochCheckpoint => match checkpoint::read_epochs(bytes) {
@@ -463,11 +471,6 @@ impl Recovery {
                 Ok(())
             }
         }
-    }
-
-    fn lose_evidence(&mut self, file: FileName, bytes: &[u8], error: TextError) {
-        self.texts.is_evidence_lost = true;
-        self.cuts.push(unreadable(file, bytes, error, "the node assumes that synced data is missing"));
     }
 
     fn on_snapshots(&mut self) -> Result<Option<FileRange>, Refused> {
@@ -532,6 +535,8 @@ fn unreadable(file: FileName, bytes: &[u8], error: TextError, consequence: &str)
         below_recovery_point: false,
     }
 }
+
+const ASSUMES_LOSS: &str = "the node assumes that synced data is missing";
 
 /// The small files, in the order in which they are read.
 const TEXTS: [FileName; 7] = [

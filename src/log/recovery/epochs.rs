@@ -110,7 +110,7 @@ impl Recovery {
     /// Whether the log would reach the recovery point without the checkpoint.
     pub(super) fn is_whole_without_checkpoint(&self) -> bool {
         let Dispute::Decided { end_by_batches } = self.dispute else { return false };
-        self.texts.checkpoint.is_some() && self.texts.recovery_point.is_some_and(|point| point <= end_by_batches)
+        self.texts.checkpoint.is_some() && self.texts.synced.point().is_some_and(|point| point <= end_by_batches)
     }
 }
 

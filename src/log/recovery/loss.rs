@@ -5,6 +5,34 @@ use crate::log::recovery::advice::{Advice, COPY_FROM_VOTER, Refused};
 use crate::log::recovery::{Cut, Recovery, RecoveryError};
 use crate::log::{Cleanup, EpochIndex, FileName};
 
+/// The records that were durable once, as far as the recovery point shows them.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(super) enum Synced {
+    /// The directory has no recovery point, so no record was certainly durable.
+    #[default]
+    Unrecorded,
+    /// All records below this offset.
+    Below(Offset),
+    /// The recovery point is lost, so any record may have been durable.
+    Unknown,
+}
+
+impl Synced {
+    /// The recovery point, if it can be read.
+    pub fn point(self) -> Option<Offset> {
+        if let Synced::Below(point) = self { Some(point) } else { None }
+    }
+
+    /// Whether the record at this offset was durable once, or may have been.
+    pub fn may_include(self, offset: Offset) -> bool {
+        match self {
+            Synced::Unrecorded => false,
+            Synced::Below(point) => offset < point,
+            Synced::Unknown => true,
+        }
+    }
+}
+
 impl Recovery {
     /// Refuses a log whose first segments were removed by hand. The epoch checkpoint then begins before them. After cleaning it
     /// does, too, but then a snapshot has their records.
@@ -13,7 +41,8 @@ impl Recovery {
         let start = self.scan.start();
         let Some(first) = first.filter(|first| first.start < start) else { return Ok(()) };
         if let Some(search) = &self.search {
-            let was_whole = first.start == Offset::ZERO && start > Offset(1) && self.texts.recovery_point.is_some();
+            let is_own = self.texts.synced != Synced::Unrecorded;
+            let was_whole = first.start == Offset::ZERO && start > Offset(1) && is_own;
             if search.found.settings.cleanup == Cleanup::Delete || (search.found.newest.is_some() && !was_whole) {
                 return Ok(());
             }
@@ -45,17 +74,16 @@ impl Recovery {
         let differing =
             self.newest_snapshot().map(|it| it.id).filter(|&id| id.end <= self.scan.end() && !self.scan.continues(id));
         let (start, end) = (self.scan.start(), differing.map_or(self.scan.end(), |id| id.end));
-        let point = self.texts.recovery_point.unwrap_or(start);
-        let is_missing = end < point;
+        let synced = self.texts.synced;
         let first_log_cut = self.cuts.len();
         self.cuts.extend(self.scan.cuts(&self.files));
         for cut in &mut self.cuts[first_log_cut..] {
-            cut.below_recovery_point = is_missing;
+            cut.below_recovery_point = synced.may_include(end);
         }
         for cut in &mut self.cuts {
             cut.end = end;
         }
-        if is_missing && self.cuts.len() == first_log_cut {
+        if let Some(point) = synced.point().filter(|point| end < *point && self.cuts.len() == first_log_cut) {
             let last = self.scan.segments.last();
             let found = differing.map_or(format!("ends at {end}"), |id| format!("differs from snapshot {id}"));
             self.cuts.push(Cut {
@@ -68,7 +96,8 @@ impl Recovery {
             });
         }
         self.judge_snapshots()?;
-        let is_missing = self.cuts.iter().any(|cut| cut.below_recovery_point) || self.texts.is_evidence_lost;
+        let is_evidence_lost = synced == Synced::Unknown || self.texts.is_marker_lost;
+        let is_missing = is_evidence_lost || self.cuts.iter().any(|cut| cut.below_recovery_point);
         if is_missing && self.is_only_voter() {
             // Other unreadable files are written again, and do not stop the node.
             let is_evidence = |cut: &&Cut| matches!(cut.file, FileName::RecoveryPoint | FileName::Recovering);
@@ -144,7 +173,7 @@ impl Recovery {
     fn refuse_alone(&self, mut error: RecoveryError, last_resort: &str, deleted: FileName) -> Refused {
         let mut advice = vec![Advice::PutBack];
         if self.search.is_some() {
-            let has_lost_end = self.texts.recovery_point.is_some_and(|point| self.scan.end() < point);
+            let has_lost_end = self.texts.synced.point().is_some_and(|point| self.scan.end() < point);
             let file = match has_lost_end {
                 true => format!("segment that had the record at offset {}", self.scan.end()),
                 false => "damaged or missing file".to_owned(),

@@ -3,9 +3,9 @@
 //! | the log | with other voters | the only voter |
 //! |---|---|---|
 //! | begins at the snapshot's end, or has its last record | stays | stays |
-//! | has lost synced records below the snapshot | goes back to an older snapshot or to offset 0, and is cut at the damage | refuses to start |
+//! | has lost records below the snapshot that were synced, or may have been | goes back to an older snapshot or to offset 0, and is cut at the damage | refuses to start |
 //! | the same, and the damage lies below every snapshot of a cleaned log | loses the segments up to the damage | refuses to start |
-//! | is damaged below the snapshot, and has no recovery point | loses the segments up to the damage | the same |
+//! | is damaged below the snapshot, and an operator has accepted the loss | loses the segments up to the damage | the same |
 //! | otherwise ends below the snapshot, or differs from it | is replaced by an empty log at the snapshot's end | the same |
 //! | is cleaned, and no valid snapshot reaches its start | is removed: synced data is missing | refuses to start |
 //!
@@ -20,6 +20,7 @@ use litemap::LiteMap;
 
 use crate::ids::{DirectoryId, Offset};
 use crate::log::recovery::advice::{Advice, Refused};
+use crate::log::recovery::loss::Synced;
 use crate::log::recovery::scan::Scan;
 use crate::log::recovery::{Phase, Recovery, RecoveryError};
 use crate::log::snapshot::{FORMAT_VERSION, Snapshot};
@@ -214,9 +215,13 @@ impl Recovery {
         let Some((id, search)) = self.newest_snapshot().map(|newest| newest.id).zip(self.search.as_mut()) else {
             return false;
         };
-        let (is_kept, point) = (search.found.settings.cleanup == Cleanup::Keep, self.texts.recovery_point);
+        let (is_kept, plants) = (search.found.settings.cleanup == Cleanup::Keep, search.found.settings.plants);
+        let synced = match self.texts.synced {
+            Synced::Unknown if plants.contains(Plant::LostRecoveryPointSkipsDamage) => Synced::Unrecorded,
+            synced => synced,
+        };
         let (start, end) = (self.scan.start(), self.scan.end());
-        let is_loss = point.is_some_and(|point| end < point);
+        let is_loss = synced.may_include(end);
         if is_loss && (is_only_voter || self.scan.continues(id)) {
             return false;
         }
@@ -226,13 +231,13 @@ impl Recovery {
             self.phase = Phase::Snapshots;
             return true;
         }
-        let has_had_records = end.max(point.unwrap_or_default()) > Offset::ZERO;
+        let has_had_records = end > Offset::ZERO || synced.may_include(Offset::ZERO);
         // Kafka replaces such a log. If all its voters have one, no leader could refill it.
-        let is_left_by_kafka = search.found.is_kafkas && point.is_none();
+        let is_left_by_kafka = search.found.is_kafkas && synced == Synced::Unrecorded;
         let may_refill = fetches_again || (is_kept && has_had_records && !is_only_voter && !is_left_by_kafka);
         let refills_from_zero = may_refill && start == Offset::ZERO;
         if let Some((next, why)) = self.scan.next_after_damage().filter(|(next, _)| *next <= id.end)
-            && (point.is_none() || !is_kept && !refills_from_zero)
+            && (synced == Synced::Unrecorded || !is_kept && !refills_from_zero)
         {
             let why = format!("snapshot {id} replaces it ({why})");
             let below = segments_in(&self.files).filter(|base| (start..next).contains(base));

@@ -127,7 +127,7 @@ impl Recovery {
         if self.search.is_none() || std::mem::replace(&mut self.voters.is_surveyed, true) {
             return false;
         }
-        let is_loss = self.texts.recovery_point.is_none_or(|point| self.scan.end() < point);
+        let is_loss = self.texts.synced.point().is_none_or(|point| self.scan.end() < point);
         let segments = self.scan.cuts(&self.files).into_iter().filter(|_| is_loss).map(|cut| (cut.file, cut.at));
         let snapshots = self.discarded().iter().map(|damaged| (damaged.file, 0));
         let rest = |(file, at): (FileName, u64)| {
