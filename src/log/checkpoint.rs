@@ -18,7 +18,7 @@ use std::fmt::{self, Write};
 use smallvec::SmallVec;
 
 use crate::ids::{DirectoryId, Epoch, Offset, ReplicaId, uuid_from_text, uuid_to_text};
-use crate::log::{EpochIndex, EpochStart, MetaProperties};
+use crate::log::{EpochIndex, EpochStart, LogId, MetaProperties, OwnProperties};
 
 /// An error in the text of a file.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -125,19 +125,31 @@ pub(crate) fn write_meta(meta: &MetaProperties) -> String {
     format!("#\nnode.id={node}\ndirectory.id={directory}\nversion=1\ncluster.id={cluster}\n")
 }
 
-/// The line of `meta.properties` with the directory ids that a node has given up (R24). Kafka ignores it.
-pub(in crate::log) fn write_former_directories(former: &[DirectoryId]) -> String {
-    format!("{FORMER_DIRECTORIES}{}\n", Vec::from_iter(former.iter().map(DirectoryId::to_string)).join(","))
+/// The lines that kraftbed adds to `meta.properties`.
+pub(in crate::log) fn write_own_properties(own: &OwnProperties) -> String {
+    let mut text = String::new();
+    if !own.former_directories.is_empty() {
+        let ids = Vec::from_iter(own.former_directories.iter().map(DirectoryId::to_string));
+        text += &format!("{FORMER_DIRECTORIES}{}\n", ids.join(","));
+    }
+    if let Some(id) = own.log_id {
+        text += &format!("{LOG_ID}{id}\n");
+    }
+    text
 }
 
-/// The ids in that line.
-pub(in crate::log) fn read_former_directories(meta: &[u8]) -> Vec<DirectoryId> {
+/// Parses those lines. A damaged id counts as absent.
+pub(crate) fn read_own_properties(meta: &[u8]) -> OwnProperties {
     let text = String::from_utf8_lossy(meta);
-    let ids = text.lines().find_map(|line| line.strip_prefix(FORMER_DIRECTORIES)).unwrap_or_default();
-    ids.split(',').filter_map(DirectoryId::parse).collect()
+    let value = |key| text.lines().find_map(|line| line.strip_prefix(key)).unwrap_or_default();
+    OwnProperties {
+        former_directories: value(FORMER_DIRECTORIES).split(',').filter_map(DirectoryId::parse).collect(),
+        log_id: LogId::parse(value(LOG_ID)),
+    }
 }
 
 const FORMER_DIRECTORIES: &str = "kraftbed.former.directory.ids=";
+const LOG_ID: &str = "kraftbed.log.id=";
 
 /// Parses `meta.properties`, version 0 or 1. (Kafka: `MetaProperties`.)
 pub(crate) fn read_meta(bytes: &[u8]) -> Result<MetaProperties, TextError> {

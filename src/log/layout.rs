@@ -38,7 +38,8 @@ use crate::log::checkpoint;
 use crate::log::segment::Segment;
 use crate::log::snapshot::{PIECE_BYTES, Snapshot};
 use crate::log::{
-    DiskOp, DiskSeq, EpochIndex, EpochStart, Measure, MetaProperties, QuorumState, SnapshotFile, SnapshotId, Stored,
+    DiskOp, DiskSeq, EpochIndex, EpochStart, Measure, MetaProperties, OwnProperties, QuorumState, SnapshotFile,
+    SnapshotId, Stored,
 };
 use crate::record::{RecordBatch, VoterRecord};
 
@@ -134,10 +135,10 @@ impl Layout {
         ]
     }
 
-    /// The operations that give a directory another id, and record its former ones (R24).
-    pub(crate) fn replace_key(meta: &MetaProperties, former: &[DirectoryId]) -> Vec<FileOp> {
+    /// The operations that replace `meta.properties`, for another directory id (R24) or the id of the log (R28).
+    pub(crate) fn replace_meta(meta: &MetaProperties, own: &OwnProperties) -> Vec<FileOp> {
         let mut out = vec![FileOp::Remove { file: FileName::Temporary(Replaced::MetaProperties) }];
-        let text = checkpoint::write_meta(meta) + &checkpoint::write_former_directories(former);
+        let text = checkpoint::write_meta(meta) + &checkpoint::write_own_properties(own);
         Replaced::MetaProperties.replace(text, &mut out);
         out
     }

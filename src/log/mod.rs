@@ -6,7 +6,7 @@
 //! ranges and returns [`Recovered`], with a reason for every byte that it removes.
 //!
 //! `file` defines the names of the files ([`FileName`]) and the operations on them. `snapshot` has the format of snapshots, and
-//! `retention` their settings. `verification` finds damage in the segments of a running node.
+//! `retention` their settings. `verification` finds damage in the segments of a running node. `identity` tells logs apart.
 //!
 //! ```text
 //!  raft ── DiskOp{seq} ──▶ layout ── FileOp… ──▶ driver ── completion ──▶ DiskDone{seq} ──▶ raft
@@ -18,6 +18,7 @@ pub mod dump;
 mod dump_control;
 pub mod epochs;
 pub(crate) mod file;
+mod identity;
 pub mod layout;
 pub mod log;
 pub mod producers;
@@ -40,6 +41,7 @@ pub(crate) use background::BackgroundQueue;
 pub use quorum_state::QuorumState;
 pub use recovery::{Cut, Demand, Recovered, Recovery, RecoveryError};
 
+pub(crate) use identity::{Beginning, LogId, LogIdentity, Writer};
 pub(crate) use layout::snapshots::SnapshotOp;
 pub(crate) use recovery::advice::{Advice, COPY_FROM_VOTER, Refused};
 pub(crate) use recovery::aside::{Aside, Kept};
@@ -134,6 +136,15 @@ pub struct MetaProperties {
     /// `node.id`, or `broker.id` in version 0.
     pub node_id: ReplicaId,
     pub directory_id: DirectoryId,
+}
+
+/// The lines that kraftbed adds to `meta.properties`. Kafka ignores them.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct OwnProperties {
+    /// The directory ids that the node has given up, the last one first (R24).
+    pub former_directories: Vec<DirectoryId>,
+    /// The final id of the log (R28).
+    pub log_id: Option<LogId>,
 }
 
 /// Takes the size of a structure in memory: the words for its entries, their number, and the most that it may have at this time.

@@ -300,7 +300,8 @@ impl Recovery {
 
     /// The result of [`Recovery::with_snapshots`], after [`Demand::Finished`].
     pub(crate) fn finish_with_snapshots(self) -> (Recovered, FoundSnapshots, Layout) {
-        let found = self.search.as_ref().expect("invariant: recovery began with snapshots").found.clone();
+        let mut found = self.search.as_ref().expect("invariant: recovery began with snapshots").found.clone();
+        found.beginning = self.scan.beginning;
         let (recovered, layout) = self.finish();
         (recovered, found, layout)
     }
@@ -396,9 +397,7 @@ impl Recovery {
         match file {
             FileName::MetaProperties => {
                 self.texts.meta = Some(checkpoint::read_meta(bytes).map_err(refuse)?);
-                self.search
-                    .iter_mut()
-                    .for_each(|it| it.found.former_directories = checkpoint::read_former_directories(bytes));
+                self.search.iter_mut().for_each(|it| it.found.own = checkpoint::read_own_properties(bytes));
             }
             FileName::QuorumState => self.texts.quorum = Some(QuorumState::parse(bytes).map_err(refuse)?),
             // Without the recovery point it is unknown which records were durable, so recovery assumes the worst.

@@ -23,7 +23,7 @@
 use bytes::{Buf, BufMut, Bytes};
 
 use crate::ids::{Epoch, Offset};
-use crate::log::{ProducerTable, SnapshotId};
+use crate::log::{ProducerTable, SnapshotId, Writer};
 use crate::plant::{Plant, Plants};
 use crate::record::batch::seal_again;
 use crate::record::{BatchBuilder, Batches, ControlRecord, DecodeError, RecordBatch, VoterRecord};
@@ -159,6 +159,11 @@ impl Snapshot {
                 visit(&value);
             }
         }
+    }
+
+    /// The writer of the records that the snapshot replaces.
+    pub fn writer(&self) -> Writer {
+        if self.state.is_some() { Writer::Client } else { Writer::KafkaController }
     }
 
     /// The control records with the offset from which they count. (Kafka: `KRaftControlRecordStateMachine`.)

@@ -417,6 +417,7 @@ impl Node {
 
     /// Carries out effects in the order in which the replica emitted them.
     fn carry_out(&mut self, now: Now, out: &mut Vec<Output>) {
+        self.peers.log = self.replica.log_identity();
         let mut effects = std::mem::take(&mut self.effects);
         for effect in effects.drain(..) {
             self.on_effect(now, effect, out);
@@ -443,8 +444,8 @@ impl Node {
                 self.layout.plan_snapshot(seq, op, self.config.raft.quirks, &mut self.file_ops);
                 self.queue_file_ops(seq, out);
             }
-            Effect::ReplaceKey { seq, meta, former } => {
-                self.file_ops.extend(Layout::replace_key(&meta, &former));
+            Effect::ReplaceMeta { seq, meta, own } => {
+                self.file_ops.extend(Layout::replace_meta(&meta, &own));
                 self.queue_file_ops(seq, out);
             }
             Effect::RaiseRecoveryPoint(point) => {
@@ -459,6 +460,7 @@ impl Node {
                 let cleaning = self.layout.cleaning(self.replica.snapshot_settings(), needed, now.wall);
                 self.inbox.push_back(step::Input::Clean(cleaning));
             }
+            Effect::Conflict(conflict) => out.push(Output::Conflict(conflict)),
             Effect::Stopped => {
                 self.is_stopped = true;
                 out.push(Output::Stopped);

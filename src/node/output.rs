@@ -6,7 +6,7 @@
 use crate::ids::{Endpoint, Offset, ReplicaId};
 use crate::log::{FileOp, FileRange, LoadId, QueuedOp};
 use crate::protocol::{ConnectionId, Frame};
-use crate::raft::{Note, SnapshotNote, VoterNote};
+use crate::raft::{Conflict, Note, SnapshotNote, VoterNote};
 use crate::record::RecordBatch;
 
 /// An output of a node. The driver carries them out in order.
@@ -39,6 +39,8 @@ pub(crate) enum Output {
     Complaint { about: &'static str, line: String },
     /// A warning for the operator, which the node gives once.
     Warning(String),
+    /// The replica cannot go on with another node. The same conflict may come with each of that node's requests.
+    Conflict(Conflict),
     /// An event about roles, votes or the log, for the trace.
     Note(Note),
     /// The same about a snapshot.

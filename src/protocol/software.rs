@@ -8,6 +8,8 @@
 use bytes::Bytes;
 use kafka_protocol::messages::ApiVersionsResponse;
 
+use crate::record::control::OWN_TAG;
+
 /// The software of a broker.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Software {
@@ -31,8 +33,7 @@ impl Software {
     }
 }
 
-/// The tag of the field. It is far above Kafka's own tags, which count up from 0.
-const TAG: i32 = 27_506;
+const TAG: i32 = OWN_TAG as i32;
 
 const NAME: &[u8] = b"kraftbed";
 

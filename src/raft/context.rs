@@ -18,6 +18,7 @@ use crate::prng::Prng;
 use crate::raft::apply::Applier;
 use crate::raft::calls::{Calls, Peer, SentRequest};
 use crate::raft::gate::Gate;
+use crate::raft::identity::{self, state::Identity};
 use crate::raft::membership::state::Membership;
 use crate::raft::message::{
     BeginQuorumEpochRequest, FetchResponse, FetchSnapshotResponse, ResponseBody, SnapshotChunk, VoteRequest,
@@ -64,6 +65,7 @@ pub(super) struct Context {
     pub log: Log,
     pub voters: VoterHistory,
     pub membership: Membership,
+    pub identity: Identity,
     /// The state in memory. [`Context::persist`] writes it to the disk.
     pub election: Election,
     /// The state that was written to the disk last.
@@ -284,6 +286,7 @@ impl Context {
         self.persist();
         let mut first_of_epoch = Vec::new();
         for batch in &batches {
+            identity::on_append(self, batch);
             if batch.is_control() {
                 let controls = ControlRecord::parse_batch(batch).unwrap_or_default();
                 self.learn_voters((batch.base_offset().0..).map(Offset).zip(controls));
@@ -315,6 +318,7 @@ impl Context {
             self.membership.has_news = true;
         }
         self.recovery_point.lower(end);
+        identity::on_truncation(self, end);
         verification::forget_from(self, end);
         self.disk(DiskOp::Truncate { end, epochs: self.log.epochs().entries().to_vec() });
         // The bytes of a load may be older than the truncation, so they are requested again.
@@ -330,6 +334,9 @@ impl Context {
         self.high_watermark = Some(to);
         self.committed = self.committed.max(to);
         self.log.stable(to);
+        if to > Offset::ZERO {
+            identity::on_commit(self);
+        }
         self.routes.on_commit();
         self.note(Note::HighWatermark { to });
         self.apply();
@@ -486,7 +493,8 @@ impl Context {
     /// As [`Context::respond`], for a FetchSnapshot.
     pub fn respond_chunk(&mut self, ticket: Ticket, error: ErrorCode, chunk: SnapshotChunk) {
         let (Election { epoch, leader, .. }, endpoint) = (&self.election, self.leader_endpoint().cloned());
-        let body = FetchSnapshotResponse { error, epoch: *epoch, leader: *leader, endpoint, chunk };
+        let log = self.identity.final_id();
+        let body = FetchSnapshotResponse { error, epoch: *epoch, leader: *leader, endpoint, chunk, log };
         self.emit(Effect::AnswerFetchSnapshot { ticket, body });
     }
 

@@ -14,7 +14,7 @@
 pub(super) mod state;
 
 use crate::ids::{DirectoryId, Endpoint};
-use crate::log::{DiskSeq, FoundSnapshots, Recovered};
+use crate::log::{DiskSeq, FoundSnapshots, OwnProperties, Recovered};
 use crate::plant::Plant;
 use crate::raft::calls::{Peer, SentRequest};
 use crate::raft::context::Context;
@@ -143,14 +143,21 @@ pub(super) fn take_new_key(ctx: &mut Context) -> bool {
         }
     };
     ctx.key.directory = Some(membership.meta.directory_id);
-    let (meta, mut formers) = (membership.meta.clone(), membership.former.clone());
-    formers.retain(|_| !ctx.plants().contains(Plant::FormerKeyForgotten));
-    ctx.disk_seq += 1;
-    ctx.emit(Effect::ReplaceKey { seq: DiskSeq(ctx.disk_seq), meta, former: formers });
-    ctx.frames_wait_for = DiskSeq(ctx.disk_seq);
+    ctx.frames_wait_for = write_meta(ctx);
     ctx.gate.close_until(ctx.frames_wait_for);
     ctx.note_voters(VoterNote::NewKey { former, key: ctx.key });
     true
+}
+
+/// Writes `meta.properties` with the present key, the former ones, and the id of the log.
+pub(super) fn write_meta(ctx: &mut Context) -> DiskSeq {
+    let mut former_directories = ctx.membership.former.clone();
+    former_directories.retain(|_| !ctx.plants().contains(Plant::FormerKeyForgotten));
+    let own = OwnProperties { former_directories, log_id: ctx.identity.final_id() };
+    ctx.disk_seq += 1;
+    let seq = DiskSeq(ctx.disk_seq);
+    ctx.emit(Effect::ReplaceMeta { seq, meta: ctx.membership.meta.clone(), own });
+    seq
 }
 
 /// R23: this peer is in an earlier epoch. A Fetch never raises an epoch, and a leader calls only its voters. So a replica that

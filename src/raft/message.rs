@@ -8,7 +8,7 @@ use std::time::Duration;
 use bytes::Bytes;
 
 use crate::ids::{Endpoint, Epoch, Listener, Offset, ReplicaId, ReplicaKey};
-use crate::log::SnapshotId;
+use crate::log::{LogId, SnapshotId};
 use crate::record::RecordBatch;
 
 /// A Kafka error code as raft uses it. (Kafka: `Errors`.)
@@ -76,6 +76,16 @@ impl Request {
             Request::BeginQuorumEpoch(request) => request.leader,
             Request::EndQuorumEpoch(request) => request.leader,
             Request::Fetch(request) => request.replica.map(|key| key.id),
+        }
+    }
+
+    /// The sender's epoch.
+    pub(crate) fn epoch(&self) -> Epoch {
+        match self {
+            Request::Vote(request) => request.epoch,
+            Request::BeginQuorumEpoch(request) => request.epoch,
+            Request::EndQuorumEpoch(request) => request.epoch,
+            Request::Fetch(request) => request.epoch,
         }
     }
 }
@@ -240,6 +250,8 @@ pub(crate) struct FetchSnapshotResponse {
     pub leader: Option<ReplicaId>,
     pub endpoint: Option<Endpoint>,
     pub chunk: SnapshotChunk,
+    /// The final id of the responder's log. A replica that installs the snapshot never gets the first batch.
+    pub log: Option<LogId>,
 }
 
 /// The result of a FetchSnapshot.

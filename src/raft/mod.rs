@@ -59,6 +59,8 @@
 //! | `calls`, `parked` | unanswered requests to peers; requests that wait for an answer from this replica |
 //! | `apply`, `loaded` | passes committed batches to the state machine; finds batches in the bytes of a load |
 //! | `recovering` | withholds the vote of a replica that has lost data (R11) |
+//! | `identity` | tells the logs of two quorums apart (R28) |
+//! | `conflict` | the reasons for which a replica cannot go on with another node |
 //! | `snapshots` | takes and installs snapshots, and cleans the log |
 //! | `verification` | searches the files for damage (R27) |
 //! | `membership` | the replica's own key, and the changes with which it joins the voters |
@@ -96,6 +98,7 @@
 //! | R25: a leader records an address only if that voter answers there | `probes.rs`, `role/leader/updates.rs` |
 //! | R26: a replica also looks for voters at other addresses than the recorded ones | `routes.rs`, `role/search.rs` |
 //! | R27: a replica removes no record because of damage, and rebuilds the files that follow from its records | `verification.rs` |
+//! | R28: two logs that began apart are never taken for one | `identity.rs` |
 //!
 //! A vote request may contain the end of the log in memory, although R2 is strict about fetches. The reason is that the
 //! candidate writes its own vote after all appends (R1), and the request waits for that vote (R5).
@@ -184,8 +187,10 @@
 mod apply;
 mod calls;
 pub mod config;
+mod conflict;
 mod context;
 mod gate;
+mod identity;
 mod invariants;
 mod loaded;
 mod membership;
@@ -215,6 +220,7 @@ pub use replica::Replica;
 pub use view::{Progress, Published, RoleKind, View, VoteRight};
 pub use voters::{Voter, VoterHistory, VoterSet};
 
+pub(crate) use conflict::Conflict;
 pub(crate) use membership::state::{Features, VoterSettings};
 pub(crate) use membership::voters_found;
 pub(crate) use note::{SnapshotNote, VoterNote};

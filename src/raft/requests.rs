@@ -4,6 +4,7 @@
 use std::time::Duration;
 
 use crate::ids::{Endpoint, Epoch, ReplicaId, ReplicaKey};
+use crate::log::LogIdentity;
 use crate::plant::Plant;
 use crate::raft::calls::Peer;
 use crate::raft::context::{Context, Reachable, TIMER_MIN};
@@ -14,15 +15,21 @@ use crate::raft::message::{
 use crate::raft::role::Role;
 use crate::raft::role::next::Transition;
 use crate::raft::step::Effect;
-use crate::raft::{ErrorCode, LinkId, Note, Replica, Request, Ticket, VoterSet, transition};
+use crate::raft::{
+    Conflict, ErrorCode, LinkId, Note, Replica, Request, Response, Ticket, TicketResponse, VoterSet, identity,
+    transition,
+};
 use crate::time::Instant;
 
 impl Replica {
-    pub(super) fn on_request(&mut self, ticket: Ticket, link: LinkId, request: Request) {
+    pub(super) fn on_request(&mut self, ticket: Ticket, link: LinkId, log: Option<LogIdentity>, request: Request) {
+        let mut body = ResponseBody::without_result(&request, self.ctx.log.start());
+        if identity::refuses(&self.ctx, &request, log) {
+            return self.refuse_other_log(ticket, &request, body);
+        }
         if let Some(sender) = request.sender() {
             self.ctx.note_reachable(Peer::Replica(sender), Reachable::Yes);
         }
-        let mut body = ResponseBody::without_result(&request, self.ctx.log.start());
         let error = match request {
             _ if self.ctx.shutdown.is_closing() => ErrorCode::BrokerNotAvailable,
             // A voter without a quorum-state adopts no epoch. After this error the sender asks again; a refusal would
@@ -40,9 +47,18 @@ impl Replica {
             Request::BeginQuorumEpoch(request) => self.on_begin_quorum_epoch(request),
             Request::EndQuorumEpoch(request) => self.on_end_quorum_epoch(request),
             // A fetch may have to wait, so the leader answers it itself.
-            Request::Fetch(request) => return self.on_fetch(ticket, link, request),
+            Request::Fetch(request) => return self.on_fetch(ticket, link, log, request),
         };
         self.ctx.respond(ticket, error, body);
+    }
+
+    /// Answers a node of another quorum. The answer names the sender's own epoch and no leader, so that it changes nothing there.
+    fn refuse_other_log(&mut self, ticket: Ticket, request: &Request, body: ResponseBody) {
+        let is_only_leader = matches!(request, Request::BeginQuorumEpoch(_)) && !self.has_active_leader();
+        self.ctx.emit(Effect::Conflict(Conflict::OtherLog { sender: request.sender(), is_only_leader }));
+        let (error, epoch) = (ErrorCode::InconsistentClusterId, request.epoch());
+        let response = Response { error, epoch, leader: None, endpoint: None, body };
+        self.ctx.answer(ticket, TicketResponse::Response(response));
     }
 
     /// Handles Vote. (Kafka: `KafkaRaftClient.handleVoteRequest`.)
@@ -148,7 +164,7 @@ impl Replica {
 
     /// Handles Fetch. A request with another epoch changes nothing here; its sender must adapt. (Kafka:
     /// `handleFetchRequest`.)
-    fn on_fetch(&mut self, ticket: Ticket, link: LinkId, request: FetchRequest) {
+    fn on_fetch(&mut self, ticket: Ticket, link: LinkId, log: Option<LogIdentity>, request: FetchRequest) {
         let ctx = &mut self.ctx;
         let is_plausible = request.offset.is_some() && request.last_epoch.is_some_and(|last| last <= request.epoch);
         if !is_plausible {
@@ -166,7 +182,7 @@ impl Replica {
         if request.replica.is_some_and(|replica| replica.id == ctx.key.id) {
             return ctx.respond_fetch_error(ticket, ErrorCode::UnknownServerError);
         }
-        leader.on_fetch(ctx, ticket, link, request);
+        leader.on_fetch(ctx, ticket, link, log, request);
     }
 
     /// Handles FetchSnapshot, with the checks of a Fetch.

@@ -19,8 +19,9 @@ use crate::raft::role::campaign::Ballot;
 use crate::raft::role::candidate::Candidate;
 use crate::raft::role::next::Transition;
 use crate::raft::role::prospective::Prospective;
+use crate::raft::snapshots::installing;
 use crate::raft::{
-    CallError, CallId, ErrorCode, Note, Replica, Response, membership, recovering, transition, verification,
+    CallError, CallId, ErrorCode, Note, Replica, Response, identity, membership, recovering, transition, verification,
 };
 
 impl Replica {
@@ -54,13 +55,17 @@ impl Replica {
     pub(super) fn on_snapshot_response(&mut self, call: CallId, body: Result<FetchSnapshotResponse, CallError>) {
         let Some((peer, asked)) = self.ctx.calls.finish(call) else { return self.ctx.note(Note::StaleAnswer) };
         self.ctx.note_reachable(peer, if body.is_ok() { Reachable::Yes } else { Reachable::No });
-        let Ok(FetchSnapshotResponse { error, epoch, leader, endpoint, chunk }) = body else {
+        let Ok(FetchSnapshotResponse { error, epoch, leader, endpoint, chunk, log }) = body else {
             return self.fail(peer, asked);
         };
+        if self.ctx.identity.final_id().is_some() && identity::differs(&self.ctx, log) {
+            installing::abandon(&mut self.ctx, "it belongs to another log");
+            return self.fail(peer, asked);
+        }
         if self.accepts_answer(peer, asked, error, (epoch, leader, endpoint))
             && let Role::Follower(follower) = &mut self.role
         {
-            follower.on_chunk(&mut self.ctx, peer, chunk);
+            follower.on_chunk(&mut self.ctx, peer, chunk, log);
         }
     }
 

@@ -4,13 +4,15 @@
 
 use bytes::Bytes;
 
-use crate::ids::{DirectoryId, Epoch, Offset};
+use crate::ids::{Epoch, Offset};
 use crate::log::snapshot::Snapshot;
 use crate::log::verification::Verified;
-use crate::log::{Cleaning, DiskOp, DiskSeq, Gone, LoadId, MetaProperties, SnapshotId, SnapshotOp, Stored};
+use crate::log::{
+    Cleaning, DiskOp, DiskSeq, Gone, LoadId, LogIdentity, MetaProperties, OwnProperties, SnapshotId, SnapshotOp, Stored,
+};
 use crate::raft::message::{ChangeOutcome, FetchSnapshotRequest, FetchSnapshotResponse, ProbeAnswer, VoterChange};
 use crate::raft::{
-    Acks, CallError, CallId, Destination, LinkId, Note, ReadLimits, Request, Response, SnapshotNote, Ticket,
+    Acks, CallError, CallId, Conflict, Destination, LinkId, Note, ReadLimits, Request, Response, SnapshotNote, Ticket,
     TicketResponse, VoterNote,
 };
 use crate::record::RecordBatch;
@@ -21,8 +23,8 @@ use crate::time::Instant;
 pub(crate) enum Input {
     /// Time has passed; a deadline may have come.
     Tick,
-    /// A request from a peer. `link` is the connection on which it arrived.
-    Request { ticket: Ticket, link: LinkId, body: Request },
+    /// A request from a peer. `link` is the connection on which it arrived, and `log` the identity of the sender's log.
+    Request { ticket: Ticket, link: LinkId, log: Option<LogIdentity>, body: Request },
     /// The response to a request of this replica, or the reason why there is none.
     Response { call: CallId, body: Result<Response, CallError> },
     /// A FetchSnapshot of a replica or a client.
@@ -75,7 +77,7 @@ pub(crate) enum Effect {
     /// The same for an operation on snapshots.
     SnapshotDisk { seq: DiskSeq, op: SnapshotOp },
     /// Replace `meta.properties`, as a disk operation with this number.
-    ReplaceKey { seq: DiskSeq, meta: MetaProperties, former: Vec<DirectoryId> },
+    ReplaceMeta { seq: DiskSeq, meta: MetaProperties, own: OwnProperties },
     /// Raise the recovery point, at any time before the next disk operation that writes the point. It has no completion.
     RaiseRecoveryPoint(Offset),
     /// Read these bytes from the disk, at any time.
@@ -90,6 +92,8 @@ pub(crate) enum Effect {
     RestoreSnapshot(Box<Snapshot>),
     /// Choose the files to remove, if any. The snapshot `needed` must stay.
     MayClean { needed: SnapshotId },
+    /// The replica cannot go on with another node.
+    Conflict(Conflict),
     /// The replica has stopped. Drop it.
     Stopped,
     /// An event about roles, votes or the log, for the server's log and for checkers.

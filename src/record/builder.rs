@@ -98,6 +98,22 @@ impl BatchBuilder {
         builder.seal(base_offset, epoch, CONTROL)
     }
 
+    /// The control batch at offset 0. Its first record has this random number, so that no other log begins with the same bytes.
+    pub(crate) fn first_of_log(
+        epoch: Epoch,
+        timestamp: Timestamp,
+        records: &[ControlRecord],
+        random: u64,
+    ) -> RecordBatch {
+        let mut builder = BatchBuilder::new(timestamp);
+        let (first, others) = records.split_first().expect("a log begins with a LEADER_CHANGE record");
+        builder.push(Some(&first.encode_key()), Some(&first.encode_value_with_number(random)));
+        for record in others {
+            builder.push(Some(&record.encode_key()), Some(&record.encode_value()));
+        }
+        builder.seal(Offset::ZERO, epoch, CONTROL)
+    }
+
     fn seal(self, base_offset: Offset, leader_epoch: Epoch, attributes: u16) -> RecordBatch {
         assert!(self.count > 0, "a batch without records has no offsets");
         let producer = self.producer.unwrap_or(ProducerStamp { id: -1, epoch: -1, base_sequence: -1 });

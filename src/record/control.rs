@@ -112,6 +112,18 @@ impl ControlRecord {
         out
     }
 
+    /// The encoded value with this number in a tagged field, which all readers skip (KIP-482).
+    pub(crate) fn encode_value_with_number(&self, number: u64) -> Vec<u8> {
+        let (mut out, field) = (self.encode_value(), number.to_be_bytes());
+        assert!(out.pop() == Some(NO_TAGS), "a value ends with its tagged fields");
+        let tagged_fields = 1;
+        put_uvarint(&mut out, tagged_fields);
+        put_uvarint(&mut out, OWN_TAG.into());
+        put_uvarint(&mut out, field.len() as u64);
+        out.extend(field);
+        out
+    }
+
     fn read(mut key: Reader<'_>, mut value: Reader<'_>) -> Result<ControlRecord, DecodeError> {
         let key_version = key.i16("control key version")?;
         if key_version < 0 {
@@ -241,6 +253,9 @@ const KRAFT_VOTERS: i16 = 6;
 
 /// Enough for the record of five voters with short host names.
 const VALUE_BYTES_USUAL: usize = 256;
+
+/// The tag of the fields that kraftbed adds to Kafka's messages. It is far above Kafka's own tags, which count up from 0.
+pub(crate) const OWN_TAG: u16 = 27_506;
 
 /// An empty list of tagged fields.
 const NO_TAGS: u8 = 0;

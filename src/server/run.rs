@@ -479,6 +479,7 @@ impl Server {
             Output::Printed(line) => self.console.print(&line),
             Output::Complaint { about, line } => self.network.hits().add(about, self.clock.monotonic(), line),
             Output::Warning(line) => self.console.log(Level::Warn, "RaftManager", line),
+            Output::Conflict(conflict) => self.network.hits().add("other log", self.clock.monotonic(), conflict),
             Output::Note(note) => self.on_note(note),
             Output::SnapshotNote(note) => {
                 self.snapshots.log(&note, self.node.replica().view().log_end, self.clock.monotonic(), &self.console);

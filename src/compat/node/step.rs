@@ -57,7 +57,10 @@ impl Output {
             output::Output::Warning(line) => Output::Complaint { about: "warnings", line },
             output::Output::Note(note) => Output::Note(note),
             output::Output::Stopped => Output::Stopped,
-            output::Output::SnapshotNote(_) | output::Output::VoterNote(_) | output::Output::Adopted { .. } => {
+            output::Output::SnapshotNote(_)
+            | output::Output::Conflict(_)
+            | output::Output::VoterNote(_)
+            | output::Output::Adopted { .. } => {
                 return None;
             }
         })

@@ -103,7 +103,7 @@ impl From<Input> for step::Input {
     fn from(input: Input) -> step::Input {
         match input {
             Input::Tick => step::Input::Tick,
-            Input::Request { ticket, link, body } => step::Input::Request { ticket, link, body },
+            Input::Request { ticket, link, body } => step::Input::Request { ticket, link, log: None, body },
             Input::Response { call, body } => step::Input::Response { call, body },
             Input::Propose { ticket, acks, deadline, batches } => {
                 step::Input::Propose { ticket, acks, deadline, batches }
@@ -122,7 +122,7 @@ impl Input {
     /// The input that a handler in `node::serve` has made of a request.
     pub(crate) fn of(input: step::Input) -> Input {
         match input {
-            step::Input::Request { ticket, link, body } => Input::Request { ticket, link, body },
+            step::Input::Request { ticket, link, body, .. } => Input::Request { ticket, link, body },
             step::Input::Propose { ticket, acks, deadline, batches } => {
                 Input::Propose { ticket, acks, deadline, batches }
             }

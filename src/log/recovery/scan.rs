@@ -19,7 +19,7 @@ use crate::log::recovery::epochs::EpochRuns;
 use crate::log::recovery::{Cut, RecoveryError, RecoveryOptions};
 use crate::log::segment::Segment;
 use crate::log::snapshot::Snapshot;
-use crate::log::{EpochIndex, FileName, FileRange, ProducerTable, SnapshotId};
+use crate::log::{Beginning, EpochIndex, FileName, FileRange, ProducerTable, SnapshotId};
 use crate::record::{ControlRecord, HEADER_BYTES, RecordBatch};
 
 /// Reads the segments up to the end of the valid log, and collects the content of the batches.
@@ -54,6 +54,7 @@ pub(super) struct Scan {
     pub tail: VecDeque<RecordBatch>,
     pub cold: Vec<Offset>,
     pub controls: Vec<(Offset, ControlRecord)>,
+    pub beginning: Beginning,
 }
 
 /// A part of the current file.
@@ -115,6 +116,7 @@ impl Scan {
             tail: VecDeque::new(),
             cold: Vec::new(),
             controls: Vec::new(),
+            beginning: Beginning::default(),
         }
     }
 
@@ -135,6 +137,7 @@ impl Scan {
         self.epochs.forget_below(start);
         if let Some(snapshot) = snapshot {
             (self.controls, self.controls_from) = (snapshot.placed_controls().collect(), snapshot.id.end);
+            self.beginning.writer = Some(snapshot.writer());
             if start == snapshot.id.end {
                 self.epochs = EpochIndex::after(snapshot.id);
             }
@@ -336,6 +339,7 @@ impl Scan {
         } else {
             self.runs.add(&batch, &[]);
         }
+        self.beginning.add(&batch);
         self.epochs.begin(batch.leader_epoch(), batch.base_offset());
         if batch.base_offset() >= self.producers_from {
             self.producers.record(&batch);

@@ -18,13 +18,13 @@ use std::ops::RangeInclusive;
 use bytes::Bytes;
 use litemap::LiteMap;
 
-use crate::ids::{DirectoryId, Offset};
+use crate::ids::Offset;
 use crate::log::recovery::advice::{Advice, Refused};
 use crate::log::recovery::loss::Synced;
 use crate::log::recovery::scan::Scan;
 use crate::log::recovery::{Phase, Recovery, RecoveryError};
 use crate::log::snapshot::{FORMAT_VERSION, Snapshot};
-use crate::log::{Cleanup, FileName, FileRange, SnapshotFile, SnapshotId, SnapshotSettings};
+use crate::log::{Beginning, Cleanup, FileName, FileRange, OwnProperties, SnapshotFile, SnapshotId, SnapshotSettings};
 use crate::plant::Plant;
 use crate::record::{ControlRecord, DecodeError, RecordBatch};
 use crate::time::Timestamp;
@@ -43,8 +43,9 @@ pub(crate) struct FoundSnapshots {
     pub skipped_end: Offset,
     /// The KRAFT_VERSION and KRAFT_VOTERS records of the bootstrap checkpoint.
     pub bootstrap: Vec<ControlRecord>,
-    /// The directory ids that this node has given up (R24).
-    pub former_directories: Vec<DirectoryId>,
+    pub own: OwnProperties,
+    /// The facts in the batches that recovery has read and kept.
+    pub beginning: Beginning,
 }
 
 /// A whole segment or snapshot that recovery removes, and why.
@@ -83,7 +84,8 @@ impl Search {
             is_kafkas: false,
             skipped_end: start,
             bootstrap: Vec::new(),
-            former_directories: Vec::new(),
+            own: OwnProperties::default(),
+            beginning: Beginning::default(),
         };
         Search { unread, found, discarded: Vec::new(), replaces_log: false, going_back: None }
     }

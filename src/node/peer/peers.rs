@@ -24,12 +24,13 @@ use kafka_protocol::messages::{ApiKey, ApiVersionsRequest, ApiVersionsResponse};
 use kafka_protocol::protocol::StrBytes;
 
 use crate::ids::{Endpoint, ReplicaId, ReplicaKey};
+use crate::log::LogIdentity;
 use crate::node::output::{Output, Purpose};
 use crate::node::peer::listener_calls;
 use crate::node::wire::names::Names;
 use crate::node::wire::peer_request::DecodedFrame;
 use crate::node::wire::translate;
-use crate::node::wire::{answers, fetch_snapshot, voter_changes};
+use crate::node::wire::{answers, fetch_snapshot, log_tag, voter_changes};
 use crate::protocol::connection::{Common, Outbound};
 use crate::protocol::errors::UNSUPPORTED_VERSION;
 use crate::protocol::maintenance::MaintenanceApi;
@@ -86,6 +87,8 @@ pub struct Peers {
     has_met_kafka: bool,
     /// The range of `kraft.version` that this node reports with its listeners.
     pub(crate) kraft_versions: (i16, i16),
+    /// The identity of the log, which the replica's requests carry.
+    pub(crate) log: Option<LogIdentity>,
 }
 
 #[derive(Debug)]
@@ -113,6 +116,7 @@ impl Peers {
             negotiated: None,
             has_met_kafka: false,
             kraft_versions: (0, 0),
+            log: None,
         }
     }
 
@@ -362,6 +366,8 @@ impl Peers {
         match call.body.encode(common, correlation, self.kraft_versions, names) {
             Some((version, frame)) => {
                 call.sent = Some((version, correlation));
+                let is_of_replica = matches!(call.body, Body::Replica(..) | Body::Probe(..));
+                let frame = log_tag::add(frame, self.log.filter(|_| is_of_replica));
                 out.push(Output::Frame { connection, frame });
                 None
             }
@@ -501,8 +507,8 @@ fn complaint(peer: &Endpoint, names: &Names, error: ErrorCode) -> Option<Output>
     let (about, line) = match error {
         ErrorCode::InconsistentClusterId => {
             let line = format!(
-                "{peer} belongs to another cluster than this node ({}). If this node is new, empty its log directory, and start \
-                 it with the cluster.id of the others",
+                "{peer} belongs to another cluster than this node ({}): its cluster.id differs, or its log began apart from the log \
+                 of this node. To join that cluster, move this node's log directory away, and start it with the cluster.id of the others",
                 &*names.cluster
             );
             ("refused by peers", line)

@@ -19,6 +19,7 @@ use crate::node::serve::fetch;
 use crate::node::serve::offsets;
 use crate::node::serve::produce;
 use crate::node::serve::usual_frames;
+use crate::node::wire::log_tag;
 use crate::node::wire::names::LeaderAt;
 use crate::node::wire::peer_request::DecodedFrame;
 use crate::node::wire::replica_fetch;
@@ -42,7 +43,7 @@ pub(crate) fn serve(
     prng: &mut Prng,
 ) -> Result<Handled, DecodeError> {
     if let Some(DecodedFrame::Request(asked)) = decoded {
-        return Ok(raft(cx, ticket, Ok(limited(cx, asked.request.clone()))));
+        return Ok(raft(cx, ticket, frame, Ok(limited(cx, asked.request.clone()))));
     }
     match cx.caller.api {
         Api::Produce => match usual_frames::read_produce(frame, cx.caller.version, cx.names) {
@@ -51,13 +52,13 @@ pub(crate) fn serve(
         },
         Api::Fetch => {
             if let Some(fetch) = replica_fetch::read_request(frame, cx.caller.version, cx.names) {
-                return Ok(raft(cx, ticket, Ok(limited(cx, Request::Fetch(fetch)))));
+                return Ok(raft(cx, ticket, frame, Ok(limited(cx, Request::Fetch(fetch)))));
             }
             let asked: FetchRequest = cx.decode(&schema::FETCH_REQUEST, frame)?;
             match translate::fetcher(&asked, cx.caller.version) {
                 Fetcher::Replica => {
                     let request = translate::fetch(&asked, cx.caller.version, cx.names);
-                    Ok(raft(cx, ticket, request.map(|request| limited(cx, request))))
+                    Ok(raft(cx, ticket, frame, request.map(|request| limited(cx, request))))
                 }
                 Fetcher::Consumer => Ok(fetch::fetch(cx, ticket, &asked)),
             }
@@ -79,7 +80,7 @@ pub(crate) fn serve(
         }
         Api::Vote | Api::BeginQuorumEpoch | Api::EndQuorumEpoch => {
             let asked = translate::request(cx.caller.api, cx.caller.version, frame, cx.names)?;
-            Ok(raft(cx, ticket, asked))
+            Ok(raft(cx, ticket, frame, asked))
         }
         Api::DescribeQuorum => Ok(describe::quorum(cx, &cx.decode(&schema::DESCRIBE_QUORUM_REQUEST, frame)?)),
         Api::DescribeCluster => Ok(describe::cluster(cx, &cx.decode(&schema::DESCRIBE_CLUSTER_REQUEST, frame)?)),
@@ -142,11 +143,12 @@ fn limited(cx: &Context<'_>, mut request: Request) -> Request {
     request
 }
 
-fn raft(cx: &Context<'_>, ticket: Ticket, asked: Result<Request, Refused>) -> Handled {
+fn raft(cx: &Context<'_>, ticket: Ticket, frame: &[u8], asked: Result<Request, Refused>) -> Handled {
     let Caller { api, version, correlation, .. } = cx.caller;
     match asked {
         Ok(body) => {
-            Handled::Wait(PendingResponse::Raft, Input::Request { ticket, link: LinkId(cx.caller.connection.0), body })
+            let (link, log) = (LinkId(cx.caller.connection.0), log_tag::read(frame));
+            Handled::Wait(PendingResponse::Raft, Input::Request { ticket, link, log, body })
         }
         Err(Refused::Message(error)) => {
             Handled::frame(translate::refuse(api, version, correlation, error), error.code())

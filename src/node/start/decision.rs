@@ -7,7 +7,7 @@ use crate::node::node::kafka::KafkaWrites;
 use crate::node::output::Output;
 use crate::node::start::cleaning::recover_cleaned;
 use crate::node::start::recover::Repaired;
-use crate::node::start::{Machine, Refusal, Repairs, StartSettings, check_owner, owner, voters};
+use crate::node::start::{Machine, Refusal, Repairs, StartSettings, check_owner, identity, owner, voters};
 use crate::node::{Config, Node};
 use crate::plant::Plant;
 use crate::prng::Prng;
@@ -52,6 +52,7 @@ pub(crate) fn decide(
     if let Some(epoch) = recovered.recovering.filter(|_| !config.raft.quirks.contains(Plant::RecoveringIsForgotten)) {
         repairs.operations.extend(layout.record_loss(epoch));
     }
+    repairs.operations.extend(identity::store(&recovered, &mut found, machine));
     // Kafka would load a snapshot of this node in place of the records, and lose its metadata.
     found.is_kafkas |= found.newest.is_none() && was_formatted_by_kafka(machine);
     if settings.is_staggered {

@@ -1,6 +1,6 @@
 //! Recognises an unused directory, formats it, and checks that any other directory belongs to this node.
 
-use crate::ids::{DirectoryId, Endpoint, Epoch, Offset};
+use crate::ids::{DirectoryId, Epoch, Offset};
 use crate::log::checkpoint::{read_meta, read_recovery_point};
 use crate::log::{FileName, FileOp, FileRange, Layout, MetaProperties, QuorumState};
 use crate::node::Config;
@@ -26,11 +26,7 @@ pub(crate) fn prepare(
     let is_new = settings.directory_id.is_none() && config.raft.voters.is_empty();
     let format = if is_new { Layout::format_new_voter } else { Layout::format };
     let formatted = format!("Formatted {root} with cluster.id {} directory.id {id}", config.cluster_id);
-    let mut lines = vec![Severity::Info.line(SOURCE, formatted)];
-    if !settings.names_cluster && !is_on_one_machine(endpoints(config)) {
-        lines.push(Severity::Warn.line(SOURCE, SHARED_CLUSTER_ID));
-    }
-    (format(&meta_of(config, id), config.topic_id), lines)
+    (format(&meta_of(config, id), config.topic_id), vec![Severity::Info.line(SOURCE, formatted)])
 }
 
 /// A file which shows that a node has run on a directory, or that the directory was formatted. Leftovers without data do not
@@ -86,36 +82,7 @@ fn small_file(file: FileName) -> FileRange {
     FileRange { file, at: 0, length: SMALL_FILE_BYTES_MAX }
 }
 
-/// The addresses of the quorum.
-fn endpoints(config: &Config) -> impl Iterator<Item = &Endpoint> {
-    let voters = &config.raft.voters;
-    config.raft.bootstrap.iter().chain(voters.iter().filter_map(move |voter| voters.endpoint(voter.key.id)))
-}
-
-/// Whether all nodes of a quorum are on this machine, as those of the examples are. They need no `cluster.id`.
-fn is_on_one_machine<'e>(mut endpoints: impl Iterator<Item = &'e Endpoint>) -> bool {
-    endpoints.all(|endpoint| endpoint.is_loopback() || endpoint.host.starts_with("127."))
-}
-
-/// The warning if a node is formatted without a `cluster.id`. All such nodes have the same one.
-const SHARED_CLUSTER_ID: &str = "cluster.id is not set. All quorums without one accept each other's nodes: a node that joins the \
-    wrong quorum can replace all its records. Give each quorum a cluster.id of its own";
-
 /// No `meta.properties` is longer.
 const SMALL_FILE_BYTES_MAX: u64 = 1 << 16;
 
 const SOURCE: &str = "StorageTool";
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_quorum_on_one_machine_is_recognised() {
-        let is_local =
-            |hosts: &[&str]| is_on_one_machine(Vec::from_iter(hosts.iter().map(|host| Endpoint::new(host, 1))).iter());
-        assert!(is_local(&["localhost", "127.0.0.1", "127.0.0.2", "::1"]));
-        assert!(!is_local(&["localhost", "kafka-1"]));
-        assert!(!is_local(&["10.0.0.1"]));
-    }
-}

@@ -13,6 +13,7 @@
 //! | `format` | recognises an unused directory, formats it, and checks the owner of any other |
 //! | `recover` | drives [`crate::log::recovery`], and records a loss |
 //! | `cleaning` | removes the files that exceed the retention, before anything is written |
+//! | `identity` | stores the id of the log, if the directory lacks it |
 //! | `voters` | compares the voters in the directory with the configured ones |
 //! | `decision` | joins these steps, and fixes the timeouts and limits of the process |
 //! | `refusal` | the reasons why a node does not start |
@@ -20,6 +21,7 @@
 mod cleaning;
 mod decision;
 mod format;
+mod identity;
 mod recover;
 mod refusal;
 mod voters;

@@ -6,7 +6,7 @@ use kafka_protocol::messages::{
 };
 
 use crate::ids::{Endpoint, Epoch, Offset, ReplicaId};
-use crate::log::SnapshotId;
+use crate::log::{LogId, SnapshotId};
 use crate::node::wire::answers::{check_place, only};
 use crate::node::wire::names::Names;
 use crate::node::wire::translate::{directory_or_nil, id_or_none, replica, text};
@@ -17,6 +17,7 @@ use crate::protocol::{Frame, errors};
 use crate::raft::ErrorCode;
 use crate::raft::message::{FetchSnapshotRequest, FetchSnapshotResponse, SnapshotChunk};
 use crate::record::DecodeError;
+use crate::record::control::OWN_TAG;
 
 /// A request that fails a check before it reaches the replica.
 #[derive(Debug)]
@@ -102,7 +103,9 @@ pub(crate) fn write_response(response: &FetchSnapshotResponse, version: i16, cor
     let at =
         |at: &Endpoint| told::NodeEndpoint::default().with_node_id(leader).with_host(text(&at.host)).with_port(at.port);
     let endpoints = response.endpoint.iter().filter(|_| version >= 1).map(at).collect();
-    let body = wire::FetchSnapshotResponse::default().with_topics(vec![topic]).with_node_endpoints(endpoints);
+    let mut body = wire::FetchSnapshotResponse::default().with_topics(vec![topic]).with_node_endpoints(endpoints);
+    let log = response.log.map(|id| (OWN_TAG.into(), Bytes::copy_from_slice(&id.0.to_be_bytes())));
+    body.unknown_tagged_fields.extend(log);
     maintenance::encode_response(version, correlation, &body)
 }
 
@@ -116,7 +119,7 @@ pub(crate) fn read_response(
     let body: wire::FetchSnapshotResponse = maintenance::decode_response(&FETCH_SNAPSHOT_RESPONSE, version, rest)?;
     if body.error_code != errors::NONE {
         let (error, chunk) = (ErrorCode::from_code(body.error_code), SnapshotChunk::None);
-        return Ok(FetchSnapshotResponse { error, epoch: asked_in, leader: None, endpoint: None, chunk });
+        return Ok(FetchSnapshotResponse { error, epoch: asked_in, leader: None, endpoint: None, chunk, log: None });
     }
     let topic = only(&body.topics, "topics")?;
     let partition = only(&topic.partitions, "partitions")?;
@@ -132,7 +135,9 @@ pub(crate) fn read_response(
     };
     let leader = &partition.current_leader;
     let endpoint = body.node_endpoints.iter().find(|at| at.node_id == leader.leader_id);
+    let log = body.unknown_tagged_fields.get(&OWN_TAG.into()).and_then(|field| field.first_chunk());
     Ok(FetchSnapshotResponse {
+        log: log.map(|bytes| LogId(u64::from_be_bytes(*bytes))),
         error,
         epoch: Epoch::from_i32(leader.leader_epoch).unwrap_or(asked_in),
         leader: ReplicaId::from_i32(leader.leader_id.0),
@@ -176,7 +181,8 @@ mod tests {
             damaged(&frame).for_each(|frame| drop(read_request(&frame, version, &names)));
             for chunk in [bytes.clone(), SnapshotChunk::NotFound, SnapshotChunk::OutOfRange] {
                 let (leader, endpoint) = (Some(ReplicaId(1)), (version == 1).then(|| Endpoint::new("localhost", 1)));
-                let response = FetchSnapshotResponse { error: ErrorCode::None, epoch, leader, endpoint, chunk };
+                let log = (version == 1).then_some(LogId(7));
+                let response = FetchSnapshotResponse { error: ErrorCode::None, epoch, leader, endpoint, chunk, log };
                 let rest = write_response(&response, version, 1, &names).payload().slice(4..);
                 damaged(&rest).for_each(|rest| drop(read_response(rest, version, epoch, &names)));
                 assert_eq!(read_response(rest, version, epoch, &names), Ok(response));

@@ -6,6 +6,7 @@
 //! | [`answers`] | decodes responses |
 //! | [`replica_fetch`] | a faster reader and writer for the usual Fetch of a replica and its response |
 //! | `fetch_snapshot` | FetchSnapshot and its response |
+//! | `log_tag` | the identity of the sender's log in the header of a request |
 //! | `voter_changes` | AddRaftVoter, RemoveRaftVoter and UpdateFeatures, and their responses |
 //! | [`peer_request`] | decodes frames for drivers that watch the wire |
 //! | [`names`], [`fetched`] | the names that messages contain; the batches in a Fetch response |
@@ -13,6 +14,7 @@
 pub mod answers;
 pub(crate) mod fetch_snapshot;
 pub mod fetched;
+pub(crate) mod log_tag;
 pub mod names;
 pub mod peer_request;
 pub mod replica_fetch;

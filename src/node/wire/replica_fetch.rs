@@ -15,6 +15,7 @@ use bytes::{BufMut, Bytes, BytesMut};
 use crate::ids::{DirectoryId, Endpoint, Epoch, Offset, ReplicaId, ReplicaKey};
 use crate::log::SnapshotId;
 use crate::node::wire::fetched::batches;
+use crate::node::wire::log_tag;
 use crate::node::wire::names::{LeaderAt, Names};
 use crate::protocol::fetch_writer::FetchWriter;
 use crate::protocol::fields::{EMPTY_TEXT, Fields, NO_ELEMENTS, NO_TAGS, NULL, ONE_ELEMENT};
@@ -31,7 +32,7 @@ pub fn read_request(frame: &[u8], version: i16, names: &Names) -> Option<FetchRe
     fields.bytes(API_VERSION_AND_CORRELATION_BYTES)?;
     let client_bytes = usize::try_from(fields.i16()?).ok()?;
     std::str::from_utf8(fields.bytes(client_bytes)?).ok()?;
-    fields.expect(NO_TAGS)?;
+    log_tag::take(&mut fields)?;
 
     let max_wait = u64::try_from(fields.i32()?).ok()?;
     let _min_bytes = fields.i32()?;

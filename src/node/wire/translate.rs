@@ -308,12 +308,7 @@ pub fn api_of(request: &Request) -> Api {
 
 /// The epoch of a request. A response without an epoch is taken to have this one.
 pub fn epoch_of(request: &Request) -> Epoch {
-    match request {
-        Request::Vote(request) => request.epoch,
-        Request::BeginQuorumEpoch(request) => request.epoch,
-        Request::EndQuorumEpoch(request) => request.epoch,
-        Request::Fetch(request) => request.epoch,
-    }
+    request.epoch()
 }
 
 /// Encodes a request; `None` if the version cannot express it. Below version 2, a Vote has no pre-vote flag, and the

@@ -63,7 +63,7 @@ impl Membership {
             has_handed_over: false,
             noted_address: None,
             meta,
-            former: features.map(|features| features.found.former_directories.clone()).unwrap_or_default(),
+            former: features.map(|features| features.found.own.former_directories.clone()).unwrap_or_default(),
             is_replacing: false,
             noted: None,
         }

@@ -1,6 +1,7 @@
 //! Follower: copies the leader's log, one fetch at a time. Each fetch acknowledges the records of the one before.
 
 use crate::ids::{Epoch, Offset};
+use crate::log::LogId;
 use crate::plant::Plant;
 use crate::raft::calls::Peer;
 use crate::raft::context::Context;
@@ -88,9 +89,9 @@ impl Follower {
     }
 
     /// Handles the leader's answer to a FetchSnapshot. (Kafka: `handleFetchSnapshotResponse`.)
-    pub fn on_chunk(&mut self, ctx: &mut Context, from: Peer, chunk: SnapshotChunk) {
+    pub fn on_chunk(&mut self, ctx: &mut Context, from: Peer, chunk: SnapshotChunk, log: Option<LogId>) {
         self.restart_timer(ctx);
-        if !installing::on_chunk(ctx, chunk) {
+        if !installing::on_chunk(ctx, chunk, log) {
             ctx.back_off(from);
         }
     }

@@ -18,14 +18,14 @@ use bytes::Bytes;
 
 use crate::ids::Offset;
 use crate::log::snapshot::Snapshot;
-use crate::log::{Cleanup, FileName, ProducerTable, SnapshotFile, SnapshotId, SnapshotOp};
+use crate::log::{Cleanup, FileName, LogId, ProducerTable, SnapshotFile, SnapshotId, SnapshotOp};
 use crate::plant::Plant;
 use crate::raft::context::Context;
 use crate::raft::message::SnapshotChunk;
 use crate::raft::snapshots::saving;
 use crate::raft::snapshots::state::{Download, Install, StoredSnapshot};
 use crate::raft::step::Effect;
-use crate::raft::{Note, SnapshotNote, recovering, verification};
+use crate::raft::{Note, SnapshotNote, identity, recovering, verification};
 
 /// Begins to fetch an offered snapshot. Returns whether the answer has brought the replica further.
 pub(in crate::raft) fn on_offer(ctx: &mut Context, id: SnapshotId, leader_start: Offset) -> Result<bool, &'static str> {
@@ -51,7 +51,7 @@ pub(in crate::raft) fn on_offer(ctx: &mut Context, id: SnapshotId, leader_start:
 }
 
 /// Handles the leader's answer to a FetchSnapshot. Returns whether the next request may follow without a pause.
-pub(in crate::raft) fn on_chunk(ctx: &mut Context, chunk: SnapshotChunk) -> bool {
+pub(in crate::raft) fn on_chunk(ctx: &mut Context, chunk: SnapshotChunk, log: Option<LogId>) -> bool {
     let Some((wanted, at)) = ctx.snapshots.download() else { return false };
     let (size, bytes) = match chunk {
         SnapshotChunk::Bytes { id, size, position, bytes } if (id, position) == (wanted, at) => (size, bytes),
@@ -79,7 +79,7 @@ pub(in crate::raft) fn on_chunk(ctx: &mut Context, chunk: SnapshotChunk) -> bool
     }
     let leader_start = download.leader_start;
     match Snapshot::verify(wanted, &Bytes::copy_from_slice(&download.bytes), ctx.config.quirks) {
-        Ok(snapshot) => begin_install(ctx, snapshot, size, leader_start),
+        Ok(snapshot) => begin_install(ctx, snapshot, log, size, leader_start),
         Err(error) => return abandon(ctx, &format!("it is damaged: {error}")),
     }
     true
@@ -97,7 +97,7 @@ pub(in crate::raft) fn abandon(ctx: &mut Context, why: &str) -> bool {
 }
 
 /// Emits steps 2 to 6. The disk carries them out in this order (R1).
-fn begin_install(ctx: &mut Context, snapshot: Snapshot, bytes: u64, leader_start: Offset) {
+fn begin_install(ctx: &mut Context, snapshot: Snapshot, log: Option<LogId>, bytes: u64, leader_start: Offset) {
     let id = snapshot.id;
     ctx.snapshots.download = None;
     saving::abandon(ctx);
@@ -109,6 +109,7 @@ fn begin_install(ctx: &mut Context, snapshot: Snapshot, bytes: u64, leader_start
         ctx.note(Note::Diverged { keep });
         ctx.truncate(keep);
     }
+    identity::on_install(ctx, log, snapshot.writer());
     let file = SnapshotFile { bytes, written: snapshot.written };
     let done = ctx.snapshot_disk(SnapshotOp::Install { id, file });
     let done = if ctx.plants().contains(Plant::FetchesDuringInstall) { ctx.disk_done } else { done };

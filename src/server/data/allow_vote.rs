@@ -140,10 +140,10 @@ fn rewrite(
     layout.plan(DiskSeq(2), DiskOp::Recovering(None), &mut operations);
     // The key comes last, so that it never has the earlier epoch.
     if let Some(directory_id) = taken {
-        let mut formers = found.former_directories;
-        formers.retain(|former| *former != directory_id);
-        formers.insert(0, recovered.meta.directory_id);
-        operations.extend(Layout::replace_key(&MetaProperties { directory_id, ..recovered.meta }, &formers));
+        let mut own = found.own;
+        own.former_directories.retain(|former| *former != directory_id);
+        own.former_directories.insert(0, recovered.meta.directory_id);
+        operations.extend(Layout::replace_meta(&MetaProperties { directory_id, ..recovered.meta }, &own));
     }
     Ok(directory.perform_all(&operations).map_err(StartError::File)?)
 }

@@ -135,7 +135,7 @@ impl Cluster<'_> {
             Output::Note(note) => self.noted(hooks, host, note),
             Output::SnapshotNote(note) => self.snapshot_noted(host, note),
             Output::VoterNote(note) => self.voters_noted(host, note),
-            Output::Printed(_) | Output::Complaint { .. } | Output::Warning(_) => {}
+            Output::Conflict(_) | Output::Printed(_) | Output::Complaint { .. } | Output::Warning(_) => {}
             Output::Stopped => self.node_stopped(hooks, host),
         }
     }

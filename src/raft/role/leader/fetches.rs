@@ -8,16 +8,16 @@
 
 use bytes::Bytes;
 
-use crate::ids::{Offset, ReplicaKey};
-use crate::log::Gone;
+use crate::ids::{Epoch, Offset, ReplicaKey};
 use crate::log::log::{Position, Slice};
+use crate::log::{Gone, LogIdentity};
 use crate::plant::Plant;
 use crate::raft::context::Context;
 use crate::raft::loaded::batches_from;
 use crate::raft::message::{FetchRequest, FetchResponse, Fetched, ResponseBody, SaidHighWatermark};
 use crate::raft::role::leader::Leader;
 use crate::raft::role::leader::loads::Loading;
-use crate::raft::{ErrorCode, LinkId, Ticket};
+use crate::raft::{ErrorCode, LinkId, Ticket, identity};
 use crate::record::RecordBatch;
 
 /// A fetch that waits for new records, or for records from the disk.
@@ -39,7 +39,14 @@ impl ParkedFetch {
 
 impl Leader {
     /// Handles a valid fetch of this epoch.
-    pub fn on_fetch(&mut self, ctx: &mut Context, ticket: Ticket, link: LinkId, request: FetchRequest) {
+    pub fn on_fetch(
+        &mut self,
+        ctx: &mut Context,
+        ticket: Ticket,
+        link: LinkId,
+        log: Option<LogIdentity>,
+        request: FetchRequest,
+    ) {
         let (Some(offset), Some(last_epoch)) = (request.offset, request.last_epoch) else {
             return ctx.respond_fetch_error(ticket, ErrorCode::InvalidRequest);
         };
@@ -50,6 +57,10 @@ impl Leader {
             self.release_confirms(ctx);
         }
         match ctx.log.position(offset, last_epoch) {
+            // Equal offsets and epochs prove nothing if the first batches differ (R28).
+            Position::Valid if offset > Offset::ZERO && identity::must_begin_again(ctx, log) => {
+                self.reply(ctx, &fetch, Fetched::Diverging { epoch: Epoch::ZERO, end: Offset::ZERO })
+            }
             Position::Valid => self.serve(ctx, fetch),
             Position::Diverging { epoch, end } => {
                 if ctx.plants().contains(Plant::DivergingFetchCounts) {

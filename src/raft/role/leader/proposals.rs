@@ -162,6 +162,8 @@ impl Proposals {
         let is_disk_behind = ctx.log.unflushed_bytes() >= ctx.config.unflushed_bytes_max;
         is_disk_behind && !ctx.plants().contains(Plant::SlowDisksFillMemory)
             || self.waiting.len() >= ctx.config.parked_max
+            // R28: a log that another one may still replace takes no record of a client.
+            || ctx.identity.is_tentative()
     }
 
     fn await_outcome(&mut self, ctx: &mut Context, ticket: Ticket, acks: Acks, deadline: Instant, base: Offset) {
