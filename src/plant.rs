@@ -223,6 +223,7 @@ only_plants {
     DamagedLeaderStays "damaged_leader_stays": "a leader that cannot read its log goes on leading, although another voter has all records",
     EpochCheckpointTrusted "epoch_checkpoint_trusted": "recovery takes intact records for damaged if leader-epoch-checkpoint contradicts them",
     RaiseOvertakesLowering "raise_overtakes_lowering": "an earlier raise of the recovery point reaches the disk after the lowering for a truncation",
+    MissingRecoveryPointTrusted "missing_recovery_point_trusted": "without its recovery point, a node takes damaged records for an unfinished write, and goes on voting",
     LostRecoveryPointSkipsDamage "lost_recovery_point_skips_damage": "without a readable recovery point, a start gives up all segments up to a damaged one, and never fetches them",
     // Retention.
     NewestSnapshotOffered "newest_snapshot_offered": "a leader offers its newest snapshot, so an emptied node lacks the older retained records",

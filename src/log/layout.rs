@@ -180,6 +180,11 @@ impl Layout {
         out
     }
 
+    /// The operations that give a directory its first recovery point. From then on, a missing point shows a loss.
+    pub(crate) fn begin_recovery_point(&mut self) -> Vec<FileOp> {
+        self.raise_recovery_point(Offset::ZERO)
+    }
+
     /// The offset after the last planned record.
     pub fn end(&self) -> Offset {
         self.segments.last().map_or(self.start, Segment::end)

@@ -43,7 +43,7 @@ pub use recovery::{Cut, Demand, Recovered, Recovery, RecoveryError};
 
 pub(crate) use identity::{Beginning, LogId, LogIdentity, Writer};
 pub(crate) use layout::snapshots::SnapshotOp;
-pub(crate) use recovery::advice::{Advice, COPY_FROM_VOTER, Refused};
+pub(crate) use recovery::advice::{ALLOW_VOTE, Advice, COPY_FROM_VOTER, Refused};
 pub(crate) use recovery::aside::{Aside, Kept};
 pub(crate) use recovery::snapshots::{Discarded, FoundSnapshots};
 pub(crate) use retention::{Cleaning, Cleanup, SnapshotFile, SnapshotSettings};

@@ -14,7 +14,8 @@
 //! | at or above the recovery point | the incomplete end that any power loss may leave; valid batches after it are removed, too, because sectors that were not synced survive in any order | none |
 //! | below it | synced data is missing: the disk has lost it, or the files were changed by hand | [`Recovered::recovering`] (R11); with a single voter, [`RecoveryError`] |
 //!
-//! If the recovery point is lost, any record may have been below it.
+//! If the recovery point is lost, any record may have been below it. A node writes the point before its first record, so a missing
+//! point is lost, too. Only Kafka's directories and those of earlier releases may never have had one: there any damage counts as a loss.
 //!
 //! Zeros at the end of a file, with or without an end mark before them, are reserved space. They are removed without a
 //! message.
@@ -172,6 +173,8 @@ pub struct Recovery {
     cuts: Vec<Cut>,
     aside: Vec<Aside>,
     recovering: Option<Epoch>,
+    /// Whether an operator has decided that the node goes on with its valid records.
+    is_loss_accepted: bool,
 }
 
 /// The current phase.
@@ -223,6 +226,7 @@ impl Recovery {
             cuts: Vec::new(),
             aside: Vec::new(),
             recovering: None,
+            is_loss_accepted: false,
         }
     }
 
@@ -302,6 +306,7 @@ impl Recovery {
     pub(crate) fn finish_with_snapshots(self) -> (Recovered, FoundSnapshots, Layout) {
         let mut found = self.search.as_ref().expect("invariant: recovery began with snapshots").found.clone();
         found.beginning = self.scan.beginning;
+        found.has_recovery_point = self.texts.synced.point().is_some();
         let (recovered, layout) = self.finish();
         (recovered, found, layout)
     }
@@ -373,6 +378,7 @@ impl Recovery {
     /// Reads a small file, or moves on to the next one.
     fn on_text(&mut self, index: usize) -> Result<Option<FileRange>, Refused> {
         let Some(&file) = TEXTS.get(index) else {
+            self.judge_missing_point();
             self.phase = Phase::Snapshots;
             return Ok(None);
         };
@@ -400,6 +406,7 @@ impl Recovery {
                 self.search.iter_mut().for_each(|it| it.found.own = checkpoint::read_own_properties(bytes));
             }
             FileName::QuorumState => self.texts.quorum = Some(QuorumState::parse(bytes).map_err(refuse)?),
+            FileName::RecoveryPoint if self.is_loss_accepted => {}
             // Without the recovery point it is unknown which records were durable, so recovery assumes the worst.
             FileName::RecoveryPoint => match checkpoint::read_recovery_point(bytes) {
                 Ok(point) => self.texts.synced = point.map_or(Synced::Unrecorded, Synced::Below),
@@ -507,6 +514,7 @@ impl Recovery {
         if range.is_some() || self.disputes_checkpoint() {
             return Ok(range);
         }
+        self.judge_damage_without_point();
         self.note_voters();
         if self.begins_survey() || self.scans_again() {
             return Ok(None);

@@ -96,13 +96,14 @@ impl Host {
             config,
             snapshots: self.directory.settings,
             voters: self.voters,
-            kafka_writes: KafkaWrites::Warn,
+            kafka_writes: KafkaWrites::Refuse,
             root: String::new(),
             segment_bytes: 1 << 20,
             preallocate_bytes: 0,
             names_cluster: true,
             directory_id: None,
             is_staggered: false,
+            is_loss_accepted: false,
         }
     }
 }

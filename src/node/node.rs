@@ -293,7 +293,7 @@ impl Node {
         if served.is_ok() && !self.inbound.admits(connection, self.request_source(api, &served), frame, out) {
             return self.hold_or_resume(connection, out);
         }
-        match served.map(|handled| self.guard_write(now, caller, handled, out)) {
+        match served.map(|handled| self.guard_write(now, caller, handled)) {
             // The replica has checks that come before this one.
             Ok(Handled::Reply(reply @ OutgoingResponse::Frame(_, errors::VOTER_NOT_FOUND))) => {
                 self.on_voter_update(now, caller, frame, reply, out)

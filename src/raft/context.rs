@@ -289,6 +289,9 @@ impl Context {
             identity::on_append(self, batch);
             if batch.is_control() {
                 let controls = ControlRecord::parse_batch(batch).unwrap_or_default();
+                if controls.iter().any(|control| matches!(control, ControlRecord::Voters(_))) {
+                    self.recovery_point.urgent_below = batch.end();
+                }
                 self.learn_voters((batch.base_offset().0..).map(Offset).zip(controls));
             }
             self.recovery_point.bytes_above += batch.size_bytes();

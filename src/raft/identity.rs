@@ -47,7 +47,9 @@ pub(super) fn on_append(ctx: &mut Context, batch: &RecordBatch) {
     if let Some(id) = state.beginning.id.filter(|id| Some(*id) != state.log.map(LogIdentity::id)) {
         state.log = Some(LogIdentity::Tentative(id));
     }
-    ctx.snapshots.is_kafkas |= state.beginning.writer == Some(Writer::KafkaController);
+    // A voter among Kafka's controllers may lead, and must then add nothing that Kafka cannot read.
+    let can_vote = ctx.membership.settings.is_some_and(|settings| settings.can_vote);
+    ctx.snapshots.is_kafkas |= can_vote && state.beginning.writer == Some(Writer::KafkaController);
     if !batch.is_control() {
         on_commit(ctx);
     }

@@ -25,6 +25,8 @@ pub(super) struct RecoveryPoint {
     written: Offset,
     /// The bytes that were appended above that point.
     pub bytes_above: usize,
+    /// The end of the last voter record. A cut before that record would bring older voters back, so the point passes it without delay.
+    pub urgent_below: Offset,
     /// The last disk operation that may write the point.
     pub changed_by: DiskSeq,
     /// When the flushed records above the point have waited long enough.
@@ -34,7 +36,14 @@ pub(super) struct RecoveryPoint {
 impl RecoveryPoint {
     /// The point that is on disk.
     pub fn at(offset: Offset) -> RecoveryPoint {
-        RecoveryPoint { certain: offset, written: offset, bytes_above: 0, changed_by: DiskSeq(0), due: None }
+        RecoveryPoint {
+            certain: offset,
+            written: offset,
+            bytes_above: 0,
+            urgent_below: Offset::ZERO,
+            changed_by: DiskSeq(0),
+            due: None,
+        }
     }
 
     /// Follows the install of a snapshot, for which the layout has written its end.
@@ -64,7 +73,10 @@ pub(super) fn poll(ctx: &mut Context) {
     let (now, has_timer) = (ctx.instant(), !ctx.plants().contains(Plant::RecoveryPointWaitsForBytes));
     let point = &mut ctx.recovery_point;
     let is_late = has_timer && *point.due.get_or_insert(now + DELAY) <= now;
-    if (is_late || point.bytes_above >= ctx.config.recovery_point_bytes) && point.changed_by <= ctx.disk_done {
+    let is_urgent = point.written < point.urgent_below && point.urgent_below <= ctx.log.flushed();
+    if (is_late || is_urgent || point.bytes_above >= ctx.config.recovery_point_bytes)
+        && point.changed_by <= ctx.disk_done
+    {
         (point.written, point.bytes_above, point.due) = (ctx.log.flushed(), ctx.log.unflushed_bytes(), None);
         ctx.emit(Effect::RaiseRecoveryPoint(ctx.log.flushed()));
     }

@@ -72,9 +72,9 @@ Properties, with their defaults. A node warns of unknown keys.
       The bytes that are synced between two writes of the recovery point.
   kraftbed.topic [__cluster_metadata], kraftbed.topic.id [AAAAAAAAAAAAAAAAAAAAAQ]
       The only topic. Kafka's Raft test server has __raft_performance_test and AAAAAAAAAAAAAAAAAAAAAg.
-  kraftbed.protect.kafka.log [false]
-      With true, the node refuses Produce requests if Kafka has written its log, or a voter is Kafka's. Set it on every
-      voter: a follower copies all records that its leader has accepted.
+  kraftbed.protect.kafka.log [true]
+      The node refuses Produce requests if its log has Kafka's metadata, or a voter is one of Kafka's controllers. With
+      false it accepts them, and Kafka can never start on that log again.
 
 Older names: broker.id, log.dir, quorum.voters, quorum.bootstrap.voters with quorum.bootstrap.servers,
 quorum.election.timeout.ms, quorum.election.backoff.max.ms or quorum.election.jitter.max.ms, quorum.fetch.timeout.ms,

@@ -13,6 +13,8 @@ pub(crate) enum Advice {
     CopyFromVoter,
     /// Delete this file, and go on without some records.
     AcceptLoss(FileName),
+    /// Run `storage allow-vote --accept-data-loss`, and go on without some records.
+    AllowVote,
 }
 
 /// Why recovery changes nothing, and the ways to go on, the least harmful first.
@@ -38,3 +40,6 @@ impl From<RecoveryError> for Refused {
 pub(crate) const COPY_FROM_VOTER: &str = "move the log directory away and start this node with an empty one, so that it copies the \
     log from the leader. In a dynamic quorum, then run the commands that `quorum describe --replication` shows. Keep the old \
     directory until the node votes again";
+
+/// The words for [`Advice::AllowVote`].
+pub(crate) const ALLOW_VOTE: &str = "`kraftbed storage allow-vote --accept-data-loss`";

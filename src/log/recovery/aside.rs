@@ -32,9 +32,9 @@ impl Recovery {
     }
 
     pub(super) fn plan_aside(&self) -> Vec<Aside> {
-        // Without a recovery point, the files are Kafka's.
+        // Without a recovery point, the files are Kafka's, or an operator has accepted a loss.
         let cleans = self.search.as_ref().is_some_and(|search| search.found.settings.cleanup == Cleanup::Delete);
-        let has_cleaned = cleans && self.files.contains_key(&FileName::RecoveryPoint);
+        let has_cleaned = cleans && self.texts.synced.point().is_some();
         let is_damaged = self.recovering.is_some() || self.discarded().iter().any(|discarded| discarded.is_damaged);
         let kept = if has_cleaned && !is_damaged { Kept::Nothing } else { Kept::Whole };
         let discarded = self.discarded().iter().map(|it| Aside { file: it.file, kept, reason: it.reason.clone() });
@@ -46,7 +46,8 @@ impl Recovery {
             if is_listed || is_removed && self.plants().contains(Plant::CutsWithoutCopy) {
                 continue;
             }
-            let kept = if is_removed || cut.below_recovery_point { Kept::Whole } else { Kept::Tail { at: cut.at } };
+            let is_whole = is_removed || cut.below_recovery_point || self.is_loss_accepted;
+            let kept = if is_whole { Kept::Whole } else { Kept::Tail { at: cut.at } };
             aside.push(Aside { file: cut.file, kept, reason: cut.reason.clone() });
         }
         aside

@@ -1,9 +1,10 @@
 //! Decides whether synced data is missing (R11), and whether a node may start without it.
 
 use crate::ids::{Epoch, Offset};
-use crate::log::recovery::advice::{Advice, COPY_FROM_VOTER, Refused};
-use crate::log::recovery::{Cut, Recovery, RecoveryError};
+use crate::log::recovery::advice::{ALLOW_VOTE, Advice, COPY_FROM_VOTER, Refused};
+use crate::log::recovery::{ASSUMES_LOSS, Cut, Recovery, RecoveryError};
 use crate::log::{Cleanup, EpochIndex, FileName};
+use crate::plant::Plant;
 
 /// The records that were durable once, as far as the recovery point shows them.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -34,6 +35,34 @@ impl Synced {
 }
 
 impl Recovery {
+    /// Makes recovery take all damage for an unfinished write, whatever the recovery point says.
+    pub(crate) fn accept_loss(&mut self) {
+        self.is_loss_accepted = true;
+    }
+
+    /// A node stores the id of its log after its first recovery point. So a directory with that id has lost its point.
+    pub(super) fn judge_missing_point(&mut self) {
+        let has_had_point = self.search.as_ref().is_some_and(|search| search.found.own.log_id.is_some());
+        if has_had_point && self.doubts_missing_point() {
+            self.texts.synced = Synced::Unknown;
+            let reason = format!("expected the recovery point of this log, found none; {ASSUMES_LOSS}");
+            let (file, end) = (FileName::RecoveryPoint, Offset::ZERO);
+            self.cuts.push(Cut { file, at: 0, bytes: 0, end, reason, below_recovery_point: false });
+        }
+    }
+
+    /// In any other directory without a recovery point, nothing shows that bytes which are no batch were never synced.
+    pub(super) fn judge_damage_without_point(&mut self) {
+        if self.scan.next_after_damage().is_some() && self.doubts_missing_point() {
+            self.texts.synced = Synced::Unknown;
+        }
+    }
+
+    fn doubts_missing_point(&self) -> bool {
+        let is_trusted = self.is_loss_accepted || self.plants().contains(Plant::MissingRecoveryPointTrusted);
+        self.texts.synced == Synced::Unrecorded && self.search.is_some() && !is_trusted
+    }
+
     /// Refuses a log whose first segments were removed by hand. The epoch checkpoint then begins before them. After cleaning it
     /// does, too, but then a snapshot has their records.
     pub(super) fn check_beginning(&self) -> Result<(), Refused> {
@@ -41,7 +70,8 @@ impl Recovery {
         let start = self.scan.start();
         let Some(first) = first.filter(|first| first.start < start) else { return Ok(()) };
         if let Some(search) = &self.search {
-            let is_own = self.texts.synced != Synced::Unrecorded;
+            let has_own_snapshot = search.found.newest.is_some() && !search.found.is_kafkas;
+            let is_own = self.texts.synced != Synced::Unrecorded || has_own_snapshot;
             let was_whole = first.start == Offset::ZERO && start > Offset(1) && is_own;
             if search.found.settings.cleanup == Cleanup::Delete || (search.found.newest.is_some() && !was_whole) {
                 return Ok(());
@@ -110,18 +140,20 @@ impl Recovery {
                     format!("{}. Delete {epochs}: the node then rebuilds it, and keeps every record", cut.reason);
                 return Err(RecoveryError { file: cut.file, at: cut.at, reason }.advising([Advice::Delete(epochs)]));
             }
-            // Without this file, recovery treats the end of the log as one that a power loss has left.
-            let evidence = if cut.below_recovery_point { FileName::RecoveryPoint } else { cut.file };
-            let reason = match cut.below_recovery_point || self.search.is_none() {
+            let is_certain = cut.below_recovery_point && synced != Synced::Unknown;
+            let reason = match is_certain || self.search.is_none() {
                 true => format!("synced data is missing and no other voter has it: {}", cut.reason),
                 false => format!("the only voter cannot tell whether records are missing: {}", cut.reason),
             };
-            let last_resort = format!(
-                "If you delete {evidence}, the node goes on {}. Copy the directory before that",
-                self.remains(end)
-            );
+            let remains = self.remains(end);
+            let (last_resort, way) = match cut.file {
+                FileName::Recovering => {
+                    (format!("If you delete {}, the node goes on {remains}", cut.file), Advice::AcceptLoss(cut.file))
+                }
+                _ => (format!("After {ALLOW_VOTE}, the node goes on {remains}"), Advice::AllowVote),
+            };
             let error = RecoveryError { file: cut.file, at: cut.at, reason };
-            return Err(self.refuse_alone(error, &last_resort, evidence));
+            return Err(self.refuse_alone(error, &last_resort, way));
         }
         self.recovering = match is_missing {
             true => Some(self.newest_epoch()),
@@ -141,7 +173,7 @@ impl Recovery {
                 );
                 let error =
                     RecoveryError { file, at: 0, reason: format!("{reason}. No other voter has the earlier records") };
-                return Err(self.refuse_alone(error, &last_resort, epochs));
+                return Err(self.refuse_alone(error, &last_resort, Advice::AcceptLoss(epochs)));
             }
             self.cuts.push(Cut { file, at: 0, bytes: 0, end, reason, below_recovery_point: true });
         }
@@ -149,14 +181,15 @@ impl Recovery {
         if let Some((file, reason)) = self.lacks_covered_records().filter(|_| !is_known) {
             if self.is_only_voter() {
                 let last_resort = "If you move the file away, the node uses these offsets again for new records";
-                return Err(self.refuse_alone(RecoveryError { file, at: 0, reason }, last_resort, file));
+                let error = RecoveryError { file, at: 0, reason };
+                return Err(self.refuse_alone(error, last_resort, Advice::AcceptLoss(file)));
             }
             self.cuts.push(Cut { file, at: 0, bytes: 0, end, reason, below_recovery_point: true });
         }
         Ok(())
     }
 
-    /// The records with which a node goes on that has no recovery point, if its valid log ends here.
+    /// The records with which a node goes on after an accepted loss, if its valid log ends here.
     fn remains(&self, end: Offset) -> String {
         let next_segment = self.scan.next_after_damage().map(|(next, _)| next);
         match (self.newest_snapshot().map(|newest| newest.id).filter(|id| id.end > end), next_segment) {
@@ -165,12 +198,12 @@ impl Recovery {
             }
             (Some(id), _) => format!("with the state of snapshot {id}, and sets aside all records, undamaged ones too"),
             (None, None) if self.search.is_some() => format!("with all records that it has, which end at offset {end}"),
-            (None, _) => format!("with the records below offset {end}, and removes all others, undamaged ones too"),
+            (None, _) => format!("with the records below offset {end}, and sets aside all others, undamaged ones too"),
         }
     }
 
-    /// The refusal of a node that knows of no other voter. Its last resort is to go on without the file `deleted`.
-    fn refuse_alone(&self, mut error: RecoveryError, last_resort: &str, deleted: FileName) -> Refused {
+    /// The refusal of a node that knows of no other voter. `last_resort` has the words for `way`.
+    fn refuse_alone(&self, mut error: RecoveryError, last_resort: &str, way: Advice) -> Refused {
         let mut advice = vec![Advice::PutBack];
         if self.search.is_some() {
             let has_lost_end = self.texts.synced.point().is_some_and(|point| self.scan.end() < point);
@@ -186,7 +219,7 @@ impl Recovery {
             advice.push(Advice::CopyFromVoter);
         }
         error.reason += &format!(". {last_resort}");
-        advice.push(Advice::AcceptLoss(deleted));
+        advice.push(way);
         error.advising(advice)
     }
 

@@ -46,6 +46,7 @@ pub(crate) struct FoundSnapshots {
     pub own: OwnProperties,
     /// The facts in the batches that recovery has read and kept.
     pub beginning: Beginning,
+    pub has_recovery_point: bool,
 }
 
 /// A whole segment or snapshot that recovery removes, and why.
@@ -86,6 +87,7 @@ impl Search {
             bootstrap: Vec::new(),
             own: OwnProperties::default(),
             beginning: Beginning::default(),
+            has_recovery_point: false,
         };
         Search { unread, found, discarded: Vec::new(), replaces_log: false, going_back: None }
     }

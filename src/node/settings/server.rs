@@ -44,8 +44,9 @@ impl ServerSettings {
     pub fn of(properties: &Properties) -> Result<ServerSettings, SettingsError> {
         let (mut config, membership) = ServerConfig::with_membership(properties)?;
         let snapshots = Settings { properties }.snapshots(&mut config.warnings)?;
-        let refuses = Settings { properties }.is_on(PROTECT_KEY)?;
-        let kafka_writes = if refuses { KafkaWrites::Refuse } else { KafkaWrites::Warn };
+        let settings = Settings { properties };
+        let refuses = settings.given(PROTECT_KEY).is_none() || settings.is_on(PROTECT_KEY)?;
+        let kafka_writes = if refuses { KafkaWrites::Refuse } else { KafkaWrites::Accept };
         Ok(ServerSettings { config, snapshots, membership, kafka_writes })
     }
 
@@ -63,6 +64,7 @@ impl ServerSettings {
             names_cluster: self.config.names_cluster,
             directory_id: None,
             is_staggered: true,
+            is_loss_accepted: false,
         }
     }
 }
@@ -76,7 +78,7 @@ impl From<ServerConfig> for ServerSettings {
             source: if is_listed { VoterSource::List } else { VoterSource::Log },
             name_for_peers: config.listeners.first().map(|at| at.name.clone()).unwrap_or_default(),
         };
-        ServerSettings { config, snapshots: SnapshotSettings::default(), membership, kafka_writes: KafkaWrites::Warn }
+        ServerSettings { config, snapshots: SnapshotSettings::default(), membership, kafka_writes: KafkaWrites::Refuse }
     }
 }
 

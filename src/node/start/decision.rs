@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use crate::log::{FileName, FileRange, Layout, Recovered, SnapshotId};
+use crate::log::{FileName, Layout, Recovered};
 use crate::node::node::kafka::KafkaWrites;
 use crate::node::output::Output;
 use crate::node::start::cleaning::recover_cleaned;
@@ -12,7 +12,6 @@ use crate::node::{Config, Node};
 use crate::plant::Plant;
 use crate::prng::Prng;
 use crate::raft::{Features, VoterSettings};
-use crate::record::Batches;
 use crate::time::{Now, Timestamp};
 
 /// How a node starts.
@@ -51,10 +50,10 @@ pub(crate) fn decide(
     // After a new loss, the replica moves to an epoch without a leader, and it must not do so again at each start.
     if let Some(epoch) = recovered.recovering.filter(|_| !config.raft.quirks.contains(Plant::RecoveringIsForgotten)) {
         repairs.operations.extend(layout.record_loss(epoch));
+    } else if !found.has_recovery_point {
+        repairs.operations.extend(layout.begin_recovery_point());
     }
     repairs.operations.extend(identity::store(&recovered, &mut found, machine));
-    // Kafka would load a snapshot of this node in place of the records, and lose its metadata.
-    found.is_kafkas |= found.newest.is_none() && was_formatted_by_kafka(machine);
     if settings.is_staggered {
         // The draw uses a copy, so that the node's other random numbers do not depend on this setting.
         config.raft.fetch_timeout = staggered(config.raft.fetch_timeout, &mut prng.clone());
@@ -84,14 +83,6 @@ impl Ready {
         node.protect_kafka(kafka_writes, out);
         node
     }
-}
-
-/// Kafka's tool writes the first metadata records to one of two files.
-fn was_formatted_by_kafka(machine: &mut impl Machine) -> bool {
-    let file = FileName::Snapshot(SnapshotId::BOOTSTRAP);
-    let bootstrap = machine.read(FileRange { file, at: 0, length: u64::MAX }).unwrap_or_default();
-    let has_records = Batches::of(&bootstrap).map_while(Result::ok).any(|batch| !batch.is_control());
-    has_records || machine.has_file("bootstrap.checkpoint")
 }
 
 /// A timeout that is this node's own, up to a tenth longer than the configured one.

@@ -71,6 +71,8 @@ pub(crate) struct StartSettings {
     pub directory_id: Option<DirectoryId>,
     /// Whether the node draws a fetch timeout of its own.
     pub is_staggered: bool,
+    /// Whether an operator has decided that the node goes on with its valid records.
+    pub is_loss_accepted: bool,
 }
 
 /// A line for the operator's log.

@@ -4,11 +4,13 @@ use crate::ids::{Epoch, Offset, ReplicaKey};
 use crate::log::file::Directory;
 use crate::log::recovery::RecoveryOptions;
 use crate::log::{
-    Aside, Demand, Discarded, FileName, FileOp, FoundSnapshots, Kept, Layout, QuorumState, Recovered, Recovery,
+    Aside, Demand, Discarded, FileName, FileOp, FileRange, FoundSnapshots, Kept, Layout, QuorumState, Recovered,
+    Recovery, SnapshotId, Writer,
 };
 use crate::node::applied::AppliedState;
 use crate::node::start::{Line, Machine, Refusal, Severity, StartSettings};
 use crate::raft::{VoterSet, voters_found};
+use crate::record::Batches;
 use crate::time::Timestamp;
 
 /// The changes that a directory needs before its node starts.
@@ -52,8 +54,14 @@ pub(crate) fn recover(
             repairs.operations.splice(..0, [FileOp::Remove { file }, FileOp::SyncDirectory(Directory::Partition)]);
         }
     }
-    report(settings, &repaired.recovered, &mut repairs.lines);
-    go_on_alone(settings, &mut repairs, &mut repaired, wall);
+    let Repaired { recovered, found, .. } = &mut repaired;
+    // Kafka would load a snapshot of this node in place of the records, and lose its metadata.
+    found.is_kafkas |= found.newest.is_none() && has_kafkas_metadata(settings, found, machine);
+    report(settings, recovered, &mut repairs.lines);
+    if is_only_voter(settings, &repaired) {
+        keep_kafkas_log(settings, &repaired)?;
+        go_on_alone(&mut repairs, &mut repaired, wall);
+    }
     Ok((repairs, repaired))
 }
 
@@ -85,7 +93,11 @@ impl StartSettings {
 }
 
 fn begin(settings: &StartSettings, files: &[(FileName, u64)]) -> Recovery {
-    Recovery::with_snapshots(files, settings.recovery_options(), settings.snapshots)
+    let mut recovery = Recovery::with_snapshots(files, settings.recovery_options(), settings.snapshots);
+    if settings.is_loss_accepted {
+        recovery.accept_loss();
+    }
+    recovery
 }
 
 /// Recovery reads nothing after its first repair, so the repairs can wait until it is complete.
@@ -123,14 +135,31 @@ fn has_other_machine(StartSettings { config, .. }: &StartSettings, found: &Found
     found.newest.as_ref().is_some_and(|newest| newest.state.is_some() && state.restore(newest).is_none())
 }
 
-/// Makes up for the files that the only voter lacks.
-fn go_on_alone(settings: &StartSettings, repairs: &mut Repairs, repaired: &mut Repaired, wall: Timestamp) {
-    let Repaired { recovered, found, .. } = repaired;
+/// Kafka's tool writes the first metadata records to one of two files, and its first leader copies them into the log. A broker only
+/// observes that log, so its directory is its own.
+fn has_kafkas_metadata(settings: &StartSettings, found: &FoundSnapshots, machine: &mut impl Machine) -> bool {
+    let file = FileName::Snapshot(SnapshotId::BOOTSTRAP);
+    let bootstrap = machine.read(FileRange { file, at: 0, length: u64::MAX }).unwrap_or_default();
+    let has_records = Batches::of(&bootstrap).map_while(Result::ok).any(|batch| !batch.is_control());
+    let is_in_log = found.beginning.writer == Some(Writer::KafkaController) && settings.voters.can_vote;
+    has_records || is_in_log || machine.has_file("bootstrap.checkpoint")
+}
+
+fn is_only_voter(settings: &StartSettings, Repaired { recovered, found, .. }: &Repaired) -> bool {
     let own = ReplicaKey { id: settings.config.raft.id, directory: Some(recovered.meta.directory_id) };
-    let history = voters_found(&settings.config.raft, recovered, &*found);
-    if history.last().len() != 1 || !history.last().contains(own) {
-        return;
-    }
+    let history = voters_found(&settings.config.raft, recovered, found);
+    history.last().len() == 1 && history.last().contains(own)
+}
+
+/// Refuses to cut a log that Kafka uses too, unless a leader will give the records back.
+fn keep_kafkas_log(settings: &StartSettings, Repaired { recovered, found, .. }: &Repaired) -> Result<(), Refusal> {
+    let is_kept = found.is_kafkas && recovered.recovering.is_none() && !settings.is_loss_accepted;
+    let cut = recovered.cuts.iter().find(|cut| matches!(cut.file, FileName::Segment(_)));
+    cut.filter(|_| is_kept).map_or(Ok(()), |cut| Err(Refusal::kafkas_log(cut)))
+}
+
+/// Makes up for the files that the only voter lacks.
+fn go_on_alone(repairs: &mut Repairs, Repaired { recovered, .. }: &mut Repaired, wall: Timestamp) {
     let has_lost_segments = repairs.discarded.iter().any(|gone| matches!(gone.file, FileName::Segment(_)));
     if has_lost_segments && recovered.start == recovered.end {
         let what = format!(

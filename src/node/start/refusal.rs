@@ -4,7 +4,7 @@ use std::fmt;
 use std::path::PathBuf;
 
 use crate::ids::{DirectoryId, Offset, ReplicaId};
-use crate::log::{Advice, COPY_FROM_VOTER, FileName, FileRange, RecoveryError, Refused};
+use crate::log::{ALLOW_VOTE, Advice, COPY_FROM_VOTER, Cut, FileName, FileRange, RecoveryError, Refused};
 
 /// Why a node does not start. It has changed no file.
 #[derive(Clone, Debug)]
@@ -48,6 +48,16 @@ impl Refusal {
         Refusal::Recovery(Refused { error: RecoveryError { file, at, reason }, advice })
     }
 
+    /// The only voter would cut a log that Kafka uses too. Kafka does not raise the recovery point, so the point proves nothing.
+    pub(super) fn kafkas_log(Cut { file, at, end, reason, .. }: &Cut) -> Refusal {
+        let reason = format!(
+            "{reason}. Kafka has written this log, so the only voter does not cut it. If you have a copy of the file, put it back. \
+             After {ALLOW_VOTE}, the node goes on with the records below offset {end}, and sets aside all others"
+        );
+        let advice = vec![Advice::PutBack, Advice::AllowVote];
+        Refusal::Recovery(Refused { error: RecoveryError { file: *file, at: *at, reason }, advice })
+    }
+
     /// The ways to go on that the text names, the least harmful first.
     pub fn advice(&self) -> Vec<Advice> {
         match self {
@@ -56,7 +66,7 @@ impl Refusal {
             }
             Refusal::OtherVoters { .. } => vec![Advice::Delete(FileName::QuorumState)],
             Refusal::MissingFile { .. } => {
-                vec![Advice::PutBack, Advice::CopyFromVoter, Advice::AcceptLoss(FileName::RecoveryPoint)]
+                vec![Advice::PutBack, Advice::CopyFromVoter, Advice::AllowVote]
             }
             Refusal::Recovery(refused) => refused.advice.clone(),
         }
@@ -100,10 +110,9 @@ impl fmt::Display for Refusal {
                      back. If it is lost, and another voter runs, start this node with an empty log directory, so that it copies the \
                      log from there. In a dynamic quorum, then run the commands that `quorum describe --replication` shows. Keep the old \
                      directory until the node votes again. If no voter has the file, never empty all \
-                     directories, because that begins a new log. Copy them, and delete {}: this node then goes on with the records \
-                     before the missing ones, and removes all later ones. If it has a snapshot after the missing records, it keeps the \
-                     later ones instead",
-                    FileName::RecoveryPoint
+                     directories, because that begins a new log. Run {ALLOW_VOTE}: this node then goes on with the records \
+                     before the missing ones, and sets aside all later ones. If it has a snapshot after the missing records, it keeps the \
+                     later ones instead"
                 )
             }
             Refusal::Recovery(refused) => write!(f, "cannot recover the log directory: {}", refused.error),

@@ -109,13 +109,15 @@ impl Host {
             snapshots,
             voters: VoterSettings { auto_join: plan.quorum.auto_join, is_host_guessed, ..VoterSettings::default() },
             source: if self.identity.has_list { VoterSource::List } else { VoterSource::Log },
-            kafka_writes: KafkaWrites::Warn,
+            // A simulated Kafka node reads any record.
+            kafka_writes: KafkaWrites::Accept,
             root: String::new(),
             segment_bytes: self.settings.segment_bytes,
             preallocate_bytes: self.settings.preallocate_bytes,
             names_cluster: true,
             directory_id: None,
             is_staggered: !plan.dense.equal_timeouts,
+            is_loss_accepted: false,
         }
     }
 
