@@ -231,6 +231,7 @@ only_plants {
     StartSkipsCleaning "start_skips_cleaning": "a node writes to its disk before it cleans a log that exceeds the retention",
     StartIgnoresRetention "start_ignores_retention": "a start removes all segments below its newest snapshot, although the retention keeps them",
     // Other quorums.
+    EmptyDirectoryBeginsQuorum "empty_directory_begins_quorum": "a node that is its own only bootstrap server leads alone after the loss of its disk",
     LeaderServesOtherLog "leader_serves_other_log": "a leader serves a replica whose log began in another quorum, if offset and epoch fit",
     LogsHaveNoId "logs_have_no_id": "a node takes every node with its cluster.id for one of its own quorum",
 }

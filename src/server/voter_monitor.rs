@@ -95,7 +95,7 @@ impl VoterMonitor {
         match self.source? {
             VoterSource::List => Some(STILL_LISTED),
             VoterSource::Alone if has_grown => Some(STILL_ALONE),
-            VoterSource::Alone | VoterSource::Log => None,
+            VoterSource::Alone | VoterSource::Itself | VoterSource::Log => None,
         }
     }
 }

@@ -34,7 +34,7 @@ impl Settings<'_> {
                 check_role(named, id, roles, &members)?;
                 members
             }
-            (None, Some(servers)) => return Quorum::bootstrapped(servers, id, roles, own),
+            (None, Some(servers)) => return Quorum::bootstrapped(servers, roles, own),
             (None, None) => match self.paired_voters()? {
                 Some(members) => members,
                 None if roles == Roles::Unsaid => {
@@ -78,20 +78,15 @@ impl Quorum {
         self.members.iter().find(|(member, _)| *member == id).map(|(_, address)| address)
     }
 
-    /// Bootstrap servers have no ids, so the voters are those of the log. A controller that is the only server in the list, as in
-    /// Kafka's sample files, needs no `storage format --standalone`.
-    fn bootstrapped(
-        property: &Property,
-        id: ReplicaId,
-        roles: Roles,
-        own: &Listening,
-    ) -> Result<Quorum, SettingsError> {
+    /// Bootstrap servers have no ids, so the voters are those of the log.
+    fn bootstrapped(property: &Property, roles: Roles, own: &Listening) -> Result<Quorum, SettingsError> {
         let servers = items(&property.value).map(|item| endpoint(property, item)).collect::<Result<Vec<_>, _>>()?;
-        match &servers[..] {
-            [] if roles != Roles::Broker => Err(wrong(property, "expected host:port, found nothing".into())),
-            [only] if roles != Roles::Broker && own.is_at(only) => Ok(Quorum::alone(id, own)),
-            _ => Ok(Quorum { members: Vec::new(), bootstrap: servers, source: VoterSource::Log }),
-        }
+        let source = match &servers[..] {
+            [] if roles != Roles::Broker => return Err(wrong(property, "expected host:port, found nothing".into())),
+            [only] if roles != Roles::Broker && own.is_at(only) => VoterSource::Itself,
+            _ => VoterSource::Log,
+        };
+        Ok(Quorum { members: Vec::new(), bootstrap: servers, source })
     }
 
     fn alone(id: ReplicaId, own: &Listening) -> Quorum {

@@ -33,8 +33,10 @@ pub(crate) struct Membership {
 pub(crate) enum VoterSource {
     /// The properties have a static list.
     List,
-    /// The properties name no other node, so this one is the only voter.
+    /// The properties name no voter and no bootstrap server, so this node is the only voter.
     Alone,
+    /// The node is its own only bootstrap server. This counts as `Log`, unless the directory is that of an only voter.
+    Itself,
     /// The node asks its bootstrap servers for the leader, and reads the voters in the log that it fetches.
     Log,
 }

@@ -43,6 +43,7 @@ pub(crate) fn decide(
     if let Some(meta) = owner(machine) {
         check_owner(&mut settings, &meta)?;
     }
+    voters::keep_only_voter(&mut settings, files, machine);
     let (mut repairs, Repaired { recovered, mut found, mut layout }) =
         recover_cleaned(&settings, files, machine, wall)?;
     voters::check(&mut settings, &recovered, &found, &mut repairs.lines)?;

@@ -39,6 +39,7 @@ pub(crate) use decision::{ALLOWED_FILE, Decision, decide, longest_fetch_timeout}
 pub(crate) use format::{check_owner, meta_of, owner, prepare, trace_of_use};
 pub(crate) use recover::{Repaired, Repairs, SKIPPED_EPOCHS, after_unknown_epochs, recorded_voters, recover};
 pub(crate) use refusal::Refusal;
+pub(crate) use voters::keep_only_voter;
 
 /// The questions that a start asks of its machine.
 pub(crate) trait Machine {

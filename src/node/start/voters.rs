@@ -3,11 +3,37 @@
 use std::collections::BTreeSet;
 use std::path::Path;
 
-use crate::ids::ReplicaId;
-use crate::log::{FileName, FoundSnapshots, Recovered};
+use crate::ids::{Epoch, ReplicaId, ReplicaKey};
+use crate::log::{FileName, FileRange, FoundSnapshots, QuorumState, Recovered};
 use crate::node::settings::VoterSource;
 use crate::node::start::{Line, Machine, Refusal, Severity, StartSettings};
-use crate::raft::{self, VoterSet, voters_found};
+use crate::plant::Plant;
+use crate::raft::{self, Voter, VoterSet, voters_found};
+
+/// Makes a node that is its own only bootstrap server the only voter of a static quorum, if its directory has been that before.
+///
+/// An empty directory begins no quorum: (1) the first voter is its own bootstrap server, as in Kafka's sample properties; (2) two
+/// voters are added; (3) its disk is replaced; (4) it would lead a second quorum. The script `an_emptied_first_voter_observes` replays it.
+pub(crate) fn keep_only_voter(settings: &mut StartSettings, files: &[(FileName, u64)], machine: &mut impl Machine) {
+    if settings.source != VoterSource::Itself {
+        return;
+    }
+    let config = &mut settings.config.raft;
+    let text = machine.read(FileRange { file: FileName::QuorumState, at: 0, length: u64::MAX }).unwrap_or_default();
+    let has_records = files.iter().any(|(file, length)| matches!(file, FileName::Segment(_)) && *length > 0);
+    let was_only_voter = match QuorumState::parse(&text) {
+        Ok(state) if state.epoch == Epoch::ZERO => config.quirks.contains(Plant::EmptyDirectoryBeginsQuorum),
+        Ok(state) => state.voters == [config.id],
+        // The log decides: if it names voters, these count.
+        Err(_) => has_records,
+    };
+    if was_only_voter {
+        config.voters =
+            VoterSet::new(vec![Voter { key: ReplicaKey::of(config.id), endpoints: config.listeners.clone() }]);
+        config.bootstrap.clear();
+        settings.source = VoterSource::Alone;
+    }
+}
 
 /// Refuses a static list that has changed too much. If the files name the voters, a node is not its own static list, and
 /// bootstrap servers count beside a list.
@@ -38,7 +64,10 @@ pub(super) fn check(
     lines.extend(other_voters(before, &now).map(|what| Severity::Warn.line(SOURCE, what)));
     lines.extend(match settings.source {
         VoterSource::Alone => Some(Severity::Info.line(SOURCE, ALONE)),
-        VoterSource::Log if before.contains(&config.id) => Some(Severity::Warn.line(SOURCE, LIST_IS_GONE)),
+        VoterSource::Log | VoterSource::Itself if before.contains(&config.id) => {
+            Some(Severity::Warn.line(SOURCE, LIST_IS_GONE))
+        }
+        VoterSource::Itself => Some(Severity::Warn.line(SOURCE, WAITS_FOR_LEADER)),
         VoterSource::Log if settings.voters.can_vote => Some(Severity::Info.line(SOURCE, OBSERVES)),
         VoterSource::Log | VoterSource::List => None,
     });
@@ -88,6 +117,10 @@ const ALONE: &str =
 
 const OBSERVES: &str = "The log directory names no voters, so this node is an observer, and asks its bootstrap servers for the \
     leader. The first voters of a new quorum need `storage format` with --standalone or --initial-controllers";
+
+const WAITS_FOR_LEADER: &str = "The log directory names no voters, and this node is its own only bootstrap server, so it waits until a \
+    leader calls it. To join a quorum, list its controllers in controller.quorum.bootstrap.servers. To begin a new quorum, stop the \
+    node, empty its log directory, and run `storage format --standalone`";
 
 const LIST_IS_GONE: &str = "This node was a voter of a static quorum, and neither its properties nor its log name the voters. It \
     does not campaign: put controller.quorum.voters back until `features upgrade` has made the quorum dynamic";

@@ -67,10 +67,11 @@ impl InitialVoters {
         Ok(Founding { directory, voters, is_new: wishes.voter == Voter::New || has_keys && directory == random, kind })
     }
 
-    /// Unlike Kafka, a controller that names only itself needs no flag: it is then the only voter of a static quorum.
+    /// Unlike Kafka, a controller that names no voter and no bootstrap server needs no flag: it is the only voter of a static quorum.
     fn check(&self, ServerSettings { membership, .. }: &ServerSettings, level: Option<i16>) -> Result<(), String> {
         let has_voters = matches!(self, InitialVoters::Standalone | InitialVoters::Listed(_));
-        let joins = membership.source == VoterSource::Log && membership.voters.can_vote;
+        let has_servers = matches!(membership.source, VoterSource::Log | VoterSource::Itself);
+        let joins = has_servers && membership.voters.can_vote;
         let refusal = match level {
             _ if has_voters && membership.source == VoterSource::List => {
                 "You cannot specify controller.quorum.voters and format the node with --initial-controllers or --standalone. If \
@@ -86,9 +87,9 @@ impl InitialVoters {
                  --initial-controllers, or --no-initial-controllers is used. For dynamic controllers support, try removing the \
                  --feature flag for kraft.version."
             }
-            Some(1) if !has_voters && membership.source != VoterSource::Log => {
+            Some(1) if !has_voters && !has_servers => {
                 "Cannot set kraft.version to 1 unless controller.quorum.voters is empty and one of the flags --standalone, \
-                 --initial-controllers, or --no-initial-controllers is used. A controller that is its only bootstrap server \
+                 --initial-controllers, or --no-initial-controllers is used. A controller without bootstrap servers \
                  needs one of the first two."
             }
             _ => return Ok(()),
