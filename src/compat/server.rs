@@ -27,7 +27,6 @@ pub(crate) mod root {
     pub use crate::lab::members;
     pub use crate::lab::quorum;
     pub use crate::lab::relay;
-    pub use crate::server::data::allow_vote;
     pub use crate::server::data::disk;
     pub use crate::server::data::files;
     pub use crate::server::data::release;

@@ -4,10 +4,13 @@
 //! ```text
 //!  leader-epoch-checkpoint   recovery-point-offset-checkpoint   recovering   partition.metadata
 //!  0            version      0                                  0            version: 0
-//!  2            lines        1                                  7  epoch     topic_id: AAAAAAAAAAAAAAAAAAAAAQ
-//!  1 0          epoch start  __cluster_metadata 0 128
-//!  3 41
+//!  2            lines        2                                  7  epoch     topic_id: AAAAAAAAAAAAAAAAAAAAAQ
+//!  1 0          epoch start  __cluster_metadata 0 128           older voters
+//!  3 41                      kraftbed.committed 0 120
 //! ```
+//!
+//! The line `kraftbed.committed` has the end of the records that the node knows to be committed (R29). Kafka and earlier releases take
+//! it for the point of another topic, and skip it. The marker has the line `older voters` only if a cut has removed a change of voters.
 //!
 //! All files are replaced atomically, so after a power loss a file contains the old text or the new one. Any other text
 //! means that the disk has lost or damaged data, and the errors here give the byte.
@@ -60,13 +63,25 @@ pub(crate) fn read_epochs(bytes: &[u8]) -> Result<EpochIndex, TextError> {
 }
 
 /// The text of `recovery-point-offset-checkpoint`.
-pub(in crate::log) fn write_recovery_point(point: Offset) -> String {
-    format!("0\n1\n{TOPIC} 0 {point}\n")
+pub(in crate::log) fn write_recovery_point(point: Offset, committed: Offset) -> String {
+    match committed {
+        Offset::ZERO => format!("0\n1\n{TOPIC} 0 {point}\n"),
+        _ => format!("0\n2\n{TOPIC} 0 {point}\n{COMMITTED} 0 {committed}\n"),
+    }
 }
 
 /// Parses `recovery-point-offset-checkpoint`. Returns the offset of our partition, `None` if the file lists only
 /// others.
 pub fn read_recovery_point(bytes: &[u8]) -> Result<Option<Offset>, TextError> {
+    read_offset_of(TOPIC, bytes)
+}
+
+/// The end of the committed records in that file; 0 if it has none, or is damaged.
+pub(crate) fn read_committed(bytes: &[u8]) -> Offset {
+    read_offset_of(COMMITTED, bytes).ok().flatten().unwrap_or_default()
+}
+
+fn read_offset_of(wanted: &str, bytes: &[u8]) -> Result<Option<Offset>, TextError> {
     let mut lines = Lines::of(bytes)?;
     lines.version()?;
     let count = lines.number("a count of lines", i32::MAX as u64)?;
@@ -78,7 +93,7 @@ pub fn read_recovery_point(bytes: &[u8]) -> Result<Option<Offset>, TextError> {
             return Err(line.error("a topic, a partition and an offset"));
         };
         let offset = offset.parse().ok().and_then(Offset::from_i64).ok_or_else(|| line.error("an offset"))?;
-        if (topic, partition) == (TOPIC, "0") {
+        if (topic, partition) == (wanted, "0") {
             point = Some(offset);
         }
     }
@@ -86,19 +101,34 @@ pub fn read_recovery_point(bytes: &[u8]) -> Result<Option<Offset>, TextError> {
     Ok(point)
 }
 
+/// The content of the `recovering` marker.
+#[derive(Clone, Copy, Debug)]
+pub(in crate::log) struct Marker {
+    /// The highest epoch in which the node may have taken part.
+    pub epoch: Epoch,
+    /// Whether a cut has left the log with older voters than it had.
+    pub has_older_voters: bool,
+}
+
 /// The text of the `recovering` marker.
-pub(in crate::log) fn write_marker(epoch: Epoch) -> String {
-    format!("0\n{epoch}\n")
+pub(in crate::log) fn write_marker(Marker { epoch, has_older_voters }: Marker) -> String {
+    if has_older_voters { format!("0\n{epoch}\n{OLDER_VOTERS}\n") } else { format!("0\n{epoch}\n") }
 }
 
 /// Parses the `recovering` marker.
-pub(in crate::log) fn read_marker(bytes: &[u8]) -> Result<Epoch, TextError> {
+pub(in crate::log) fn read_marker(bytes: &[u8]) -> Result<Marker, TextError> {
     let mut lines = Lines::of(bytes)?;
     lines.version()?;
-    let epoch = lines.number("an epoch", i32::MAX as u64)?;
+    let epoch = Epoch(lines.number("an epoch", i32::MAX as u64)? as u32);
+    let last = lines.try_next();
+    if let Some(line) = last.filter(|line| line.text != OLDER_VOTERS) {
+        return Err(line.error("the end of the file"));
+    }
     lines.end()?;
-    Ok(Epoch(epoch as u32))
+    Ok(Marker { epoch, has_older_voters: last.is_some() })
 }
+
+const OLDER_VOTERS: &str = "older voters";
 
 /// The text of `partition.metadata`. The id of `__cluster_metadata` is the UUID 1.
 pub(in crate::log) fn write_partition_metadata(topic_id: [u8; 16]) -> String {
@@ -310,6 +340,8 @@ impl Line<'_> {
 
 /// The replicated topic, whose only partition is 0. (Kafka: `Topic.CLUSTER_METADATA_TOPIC_NAME`.)
 const TOPIC: &str = "__cluster_metadata";
+
+const COMMITTED: &str = "kraftbed.committed";
 
 /// How many characters of an invalid line an error message shows.
 const FOUND_CHARACTERS_MAX: usize = 60;

@@ -59,6 +59,10 @@ pub struct Layout {
     reserved: u64,
     epochs: EpochIndex,
     recovery_point: Offset,
+    /// The end of the committed records, which is written with the recovery point.
+    committed: Offset,
+    /// Whether the marker of a loss says that a cut has removed a change of voters.
+    has_older_voters: bool,
     snapshots: BTreeMap<SnapshotId, SnapshotFile>,
     /// Whether the next append begins a new segment, because of a snapshot.
     rolls_next: bool,
@@ -89,6 +93,8 @@ pub(in crate::log) struct Found {
     pub epochs: EpochIndex,
     /// The recovery point on disk; 0 if there is none.
     pub recovery_point: Offset,
+    pub committed: Offset,
+    pub has_older_voters: bool,
     pub snapshots: BTreeMap<SnapshotId, SnapshotFile>,
     /// The files that recovery has kept or written, unless they are known to be durable.
     pub kept: Vec<FileName>,
@@ -152,7 +158,7 @@ impl Layout {
 
     /// Starts from the results of recovery.
     pub(in crate::log) fn recover(settings: Settings, found: Found) -> Layout {
-        let Found { start, segments, epochs, recovery_point, snapshots, kept } = found;
+        let Found { start, segments, epochs, recovery_point, committed, has_older_voters, snapshots, kept } = found;
         let reserved = segments.last().map_or(0, Segment::bytes);
         let (rolls_next, indexes, planned) = (false, VecDeque::new(), None);
         Layout {
@@ -162,6 +168,8 @@ impl Layout {
             reserved,
             epochs,
             recovery_point,
+            committed,
+            has_older_voters,
             snapshots,
             rolls_next,
             indexes,
@@ -216,6 +224,11 @@ impl Layout {
         let mut out = Vec::new();
         self.move_recovery_point(point, &mut out);
         out
+    }
+
+    /// Sets the end of the committed records for the next writes of the recovery point (R29).
+    pub(crate) fn set_committed(&mut self, end: Offset) {
+        self.committed = end;
     }
 
     fn begin_plan(&mut self, seq: DiskSeq) {
@@ -416,16 +429,18 @@ impl Layout {
             // After the marker is removed, a recovery point above the log, or an unreadable one, would again mean that
             // synced data is missing.
             self.move_recovery_point(self.recovery_point.min(self.end()), out);
+            self.has_older_voters = false;
             out.push(FileOp::Remove { file: FileName::Recovering });
             out.push(FileOp::SyncDirectory(Directory::Partition));
             return;
         };
-        Replaced::Recovering.replace(checkpoint::write_marker(epoch), out);
+        let marker = checkpoint::Marker { epoch, has_older_voters: self.has_older_voters };
+        Replaced::Recovering.replace(checkpoint::write_marker(marker), out);
     }
 
     fn move_recovery_point(&mut self, point: Offset, out: &mut Vec<FileOp>) {
         self.recovery_point = point;
-        Replaced::RecoveryPoint.replace(checkpoint::write_recovery_point(point), out);
+        Replaced::RecoveryPoint.replace(checkpoint::write_recovery_point(point, self.committed.min(point)), out);
     }
 
     fn close(&mut self, out: &mut Vec<FileOp>) {

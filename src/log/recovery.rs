@@ -43,7 +43,7 @@ use bytes::Bytes;
 use litemap::LiteMap;
 
 use crate::ids::{Epoch, Offset, uuid_to_text};
-use crate::log::checkpoint::{self, TextError};
+use crate::log::checkpoint::{self, Marker, TextError};
 use crate::log::layout::{Found, Settings};
 use crate::log::recovery::advice::{Advice, COPY_FROM_VOTER, Refused};
 use crate::log::recovery::aside::Aside;
@@ -199,7 +199,8 @@ struct Texts {
     meta: Option<MetaProperties>,
     quorum: Option<QuorumState>,
     synced: Synced,
-    marker: Option<Epoch>,
+    committed: Offset,
+    marker: Option<Marker>,
     /// Whether the marker of R11 is unreadable. Recovery must then assume that synced data is missing.
     is_marker_lost: bool,
     checkpoint: Option<EpochIndex>,
@@ -306,6 +307,8 @@ impl Recovery {
     pub(crate) fn finish_with_snapshots(self) -> (Recovered, FoundSnapshots, Layout) {
         let mut found = self.search.as_ref().expect("invariant: recovery began with snapshots").found.clone();
         found.beginning = self.scan.beginning;
+        found.committed = self.texts.committed.min(self.scan.end());
+        found.has_older_voters = self.voters.are_older;
         found.has_recovery_point = self.texts.synced.point().is_some();
         let (recovered, layout) = self.finish();
         (recovered, found, layout)
@@ -335,6 +338,8 @@ impl Recovery {
             segments: self.scan.segments,
             epochs: self.scan.epochs.clone(),
             recovery_point,
+            committed: self.texts.committed.min(end),
+            has_older_voters: self.voters.are_older,
             snapshots: self
                 .search
                 .map_or_else(|| self.files.iter().filter_map(snapshot).collect(), |search| search.found.files),
@@ -409,14 +414,17 @@ impl Recovery {
             FileName::RecoveryPoint if self.is_loss_accepted => {}
             // Without the recovery point it is unknown which records were durable, so recovery assumes the worst.
             FileName::RecoveryPoint => match checkpoint::read_recovery_point(bytes) {
-                Ok(point) => self.texts.synced = point.map_or(Synced::Unrecorded, Synced::Below),
+                Ok(point) => {
+                    self.texts.synced = point.map_or(Synced::Unrecorded, Synced::Below);
+                    self.texts.committed = checkpoint::read_committed(bytes).min(point.unwrap_or_default());
+                }
                 Err(error) => {
                     self.texts.synced = Synced::Unknown;
                     self.cuts.push(unreadable(file, bytes, error, ASSUMES_LOSS));
                 }
             },
             FileName::Recovering => match checkpoint::read_marker(bytes) {
-                Ok(epoch) => self.texts.marker = Some(epoch),
+                Ok(marker) => self.texts.marker = Some(marker),
                 Err(error) => {
                     self.texts.is_marker_lost = true;
                     self.cuts.push(unreadable(file, bytes, error, ASSUMES_LOSS));
@@ -521,6 +529,7 @@ impl Recovery {
         }
         self.judge()?;
         self.fit_log_to_snapshot();
+        self.judge_voters();
         if self.search.as_ref().is_some_and(|search| search.replaces_log) {
             // An interrupted install may leave any of the old segments.
             self.cuts.retain(|cut| cut.below_recovery_point || !matches!(cut.file, FileName::Segment(_)));

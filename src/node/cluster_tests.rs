@@ -85,6 +85,8 @@ struct Host {
     voters: VoterSettings,
     /// All keys that it has had, the first one first.
     keys: Vec<ReplicaKey>,
+    /// Whether its next start goes on with the valid records, as in `storage allow-vote`.
+    is_loss_accepted: bool,
 }
 
 impl Host {
@@ -103,7 +105,7 @@ impl Host {
             names_cluster: true,
             directory_id: None,
             is_staggered: false,
-            is_loss_accepted: false,
+            is_loss_accepted: self.is_loss_accepted,
         }
     }
 }
@@ -260,10 +262,10 @@ impl Stage {
             directory.first_voters.extend((1..=voters).map(record).filter(|_| quorum != "static" && id <= voters));
             directory.format((quorum != "asking").then_some(0));
             let (config, keys) = (Config::new(raft), vec![record(id).key()]);
-            stage.hosts.insert(
-                id,
-                Host { config, directory, node: None, ports: vec![id as u16], voters: VoterSettings::default(), keys },
-            );
+            let (ports, voters) = (vec![id as u16], VoterSettings::default());
+            stage
+                .hosts
+                .insert(id, Host { config, directory, node: None, ports, voters, keys, is_loss_accepted: false });
         }
         (1..=nodes).for_each(|id| drop(stage.start(id).expect("a new directory")));
         stage.wait(Duration::from_secs(1));
@@ -276,6 +278,7 @@ impl Stage {
         let (host, now) = (self.hosts.get_mut(&id).expect("a node"), self.network.clock());
         let mut lines = String::new();
         let decided = host.directory.start(&host.settings(), now.wall, &mut lines);
+        host.is_loss_accepted = false;
         self.shown.extend(lines.lines().map(|line| format!("n{id} {line}\n")));
         let (Decision { repairs, ready }, mut out) = (decided?, Vec::new());
         let has_lost_records = ready.recovered.recovering.is_some();

@@ -418,6 +418,7 @@ impl Node {
     /// Carries out effects in the order in which the replica emitted them.
     fn carry_out(&mut self, now: Now, out: &mut Vec<Output>) {
         self.peers.log = self.replica.log_identity();
+        self.layout.set_committed(self.replica.committed_to_store());
         let mut effects = std::mem::take(&mut self.effects);
         for effect in effects.drain(..) {
             self.on_effect(now, effect, out);

@@ -152,9 +152,11 @@ impl Context {
     /// Whether this replica may ask for votes and win. It must be electable, remember its votes, and not be shutting
     /// down: a leader that stops at once is of no use, and a lone voter has no followers. (Java continues an election
     /// that is under way and resigns if it wins, which wastes an epoch.) During an install it has no log to lead with (R17).
+    /// With the older voters of a cut log, it would count a wrong majority.
     pub fn may_campaign(&self) -> bool {
         let is_busy = self.shutdown.is_requested() || self.snapshots.is_installing();
-        !self.vote_recovery.withholds_vote() && !is_busy && self.is_electable()
+        let has_older_voters = self.membership.settings.is_some_and(|settings| settings.has_older_voters);
+        !self.vote_recovery.withholds_vote() && !is_busy && !has_older_voters && self.is_electable()
     }
 
     /// Records whether a peer answered the last request.
@@ -340,9 +342,20 @@ impl Context {
         if to > Offset::ZERO {
             identity::on_commit(self);
         }
+        // Only leaders of this epoch and of later ones must have these records. A replica that loses its quorum-state starts in the
+        // epoch of its last record, so that record must be of this epoch.
+        let last_epoch = to.0.checked_sub(1).and_then(|last| self.log.epochs().epoch_at(Offset(last)));
+        if self.has_features() && last_epoch == Some(self.election.epoch) {
+            self.recovery_point.committed = self.recovery_point.committed.max(to);
+        }
         self.routes.on_commit();
         self.note(Note::HighWatermark { to });
         self.apply();
+    }
+
+    /// The end of the records that this replica knows to be committed, also from before its start.
+    pub fn known_committed(&self) -> Offset {
+        self.committed.max(self.recovery_point.committed)
     }
 
     /// Passes committed batches to the machine, in order. Batches that are no longer in memory are read from the disk.

@@ -58,6 +58,13 @@ pub(super) fn follow_voters(role: &Role, ctx: &mut Context) {
     }
 }
 
+/// A log with a record of the present leader has that leader's voters.
+pub(super) fn on_fetched(ctx: &mut Context) {
+    if ctx.log.last_epoch() == ctx.election.epoch {
+        ctx.membership.settings.iter_mut().for_each(|settings| settings.has_older_voters = false);
+    }
+}
+
 /// Gives a listener without a host the recorded one: other machines may not know the name of this one. Notes any other difference.
 pub(super) fn follow_own_address(ctx: &mut Context) {
     let recorded = ctx.other_recorded_address().filter(|_| ctx.guesses_host()).map(|recorded| recorded.host.clone());

@@ -99,6 +99,7 @@
 //! | R26: a replica also looks for voters at other addresses than the recorded ones | `routes.rs`, `role/search.rs` |
 //! | R27: a replica removes no record because of damage, and rebuilds the files that follow from its records | `verification.rs` |
 //! | R28: two logs that began apart are never taken for one | `identity.rs` |
+//! | R29: a follower truncates no record that it has stored as committed, and stops instead | `role/follower.rs`, `recovery_point.rs` |
 //!
 //! A vote request may contain the end of the log in memory, although R2 is strict about fetches. The reason is that the
 //! candidate writes its own vote after all appends (R1), and the request waits for that vote (R5).
@@ -144,7 +145,7 @@
 //! - In Java, a prospective replica returns to its leader only when its pre-vote is lost. Here it also does when it gets a
 //!   BeginQuorumEpoch of this leader. After an EndQuorumEpoch, it asks for pre-votes again.
 //! - In Java, any replica gets a vote. Here a static candidate gets one only if both nodes are configured voters.
-//! - A divergence below the high watermark stops the Java process. Here the answer is dropped, and the replica pauses.
+//! - A divergence below the high watermark stops the Java process. Here it does, too, also after a restart (R29).
 //! - Java appends or silently drops fetched batches that leave a gap, lower the epoch, or have an epoch later than the
 //!   current one, and restarts its fetch timer. Here the whole answer is dropped, so that the follower gives up such a
 //!   leader in time.

@@ -1,6 +1,8 @@
 //! Raises the recovery point soon after records are flushed, so that recovery does not take their damage for an unfinished
 //! write (R11).
 //!
+//! The end of the committed records is written with the point (R29).
+//!
 //! A raise only adds a proof, and no other operation relies on it. So the driver writes it in the background, beside the
 //! appends. Every write of the point that other operations do rely on is an ordinary disk operation.
 //!
@@ -23,6 +25,9 @@ pub(super) struct RecoveryPoint {
     pub certain: Offset,
     /// The point that was written last, also in the background.
     written: Offset,
+    /// The end of the committed records that the next write stores, and that the last one has stored.
+    pub committed: Offset,
+    written_committed: Offset,
     /// The bytes that were appended above that point.
     pub bytes_above: usize,
     /// The end of the last voter record. A cut before that record would bring older voters back, so the point passes it without delay.
@@ -34,11 +39,13 @@ pub(super) struct RecoveryPoint {
 }
 
 impl RecoveryPoint {
-    /// The point that is on disk.
-    pub fn at(offset: Offset) -> RecoveryPoint {
+    /// The point that is on disk, with the end of the committed records there.
+    pub fn at(offset: Offset, committed: Offset) -> RecoveryPoint {
         RecoveryPoint {
             certain: offset,
             written: offset,
+            committed,
+            written_committed: committed,
             bytes_above: 0,
             urgent_below: Offset::ZERO,
             changed_by: DiskSeq(0),
@@ -48,12 +55,13 @@ impl RecoveryPoint {
 
     /// Follows the install of a snapshot, for which the layout has written its end.
     pub fn follow_install(&mut self, end: Offset) {
-        *self = RecoveryPoint { changed_by: self.changed_by, ..RecoveryPoint::at(end) };
+        *self = RecoveryPoint { changed_by: self.changed_by, ..RecoveryPoint::at(end, self.committed) };
     }
 
     /// Follows a truncation of the log, for which the layout lowers the point.
     pub fn lower(&mut self, end: Offset) {
         (self.certain, self.written) = (self.certain.min(end), self.written.min(end));
+        self.committed = self.committed.min(end);
     }
 }
 
@@ -62,6 +70,7 @@ pub(super) fn write(ctx: &mut Context, offset: Offset) {
     ctx.disk(DiskOp::RecoveryPoint(offset));
     let point = &mut ctx.recovery_point;
     (point.certain, point.written, point.due) = (offset, offset, None);
+    point.written_committed = point.committed.min(offset);
 }
 
 /// Raises the point to the flushed end in the background, when enough bytes are above the point or [`DELAY`] has passed.
@@ -78,6 +87,7 @@ pub(super) fn poll(ctx: &mut Context) {
         && point.changed_by <= ctx.disk_done
     {
         (point.written, point.bytes_above, point.due) = (ctx.log.flushed(), ctx.log.unflushed_bytes(), None);
+        point.written_committed = point.committed.min(point.written);
         ctx.emit(Effect::RaiseRecoveryPoint(ctx.log.flushed()));
     }
 }
@@ -96,7 +106,9 @@ pub(super) fn deadline(ctx: &Context) -> Option<Instant> {
 }
 
 fn may_rise(ctx: &Context) -> bool {
-    ctx.log.flushed() > ctx.recovery_point.written
+    let (point, flushed) = (&ctx.recovery_point, ctx.log.flushed());
+    let has_news = flushed > point.written || point.committed.min(flushed) > point.written_committed;
+    has_news
         && !ctx.vote_recovery.is_recovering()
         && !ctx.snapshots.is_installing()
         && !ctx.shutdown.is_closing()

@@ -6,6 +6,7 @@
 
 pub(super) mod stage;
 
+use crate::ids::Offset;
 use crate::log::{DiskOp, DiskSeq};
 use crate::raft::context::Context;
 use crate::raft::recovery_point;
@@ -13,7 +14,7 @@ use crate::raft::role::Role;
 use crate::raft::role::next::Transition;
 use crate::raft::shutdown::stage::ShutdownStage;
 use crate::raft::step::Effect;
-use crate::raft::{snapshots, transition};
+use crate::raft::{Conflict, snapshots, transition};
 use crate::time::Instant;
 
 /// Begins the shutdown. A second request changes nothing.
@@ -23,6 +24,12 @@ pub(super) fn on_request(role: &Role, ctx: &mut Context, deadline: Instant) {
         let has_led = matches!(role, Role::Leader(_) | Role::Resigned(_));
         ctx.shutdown = ShutdownStage::Until(if has_led { deadline } else { ctx.instant() });
     }
+}
+
+/// Stops a follower that must not go on with its leader.
+pub(super) fn on_conflict(ctx: &mut Context, conflict: Conflict) {
+    ctx.emit(Effect::Conflict(conflict));
+    ctx.shutdown = ShutdownStage::Until(ctx.instant());
 }
 
 /// Closes the log when the wait for a successor is over.
@@ -41,10 +48,9 @@ pub(super) fn poll(role: &mut Role, ctx: &mut Context) {
     }
     ctx.persist();
     snapshots::on_close(ctx);
-    if !ctx.vote_recovery.is_recovering()
-        && !ctx.snapshots.is_installing()
-        && ctx.recovery_point.certain != ctx.log.end()
-    {
+    // A raise in the background may not end before the process does.
+    let has_news = ctx.recovery_point.certain != ctx.log.end() || ctx.recovery_point.committed > Offset::ZERO;
+    if has_news && !ctx.vote_recovery.is_recovering() && !ctx.snapshots.is_installing() {
         recovery_point::write(ctx, ctx.log.end());
     }
     // An answer that arrives later must neither change the role nor write after the close.

@@ -19,7 +19,7 @@ use crate::node::settings::{ServerConfig, ServerSettings};
 use crate::node::{Input, Node};
 use crate::protocol::ConnectionId;
 use crate::raft::note::Note;
-use crate::raft::{Voter, VoterNote, VoterSet};
+use crate::raft::{Conflict, Voter, VoterNote, VoterSet};
 use crate::server::bootstrap_monitor::BootstrapMonitor;
 use crate::server::clock::Clock;
 use crate::server::config_file;
@@ -27,6 +27,7 @@ use crate::server::console::{Console, Level, Log};
 use crate::server::data::allow_vote;
 use crate::server::data::disk::Disk;
 use crate::server::data::files::{DataDirectory, FileError};
+use crate::server::data::marks::{Mark, Marks};
 use crate::server::data::reader::Reader;
 use crate::server::data::start::{StartError, start};
 use crate::server::entropy;
@@ -77,8 +78,7 @@ pub struct Server {
     voters: VoterMonitor,
     /// The reason why the node has stopped by itself.
     failure: Option<String>,
-    /// The data directory of a node that was allowed to vote, until it has a leader's records.
-    allowed: Option<PathBuf>,
+    marks: Marks,
     /// Reused by every step.
     outputs: Vec<Output>,
     /// Connections that are being made, since when, and where they lead.
@@ -176,7 +176,7 @@ impl Server {
         let prng = entropy::prng().map_err(ServeError::System)?;
         let self_load = options.self_load.map(|plan| SelfLoad::new(plan, &config.node.topic, prng));
         console.log(Level::Info, "KafkaConfig", format_args!("The only topic is {}", config.node.topic));
-        let allowed = Some(directory.root().to_owned()).filter(|root| allow_vote::was_allowed(root));
+        let marks = Marks::of(directory.root());
         let remedy = allow_vote::command_for_any_folder(&options.file, &options.overrides, directory.root());
         let mut outputs = Vec::new();
         let watchers = options
@@ -207,7 +207,7 @@ impl Server {
             snapshots: SnapshotMonitor::default(),
             voters: VoterMonitor::new(source),
             failure: None,
-            allowed,
+            marks,
             outputs,
             connecting: BTreeMap::new(),
             unreachable: BTreeSet::new(),
@@ -479,7 +479,7 @@ impl Server {
             Output::Printed(line) => self.console.print(&line),
             Output::Complaint { about, line } => self.network.hits().add(about, self.clock.monotonic(), line),
             Output::Warning(line) => self.console.log(Level::Warn, "RaftManager", line),
-            Output::Conflict(conflict) => self.network.hits().add("other log", self.clock.monotonic(), conflict),
+            Output::Conflict(conflict) => self.on_conflict(conflict),
             Output::Note(note) => self.on_note(note),
             Output::SnapshotNote(note) => {
                 self.snapshots.log(&note, self.node.replica().view().log_end, self.clock.monotonic(), &self.console);
@@ -504,22 +504,28 @@ impl Server {
         }
     }
 
-    fn on_note(&mut self, note: Note) {
-        if let Some(root) = &self.allowed {
-            match allow_vote::on_note(root, &note, &self.node) {
-                Ok(false) => {}
-                // If the file cannot be removed, the node also waits longer after its next start.
-                Ok(true) | Err(_) => self.allowed = None,
+    fn on_conflict(&mut self, conflict: Conflict) {
+        let mut what = conflict.to_string();
+        if !matches!(conflict, Conflict::OtherLog { is_only_leader: false, .. }) {
+            what += &self.standing.way_to_give_log_up();
+            if let Err(error) = self.marks.set(Mark::Conflict) {
+                self.console.log(Level::Warn, "RaftManager", format_args!("Cannot record the conflict: {error}"));
             }
         }
+        match conflict {
+            Conflict::OtherLog { .. } => self.network.hits().add("other log", self.clock.monotonic(), what),
+            // The replica closes its log, and then stops.
+            Conflict::LeaderLacksCommitted { .. } => self.failure = Some(what),
+        }
+    }
+
+    fn on_note(&mut self, note: Note) {
+        self.marks.on_note(&note, &self.node);
         match self.standing.log(note, &self.node, &self.console) {
             // The same message may come again every 20 ms, for ever.
             Some(Note::Contradiction { what }) => {
                 let what = format_args!(
-                    "dropped a message that contradicts what is known: {what}. If this lasts, two processes run with one \
-                     node.id, or the log directory of a node comes from another quorum, or other nodes have gone on without \
-                     this one after `storage allow-vote`. Only in that last case, stop this node, delete its \
-                     *.checkpoint files, and start it again: their records then replace its own"
+                    "dropped a message that contradicts what is known: {what}. If this lasts, two processes run with one node.id"
                 );
                 self.network.hits().add("contradictions", self.clock.monotonic(), what);
             }

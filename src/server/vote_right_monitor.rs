@@ -61,6 +61,14 @@ impl VoteRightMonitor {
         None
     }
 
+    /// The sentence that follows the words of a conflict with a leader.
+    pub(in crate::server) fn way_to_give_log_up(&self) -> String {
+        format!(
+            ". To give up this node's log and copy the leader's, stop this node and run  {}",
+            self.allow_vote_command
+        )
+    }
+
     fn warning(&self, node: &Node, silent: &[ReplicaId]) -> String {
         let replica = node.replica();
         let Some(why) = why_no_vote(replica) else { return "This node votes again".into() };

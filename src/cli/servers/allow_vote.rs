@@ -6,7 +6,7 @@ use std::process::ExitCode;
 use crate::cli::servers::serve::{directory_id, key_and_value};
 use crate::cli::shared::stdout::{complain, say_lines};
 use crate::ids::DirectoryId;
-use crate::server::data::allow_vote::{Allowed, DataLossConsent, allow_as};
+use crate::server::data::allow_vote::{Permission, allow};
 
 /// The arguments.
 #[derive(Debug, clap::Args)]
@@ -23,25 +23,25 @@ pub struct Arguments {
     /// Accept that acknowledged records may be lost. Without this option, the command changes nothing and explains the risk.
     #[arg(long)]
     accept_data_loss: bool,
+    /// Let the node also campaign if its log was cut before a change of voters. It then counts the older voters of that log, and may
+    /// lead alone. Only for the case that the log of every node was cut so.
+    #[arg(long)]
+    older_voters: bool,
 }
 
 /// Runs it. While the user has not accepted what may be lost, that is a failure: nothing was done.
 pub fn run(arguments: &Arguments) -> ExitCode {
-    let consent = if arguments.accept_data_loss { DataLossConsent::Given } else { DataLossConsent::Missing };
-    match allow_as(&arguments.config, &arguments.overrides, arguments.replica_directory_id, consent) {
-        Ok((allowed, taken)) => {
-            let is_asked = matches!(allowed, Allowed::Asked { .. });
-            let key = match taken {
-                Some(id) if is_asked => format!(
-                    "The node would take back directory.id {id}, by which the voters know it. That is needed only if the quorum \
-                     can elect no leader. Otherwise use `quorum remove-controller` and `add-controller`, which lose nothing.\n"
-                ),
-                Some(id) => format!("The node has taken back directory.id {id}.\n"),
-                None => String::new(),
-            };
-            let is_told =
-                say_lines(format_args!("{key}{allowed}")).inspect_err(|unwritten| complain(unwritten)).is_ok();
-            if is_told && !is_asked { ExitCode::SUCCESS } else { ExitCode::FAILURE }
+    let permission = Permission {
+        file: arguments.config.clone(),
+        overrides: arguments.overrides.clone(),
+        directory_id: arguments.replica_directory_id,
+        accepts_data_loss: arguments.accept_data_loss,
+        accepts_older_voters: arguments.older_voters,
+    };
+    match allow(&permission) {
+        Ok(allowed) => {
+            let is_told = say_lines(format_args!("{allowed}")).inspect_err(|unwritten| complain(unwritten)).is_ok();
+            if is_told && !allowed.lacks_consent() { ExitCode::SUCCESS } else { ExitCode::FAILURE }
         }
         Err(error) => {
             complain(error);

@@ -110,8 +110,8 @@ Steps:
     `quorum remove-controller` and `quorum add-controller`.
   - If another node still does not vote, run this command there, too.
   - Stop no other node, and replace no other disk, before `quorum describe --replication` shows no lag for this one.
-  - A node that was given up, or an observer, may have committed records that the new leader lacks, and then gets no
-    new ones. Stop it, delete the *.checkpoint files in its __cluster_metadata-0, and start it again.
+  - A node that was given up, or an observer, may have committed records that the new leader lacks. It keeps them, and
+    stops or refuses that leader. Run this command there, too: it sets that node's log aside.
 
 The epoch jumps to about 180 million. The node cannot know which epochs were used, so it derives one from the clock.";
 

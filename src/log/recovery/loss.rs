@@ -157,7 +157,7 @@ impl Recovery {
         }
         self.recovering = match is_missing {
             true => Some(self.newest_epoch()),
-            false => self.texts.marker,
+            false => self.texts.marker.map(|marker| marker.epoch),
         };
         Ok(())
     }
@@ -230,7 +230,7 @@ impl Recovery {
         let quorum = self.texts.quorum.as_ref().map(|quorum| quorum.epoch);
         let checkpoint = self.texts.checkpoint.as_ref().and_then(EpochIndex::last).map(|entry| entry.epoch);
         let kept = self.scan.epochs.last().map(|entry| entry.epoch);
-        let known = [quorum, checkpoint, self.texts.marker, kept];
+        let known = [quorum, checkpoint, self.texts.marker.map(|marker| marker.epoch), kept];
         known.into_iter().flatten().max().unwrap_or(Epoch::ZERO)
     }
 }

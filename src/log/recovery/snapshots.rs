@@ -47,6 +47,10 @@ pub(crate) struct FoundSnapshots {
     /// The facts in the batches that recovery has read and kept.
     pub beginning: Beginning,
     pub has_recovery_point: bool,
+    /// The end of the records that the node has stored as committed (R29).
+    pub committed: Offset,
+    /// Whether a cut, now or at an earlier start, has left the log with older voters than it had.
+    pub has_older_voters: bool,
 }
 
 /// A whole segment or snapshot that recovery removes, and why.
@@ -88,6 +92,8 @@ impl Search {
             own: OwnProperties::default(),
             beginning: Beginning::default(),
             has_recovery_point: false,
+            committed: Offset::ZERO,
+            has_older_voters: false,
         };
         Search { unread, found, discarded: Vec::new(), replaces_log: false, going_back: None }
     }

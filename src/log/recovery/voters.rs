@@ -10,6 +10,7 @@ use crate::log::recovery::{Phase, Recovery};
 use crate::log::{FileName, FileRange, SnapshotId};
 use crate::plant::Plant;
 use crate::record::{ControlRecord, HEADER_BYTES, RecordBatch};
+use crate::sort::Sort;
 
 /// The newest list of voters in the records that recovery has read so far.
 #[derive(Debug, Default)]
@@ -20,6 +21,8 @@ pub(super) struct VoterEvidence {
     is_surveyed: bool,
     /// Whether the caller only wants to read the directory, and takes other voters for granted.
     assumes_others: bool,
+    /// Whether the remaining log names older voters than the damaged one did.
+    pub are_older: bool,
 }
 
 /// The voters that one record lists.
@@ -33,7 +36,7 @@ struct VoterList {
 
 impl VoterEvidence {
     fn note(&mut self, end: Offset, epoch: Epoch, record: &ControlRecord) {
-        let voters = match record {
+        let mut voters: Vec<ReplicaId> = match record {
             ControlRecord::Voters(voters) => {
                 self.is_dynamic = true;
                 voters.iter().map(|voter| voter.id).collect()
@@ -41,6 +44,7 @@ impl VoterEvidence {
             ControlRecord::LeaderChange { voters, .. } => voters.clone(),
             _ => return,
         };
+        voters.sort_stable();
         if self.newest.as_ref().is_none_or(|newest| newest.end <= end) {
             self.newest = Some(VoterList { end, epoch, voters });
         }
@@ -120,6 +124,21 @@ impl Recovery {
         for (offset, record) in &self.scan.controls {
             self.voters.note(*offset + 1, self.scan.epochs.epoch_at(*offset).unwrap_or_default(), record);
         }
+    }
+
+    /// Decides whether the remaining log lacks a change of voters. A node that led with the older voters would count a wrong majority.
+    pub(super) fn judge_voters(&mut self) {
+        if !self.is_dynamic() || self.recovering.is_none() && !self.is_loss_accepted {
+            return;
+        }
+        let has_other_voters = !self.is_only_voter();
+        let newest = self.voters.newest.take();
+        self.note_voters();
+        let remaining = std::mem::replace(&mut self.voters.newest, newest).map(|list| list.voters);
+        let is_alone = remaining.as_ref().is_some_and(|voters| voters.len() == 1);
+        let has_changed = remaining.as_ref() != self.voters.newest.as_ref().map(|list| &list.voters);
+        let was_marked = self.texts.marker.is_some_and(|marker| marker.has_older_voters);
+        self.voters.are_older = has_changed || was_marked || is_alone && has_other_voters;
     }
 
     /// Begins the survey after the first scan, if a snapshot or synced records may be damaged. Returns whether it has.

@@ -17,7 +17,8 @@ impl Stage {
             _ => {
                 let (mut config, directory, keys) = (host.config.clone(), host.directory.copy(), host.keys.clone());
                 config.advertised[0].endpoint.port = port;
-                let clone = Host { config, directory, node: None, ports: vec![port], voters: host.voters, keys };
+                let (ports, voters) = (vec![port], host.voters);
+                let clone = Host { config, directory, node: None, ports, voters, keys, is_loss_accepted: false };
                 self.hosts.insert(port.into(), clone);
             }
         }

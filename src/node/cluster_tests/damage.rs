@@ -280,6 +280,10 @@ impl Damaged {
                 run.replace_directory();
                 "copy from the leader".to_owned()
             }
+            Advice::AllowVote => {
+                run.case.stage.hosts.get_mut(&self.case.setup.voters).expect("a node").is_loss_accepted = true;
+                "accept a loss".to_owned()
+            }
             Advice::Delete(file) | Advice::AcceptLoss(file) => {
                 let text = refusal.to_string();
                 assert!(text.contains(&file.to_string()), "{text}");
@@ -297,7 +301,7 @@ impl Damaged {
         };
         run.start_as_advised().0.unwrap_or_else(|again| panic!("after {advice:?}: {again}"));
         match advice {
-            Advice::AcceptLoss(_) => {
+            Advice::AcceptLoss(_) | Advice::AllowVote => {
                 assert_keeps_what_it_says(&refusal.to_string(), &run.case.stage.shown);
                 run.case.assert_serves();
             }

@@ -70,6 +70,7 @@ pub(crate) fn decide(
     let voters = VoterSettings {
         is_key_pinned: voters.is_key_pinned || settings.directory_id.is_some(),
         is_host_guessed,
+        has_older_voters: machine.has_file(OLDER_VOTERS_FILE),
         ..voters
     };
     let ready = Ready { config, recovered, features: Features { found, voters }, layout, kafka_writes, prng };
@@ -102,6 +103,9 @@ pub(crate) fn longest_fetch_timeout(configured: Duration) -> Duration {
 
 /// The file in `log.dirs` that marks a node which was allowed to vote and may lack records that others have.
 pub(crate) const ALLOWED_FILE: &str = "vote-allowed";
+
+/// The file that marks such a node if a cut has left its log with older voters. The node does not campaign.
+pub(crate) const OLDER_VOTERS_FILE: &str = "older-voters";
 
 /// The factor by which the election timeout of such a node is longer.
 const ALLOWED_TIMEOUT_FACTOR: u32 = 5;

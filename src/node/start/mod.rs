@@ -35,7 +35,7 @@ use crate::node::node::kafka::KafkaWrites;
 use crate::node::settings::VoterSource;
 use crate::raft::VoterSettings;
 
-pub(crate) use decision::{ALLOWED_FILE, Decision, decide, longest_fetch_timeout};
+pub(crate) use decision::{ALLOWED_FILE, Decision, OLDER_VOTERS_FILE, decide, longest_fetch_timeout};
 pub(crate) use format::{check_owner, meta_of, owner, prepare, trace_of_use};
 pub(crate) use recover::{Repaired, Repairs, SKIPPED_EPOCHS, after_unknown_epochs, recorded_voters, recover};
 pub(crate) use refusal::Refusal;

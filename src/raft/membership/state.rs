@@ -22,6 +22,8 @@ pub(crate) struct VoterSettings {
     pub is_key_pinned: bool,
     /// Whether the listener for peers has no host, so that the configuration has the name of the machine in its place.
     pub is_host_guessed: bool,
+    /// Whether the node may vote after a loss that has removed a change of voters. It does not campaign until it has a leader's records.
+    pub has_older_voters: bool,
 }
 
 #[derive(Debug)]
@@ -48,7 +50,13 @@ pub(in crate::raft) struct Membership {
 
 impl Default for VoterSettings {
     fn default() -> VoterSettings {
-        VoterSettings { can_vote: true, auto_join: false, is_key_pinned: false, is_host_guessed: false }
+        VoterSettings {
+            can_vote: true,
+            auto_join: false,
+            is_key_pinned: false,
+            is_host_guessed: false,
+            has_older_voters: false,
+        }
     }
 }
 

@@ -9,7 +9,7 @@ use crate::raft::message::{FetchResponse, Fetched, SnapshotChunk};
 use crate::raft::role::fetching;
 use crate::raft::role::next::{Next, Transition};
 use crate::raft::snapshots::installing;
-use crate::raft::{Note, recovering};
+use crate::raft::{Conflict, Note, membership, recovering, shutdown};
 use crate::record::{ControlRecord, RecordBatch};
 use crate::time::Instant;
 
@@ -62,6 +62,9 @@ impl Follower {
     pub fn on_fetched(&mut self, ctx: &mut Context, from: Peer, asked: Offset, response: FetchResponse) {
         if !matches!(response.found, Fetched::Snapshot(_)) {
             installing::abandon(ctx, "the leader serves its log");
+        }
+        if let Some(conflict) = lacks_committed(ctx, &response.found) {
+            return shutdown::on_conflict(ctx, conflict);
         }
         let accepted = match response.found {
             Fetched::Records(batches) => self.accept_records(ctx, asked, batches, response.high_watermark),
@@ -144,21 +147,46 @@ impl Follower {
         self.promised = high_watermark.map(|told| told.min(ctx.log.end())).or(self.promised);
         self.on_flushed(ctx);
         recovering::on_fetched(ctx, high_watermark);
+        membership::on_fetched(ctx);
         Ok(())
+    }
+}
+
+/// R29: a leader has all committed records, unless several disks were lost or replaced by old copies. If its answer shows that it lacks
+/// some, this replica may have their last copy. The script `a_follower_keeps_committed_records_that_its_leader_lacks` replays it.
+fn lacks_committed(ctx: &Context, found: &Fetched) -> Option<Conflict> {
+    // A planted bug must be caught by its effects.
+    if !ctx.has_features() || !ctx.plants().is_empty() {
+        return None;
+    }
+    let committed = ctx.known_committed();
+    let last_committed = Offset(committed.0.checked_sub(1)?);
+    let lacks = match *found {
+        Fetched::Records(_) => false,
+        Fetched::Diverging { epoch, end } => shared_end(ctx, epoch, end) < committed,
+        Fetched::Snapshot(id) => {
+            let own_epoch = ctx.log.epochs().epoch_at(id.last_offset().min(last_committed));
+            own_epoch.is_some_and(|own| if id.end <= committed { id.epoch != own } else { id.epoch < own })
+        }
+    };
+    lacks.then_some(Conflict::LeaderLacksCommitted { leader: ctx.election.leader?, committed })
+}
+
+/// The offset below which this log may equal the leader's, whose `epoch` ends at `end`.
+fn shared_end(ctx: &Context, epoch: Epoch, end: Offset) -> Offset {
+    let (own_epoch, own_end) = ctx.log.end_of_epoch(epoch);
+    match () {
+        () if epoch == Epoch::ZERO => end,
+        () if own_epoch == epoch && ctx.plants().contains(Plant::DivergenceKeepsTail) => own_end,
+        () if own_epoch == epoch => own_end.min(end),
+        () => own_end,
     }
 }
 
 /// The leader's log differs: keeps only the records that both logs have. (Kafka: `truncateToEndOffset`.)
 fn accept_divergence(ctx: &mut Context, epoch: Epoch, end: Offset) -> Result<(), &'static str> {
-    let (own_epoch, own_end) = ctx.log.end_of_epoch(epoch);
-    let keep = match () {
-        () if epoch == Epoch::ZERO => end,
-        () if own_epoch == epoch && ctx.plants().contains(Plant::DivergenceKeepsTail) => own_end,
-        () if own_epoch == epoch => own_end.min(end),
-        () => own_end,
-    };
     // A faulty leader may name an offset inside one of our batches.
-    let keep = ctx.log.boundary(keep);
+    let keep = ctx.log.boundary(shared_end(ctx, epoch, end));
     if keep < ctx.log.start() || keep >= ctx.log.end() {
         return Err("a divergence outside the log");
     }

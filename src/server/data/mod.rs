@@ -12,6 +12,7 @@
 //! | `stray` | sets aside the files that recovery removes or cuts |
 //! | `initial_voters` | the flags of `storage format` for dynamic quorums |
 //! | [`allow_vote`] | `storage allow-vote`: lets a node vote although the nodes that it waits for are lost |
+//! | `marks` | the small files in which a node and `storage allow-vote` leave word for each other |
 
 pub mod allow_vote;
 mod background;
@@ -19,6 +20,7 @@ pub mod disk;
 pub mod files;
 pub(crate) mod initial_voters;
 pub(crate) mod lock;
+pub(in crate::server) mod marks;
 pub(super) mod reader;
 pub mod release;
 pub mod start;

@@ -19,8 +19,7 @@ pub(super) fn repair(
     directory: &mut DataDirectory,
     console: &Console,
 ) -> Result<(), FileError> {
-    // Kafka refuses to start if a folder is not named like a partition. This is its own form for one that is no longer used.
-    let folder = directory.root().join(format!("{PARTITION_DIRECTORY}.{}-stray", wall().0));
+    let folder = new_folder(directory.root());
     let linked: Vec<FileName> = aside.iter().filter(|it| it.kept == Kept::Whole).map(|it| it.file).collect();
     link(&linked, directory.root(), &folder)?;
     for alike in aside.chunk_by(|one, other| (one.kept, &one.reason) == (other.kept, &other.reason)) {
@@ -41,6 +40,20 @@ pub(super) fn repair(
         FileOp::Truncate { file, length } if linked.contains(&file) => replace_by_beginning(file, length, directory),
         _ => directory.perform(repair),
     })
+}
+
+/// Sets the whole log aside, with its quorum-state. Returns the folder that has it.
+pub(super) fn whole_log(directory: &DataDirectory) -> Result<PathBuf, FileError> {
+    let (partition, folder) = (directory.root().join(PARTITION_DIRECTORY), new_folder(directory.root()));
+    fs::rename(&partition, &folder).map_err(|source| failed("set aside", &partition, source))?;
+    create_directory(&partition)?;
+    sync_directory(directory.root())?;
+    Ok(folder)
+}
+
+/// Kafka refuses to start if a folder is not named like a partition. This is its own form for one that is no longer used.
+fn new_folder(root: &Path) -> PathBuf {
+    root.join(format!("{PARTITION_DIRECTORY}.{}-stray", wall().0))
 }
 
 /// A rename would change the directory before recovery has recorded the loss. Some file systems have no links.

@@ -5,7 +5,6 @@ use crate::*;
 use kraftbed::server::{self as _};
 use kraftbed::server::addresses::{self as _};
 use kraftbed::server::admin::{self as _};
-use kraftbed::server::allow_vote::{self as _};
 use kraftbed::server::binding::{self as _};
 use kraftbed::server::client::{self as _};
 use kraftbed::server::client_config::{self as _};
@@ -47,12 +46,6 @@ fn server_admin_describe(a: &[ids::Endpoint], b: client::quorum_info::Bootstrap,
 fn server_admin_leader(a: &ids::Endpoint) -> Result<(Option<i32>, i32), server::admin::Undescribed> { server::admin::leader(a) }
 fn server_admin_objections(a: &client::quorum_info::QuorumInfo) -> Vec<(i32, String)> { server::admin::objections(a) }
 fn server_admin_quorum(a: &ids::Endpoint) -> Result<client::quorum_info::QuorumInfo, server::admin::Undescribed> { server::admin::quorum(a) }
-fn server_allow_vote_Allowed(it: &server::allow_vote::Allowed) { match it { server::allow_vote::Allowed::Needless { node } => { let _: *const ids::ReplicaId = node; }, server::allow_vote::Allowed::New { node } => { let _: *const ids::ReplicaId = node; }, server::allow_vote::Allowed::Asked { node, command } => { let _: *const ids::ReplicaId = node; let _: *const String = command; }, server::allow_vote::Allowed::Done { node } => { let _: *const ids::ReplicaId = node; } } }
-fn server_allow_vote_Allowed_traits(it: server::allow_vote::Allowed) -> impl Clone + Debug + Eq + PartialEq + Send + Sync + std::fmt::Display + std::panic::RefUnwindSafe + std::panic::UnwindSafe { it }
-fn server_allow_vote_DataLossConsent(it: &server::allow_vote::DataLossConsent) { match it { server::allow_vote::DataLossConsent::Missing => (), server::allow_vote::DataLossConsent::Given => () } }
-fn server_allow_vote_DataLossConsent_traits(it: server::allow_vote::DataLossConsent) -> impl Clone + Copy + Debug + Eq + PartialEq + Send + Sync + std::panic::RefUnwindSafe + std::panic::UnwindSafe { it }
-fn server_allow_vote_allow(a: &std::path::Path, b: &[(String, String)], c: server::allow_vote::DataLossConsent) -> Result<server::allow_vote::Allowed, server::run::ServeError> { server::allow_vote::allow(a, b, c) }
-fn server_allow_vote_command(a: &std::path::Path, b: &[(String, String)]) -> String { server::allow_vote::command(a, b) }
 fn server_binding_BindError(it: &server::binding::BindError) { match it { server::binding::BindError { listener, source } => { let _: *const ids::Listener = listener; let _: *const std::io::Error = source; } } }
 fn server_binding_BindError_traits(it: server::binding::BindError) -> impl Debug + Send + Sync + std::error::Error + std::fmt::Display { it }
 fn server_binding_BindError_traits1(it: server::run::ServeError) -> impl From<server::binding::BindError> { it }
