@@ -160,6 +160,7 @@ fn exercises(plan: &Plan, needed: ExercisedBy) -> bool {
         ExercisedBy::WholeServer => !plan.cores.is_empty(),
         ExercisedBy::TightBounds => plan.dense.tight_bounds,
         ExercisedBy::DeclaredLimits | ExercisedBy::Assertions | ExercisedBy::Topics => false,
+        ExercisedBy::WrongDisks => plan.dense.wrong_disks,
         ExercisedBy::Outage => plan.dense.outage,
         ExercisedBy::CanaryPlant => plan.plants.contains(Plant::Canary),
     }

@@ -143,6 +143,8 @@ pub(crate) enum ExercisedBy {
     /// A fault that stays when the others end.
     Outage,
     TightBounds,
+    /// A node on the disk of another quorum.
+    WrongDisks,
     /// A core with the feature `key_values`.
     WholeServer,
     /// A core with the feature `limits`, which no plan shows.

@@ -51,6 +51,8 @@ impl Observation<'_> {
 pub(crate) enum DamageEvent<'a> {
     /// A start has seen the damage, and goes on. `waits_alone`: it waits for lost records, although it is the only voter.
     Seen { waits_alone: bool },
+    /// A start gives up the records below this offset for a snapshot, although the node keeps its whole log.
+    SkipsKeptRecords { start: Offset },
     /// A start refuses because of this file, and gives this advice. `is_derived`: the file follows from the log.
     Refuses { file: FileName, is_derived: bool, advice: &'a [Advice] },
     /// A start removes intact records of this segment. `is_kept`: the node has set the whole file aside.
@@ -254,6 +256,12 @@ pub(crate) enum ObservedEvent<'a> {
         wall: Timestamp,
     },
     Damage(DamageEvent<'a>),
+    /// A node on the disk of another quorum has made a step. It has brought a log that ended at `first_end`.
+    OtherLog {
+        first_end: Offset,
+        end: Offset,
+        high_watermark: Option<Offset>,
+    },
     /// A recovery has found damage that no fault has caused.
     Discarded(&'a Discarded),
     /// After the faults, a snapshot or a cleaning needs one more sync for a segment, which takes this long at most.

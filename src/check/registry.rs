@@ -29,6 +29,7 @@ const PROPERTIES: &[Entry] = &[
     entry::<snapshots::disk_is_bounded::DiskIsBounded>(),
     entry::<snapshots::retained_records_survive::RetainedRecordsSurvive>(),
     entry::<replication::log_is_contiguous::LogIsContiguous>(),
+    entry::<replication::logs_stay_apart::LogsStayApart>(),
     entry::<replication::offset_and_epoch_identify_content::OffsetAndEpochIdentifyContent>(),
     entry::<replication::committed_stays::CommittedStays>(),
     entry::<replication::committed_is_durable_on_majority::CommittedIsDurableOnMajority>(),

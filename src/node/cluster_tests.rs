@@ -5,7 +5,7 @@
 //! |---|---|
 //! | `cluster voters=3 cleanup=keep snapshot_bytes=… retention_bytes=… retention_ms=… chunk_bytes=… round_pause=… plant=…` | starts new nodes, and waits until node 1 leads |
 //! | `cluster … observers=2 quorum=dynamic` | the same with a bootstrap checkpoint; with `quorum=asking` the voters have no quorum-state |
-//! | `cleanup 3 keep`, `retention 3 4000`, `set 3 auto_join` | changes a setting for the next start of a node; also `broker`, `pinned`, `listener`, `no_host`, `bootstrap_name`, `servers_twice`, `slow_requests` |
+//! | `cleanup 3 keep`, `retention 3 4000`, `set 3 auto_join` | changes a setting for the next start of a node; also `broker`, `pinned`, `listener`, `no_host`, `bootstrap_name`, `own_bootstrap`, `servers_twice`, `slow_requests` |
 //! | `move 3 13`, `listen 3 13`, `advertise 3 13` | the node gets this port in all files; listens there, too; only advertises it |
 //! | `unlucky_name 2` | the bootstrap name gives each connection a dead address, except those of the next 2 probes |
 //! | `silent_addresses` | a connection to an unused address is not refused, and never opens |
@@ -14,6 +14,7 @@
 //! | `add_voter 1 4`, `remove_voter 1 3`, `upgrade 1` | sends the request to the first node; `3.1` is the first key of node 3 |
 //! | `connect 1`, `late_report 1 3` | opens a connection to node 1; sends on it that node 3 supports only `kraft.version` 0 |
 //! | `reformat 3` | kills the node, and formats its disk with its first key and the first voters |
+//! | `back_up 3`, `restore 3` | copies the node's disk; kills the node, and gives it that copy |
 //! | `start 3`, `kill 3`, `wipe 3` | a kill keeps the page cache; a wipe formats the disk anew |
 //! | `silence 1` | new connections to this node, and from it, never open |
 //! | `isolate 3 4`, `heal` | closes and refuses the connections between these nodes and the others |
@@ -72,6 +73,7 @@ fn scripts() {
 #[derive(Default)]
 struct Stage {
     hosts: BTreeMap<u32, Host>,
+    backups: BTreeMap<u32, Directory>,
     network: Network,
     shown: String,
 }
@@ -93,8 +95,13 @@ impl Host {
     fn settings(&self) -> StartSettings {
         let mut config = self.config.clone();
         config.raft.listeners.clone_from(&config.advertised);
+        let is_own_bootstrap = config.raft.bootstrap == [listener(config.raft.id.0).endpoint];
         StartSettings {
-            source: if config.raft.voters.is_empty() { VoterSource::Log } else { VoterSource::List },
+            source: match config.raft.voters.is_empty() {
+                false => VoterSource::List,
+                true if is_own_bootstrap => VoterSource::Itself,
+                true => VoterSource::Log,
+            },
             config,
             snapshots: self.directory.settings,
             voters: self.voters,
@@ -152,6 +159,7 @@ impl Host {
             Some("no_host") => (voters.is_host_guessed, config.advertised[0].endpoint.host) = (true, "machine".into()),
             Some("slow_requests") => config.raft.request_timeout = 2 * config.raft.fetch_timeout,
             Some("bootstrap_name") => config.raft.bootstrap = vec![Endpoint::new(addresses::NAME, 0)],
+            Some("own_bootstrap") => config.raft.bootstrap = vec![listener(id).endpoint],
             Some("servers_twice") => config.raft.bootstrap.extend_from_within(..),
             _ => return Err("no such setting".into()),
         }
@@ -175,6 +183,11 @@ impl Stage {
             }
             "reformat" => {
                 directory.format(None);
+                self.kill(id);
+            }
+            "back_up" => drop(self.backups.insert(id, directory.copy())),
+            "restore" => {
+                *directory = self.backups.remove(&id).ok_or("no backup")?;
                 self.kill(id);
             }
             "stop" => self.network.stop(id),

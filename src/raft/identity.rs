@@ -7,11 +7,15 @@
 //! So each request carries the [`LogIdentity`] of its sender. A request without one passes: it comes from an empty log, from Kafka or
 //! from an earlier release.
 //!
-//! | the ids differ | the receiver |
-//! |---|---|
-//! | Fetch with a final id | refuses |
-//! | Fetch with a tentative id | as the leader, answers that the logs diverge at offset 0 |
-//! | any other request | refuses if its own id is final |
+//! A deposed leader of a new quorum has a first batch of its own, too, which was never committed. So the ids may differ within one
+//! quorum, as long as one of them is tentative.
+//!
+//! | the sender's id | the receiver's other id | the receiver |
+//! |---|---|---|
+//! | final | final | refuses |
+//! | final | tentative | refuses a Fetch of the epoch that it leads |
+//! | tentative | final | refuses a request that could make the sender its leader |
+//! | tentative | any | as the leader, answers a Fetch with a divergence at offset 0 |
 //!
 //! **Invariants**
 //! - A log with a tentative id has no record of a client, because a leader appends none before its id is final. So giving such a log
@@ -82,9 +86,19 @@ pub(super) fn on_install(ctx: &mut Context, leaders: Option<LogId>, writer: Writ
 
 /// Whether a sender with this identity belongs to another quorum, as the table above has it.
 pub(super) fn refuses(ctx: &Context, request: &Request, sender: Option<LogIdentity>) -> bool {
-    let deciding = if matches!(request, Request::Fetch(_)) { sender } else { ctx.identity.log };
-    let is_served = matches!(request, Request::Fetch(_)) && ctx.plants().contains(Plant::LeaderServesOtherLog);
-    differs(ctx, sender.map(LogIdentity::id)) && deciding.and_then(LogIdentity::final_id).is_some() && !is_served
+    let Some(sender) = sender.filter(|sender| differs(ctx, Some(sender.id()))) else { return false };
+    let (is_senders_final, is_own_final) = (sender.final_id().is_some(), ctx.identity.final_id().is_some());
+    match request {
+        Request::Fetch(_) if ctx.plants().contains(Plant::LeaderServesOtherLog) => false,
+        Request::Fetch(fetch) => {
+            let leads_its_epoch = ctx.election.leader == Some(ctx.key.id) && fetch.epoch == ctx.election.epoch;
+            is_senders_final && (is_own_final || leads_its_epoch)
+        }
+        _ if !is_own_final => false,
+        _ if is_senders_final => true,
+        Request::Vote(vote) => vote.last_epoch >= Some(ctx.log.last_epoch()),
+        Request::BeginQuorumEpoch(_) | Request::EndQuorumEpoch(_) => request.epoch() >= ctx.election.epoch,
+    }
 }
 
 /// Whether a replica that fetches with this identity must give up all its batches.

@@ -35,6 +35,8 @@ pub(crate) struct DenseKeys {
     pub rot_while_running: bool,
     /// Whether the operator of the only voter has a backup, so that `rot` may hit that voter.
     pub backup: bool,
+    /// Whether a node that loses its disk first runs on the disk of another quorum.
+    pub wrong_disks: bool,
 }
 
 impl DenseKeys {
@@ -56,6 +58,7 @@ impl DenseKeys {
             equal_timeouts: !is_on("staggered", true)?,
             rot_while_running: is_on("rot_while_running", false)?,
             backup: is_on("backup", false)?,
+            wrong_disks: is_on("wrong_disks", false)?,
         })
     }
 
@@ -73,6 +76,7 @@ impl DenseKeys {
             ("tight_bounds", truth(self.tight_bounds)),
             ("rot_while_running", truth(self.rot_while_running)),
             ("backup", truth(self.backup)),
+            ("wrong_disks", truth(self.wrong_disks)),
             ("staggered", self.equal_timeouts.then(|| Value::new(Shape::Truth(false)))),
             ("examined", self.ends_early.then(|| Value::new(Shape::Truth(false)))),
         ];
@@ -80,12 +84,13 @@ impl DenseKeys {
     }
 
     /// All keys at their defaults, and then each one.
-    pub fn simpler(self) -> [DenseKeys; 10] {
+    pub fn simpler(self) -> [DenseKeys; 11] {
         [
             DenseKeys::default(),
             DenseKeys { ends_early: false, ..self },
             DenseKeys { equal_timeouts: false, ..self },
             DenseKeys { rot_while_running: false, ..self },
+            DenseKeys { wrong_disks: false, ..self },
             DenseKeys { outage: false, ..self },
             DenseKeys { spot_checks: None, ..self },
             DenseKeys { mixed_settings: false, ..self },

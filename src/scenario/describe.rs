@@ -153,6 +153,7 @@ impl Plan {
                 self.quorum.founders_ask.then_some("formatted without --new-voter"),
                 self.quorum.auto_join.then_some("auto join"),
                 self.quorum.bootstrap_name.then_some("one bootstrap name"),
+                self.quorum.own_bootstrap.then_some("n0 is its own bootstrap server"),
                 self.quorum.silent_addresses.then_some("unused addresses are silent"),
                 operator.as_deref(),
             ];

@@ -76,6 +76,7 @@ pub const SWARM: &[&str] = &[
     "staggered",
     "rot_while_running",
     "backup",
+    "wrong_disks",
 ];
 
 /// One entry of `steps`.

@@ -18,6 +18,8 @@ pub(crate) struct QuorumKeys {
     pub founders_ask: bool,
     /// Whether the only bootstrap server is one name for the addresses of all nodes.
     pub bootstrap_name: bool,
+    /// Whether node 0 is its own only bootstrap server until the faults end.
+    pub own_bootstrap: bool,
     /// Whether an attempt to connect to an address without a node times out. Otherwise it is refused at once.
     pub silent_addresses: bool,
     /// Whether the nodes that do not vote are outside the cluster, if its core has that state. `None` leaves it to the simulator.
@@ -41,6 +43,7 @@ impl QuorumKeys {
             auto_join: truth(AUTO_JOIN, false)?,
             founders_ask: !truth(NEW_VOTERS, true)?,
             bootstrap_name: truth(BOOTSTRAP_NAME, false)?,
+            own_bootstrap: truth(OWN_BOOTSTRAP, false)?,
             silent_addresses: truth(SILENT_ADDRESSES, false)?,
             joins: given(JOINS).transpose()?,
         })
@@ -62,6 +65,7 @@ impl QuorumKeys {
             self.auto_join.then_some((AUTO_JOIN, true)),
             self.founders_ask.then_some((NEW_VOTERS, false)),
             self.bootstrap_name.then_some((BOOTSTRAP_NAME, true)),
+            self.own_bootstrap.then_some((OWN_BOOTSTRAP, true)),
             self.silent_addresses.then_some((SILENT_ADDRESSES, true)),
             self.joins.map(|joins| (JOINS, joins)),
         ];
@@ -105,8 +109,9 @@ pub(super) const OPERATOR: &str = "operator";
 pub(super) const AUTO_JOIN: &str = "auto_join";
 pub(super) const NEW_VOTERS: &str = "new_voters";
 pub(super) const BOOTSTRAP_NAME: &str = "bootstrap_name";
+pub(super) const OWN_BOOTSTRAP: &str = "own_bootstrap";
 const SILENT_ADDRESSES: &str = "silent_addresses";
 pub(super) const JOINS: &str = "joins";
-pub(super) const SETTINGS: [&str; 5] = [AUTO_JOIN, NEW_VOTERS, BOOTSTRAP_NAME, SILENT_ADDRESSES, JOINS];
+pub(super) const SETTINGS: [&str; 6] = [AUTO_JOIN, NEW_VOTERS, BOOTSTRAP_NAME, OWN_BOOTSTRAP, SILENT_ADDRESSES, JOINS];
 
 const QUORUMS: [&str; 2] = ["static", "dynamic"];

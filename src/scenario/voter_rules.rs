@@ -6,7 +6,7 @@
 use crate::scenario::draw::Draws;
 use crate::scenario::drawn::Plan;
 use crate::scenario::error::ScenarioError;
-use crate::scenario::quorum_keys::{AUTO_JOIN, BOOTSTRAP_NAME, JOINS, NEW_VOTERS, QuorumKeys};
+use crate::scenario::quorum_keys::{AUTO_JOIN, BOOTSTRAP_NAME, JOINS, NEW_VOTERS, OWN_BOOTSTRAP, QuorumKeys};
 use crate::scenario::reader::{Node, Object, Reader};
 use crate::scenario::repeats;
 use crate::scenario::script::{Action, Condition, Format};
@@ -22,12 +22,9 @@ pub(super) fn check(reader: &Reader<'_>, scenario: &Object<'_>, plan: &mut Plan)
         if plan.quorum.joins == Some(true) && !may_change {
             return Err(reader.refuse(&setting(JOINS)?, "joins in a static quorum", DYNAMIC_OR_UPGRADED));
         }
-        if plan.quorum.bootstrap_name && !may_change {
-            return Err(reader.refuse(
-                &setting(BOOTSTRAP_NAME)?,
-                "a bootstrap server in a static quorum",
-                DYNAMIC_OR_UPGRADED,
-            ));
+        let servers = [(BOOTSTRAP_NAME, plan.quorum.bootstrap_name), (OWN_BOOTSTRAP, plan.quorum.own_bootstrap)];
+        if let Some((name, _)) = servers.into_iter().find(|(_, is_set)| *is_set && !may_change) {
+            return Err(reader.refuse(&setting(name)?, "a bootstrap server in a static quorum", DYNAMIC_OR_UPGRADED));
         }
         if !is_dynamic && QuorumKeys::read(&reader.at(Draws::Least), scenario)?.founders_ask {
             return Err(reader.refuse(&setting(NEW_VOTERS)?, "a way to format a dynamic quorum", DYNAMIC));
@@ -39,6 +36,7 @@ pub(super) fn check(reader: &Reader<'_>, scenario: &Object<'_>, plan: &mut Plan)
     }
     plan.quorum.auto_join &= may_change;
     plan.quorum.bootstrap_name &= may_change;
+    plan.quorum.own_bootstrap &= may_change;
     plan.quorum.joins = plan.quorum.joins.filter(|_| may_change);
     plan.quorum.founders_ask &= is_dynamic;
 

@@ -133,6 +133,7 @@ pub(crate) fn usual_features(plan: &Plan) -> Vec<Plan> {
         changed(plan, |plan| plan.quorum.auto_join = false),
         changed(plan, |plan| plan.quorum.founders_ask = false),
         changed(plan, |plan| plan.quorum.bootstrap_name = false),
+        changed(plan, |plan| plan.quorum.own_bootstrap = false),
         changed(plan, |plan| plan.quorum.silent_addresses = false),
     ];
     let of_faults = plan.dense.simpler().map(|keys| changed(plan, |plan| plan.dense = keys));

@@ -5,6 +5,15 @@ use crate::check::kinds::table::{Joint, in_joint, kinds, span};
 use crate::ids::{Epoch, Offset, ReplicaId};
 
 kinds! { on node;
+    // logs_stay_apart
+    OtherLogCut "other_log_cut" { first_offset: Offset, end_offset: Offset }
+        ("node {node} has the log of another quorum, and cuts it from {first_offset} to {end_offset}")
+        [rule: "A node removes no record because of a leader whose log began apart from its own."]
+        [remedy: "node {node} keeps its log, and says that it belongs to another quorum"]
+    OtherLogServed "other_log_served" { first_offset: Offset }
+        ("node {node} has the log of another quorum, which ends at {first_offset}, and a leader serves it as a copy of its own log")
+        [rule: "A leader gives no record and no high watermark to a node whose log began apart from its own."]
+        [remedy: "the leader refuses the Fetch of node {node}"]
     // log_is_contiguous
     OffsetGap "offset_gap" { end_offset: Offset, next_offset: Offset }
         ("node {node}: a batch that ends at {end_offset} is followed by one that begins at {next_offset}")

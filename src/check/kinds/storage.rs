@@ -15,6 +15,10 @@ kinds! { on node;
         ("node {node} gives up damaged records and waits for a leader, although it is the only voter")
         [rule: "The only voter has no leader from which it could fetch records, so it removes none, and refuses to start."]
         [remedy: "node {node} changes no file, and says what the operator can do"]
+    KeptRecordsSkipped "kept_records_skipped" { start_offset: Offset }
+        ("node {node} keeps its whole log, but gives up the records below offset {start_offset} because of damage")
+        [rule: "A node that never cleans its log does not put a snapshot in the place of damaged records."]
+        [remedy: "node {node} cuts its log at the damage, and fetches the rest from the leader"]
     HarmfulAdvice "harmful_advice" { file: FileName }
         ("node {node} refuses to start because {file} is damaged, and does not advise a way that keeps every record")
         [rule: "A node that refuses to start names a way to go on without a loss. If the damaged file follows from the log, that way \

@@ -9,6 +9,7 @@ pub(super) mod leader_commits_own_epoch;
 pub(super) mod leaders_count_fetches;
 pub(super) mod limits_are_kept;
 pub(super) mod log_is_contiguous;
+pub(super) mod logs_stay_apart;
 pub(super) mod machines_agree;
 pub(super) mod offset_and_epoch_identify_content;
 pub(super) mod requests_keep_rules;

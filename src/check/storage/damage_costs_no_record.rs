@@ -2,6 +2,7 @@
 //!
 //! - A start that removes intact records has set their whole file aside.
 //! - The only voter gives up no record, because no leader can give it back.
+//! - A node that keeps its whole log fetches damaged records again, also if a snapshot covers them.
 //! - A start that refuses advises a way that loses no record.
 //! - A leader that has found damage hands over as soon as another voter has all committed records. Such a voter exists whenever the
 //!   high watermark rises. A process that has handed over once may wait before it does so again.
@@ -80,6 +81,7 @@ fn judge_start(event: DamageEvent<'_>) -> Result<(), Kind> {
     match event {
         DamageEvent::Seen { waits_alone: true } => Err(Kind::OnlyVoterGivesUp {}),
         DamageEvent::Removes { file, is_kept: false } => Err(Kind::RemovedWithoutCopy { file }),
+        DamageEvent::SkipsKeptRecords { start } => Err(Kind::KeptRecordsSkipped { start_offset: start }),
         DamageEvent::Refuses { file, is_derived, advice } => {
             let is_harmless = |way: &Advice| *way == Advice::Delete(file) || *way == Advice::PutBack && !is_derived;
             let is_deletion = |way: &Advice| matches!(way, Advice::Delete(_));

@@ -10,7 +10,7 @@
 //!   each snapshot may end one);
 //! - `leader-epoch-checkpoint` lists exactly the epochs of the batches, from the record before the start on;
 //! - the recovery point lies in the log, after a clean stop at its end, and the running process has appended at most
-//!   `recovery_point_bytes` after it;
+//!   `recovery_point_bytes` after it; the records that the same file calls committed end no later;
 //! - index files belong to segments, a sealed segment has those that Kafka would have written (a cut may forget the time of
 //!   one), and each entry is true;
 //! - `quorum-state` is of version 0, Kafka's format for a static voter set;
@@ -338,14 +338,27 @@ fn recovery_point_in_the_log(disk: &FilesAtRest<'_>, segments: &[Segment]) -> Re
             false => Ok(Offset::ZERO),
         };
     };
-    let point = text.strip_prefix("0\n1\n__cluster_metadata 0 ").and_then(|rest| rest.strip_suffix('\n'));
-    let Some(point) = point.and_then(|point| point.parse().ok()).map(Offset) else {
+    let Some(point) = recovery_point_in(&text) else {
         return Err(Kind::RecoveryPointUnreadable { text: text.into() });
     };
     match () {
         () if point > end => Err(Kind::RecoveryPointPastLog { offset: point, end_offset: end }),
         () if is_closed(disk) && point < end => Err(Kind::RecoveryPointBelowEnd { offset: point, end_offset: end }),
         () => Ok(point),
+    }
+}
+
+/// The point in the text of its file; `None` unless a node may write that text.
+fn recovery_point_in(text: &str) -> Option<Offset> {
+    let offset = |line: &str, name: &str| line.strip_prefix(name)?.parse().ok().map(Offset);
+    let point_of = |line| offset(line, "__cluster_metadata 0 ");
+    match text.split('\n').collect::<Vec<_>>()[..] {
+        ["0", "1", point, ""] => point_of(point),
+        ["0", "2", point, committed, ""] => {
+            let committed = offset(committed, "kraftbed.committed 0 ")?;
+            point_of(point).filter(|point| committed <= *point)
+        }
+        _ => None,
     }
 }
 

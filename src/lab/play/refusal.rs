@@ -88,11 +88,13 @@ fn impossible_key(plan: &Plan) -> Option<(&'static str, &'static str)> {
         (plan.operator.is_some(), "workload", "an operator with random goals; change the voters in steps"),
         (plan.settings.old_voters > 0, "settings", "`old_voters`"),
         (plan.quorum.bootstrap_name, "settings", "`bootstrap_name`"),
+        (plan.quorum.own_bootstrap, "settings", "`own_bootstrap`"),
         (plan.quorum.founders_ask, "settings", "`new_voters` with the value false"),
         (has_short_timeout, "settings", "a fetch or request timeout below 50ms"),
         (plan.dense.held.is_some(), "faults", "`held`"),
         (plan.dense.outage, "faults", "`outage`"),
         (plan.dense.mixed_settings, "faults", "`mixed_settings`"),
+        (plan.dense.wrong_disks, "faults", "`wrong_disks`"),
         (plan.dense.tight_bounds, "faults", "`tight_bounds`"),
         (plan.dense.equal_timeouts, "faults", "`staggered` with the value false"),
     ];

@@ -17,7 +17,7 @@ use crate::protocol::codec::encode_request;
 use crate::protocol::maintenance::MaintenanceApi;
 use crate::protocol::{Api, ConnectionId};
 use crate::raft::message::VoterChange;
-use crate::raft::{Note, SnapshotNote, VoterNote};
+use crate::raft::{Conflict, Note, SnapshotNote, VoterNote};
 use crate::record::BatchBuilder;
 use crate::time::{Instant, Now, Timestamp};
 
@@ -230,6 +230,7 @@ impl Stage {
                     network.inputs.push_back((id, Input::Loaded { load, bytes: host.directory.disk.load(range) }));
                 }
                 Output::Note(Note::Diverged { keep }) => lines.push(format!("has diverged, and keeps {keep}")),
+                Output::Conflict(conflict) => lines.push(conflict_words(conflict)),
                 Output::SnapshotNote(note) => lines.push(words(note)),
                 _ => {}
             }
@@ -239,6 +240,16 @@ impl Stage {
             if !line.contains("refuses") || !self.shown.contains(&line) {
                 writeln!(self.shown, "{line}").expect("a string grows");
             }
+        }
+    }
+}
+
+fn conflict_words(conflict: Conflict) -> String {
+    match conflict {
+        Conflict::OtherLog { sender: Some(sender), .. } => format!("refuses the other log of {sender}"),
+        Conflict::OtherLog { sender: None, .. } => "refuses another log".into(),
+        Conflict::LeaderLacksCommitted { leader, committed } => {
+            format!("stops, because {leader} lacks committed records below {committed}")
         }
     }
 }

@@ -118,6 +118,7 @@ fn needs(exercised_by: ExercisedBy) -> Option<&'static str> {
         ExercisedBy::DeclaredLimits => "a core with the feature `limits`",
         ExercisedBy::Assertions => "a whole server with assertions",
         ExercisedBy::Topics => "a whole server with the feature `topics`",
+        ExercisedBy::WrongDisks => "`wipe` and `wrong_disks` in `faults`",
         ExercisedBy::Outage => "`outage` in `faults`",
         ExercisedBy::CanaryPlant => "the injected bug `canary`",
     })

@@ -22,6 +22,7 @@ use crate::trace::phrase;
 impl Cluster<'_> {
     /// Starts the process of a node.
     pub(crate) fn start(&mut self, hooks: &mut impl Hooks, host: HostId) {
+        self.remove_wrong_disk(host);
         self.hosts[host].forget_downtime();
         self.maybe_remove_list(host);
         self.hosts.configure_addresses(host);

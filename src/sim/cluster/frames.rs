@@ -37,7 +37,11 @@ impl Cluster<'_> {
 
     /// Passes a packet to its node or client.
     pub(super) fn deliver(&mut self, hooks: &mut impl Hooks, arrival: Arrival) {
-        self.monitor.on_arrival(view_of!(self), &arrival);
+        let is_for_outsider = self.hosts.get(arrival.host.index()).is_some_and(|host| host.outsider.is_some());
+        match is_for_outsider {
+            true => self.monitor.on_outsider_arrival(view_of!(self), &arrival),
+            false => self.monitor.on_arrival(view_of!(self), &arrival),
+        }
         if arrival.host.index() >= self.hosts.len() {
             return self.deliver_to_client(hooks, arrival);
         }
@@ -56,7 +60,10 @@ impl Cluster<'_> {
             Packet::Frame { bytes, .. } => Input::Frame { connection, frame: bytes },
             Packet::Closed => Input::Closed { connection },
         };
-        self.node_step(hooks, host, input);
+        match is_for_outsider {
+            true => self.outsider_step(hooks, host, input),
+            false => self.node_step(hooks, host, input),
+        }
     }
 
     fn deliver_to_client(&mut self, hooks: &mut impl Hooks, mut arrival: Arrival) {

@@ -83,6 +83,7 @@ impl Cluster<'_> {
         if *source == Source::Step {
             self.hosts[host].forget_downtime();
         }
+        self.remove_wrong_disk(host);
         if self.hosts[host].is_started() {
             self.kill(hooks, host);
         }
@@ -95,7 +96,8 @@ impl Cluster<'_> {
         state.marks.damage = Damage::Wiped;
         self.hosts[host].choose_format(&self.plan, Format::NoInitialControllers, None);
         self.see_damage(host);
-        self.restart_later(hooks, host);
+        let after = hooks.draw_restart(&self.plan, host) + self.insert_wrong_disk(hooks, host);
+        self.restart_after(host, after);
     }
 
     /// Shows the judge the disk after a wipe or rot.
@@ -108,7 +110,7 @@ impl Cluster<'_> {
         self.forget_foreign(host);
         let state = &mut self.hosts[host];
         state.begin_downtime(self.now);
-        state.is_paused = false;
+        (state.is_paused, state.outsider) = (false, None);
         state.incarnation += 1;
         if let Downtime::Until(at) = state.downtime {
             self.restart_after(host, at.since(self.now));

@@ -7,7 +7,7 @@ use crate::check::step::Inbound;
 use crate::node::Input;
 use crate::node::output::{Output, leading_notes};
 use crate::raft::note::Note;
-use crate::raft::{RoleKind, View};
+use crate::raft::{Conflict, RoleKind, View};
 use crate::sim::HostId;
 use crate::sim::cluster::cluster::view_of;
 use crate::sim::cluster::{Cluster, Hooks, NodeEvent};
@@ -30,6 +30,10 @@ impl Cluster<'_> {
         let is_due = state.deadline().is_some_and(|deadline| state.clock.read(self.now).monotonic >= deadline);
         if !is_due {
             return self.hosts[host].arm_timer(&mut self.queue, self.now);
+        }
+        if state.outsider.is_some() {
+            self.monitor.on_tick(view_of!(self), host);
+            return self.outsider_step(hooks, host, Input::Tick);
         }
         let ticks = self.hosts[host].work.ticks(self.now);
         if self.monitor.limit_idle_ticks(view_of!(self), host, ticks) {
@@ -135,7 +139,13 @@ impl Cluster<'_> {
             Output::Note(note) => self.noted(hooks, host, note),
             Output::SnapshotNote(note) => self.snapshot_noted(host, note),
             Output::VoterNote(note) => self.voters_noted(host, note),
-            Output::Conflict(_) | Output::Printed(_) | Output::Complaint { .. } | Output::Warning(_) => {}
+            Output::Conflict(conflict @ Conflict::LeaderLacksCommitted { .. }) => {
+                self.show(Some(host), ObservedEvent::Panicked { message: &conflict.to_string() });
+            }
+            Output::Conflict(Conflict::OtherLog { .. })
+            | Output::Printed(_)
+            | Output::Complaint { .. }
+            | Output::Warning(_) => {}
             Output::Stopped => self.node_stopped(hooks, host),
         }
     }

@@ -186,8 +186,13 @@ impl Drivers {
     }
 
     /// Stops the nodes that need a corrected file after the faults; the caller starts them. These are the nodes that advertise
-    /// a wrong address, and those with old bootstrap servers that lead to no majority.
+    /// a wrong address, and those whose bootstrap servers lead to no majority.
     fn correct_addresses(&mut self, cluster: &mut Cluster<'_>, absent: Option<HostId>) {
+        for host in cluster.roster().nodes() {
+            if cluster.list_all_bootstrap_servers(host) {
+                self.stop_for_correction(cluster, host, "all nodes as bootstrap servers");
+            }
+        }
         if !cluster.plan().varies_addresses() {
             return;
         }

@@ -83,6 +83,7 @@ impl Cores {
         if cannot_upgrade || self.with_fixed_voters().is_some() {
             (plan.quorum, plan.operator) = Default::default();
         }
+        plan.quorum.own_bootstrap = false;
         plan.quorum.auto_join &= self.without(Feature::AutoJoin).is_none();
         plan.quorum.bootstrap_name &= self.without(Feature::Addresses).is_none();
     }

@@ -30,15 +30,25 @@ pub(crate) struct Addresses {
     /// The addresses that all nodes had when the process started, by id.
     pub configured: Vec<Arc<str>>,
     pub moves: u32,
+    /// Whether its configuration names no other bootstrap server than itself.
+    pub is_own_bootstrap: bool,
     /// The number of connections that the process has opened to the bootstrap name.
     name_turn: usize,
 }
 
 impl Addresses {
     /// The address with which a node begins a run.
-    pub fn first(host: HostId) -> Addresses {
+    pub fn first(plan: &Plan, host: HostId) -> Addresses {
         let listens_at = listener(host).endpoint.host;
-        Addresses { listens_at, advertised: Advertised::Own, configured: Vec::new(), moves: 0, name_turn: 0 }
+        let is_own_bootstrap = plan.quorum.own_bootstrap && host == HostId(0);
+        Addresses {
+            listens_at,
+            advertised: Advertised::Own,
+            configured: Vec::new(),
+            moves: 0,
+            is_own_bootstrap,
+            name_turn: 0,
+        }
     }
 }
 
@@ -74,6 +84,7 @@ impl Host {
     /// The bootstrap servers of the process.
     pub fn bootstrap_servers(&self, plan: &Plan) -> Vec<Endpoint> {
         match plan.quorum.bootstrap_name {
+            _ if self.addresses.is_own_bootstrap => vec![self.peer_listener().endpoint],
             true => vec![Endpoint::new(BOOTSTRAP_NAME, PORT)],
             false => self.addresses.configured.iter().map(|host| Endpoint::new(host, PORT)).collect(),
         }

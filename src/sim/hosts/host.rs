@@ -23,6 +23,7 @@ use crate::sim::foreign::Foreign;
 use crate::sim::hosts::addresses::Addresses;
 use crate::sim::hosts::hidden_damage::HiddenDamage;
 use crate::sim::hosts::identity::Identity;
+use crate::sim::hosts::outsider::Outsider;
 use crate::sim::hosts::synced_ends::SyncedEnds;
 use crate::sim::hosts::work::WorkCounter;
 use crate::sim::hosts::{Downtime, PauseCause};
@@ -58,6 +59,8 @@ pub(crate) struct Host {
     /// The earliest timer that is scheduled, in true time.
     pub timer: Option<Instant>,
     pub downtime: Downtime,
+    /// The process that runs on a wrong disk, while the node of this quorum counts as down.
+    pub outsider: Option<Box<Outsider>>,
 
     // The disk.
     pub disk: Disk,
@@ -235,9 +238,10 @@ impl Host {
             work: WorkCounter::default(),
             settings,
             identity: Identity::new(plan, id),
-            addresses: Addresses::first(id),
+            addresses: Addresses::first(plan, id),
             task: None,
             downtime: Downtime::None,
+            outsider: None,
             background: BackgroundQueue::default(),
             synced_ends: SyncedEnds::default(),
             disk_due: Instant::ZERO,
@@ -253,6 +257,7 @@ impl Host {
         match self.state {
             State::Up(_) | State::Foreign(_) if self.is_paused => HostState::Paused,
             State::Up(_) | State::Foreign(_) => HostState::Up,
+            State::Down if self.outsider.is_some() => HostState::Up,
             State::Down | State::Booting(_) => HostState::Down,
             State::Dark => HostState::Dark,
         }
@@ -288,7 +293,7 @@ impl Host {
         match &self.state {
             State::Up(node) => node.deadline(),
             State::Foreign(node) => node.deadline(),
-            _ => None,
+            _ => self.outsider.as_ref()?.node.deadline(),
         }
     }
 

@@ -1,8 +1,8 @@
 //! The key of a node, the way in which its disk is formatted, and the configuration with which it starts.
 //!
 //! The initial voters of a dynamic quorum are formatted with their list, and every other disk as by `--no-initial-controllers`.
-//! All nodes are bootstrap servers. A quorum that begins static keeps its lists until every voter has the upgrade record. From
-//! then on, half of the restarts replace a node's list by the bootstrap servers.
+//! All nodes are bootstrap servers, unless a setting says otherwise. A quorum that begins static keeps its lists until every voter has
+//! the upgrade record. From then on, half of the restarts replace a node's list by the bootstrap servers.
 
 use crate::ids::{DirectoryId, Offset, ReplicaId, ReplicaKey};
 use crate::log::recovery::RecoveryOptions;
@@ -108,7 +108,11 @@ impl Host {
             config: self.config(plan),
             snapshots,
             voters: VoterSettings { auto_join: plan.quorum.auto_join, is_host_guessed, ..VoterSettings::default() },
-            source: if self.identity.has_list { VoterSource::List } else { VoterSource::Log },
+            source: match self.identity.has_list {
+                true => VoterSource::List,
+                false if self.addresses.is_own_bootstrap => VoterSource::Itself,
+                false => VoterSource::Log,
+            },
             // A simulated Kafka node reads any record.
             kafka_writes: KafkaWrites::Accept,
             root: String::new(),

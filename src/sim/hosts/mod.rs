@@ -10,6 +10,7 @@
 //! | `hidden_damage` | damage that no start has seen, and the reads that return it |
 //! | `identity` | the key of a node, the format of its disk, and the configuration with which it starts |
 //! | `mixed_settings` | timeouts and sizes that differ from node to node |
+//! | `outsider` | a node on the disk of another quorum |
 //! | `synced_ends` | the records whose damage a node has promised to notice |
 //! | `work` | counts the work of a node, for the check against busy loops |
 
@@ -21,6 +22,7 @@ pub(crate) mod host;
 mod hosts;
 mod identity;
 mod mixed_settings;
+pub(crate) mod outsider;
 mod synced_ends;
 pub(crate) mod work;
 

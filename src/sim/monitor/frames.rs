@@ -53,6 +53,14 @@ impl Monitor {
         }
     }
 
+    /// The same for a packet that reaches a node of another quorum, whose steps the judge does not see.
+    pub(crate) fn on_outsider_arrival(&mut self, cluster: &ClusterView<'_>, arrival: &Arrival) {
+        self.on_stream_arrival(cluster, arrival);
+        if let Packet::Frame { decoded: Some(DecodedFrame::Request(asked)), .. } = &arrival.parcel {
+            self.peer_requests.delivered(arrival.host, arrival.connection, Rc::clone(asked));
+        }
+    }
+
     #[inline]
     fn mark_arrival(&mut self, cluster: &ClusterView<'_>, arrival: &Arrival) {
         let checksum = arrival.parcel.frame().map_or(0, |bytes| u64::from(crc32c::crc32c(bytes)));
@@ -192,6 +200,23 @@ impl Monitor {
             false => None,
         };
         Packet::Frame { bytes, sent, decoded: None }
+    }
+
+    /// The same for a node of another quorum. Its responses are decoded, because the judge follows them at their receivers.
+    pub(crate) fn on_outsider_frame(
+        &mut self,
+        cluster: &ClusterView<'_>,
+        host: HostId,
+        connection: ConnectionId,
+        bytes: Bytes,
+    ) -> Packet {
+        let heard = self.peer_requests.hear(host, connection, &bytes);
+        let sent = self.recorder.is_on().then(|| {
+            let text = (!matches!(heard, PeerMessage::Nothing)).then(|| heard.describe(&bytes));
+            self.record_frame(cluster, host, connection, &bytes, &heard, text)
+        });
+        let decoded = heard.into_decoded().filter(|_| !connection.is_outbound());
+        Packet::Frame { bytes, sent: sent.flatten(), decoded }
     }
 
     fn snapshot_frame_arrives(&mut self, cluster: &ClusterView<'_>, arrival: &Arrival, frame: SnapshotFrame) {

@@ -65,9 +65,7 @@ impl Monitor {
 
     /// A process has ended, by a power loss or otherwise.
     pub(crate) fn on_down(&mut self, cluster: &ClusterView<'_>, host: HostId, presence: HostState) {
-        self.peer_requests.forget(host);
-        self.exchanges.forget(host);
-        self.frame_times.forget(host);
+        self.forget_process(host);
         self.nodes[host.index()].last_role = None;
         self.digest.mark(cluster.now, u64::from(host.0), EventClass::Down, presence as u64);
         let power = presence == HostState::Dark;
@@ -75,6 +73,13 @@ impl Monitor {
         self.recorder
             .record(cluster.now, cluster.hosts.place(host), || EventKind::Down { what: cause.text().to_owned() });
         self.show(cluster, Some(host), ObservedEvent::Down { power });
+    }
+
+    /// Forgets the connections of a process that has ended.
+    pub(crate) fn forget_process(&mut self, host: HostId) {
+        self.peer_requests.forget(host);
+        self.exchanges.forget(host);
+        self.frame_times.forget(host);
     }
 
     /// Records a node's role and epoch, and the end of its log if the node tells it.

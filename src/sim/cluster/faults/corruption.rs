@@ -9,9 +9,9 @@ use bytes::Bytes;
 
 use crate::check::BatchMark;
 use crate::ids::Offset;
-use crate::log::checkpoint::{read_epochs, write_epochs};
+use crate::log::checkpoint::{read_epochs, read_own_properties, write_epochs};
 use crate::log::snapshot::Snapshot;
-use crate::log::{EpochStart, FileName, SnapshotId};
+use crate::log::{EpochStart, FileName, FileRange, SnapshotId};
 use crate::record::Batches;
 use crate::sim::decide::Stream;
 use crate::sim::disk::Disk;
@@ -40,9 +40,22 @@ impl Victim<'_> {
         }
         match self.marks.valid_snapshots().pop().filter(|_| !has_records || stream.chance(1, 3)) {
             Some(id) => vec![self.snapshot(id, stream)],
-            None if has_records => self.records(stream),
+            None if has_records => {
+                let mut harms = self.records(stream);
+                if matches!(harms[0].file, FileName::Segment(_)) && stream.chance(1, 4) {
+                    harms.extend(self.recovery_point(stream));
+                }
+                harms
+            }
             None => Vec::new(),
         }
+    }
+
+    /// Damages the recovery point beside the records. That it is missing shows only once the node has stored the id of its log.
+    fn recovery_point(&self, stream: &mut Stream) -> Option<Harm> {
+        let is_missing = stream.chance(1, 2) && has_log_id(self.disk);
+        let kind = if is_missing { HarmKind::Missing } else { garbled() };
+        (!self.content(FileName::RecoveryPoint).is_empty()).then_some(Harm { file: FileName::RecoveryPoint, kind })
     }
 
     /// Damages a file that is neither a segment nor a snapshot with records.
@@ -148,8 +161,7 @@ impl Victim<'_> {
                 return vec![Harm { file, kind: with_epoch(lower) }, missing(FileName::LeaderEpochCheckpoint)];
             }
             (5, _) if !self.content(FileName::RecoveryPoint).is_empty() => {
-                let kind = HarmKind::Overwritten { at: 0, bytes: b"rot".to_vec() };
-                return vec![Harm { file: FileName::RecoveryPoint, kind }];
+                return vec![Harm { file: FileName::RecoveryPoint, kind: garbled() }];
             }
             (6, _) => with_epoch(epoch + 1),
             (7, _) => return vec![missing(FileName::QuorumState)],
@@ -181,6 +193,18 @@ impl Victim<'_> {
     fn content(&self, file: FileName) -> &[u8] {
         self.disk.names.get(&file).map_or(&[], |&number| &self.disk.files[number].cache)
     }
+}
+
+/// Whether the `meta.properties` of this disk has the id of its log.
+pub(super) fn has_log_id(disk: &Disk) -> bool {
+    read_own_properties(&disk.read(FileRange { file: FileName::MetaProperties, at: 0, length: u64::MAX }))
+        .log_id
+        .is_some()
+}
+
+/// Makes a text file unreadable.
+fn garbled() -> HarmKind {
+    HarmKind::Overwritten { at: 0, bytes: b"rot".to_vec() }
 }
 
 fn flip(content: &[u8], at: usize, stream: &mut Stream) -> HarmKind {

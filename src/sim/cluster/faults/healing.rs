@@ -38,6 +38,11 @@ impl Cluster<'_> {
         std::mem::replace(&mut self.hosts[host].addresses.advertised, Advertised::Own) != Advertised::Own
     }
 
+    /// Gives a node all bootstrap servers from its next start on. Returns whether it was its own only one.
+    pub(crate) fn list_all_bootstrap_servers(&mut self, host: HostId) -> bool {
+        std::mem::take(&mut self.hosts[host].addresses.is_own_bootstrap)
+    }
+
     /// Notes that a fault keeps this node away until the next [`Self::end_faults`].
     pub(crate) fn keep_away(&mut self, host: HostId) {
         self.faults.absent = Some(host);

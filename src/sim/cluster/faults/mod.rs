@@ -12,6 +12,7 @@
 //! | [`impaired`], [`held`] | faults that last on single nodes and links, and the list of those in force |
 //! | `moves` | nodes that restart at other addresses |
 //! | `rot`, `corruption`, `advice` | damage to synced bytes, its kinds, and the operator who follows the node's advice |
+//! | `wrong_disk` | a node that runs on the disk of another quorum |
 //! | `healing` | the end of all faults |
 //! | `courses` | from when to when each lasting fault is in force, for stories |
 //! | `timeline` | the steps, random faults and elections that `run` prints |
@@ -34,6 +35,7 @@ mod moves;
 mod rot;
 mod state;
 mod timeline;
+mod wrong_disk;
 
 pub(crate) use effect::{Effect, Source, Stop};
 pub(crate) use state::Faults;

@@ -11,12 +11,12 @@ use crate::sim::HostId;
 use crate::sim::cluster::faults::{Effect, Source};
 use crate::sim::cluster::{Cluster, Hooks};
 use crate::sim::context::context;
-use crate::sim::hosts::addresses::Addresses;
+use crate::sim::hosts::config::listener;
 
 impl Cluster<'_> {
     /// A node that listens at the wanted address gets the one that this node leaves.
     pub(super) fn move_node(&mut self, hooks: &mut impl Hooks, host: HostId, to: Option<HostId>) {
-        let address = to.map_or_else(|| self.hosts.new_address(), |to| Addresses::first(to).listens_at);
+        let address = to.map_or_else(|| self.hosts.new_address(), |to| listener(to).endpoint.host);
         if let Some(other) = self.hosts.listening_at(&address).filter(|other| *other != host) {
             let address = self.hosts[host].addresses.listens_at.clone();
             self.inject(hooks, Source::Machine, Effect::ChangeAddress { host: other, address });

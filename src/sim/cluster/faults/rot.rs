@@ -15,7 +15,7 @@ use crate::log::{FileName, FileOp, FileRange, Kept};
 use crate::node::start::Decision;
 use crate::record::RecordBatch;
 use crate::sim::HostId;
-use crate::sim::cluster::faults::corruption::Victim;
+use crate::sim::cluster::faults::corruption::{Victim, has_log_id};
 use crate::sim::cluster::faults::{Effect, Source};
 use crate::sim::cluster::{Cluster, Hooks};
 use crate::sim::disk::Disk;
@@ -125,6 +125,10 @@ impl Cluster<'_> {
         let has_lost_records = decision.ready.recovered.recovering.is_some();
         let waits_alone = has_lost_records && self.has_no_other_voter(host);
         self.show(Some(host), ObservedEvent::Damage(DamageEvent::Seen { waits_alone }));
+        let start = decision.ready.recovered.start;
+        if self.hosts[host].marks.keeps_log && start > self.hosts[host].disk.log_start() {
+            self.show(Some(host), ObservedEvent::Damage(DamageEvent::SkipsKeptRecords { start }));
+        }
         let (state, committed) = (&mut self.hosts[host], self.monitor.ledger().committed());
         let Some(HiddenDamage { harms, .. }) = state.hidden_damage.take_if(|it| !it.harms[0].is_derived()) else {
             return false;
@@ -146,7 +150,9 @@ impl Cluster<'_> {
             _ => None,
         };
         // A node may prefer to fetch the records that a snapshot makes up for.
-        match is_made_up_for(first, &state.marks, &state.disk) && !(has_lost_records && point.is_some()) {
+        let is_harmless = |harm: &Harm| is_made_up_for(harm, &state.marks, &state.disk);
+        let keeps_point = harms.iter().filter(|harm| harm.file == FileName::RecoveryPoint).all(is_harmless);
+        match is_harmless(first) && keeps_point && !(has_lost_records && point.is_some()) {
             true => state.marks.rot_harmlessly(&state.disk, point, committed),
             false => state.marks.rot(&state.disk, point, committed),
         }
@@ -217,7 +223,7 @@ fn is_made_up_for(harm: &Harm, marks: &Marks, disk: &Disk) -> bool {
             !marks.keeps_log && disk.names.keys().any(is_next)
         }
         FileName::Snapshot(_) => disk.log_start() <= marks.covered(),
-        FileName::RecoveryPoint => harm.kind == HarmKind::Missing,
+        FileName::RecoveryPoint => harm.kind == HarmKind::Missing && !has_log_id(disk),
         _ => false,
     }
 }

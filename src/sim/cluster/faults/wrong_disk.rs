@@ -1,0 +1,113 @@
+//! The disk of another quorum, on which a node runs for a while before it gets an empty one.
+//!
+//! For the judge and for all other faults, the node is down and has lost its disk. So the quorum must not need the
+//! [outsider](crate::sim::hosts::outsider), and a leader that counts it breaks the usual properties. `logs_stay_apart` judges the
+//! outsider itself.
+
+use std::collections::VecDeque;
+use std::panic::{AssertUnwindSafe, catch_unwind};
+use std::time::Duration;
+
+use crate::check::event::ObservedEvent;
+use crate::node::Input;
+use crate::node::output::Output;
+use crate::sim::HostId;
+use crate::sim::cluster::cluster::view_of;
+use crate::sim::cluster::{Cluster, Hooks};
+use crate::sim::context::context;
+use crate::sim::hosts::State;
+use crate::sim::hosts::outsider::OtherLog;
+use crate::sim::net::{FlowControl, HostState};
+use crate::sim::panics::panic_message;
+use crate::sim::roster::Roster;
+
+impl Cluster<'_> {
+    /// Starts a node that has just lost its disk on a wrong one, if the plan has these. Returns the time until the operator notices.
+    pub(in crate::sim::cluster) fn insert_wrong_disk(&mut self, hooks: &mut impl Hooks, host: HostId) -> Duration {
+        // An only voter would lead the other quorum, and clients would have two.
+        let is_alone = self.hosts[host].identity.has_list && Roster::initial(&self.plan).is_only_voter(host);
+        let others: Vec<HostId> = self.roster.nodes().filter(|node| *node != host).collect();
+        if !self.plan.dense.wrong_disks
+            || self.foreign_nodes.has_any()
+            || self.is_healed()
+            || is_alone
+            || others.is_empty()
+        {
+            return Duration::ZERO;
+        }
+        let last = self.monitor.ledger().committed().last().map(|mark| (mark.epoch, mark.end));
+        let log = OtherLog::draw(&mut self.hosts[host].stream, last.unwrap_or_default(), &others);
+        let what =
+            format!("n{} runs on the disk of another quorum: offsets 0..{} of epoch {}", host.0, log.end, log.epoch);
+        self.note(|| what.clone());
+        self.add_consequence("wrong disk", || what);
+        self.hosts.configure_addresses(host);
+        let (state, mut outputs) = (&mut self.hosts[host], Vec::new());
+        (state.state, state.timer) = (State::Down, None);
+        let now = state.clock.read(self.now);
+        match state.start_outsider(&self.plan, (log, self.snapshots), now, &mut outputs) {
+            Ok(()) => self.finish_outsider_step(hooks, host, outputs),
+            Err(refusal) => self.node_panicked(hooks, host, &format!("the node refuses to start: {refusal}")),
+        }
+        self.plan.settings.fetch_timeout * self.hosts[host].stream.between(0, FETCH_TIMEOUTS_MAX) as u32
+    }
+
+    /// Ends the outsider of this machine, if it has one.
+    pub(in crate::sim::cluster) fn remove_wrong_disk(&mut self, host: HostId) {
+        if self.hosts[host].outsider.take().is_some() {
+            self.note(|| format!("the operator of n{} replaces the wrong disk by an empty one", host.0));
+            self.network.host_down(context!(self), host, HostState::Down);
+            self.monitor.forget_process(host);
+        }
+    }
+
+    /// Gives the outsider of this machine an input.
+    pub(in crate::sim::cluster) fn outsider_step(&mut self, hooks: &mut impl Hooks, host: HostId, input: Input) {
+        let state = &mut self.hosts[host];
+        let (now, mut outputs) = (state.clock.read(self.now), Vec::new());
+        let Some(outsider) = &mut state.outsider else { return };
+        match catch_unwind(AssertUnwindSafe(|| outsider.node.handle(now, input, &mut outputs))) {
+            Ok(()) => self.finish_outsider_step(hooks, host, outputs),
+            Err(panic) => self.node_panicked(hooks, host, &panic_message(&*panic)),
+        }
+    }
+
+    fn finish_outsider_step(&mut self, hooks: &mut impl Hooks, host: HostId, outputs: Vec<Output>) {
+        let inputs: VecDeque<Input> =
+            outputs.into_iter().filter_map(|output| self.execute_for_outsider(host, output)).collect();
+        let Some(outsider) = &self.hosts[host].outsider else { return };
+        let (view, first_end) = (outsider.node.replica().view(), outsider.first_end);
+        let what = ObservedEvent::OtherLog { first_end, end: view.log_end, high_watermark: view.high_watermark };
+        self.show(Some(host), what);
+        inputs.into_iter().for_each(|input| self.outsider_step(hooks, host, input));
+        self.hosts[host].arm_timer(&mut self.queue, self.now);
+    }
+
+    /// Carries out an output. Returns the input that follows from it at once.
+    fn execute_for_outsider(&mut self, host: HostId, output: Output) -> Option<Input> {
+        let disk = &mut self.hosts[host].outsider.as_mut()?.disk;
+        match output {
+            Output::File(queued) => {
+                disk.carry_out(&queued.op);
+                return queued.completes.map(|seq| Input::DiskDone { seq });
+            }
+            Output::Load { load, range } => return Some(Input::Loaded { load, bytes: disk.load(range) }),
+            Output::Connect { connection, endpoint, .. } => {
+                let acceptor = self.hosts.acceptor_for_node(&self.plan, host, &endpoint);
+                self.connect(host, connection, acceptor);
+            }
+            Output::Frame { connection, frame } => {
+                let packet = self.monitor.on_outsider_frame(view_of!(self), host, connection, frame.into_payload());
+                self.network.send(context!(self), host, connection, packet);
+            }
+            Output::Close { connection } => self.network.close(context!(self), host, connection),
+            Output::Hold { connection } => self.network.hold(context!(self), host, connection, FlowControl::Hold),
+            Output::Resume { connection } => self.network.hold(context!(self), host, connection, FlowControl::Resume),
+            _ => {}
+        }
+        None
+    }
+}
+
+/// The longest time for which a wrong disk delays the restart. It is enough for the node to campaign.
+const FETCH_TIMEOUTS_MAX: u64 = 3;
