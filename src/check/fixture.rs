@@ -137,6 +137,7 @@ pub fn step(millis: u64, input: StepInput<'_>) -> Step<'_> {
 /// Three voters with Kafka's timeouts, and low limits.
 pub const SETTINGS: NodeSettings = NodeSettings {
     voters: 3,
+    is_own_bootstrap: false,
     election_timeout: Duration::from_millis(1000),
     fetch_timeout: Duration::from_millis(2000),
     election_backoff_max: Duration::from_millis(1000),

@@ -171,7 +171,16 @@ fn other_endpoint_type(asked: Bootstrap) -> String {
 
 /// The leader and epoch that the node at `endpoint` knows.
 pub fn leader(endpoint: &Endpoint) -> Result<(Option<i32>, i32), Undescribed> {
-    let mut connection = Connection::open(endpoint, Patience::default().answer)?;
+    leader_within(endpoint, Patience::default().answer)
+}
+
+/// Whether a node answers at once at `endpoint`, whose quorum has held an election.
+pub(crate) fn is_in_quorum(endpoint: &Endpoint) -> bool {
+    leader_within(endpoint, OBJECTIONS_WITHIN).is_ok_and(|(_, epoch)| epoch > 0)
+}
+
+fn leader_within(endpoint: &Endpoint, timeout: Duration) -> Result<(Option<i32>, i32), Undescribed> {
+    let mut connection = Connection::open(endpoint, timeout)?;
     let versions = connection.versions()?;
     let frame = connection.ask(&quorum_info::ask_quorum(versions))?;
     connection.judge(quorum_info::read_leader(versions, frame))

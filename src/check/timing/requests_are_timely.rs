@@ -120,7 +120,8 @@ impl Requests {
         let voters = || mirror.voters().iter().map(|voter| voter.key.id.0 as usize);
         let owed = Owed { pause_from: mirror.time.now.monotonic, ..Owed::default() };
         // A node without voters asks its bootstrap servers.
-        let has_others = mirror.voters().is_empty() || voters().any(|voter| voter != node);
+        let asks_servers = mirror.voters().is_empty() && !settings.is_own_bootstrap;
+        let has_others = asks_servers || voters().any(|voter| voter != node);
         self.is_fetching = role == RoleKind::Follower || (role == RoleKind::Unattached && has_others);
         let to_voter = |voter| Owed {
             voter: Some(voter),

@@ -9,7 +9,7 @@ use std::fmt::{self, Write};
 use std::io;
 use std::path::{Path, PathBuf};
 
-use crate::ids::ReplicaId;
+use crate::ids::{Endpoint, ReplicaId};
 use crate::log::checkpoint::write_meta;
 use crate::log::file::Directory;
 use crate::log::{FileName, FileOp, Layout, SnapshotId};
@@ -18,6 +18,8 @@ use crate::node::settings::properties::Properties;
 use crate::node::settings::{ServerConfig, ServerSettings, VoterSource};
 use crate::node::start::{meta_of, trace_of_use};
 use crate::plain;
+use crate::raft;
+use crate::server::admin;
 use crate::server::console::{Console, Level, Log};
 use crate::server::data::files::{DataDirectory, FileError, format_without_log, has_log_besides};
 use crate::server::data::initial_voters::{Founding, InitialVoters, voters_as_flag};
@@ -177,11 +179,26 @@ pub(crate) fn format_directories(
         _ if empty.is_empty() => lines.push("All of the log directories are already formatted.".into()),
         _ => {}
     }
+    if *initial == InitialVoters::Standalone && empty.contains(&root) {
+        refuse_second_quorum(&node.raft)?;
+    }
     if !empty.is_empty() {
         lines.push(format!("Bootstrap metadata: {}", wishes.bootstrap));
         lines.extend(format_empty(empty, &config, &founding, wishes)?);
     }
     Ok(lines.iter().map(plain::line).collect::<Vec<_>>().join("\n"))
+}
+
+/// Refuses to begin a quorum while another bootstrap server is in one. That happens if a new disk is formatted like the first one.
+fn refuse_second_quorum(config: &raft::Config) -> Result<(), StorageError> {
+    let is_other = |server: &&Endpoint| config.listeners.iter().all(|own| own.endpoint != **server);
+    match config.bootstrap.iter().filter(is_other).find(|server| admin::is_in_quorum(server)) {
+        Some(server) => Err(StorageError::Unsupported(format!(
+            "The bootstrap server {server} is in a quorum already, and --standalone would begin a second one. To join that quorum, use \
+             --no-initial-controllers, and then `quorum add-controller`."
+        ))),
+        None => Ok(()),
+    }
 }
 
 /// The metadata directory and the data directories, sorted. (Kafka: `StorageTool.configToLogDirectories`.)

@@ -54,7 +54,9 @@ impl Cluster<'_> {
         let input = match arrival.parcel {
             Packet::Syn => Input::Opened { connection, listener: self.hosts.listener_for(&self.plan, from) },
             Packet::Accepted => Input::Opened { connection, listener: 0 },
-            Packet::Frame { bytes, decoded: Some(decoded), .. } if self.hosts[host].node().is_some() => {
+            Packet::Frame { bytes, decoded: Some(decoded), .. }
+                if is_for_outsider || self.hosts[host].node().is_some() =>
+            {
                 Input::PeerFrame { connection, frame: bytes, decoded }
             }
             Packet::Frame { bytes, .. } => Input::Frame { connection, frame: bytes },

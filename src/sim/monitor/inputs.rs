@@ -33,6 +33,7 @@ impl Monitor {
         let timer = |setting: Duration| setting.max(Duration::from_millis(1));
         let settings = NodeSettings {
             voters: raft.voters.len(),
+            is_own_bootstrap: matches!(&raft.bootstrap[..], [only] if *only == raft.listeners[0].endpoint),
             election_timeout: timer(raft.election_timeout),
             fetch_timeout: timer(raft.fetch_timeout),
             election_backoff_max: raft.election_backoff_max,

@@ -3,14 +3,23 @@
 //! For the judge and for all other faults, the node is down and has lost its disk. So the quorum must not need the
 //! [outsider](crate::sim::hosts::outsider), and a leader that counts it breaks the usual properties. `logs_stay_apart` judges the
 //! outsider itself.
+//!
+//! The outsider does not talk to a node whose log has no final id. That node has nothing by which it could tell its own quorum from the
+//! other, so it would take the other's epoch and leader.
 
 use std::collections::VecDeque;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::time::Duration;
 
+use bytes::Bytes;
+
 use crate::check::event::ObservedEvent;
+use crate::log::LogIdentity;
 use crate::node::Input;
 use crate::node::output::Output;
+use crate::node::wire::log_tag;
+use crate::node::wire::peer_request::DecodedFrame;
+use crate::protocol::ConnectionId;
 use crate::sim::HostId;
 use crate::sim::cluster::cluster::view_of;
 use crate::sim::cluster::{Cluster, Hooks};
@@ -63,6 +72,13 @@ impl Cluster<'_> {
 
     /// Gives the outsider of this machine an input.
     pub(in crate::sim::cluster) fn outsider_step(&mut self, hooks: &mut impl Hooks, host: HostId, input: Input) {
+        let input = match input {
+            Input::PeerFrame { connection, frame, decoded: DecodedFrame::Request(_) } if !has_final_id(&frame) => {
+                self.network.close(context!(self), host, connection);
+                Input::Closed { connection }
+            }
+            input => input,
+        };
         let state = &mut self.hosts[host];
         let (now, mut outputs) = (state.clock.read(self.now), Vec::new());
         let Some(outsider) = &mut state.outsider else { return };
@@ -96,6 +112,12 @@ impl Cluster<'_> {
                 let acceptor = self.hosts.acceptor_for_node(&self.plan, host, &endpoint);
                 self.connect(host, connection, acceptor);
             }
+            Output::Frame { connection, .. }
+                if connection.is_outbound() && !self.peer_has_final_id(host, connection) =>
+            {
+                self.network.close(context!(self), host, connection);
+                return Some(Input::Closed { connection });
+            }
             Output::Frame { connection, frame } => {
                 let packet = self.monitor.on_outsider_frame(view_of!(self), host, connection, frame.into_payload());
                 self.network.send(context!(self), host, connection, packet);
@@ -107,6 +129,16 @@ impl Cluster<'_> {
         }
         None
     }
+
+    fn peer_has_final_id(&self, host: HostId, connection: ConnectionId) -> bool {
+        let peer = self.network.peer(host, connection).and_then(|peer| self.hosts[peer].node());
+        peer.and_then(|node| node.replica().log_identity()?.final_id()).is_some()
+    }
+}
+
+/// Whether the sender of this request has a log with a final id.
+fn has_final_id(request: &Bytes) -> bool {
+    log_tag::read(request).and_then(LogIdentity::final_id).is_some()
 }
 
 /// The longest time for which a wrong disk delays the restart. It is enough for the node to campaign.
