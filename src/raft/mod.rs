@@ -176,6 +176,9 @@
 //! - Java appends a record for an UpdateRaftVoter that changes nothing. Here the log stays as it is.
 //! - Java 4.3 records the address in an UpdateRaftVoter untried (KAFKA-20661), asks for votes only at recorded addresses, and keeps
 //!   one address of its leader (KAFKA-20514). Here R25 and R26 hold.
+//! - Java tells quorums apart only by their cluster ids. Here the first batch has a random number, and a tagged field in the header of
+//!   each request names the log (R28). Java ignores both.
+//! - Java's follower forgets its high watermark at a restart, and may then truncate committed records. Here it stops (R29).
 //!
 //! # What is missing
 //!
