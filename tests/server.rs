@@ -30,6 +30,8 @@ mod shell;
 mod load;
 #[path = "server/memory.rs"]
 mod memory;
+#[path = "server/other_logs.rs"]
+mod other_logs;
 #[path = "server/own_nodes.rs"]
 mod own_nodes;
 #[path = "server/quorum_folder.rs"]

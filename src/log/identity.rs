@@ -7,8 +7,8 @@ use std::fmt;
 
 use crate::digest::Digest;
 use crate::ids::Offset;
-use crate::record::RecordBatch;
 use crate::record::compress::Compression;
+use crate::record::{RecordBatch, checksum_of};
 
 /// The digest of a log's first batch.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -58,7 +58,7 @@ impl LogId {
 impl fmt::Display for LogId {
     /// The id and its checksum. A node with a damaged id would refuse its own quorum.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{:016x}-{:08x}", self.0, crc32c::crc32c(&self.0.to_be_bytes()))
+        write!(f, "{:016x}-{:08x}", self.0, checksum_of(&self.0.to_be_bytes()))
     }
 }
 

@@ -26,6 +26,7 @@
 //! | `wait 500` | this many milliseconds pass |
 //! | `files 3`, `view` | the segments and snapshots of a node; the log of each node |
 //! | `flip 3 FILE BYTE`, `remove 3 FILE` | damages a file of the partition |
+//! | `lower_point 3` | the node's recovery point is 0, as after an install that a kill has ended |
 //! | `connections 3` | the number of the node's attempts to connect to each port, since the last such command |
 //! | `trace 3` | shows the node's file operations from here on |
 //! | `crashes 3` | ends the trace, and shows every log that recovery makes of a power loss within it |
@@ -225,6 +226,7 @@ impl Stage {
             "files" => writeln!(self.shown, "n{id} {}", directory.files())?,
             "flip" => directory.flip(file(args)?, args.next_pos().ok_or("which byte?")?.parse()?),
             "remove" => directory.remove(file(args)?),
+            "lower_point" => directory.replace(FileName::RecoveryPoint, b"0\n1\n__cluster_metadata 0 0\n"),
             "trace" => directory.begin_trace(),
             "crashes" => self.shown += &directory.crashes(&settings),
             "kills" => self.shown += &directory.kills(&settings),

@@ -381,9 +381,8 @@ fn bootstrap_servers_serve_controllers_and_brokers() {
         read(&with(&with(text, "controller.quorum.voters", ""), "controller.quorum.bootstrap.servers", servers))
     };
     for (file, at) in [(COMBINED, "localhost:9093"), (CONTROLLER, "127.0.0.1:9093")] {
-        let mut config = bootstrapped(file, at).expect("a quorum of its own");
-        config.name_host("machine");
-        assert_eq!(voters(&config), [format!("1@{}", config.node.advertised[0].endpoint)]);
+        let config = bootstrapped(file, at).expect("its own bootstrap server");
+        assert_eq!(voters(&config), [""; 0], "only its directory can make it a voter");
         assert_eq!(config.warnings, [""; 0]);
     }
     // Another machine has that port, too.

@@ -391,8 +391,8 @@ fn checksum(header: &BatchHeader, body: &[u8]) -> u32 {
     crc32c::crc32c_append(crc32c::crc32c(&header.encode_checked()), body)
 }
 
-/// The CRC-32C of the bytes after the checksum.
-pub(in crate::record) fn checksum_of(checked: &[u8]) -> u32 {
+/// The CRC-32C of these bytes. In a batch, it covers those after the checksum.
+pub(crate) fn checksum_of(checked: &[u8]) -> u32 {
     crc32c::crc32c(checked)
 }
 

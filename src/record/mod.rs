@@ -17,6 +17,7 @@ pub mod produced;
 pub mod record;
 pub mod writer;
 
+pub(crate) use batch::checksum_of;
 pub use batch::{BatchHeader, Batches, DecodeError, Fault, RecordBatch, seal_again};
 pub use builder::BatchBuilder;
 pub use compress::{Compression, INFLATED_BYTES_MAX};

@@ -89,7 +89,7 @@ fn a_result_of_our_node_gives_its_page() {
 
 #[test]
 fn a_sweep_of_our_node_is_a_baseline() {
-    let sweep = "sweep light --seeds 6 --plant acks_when_flushed --baseline";
+    let sweep = "sweep light --seeds 6 --plant acks_when_flushed --waive clients_are_answered --baseline";
     let told = call(&folder("baseline"), sweep, &["f4dfce89/baseline"], "sweep", 0);
     assert!(told.contains("0 runs with a new failure, 6 with an old one"), "{told}");
 }

@@ -13,7 +13,7 @@ use kraftbed::server::client::Client;
 
 use crate::quorum::Quorum;
 use crate::snapshots::{await_line, files, fill, strays, with_snapshots};
-use crate::voters::{STANDALONE, done, dynamic};
+use crate::voters::{ACCEPT_LOSS, STANDALONE, assert_refused, done, dynamic};
 use crate::{client, numbers, read_all, read_from, repository};
 
 /// Kills an idle node a second after it has acknowledged a few records, and flips a bit. Returns the segment's content.
@@ -39,9 +39,24 @@ fn the_only_voter_refuses_to_start_without_a_record_that_it_synced_a_second_ago(
 }
 
 #[test]
+fn the_only_voter_gives_up_records_only_with_consent() {
+    let (mut quorum, damaged) = killed_and_damaged("damaged-consent");
+    fs::remove_file(quorum.log_directory(1).join("recovery-point-offset-checkpoint")).expect("a recovery point");
+    quorum.launch(1);
+    assert_eq!(quorum.await_end(1).code(), Some(1), "a missing recovery point is no consent");
+    assert_refused(&quorum, 1, "storage allow-vote -c FILE", "Nothing was changed");
+    assert!(fs::read(&files(&quorum, 1, "log")[0]).expect("a segment") == damaged);
+    done(&quorum, 1, ACCEPT_LOSS);
+    quorum.launch(1);
+    assert_eq!(read_all(&mut client(&quorum, 1)), numbers(0..60));
+    assert!(fs::read(strays(&quorum, 1)[0].join("00000000000000000000.log")).expect("the segment") == damaged);
+}
+
+#[test]
 fn the_bytes_that_recovery_cuts_off_are_kept_aside() {
     let (mut quorum, damaged) = killed_and_damaged("damaged-cut");
-    fs::remove_file(quorum.log_directory(1).join("recovery-point-offset-checkpoint")).expect("a recovery point");
+    let point = quorum.log_directory(1).join("recovery-point-offset-checkpoint");
+    fs::write(point, "0\n1\n__cluster_metadata 0 0\n").expect("a file of this test");
     quorum.launch(1);
     await_line(&quorum, 1, " on are kept in ");
     let copy = fs::read_dir(&strays(&quorum, 1)[0]).expect("a folder").flatten().next().expect("a copy").path();

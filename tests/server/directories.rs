@@ -5,9 +5,11 @@ use std::path::{Path, PathBuf};
 
 use kraftbed::ids::Offset;
 
+use crate::kafka_logs::UNPROTECTED;
 use crate::quorum::{Quorum, Start};
 use crate::snapshots::{await_line, damage, files, fill, strays, with_snapshots};
-use crate::{client, numbers, produce, read_all, read_from};
+use crate::voters::{ACCEPT_LOSS, done};
+use crate::{client, numbers, produce, read_all, read_from, with_arguments};
 
 /// Each release has written the numbers below 600 in two epochs, and was killed.
 #[test]
@@ -82,8 +84,16 @@ fn a_lone_voter_goes_on_after_kafkas_snapshot() {
         ("damaged", damage, 1),
     ];
     for (name, harm, segments) in cases {
-        let mut quorum = kafkas(&format!("kafka-{name}"), 1, Start::default());
-        harm(&files(&quorum, 1, "log")[0]);
+        let mut quorum = kafkas(&format!("kafka-{name}"), 1, with_arguments(&["--override", UNPROTECTED]));
+        let log = files(&quorum, 1, "log").remove(0);
+        harm(&log);
+        if matches!(name, "cut" | "damaged") {
+            let harmed = fs::read(&log).expect("a file of this test");
+            quorum.launch(1);
+            assert_eq!(quorum.await_end(1).code(), Some(1), "{name}");
+            assert!(fs::read(&log).is_ok_and(|left| left == harmed), "{name}: Kafka's log is cut without consent");
+            done(&quorum, 1, ACCEPT_LOSS);
+        }
         quorum.launch(1);
         // Offset 150 has the record of the new leader.
         assert_eq!(produce(&mut client(&quorum, 1), &numbers(0..1)), Offset(151), "{name}");
@@ -93,7 +103,6 @@ fn a_lone_voter_goes_on_after_kafkas_snapshot() {
         let count = |ending| aside.iter().filter(|file| file.ends_with(ending)).count();
         // The log does not continue the three older snapshots.
         assert_eq!([count(".checkpoint"), count(".log")], [3, segments], "{name}: {aside:?}: {said}");
-        assert_eq!(said.contains("new records get their offsets"), segments > 0, "{name}: {said}");
         quorum.kill(1);
         quorum.launch(1);
         assert_eq!(read_from(&mut client(&quorum, 1), Offset(150)), numbers(0..1), "{name}");
@@ -114,10 +123,8 @@ fn a_lone_voter_does_not_go_back_to_an_older_snapshot() {
 
 #[test]
 fn three_voters_go_on_after_kafkas_snapshot() {
-    let mut quorum = kafkas("kafka-three", 3, with_snapshots(&[]));
-    cut(&files(&quorum, 1, "log")[0], 5000);
-    damage(&files(&quorum, 2, "log")[0]);
-    fs::remove_file(&files(&quorum, 3, "log")[0]).expect("a file of this test");
+    let mut quorum = kafkas("kafka-three", 3, with_snapshots(&[UNPROTECTED]));
+    (1..=3).for_each(|id| fs::remove_file(&files(&quorum, id, "log")[0]).expect("a file of this test"));
     files(&quorum, 3, "checkpoint").iter().for_each(|snapshot| damage(snapshot));
     (1..=3).for_each(|id| quorum.launch(id));
     assert!(produce(&mut client(&quorum, 3), &numbers(0..1)) > Offset(150));
@@ -128,7 +135,7 @@ fn three_voters_go_on_after_kafkas_snapshot() {
 
 #[test]
 fn kafkas_log_gets_no_snapshot_of_ours() {
-    let mut quorum = kafkas("kafka-metadata", 1, with_snapshots(&["kraftbed.log.cleanup=delete"]));
+    let mut quorum = kafkas("kafka-metadata", 1, with_snapshots(&["kraftbed.log.cleanup=delete", UNPROTECTED]));
     files(&quorum, 1, "checkpoint").iter().for_each(|snapshot| fs::remove_file(snapshot).expect("a file of this test"));
     fs::write(quorum.log_directory(1).join("bootstrap.checkpoint"), "").expect("a file of this test");
     quorum.launch(1);

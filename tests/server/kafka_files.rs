@@ -75,9 +75,10 @@ fn kafka_s_sample_files_start_a_quorum() {
     let (controllers, clients) = (quorum.port(1), quorum.port(2));
     // The broker finds the controller by its address, or by the voters that older files name.
     let voters = BROKER.replace("bootstrap.servers=", "voters=1@");
+    give(&quorum, 1, CONTROLLER, clients, controllers);
+    done(&quorum, 1, STANDALONE);
     for broker in [BROKER, &voters] {
-        give(&quorum, 1, CONTROLLER, clients, controllers);
-        give(&quorum, 2, broker, clients, controllers);
+        give(&quorum, 2, &format!("{broker}\ncluster.id=c"), clients, controllers);
         for id in 1..=2 {
             quorum.launch(id);
             quorum.await_listening(id);
@@ -156,7 +157,8 @@ fn the_id_that_an_older_directory_lacks_is_added() {
     quorum.await_listening(1);
     produce(&mut client_of(quorum.port(1)), &numbers(0..1));
     let after = fs::read_to_string(&meta).expect("it is there");
-    assert!(after.starts_with(before) && after[before.len()..].starts_with("directory.id="), "{after}");
+    let has = |start: &str| after.lines().any(|line| line.starts_with(start));
+    assert!(["cluster.id=my cluster", "node.id=1", "directory.id="].into_iter().all(has), "{after}");
 }
 
 #[test]

@@ -1,4 +1,4 @@
-//! Nodes that share their log with Kafka: the warnings, and the setting that refuses writes.
+//! Nodes that share their log with Kafka: they refuse writes, and warn.
 
 use std::io::{Read, Write};
 use std::net::{TcpListener, TcpStream};
@@ -10,28 +10,27 @@ use kafka_protocol::protocol::Encodable;
 use kraftbed::client::{Completion, Invocation};
 
 use crate::quorum::{Quorum, Start};
-use crate::snapshots::{await_line, fill};
-use crate::{client, numbers, read_all, with_arguments};
+use crate::snapshots::{await_line, fill, with_snapshots};
+use crate::{client, numbers, read_all};
+
+pub const UNPROTECTED: &str = "kraftbed.protect.kafka.log=false";
 
 #[test]
-fn a_write_to_kafkas_directory_is_named_or_refused() {
+fn a_write_to_kafkas_directory_is_refused_unless_the_protection_is_off() {
     let mut quorum = Quorum::start("kafkas-log", 1);
     fill(&quorum, 1, 0..20);
     quorum.terminate(1);
-    assert!(!quorum.said(1, "stderr").contains("Kafka uses"), "the directory is this node's own");
     // `kafka-storage.sh format` leaves this file.
     fs::write(quorum.log_directory(1).join("bootstrap.checkpoint"), "").expect("a file of this test");
-    quorum.launch_as(1, &with_arguments(&["--override", "kraftbed.protect.kafka.log=true"]));
+    quorum.launch(1);
     let told = client(&quorum, 1).ask(Invocation::Produce { values: vec!["20".into()] }).expect("polling works");
     assert!(matches!(told, Completion::Failed { error: 17 }), "{told:?}");
     assert_eq!(read_all(&mut client(&quorum, 1)), numbers(0..20));
     quorum.terminate(1);
-    quorum.launch_as(1, &with_arguments(&["--override", "kraftbed.log.cleanup=delete"]));
-    await_line(&quorum, 1, "Kafka has written this log directory");
+    quorum.launch_as(1, &with_snapshots(&["kraftbed.log.cleanup=delete", UNPROTECTED]));
     await_line(&quorum, 1, "does not clean its log");
     fill(&quorum, 1, 20..80);
-    await_line(&quorum, 1, "A client writes to a log that Kafka uses too");
-    assert_eq!(quorum.said(1, "stderr").matches("A client writes to a log").count(), 1);
+    assert_eq!(read_all(&mut client(&quorum, 1)), numbers(0..80));
 }
 
 #[test]

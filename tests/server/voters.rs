@@ -202,7 +202,6 @@ fn nodes_join_by_themselves_and_a_broker_never_does() {
         &with_arguments(&["--override", "process.roles=broker", "--override", "controller.listener.names=C"]),
     );
     await_voters(&quorum, &[1, 2, 3]);
-    await_line(&quorum, 1, "With an empty disk it would begin a second quorum");
     produce(&mut client(&quorum, 3), &numbers(0..3));
     lose_disk(&mut quorum, 3);
     quorum.launch_as(3, &starts[1]);
@@ -311,6 +310,7 @@ pub fn assert_torture_passes(name: &str, first_port: u16, options: &str) {
     panic!("no quorum came up");
 }
 
+pub const ACCEPT_LOSS: &str = "storage allow-vote -c FILE --accept-data-loss";
 pub const STANDALONE: &str = "storage format -t c -c FILE --standalone";
 const ADD: &str = "quorum --bootstrap-server ALL --command-config FILE add-controller";
 const REMOVE: &str = "quorum --bootstrap-controller ALL remove-controller -i";

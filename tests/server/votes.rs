@@ -7,6 +7,8 @@ use std::process::{Command, Output};
 use kraftbed::record::Batches;
 
 use crate::quorum::{Quorum, Start, free_ports};
+use crate::snapshots::{await_line, strays};
+use crate::voters::{ACCEPT_LOSS, done};
 use crate::{client, get, metric, numbers, produce, read_all, with_arguments};
 
 /// The command that a node's log names, as a shell takes it.
@@ -43,7 +45,7 @@ fn allow_vote(quorum: &Quorum, command: &str) {
     assert_eq!(done.status.code(), Some(0), "{done:?}\n{}", quorum.bootstrap());
 }
 
-fn copy(from: &Path, to: &Path) {
+pub fn copy(from: &Path, to: &Path) {
     fs::create_dir_all(to).expect("target/tmp can be written");
     for entry in fs::read_dir(from).expect("a directory of this test") {
         let entry = entry.expect("a directory of this test");
@@ -334,7 +336,7 @@ fn two_lost_disks_of_three_take_nothing_along_while_the_third_is_there() {
 
 /// If its epochs were used again, the logs would differ, and no node would notice.
 #[test]
-fn a_node_that_was_given_up_gets_the_new_records_when_it_comes_back() {
+fn a_node_that_was_given_up_keeps_its_log_until_it_is_set_aside() {
     let mut quorum = Quorum::start("given-up", 3);
     let mut speaker = client(&quorum, 3);
     for number in 0..20 {
@@ -359,8 +361,12 @@ fn a_node_that_was_given_up_gets_the_new_records_when_it_comes_back() {
     quorum.await_leader(epoch);
     produce(&mut client(&quorum, 3), &numbers(100..105));
     quorum.launch(given_up);
-    let log = || quorum.said(given_up, "stderr");
-    quorum.wait_for("a node that follows", || log().contains("Truncating to offset 0").then_some(()));
+    await_line(&quorum, given_up, "storage allow-vote");
+    assert!(quorum.terminate(given_up).success());
+    done(&quorum, given_up, ACCEPT_LOSS);
+    assert_eq!(strays(&quorum, given_up).len(), 1);
+    quorum.launch(given_up);
+    await_line(&quorum, given_up, "votes again");
     assert_eq!(read_all(&mut client(&quorum, 3)), numbers(100..105));
 }
 

@@ -17,7 +17,8 @@ pub(crate) struct LogsStayApart {
 impl BuiltIn for LogsStayApart {
     const DESCRIPTION: Description = Description {
         name: "logs_stay_apart",
-        statement: "A node on the disk of another quorum keeps its log as it is, also if both quorums have the same cluster id.",
+        statement: "A node on the disk of another quorum keeps its log as it is, also if both quorums have the same \
+                    cluster id (R28).",
         needs: &[Evidence::OURS],
         not_for_kafka: Some("Kafka tells quorums apart only by their cluster ids"),
         exercised_by: ExercisedBy::WrongDisks,
@@ -25,7 +26,7 @@ impl BuiltIn for LogsStayApart {
     };
 
     fn interests(&self) -> Interests {
-        Interests::OTHER_LOG
+        Interests::DAMAGE
     }
 
     fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {

@@ -230,6 +230,7 @@ impl Stage {
                     network.inputs.push_back((id, Input::Loaded { load, bytes: host.directory.disk.load(range) }));
                 }
                 Output::Note(Note::Diverged { keep }) => lines.push(format!("has diverged, and keeps {keep}")),
+                Output::Stopped => self.kill(id),
                 Output::Conflict(conflict) => lines.push(conflict_words(conflict)),
                 Output::SnapshotNote(note) => lines.push(words(note)),
                 _ => {}
