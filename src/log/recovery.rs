@@ -503,6 +503,7 @@ impl Recovery {
     fn on_skip(&mut self) -> Option<FileRange> {
         let own_end = self.newest_snapshot().filter(|newest| newest.state.is_some()).map(|newest| newest.id.end);
         let checkpoint = self.texts.checkpoint.as_ref().filter(|epochs| epochs.epoch_at(self.scan.start()).is_some());
+        let own_end = own_end.filter(|_| self.texts.synced != Synced::Unknown);
         if let (Phase::Skip(skip), Some(search), Some(end), Some(epochs)) =
             (&mut self.phase, &mut self.search, own_end, checkpoint)
         {

@@ -336,6 +336,8 @@ impl Monitor {
                 }
                 request => Some(ObservedEvent::Asked { request }),
             },
+            // On the wire, this refusal has no epoch and no result.
+            PeerMessage::Answered(_, response) if response.error == ErrorCode::InconsistentClusterId => None,
             PeerMessage::Answered(asked, response) => {
                 Some(ObservedEvent::Answered { request: &asked.request, response })
             }

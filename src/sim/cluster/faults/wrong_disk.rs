@@ -4,8 +4,8 @@
 //! [outsider](crate::sim::hosts::outsider), and a leader that counts it breaks the usual properties. `logs_stay_apart` judges the
 //! outsider itself.
 //!
-//! The outsider does not talk to a node whose log has no final id. That node has nothing by which it could tell its own quorum from the
-//! other, so it would take the other's epoch and leader.
+//! The outsider talks neither to clients, nor to a node whose log has no final id. These have nothing by which they could tell their
+//! own quorum from the other, so they would take the other's epoch and leader.
 
 use std::collections::VecDeque;
 use std::panic::{AssertUnwindSafe, catch_unwind};
@@ -72,13 +72,19 @@ impl Cluster<'_> {
 
     /// Gives the outsider of this machine an input.
     pub(in crate::sim::cluster) fn outsider_step(&mut self, hooks: &mut impl Hooks, host: HostId, input: Input) {
-        let input = match input {
-            Input::PeerFrame { connection, frame, decoded: DecodedFrame::Request(_) } if !has_final_id(&frame) => {
-                self.network.close(context!(self), host, connection);
-                Input::Closed { connection }
+        let is_client =
+            |connection| self.network.peer(host, connection).is_some_and(|peer| self.hosts.get(peer.index()).is_none());
+        let unwanted = match &input {
+            Input::PeerFrame { connection, frame, decoded: DecodedFrame::Request(_) } if !has_final_id(frame) => {
+                Some(*connection)
             }
-            input => input,
+            Input::Frame { connection, .. } if is_client(*connection) => Some(*connection),
+            _ => None,
         };
+        if let Some(connection) = unwanted {
+            self.network.close(context!(self), host, connection);
+            return self.outsider_step(hooks, host, Input::Closed { connection });
+        }
         let state = &mut self.hosts[host];
         let (now, mut outputs) = (state.clock.read(self.now), Vec::new());
         let Some(outsider) = &mut state.outsider else { return };
