@@ -546,8 +546,7 @@ impl Node {
                 self.metrics.count_request(caller.api, error);
                 if error == raft::ErrorCode::InconsistentClusterId.code() {
                     let (client, cluster) = (self.inbound.client_of(connection), &self.config.cluster_id);
-                    let line =
-                        format!("refused {client:?}: it belongs to another cluster, and this is cluster {cluster}");
+                    let line = format!("refused {client:?}: it has another log, or another cluster.id than {cluster}");
                     out.push(Output::Complaint { about: "cluster.id", line });
                 }
                 Some(frame)

@@ -10,6 +10,8 @@ pub(crate) enum Conflict {
     /// The replica has refused a request, because the sender's log began apart from its own (R28). `is_only_leader`: the sender
     /// leads, and this replica hears no other leader.
     OtherLog { sender: Option<ReplicaId>, is_only_leader: bool },
+    /// The only voter stops, because the leader of another log counts it among its voters. So its own quorum is a second one.
+    SecondQuorum { leader: ReplicaId },
     /// The replica stops, because its leader lacks some of the records below `committed` (R29).
     LeaderLacksCommitted { leader: ReplicaId, committed: Offset },
 }
@@ -25,11 +27,17 @@ impl fmt::Display for Conflict {
                      another quorum. Check log.dirs, the mounted disks, and the addresses of the voters"
                 )
             }
+            Conflict::SecondQuorum { leader } => write!(
+                f,
+                "this node has begun a quorum of its own, but node {leader} leads another one in which this node is a voter. It stops, \
+                 so that clients do not write to two logs. To join that quorum, move this node's log directory away, and list the \
+                 controllers in controller.quorum.bootstrap.servers. Otherwise give this node another cluster.id or address"
+            ),
             Conflict::LeaderLacksCommitted { leader, committed } => write!(
                 f,
                 "the records below offset {committed} are committed, but the leader, node {leader}, lacks some of them. This node may \
                  have their last copy, so it stops, and keeps its log. Other voters have lost data, were restored from old copies, or \
-                 have gone on without this node. To keep the records, stop the other voters, move their log directories away, and \
+                 have gone on without this node. To keep these records in place of the leader's newer ones, \
                  follow \"Lost disks\" in `kraftbed help operations`"
             ),
         }

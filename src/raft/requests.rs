@@ -17,7 +17,7 @@ use crate::raft::role::next::Transition;
 use crate::raft::step::Effect;
 use crate::raft::{
     Conflict, ErrorCode, LinkId, Note, Replica, Request, Response, Ticket, TicketResponse, VoterSet, identity,
-    transition,
+    shutdown, transition,
 };
 use crate::time::Instant;
 
@@ -55,7 +55,14 @@ impl Replica {
     /// Answers a node of another quorum. The answer names the sender's own epoch and no leader, so that it changes nothing there.
     fn refuse_other_log(&mut self, ticket: Ticket, request: &Request, body: ResponseBody) {
         let is_only_leader = matches!(request, Request::BeginQuorumEpoch(_)) && !self.has_active_leader();
-        self.ctx.emit(Effect::Conflict(Conflict::OtherLog { sender: request.sender(), is_only_leader }));
+        match request {
+            Request::BeginQuorumEpoch(BeginQuorumEpochRequest { leader: Some(leader), .. })
+                if self.ctx.is_only_voter() =>
+            {
+                shutdown::on_conflict(&mut self.ctx, Conflict::SecondQuorum { leader: *leader })
+            }
+            _ => self.ctx.emit(Effect::Conflict(Conflict::OtherLog { sender: request.sender(), is_only_leader })),
+        }
         let (error, epoch) = (ErrorCode::InconsistentClusterId, request.epoch());
         let response = Response { error, epoch, leader: None, endpoint: None, body };
         self.ctx.answer(ticket, TicketResponse::Response(response));

@@ -26,10 +26,12 @@ pub(super) fn on_request(role: &Role, ctx: &mut Context, deadline: Instant) {
     }
 }
 
-/// Stops a follower that must not go on with its leader.
+/// Stops a replica that must not go on beside another node.
 pub(super) fn on_conflict(ctx: &mut Context, conflict: Conflict) {
-    ctx.emit(Effect::Conflict(conflict));
-    ctx.shutdown = ShutdownStage::Until(ctx.instant());
+    if !ctx.shutdown.is_closing() {
+        ctx.emit(Effect::Conflict(conflict));
+        ctx.shutdown = ShutdownStage::Until(ctx.instant());
+    }
 }
 
 /// Closes the log when the wait for a successor is over.

@@ -506,7 +506,7 @@ impl Server {
 
     fn on_conflict(&mut self, conflict: Conflict) {
         let mut what = conflict.to_string();
-        if !matches!(conflict, Conflict::OtherLog { is_only_leader: false, .. }) {
+        if matches!(conflict, Conflict::OtherLog { is_only_leader: true, .. } | Conflict::LeaderLacksCommitted { .. }) {
             what += &self.standing.way_to_give_log_up();
             if let Err(error) = self.marks.set(Mark::Conflict) {
                 self.console.log(Level::Warn, "RaftManager", format_args!("Cannot record the conflict: {error}"));
@@ -515,7 +515,7 @@ impl Server {
         match conflict {
             Conflict::OtherLog { .. } => self.network.hits().add("other log", self.clock.monotonic(), what),
             // The replica closes its log, and then stops.
-            Conflict::LeaderLacksCommitted { .. } => self.failure = Some(what),
+            Conflict::SecondQuorum { .. } | Conflict::LeaderLacksCommitted { .. } => self.failure = Some(what),
         }
     }
 

@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use kraftbed::record::Batches;
 
-use crate::directories::copy_released;
+use crate::directories::{copy_released, use_bootstrap_servers};
 use crate::quorum::Quorum;
 use crate::snapshots::{await_line, files, fill, strays, with_snapshots};
 use crate::voters::{ACCEPT_LOSS, STANDALONE, assert_refused, await_voters, done, dynamic, lose_disk};
@@ -44,6 +44,25 @@ fn the_first_voter_begins_no_second_quorum_on_a_new_disk() {
     fill(&quorum, 3, 100..120);
     assert_eq!(read_all(&mut client(&quorum, 3)), numbers(0..120));
     assert!(!quorum.said(1, "stderr")[before..].contains("transition to Leader"));
+
+    // The command cannot know of the quorum if the node is its own only bootstrap server.
+    lose_disk(&mut quorum, 1);
+    use_bootstrap_servers(&quorum, 1, &format!("localhost:{}", quorum.port(1)));
+    done(&quorum, 1, STANDALONE);
+    quorum.launch(1);
+    assert_eq!(quorum.await_end(1).code(), Some(1));
+    await_line(&quorum, 1, "so that clients do not write to two logs");
+}
+
+#[test]
+fn a_node_that_would_lead_on_any_empty_directory_adds_no_voter() {
+    let mut quorum = dynamic("names-no-quorum", 2, "");
+    let text = fs::read_to_string(quorum.properties(1)).expect("a file of this test");
+    fs::write(quorum.properties(1), text.replace("controller.quorum.bootstrap.servers", "#")).expect("the same file");
+    done(&quorum, 1, STANDALONE);
+    (1..=2).for_each(|id| quorum.launch(id));
+    quorum.await_listening(2);
+    assert_refused(&quorum, 2, ADD, "with an empty disk it would begin a second quorum");
 }
 
 /// The damage lies between the record with one voter and those with more.
@@ -124,7 +143,7 @@ fn grown(name: &str) -> Quorum {
     for id in 2..=3 {
         quorum.launch(id);
         quorum.await_listening(id);
-        done(&quorum, id, "quorum --bootstrap-server ALL --command-config FILE add-controller");
+        done(&quorum, id, ADD);
     }
     await_voters(&quorum, &[1, 2, 3]);
     quorum
@@ -139,4 +158,5 @@ fn checksums_in(segment: Vec<u8>) -> Vec<u32> {
     Batches::of(&segment.into()).map_while(Result::ok).map(|batch| batch.header.crc).collect()
 }
 
+const ADD: &str = "quorum --bootstrap-server ALL --command-config FILE add-controller";
 const NO_SNAPSHOTS: &str = "metadata.log.max.record.bytes.between.snapshots=100000000";

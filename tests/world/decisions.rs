@@ -105,7 +105,10 @@ fn without_decisions_a_neutral_run_knows_no_jitter() {
 fn what_is_taken_out_of_a_resolved_scenario_becomes_harmless() {
     let dealt = |kind: &FaultKind| {
         use FaultKind as F;
-        !matches!(kind, F::Jitter | F::Stall | F::Reset | F::SlowSync | F::FailedSync | F::Drift | F::Offset)
+        let follows_failed_sync = matches!(kind, F::Torn | F::LostSectors | F::LostEntries);
+        let is_ambient =
+            matches!(kind, F::Jitter | F::Stall | F::Reset | F::SlowSync | F::FailedSync | F::Drift | F::Offset);
+        !follows_failed_sync && !is_ambient
     };
     let found = seeds::find("faults of the nemesis", 20, |seed| {
         let run = run_recorded(&plan("standard", seed));

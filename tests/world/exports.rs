@@ -6,6 +6,7 @@ use serde_json::Value;
 
 use crate::cases;
 use crate::program::Desk;
+use crate::seeds;
 
 /// What a format makes of a run.
 fn exported(desk: &Desk, run: &str, format: &str) -> String {
@@ -55,8 +56,13 @@ fn an_arrow_in_perfetto_joins_the_two_slices_of_one_message() {
 #[test]
 fn perfetto_gets_spans_that_end_and_slices_that_nest() {
     let desk = Desk::new("perfetto");
-    let folder = run(&desk, "restarts_as_leader");
-    let trace: Value = serde_json::from_str(&exported(&desk, &folder, "perfetto")).expect("JSON");
+    // Some seeds fail before the first commit.
+    let found = seeds::find("perfetto", 50, |seed| {
+        desk.call(&["run", "restarts_as_leader", "--seed", &seed.to_string()]);
+        let text = exported(&desk, &format!("sim-results/restarts_as_leader/{seed}"), "perfetto");
+        if text.contains(r#""high watermark""#) { Ok(text) } else { Err("no commit".to_owned()) }
+    });
+    let trace: Value = serde_json::from_str(&found.expect("a seed")).expect("JSON");
     let events = trace["traceEvents"].as_array().expect("a list");
     let number = |event: &Value, key: &str| event[key].as_f64().expect("a number");
     let mut open: BTreeSet<(String, u64)> = BTreeSet::new();

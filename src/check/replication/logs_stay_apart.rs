@@ -18,7 +18,7 @@ impl BuiltIn for LogsStayApart {
     const DESCRIPTION: Description = Description {
         name: "logs_stay_apart",
         statement: "A node on the disk of another quorum keeps its log as it is, also if both quorums have the same \
-                    cluster id (R28).",
+                    cluster id (Raft, Log Matching).",
         needs: &[Evidence::OURS],
         not_for_kafka: Some("Kafka tells quorums apart only by their cluster ids"),
         exercised_by: ExercisedBy::WrongDisks,

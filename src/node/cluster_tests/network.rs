@@ -249,6 +249,7 @@ fn conflict_words(conflict: Conflict) -> String {
     match conflict {
         Conflict::OtherLog { sender: Some(sender), .. } => format!("refuses the other log of {sender}"),
         Conflict::OtherLog { sender: None, .. } => "refuses another log".into(),
+        Conflict::SecondQuorum { leader } => format!("stops, because {leader} leads the first quorum"),
         Conflict::LeaderLacksCommitted { leader, committed } => {
             format!("stops, because {leader} lacks committed records below {committed}")
         }

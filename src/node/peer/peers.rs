@@ -507,8 +507,8 @@ fn complaint(peer: &Endpoint, names: &Names, error: ErrorCode) -> Option<Output>
     let (about, line) = match error {
         ErrorCode::InconsistentClusterId => {
             let line = format!(
-                "{peer} belongs to another cluster than this node ({}): its cluster.id differs, or its log began apart from the log \
-                 of this node. To join that cluster, move this node's log directory away, and start it with the cluster.id of the others",
+                "{peer} belongs to another cluster than this node ({}): the cluster ids differ, or the logs began apart. One of \
+                 the two nodes has a wrong address, cluster.id or log directory",
                 &*names.cluster
             );
             ("refused by peers", line)

@@ -5,6 +5,7 @@ use std::time::Duration;
 use crate::log::{FileName, Layout, Recovered};
 use crate::node::node::kafka::KafkaWrites;
 use crate::node::output::Output;
+use crate::node::settings::VoterSource;
 use crate::node::start::cleaning::recover_cleaned;
 use crate::node::start::recover::Repaired;
 use crate::node::start::{Machine, Refusal, Repairs, StartSettings, check_owner, identity, owner, voters};
@@ -43,6 +44,7 @@ pub(crate) fn decide(
     if let Some(meta) = owner(machine) {
         check_owner(&mut settings, &meta)?;
     }
+    settings.voters.names_no_quorum = settings.source == VoterSource::Alone;
     voters::keep_only_voter(&mut settings, files, machine);
     let (mut repairs, Repaired { recovered, mut found, mut layout }) =
         recover_cleaned(&settings, files, machine, wall)?;

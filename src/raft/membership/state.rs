@@ -24,6 +24,8 @@ pub(crate) struct VoterSettings {
     pub is_host_guessed: bool,
     /// Whether the node may vote after a loss that has removed a change of voters. It does not campaign until it has a leader's records.
     pub has_older_voters: bool,
+    /// Whether the properties name no voter and no bootstrap server, so that an empty directory would begin a quorum.
+    pub names_no_quorum: bool,
 }
 
 #[derive(Debug)]
@@ -56,6 +58,7 @@ impl Default for VoterSettings {
             is_key_pinned: false,
             is_host_guessed: false,
             has_older_voters: false,
+            names_no_quorum: false,
         }
     }
 }

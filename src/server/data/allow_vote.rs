@@ -29,8 +29,6 @@
 //! logs differ, and no node notices. A fixed number of skipped epochs does not prevent that if a quorum needs this command a second
 //! time: an empty directory would lead to the same epochs again.
 
-#![expect(clippy::disallowed_methods, reason = "the place of this program, and a real directory")]
-
 use std::fmt;
 use std::os::unix::ffi::OsStrExt;
 use std::path::{Path, PathBuf};

@@ -139,7 +139,7 @@ impl Cluster<'_> {
             Output::Note(note) => self.noted(hooks, host, note),
             Output::SnapshotNote(note) => self.snapshot_noted(host, note),
             Output::VoterNote(note) => self.voters_noted(host, note),
-            Output::Conflict(conflict @ Conflict::LeaderLacksCommitted { .. }) => {
+            Output::Conflict(conflict @ (Conflict::SecondQuorum { .. } | Conflict::LeaderLacksCommitted { .. })) => {
                 self.show(Some(host), ObservedEvent::Panicked { message: &conflict.to_string() });
             }
             Output::Conflict(Conflict::OtherLog { .. })

@@ -126,6 +126,9 @@ impl Leader {
     fn add(&mut self, ctx: &mut Context, key: ReplicaKey, listeners: Vec<Listener>, probes: &mut Probes) -> Progress {
         let voter = record(ctx, key, listeners, (0, 0))?;
         self.check_dynamic(ctx)?;
+        if ctx.membership.settings.is_some_and(|settings| settings.names_no_quorum) {
+            return Err(ChangeError::InvalidRequest.because(NAMES_NO_QUORUM));
+        }
         if let Some(known) = ctx.voters().find(key.id) {
             return Err(ChangeError::DuplicateVoter.because(format!("{} is a voter already", known.key.in_words())));
         }
@@ -305,3 +308,6 @@ pub(super) fn check_versions(ctx: &Context, key: ReplicaKey, (least, most): (i16
     let why = || format!("node {} supports kraft.version {least} to {most}, and the quorum has {level}", key.id);
     (least..=most).contains(&level).then_some(()).ok_or_else(|| ChangeError::InvalidRequest.because(why()))
 }
+
+const NAMES_NO_QUORUM: &str = "the leader has no controller.quorum.bootstrap.servers, so with an empty disk it would begin a second \
+    quorum. List the controllers there, and restart the leader";
