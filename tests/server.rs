@@ -409,8 +409,11 @@ fn running_out_of_descriptors_ends_nothing() {
     let quorum = Quorum::start_as("descriptors", 1, under("ulimit -n 40"));
     let mut speaker = client(&quorum, 1);
     produce(&mut speaker, &numbers(0..1));
+    // A node that gets these connections one by one closes the surplus before it runs out of descriptors.
+    quorum.signal(1, "STOP");
     let crowd: Vec<TcpStream> =
         (0..60).map(|_| TcpStream::connect(("127.0.0.1", quorum.port(1))).expect("the backlog has room")).collect();
+    quorum.signal(1, "CONT");
     let log = || quorum.said(1, "stderr");
     quorum.wait_for("a warning", || log().contains("accepts no more than").then_some(()));
     produce(&mut speaker, &numbers(1..2));

@@ -15,9 +15,11 @@ pub const TESTS: [Test; 2] = [
     ("voters_are_changed_by_our_tool", our_tool_changes_kafkas_voters),
 ];
 
-/// Node 1 begins as a static quorum, because it names only itself.
+/// Node 1 begins as a static quorum, because its list of voters has only itself.
 fn tools_change_our_voters(kafka: &Kafka) -> Result<(), Failed> {
     let (mut quorum, [_, second]) = controllers(&format!("{}-our-voters", kafka.name))?;
+    let listed = fs::read_to_string(quorum.properties(1))?.replace("bootstrap.servers=", "voters=1@");
+    fs::write(quorum.properties(1), listed)?;
     (1..=2).for_each(|id| quorum.launch(id));
     quorum.wait_for("a follower", || quorum.said(2, "stderr").contains("to Follower").then_some(()));
     // The follower forwards the requests that the tools send to any broker.
