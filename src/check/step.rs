@@ -107,7 +107,7 @@ impl SnapshotAnswer {
 pub struct NodeSettings {
     /// The number of voters in the configuration. The built-in properties take the voters from the views of the node.
     pub voters: usize,
-    /// Whether the node is its own only bootstrap server, so that it can ask nobody for the leader.
+    /// Whether the node is its own only bootstrap server, so that it has no address at which to ask for the leader.
     pub is_own_bootstrap: bool,
     /// The shortest election timeout; the longest is twice as long.
     pub election_timeout: Duration,
