@@ -20,6 +20,11 @@ impl MissedStep {
             steps.push(self);
         }
     }
+
+    /// Whether the run lacks something that the step asked for. A step whose goal held already has left nothing out.
+    pub fn is_in_vain(&self) -> bool {
+        self.cause != MissCause::GoalHolds
+    }
 }
 
 /// Why a step has missed, the most harmless cause first.

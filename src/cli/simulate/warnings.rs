@@ -32,8 +32,7 @@ pub(super) fn of_steps(named: &Named, seed: u64, missed: &[MissedStep]) -> Warni
     let line = |(place, misses): (&String, Vec<&MissedStep>)| {
         let shown =
             misses.iter().min_by_key(|miss| (Reverse(miss.cause), miss.step)).expect("invariant: it has missed");
-        let in_vain =
-            BTreeSet::from_iter(misses.iter().filter(|it| it.cause != MissCause::GoalHolds).map(|it| it.step));
+        let in_vain = BTreeSet::from_iter(misses.iter().filter(|it| it.is_in_vain()).map(|it| it.step));
         let repetitions = places.iter().filter(|other| *other == place).count();
         let runs_in_vain = u64::from(2 * in_vain.len() > repetitions || shown.cause == MissCause::Text);
         let (why, scenario) = (shown.why.clone(), named.path.clone());
