@@ -31,10 +31,10 @@ use crate::campaign::store::files::WriteError;
 use crate::check::counter::Counter;
 use crate::check::{Detailed, Details, Violation};
 use crate::foreign::{self, builds, runner};
-use crate::history::availability::Availability;
 use crate::outcome::missed::MissedStep;
 use crate::outcome::{Exit, Outcome, Verdict};
 use crate::plant::Plants;
+use crate::report::availability::conditions::RunFigures;
 use crate::report::index::baseline::{Baseline, LaterScenario};
 use crate::report::index::{Run, RunFailure, count_pairs, digest_of};
 use crate::report::schema::flags::RunFlags;
@@ -237,7 +237,7 @@ pub(crate) enum Update<'a> {
     /// The run has met known findings, and this is the scenario with their workarounds.
     Cured(&'a Named, u64),
     Warned(&'a Named, u64, &'a [Detailed]),
-    Measured(&'a Named, u64, &'a Availability),
+    Measured(&'a Named, u64, &'a RunFigures),
     /// Steps of this seed did not do all that they should.
     Missed(&'a Named, u64, &'a [MissedStep]),
     /// The first seed that has come out differently the second time.

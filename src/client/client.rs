@@ -12,11 +12,13 @@ use bytes::Bytes;
 use litemap::LiteMap;
 
 use crate::client::invocation::{Ending, Invocation, NextStep};
+use crate::client::producer::Acks;
 use crate::client::table::Table;
 use crate::client::{
     ClientWork, Completion, Config, Delivery, Input, Kind, OperationId, Output, Session, Workload, values,
 };
 use crate::history;
+use crate::history::availability::Pace;
 use crate::history::{ClientId, Outcome, Recorder};
 use crate::ids::Offset;
 use crate::prng::Prng;
@@ -29,6 +31,7 @@ use crate::time::Instant;
 pub struct Client {
     session: Session,
     workload: Workload,
+    acks: Acks,
     reader: Rc<RefCell<values::Reader>>,
     table: Table,
     /// The operations that the session has under way, each with the serial of the workload's operation it belongs to.
@@ -42,8 +45,8 @@ pub struct Client {
 /// An event for the history.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Event {
-    /// The client invoked an operation.
-    Invoked { serial: u64, ask: history::Invocation },
+    /// The client invoked an operation. Only an operation with a pace counts for the availability.
+    Invoked { serial: u64, ask: history::Invocation, pace: Option<Pace> },
     /// An operation completed.
     Returned { serial: u64, outcome: Outcome },
     /// The client received committed batches, which it had requested from `from` on. Reported before the operation's
@@ -57,7 +60,7 @@ impl Event {
     /// Records an invocation or a completion. Returns the operation's index in the history.
     pub fn record(&self, at: Instant, client: ClientId, history: &mut Recorder) -> Option<usize> {
         match self {
-            Event::Invoked { serial, ask } => Some(history.invoked(at, client, *serial, ask.clone())),
+            Event::Invoked { serial, ask, .. } => Some(history.invoked(at, client, *serial, ask.clone())),
             Event::Returned { serial, outcome } => Some(history.returned(at, client, *serial, outcome.clone())),
             Event::Consumed { .. } | Event::RefusedUnfairly { .. } => None,
         }
@@ -76,6 +79,7 @@ impl Client {
         };
         let table = Table::new(brief.client, brief.value_bytes, config.quirks);
         Client {
+            acks: config.acks,
             session: Session::new(config, prng),
             workload,
             reader,
@@ -103,7 +107,9 @@ impl Client {
                 self.ask(now, serial, ask, out, events);
             } else if let Some((serial, ask)) = self.workload.next(now) {
                 let asked = self.wire_ask(&ask);
-                events.push(Event::Invoked { serial, ask });
+                // A write without an acknowledgement shows nothing about the cluster.
+                let pace = self.workload.pace().filter(|_| self.acks != Acks::None);
+                events.push(Event::Invoked { serial, ask, pace });
                 self.ask(now, serial, asked, out, events);
             } else {
                 return;

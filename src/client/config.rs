@@ -65,7 +65,7 @@ impl Config {
             request_timeout: Duration::from_secs(1),
             operation_timeout: Duration::from_secs(10),
             retry_backoff: Duration::from_millis(50),
-            fetch_wait_max: Duration::from_millis(200),
+            fetch_wait_max: FETCH_WAIT_MAX,
             fetch_bytes_max: 64 << 10,
             produce_in_flight_max: 1,
             reads_anywhere: false,
@@ -88,6 +88,9 @@ impl Config {
         assert!(!self.retry_backoff.is_zero(), "a session that retries without waiting is a busy loop");
     }
 }
+
+/// The default of [`Config::fetch_wait_max`].
+pub(crate) const FETCH_WAIT_MAX: Duration = Duration::from_millis(200);
 
 /// Brokers remember the last five batches of a producer, so they could not recognise a retry of a sixth.
 pub const PRODUCE_IN_FLIGHT_MAX: usize = 5;

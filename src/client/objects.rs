@@ -6,6 +6,7 @@
 
 use std::collections::BTreeMap;
 use std::ops::Range;
+use std::time::Duration;
 
 use crate::client::work::{ClientWork, Kind, Reads};
 use crate::history::{ClientId, Completion, Invocation, value};
@@ -40,9 +41,8 @@ impl Objects {
     pub fn draw(&mut self, prng: &mut Prng) -> Invocation {
         let keys = self.keys();
         let key = prng.range(keys.start.into()..keys.end.into()) as u32;
-        let (gets, puts) = if self.kind == Kind::Kv { (4, 4) } else { (2, 1) };
-        let gets = if self.reads == Reads::None { 0 } else { gets };
-        let drawn = prng.below(10);
+        let (gets, puts) = self.gets_and_puts();
+        let drawn = prng.below(OPERATIONS_OF_MIX);
         let ask = if drawn < gets {
             Invocation::Get { key }
         } else if drawn < gets + puts {
@@ -70,6 +70,18 @@ impl Objects {
         }
     }
 
+    /// The mean time between two writes, if this is the time between two operations.
+    pub(crate) fn write_interval(&self, interval: Duration) -> Duration {
+        let writes = OPERATIONS_OF_MIX - self.gets_and_puts().0;
+        interval * OPERATIONS_OF_MIX as u32 / writes as u32
+    }
+
+    /// Their numbers in the mix. The other operations compare and set.
+    fn gets_and_puts(&self) -> (u64, u64) {
+        let (gets, puts) = if self.kind == Kind::Kv { (4, 4) } else { (2, 1) };
+        (if self.reads == Reads::None { 0 } else { gets }, puts)
+    }
+
     /// The value that a compare-and-set expects: the last one seen, or a guess.
     fn expected(&self, key: u32, prng: &mut Prng) -> Option<u64> {
         match self.kind {
@@ -87,6 +99,8 @@ impl Objects {
         value
     }
 }
+
+const OPERATIONS_OF_MIX: u64 = 10;
 
 /// The keys of the clients that put each value once.
 const KV_KEYS: Range<u32> = 0..5;

@@ -23,6 +23,7 @@ use std::time::Duration;
 use litemap::LiteMap;
 
 use crate::client::objects::Objects;
+use crate::history::availability::{Pace, WhenLate};
 use crate::history::{Completion, Invocation, Outcome, value};
 use crate::prng::Prng;
 use crate::time::Instant;
@@ -180,6 +181,15 @@ impl Workload {
         Some((serial, ask))
     }
 
+    /// The plan after the operation that [`Workload::next`] has just given; `None` for the audit, and without a pace.
+    pub(crate) fn pace(&self) -> Option<Pace> {
+        let interval = self.brief.pace.filter(|_| matches!(self.stage, Phase::Paced | Phase::Finishing))?;
+        let write_interval =
+            if self.brief.kind.is_about_keys() { self.objects.write_interval(interval) } else { interval };
+        let next_due = self.slot.filter(|_| !self.is_exhausted()).map(|slot| slot.due);
+        Some(Pace { next_due, write_interval, when_late: WhenLate::CatchesUp })
+    }
+
     /// Takes the outcome of an operation.
     pub fn on_returned(&mut self, serial: u64, outcome: &Outcome) {
         let purpose = self.running.remove(&serial).expect("invariant: only operations under way end");
@@ -300,7 +310,12 @@ impl Workload {
 
     /// Whether an append is due. If so, plans the next one for the next interval.
     fn is_due(&mut self, now: Instant) -> bool {
-        let Some(pace) = self.brief.pace.filter(|_| self.stage == Phase::Paced) else { return true };
+        let Some(pace) = self.brief.pace else { return true };
+        if self.stage == Phase::Finishing {
+            // The rest is invoked at once. Its due times only serve the measurement.
+            self.slot.iter_mut().for_each(|slot| slot.due = slot.due + pace);
+            return true;
+        }
         let slot = match self.slot {
             Some(slot) => slot,
             None => self.draw_slot(now, pace),

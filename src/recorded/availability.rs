@@ -1,9 +1,12 @@
 //! The outages and latencies of a recorded history, and its plots. They cover all operations, also those on which no verdict
 //! depends.
 
-use crate::history::availability::{self, Attempt, Ending, THRESHOLD};
+use crate::history::availability::course::Course;
+use crate::history::availability::load::Load;
+use crate::history::availability::measure::measure;
+use crate::history::availability::{Attempt, Ending, THRESHOLD};
 use crate::history::format::kafka::KafkaFile;
-use crate::history::format::nemesis;
+use crate::history::format::nemesis::{self, FaultSpan};
 use crate::history::objects::{Action, Clock, Entry, OPEN, ObjectHistory};
 use crate::history::topics::recorded::{KafkaOperation, Step};
 use crate::history::{Invocation, Operation, Outcome, topics};
@@ -11,33 +14,38 @@ use crate::recorded::files::CheckedFile;
 use crate::report;
 use crate::report::availability::measured::Measured;
 use crate::report::plots::{Plots, Point};
+use crate::sort::Sort;
 use crate::time::Instant;
 
-/// All operations of a history with times.
-pub(crate) struct Timed {
-    attempts: Vec<Attempt>,
+/// All operations of a history with times, and the faults of its nemesis.
+pub(crate) struct Timed<'f> {
+    load: Load,
+    faults: Vec<FaultSpan<'f>>,
     begin: Instant,
     end: Instant,
 }
 
-impl Timed {
+impl Timed<'_> {
     /// `None` if the history has no times, or is too short to have an outage.
-    pub fn of(file: &CheckedFile) -> Option<Timed> {
+    pub fn of(file: &CheckedFile) -> Option<Timed<'_>> {
         let attempts = file.kafka.as_ref().map_or_else(|| of_subject(file), of_kafka)?;
         let begin = attempts.iter().map(|attempt| attempt.begin).min()?;
         let end = attempts.iter().map(|attempt| attempt.begin.max(attempt.end.unwrap_or(begin))).max()?;
-        (end.since(begin) > THRESHOLD).then_some(Timed { attempts, begin, end })
+        let faults = nemesis::spans(file.kafka.as_ref().map_or(&file.unchecked.faults, |kafka| &kafka.faults));
+        (end.since(begin) > THRESHOLD).then(|| Timed { load: Load::of_history(attempts), faults, begin, end })
     }
 
     /// The outages and latencies.
     pub fn measure(&self) -> Measured {
-        Measured::of(&availability::measure(&self.attempts, self.end))
+        let mut faults = Vec::from_iter(self.faults.iter().map(|span| Instant(span.begin.stamp).max(self.begin)));
+        faults.sort_stable();
+        Measured::of(&measure(&self.load, &Course { faults, ..Course::default() }, self.end))
     }
 
-    /// The plots, with the spans of these faults.
-    pub fn plots(&self, faults: &[nemesis::Fault]) -> Plots {
-        let mut plots = Plots::new(self.attempts.iter().map(point), (self.begin, self.end));
-        for span in nemesis::spans(faults) {
+    /// The plots, with the spans of the faults.
+    pub fn plots(&self) -> Plots {
+        let mut plots = Plots::new(self.load.attempts().map(point), (self.begin, self.end));
+        for span in &self.faults {
             plots.add_fault((Instant(span.begin.stamp), span.end.map(Instant)), span.begin.words.clone());
         }
         plots

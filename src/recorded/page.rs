@@ -52,7 +52,7 @@ pub(crate) fn of(file: &CheckedFile, heading: Heading, options: &Options, interr
         Verdict::Undecided { why } => ("undecided", Some(why.clone()), &[][..], &[][..]),
     };
     let faults = kafka.as_ref().map_or(&unchecked.faults, |kafka| &kafka.faults);
-    let (availability, plots) = Timed::of(file).map(|timed| (timed.measure(), timed.plots(faults))).unzip();
+    let (availability, plots) = Timed::of(file).map(|timed| (timed.measure(), timed.plots())).unzip();
     let listing = kafka.as_ref().map_or_else(|| Listing::of(subject), Listing::of_kafka);
     let excerpt = Excerpt::new(file, &listing, core, options.bytes_max);
     let mut notes = Vec::from_iter(excerpt.note(listing.len()));

@@ -417,7 +417,7 @@ impl Table {
             answers: &extras.answers,
             is_about_conflict: extras.is_about_conflict,
             availability: extras.availability.as_ref(),
-            measured: extras.availability.as_ref().map(Measured::line),
+            measured: extras.availability.as_ref().map(|measured| measured.lines().join("; ")),
             plots: extras.plots.as_ref(),
         })
     }

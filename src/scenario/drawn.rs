@@ -9,6 +9,7 @@ use crate::plant::Plants;
 use crate::scenario::Fault;
 use crate::scenario::dense_keys::DenseKeys;
 use crate::scenario::node_settings::NodeSettings;
+use crate::scenario::outages::OutageKeys;
 use crate::scenario::power_loss::PowerLoss;
 use crate::scenario::quorum_keys::{OperatorKeys, QuorumKeys};
 use crate::scenario::roles::Role;
@@ -75,8 +76,7 @@ pub(crate) struct Plan {
     pub covers_within: u64,
     /// The amount of data at which a run is undecided, if it is not the default.
     pub data_bytes_max: Option<u64>,
-    /// The key `expect.longest_outage`.
-    pub outage_max: Option<Duration>,
+    pub outages: OutageKeys,
 }
 
 impl Plan {

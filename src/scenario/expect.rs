@@ -1,22 +1,12 @@
 //! Reads the key `expect` of a scenario.
 
-use std::time::Duration;
-
-use crate::history::availability::THRESHOLD;
 use crate::scenario::draw::Draws;
 use crate::scenario::drawn::Expect;
 use crate::scenario::json::Shape;
-use crate::scenario::reader::{DAY, Node, Reader, optional};
+use crate::scenario::reader::{Node, Reader, optional};
 use crate::scenario::{ScenarioError, keys};
 
-/// The key `longest_outage`, for which the released [`Expect`] has no field. A shorter limit than any outage could not be judged.
-pub(super) fn read_outage_max(reader: &Reader<'_>, node: &Node<'_>) -> Result<Option<Duration>, ScenarioError> {
-    let (least, most) = (THRESHOLD.as_nanos() as u64, DAY);
-    let limit = reader.object(node, keys::EXPECT)?.get("longest_outage");
-    limit.map(|limit| reader.duration(&limit, least, most)).transpose()
-}
-
-/// The other keys.
+/// The keys other than `longest_outage`.
 pub(super) fn read_expect(reader: &Reader<'_>, node: &Node<'_>) -> Result<Expect, ScenarioError> {
     let object = reader.object(node, keys::EXPECT)?;
     let expect = Expect {

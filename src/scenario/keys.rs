@@ -40,6 +40,7 @@ pub const SCENARIO: &[&str] = &[
     "waive",
     "strict",
     "expect",
+    "outage_threshold",
     "kept",
     "covers_within",
     "data_bytes_max",

@@ -31,6 +31,7 @@ pub mod json;
 pub(crate) mod kept;
 pub mod keys;
 pub(crate) mod node_settings;
+pub(crate) mod outages;
 pub(crate) mod overrides;
 pub(crate) mod power_loss;
 pub(crate) mod quorum_keys;

@@ -12,10 +12,11 @@ use crate::scenario::dense_keys::DenseKeys;
 use crate::scenario::draw::Draws;
 use crate::scenario::drawn::{COVERS_WITHIN, Decisions, DefaultDraw, Expect, Plan, Settings};
 use crate::scenario::error::{ScenarioError, either, nearest};
-use crate::scenario::expect::{read_expect, read_outage_max};
+use crate::scenario::expect::read_expect;
 use crate::scenario::json::{Shape, Value};
 use crate::scenario::kept::Kept;
 use crate::scenario::node_settings::NodeSettings;
+use crate::scenario::outages::OutageKeys;
 use crate::scenario::power_loss::PowerLoss;
 use crate::scenario::quorum_keys::{OperatorKeys, QuorumKeys};
 use crate::scenario::reader::{DAY, Node, Object, Reader, optional};
@@ -393,7 +394,7 @@ pub(super) fn read(reader: &Reader<'_>, root: &Value) -> Result<Plan, ScenarioEr
         otherwise: optional(&object, "otherwise", DefaultDraw::Seed, |node| reader.word(node, OTHERWISE))?,
         covers_within: optional(&object, "covers_within", COVERS_WITHIN, |node| reader.number(node, 1, u64::MAX))?,
         data_bytes_max: object.get("data_bytes_max").map(|node| reader.number(&node, 1, u64::MAX)).transpose()?,
-        outage_max: optional(&object, "expect", None, |node| read_outage_max(reader, node))?,
+        outages: OutageKeys::read(reader, &object)?,
     };
     check_whole(reader, &object, &plan)?;
     voter_rules::check(reader, &object, &mut plan)?;

@@ -100,9 +100,10 @@ impl Plan {
         members.extend([
             ("beyond_budget", truth(self.beyond_budget)),
             ("waive", Value::list(self.waive.iter().map(|name| Value::text(&**name)))),
-            ("expect", expect(&self.expect, self.outage_max)),
+            ("expect", expect(&self.expect, self.outages.longest)),
             ("covers_within", Value::number(self.covers_within)),
         ]);
+        members.extend(self.outages.threshold.map(|threshold| ("outage_threshold", duration(threshold))));
         members.extend(self.data_bytes_max.map(|most| ("data_bytes_max", Value::number(most))));
         members.extend(self.strict.then(|| ("strict", truth(true))));
         if self.power_loss != PowerLoss::default() {

@@ -5,6 +5,7 @@ use std::time::Duration;
 use crate::check::kinds::driver::Kind;
 use crate::history::availability::Availability;
 use crate::ids::Epoch;
+use crate::plain::rounded;
 use crate::script::HostId;
 use crate::time::Instant;
 
@@ -54,11 +55,21 @@ impl Leaders {
     }
 }
 
-/// The violation if an outage is longer than the limit. The error says why the run is undecided.
-pub(crate) fn outage_over(limit: Duration, measured: Option<Availability>) -> Result<Option<Kind>, String> {
-    let measured = measured.filter(|measured| measured.outages.is_some());
-    let measured = measured.ok_or("expect.longest_outage cannot be judged, because no write has succeeded")?;
-    let Some(outage) = measured.longest_outage().filter(|outage| outage.length() > limit) else { return Ok(None) };
+/// The violation if an outage is longer than the limit.
+pub(crate) fn outage_over(limit: Duration, measured: &Availability) -> Option<Kind> {
+    let outage = measured.longest_outage().filter(|outage| outage.length() > limit)?;
     let (began, length) = (outage.from.since(Instant::ZERO), outage.length());
-    Ok(Some(Kind::OutageTooLong { partition: measured.partition, began, length, limit }))
+    Some(Kind::OutageTooLong { partition: measured.partition.clone(), began, length, limit })
+}
+
+/// The reason why the clients of a whole run could have missed an outage above the limit.
+pub(crate) fn outage_unjudged(limit: Duration, measured: Option<&Availability>) -> Option<String> {
+    let why = match measured.filter(|measured| measured.outages.is_some()) {
+        None => "no write was due after the first election".to_owned(),
+        Some(measured) => {
+            let (fault, idle) = measured.longest_idle.filter(|(_, idle)| *idle > limit)?;
+            format!("no write was due for {:?} after the fault at {}; raise the rate", rounded(idle), fault.rounded())
+        }
+    };
+    Some(format!("expect.longest_outage cannot be judged, because {why}"))
 }

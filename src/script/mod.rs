@@ -13,12 +13,14 @@
 //! | [`orders`] | the orders, and the links that they concern |
 //! | [`words`] | hosts and faults in the words of the trace |
 //! | [`demands`] | the keys of `expect`: leader changes and outages |
+//! | [`measurement`] | the clients whose availability a run measures |
 //! | [`clients`] | the settings and the work of each client |
 
 pub(crate) mod clients;
 pub(crate) mod cluster;
 pub(crate) mod conditions;
 pub(crate) mod demands;
+pub(crate) mod measurement;
 pub(crate) mod orders;
 pub(crate) mod progress;
 pub(crate) mod steps;

@@ -122,6 +122,7 @@ impl<'r> Runner<'r> {
         }
         let mut played =
             Played { finished, actions, earlier, states, prevented: Vec::new(), warnings, missed_steps, timeline };
+        played.drop_figures_if_in_vain();
         if matches!(played.finished.outcome.verdict, Verdict::Violated(_)) {
             played.try_unpack();
         }
@@ -130,6 +131,11 @@ impl<'r> Runner<'r> {
 }
 
 impl Played {
+    /// The figures of a run that lacks a fault would pass for those of the scenario. Its timeline keeps the outages.
+    pub fn drop_figures_if_in_vain(&mut self) {
+        self.states.availability.take_if(|_| self.missed_steps.iter().any(MissedStep::is_in_vain));
+    }
+
     /// Moves all events into the trace of the outcome. If they are too many, it packs all of them instead, and returns false.
     pub fn try_unpack(&mut self) -> bool {
         let (earlier, trace) = (&mut self.earlier, &mut self.finished.outcome.trace);

@@ -6,7 +6,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
-use crate::history::availability::Availability;
+use crate::history::availability::{Availability, Outage};
 use crate::ids::Epoch;
 use crate::plain::{counted, rounded};
 use crate::sort::Sort;
@@ -38,9 +38,9 @@ pub(crate) enum EntryKind {
         node: u32,
         epoch: Option<Epoch>,
     },
-    /// Clients try to write for this long, and no write succeeds; to this partition, if the cluster is whole Kafka.
+    /// No write succeeds; to this partition, if the cluster is whole Kafka.
     Outage {
-        length: Duration,
+        outage: Outage,
         partition: Option<String>,
     },
     EndOfFaults,
@@ -79,7 +79,7 @@ pub(crate) struct Reach {
 /// Adds the outages of a run to its timeline.
 pub(crate) fn add_outages(entries: &mut Vec<Entry>, measured: &Availability) {
     for outage in measured.outages.iter().flatten() {
-        let kind = EntryKind::Outage { length: outage.length(), partition: measured.partition.clone() };
+        let kind = EntryKind::Outage { outage: *outage, partition: measured.partition.clone() };
         entries.push(Entry { at: outage.from, kind, acts: Vec::new() });
     }
     entries.sort_stable_by_key(|entry| entry.at);
@@ -140,9 +140,15 @@ impl Entry {
             EntryKind::Consequence => self.deeds(),
             EntryKind::Election { node, epoch: Some(epoch) } => format!("n{node} is elected in epoch {epoch}"),
             EntryKind::Election { node, epoch: None } => format!("n{node} is elected"),
-            EntryKind::Outage { length, partition } => {
+            EntryKind::Outage { outage, partition } => {
                 let to = partition.as_ref().map_or(String::new(), |name| format!(" to partition {name}"));
-                format!("outage of {:?}: no write{to} succeeds until {}", rounded(*length), seconds(self.at + *length))
+                let length = rounded(outage.length());
+                match outage.is_endless {
+                    true => format!(
+                        "outage of at least {length:?}, without an end in this run: no write{to} succeeds again"
+                    ),
+                    false => format!("outage of {length:?}: no write{to} succeeds until {}", seconds(outage.to)),
+                }
             }
             EntryKind::EndOfFaults => "the faults end".to_owned(),
             EntryKind::LastPhase(sentence) => sentence.clone(),
@@ -154,7 +160,7 @@ impl Entry {
     }
 
     fn outage(&self) -> Option<Duration> {
-        if let EntryKind::Outage { length, .. } = self.kind { Some(length) } else { None }
+        if let EntryKind::Outage { outage, .. } = self.kind { Some(outage.length()) } else { None }
     }
 
     fn step(&self) -> Option<usize> {

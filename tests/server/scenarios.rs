@@ -3,6 +3,7 @@
 use std::fs;
 use std::os::unix::fs::PermissionsExt;
 use std::path::Path;
+use std::time::Duration;
 
 use serde_json::{Value, json};
 
@@ -109,6 +110,25 @@ fn a_cut_between_clients_and_nodes_is_an_outage_that_a_limit_fails() {
     let steps = json!([{ "when": serving(), "do": { "cut": [["clients", "all"]], "lasting": "30s" } }]);
     let (real, _) = play("real-cut-clients", &json!({ "steps": steps, "expect": { "longest_outage": "1s" } }), "", 5);
     assert_eq!(real["kind"], "outage_too_long", "{real:#}");
+}
+
+#[test]
+fn a_run_whose_own_process_stands_still_is_undecided() {
+    write_scenario("real-stalled", &json!({ "duration": "8s", "expect": { "longest_outage": "1s" } }));
+    let mut tool = Tool::start("real-stalled", "run ../real-stalled.json --real --output-format json");
+    let has_clients = |tool: &mut Tool| {
+        let threads = fs::read_dir(format!("/proc/{}/task", tool.process.id())).ok()?.flatten();
+        let mut names = threads.filter_map(|thread| fs::read_to_string(thread.path().join("comm")).ok());
+        names.any(|name| name.starts_with("kraftbed-client")).then_some(())
+    };
+    tool.wait_for("the clients", has_clients);
+    let process = tool.process.id().to_string();
+    signal("STOP", &process);
+    std::thread::sleep(Duration::from_secs(3));
+    signal("CONT", &process);
+    assert_eq!(tool.await_exit(), Some(3), "{}", tool.read("out"));
+    let real: Value = serde_json::from_str(&tool.read("out")).expect("one JSON object");
+    assert!(real.to_string().contains("stood still for") && real.get("availability").is_none(), "{real:#}");
 }
 
 #[test]

@@ -2,7 +2,7 @@
 
 use serde_json::Value;
 
-use crate::program::Desk;
+use crate::program::{Desk, unfolded};
 
 /// No majority runs from 5 s to 15 s.
 fn desk(name: &str, keys: &str) -> Desk {
@@ -69,6 +69,66 @@ fn an_outage_above_the_limit_fails_the_run_and_the_limit_changes_no_event() {
         );
     }
     assert_eq!(desk.call(&["run", "down.json", "--waive", "longest_outage"]).code, 0);
+}
+
+/// The output of a run of three voters, with these further keys.
+fn printed_for(name: &str, keys: &str, code: i32) -> String {
+    let desk = Desk::new(&format!("availability/{name}"));
+    desk.write(
+        "case.json",
+        format!(r#"{{ "about": "A case.", "version": 1, "voters": 3, "duration": "12s", {keys} }}"#),
+    );
+    let answer = desk.call(&["run", "case.json"]);
+    assert_eq!(answer.code, code, "{}{}", answer.stdout, answer.stderr);
+    unfolded(&(answer.stdout + &answer.stderr))
+}
+
+const TWO_PRODUCERS: &str = r#""workload": [{ "clients": 2, "kind": "producer", "rate": "20/s", "reads": "none" }]"#;
+
+#[test]
+fn a_client_that_is_cut_off_alone_is_the_worst_client() {
+    let cut = r#""steps": [{ "at": "5s", "do": { "cut": [[{ "clients": [1] }, "all"]], "lasting": "5s" } }]"#;
+    let printed = printed_for("one client", &format!("{TWO_PRODUCERS}, {cut}"), 0);
+    assert!(printed.contains("no outage above 200ms") && printed.contains("; worst client c1: "), "{printed}");
+    assert!(!printed.contains("fell short"), "{printed}");
+}
+
+#[test]
+fn a_rate_beyond_the_limits_of_the_clients_is_a_short_load_and_no_outage() {
+    let printed = printed_for("short", r#""workload": [{ "clients": 1, "kind": "append", "rate": "1000/s" }]"#, 0);
+    assert!(printed.contains("no outage above 200ms") && printed.contains("due writes (100%)"), "{printed}");
+    assert!(printed.contains("load: the clients fell short of their rate, and sent only "), "{printed}");
+}
+
+#[test]
+fn a_scenario_sets_the_threshold_but_not_above_its_limit() {
+    let pause = r#""steps": [{ "at": "5s", "do": { "pause": "leader", "lasting": "500ms" } }]"#;
+    let with = |keys: &str, code| printed_for("threshold", &format!("{TWO_PRODUCERS}, {pause} {keys}"), code);
+    assert!(with("", 0).contains("longest outage 5"));
+    assert!(with(r#", "outage_threshold": "1s""#, 0).contains("no outage above 1s"));
+    assert!(with(r#", "outage_threshold": "1s", "expect": { "longest_outage": "300ms" }"#, 2).contains("300ms"));
+}
+
+#[test]
+fn an_outage_without_an_end_says_so() {
+    let kill = r#""steps": [{ "at": "5s", "do": { "kill": [0, 1] } }], "expect": { "longest_outage": "3s" }"#;
+    let printed = printed_for("endless", &format!("{TWO_PRODUCERS}, {kill}"), 5);
+    assert!(printed.contains("without an end in this run") && printed.contains("outage has no end"), "{printed}");
+}
+
+#[test]
+fn a_limit_is_not_judged_if_the_clients_had_finished_before_the_fault() {
+    let workload = r#""workload": [{ "clients": 1, "kind": "append", "rate": "20/s", "operations": 60 }]"#;
+    let pause = r#""steps": [{ "at": "6s", "do": { "pause": "all", "lasting": "4s" } }]"#;
+    let printed = printed_for("idle", &format!(r#"{workload}, {pause}, "expect": {{ "longest_outage": "1s" }}"#), 3);
+    assert!(printed.contains("no write was due for 6s after the fault at 6.000s"), "{printed}");
+}
+
+#[test]
+fn a_run_whose_step_was_in_vain_gives_no_figures() {
+    let kill = r#""steps": [{ "at": "100ms", "do": { "kill": "leader" } }]"#;
+    let printed = printed_for("in vain", &format!("{TWO_PRODUCERS}, {kill}"), 0);
+    assert!(printed.contains("finds no leader") && !printed.contains("availability: "), "{printed}");
 }
 
 #[test]

@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use crate::program::{Answer, Desk};
+use crate::program::{Answer, Desk, unfolded};
 
 /// One voter, which is paused for this time while a client writes.
 fn paused(time: &str) -> String {
@@ -94,6 +94,66 @@ fn too_few_runs_pass_no_limit() {
     let desk = desk_with_a_result("compare few");
     assert_has(&call(&desk, "compare one one", 0).stdout, "The runs are too few to compare B with A");
     call(&desk, "compare one one --max-regression 10%", 3);
+}
+
+#[test]
+fn a_verdict_has_the_size_of_the_difference_and_counts_with_their_totals() {
+    let desk = desk_with_a_result("compare sizes");
+    write_result(&desk, "slow.json", &[("kill", &[(2000, 249), (2200, 50), (3000, 1)])]);
+    write_result(&desk, "quick.json", &[("kill", &[(500, 191), (1500, 8), (3000, 1)])]);
+    let told = call(&desk, "compare slow.json quick.json", 0).stdout;
+    assert_has(&told, "better, p<0.001: median -1.5s (-75%)");
+    assert_has(&told, "1 of 200 runs above 1.5s, A has 300 of 300");
+}
+
+#[test]
+fn a_limit_passes_only_if_every_figure_was_compared() {
+    let desk = desk_with_a_result("compare all");
+    write_result(&desk, "whole.json", &[("calm", QUICK), ("kill", QUICK)]);
+    write_result(&desk, "few.json", &[("calm", QUICK), ("kill", &[(20_000, 1)])]);
+    write_result(&desk, "renamed.json", &[("calm", QUICK), ("crash", &[(20_000, 30)])]);
+    call(&desk, "compare whole.json whole.json --max-regression 10%", 0);
+    let told = unfolded(&call(&desk, "compare whole.json few.json --max-regression 10%", 3).stdout);
+    assert_has(&told, "first on \"longest outage\" of kill: 30 and 1 runs are too few");
+    let told = unfolded(&call(&desk, "compare whole.json renamed.json --max-regression 10%", 3).stdout);
+    assert_has(&told, "The limit of 10% cannot be judged: a scenario has no figures to compare");
+}
+
+#[test]
+fn sides_that_are_not_alike_get_no_verdict_on_the_figures_concerned() {
+    let desk = Desk::new("compare unlike");
+    desk.write("short.json", paused("1s"));
+    call(&desk, "sweep short.json --seeds 10 --out a", 0);
+    let latencies = ["median_latency_microseconds", "p99_latency_microseconds"];
+    for (keys, obstacle, concerned, spared) in [
+        ("workload.0.kind=producer", "other_clients", latencies[1], "longest_outage_microseconds"),
+        ("workload.0.rate=30/s", "other_clients", latencies[0], "total_outage_microseconds"),
+        ("outage_threshold=2s", "other_threshold", "longest_outage_microseconds", latencies[1]),
+    ] {
+        call(&desk, &format!("sweep short.json --seeds 10 --set {keys} --out b"), 0);
+        let output = desk.json(&["compare", "a", "b", "--max-regression", "10%"], 3);
+        let rows = output["rows"].as_array().expect("a list");
+        let later = |figure: &str| &rows.iter().find(|row| row["figure"] == figure).expect("a row")["sides"][1];
+        assert!(later(concerned)["obstacle"] == obstacle && later(concerned)["enough_runs"].is_null(), "{output}");
+        assert!(later(spared)["obstacle"].is_null() && later(spared)["enough_runs"] == true, "{output}");
+    }
+    let mut older: Value = serde_json::from_str(&desk.read("a/sweep.json")).expect("JSON");
+    older.as_object_mut().expect("an object").remove("measurement");
+    desk.write("older.json", older.to_string());
+    assert_has(&call(&desk, "compare older.json a --max-regression 10%", 3).stdout, "A is from an older kraftbed");
+}
+
+#[test]
+fn runs_that_end_at_a_violation_or_lack_their_fault_make_no_side_better() {
+    let desk = Desk::new("compare without figures");
+    desk.write("long.json", paused("2s"));
+    call(&desk, "sweep long.json --seeds 20 --out a", 0);
+    call(&desk, "sweep long.json --seeds 20 --set expect.longest_outage=1s --out violated", 5);
+    let told = unfolded(&call(&desk, "compare a violated", 3).stdout);
+    assert_has(&told, "20 of 20 runs ended at a violation, and gave no figures");
+    desk.call(&Vec::from_iter("sweep long.json --seeds 20 --set steps.0.at=0s --out early".split(' ')));
+    let told = unfolded(&call(&desk, "compare a early --max-regression 10%", 3).stdout);
+    assert_has(&told, "20 of 20 runs had a step in vain, and gave no figures");
 }
 
 #[test]

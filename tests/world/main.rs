@@ -1,6 +1,7 @@
 //! The simulated world from end to end: what ships passes, what is planted is caught, and equal seeds are equal runs.
 
 mod availability;
+mod availability_laws;
 mod baselines;
 mod busy_loops;
 mod cache;

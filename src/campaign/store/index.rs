@@ -11,7 +11,6 @@ use crate::campaign::sweep::{Sweep, SweepSettings, plan_for};
 use crate::campaign::{Failure, Named, coverage, flags};
 use crate::outcome::core_build::CoreBuild;
 use crate::outcome::{Exit, fault_counts};
-use crate::report::availability::distribution::StoredDistributions;
 use crate::report::index::baseline::Comparison;
 use crate::report::index::join::join_with_flags;
 use crate::report::index::json::Additions;
@@ -178,9 +177,7 @@ fn additions_of(shards: &[PathBuf], seen_from: &Path) -> Result<Additions, Strin
     for file in shards {
         all.shards.join(files::keys_in(file));
         all.warnings.join(files::keys_in(file));
-        if let StoredDistributions { availability: Some(of_shard) } = files::keys_in(file) {
-            all.availability.get_or_insert_default().join(of_shard);
-        }
+        all.availability.join(files::keys_in(file));
         let MildestKey { mut mildest } = files::keys_in(file);
         for folder in mildest.iter_mut().filter_map(|line| line.folder.as_mut()) {
             *folder = relative(seen_from, &file.parent().unwrap_or(Path::new(".")).join(&folder));

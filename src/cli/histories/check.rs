@@ -228,7 +228,7 @@ fn text_of(name: &str, file: &CheckedFile) -> String {
     }
     let further = file.keys.further().take(FURTHER_MAX).map(|conflict| format!("also {}", conflict.message));
     text.extend(further.chain(file.keys.sentences()).map(|line| format!("\n  {}", plain::line(line))));
-    text.extend(Timed::of(file).map(|timed| format!("\n  {}", timed.measure().line())));
+    text.extend(Timed::of(file).iter().flat_map(|timed| timed.measure().lines()).map(|line| format!("\n  {line}")));
     text.extend(notes);
     text
 }

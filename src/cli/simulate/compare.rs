@@ -25,6 +25,7 @@ pub(crate) struct Arguments {
     #[arg(required = true, value_name = "B")]
     later: Vec<PathBuf>,
     /// Exit with 7 if a figure is worse than in A by more than this, such as 10%, and chance does not explain that.
+    /// Exit with 3 if some figure cannot be compared.
     #[arg(long, value_name = "PERCENT", value_parser = percent)]
     max_regression: Option<u64>,
     /// Where the page with the cumulative distributions goes.

@@ -81,7 +81,9 @@ fn played(RealRun { outcome, history, files, states, timeline, missed_steps }: R
     let (decisions, actions, core_log) = Default::default();
     let finished = Finished { outcome, history, disks: files, decisions, actions, core_log };
     let (actions, earlier, prevented, warnings) = Default::default();
-    Played { finished, actions, earlier, states, prevented, warnings, missed_steps, timeline }
+    let mut played = Played { finished, actions, earlier, states, prevented, warnings, missed_steps, timeline };
+    played.drop_figures_if_in_vain();
+    played
 }
 
 fn parse_program(text: &str) -> Result<String, String> {

@@ -271,12 +271,8 @@ impl JudgedRun<'_> {
         };
         let heading = if lines.is_empty() { "timeline: no step, fault or election\n" } else { "timeline:\n" };
         let folded = lines.iter().map(|line| plain::folded_at(&plain::line(line), run_timeline::TEXT_COLUMN) + "\n");
-        let availability = self
-            .played
-            .states
-            .availability
-            .as_ref()
-            .map(|measured| plain::folded(&Measured::of(measured).line()) + "\n");
+        let figures = self.played.states.availability.iter().flat_map(|measured| Measured::of(measured).lines());
+        let availability = figures.map(|line| plain::folded(&line) + "\n");
         heading.to_owned() + &String::from_iter(folded.chain(availability))
     }
 

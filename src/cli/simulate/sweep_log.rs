@@ -17,6 +17,7 @@ use crate::cli::simulate::{show, warnings};
 use crate::outcome::{Exit, Verdict};
 use crate::plain::{self, counted};
 use crate::progress::Task;
+use crate::report::availability::conditions::Conditions;
 use crate::report::availability::distribution::Distributions;
 use crate::report::index::commands::FlagsOfSweep;
 use crate::report::index::json::Additions;
@@ -66,7 +67,7 @@ impl SweepLog<'_> {
             other_replays,
             unfinished,
             warnings,
-            availability: Distributions::default(),
+            availability: Distributions::new(),
             flags: flags_of(options),
             is_difference_named: false,
             unwritten: None,
@@ -98,7 +99,8 @@ impl SweepLog<'_> {
             }
             Update::Measured(named, seed, measured) => {
                 let namesakes = self.options.scenarios.iter().filter(|other| other.name == named.name).count();
-                self.availability.add(if namesakes > 1 { &named.path } else { &named.name }, seed, measured);
+                let scenario = if namesakes > 1 { &named.path } else { &named.name };
+                self.availability.add(scenario, seed, measured, || Conditions::new(&named.scenario.plan(1, scenario)));
             }
             Update::Missed(named, seed, steps) => self.warnings.join(warnings::of_steps(named, seed, steps)),
             Update::Nondeterministic(named, seed) => self.print(named, seed, "gives two different runs"),
@@ -178,7 +180,7 @@ impl SweepLog<'_> {
     /// The parts of the sweep's result that its updates have brought.
     pub fn additions(&self) -> Additions {
         let (warnings, flags) = (self.warnings.clone(), self.flags.clone());
-        Additions { warnings, flags, availability: Some(self.availability.clone()), ..Additions::default() }
+        Additions { warnings, flags, availability: self.availability.clone(), ..Additions::default() }
     }
 
     /// A sentence with the runs that a signal has stopped.

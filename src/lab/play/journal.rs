@@ -9,7 +9,9 @@ use crate::check::final_state::Findings;
 use crate::check::kinds::{clients, election};
 use crate::client::Event;
 use crate::history::ClientId;
-use crate::history::availability::{self, Attempt, Availability, Ending};
+use crate::history::availability::course::Course;
+use crate::history::availability::load::{Invoked, Origin};
+use crate::history::availability::{Availability, Ending};
 use crate::history::operation::{Completion, Invocation, Outcome};
 use crate::history::recorder::RunHistory;
 use crate::ids::{Epoch, Offset, ReplicaId};
@@ -23,6 +25,7 @@ use crate::scenario::Fault;
 use crate::scenario::drawn::Plan;
 use crate::script::HostId;
 use crate::script::demands::Leaders;
+use crate::script::measurement::{MeasuredClients, course_of};
 use crate::server::clock::Clock;
 use crate::time::Instant;
 use crate::trace::phrase::{self, DownCause};
@@ -50,10 +53,10 @@ pub(super) struct Journal {
     pub answered_at: Instant,
     /// The same for a write.
     pub written_at: Instant,
+    pub course: Course,
+    pub measured: MeasuredClients,
     /// The nodes that have lost their disks, and do not vote again yet.
     wiped: BTreeSet<HostId>,
-    /// By the index in the history.
-    attempts: Vec<Attempt>,
     leader_by_epoch: BTreeMap<Epoch, HostId>,
     /// The highest high watermark of a leader. `seen.voters` is the set in force there.
     committed: Offset,
@@ -91,7 +94,8 @@ impl SharedJournal {
             answered_at: Instant::ZERO,
             written_at: Instant::ZERO,
             wiped: BTreeSet::new(),
-            attempts: Vec::new(),
+            course: course_of(plan),
+            measured: MeasuredClients::of_plan(plan),
             leader_by_epoch: BTreeMap::new(),
             committed: Offset::ZERO,
             starts: vec![0; nodes],
@@ -165,10 +169,14 @@ impl Journal {
     pub fn on_client(&mut self, client: ClientId, event: Event) {
         let now = self.now();
         let index = match event {
-            Event::Invoked { serial, ask } => {
+            Event::Invoked { serial, ask, pace } => {
                 let ask = Invocation::from(ask);
-                self.attempts.push(Attempt { begin: now, end: None, is_write: ask.is_write(), ending: Ending::Open });
-                self.history.invoked(now, client, serial, ask)
+                let invoked = Invoked { origin: Origin::Client(client.0), is_write: ask.is_write(), pace };
+                let index = self.history.invoked(now, client, serial, ask);
+                if pace.is_some() {
+                    self.measured.load.on_invoked(now, index as u64, invoked);
+                }
+                index
             }
             Event::Returned { serial, outcome } => self.on_returned(now, (client, serial), outcome.into()),
             // The history has the values of these batches.
@@ -198,9 +206,7 @@ impl Journal {
 
     /// The service that the clients have seen until then; `None` if they have had no operation.
     pub fn availability(&self, until: Instant) -> Option<Availability> {
-        let measured = (!self.attempts.is_empty()).then(|| availability::measure(&self.attempts, until))?;
-        let elections = measured.began.and_then(|began| self.leaders.elected_after(began));
-        Some(Availability { elections, ..measured })
+        self.measured.measure(&self.course, &self.leaders, until)
     }
 
     fn on_returned(&mut self, now: Instant, (client, serial): (ClientId, u64), outcome: Outcome) -> usize {
@@ -217,7 +223,7 @@ impl Journal {
         }
         let ending = Ending::of(&outcome);
         let index = self.history.returned(now, client, serial, outcome);
-        self.attempts[index] = Attempt { end: Some(now), ending, ..self.attempts[index] };
+        self.measured.load.on_returned(now, index as u64, ending);
         index
     }
 

@@ -19,6 +19,7 @@
 //! | `properties` | a scenario's settings as properties |
 //! | `clients`, `operator` | the threads that write and read, and the thread that changes voters |
 //! | `journal`, `timeline` | the record of the run, which all threads write |
+//! | `stalls` | the times in which this process itself stood still |
 //! | `verdict` | the checks at the end, and the result |
 #![expect(clippy::disallowed_types, clippy::disallowed_methods, reason = "real processes, files, threads and time")]
 
@@ -31,6 +32,7 @@ mod player;
 mod properties;
 pub(crate) mod refusal;
 mod site;
+mod stalls;
 mod timeline;
 mod verdict;
 

@@ -295,6 +295,9 @@ impl Player<'_> {
     }
 
     fn impair_links(&mut self, impairment: Impairment, all: &[Between]) {
+        if !self.plan.is_distance(&impairment) {
+            self.journal.lock().course.on_fault(self.clock.monotonic());
+        }
         for Between { groups: [some, others], links } in all {
             let ends = format!("{} and {}", self.named(some), self.named(others));
             let event = self.journal.lock().add_fault(Some(impairment.kind), impairment_in_words(&impairment, &ends));
@@ -346,7 +349,9 @@ impl Player<'_> {
 impl Player<'_> {
     fn add_fault(&mut self, kind: Fault, sentence: String) -> EventId {
         *self.fault_counts.entry(kind).or_default() += 1;
-        self.journal.lock().add_fault(Some(kind), sentence)
+        let mut journal = self.journal.lock();
+        journal.course.on_fault(self.clock.monotonic());
+        journal.add_fault(Some(kind), sentence)
     }
 
     fn add_act(&self, verb: &'static str, object: String, lasts: Option<Lasts>) {

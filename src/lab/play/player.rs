@@ -17,6 +17,7 @@ use crate::lab::play::journal::{Seen, SharedJournal};
 use crate::lab::play::nodes::Nodes;
 use crate::lab::play::operator::Operator;
 use crate::lab::play::site::Site;
+use crate::lab::play::stalls::StallWatch;
 use crate::lab::play::{Options, RealRun, properties, verdict};
 use crate::lab::relay::Relay;
 use crate::node::wire::names::client_id;
@@ -53,6 +54,7 @@ pub(super) struct Player<'p> {
     /// The last step that has begun a fault without an end, and its time, unless a later action may have ended that fault.
     pub open_ended: Option<(usize, Instant)>,
     pub healed_at: Option<Instant>,
+    pub stalls: StallWatch,
     pub clients: Clients,
     /// Only if the voters may change.
     pub operator: Option<Operator>,
@@ -133,6 +135,7 @@ impl<'p> Player<'p> {
             fault_counts: BTreeMap::new(),
             open_ended: None,
             healed_at: None,
+            stalls: StallWatch::start(clock).map_err(|source| system("start a thread", source))?,
             clients: Clients::start(plan, planned, &journal).map_err(|source| system("start a client", source))?,
             operator: operator.map_err(|source| system("start the operator", source))?,
             journal,
@@ -201,8 +204,9 @@ impl<'p> Player<'p> {
     /// A run should end in an outage that is too long, so that its result shows the cluster that is stuck.
     fn judge_current_outage(&self) {
         let (now, mut journal) = (self.now(), self.journal.lock());
-        let Some(limit) = self.plan.outage_max.filter(|limit| now.since(journal.written_at) > *limit) else { return };
-        if let Ok(Some(kind)) = outage_over(limit, journal.availability(now)) {
+        let may_exceed = |limit: &Duration| journal.measured.may_have_outage(&journal.course, now, *limit);
+        let Some(limit) = self.plan.outages.longest.filter(may_exceed) else { return };
+        if let Some(kind) = journal.availability(now).and_then(|measured| outage_over(limit, &measured)) {
             journal.findings.note(LONGEST_OUTAGE, now, Some((None, &kind)));
         }
     }
@@ -228,6 +232,7 @@ impl<'p> Player<'p> {
                 journal.add_miss(step, MissCause::StateOfRun, format!("`{}` hits no message", kind.name()));
             }
         }
+        journal.course.load_end = Some(now);
         drop(journal);
         self.healed_at = Some(now);
         self.links.heal(|_| true);

@@ -10,7 +10,8 @@ use bytes::Bytes;
 
 use crate::check::final_state::FinalLogs;
 use crate::check::kinds::{liveness, voters};
-use crate::check::{LONGEST_OUTAGE, NEVER_PANICS, is_liveness};
+use crate::check::{LEADER_CHANGES, LONGEST_OUTAGE, NEVER_PANICS, is_liveness};
+use crate::history::availability::THRESHOLD;
 use crate::history::operation::Operation;
 use crate::ids::{Epoch, Offset, ReplicaId};
 use crate::lab::logs;
@@ -18,14 +19,16 @@ use crate::lab::members::SystemError;
 use crate::lab::play::RealRun;
 use crate::lab::play::journal::{Journal, SharedJournal};
 use crate::lab::play::player::{Ending, Player};
+use crate::lab::play::stalls::Stall;
 use crate::lab::status::Status;
 use crate::log::FileName;
 use crate::outcome::{Outcome, Verdict};
+use crate::plain::rounded;
 use crate::record::Batches;
 use crate::scenario::drawn::Plan;
 use crate::script::HostId;
 use crate::script::cluster::{ClusterState, Process};
-use crate::script::demands::outage_over;
+use crate::script::demands::{outage_over, outage_unjudged};
 use crate::sort::Sort;
 use crate::time::Instant;
 use crate::trace::run_timeline::add_outages;
@@ -72,7 +75,7 @@ impl Player<'_> {
 
     /// Ends all threads and processes, and judges the run.
     pub(super) fn finish(mut self, ending: Ending) -> RealRun {
-        let at = self.now();
+        let (at, stall) = (self.now(), self.stalls.longest());
         drop(std::mem::take(&mut self.clients));
         self.nodes.end_all();
         drop(self.operator.take());
@@ -85,7 +88,12 @@ impl Player<'_> {
             self.judge_quiet_cluster(&mut journal, &operations, end);
         }
         // A wrong answer says more than the lack of progress that it may have caused.
-        let of_progress = journal.findings.violation.take_if(|found| is_liveness(found.violation.property));
+        let mut of_progress = journal.findings.violation.take_if(|found| depends_on_timing(found.violation.property));
+        let is_distorted = stall.length > journal.course.threshold.max(THRESHOLD);
+        if stall.length > STALL_MAX || (is_distorted && of_progress.is_some()) {
+            of_progress = None;
+            journal.give_up(stall_words(stall));
+        }
         let judged_at = journal.now();
         journal.findings.judge_history(judged_at, &operations, &history);
         journal.findings.violation = journal.findings.violation.take().or(of_progress);
@@ -95,6 +103,7 @@ impl Player<'_> {
             _ => {}
         }
         let mut run = RealRun { history, files: files.unwrap_or_default(), ..result(self.plan, &mut journal, at) };
+        run.states.availability.take_if(|_| is_distorted);
         let hits = self.links.hits().into_iter().map(|((_, kind), count)| (kind, count));
         for (kind, count) in hits.chain(self.fault_counts.clone()) {
             *run.outcome.doses.entry(kind.released().expect("invariant: real faults are released")).or_default() +=
@@ -156,10 +165,12 @@ impl Player<'_> {
             }
             Err(error) => journal.give_up(error.to_string()),
         }
-        match self.plan.outage_max.map(|limit| outage_over(limit, journal.availability(now))) {
-            Some(Ok(found)) => journal.findings.note(LONGEST_OUTAGE, now, found.as_ref().map(|kind| (None, kind as _))),
-            Some(Err(why)) => journal.give_up(why),
-            None => {}
+        let Some(limit) = self.plan.outages.longest else { return };
+        let measured = journal.availability(now);
+        let found = measured.as_ref().and_then(|measured| outage_over(limit, measured));
+        match outage_unjudged(limit, measured.as_ref()).filter(|_| found.is_none()) {
+            Some(why) => journal.give_up(why),
+            None => journal.findings.note(LONGEST_OUTAGE, now, found.as_ref().map(|kind| (None, kind as _))),
         }
     }
 
@@ -176,6 +187,18 @@ impl Player<'_> {
         }
         Ok(files)
     }
+}
+
+fn depends_on_timing(property: &str) -> bool {
+    is_liveness(property) || property == LEADER_CHANGES
+}
+
+fn stall_words(Stall { from, length }: Stall) -> String {
+    format!(
+        "kraftbed itself, with its relays and clients, stood still for {:?} at {}; repeat the run on a quiet machine",
+        rounded(length),
+        from.rounded()
+    )
 }
 
 /// The result of a run whose nodes could not be started.
@@ -249,6 +272,9 @@ fn without_reserved_space(segment: Bytes) -> Vec<u8> {
 
 /// The longest time in which a status reaches the journal, also on a busy machine.
 const STATUS_DELAY_MAX: Duration = Duration::from_secs(5);
+
+/// After a longer stall of this process, the faults were not those of the scenario. A shorter one distorts only figures and timing.
+const STALL_MAX: Duration = Duration::from_secs(1);
 
 const LEADER_EMERGES: &str = "leader_emerges";
 const NODES_CATCH_UP: &str = "nodes_catch_up";

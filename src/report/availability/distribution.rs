@@ -8,12 +8,22 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
-use crate::history::availability::{Availability, rank};
-use crate::report::availability::figure::Figure;
+use crate::history::availability::rank;
+use crate::report::availability::conditions::{Conditions, RunFigures};
+use crate::report::availability::figure::{Figure, rounded_up};
 
-/// By the name of the scenario, or by its path if two scenarios have that name.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct Distributions(pub BTreeMap<String, BTreeMap<Figure, Distribution>>);
+/// The keys of a sweep as they are read. Each is by the name of the scenario, or by its path if two scenarios have that name.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
+pub(crate) struct Distributions {
+    /// `None` for an older result.
+    #[serde(default)]
+    pub availability: Option<BTreeMap<String, Figures>>,
+    #[serde(default)]
+    pub measurement: BTreeMap<String, Conditions>,
+}
+
+/// The distributions of one scenario.
+pub(crate) type Figures = BTreeMap<Figure, Distribution>;
 
 /// The values of one figure in the runs that could measure it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -33,16 +43,16 @@ pub(crate) struct Worst {
     pub seed: u64,
 }
 
-/// The key as it is read. Older results lack it.
-#[derive(Debug, Default, Deserialize)]
-pub(crate) struct StoredDistributions {
-    #[serde(default)]
-    pub availability: Option<Distributions>,
-}
-
 impl Distributions {
-    /// Counts a run.
-    pub fn add(&mut self, scenario: &str, seed: u64, run: &Availability) {
+    /// Those of a sweep before its first run.
+    pub fn new() -> Distributions {
+        Distributions { availability: Some(BTreeMap::new()), measurement: BTreeMap::new() }
+    }
+
+    /// Counts a run. `conditions` gives those of a scenario before its first run.
+    pub fn add(&mut self, scenario: &str, seed: u64, run: &RunFigures, conditions: impl FnOnce() -> Conditions) {
+        self.measurement.entry(scenario.to_owned()).or_insert_with(conditions).add(run);
+        let RunFigures::Measured(run) = run else { return };
         for (figure, value) in Figure::ALL.into_iter().filter_map(|figure| Some((figure, figure.of(run)?))) {
             let counts = BTreeMap::from([(rounded_up(value), 1)]);
             self.join_one(scenario, figure, Distribution { counts, worst: Worst { value, seed } });
@@ -51,13 +61,18 @@ impl Distributions {
 
     /// Adds the runs of another shard. The result does not depend on their order.
     pub fn join(&mut self, other: Distributions) {
-        for (scenario, figures) in other.0 {
+        let Some(scenarios) = other.availability else { return };
+        self.availability.get_or_insert_default();
+        for (scenario, figures) in scenarios {
             figures.into_iter().for_each(|(figure, distribution)| self.join_one(&scenario, figure, distribution));
+        }
+        for (scenario, conditions) in other.measurement {
+            self.measurement.entry(scenario).or_default().join(conditions);
         }
     }
 
     fn join_one(&mut self, scenario: &str, figure: Figure, new: Distribution) {
-        let figures = self.0.entry(scenario.to_owned()).or_default();
+        let figures = self.availability.get_or_insert_default().entry(scenario.to_owned()).or_default();
         let known = figures.entry(figure).or_insert(Distribution { counts: BTreeMap::new(), worst: new.worst });
         for (value, runs) in new.counts {
             let count = known.counts.entry(value).or_default();
@@ -84,20 +99,17 @@ impl Distribution {
     }
 }
 
-fn rounded_up(value: u64) -> u64 {
-    let unit = 10u64.pow(value.checked_ilog10().unwrap_or(0).saturating_sub(2));
-    value.div_ceil(unit).saturating_mul(unit)
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::history::availability::Availability;
     use crate::prng::Prng;
 
     fn of(runs: &[(u64, u64)]) -> Distributions {
-        let mut all = Distributions::default();
+        let mut all = Distributions::new();
         for &(seed, value) in runs {
-            all.add("a", seed, &Availability { elections: Some(value), ..Availability::default() });
+            let measured = Availability { elections: Some(value), ..Availability::default() };
+            all.add("a", seed, &RunFigures::Measured(Box::new(measured)), Conditions::default);
         }
         all
     }
@@ -112,9 +124,10 @@ mod tests {
             let mut joined = of(second);
             joined.join(of(first));
             assert_eq!(joined, of(&runs));
-            assert_eq!(Vec::from_iter(joined.0["a"].keys()), [&Figure::Elections], "the other figures are absent");
+            let figures = &joined.availability.expect("distributions")["a"];
+            assert_eq!(Vec::from_iter(figures.keys()), [&Figure::Elections], "the other figures are absent");
             for percent in [50, 90, 99] {
-                let value = joined.0["a"][&Figure::Elections].percentile(percent);
+                let value = figures[&Figure::Elections].percentile(percent);
                 let runs_up_to = |limit: u64| runs.iter().filter(|(_, it)| *it <= limit).count() as u64;
                 let below = value.checked_sub(value / 100 + 1).map_or(0, runs_up_to);
                 assert!(runs_up_to(value) * 100 >= count * percent && below * 100 < count * percent, "seed {seed}");

@@ -4,10 +4,10 @@ use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
-use crate::history::availability::{Availability, Outage};
+use crate::history::availability::{Availability, Outage, Share};
 use crate::plain;
 
-/// One number of a run: a time in microseconds, or a count.
+/// One number of a run: a time in microseconds, a share in parts per million, or a count.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub(crate) enum Figure {
     #[serde(rename = "longest_outage_microseconds")]
@@ -18,6 +18,12 @@ pub(crate) enum Figure {
     MedianLatency,
     #[serde(rename = "p99_latency_microseconds")]
     P99Latency,
+    /// The due writes that did not succeed within the threshold.
+    #[serde(rename = "late_writes_per_million")]
+    LateWrites,
+    /// The same for the client with the most.
+    #[serde(rename = "late_writes_of_worst_client_per_million")]
+    LateWritesOfWorstClient,
     /// The operations that failed or stayed open.
     #[serde(rename = "failed_or_open")]
     Unsuccessful,
@@ -26,11 +32,13 @@ pub(crate) enum Figure {
 }
 
 impl Figure {
-    pub const ALL: [Figure; 6] = [
+    pub const ALL: [Figure; 8] = [
         Figure::LongestOutage,
         Figure::TotalOutage,
         Figure::MedianLatency,
         Figure::P99Latency,
+        Figure::LateWrites,
+        Figure::LateWritesOfWorstClient,
         Figure::Unsuccessful,
         Figure::Elections,
     ];
@@ -42,16 +50,19 @@ impl Figure {
             Figure::TotalOutage => "total outage",
             Figure::MedianLatency => "median latency",
             Figure::P99Latency => "p99 latency",
+            Figure::LateWrites => "late writes",
+            Figure::LateWritesOfWorstClient => "late, worst client",
             Figure::Unsuccessful => "failed or open",
             Figure::Elections => "elections",
         }
     }
 
-    /// A value for people: `2.06s`, or `3`.
+    /// A value for people: `2.06s`, `12.5%`, or `3`.
     pub fn words(self, value: u64) -> String {
         match self {
             Figure::Unsuccessful | Figure::Elections => value.to_string(),
             _ if value == 0 => "0".to_owned(),
+            Figure::LateWrites | Figure::LateWritesOfWorstClient => percentage(value),
             _ => format!("{:?}", plain::rounded(Duration::from_micros(value))),
         }
     }
@@ -65,8 +76,33 @@ impl Figure {
             Figure::TotalOutage => lengths.map(|lengths| microseconds(lengths.sum())),
             Figure::MedianLatency => run.latencies.map(|latencies| microseconds(latencies.median)),
             Figure::P99Latency => run.latencies.map(|latencies| microseconds(latencies.p99)),
-            Figure::Unsuccessful => run.has_operations().then_some(run.failed + run.open),
+            Figure::LateWrites => run.served.map(Share::rest_per_million),
+            Figure::LateWritesOfWorstClient => run.worst_client.map(|(_, share)| share.rest_per_million()),
+            Figure::Unsuccessful => run.began.map(|_| run.failed + run.open),
             Figure::Elections => run.elections,
         }
     }
+
+    /// Whether other clients would have other values in the same cluster.
+    pub fn depends_on_clients(self) -> bool {
+        !matches!(self, Figure::LongestOutage | Figure::TotalOutage | Figure::Elections)
+    }
+
+    /// Whether the threshold of an outage decides its values.
+    pub fn depends_on_threshold(self) -> bool {
+        !matches!(self, Figure::MedianLatency | Figure::P99Latency | Figure::Unsuccessful | Figure::Elections)
+    }
+}
+
+/// `12.5%`, with as many decimals as three digits need.
+pub(crate) fn percentage(per_million: u64) -> String {
+    let per_million = rounded_up(per_million);
+    let digits = format!("{}.{:04}", per_million / 10_000, per_million % 10_000);
+    format!("{}%", digits.trim_end_matches('0').trim_end_matches('.'))
+}
+
+/// The next value with at most three significant digits.
+pub(crate) fn rounded_up(value: u64) -> u64 {
+    let unit = 10u64.pow(value.checked_ilog10().unwrap_or(0).saturating_sub(2));
+    value.div_ceil(unit).saturating_mul(unit)
 }

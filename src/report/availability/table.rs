@@ -6,18 +6,22 @@ use serde::Serialize;
 
 use crate::history::availability::THRESHOLD;
 use crate::plain;
-use crate::report::availability::distribution::Distribution;
+use crate::report::availability::conditions::Conditions;
+use crate::report::availability::distribution::{Distribution, Distributions, Figures};
 use crate::report::availability::figure::Figure;
 use crate::report::html::escaped_text;
 use crate::report::index::Index;
 use crate::report::index::json::Additions;
 
-/// The key `availability` of a sweep.
+/// The keys `availability` and `measurement` of a sweep.
 #[derive(Serialize)]
 pub(crate) struct Table<'a> {
     /// By scenario, and then by `Figure`.
     #[serde(skip_serializing_if = "Option::is_none")]
     availability: Option<BTreeMap<&'a str, BTreeMap<Figure, Percentiles<'a>>>>,
+    /// By scenario.
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    measurement: BTreeMap<&'a str, &'a Conditions>,
 }
 
 /// One figure in the runs of one scenario, in the unit of the figure.
@@ -40,7 +44,7 @@ struct Percentiles<'a> {
 impl<'a> Table<'a> {
     /// The table of a sweep.
     pub fn of(index: &Index, additions: &'a Additions) -> Table<'a> {
-        let rows = |(scenario, figures): (&'a String, &'a BTreeMap<Figure, Distribution>)| {
+        let rows = |(scenario, figures): (&'a String, &'a Figures)| {
             let number = index.scenarios.iter().position(|swept| swept.path == *scenario);
             let number = number.or_else(|| index.scenarios.iter().position(|swept| swept.name == *scenario));
             let runs = Vec::from_iter(index.runs.iter().filter(|run| Some(run.scenario) == number));
@@ -52,7 +56,11 @@ impl<'a> Table<'a> {
             };
             (scenario.as_str(), figures.iter().map(|(figure, distribution)| (*figure, row(distribution))).collect())
         };
-        Table { availability: additions.availability.as_ref().map(|all| all.0.iter().map(rows).collect()) }
+        let Distributions { availability, measurement } = &additions.availability;
+        Table {
+            availability: availability.as_ref().map(|all| all.iter().map(rows).collect()),
+            measurement: measurement.iter().map(|(scenario, conditions)| (scenario.as_str(), conditions)).collect(),
+        }
     }
 
     /// The lines for a terminal, if the sweep has few scenarios and several runs. The command is that of the run with the longest outage.
@@ -66,6 +74,7 @@ impl<'a> Table<'a> {
         for (scenario, rows) in shown {
             lines.push(columns(&plain::line(format_args!("availability of {scenario}")), HEADS.map(str::to_owned)));
             lines.extend(rows.iter().map(|(figure, row)| columns(&format!("  {}", figure.name()), row.cells(*figure))));
+            lines.extend(self.remarks(scenario).into_iter().map(|remark| format!("  {remark}")));
             let longest = rows.get(&Figure::LongestOutage).filter(|row| row.distribution.worst.value > 0);
             lines.extend(
                 longest
@@ -86,19 +95,30 @@ impl<'a> Table<'a> {
             let summary =
                 escaped_text(scenario) + &worst.map_or(String::new(), |worst| format!(": longest outage {worst}"));
             let rows = String::from_iter(rows.iter().map(|(figure, row)| row.html(*figure)));
+            let note = |remark: String| format!("<p class=\"note\">{remark}.</p>");
+            let remarks = String::from_iter(self.remarks(scenario).into_iter().map(note));
             format!(
                 "<details{open}><summary>{summary}</summary><div class=\"wide\"><table class=\"list\">\n\
-                 <tr><td></td>{heads}<th scope=\"col\">replay of the worst run</th></tr>\n{rows}</table></div></details>\n"
+                 <tr><td></td>{heads}<th scope=\"col\">replay of the worst run</th></tr>\n{rows}</table></div>{remarks}</details>\n"
             )
         };
         match String::from_iter(self.availability.iter().flatten().map(table)) {
             tables if tables.is_empty() => tables,
             tables => format!(
                 "<section id=\"availability\">\n<h2>Availability</h2>\n<p class=\"note\">Each run has one value of each figure. An \
-                 outage is a time of more than {THRESHOLD:?} in which clients try to write and no write succeeds.</p>\n\
-                 {tables}</section>\n"
+                 outage is a time above the threshold in which a write is due and none succeeds. A write is late if it does not \
+                 succeed within the threshold.</p>\n{tables}</section>\n"
             ),
         }
+    }
+
+    /// The clauses about a threshold other than the usual one, and about the runs that a reader must know of.
+    fn remarks(&self, scenario: &str) -> Vec<String> {
+        let Some(conditions) = self.measurement.get(scenario) else { return Vec::new() };
+        let usual = THRESHOLD.as_micros() as u64;
+        let is_unusual = conditions.threshold_microseconds.is_some_and(|thresholds| thresholds != (usual, usual));
+        let threshold = is_unusual.then(|| format!("the threshold of an outage is {}", conditions.threshold_words()));
+        threshold.into_iter().chain(conditions.remarks()).collect()
     }
 }
 

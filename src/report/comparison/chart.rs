@@ -1,7 +1,7 @@
 //! The cumulative distributions of one row, as inline SVG: for each value, the share of the runs that stay at or below it.
 
 use crate::report::availability::distribution::Distribution;
-use crate::report::comparison::compared::Row;
+use crate::report::comparison::row::Row;
 use crate::report::html::escaped_text;
 
 /// The chart. The style sheet gives each side its colour and its dashes.

@@ -1,17 +1,16 @@
-//! [`Compared`]: the rows of a comparison, and the verdict on each later side in each row.
-//!
-//! Rows pair scenarios by name. If every side has only one scenario, these are paired whatever their names are.
+//! [`Compared`]: the verdict on each later side in each row, the conclusions, and the exit code.
 
-use std::collections::{BTreeMap, BTreeSet};
-use std::fmt;
+use std::collections::BTreeMap;
 
 use crate::outcome::Exit;
 use crate::plain::counted;
-use crate::report::availability::distribution::Distribution;
+use crate::report::availability::conditions::Conditions;
 use crate::report::availability::figure::Figure;
-use crate::report::comparison::scan::{Difference, Direction, NEGLIGIBLE, Scan};
-use crate::report::comparison::side::{Figures, Side, letter};
-use crate::report::comparison::splits::CERTAIN;
+use crate::report::comparison::obstacle::{self, Obstacle, SampleOfSide};
+use crate::report::comparison::pairs::{NothingInCommon, Pair, Pairs, listed};
+use crate::report::comparison::row::{Cell, Row, Verdict};
+use crate::report::comparison::scan::{Direction, Scan};
+use crate::report::comparison::side::{Side, letter};
 
 /// Two or more sweeps, compared.
 #[derive(Debug)]
@@ -19,83 +18,48 @@ pub(crate) struct Compared<'a> {
     pub(super) sides: &'a [Side],
     /// By scenario, then by figure.
     pub(super) rows: Vec<Row<'a>>,
-    /// Sentences about scenarios that are not compared, or whose texts differ.
+    /// Sentences about scenarios that are not compared, whose texts differ, or whose runs lack figures.
     pub(super) notes: Vec<String>,
+    /// Whether a scenario has no row, because it lacks a partner or its runs gave no figures.
+    has_scenario_without_rows: bool,
     /// The number by which each p-value is multiplied.
     pub(super) tests: u64,
     /// The value of `--max-regression`.
     pub(super) limit_percent: Option<u64>,
 }
 
-/// One figure of one scenario.
-#[derive(Debug)]
-pub(super) struct Row<'a> {
-    pub scenario: String,
-    pub figure: Figure,
-    /// One for each side.
-    pub cells: Vec<Cell<'a>>,
-}
-
-/// One side in a row.
-#[derive(Debug)]
-pub(super) struct Cell<'a> {
-    /// `None` if the side has not measured the figure.
-    pub distribution: Option<&'a Distribution>,
-    /// `None` for the first side, and if this side or the first one lacks the distribution.
-    pub verdict: Option<Verdict>,
-}
-
-/// How a later side compares with the first one. It can be both worse and better, in different parts of the distribution.
-#[derive(Debug)]
-pub(super) struct Verdict {
-    pub worse: Option<Difference>,
-    pub better: Option<Difference>,
-    pub has_enough_runs: bool,
-    /// Whether the side is worse by more than the limit.
-    pub is_regression: bool,
-}
-
-/// A later side that has no scenario of the first one.
-#[derive(Debug)]
-pub(crate) struct NothingInCommon {
-    first: String,
-    later: String,
-}
-
 impl<'a> Compared<'a> {
     /// Compares each later side with the first one.
     pub fn new(sides: &'a [Side], limit_percent: Option<u64>) -> Result<Compared<'a>, NothingInCommon> {
-        let (mut rows, notes) = match sides.iter().all(|side| side.scenarios.len() == 1) {
-            true => rows_of_single_scenarios(sides),
-            false => rows_by_name(sides)?,
-        };
-        let scans = Vec::from_iter(rows.iter().map(Row::scans));
-        let tests = scans.iter().flatten().flatten().filter(|scan| scan.can_differ()).count().max(1) as u64;
-        for (row, scans) in rows.iter_mut().zip(scans) {
-            let first = row.cells[0].distribution;
-            for (cell, scan) in row.cells[1..].iter_mut().zip(scans) {
-                let (Some(first), Some(later), Some(scan)) = (first, cell.distribution, scan) else { continue };
-                let exceeds = |percent| {
-                    let raised = Scan::with_allowance(&first.counts, &later.counts, percent);
-                    raised.difference(Direction::Worse, tests).is_some()
-                };
-                let difference = |direction| scan.can_differ().then(|| scan.difference(direction, tests)).flatten();
-                let (worse, better) = (difference(Direction::Worse), difference(Direction::Better));
-                let is_regression = worse.is_some() && limit_percent.is_some_and(exceeds);
-                let has_enough_runs = worse.or(better).is_some() || scan.has_enough_runs(tests);
-                cell.verdict = Some(Verdict { worse, better, has_enough_runs, is_regression });
+        let Pairs { common, unpaired, edited } = Pairs::of(sides)?;
+        let mut has_scenario_without_rows = !unpaired.is_empty();
+        let (mut rows, mut scenarios_by_remark) = (Vec::new(), BTreeMap::<String, Vec<&str>>::new());
+        for pair in &common {
+            let obstacles = obstacles_of(sides, pair);
+            let of_scenario = rows_of(pair, &obstacles);
+            has_scenario_without_rows |= of_scenario.is_empty();
+            rows.extend(of_scenario);
+            for remark in remarks(pair, &obstacles) {
+                scenarios_by_remark.entry(remark).or_default().push(&pair.name);
             }
         }
-        Ok(Compared { sides, rows, notes, tests, limit_percent })
+        let remarks =
+            scenarios_by_remark.into_iter().map(|(remark, names)| format!("In {}, {remark}.", listed(&names)));
+        let notes = unpaired.into_iter().chain(edited).chain(remarks).collect();
+        let tests = add_verdicts(&mut rows, limit_percent);
+        Ok(Compared { sides, rows, notes, has_scenario_without_rows, tests, limit_percent })
     }
 
-    /// Without a limit, every comparison passes. With one, a side passes only if it had enough runs to fail.
+    /// With a limit, a comparison passes only if each figure could have failed. Without one, it passes if each later side has a
+    /// figure to show beside that of the first.
     pub fn exit(&self) -> Exit {
-        let is_undecided = |side| self.verdicts_of(side).all(|verdict| !verdict.has_enough_runs);
-        let mut later_sides = 1..self.sides.len();
+        let has_both =
+            |row: &Row<'_>, side: usize| row.cells[0].distribution.and(row.cells[side].distribution).is_some();
+        let lacks_figures = |side: usize| !self.rows.iter().any(|row| has_both(row, side));
         match self.limit_percent {
             Some(_) if self.regressions() > 0 => Exit::Missed,
-            Some(_) if later_sides.any(is_undecided) => Exit::Undecided,
+            Some(_) if self.unjudged_words().is_some() => Exit::Undecided,
+            _ if (1..self.sides.len()).any(lacks_figures) => Exit::Undecided,
             _ => Exit::Passed,
         }
     }
@@ -118,10 +82,10 @@ impl<'a> Compared<'a> {
     /// The sentence about the limit, if there is one.
     pub(super) fn limit_words(&self) -> Option<String> {
         let percent = self.limit_percent?;
-        Some(match self.exit() {
-            Exit::Missed => format!("{} by more than {percent}%.", counted(self.regressions(), "regression")),
-            Exit::Undecided => format!("The runs are too few to show a regression by more than {percent}%."),
-            _ => format!("No regression by more than {percent}% exceeds chance."),
+        Some(match (self.regressions(), self.unjudged_words()) {
+            (0, None) => format!("No regression by more than {percent}% exceeds chance."),
+            (0, Some(why)) => format!("The limit of {percent}% cannot be judged: {why}."),
+            (regressions, _) => format!("{} by more than {percent}%.", counted(regressions, "regression")),
         })
     }
 
@@ -134,13 +98,39 @@ impl<'a> Compared<'a> {
         )
     }
 
+    /// The reason why some figure could not have shown a regression.
+    fn unjudged_words(&self) -> Option<String> {
+        let cells = || self.rows.iter().flat_map(|row| (1..self.sides.len()).map(move |side| (row, side)));
+        let is_judged = |cell: &Cell<'_>| cell.verdict.as_ref().is_some_and(|verdict| verdict.has_enough_runs);
+        let unjudged = Vec::from_iter(cells().filter(|(row, side)| !is_judged(&row.cells[*side])));
+        let Some(&(row, side)) = unjudged.first() else {
+            let why = "a scenario has no figures to compare, as the notes above say";
+            return self.has_scenario_without_rows.then(|| why.to_owned());
+        };
+        let (first, later) = (&row.cells[0], &row.cells[side]);
+        let why = match (first.distribution, later.distribution, later.obstacle) {
+            (None, ..) => "A has not measured it".to_owned(),
+            (_, None, _) => format!("{} has not measured it", letter(side)),
+            (_, _, Some(obstacle)) => format!("the sides have {}", obstacle.words()),
+            (Some(first), Some(later), None) => {
+                format!("{} and {} runs are too few; sweep with more --seeds", first.runs(), later.runs())
+            }
+        };
+        let (count, all) = (unjudged.len(), counted(cells().count(), "figure"));
+        Some(format!(
+            "there is no verdict on {count} of {all}, first on \"{}\" of {}: {why}",
+            row.figure.name(),
+            row.scenario
+        ))
+    }
+
     fn conclusion(&self, side: usize) -> String {
         let count = |is_counted: fn(&Verdict) -> bool| self.verdicts_of(side).filter(|it| is_counted(it)).count();
         let (worse, better) = (count(|it| it.worse.is_some()), count(|it| it.better.is_some()));
         let (all, too_few) = (count(|_| true), count(|it| !it.has_enough_runs));
         let (side, figures) = (letter(side), counted(all, "figure"));
         if all == 0 {
-            return format!("{side} has measured none of the figures of A.");
+            return format!("No figure of {side} can be compared with A.");
         }
         if too_few == all {
             return format!("The runs are too few to compare {side} with A; sweep with more --seeds.");
@@ -161,116 +151,68 @@ impl<'a> Compared<'a> {
     }
 }
 
-impl Row<'_> {
-    /// Whether a side differs beyond chance, or lacks a figure that another side has.
-    pub fn is_notable(&self) -> bool {
-        let differs = |verdict: &Verdict| verdict.worse.or(verdict.better).is_some();
-        self.cells.iter().any(|cell| cell.distribution.is_none() || cell.verdict.as_ref().is_some_and(differs))
-    }
-
-    /// The texts of a side's cell under [`COLUMNS`].
-    pub fn numbers(&self, side: usize) -> [String; 5] {
-        let Some(distribution) = self.cells[side].distribution else { return COLUMNS.map(|_| "-".to_owned()) };
-        let [median, p90, p99] = [50, 90, 99].map(|percent| self.figure.words(distribution.percentile(percent)));
-        [distribution.runs().to_string(), median, p90, p99, self.figure.words(distribution.worst.value)]
-    }
-
-    /// The verdict on a side in words: one text, or two if the side is both worse and better.
-    pub fn findings(&self, side: usize) -> Vec<String> {
-        let cell = &self.cells[side];
-        let Some(verdict) = &cell.verdict else {
-            return Vec::from_iter(cell.distribution.is_none().then(|| "not measured".to_owned()));
-        };
-        let words = |word: &str, Difference { threshold, above, chance }| {
-            let p_value = match chance < NEGLIGIBLE {
-                true => "p<0.001".to_owned(),
-                false => format!("p=0.{:03}", chance * 1000 / CERTAIN),
-            };
-            let (runs, threshold) = (counted(above.later, "run"), self.figure.words(threshold));
-            format!("{word}, {p_value}: {runs} above {threshold}, A has {}", above.first)
-        };
-        let worse = verdict.worse.map(|it| words(if verdict.is_regression { "REGRESSION" } else { "worse" }, it));
-        let found = Vec::from_iter(worse.into_iter().chain(verdict.better.map(|it| words("better", it))));
-        let otherwise = if verdict.has_enough_runs { "within chance" } else { "too few runs" };
-        if found.is_empty() { vec![otherwise.to_owned()] } else { found }
-    }
-
-    /// One for each later side.
-    fn scans(&self) -> Vec<Option<Scan>> {
-        let scan = |cell: &Cell<'_>| Some(Scan::new(&self.cells[0].distribution?.counts, &cell.distribution?.counts));
-        self.cells[1..].iter().map(scan).collect()
-    }
-}
-
-impl fmt::Display for NothingInCommon {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "the sweeps have no measured scenario in common: {}, and {}", self.first, self.later)
-    }
-}
-
-impl std::error::Error for NothingInCommon {}
-
-fn rows_of_single_scenarios(sides: &[Side]) -> (Vec<Row<'_>>, Vec<String>) {
-    let (names, figures): (Vec<&str>, Vec<_>) =
-        sides.iter().flat_map(|side| &side.scenarios).map(|(name, figures)| (name.as_str(), Some(figures))).unzip();
-    match names.iter().all(|name| *name == names[0]) {
-        true => (rows_of(names[0], &figures), Vec::from_iter(note_of_edits(sides, &names[..1]))),
-        false => (rows_of(&names.join(" / "), &figures), Vec::new()),
-    }
-}
-
-fn rows_by_name(sides: &[Side]) -> Result<(Vec<Row<'_>>, Vec<String>), NothingInCommon> {
-    let first = &sides[0];
-    let is_apart = |later: &&Side| later.scenarios.keys().all(|name| !first.scenarios.contains_key(name));
-    if let Some(later) = sides[1..].iter().find(is_apart) {
-        let words = |side: &Side| format!("{} has {}", side.name, listed(&Vec::from_iter(side.scenarios.keys())));
-        return Err(NothingInCommon { first: words(first), later: words(later) });
-    }
-    let (mut rows, mut common, mut by_owners) = (Vec::new(), Vec::new(), BTreeMap::<_, Vec<_>>::new());
-    for name in BTreeSet::from_iter(sides.iter().flat_map(|side| side.scenarios.keys())) {
-        let figures = Vec::from_iter(sides.iter().map(|side| side.scenarios.get(name)));
-        let owners = Vec::from_iter((0..sides.len()).filter(|&side| figures[side].is_some()).map(letter));
-        if figures[0].is_some() && owners.len() > 1 {
-            rows.extend(rows_of(name, &figures));
-            common.push(name.as_str());
-        } else {
-            by_owners.entry(owners).or_default().push(name);
-        }
-    }
-    let note = |(owners, names): (Vec<char>, Vec<_>)| {
-        format!("Not compared, because measured only in {}: {}.", listed(&owners), listed(&names))
+/// For each side: the obstacles to a comparison with the first one.
+fn obstacles_of(sides: &[Side], pair: &Pair<'_>) -> Vec<Vec<(Obstacle, String)>> {
+    let sample_of = |position: usize| {
+        Some(SampleOfSide { side: &sides[position], letter: letter(position), sample: pair.samples[position]? })
     };
-    Ok((rows, by_owners.into_iter().map(note).chain(note_of_edits(sides, &common)).collect()))
+    let of_side = |position: usize| match sample_of(0).zip(sample_of(position)) {
+        Some((first, later)) if position > 0 => obstacle::between(first, later),
+        _ => Vec::new(),
+    };
+    (0..sides.len()).map(of_side).collect()
 }
 
-/// The rows of one scenario, without verdicts. `figures` has an element for each side.
-fn rows_of<'a>(scenario: &str, figures: &[Option<&'a Figures>]) -> Vec<Row<'a>> {
+/// The rows of one scenario, without verdicts.
+fn rows_of<'a>(pair: &Pair<'a>, obstacles: &[Vec<(Obstacle, String)>]) -> Vec<Row<'a>> {
     let row = |figure: Figure| {
-        let cell = |figures: &Option<&'a Figures>| Cell {
-            distribution: figures.and_then(|figures| figures.get(&figure)),
+        let cell = |side: usize| Cell {
+            distribution: pair.samples[side].and_then(|sample| sample.figures.get(&figure)),
+            obstacle: obstacles[side].iter().map(|(obstacle, _)| *obstacle).find(|obstacle| obstacle.concerns(figure)),
             verdict: None,
         };
-        Row { scenario: scenario.to_owned(), figure, cells: figures.iter().map(cell).collect() }
+        Row { scenario: pair.name.clone(), figure, cells: (0..pair.samples.len()).map(cell).collect() }
     };
     let is_measured = |row: &Row<'_>| row.cells.iter().any(|cell| cell.distribution.is_some());
     Figure::ALL.into_iter().map(row).filter(is_measured).collect()
 }
 
-fn note_of_edits(sides: &[Side], scenarios: &[&str]) -> Option<String> {
-    let is_edited = |name: &&&str| {
-        let hashes = BTreeSet::from_iter(sides.iter().filter_map(|side| side.hash_of(name)).map(|hash| hash.0));
-        hashes.len() > 1
-    };
-    let edited = Vec::from_iter(scenarios.iter().filter(is_edited));
-    (!edited.is_empty()).then(|| format!("The sides have different versions of {}.", listed(&edited)))
+/// The clauses about one scenario: its obstacles, and the runs of each side that a reader must know of.
+fn remarks(pair: &Pair<'_>, obstacles: &[Vec<(Obstacle, String)>]) -> Vec<String> {
+    let mut remarks = Vec::new();
+    for (side, sample) in pair.samples.iter().enumerate() {
+        let letter = letter(side);
+        let of_runs = sample.and_then(|sample| sample.conditions.as_ref()).map(Conditions::remarks).unwrap_or_default();
+        remarks.extend(of_runs.into_iter().map(|remark| format!("side {letter}: {remark}")));
+        let no_verdict = |(obstacle, why): &(Obstacle, String)| {
+            format!("side {letter} gets no verdict on {}, because {why}", obstacle.figures())
+        };
+        remarks.extend(obstacles[side].iter().map(no_verdict));
+    }
+    remarks
 }
 
-fn listed(names: &[impl fmt::Display]) -> String {
-    Vec::from_iter(names.iter().map(ToString::to_string)).join(", ")
+/// Tests each figure that can be compared. Returns the number of tests.
+fn add_verdicts(rows: &mut [Row<'_>], limit_percent: Option<u64>) -> u64 {
+    let scans = Vec::from_iter(rows.iter().map(Row::scans));
+    let tests = scans.iter().flatten().flatten().filter(|scan| scan.can_differ()).count().max(1) as u64;
+    for (row, scans) in rows.iter_mut().zip(scans) {
+        let first = row.cells[0].distribution;
+        for (cell, scan) in row.cells[1..].iter_mut().zip(scans) {
+            let (Some(first), Some(later), Some(scan)) = (first, cell.distribution, scan) else { continue };
+            let exceeds = |percent| {
+                let raised = Scan::with_allowance(&first.counts, &later.counts, percent);
+                raised.difference(Direction::Worse, tests).is_some()
+            };
+            let difference = |direction| scan.can_differ().then(|| scan.difference(direction, tests)).flatten();
+            let (worse, better) = (difference(Direction::Worse), difference(Direction::Better));
+            let is_regression = worse.is_some() && limit_percent.is_some_and(exceeds);
+            let has_enough_runs = worse.or(better).is_some() || scan.has_enough_runs(tests);
+            cell.verdict = Some(Verdict { worse, better, has_enough_runs, is_regression });
+        }
+    }
+    tests
 }
-
-/// The headings of [`Row::numbers`].
-pub(super) const COLUMNS: [&str; 5] = ["runs", "median", "p90", "p99", "worst"];
 
 /// With more scenarios, a reader first sees only the rows with a difference.
 const SHORT_SCENARIOS_MAX: usize = 8;

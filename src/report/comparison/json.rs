@@ -1,8 +1,9 @@
 //! A comparison for a script. `report::schema::compare` describes the keys.
 
 use crate::outcome::Exit;
-use crate::report::comparison::compared::{Cell, Compared, Row};
-use crate::report::comparison::scan::Difference;
+use crate::report::comparison::compared::Compared;
+use crate::report::comparison::row::{Row, Size};
+use crate::report::comparison::scan::{Difference, Direction};
 use crate::report::comparison::side::{Side, letter};
 use crate::report::comparison::splits::CERTAIN;
 use crate::report::schema::compare::{CellLine, CompareOutput, DifferenceLine, RowLine, SideLine, probability};
@@ -35,29 +36,35 @@ fn side_line((position, side): (usize, &Side)) -> SideLine {
 }
 
 fn row_line(row: &Row<'_>) -> RowLine {
-    RowLine { figure: row.figure, scenario: row.scenario.clone(), sides: row.cells.iter().map(cell_line).collect() }
+    let sides = (0..row.cells.len()).map(|side| cell_line(row, side)).collect();
+    RowLine { figure: row.figure, scenario: row.scenario.clone(), sides }
 }
 
-fn cell_line(cell: &Cell<'_>) -> Option<CellLine> {
+fn cell_line(row: &Row<'_>, side: usize) -> Option<CellLine> {
+    let cell = &row.cells[side];
     let (distribution, verdict) = (cell.distribution?, cell.verdict.as_ref());
+    let line = |difference, direction| difference_line(difference, row.size(side, direction));
     Some(CellLine {
-        better: verdict.and_then(|verdict| verdict.better).map(difference_line),
+        better: verdict.and_then(|verdict| verdict.better).map(|better| line(better, Direction::Better)),
         enough_runs: verdict.map(|verdict| verdict.has_enough_runs),
         median: distribution.percentile(50),
+        obstacle: cell.obstacle,
         p90: distribution.percentile(90),
         p99: distribution.percentile(99),
         regression: verdict.is_some_and(|verdict| verdict.is_regression),
         runs: distribution.runs(),
-        worse: verdict.and_then(|verdict| verdict.worse).map(difference_line),
+        worse: verdict.and_then(|verdict| verdict.worse).map(|worse| line(worse, Direction::Worse)),
         worst: distribution.worst.value,
     })
 }
 
-fn difference_line(Difference { threshold, above, chance }: Difference) -> DifferenceLine {
+fn difference_line(Difference { threshold, above, chance, .. }: Difference, size: Size) -> DifferenceLine {
     DifferenceLine {
         p_value: probability(chance, CERTAIN),
         runs_above: above.later,
         runs_above_in_a: above.first,
+        size: size.first.abs_diff(size.later),
+        size_at: size.column.to_owned(),
         threshold,
     }
 }

@@ -5,14 +5,20 @@
 //! | module | holds |
 //! |---|---|
 //! | [`side`] | the parts of a `sweep.json` that a comparison needs |
-//! | [`compared`] | a row for each scenario and figure, with a verdict for each later side |
+//! | [`compared`] | the verdicts, the conclusions and the exit code |
+//! | `pairs` | the scenarios that the sides have in common |
+//! | `obstacle` | the reasons why two distributions are not alike |
+//! | `row` | one figure of one scenario, and its verdicts in words |
 //! | `scan`, `splits` | the statistical test |
 //! | [`text`], [`page`], [`json`] | the result for a terminal, a browser and a script |
 
 mod chart;
 pub(crate) mod compared;
 pub(crate) mod json;
+pub(crate) mod obstacle;
 pub(crate) mod page;
+pub(crate) mod pairs;
+mod row;
 mod scan;
 pub(crate) mod side;
 mod splits;

@@ -2,7 +2,8 @@
 
 use crate::outcome::Exit;
 use crate::report::comparison::chart;
-use crate::report::comparison::compared::{COLUMNS, Compared, Row, Verdict};
+use crate::report::comparison::compared::Compared;
+use crate::report::comparison::row::{COLUMNS, Row, Verdict};
 use crate::report::comparison::side::letter;
 use crate::report::html::{escaped_text, filled, hash};
 use crate::report::index::html::STYLE as SWEEP_STYLE;
@@ -31,7 +32,8 @@ fn limit(compared: &Compared<'_>) -> String {
         Exit::Undecided => "unsure",
         _ => "bad",
     };
-    compared.limit_words().map(|words| format!("<p class=\"limit {tone}\">{words}</p>\n")).unwrap_or_default()
+    let words = compared.limit_words().map(|words| escaped_text(&words));
+    words.map(|words| format!("<p class=\"limit {tone}\">{words}</p>\n")).unwrap_or_default()
 }
 
 fn sides(compared: &Compared<'_>) -> String {
@@ -68,8 +70,9 @@ fn figure(row: &Row<'_>) -> String {
             Some(Verdict { better: Some(_), .. }) => "good",
             _ => "note",
         };
-        for finding in row.findings(side) {
-            findings += &format!("<p class=\"{tone}\">{}: {}</p>", letter(side), escaped_text(&finding));
+        let lines = Vec::from_iter(row.findings(side).iter().map(|line| escaped_text(line)));
+        if !lines.is_empty() {
+            findings += &format!("<p class=\"{tone}\">{}: {}</p>", letter(side), lines.join("<br>"));
         }
     }
     let (title, chart) = (row.figure.name(), chart::render(row));

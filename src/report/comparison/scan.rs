@@ -7,6 +7,7 @@
 //! The p-value of the statistic is that of a permutation test: the share of all divisions of the runs into two sides whose
 //! statistic is as small. The thresholds depend only on the values of both sides together, so ties need no special rule.
 
+use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
 use crate::report::comparison::splits::{CERTAIN, Chance, Runs, Splits};
@@ -27,6 +28,7 @@ pub(crate) struct Difference {
     pub threshold: u64,
     /// The runs whose value is above the threshold.
     pub above: Runs,
+    pub runs: Runs,
     /// An upper bound of the p-value, multiplied by the number of tests.
     pub chance: Chance,
 }
@@ -95,7 +97,10 @@ impl Scan {
             };
             (chance, *threshold)
         };
-        let (smallest, clearest) = self.thresholds.iter().map(with_chance).min_by_key(|(chance, _)| *chance)?;
+        // With many runs, the p-values of many thresholds round to 0.
+        let clearest_first =
+            |(chance, threshold): &(Chance, Threshold)| (*chance, Reverse(self.gap_of_shares(threshold)));
+        let (smallest, clearest) = self.thresholds.iter().map(with_chance).min_by_key(clearest_first)?;
         // The p-value of the statistic is at least the statistic, and at most the sum over thresholds and directions.
         if smallest.saturating_mul(tests) > LEVEL {
             return None;
@@ -104,7 +109,17 @@ impl Scan {
         let is_bound_enough = self.runs.total() > COUNTED_RUNS_MAX || bound.saturating_mul(tests) < NEGLIGIBLE;
         let uncorrected = if is_bound_enough { bound } else { self.share_of_divisions(smallest) };
         let chance = uncorrected.saturating_mul(tests);
-        (chance <= LEVEL).then_some(Difference { threshold: clearest.value, above: clearest.above, chance })
+        (chance <= LEVEL).then_some(Difference {
+            threshold: clearest.value,
+            above: clearest.above,
+            runs: self.runs,
+            chance,
+        })
+    }
+
+    /// The difference between the sides' shares of runs above a threshold, times the product of their runs.
+    fn gap_of_shares(&self, Threshold { above, .. }: &Threshold) -> u64 {
+        (above.first * self.runs.later).abs_diff(above.later * self.runs.first)
     }
 
     /// The share of all divisions of the runs in which some threshold has so small a p-value, in either direction.

@@ -9,23 +9,28 @@ use serde::Deserialize;
 
 use crate::outcome::core_build::CoreBuild;
 use crate::plain::counted;
-use crate::report::availability::distribution::{Distribution, Distributions};
-use crate::report::availability::figure::Figure;
+use crate::report::availability::conditions::Conditions;
+use crate::report::availability::distribution::{Distribution, Figures};
 use crate::report::comparison::splits::RUNS_MAX;
 use crate::report::index::json::VERSION;
 use crate::report::schema::Hexadecimal;
 use crate::report::schema::flags::RunFlags;
 use crate::report::schema::sweep::ScenarioLine;
 
-/// The distributions of one scenario.
-pub(super) type Figures = BTreeMap<Figure, Distribution>;
+/// The runs of one scenario. Each distribution has runs.
+#[derive(Debug, Default)]
+pub(super) struct Sample {
+    pub figures: Figures,
+    /// `None` for an older result.
+    pub conditions: Option<Conditions>,
+}
 
-/// A sweep. It has at least one distribution, and each distribution has runs.
+/// A sweep. It has at least one sample.
 #[derive(Debug)]
 pub(crate) struct Side {
     /// The file or folder, as the user has named it.
     pub name: String,
-    pub(super) scenarios: BTreeMap<String, Figures>,
+    pub(super) scenarios: BTreeMap<String, Sample>,
     pub(super) keys: Keys,
 }
 
@@ -46,7 +51,9 @@ pub(super) struct Keys {
     pub options: RunFlags,
     #[serde(default)]
     pub core_builds: Vec<CoreBuild>,
-    availability: Option<Distributions>,
+    availability: Option<BTreeMap<String, Figures>>,
+    #[serde(default)]
+    measurement: BTreeMap<String, Conditions>,
 }
 
 /// The reason why a file cannot be compared. Its text follows the name of the file.
@@ -66,14 +73,22 @@ impl Side {
         if keys.version != VERSION {
             return Err(SideError::OtherVersion(keys.version));
         }
-        let Distributions(mut scenarios) = keys.availability.take().ok_or(SideError::Older)?;
-        scenarios.retain(|_, figures| !figures.is_empty());
+        let mut scenarios: BTreeMap<String, Sample> = BTreeMap::new();
+        for (scenario, figures) in keys.availability.take().ok_or(SideError::Older)? {
+            scenarios.entry(scenario).or_default().figures = figures;
+        }
+        for (scenario, conditions) in std::mem::take(&mut keys.measurement) {
+            scenarios.entry(scenario).or_default().conditions = Some(conditions);
+        }
+        let has_runs_without_figures = |conditions: &Conditions| conditions.runs() > conditions.measured;
+        scenarios
+            .retain(|_, it| !it.figures.is_empty() || it.conditions.as_ref().is_some_and(has_runs_without_figures));
         if scenarios.is_empty() {
             return Err(SideError::NothingMeasured);
         }
         let has_possible_counts =
             |distribution: &Distribution| (1..=keys.runs_made.min(RUNS_MAX)).contains(&distribution.runs());
-        if let Some((scenario, _)) = scenarios.iter().find(|(_, figures)| !figures.values().all(has_possible_counts)) {
+        if let Some((scenario, _)) = scenarios.iter().find(|(_, it)| !it.figures.values().all(has_possible_counts)) {
             return Err(SideError::WrongCounts { scenario: scenario.clone() });
         }
         Ok(Side { name, scenarios, keys })

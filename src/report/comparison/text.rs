@@ -1,7 +1,8 @@
 //! A comparison for a terminal: the sides, one table, and the conclusions.
 
 use crate::plain;
-use crate::report::comparison::compared::{COLUMNS, Compared, Row};
+use crate::report::comparison::compared::Compared;
+use crate::report::comparison::row::{COLUMNS, Row};
 use crate::report::comparison::side::letter;
 
 /// Which rows the table has.
@@ -28,9 +29,14 @@ pub(crate) fn render(compared: &Compared<'_>, rows: Rows) -> String {
     }
     let hidden = compared.rows.len() - shown.len();
     if hidden > 0 {
-        lines.push(format!("--verbose shows {} without a difference.", plain::counted(hidden, "figure")));
+        lines.push(format!("--verbose shows {} without a difference or a verdict.", plain::counted(hidden, "figure")));
     }
-    lines.extend(compared.notes.iter().cloned().map(sentence));
+    let notes_shown = if shows_all { compared.notes.len() } else { compared.notes.len().min(NOTES_SHOWN_MAX) };
+    lines.extend(compared.notes[..notes_shown].iter().cloned().map(sentence));
+    let hidden_notes = compared.notes.len() - notes_shown;
+    lines.extend(
+        (hidden_notes > 0).then(|| format!("--verbose shows {}.", plain::counted(hidden_notes, "further note"))),
+    );
     lines.push(sentence(format!("Method: {}", compared.method())));
     lines.extend(compared.conclusions().into_iter().chain(compared.limit_words()).map(sentence));
     lines.join("\n")
@@ -60,3 +66,6 @@ fn table(rows: &[&Row<'_>]) -> Vec<String> {
     }
     lines
 }
+
+/// Of many scenarios, most may have a note.
+const NOTES_SHOWN_MAX: usize = 8;

@@ -51,8 +51,7 @@ pub(crate) struct Additions {
     pub mildest: MildestKey,
     pub flags: FlagsOfSweep,
     pub shards: ShardKeys,
-    /// `None` for an older result.
-    pub availability: Option<Distributions>,
+    pub availability: Distributions,
 }
 
 /// The same, with the additions, the comparison with a baseline, and the exit code of the command.

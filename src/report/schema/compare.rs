@@ -5,6 +5,7 @@ use serde::Serialize;
 use crate::outcome::Exit;
 use crate::outcome::core_build::CoreBuild;
 use crate::report::availability::figure::Figure;
+use crate::report::comparison::obstacle::Obstacle;
 use crate::report::schema::flags::RunFlags;
 
 /// The whole output.
@@ -14,7 +15,7 @@ pub(crate) struct CompareOutput {
     pub max_regression_percent: Option<u64>,
     /// The statistical method, in words.
     pub method: String,
-    /// Sentences about scenarios that are not compared, or whose texts differ.
+    /// Sentences about scenarios that are not compared, whose texts differ, or whose runs lack figures.
     pub notes: Vec<String>,
     /// The path of the page; null if it could not be written.
     pub page: Option<String>,
@@ -67,6 +68,8 @@ pub(crate) struct CellLine {
     pub enough_runs: Option<bool>,
     /// The 50th percentile.
     pub median: u64,
+    /// The `Obstacle` to a verdict; null without one.
+    pub obstacle: Option<Obstacle>,
     /// The 90th percentile.
     pub p90: u64,
     /// The 99th percentile.
@@ -90,6 +93,10 @@ pub(crate) struct DifferenceLine {
     pub runs_above: u64,
     /// The number of the first side's runs above the threshold.
     pub runs_above_in_a: u64,
+    /// By how much the sides differ, in the unit of the figure.
+    pub size: u64,
+    /// The place of that size: `median`, `p90`, `p99` or `worst`.
+    pub size_at: String,
     /// The threshold, in the unit of the figure.
     pub threshold: u64,
 }

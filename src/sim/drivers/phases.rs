@@ -32,6 +32,7 @@ impl Drivers {
         for host in cluster.roster().nodes() {
             cluster.start(self, host);
         }
+        cluster.monitor_mut().course_mut().waits_for_set_up = cluster.cores().evidence.is_of_server();
         self.workload.start(cluster);
         self.authored.iter_mut().for_each(|clients| clients.start(cluster));
         if self.operator.is_some() {
@@ -179,7 +180,10 @@ impl Drivers {
             }
         }
         self.ending.settle.begin(cluster);
-        let Some(outage) = outage else { return self.workload.finish(cluster) };
+        let Some(outage) = outage else {
+            cluster.monitor_mut().course_mut().load_end = Some(cluster.now());
+            return self.workload.finish(cluster);
+        };
         cluster.inject(self, Source::LastPhase(outage.fault()), outage.effect(cluster));
         cluster.keep_away(outage.absent);
         self.ending.outage = Some(outage);

@@ -40,11 +40,6 @@ impl Monitor {
     /// A client has invoked an operation.
     pub(crate) fn on_invoked(&mut self, cluster: &ClusterView<'_>, client: ClientId, serial: u64, ask: Invocation) {
         self.history.bytes += OPERATION_BYTES;
-        self.attempts.invoked(cluster.now, &ask);
-        // The simulator's own operations are those of a further client.
-        if client.0 as usize == cluster.clients.len() {
-            self.leave_last_operation_unmeasured();
-        }
         let index = self.history.recorded.invoked(cluster.now, client, serial, ask);
         let operation = &self.history.operations()[index];
         self.run_judge.show(cluster.hosts, cluster.now, None, ObservedEvent::Invoked { index, operation });
@@ -76,7 +71,7 @@ impl Monitor {
         }
         let index = self.history.recorded.returned(cluster.now, client, serial, outcome);
         let operation = &self.history.operations()[index];
-        self.attempts.returned(cluster.now, index, &operation.outcome);
+        self.attempts.on_returned(cluster.now, index, &operation.outcome);
         self.run_judge.show(cluster.hosts, cluster.now, None, ObservedEvent::Returned { index, operation });
         self.recorder.operation(cluster.now, index, operation);
     }

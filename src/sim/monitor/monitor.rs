@@ -71,7 +71,7 @@ impl Monitor {
             exchanges: Exchanges::default(),
             missed_demand: None,
             history: History::default(),
-            attempts: Attempts::default(),
+            attempts: Attempts::new(plan),
             upkeep: Upkeep::default(),
             varies_addresses: plan.varies_addresses(),
             peer_requests: PeerRequests::new(Names::of(&node_config(plan, HostId(0)))),

@@ -5,12 +5,14 @@
 //! user's core fails the demands that go further only if it has made the promise on which they rest. Otherwise it gets a warning.
 //! So does any other core whose leader goes on taking writes while its disk hangs.
 
+use std::time::Duration;
+
 use crate::check::kinds::driver::Kind;
 use crate::check::kinds::{ViolationKind, process, servers};
 use crate::check::{self, CORE, NEVER_PANICS, NO_BUSY_LOOP, before_numbers};
 use crate::history::operation::{Operation, Outcome};
 use crate::ids::Epoch;
-use crate::script::demands::outage_over;
+use crate::script::demands::{outage_over, outage_unjudged};
 use crate::sim::HostId;
 use crate::sim::foreign::CoreError;
 use crate::sim::foreign::declared::Promise;
@@ -41,11 +43,14 @@ impl Monitor {
                 self.judge_leader_changes(cluster, first_commit, promise)
             }
             Demand::CurrentOutage => {
-                let limit = cluster.plan.outage_max;
-                let may_exceed = limit.is_some_and(|limit| self.attempts.may_have_outage(cluster.now, limit));
-                may_exceed && self.judge_longest_outage(cluster)
+                let may_exceed = |limit: &Duration| self.attempts.may_have_outage(cluster.now, *limit);
+                let limit = cluster.plan.outages.longest.filter(may_exceed);
+                limit.is_some_and(|limit| self.judge_outages(cluster.now, limit))
             }
-            Demand::LongestOutage => self.judge_longest_outage(cluster),
+            Demand::LongestOutage => {
+                let limit = cluster.plan.outages.longest;
+                limit.is_some_and(|limit| self.judge_outages_of_whole_run(cluster.now, limit))
+            }
         }
     }
 
@@ -99,16 +104,18 @@ impl Monitor {
     }
 
     /// The limit is the user's own, so it holds for every core.
-    fn judge_longest_outage(&mut self, cluster: &ClusterView<'_>) -> bool {
-        let Some(limit) = cluster.plan.outage_max.filter(|_| !self.has_violation()) else { return false };
-        match outage_over(limit, self.availability(cluster.now)) {
-            Ok(None) => false,
-            Ok(Some(kind)) => self.run_judge.violate(kind.violation(check::LONGEST_OUTAGE, cluster.now, None)),
-            Err(why) => {
-                self.run_judge.give_up(why);
-                false
-            }
+    fn judge_outages(&mut self, now: Instant, limit: Duration) -> bool {
+        let measured = self.availability(now).filter(|_| !self.has_violation());
+        let found = measured.and_then(|measured| outage_over(limit, &measured));
+        found.is_some_and(|kind| self.run_judge.violate(kind.violation(check::LONGEST_OUTAGE, now, None)))
+    }
+
+    fn judge_outages_of_whole_run(&mut self, now: Instant, limit: Duration) -> bool {
+        let fails = self.judge_outages(now, limit);
+        if let Some(why) = outage_unjudged(limit, self.availability(now).as_ref()).filter(|_| !self.has_violation()) {
+            self.run_judge.give_up(why);
         }
+        fails
     }
 
     /// Reports a condition that has not come true, with the slow disk that may be the cause. Returns whether the run fails.

@@ -61,7 +61,6 @@ fn client_client_Client_finish<'s>(a: &'s mut client::client::Client) { client::
 fn client_client_Client_is_done<'s>(a: &'s client::client::Client) -> bool { client::client::Client::is_done(a) }
 fn client_client_Client_workload<'s>(a: &'s client::client::Client) -> &'s client::workload::Workload { client::client::Client::workload(a) }
 fn client_client_Client_traits(it: client::client::Client) -> impl Clone + Debug { it }
-fn client_client_Event(it: &client::client::Event) { match it { client::client::Event::Invoked { serial, ask } => { let _: *const u64 = serial; let _: *const history::Invocation = ask; }, client::client::Event::Returned { serial, outcome } => { let _: *const u64 = serial; let _: *const history::Outcome = outcome; }, client::client::Event::Consumed { from, batches, high_watermark } => { let _: *const ids::Offset = from; let _: *const Vec<record::batch::RecordBatch> = batches; let _: *const ids::Offset = high_watermark; }, client::client::Event::RefusedUnfairly { error } => { let _: *const i16 = error; } } }
 fn client_client_Event_record<'s>(a: &'s client::client::Event, b: time::Instant, c: history::ClientId, d: &mut history::recorder::Recorder) -> Option<usize> { client::client::Event::record(a, b, c, d) }
 fn client_client_Event_traits(it: client::client::Event) -> impl Clone + Debug + PartialEq + Send + Sync + std::panic::RefUnwindSafe + std::panic::UnwindSafe { it }
 fn client_cluster_Cluster(it: &client::cluster::Cluster) { match it { client::cluster::Cluster { .. } => () } }

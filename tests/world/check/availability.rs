@@ -34,9 +34,20 @@ fn measured(desk: &Desk, text: &str) -> (Option<String>, Value) {
 #[test]
 fn writes_that_fail_with_an_error_are_an_outage() {
     let (line, figures) = measured(&Desk::new("check-outage"), &history(":fail, :error :no-leader"));
-    let expected = "longest outage 1.52s, total 1.52s; latency: median 10ms, p99 10ms; 2 failed, 0 open";
+    let expected = "longest outage 1.52s, total 1.52s; latency: median 20ms, p99 1.52s; 2 failed, 0 open";
     assert_eq!(line.as_deref(), Some(expected));
     assert_eq!(figures["outages"], json!([{ "from": 1_490_000_000u64, "to": 3_010_000_000u64 }]));
+}
+
+#[test]
+fn a_fault_before_the_first_successful_write_begins_the_measurement() {
+    let text = "{:process 0, :type :invoke, :f :write, :value 1, :time 0}
+        {:process :nemesis, :type :info, :f :start, :value nil, :time 1000000000}
+        {:process 0, :type :ok, :f :write, :value 1, :time 5000000000}
+        {:process 0, :type :invoke, :f :read, :value nil, :time 5000000001}
+        {:process 0, :type :ok, :f :read, :value 1, :time 5000000002}";
+    let (_, figures) = measured(&Desk::new("check-early-fault"), text);
+    assert_eq!(figures["outages"], json!([{ "from": 1_000_000_000u64, "to": 5_000_000_000u64 }]));
 }
 
 #[test]

@@ -19,7 +19,12 @@ const SECTIONS: &[(&str, &[&str])] = &[
     ("Warnings and missed steps", &["report/schema/warnings"]),
     (
         "Availability",
-        &["report/availability/measured", "report/availability/table", "report/availability/distribution"],
+        &[
+            "report/availability/measured",
+            "report/availability/table",
+            "report/availability/distribution",
+            "report/availability/conditions",
+        ],
     ),
     ("Baselines", &["report/schema/baseline"]),
     ("Shards and kept files", &["report/schema/shards", "report/index/kept"]),
@@ -49,6 +54,7 @@ const CHOICES: &[(&str, &str)] = &[
     ("KnownFlag", "report/schema/flags"),
     ("Limit", "report/schema/searches"),
     ("MissCause", "outcome/missed"),
+    ("Obstacle", "report/comparison/obstacle"),
     ("Outcome", "junit/run"),
     ("Scope", "report/schema/baseline"),
     ("Status", "report/schema/baseline"),

@@ -10,6 +10,7 @@ use std::time::Duration;
 use crate::node::Input;
 use crate::plain::rounded;
 use crate::scenario::Fault;
+use crate::scenario::drawn::Plan;
 use crate::scenario::script::impairment::Impairment;
 use crate::scenario::script::moment::{FileMoment, Operation};
 use crate::scenario::script::{Action, Advertised, Format, Moment, Target};
@@ -146,6 +147,9 @@ pub(crate) struct Stop {
 impl Cluster<'_> {
     /// Counts a fault, records it in the trace, carries it out, and notes the step that repeats it.
     pub(crate) fn inject(&mut self, hooks: &mut impl Hooks, source: Source, effect: Effect) {
+        if effect.disturbs(&self.plan) {
+            self.monitor.course_mut().on_fault(self.now);
+        }
         if let Source::LastPhase(what) | Source::Drill(what) = &source {
             match effect.kind() {
                 Some(kind) => {
@@ -398,6 +402,14 @@ impl Effect {
             Effect::ImpairNode { impairment, .. } => matches!(impairment.kind, Fault::Drift | Fault::Jump),
             Effect::KillTwice { .. } | Effect::ImpairLinks { .. } => false,
             _ => true,
+        }
+    }
+
+    /// Whether it may begin an outage. Distances and the clocks with which the nodes begin are conditions of the whole run.
+    fn disturbs(&self, plan: &Plan) -> bool {
+        match self {
+            Effect::ImpairLinks { impairment, .. } => !plan.is_distance(impairment),
+            _ => self.kind().is_some_and(|kind| kind != Fault::Offset),
         }
     }
 

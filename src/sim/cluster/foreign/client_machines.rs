@@ -159,9 +159,6 @@ impl Cluster<'_> {
         let timeout_ms = self.pace(host).to_core(timeout.as_nanos() as u64);
         let ask = Invocation::Authored { name: request.name().to_owned(), text: String::new() };
         self.operation_invoked(client, SERIAL, ask);
-        if !matches!(request, WorkloadRequest::Operation { .. }) {
-            self.monitor.leave_last_operation_unmeasured();
-        }
         self.monitor.caused_by(self.monitor.last_event());
         // The client's own timeout comes first, and has an error to show.
         let deadline = self.now + timeout * 5 / 4;

@@ -128,7 +128,10 @@ pub(in crate::sim::drivers) fn input_of(Arrival { connection, parcel, .. }: Arri
 /// Enters an event of a client into the history, or shows it to the judge.
 fn report(cluster: &mut Cluster<'_>, client: usize, event: Event) {
     match event {
-        Event::Invoked { serial, ask } => cluster.operation_invoked(client, serial, ask.into()),
+        Event::Invoked { serial, ask, pace } => {
+            cluster.operation_invoked(client, serial, ask.into());
+            pace.into_iter().for_each(|pace| cluster.monitor_mut().measure_last_operation(pace));
+        }
         Event::Returned { serial, outcome } => cluster.operation_returned(client, serial, outcome.into()),
         Event::Consumed { from, batches, high_watermark } => {
             cluster.show(None, ObservedEvent::Consumed { from, batches: &batches, high_watermark });

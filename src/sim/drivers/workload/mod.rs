@@ -6,7 +6,8 @@
 //! | `servers` | those of whole servers |
 //!
 //! A new workload implements [`Workload`], and gets a line in [`of`]. It enters its operations into the history with
-//! `Cluster::operation_invoked` and `operation_returned`, and the judge checks them there.
+//! `Cluster::operation_invoked` and `operation_returned`, and the judge checks them there. `Monitor::measure_last_operation`
+//! makes an operation count for the availability.
 
 pub(crate) mod kafka;
 pub(super) mod servers;

@@ -7,6 +7,7 @@ use std::time::Duration;
 
 use crate::check::server_event::ServerEvent;
 use crate::digest::Digest;
+use crate::history::availability::Pace;
 use crate::prng::Prng;
 use crate::sim::cluster::Cluster;
 use crate::sim::cluster::foreign::client_machines::WorkloadRequest;
@@ -68,6 +69,11 @@ impl AuthoredClients {
             true => self.draw_operation(),
         };
         match request {
+            Some(operation @ WorkloadRequest::Operation { .. }) => {
+                cluster.request_of_client(client, operation);
+                let pace = Pace::of_pauses(cluster.now(), self.interval(), self.interval());
+                cluster.monitor_mut().measure_last_operation(pace);
+            }
             Some(request) => cluster.request_of_client(client, request),
             None => self.schedule(cluster, client),
         }
@@ -135,9 +141,14 @@ impl AuthoredClients {
         None
     }
 
+    /// The mean time between two operations of one client.
+    fn interval(&self) -> Duration {
+        Duration::from_nanos(1_000_000_000 * self.invoked_at.len() as u64 / self.workload.operations_per_second)
+    }
+
     /// The pace counts from the client's last invocation.
     fn schedule(&mut self, cluster: &mut Cluster<'_>, client: usize) {
-        let pace_nanos = 1_000_000_000 * self.invoked_at.len() as u64 / self.workload.operations_per_second;
+        let pace_nanos = self.interval().as_nanos() as u64;
         let at = self.invoked_at[client] + Duration::from_nanos(self.draws.below(2 * pace_nanos + 1));
         cluster.set_timer(at.max(cluster.now() + PAUSE_MIN), Timer::AuthoredClient(client as u32));
     }

@@ -9,6 +9,7 @@ use std::rc::Rc;
 use std::time::Duration;
 
 use crate::client::{ClientWork, Reads};
+use crate::history::availability::Pace;
 use crate::history::key::{Command, KeyOperation};
 use crate::history::operation::Outcome;
 use crate::history::value;
@@ -88,6 +89,20 @@ impl Workload for KeyClients {
     }
 }
 
+impl KeyClient {
+    /// Its plan after an invocation. About half of the operations of a client that reads are writes.
+    fn pace(&self, now: Instant) -> Pace {
+        let interval = self.work.pace.unwrap_or_default().max(PAUSE_MIN);
+        let write_interval = if self.work.reads == Reads::None { interval } else { interval * 2 };
+        let pace = Pace::of_pauses(now, interval, write_interval);
+        Pace { next_due: pace.next_due.filter(|_| !self.is_exhausted()), ..pace }
+    }
+
+    fn is_exhausted(&self) -> bool {
+        self.work.operations.is_some_and(|most| u64::from(self.invoked) >= most)
+    }
+}
+
 impl KeyClients {
     /// Clients with this work, which have done nothing yet.
     pub fn new(work: impl Iterator<Item = ClientWork>, draws: Rc<RefCell<Prng>>) -> KeyClients {
@@ -128,7 +143,7 @@ impl KeyClients {
     fn invoke(&mut self, cluster: &mut Cluster<'_>, client: usize) {
         let (now, is_over) = (cluster.now(), cluster.is_healed());
         let KeyClient { work, invoked, node, .. } = self.clients[client];
-        if is_over || work.operations.is_some_and(|most| u64::from(invoked) >= most) {
+        if is_over || self.clients[client].is_exhausted() {
             return;
         }
         if !self.audit.set_up.advance(cluster, &mut self.draws.borrow_mut()) {
@@ -144,6 +159,7 @@ impl KeyClients {
         let request = cluster.servers().request(ask);
         self.clients[client] = KeyClient { work, invoked: invoked + 1, asked: Some((ask, now)), node: Some(to) };
         cluster.operation_invoked(client, SERIAL, ask.into());
+        cluster.monitor_mut().measure_last_operation(self.clients[client].pace(now));
         cluster.call(Caller::Client(client), to, request);
     }
 

@@ -1,0 +1,88 @@
+//! The keys `outage_threshold` and `expect.longest_outage`, and the times that a healthy cluster of a plan needs.
+
+use std::time::Duration;
+
+use crate::history::availability::THRESHOLD;
+use crate::scenario::drawn::Plan;
+use crate::scenario::reader::{DAY, Object, Reader};
+use crate::scenario::script::impairment::Impairment;
+use crate::scenario::script::{Action, Step};
+use crate::scenario::{Fault, ScenarioError, keys};
+
+/// Both keys.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) struct OutageKeys {
+    pub threshold: Option<Duration>,
+    pub longest: Option<Duration>,
+}
+
+impl OutageKeys {
+    /// Reads them from the whole scenario. A shorter limit than any outage could not be judged.
+    pub(super) fn read(reader: &Reader<'_>, scenario: &Object<'_>) -> Result<OutageKeys, ScenarioError> {
+        let threshold = scenario.get("outage_threshold").map(|node| reader.duration(&node, THRESHOLD_NANOS_MIN, DAY));
+        let threshold = threshold.transpose()?;
+        let least = threshold.unwrap_or(THRESHOLD).as_nanos() as u64;
+        let expect = scenario.get("expect").map(|node| reader.object(&node, keys::EXPECT)).transpose()?;
+        let longest = expect.and_then(|expect| expect.get("longest_outage"));
+        let longest = longest.map(|node| reader.duration(&node, least, DAY)).transpose()?;
+        Ok(OutageKeys { threshold, longest })
+    }
+}
+
+impl Plan {
+    /// A longer time without a successful write is an outage. A default never hides an outage that the scenario forbids.
+    pub fn outage_threshold(&self) -> Duration {
+        let default = self.healthy_operation_max().min(self.outages.longest.unwrap_or(Duration::MAX));
+        self.outages.threshold.unwrap_or(default)
+    }
+
+    /// The time within which a healthy cluster serves any operation, at the distances of this plan. It is a round number.
+    pub fn healthy_operation_max(&self) -> Duration {
+        let distance = self.distances().map(|delay| Duration::from_nanos(delay.by.1.unsigned_abs())).max();
+        // Beyond the fetch timeout, no quorum is healthy.
+        let round_trip = |one_way: Duration| (one_way * 2).min(self.settings.fetch_timeout);
+        let to_client = round_trip(self.settings.latency.1);
+        let to_peer = round_trip(self.settings.latency.1 + distance.unwrap_or_default());
+        let needed = to_client * CLIENT_ROUND_TRIPS + to_peer * PEER_ROUND_TRIPS + self.settings.sync.1 * SYNCS;
+        let tenths = needed.as_millis().div_ceil(100) as u64;
+        Duration::from_millis(tenths * 100).max(THRESHOLD)
+    }
+
+    /// The time within which a healthy cluster has its first leader, also after a few split votes.
+    pub fn first_election_max(&self) -> Duration {
+        let round = self.settings.election_timeout * 2 + self.healthy_operation_max();
+        self.settings.fetch_timeout + round * ELECTION_ROUNDS
+    }
+
+    /// Whether a delay of links describes where the nodes are, and so is no fault.
+    pub fn is_distance(&self, impairment: &Impairment) -> bool {
+        self.distances().any(|distance| distance == impairment)
+    }
+
+    /// The actions `jitter` without an end that the run begins with.
+    fn distances(&self) -> impl Iterator<Item = &Impairment> {
+        let is_at_start = |step: &&Step| {
+            let times = [step.trigger.at, step.trigger.after];
+            step.trigger.when.is_none() && times.into_iter().flatten().all(|time| time.is_zero())
+        };
+        let actions = self.steps.iter().take_while(is_at_start).flat_map(|step| &step.actions);
+        let impairments = actions.filter_map(|action| match action {
+            Action::ImpairLinks { impairment, .. } => Some(impairment),
+            _ => None,
+        });
+        impairments.filter(|impairment| impairment.kind == Fault::Jitter && impairment.lasting.is_none())
+    }
+}
+
+const THRESHOLD_NANOS_MIN: u64 = 1_000_000;
+
+/// An operation on a key takes several requests, and may have to open a connection.
+const CLIENT_ROUND_TRIPS: u32 = 4;
+
+/// A record may just miss a follower's fetch. The next fetch takes it, and a further one acknowledges it.
+const PEER_ROUND_TRIPS: u32 = 3;
+
+/// The leader and a follower may each have to finish another sync first.
+const SYNCS: u32 = 4;
+
+const ELECTION_ROUNDS: u32 = 4;
