@@ -5,6 +5,8 @@
 //! oldest one goes on alone, and then the next.
 #![expect(clippy::disallowed_types, reason = "campaigns bring threads and clocks")]
 
+pub(crate) mod order;
+
 use std::cell::RefCell;
 use std::future::poll_fn;
 use std::pin::pin;

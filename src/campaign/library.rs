@@ -13,6 +13,7 @@ use crate::bundle;
 use crate::campaign::main_faults;
 use crate::campaign::store::{files, results};
 use crate::check;
+use crate::digest::Digest;
 use crate::encoding;
 use crate::foreign;
 use crate::foreign::runner;
@@ -336,6 +337,11 @@ impl File {
         let scenario = Scenario::parse(&shown, &text, &known).map_err(LoadError::Scenario)?;
         Ok(Named { name: self.name(), path: shown, scenario })
     }
+}
+
+/// Whether the scenario has the text of one that is part of the program.
+pub(crate) fn is_shipped(scenario: &Scenario) -> bool {
+    built_in().any(|(_, text)| Digest::of(text.as_bytes()) == scenario.hash())
 }
 
 /// Path and text of the repository's scenarios, sorted by path.

@@ -22,6 +22,7 @@ use crate::foreign::name::{CoreName, is_command, with_patch};
 use crate::foreign::{self, limits};
 use crate::outcome::Exit;
 use crate::progress::Task;
+use crate::report::index::baseline::Baseline;
 use crate::report::index::release::Frequency;
 use crate::report::index::{Index, Run};
 use crate::report::schema::shards::ReleaseRuns;
@@ -40,7 +41,8 @@ pub(crate) fn compare(
     let cores = BTreeSet::from_iter(options.scenarios.iter().flat_map(|named| named.scenario.cores()));
     let releases = BTreeMap::from_iter(cores.into_iter().filter_map(|core| Some((core, release_of(core)?))));
     let has_failed = sweep.failed > 0 || sweep.panicked.is_some();
-    if releases.is_empty() || options.baseline.is_some() || options.known.asked.is_some() || has_failed {
+    let has_baseline = options.baseline.as_ref().is_some_and(Baseline::replaces_release);
+    if releases.is_empty() || has_baseline || options.known.asked.is_some() || has_failed {
         return Ok(None);
     }
     let with_release = |mut named: Named| {

@@ -14,8 +14,13 @@
 //! the rounds go on in the next block. So any hundred consecutive runs have each main fault twice, and a short sweep begins with the
 //! scenarios that mix faults.
 //!
-//! Kept failures are in no round. Their own runs come first, in addition to those that were asked for.
+//! That is the order of the default seed base. Any other seed base shuffles the scenarios, and the places in a block. So short
+//! sweeps with different seed bases reach every scenario.
+//!
+//! Kept failures are in no round. They have their own runs, in addition to those that were asked for. While such runs are left,
+//! every second run of a share is one of them, and the kept files take turns. So a time limit starves neither side.
 
+use crate::campaign::admission::order::Shuffler;
 use crate::campaign::library::Named;
 use crate::scenario::kept::Kept;
 use crate::scenario::sweep_keys::Turns;
@@ -24,19 +29,27 @@ use crate::sort::Sort;
 /// The runs of one share of a sweep. Only a round is stored, so the length of a sweep costs no memory.
 pub(crate) struct Schedule<'a> {
     scenarios: &'a [Named],
-    /// The kept failures, each with its runs.
-    kept: Vec<(usize, u64)>,
+    /// This share's part of each kept failure.
+    kept: Vec<KeptRuns>,
     /// The scenario of each run of the first round.
     first_round: Vec<usize>,
     /// The same for the other rounds.
     round: Vec<usize>,
-    /// The same for the last runs of each block.
-    reserved: Vec<usize>,
-    /// Runs of all shares.
+    /// The same for the reserved runs of a block, and `None` for its other runs.
+    block: Vec<Option<usize>>,
+    /// Runs of all shares, without those of kept failures.
     all: u64,
     seed_base: u64,
     /// The m-th of n shares, from 1.
     partition: (u64, u64),
+}
+
+/// The runs of one kept failure in one of n shares: every n-th of its runs.
+struct KeptRuns {
+    scenario: usize,
+    /// The number of the first one among the runs of all shares.
+    first: u64,
+    count: u64,
 }
 
 impl Schedule<'_> {
@@ -51,41 +64,59 @@ impl Schedule<'_> {
             // No other scenario would fill the blocks.
             Turns::Reserved => 1,
         }));
-        let reserved = Vec::from_iter((0..scenarios.len()).filter(|&it| weights[it] == 0)).repeat(RESERVED_EACH);
-        let mut round = round_of(&weights);
-        let mut first_round = with_early_first_runs(&round, scenarios);
         let kept_runs = |scenario: usize| scenarios[scenario].scenario.kept.as_ref().map(Kept::sweep_runs);
-        [&mut first_round, &mut round].into_iter().for_each(|round| round.retain(|&it| kept_runs(it).is_none()));
+        let mut order = Vec::from_iter((0..scenarios.len()).filter(|&it| kept_runs(it).is_none()));
+        let mut shuffler = Shuffler::new(seed_base, 0);
+        shuffler.shuffle(&mut order);
+        let (reserved, weighted): (Vec<usize>, Vec<usize>) = order.into_iter().partition(|&it| weights[it] == 0);
+        let places = round_of(&Vec::from_iter(weighted.iter().map(|&it| weights[it])));
+        let mut round = Vec::from_iter(places.into_iter().map(|place| weighted[place]));
+        let first_round = with_early_first_runs(&round, weighted, scenarios, &mut shuffler);
         round.retain(|&scenario| scenarios[scenario].scenario.seed().is_none());
         let all = if round.is_empty() { runs.min(first_round.len() as u64) } else { runs };
         // Without other scenarios, the kept failures share the runs that were asked for, if those are more.
         let least = if first_round.is_empty() { runs / scenarios.len().max(1) as u64 } else { 0 };
-        let kept = Vec::from_iter((0..scenarios.len()).filter_map(|it| Some((it, kept_runs(it)?.max(least)))));
-        let all = kept.iter().fold(all, |all, (_, runs)| all.saturating_add(*runs));
-        Schedule { scenarios, kept, first_round, round, reserved, all, seed_base, partition }
+        let kept = (0..scenarios.len()).filter_map(|it| Some((it, kept_runs(it)?.max(least))));
+        let (kept, block) = (share_of_kept(kept, all, partition), block_of(&reserved, &mut shuffler));
+        Schedule { scenarios, kept, first_round, round, block, all, seed_base, partition }
     }
 
     /// Runs of this share.
     pub fn runs(&self) -> u64 {
-        let whole = self.all / self.partition.1;
-        whole + u64::from(self.index(whole).is_some())
+        self.kept_runs().saturating_add(self.ordinary_runs())
     }
 
     /// The scenario and the seed of this share's run, by number from 0.
     pub fn run(&self, turn: u64) -> Option<(usize, u64)> {
-        let mut index = self.index(turn)?;
-        for &(scenario, runs) in &self.kept {
-            match index.checked_sub(runs) {
-                Some(later) => index = later,
-                None => return Some((scenario, self.seed_base.wrapping_add(index))),
-            }
+        match take_turns(&[self.kept_runs(), self.ordinary_runs()], turn)? {
+            (0, turn) => self.kept_run(turn),
+            (_, turn) => self.ordinary_run(turn),
         }
-        let (blocks, place) = (index / self.block(), index % self.block());
-        let unreserved = self.block() - self.reserved.len() as u64;
-        if let Some(place) = place.checked_sub(unreserved) {
-            return Some((self.reserved[place as usize], self.seed_base.wrapping_add(index)));
+    }
+
+    fn kept_runs(&self) -> u64 {
+        self.kept.iter().map(|kept| kept.count).fold(0, u64::saturating_add)
+    }
+
+    fn ordinary_runs(&self) -> u64 {
+        let whole = self.all / self.partition.1;
+        whole + u64::from(self.index(whole).is_some())
+    }
+
+    fn kept_run(&self, turn: u64) -> Option<(usize, u64)> {
+        let (file, turn) = take_turns(&Vec::from_iter(self.kept.iter().map(|kept| kept.count)), turn)?;
+        let KeptRuns { scenario, first, .. } = self.kept[file];
+        Some((scenario, self.seed_base.wrapping_add(first + turn * self.partition.1)))
+    }
+
+    fn ordinary_run(&self, turn: u64) -> Option<(usize, u64)> {
+        let index = self.index(turn)?;
+        let (blocks, place) = (index / self.block.len() as u64, (index % self.block.len() as u64) as usize);
+        if let Some(reserved) = self.block[place] {
+            return Some((reserved, self.seed_base.wrapping_add(index)));
         }
-        let in_rounds = blocks * unreserved + place;
+        let unreserved = |places: &[Option<usize>]| places.iter().filter(|place| place.is_none()).count() as u64;
+        let in_rounds = blocks * unreserved(&self.block) + unreserved(&self.block[..place]);
         let (scenario, rounds) = match in_rounds.checked_sub(self.first_round.len() as u64) {
             None => (self.first_round[in_rounds as usize], 0),
             Some(later) => {
@@ -93,25 +124,59 @@ impl Schedule<'_> {
                 (self.round[(later % each) as usize], 1 + later / each)
             }
         };
-        let has_weights = self.first_round.len() + self.kept.len() + self.reserved.len() > self.scenarios.len();
+        let has_weights = self.has_reserved_runs() || self.first_round.len() + self.kept.len() > self.scenarios.len();
         let seed = self.seed_base.wrapping_add(if has_weights { index } else { rounds });
         Some((scenario, self.scenarios[scenario].scenario.seed().unwrap_or(seed)))
     }
 
-    /// The runs of a block. It grows if a sweep has more scenarios with a main fault than there are kinds of fault.
-    fn block(&self) -> u64 {
-        BLOCK.max(self.reserved.len() as u64 + UNRESERVED_MIN)
+    fn has_reserved_runs(&self) -> bool {
+        self.block.iter().any(Option::is_some)
     }
 
     /// The place of this share's run among the runs of all shares. Each share has one of every n runs, and not always the same one:
     /// otherwise, each of four shares would have only one of four scenarios.
     fn index(&self, turn: u64) -> Option<u64> {
         let (share, of) = self.partition;
-        let each = if self.reserved.is_empty() { self.round.len().max(1) as u64 } else { self.block() };
+        let each = if self.has_reserved_runs() { self.block.len() } else { self.round.len().max(1) } as u64;
         let divisor = greatest_common_divisor(each, of);
         let shift = if divisor == 1 { 0 } else { turn / (each / divisor) % of };
         turn.checked_mul(of)?.checked_add((share - 1 + shift) % of).filter(|&index| index < self.all)
     }
+}
+
+/// Takes from queues of these lengths in turn, and skips the empty ones. Returns the queue of this turn, and the number of its
+/// earlier turns.
+fn take_turns(lengths: &[u64], mut turn: u64) -> Option<(usize, u64)> {
+    let mut rounds = 0;
+    loop {
+        let open = Vec::from_iter((0..lengths.len()).filter(|&queue| lengths[queue] > rounds));
+        let (shortest, width) = (open.iter().map(|&queue| lengths[queue]).min()?, open.len() as u64);
+        if turn / width < shortest - rounds {
+            return Some((open[(turn % width) as usize], rounds + turn / width));
+        }
+        turn -= (shortest - rounds) * width;
+        rounds = shortest;
+    }
+}
+
+/// Deals the runs of these kept failures to the shares, after so many other runs. Returns those of one share.
+fn share_of_kept(kept: impl Iterator<Item = (usize, u64)>, dealt: u64, (share, of): (u64, u64)) -> Vec<KeptRuns> {
+    let mut next_share = dealt % of;
+    let deal = |(scenario, runs): (usize, u64)| {
+        let first = (share - 1 + of - next_share) % of;
+        next_share = (next_share + runs % of) % of;
+        KeptRuns { scenario, first, count: runs.saturating_sub(first).div_ceil(of) }
+    };
+    kept.map(deal).collect()
+}
+
+/// The places of a block. It grows if a sweep has more scenarios with a main fault than there are kinds of fault.
+fn block_of(reserved: &[usize], shuffler: &mut Shuffler) -> Vec<Option<usize>> {
+    let reserved = reserved.repeat(RESERVED_EACH);
+    let mut block = vec![None; BLOCK.saturating_sub(reserved.len()).max(UNRESERVED_MIN)];
+    block.extend(reserved.into_iter().map(Some));
+    shuffler.shuffle(&mut block);
+    block
 }
 
 /// The runs of a round. A scenario of weight w has one run in each w-th of the round, and those of equal weight divide that part
@@ -128,20 +193,27 @@ fn round_of(weights: &[u64]) -> Vec<usize> {
     places.into_iter().map(|(_, scenario)| scenario).collect()
 }
 
-/// The same runs in the order of the first round.
-fn with_early_first_runs(round: &[usize], scenarios: &[Named]) -> Vec<usize> {
-    let mut firsts = Vec::from_iter((0..scenarios.len()).filter(|scenario| round.contains(scenario)));
+/// The same runs in the order of the first round. `firsts` has each of their scenarios once.
+fn with_early_first_runs(
+    round: &[usize],
+    mut firsts: Vec<usize>,
+    scenarios: &[Named],
+    shuffler: &mut Shuffler,
+) -> Vec<usize> {
     if round.len() == firsts.len() {
         return round.to_vec();
     }
     let folder = |named: &Named| named.path.rsplit_once('/').map_or("", |(folder, _)| folder).to_owned();
     let folders = Vec::from_iter(scenarios.iter().map(folder));
     firsts.sort_by_cached_key(|&scenario| folders[..scenario].iter().filter(|it| **it == folders[scenario]).count());
+    shuffler.shuffle(&mut firsts);
     let mut has_run = vec![false; scenarios.len()];
     let mut others = round.iter().copied().filter(|&scenario| std::mem::replace(&mut has_run[scenario], true));
     let mut order = Vec::new();
     for first in firsts {
-        order.extend(others.by_ref().take(2).chain([first]));
+        let mut three = Vec::from_iter(others.by_ref().take(2).chain([first]));
+        shuffler.shuffle(&mut three);
+        order.extend(three);
     }
     order.extend(others);
     order
@@ -152,14 +224,17 @@ fn greatest_common_divisor(one: u64, other: u64) -> u64 {
 }
 
 /// The runs of a block, those of each scenario with a main fault, and the fewest that remain for the rounds.
-const BLOCK: u64 = 100;
+const BLOCK: usize = 100;
 const RESERVED_EACH: usize = 2;
-const UNRESERVED_MIN: u64 = 40;
+const UNRESERVED_MIN: usize = 40;
 
 #[cfg(test)]
 mod tests {
+    use std::collections::BTreeSet;
+
     use super::*;
     use crate::campaign::library::{Library, OF_KAFKA, SERVERS};
+    use crate::prng::Prng;
     use crate::scenario::{Fault, Scenario};
 
     fn scenarios(weights: &[u64]) -> Vec<Named> {
@@ -178,10 +253,62 @@ mod tests {
 
     #[test]
     fn a_scenario_has_as_many_runs_in_a_round_as_its_weight() {
-        let made = runs(&Schedule::new(&scenarios(&[1, 4, 1]), 9, 10, (1, 1)));
-        assert_eq!(made, [(1, 10), (1, 11), (0, 12), (1, 13), (1, 14), (2, 15), (1, 16), (0, 17), (1, 18)]);
-        let made = runs(&Schedule::new(&scenarios(&[1, 1]), 5, 10, (1, 1)));
-        assert_eq!(made, [(0, 10), (1, 10), (0, 11), (1, 11), (0, 12)]);
+        let made = runs(&Schedule::new(&scenarios(&[1, 4, 1]), 9, 1, (1, 1)));
+        assert_eq!(made, [(1, 1), (1, 2), (0, 3), (1, 4), (1, 5), (2, 6), (1, 7), (0, 8), (1, 9)]);
+        let made = runs(&Schedule::new(&scenarios(&[1, 1]), 5, 1, (1, 1)));
+        assert_eq!(made, [(0, 1), (1, 1), (0, 2), (1, 2), (0, 3)]);
+        for seed_base in 2..20 {
+            let made = runs(&Schedule::new(&scenarios(&[1, 4, 1]), 12, seed_base, (1, 1)));
+            assert!(made.iter().map(|run| run.1).eq(seed_base..seed_base + 12));
+            assert_eq!([0, 1, 2].map(|scenario| made.iter().filter(|run| run.0 == scenario).count()), [2, 8, 2]);
+        }
+    }
+
+    #[test]
+    fn short_sweeps_with_different_seed_bases_reach_every_scenario() {
+        let sound = Library::built_in().sound().expect("scenarios");
+        for (all, runs_each, sweeps) in [(scenarios(&[1; 5]), 4, 5), (scenarios(&[9, 1, 1]), 1, 60), (sound, 20, 300)] {
+            // Jobs count their seed bases up, in steps of one or of many seeds.
+            for step in [1, 1000] {
+                let schedules = (1..=sweeps).map(|job| Schedule::new(&all, runs_each, job * step, (1, 1)));
+                let reached = BTreeSet::from_iter(schedules.flat_map(|it| runs(&it)).map(|run| run.0));
+                assert_eq!(reached.len(), all.len(), "{runs_each} runs, in steps of {step}");
+            }
+        }
+    }
+
+    fn kept(runs: u64) -> Named {
+        let key = format!(r#""kept": {{"failure": "until", "failed": 1, "tried": 2, "runs": {runs}}}"#);
+        let text = format!(r#"{{"about": "Kept.", "version": 1, "voters": 1, {key}}}"#);
+        let scenario = Scenario::parse("kept.json", &text, &[]).expect("a scenario");
+        Named { name: String::new(), path: String::new(), scenario }
+    }
+
+    #[test]
+    fn kept_files_and_scenarios_take_turns() {
+        let all = [scenarios(&[1, 1]), vec![kept(4), kept(1)]].concat();
+        let made = runs(&Schedule::new(&all, 3, 1, (1, 1)));
+        assert_eq!(made, [(2, 1), (0, 1), (3, 1), (1, 1), (2, 2), (0, 2), (2, 3), (2, 4)]);
+    }
+
+    #[test]
+    fn each_share_has_its_part_of_each_kept_file() {
+        let mut prng = Prng::new(1, 0);
+        for _ in 0..100 {
+            let (needed, shares) = ([prng.range(1..30), prng.range(1..30)], prng.range(1..6));
+            let all = [needed.map(kept).to_vec(), scenarios(&[1, prng.range(1..4)])].concat();
+            let (asked, seed_base, mut joined) = (prng.range(1..20), prng.below(100), Vec::new());
+            for share in 1..=shares {
+                let made = runs(&Schedule::new(&all, asked, seed_base, (share, shares)));
+                let runs_of = |file: usize| made.iter().filter(|run| run.0 == file).count() as u64;
+                assert!((0..2).all(|file| runs_of(file) >= needed[file] / shares), "{made:?}");
+                joined.extend(made);
+            }
+            let whole = BTreeSet::from_iter(runs(&Schedule::new(&all, asked, seed_base, (1, 1))));
+            joined.sort();
+            assert_eq!(whole.len() as u64, asked + needed[0] + needed[1]);
+            assert_eq!(joined, Vec::from_iter(whole));
+        }
     }
 
     #[test]

@@ -6,9 +6,10 @@ use crate::campaign::store::files::WriteError;
 use crate::campaign::store::purpose::Purpose;
 use crate::campaign::store::{index, outputs};
 use crate::outcome::Exit;
+use crate::plain::counted;
 use crate::report::index::baseline::{Baseline, Comparison};
 use crate::report::index::json::Additions;
-use crate::report::index::{Index, RunFailure};
+use crate::report::index::{Index, RunFailure, untested};
 use crate::report::junit;
 use crate::report::schema::shards::Stop;
 use crate::sim::foreign::core::is_misfit;
@@ -31,6 +32,7 @@ impl JudgedSweep {
             _ if misfit(&index).is_some() => Exit::Usage,
             // The shard did not know that its failures are old. The undivided sweep would have gone on.
             Exit::Passed if has_stopped(Stop::MaxFail) => Exit::Missed,
+            Exit::Passed if !untested::lines(&index, &additions).is_empty() => Exit::Missed,
             exit => exit,
         };
         let mut judged = JudgedSweep { index, additions, comparison, exit };
@@ -42,6 +44,20 @@ impl JudgedSweep {
     pub fn demand_all_runs(&mut self) {
         if self.exit == Exit::Passed && self.index.is_partial() {
             self.end_with(Exit::Missed);
+        }
+    }
+
+    /// The reasons for an exit code that the counts of the runs do not explain, a line each.
+    pub fn reasons(&self) -> Vec<String> {
+        match (self.exit, self.index.undecided_by_chance().len()) {
+            (Exit::Missed, _) => untested::lines(&self.index, &self.additions),
+            (Exit::Passed, runs @ 1..) => {
+                vec![format!(
+                    "in {}, a step has missed by chance, which fails no sweep",
+                    counted(runs, "undecided run")
+                )]
+            }
+            _ => Vec::new(),
         }
     }
 
@@ -57,7 +73,7 @@ impl JudgedSweep {
         let indexed = index::write_files(index, additions, comparison.as_ref(), *exit, folder);
         let Some(file) = report_file else { return indexed };
         // The report may go to another disk.
-        let report = junit::of_sweep(index, &additions.flags, *exit, comparison.as_ref());
+        let report = junit::of_sweep(index, additions, *exit, comparison.as_ref());
         outputs::write(file, Purpose::JunitReport, report.as_bytes()).and(indexed)
     }
 }

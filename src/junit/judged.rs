@@ -42,7 +42,7 @@ impl Judged {
     /// Old failures count as passed.
     pub fn new(results: Results, baseline: Option<&Baseline>) -> Judged {
         let index = results.index();
-        let mut comparison = baseline.map(|baseline| baseline.compare(&index, &Additions::default()));
+        let comparison = baseline.map(|baseline| baseline.compare(&index, &Additions::default()));
         let (mut old, mut changes) = (BTreeSet::new(), BTreeMap::new());
         let (mut runs, mut gravest) = (index.runs.iter(), Verdict::Skipped);
         for (name, test) in &results.tests {
@@ -53,8 +53,9 @@ impl Judged {
         }
         let lacks_shares = !index.missing_shares().is_empty() || !index.interrupted_shares().is_empty();
         let exit = if lacks_shares && gravest == Verdict::Passed { Exit::Missed } else { gravest.exit() };
-        comparison.iter_mut().for_each(|comparison| comparison.report.verdict = exit);
-        Judged { results, index, comparison, old, changes, exit }
+        let mut judged = Judged { results, index, comparison, old, changes, exit };
+        judged.end_with(exit);
+        judged
     }
 
     /// The tests with a new failure or timeout of this category, and with no graver one.
@@ -72,8 +73,14 @@ impl Judged {
     /// For `--complete`: a sweep that was cut short does not pass.
     pub fn demand_all_runs(&mut self) {
         if self.exit == Exit::Passed && self.results.is_partial {
-            self.exit = Exit::Missed;
+            self.end_with(Exit::Missed);
         }
+    }
+
+    /// Replaces the exit code, also in the comparison with the baseline.
+    pub fn end_with(&mut self, exit: Exit) {
+        self.exit = exit;
+        self.comparison.iter_mut().for_each(|comparison| comparison.report.verdict = exit);
     }
 }
 

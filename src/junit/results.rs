@@ -24,7 +24,7 @@ pub(crate) struct Results {
     pub shares: (BTreeSet<u64>, u64),
     /// Whether a limit or a signal has left runs out.
     pub is_partial: bool,
-    /// The included shares that a signal has ended.
+    /// The included shares that a signal or `--max-fail` has ended.
     #[serde(default)]
     pub interrupted_shares: BTreeSet<u64>,
     /// Whether `merge` has made these results, so that all shares are expected.

@@ -1,7 +1,8 @@
 //! Runs each test calmly and then with its seeds, on the threads of a sweep. Each thread has a JVM.
 //!
-//! The tests take turns, so a time limit leaves all with about as many seeds. A fresh JVM repeats and records the first
-//! failure of each kind. Without a limit, the results do not depend on the number of JVMs.
+//! The tests take turns, so a time limit leaves all with about as many seeds. The first seed decides their order, so short
+//! sweeps with different seeds reach different tests. A fresh JVM repeats and records the first failure of each kind.
+//! Without a limit, the results do not depend on the number of JVMs.
 #![expect(clippy::disallowed_types, reason = "a sweep has threads and a clock")]
 
 use std::collections::BTreeSet;
@@ -11,6 +12,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::Instant;
 
+use crate::campaign::admission::order::Shuffler;
 use crate::campaign::admission::{Admission, on_threads};
 use crate::campaign::store::build;
 use crate::campaign::store::files::WriteError;
@@ -109,6 +111,7 @@ pub(crate) fn run(settings: &Settings<'_>, modules: Vec<(Jvm, Found)>) -> (Resul
     let own = BTreeSet::from_iter(share(BTreeSet::from_iter(names).into_iter(), of_tests));
     let sweep = Sweep { settings, share_of_seeds, state: Mutex::new(State { results, ..State::default() }) };
     let mut batches = Vec::from_iter(modules.into_iter().map(|(jvm, found)| sweep.plan(jvm, found, &own)));
+    Shuffler::new(settings.seeds.start, OF_MODULES).shuffle(&mut batches);
     sweep.take_turns(&mut batches);
     for Batch { mut jvms, ready, .. } in batches {
         // In reverse order, each run follows other runs than before.
@@ -116,10 +119,12 @@ pub(crate) fn run(settings: &Settings<'_>, modules: Vec<(Jvm, Found)>) -> (Resul
         jvms.truncate(repeated.len().div_ceil(RUNS_OF_JVM_MIN));
         sweep.work(&mut jvms, &mut repeated.into_iter().rev(), &|worker, request| sweep.play(worker, request));
     }
-    let State { mut results, unwritten, .. } = sweep.state.into_inner().unwrap_or_else(PoisonError::into_inner);
-    results
-        .interrupted_shares
-        .extend((results.is_partial && settings.interrupted.load(Ordering::Relaxed)).then_some(m));
+    let State { mut results, unwritten, failed, .. } = sweep.state.into_inner().unwrap_or_else(PoisonError::into_inner);
+    // A share may not know that its failures are old, and the undivided sweep would then have gone on.
+    let has_reached_max_fail = settings.failures_max.is_some_and(|most| failed.len() as u64 >= most);
+    if results.is_partial && (has_reached_max_fail || settings.interrupted.load(Ordering::Relaxed)) {
+        results.interrupted_shares.insert(m);
+    }
     (results, unwritten)
 }
 
@@ -139,7 +144,8 @@ impl Sweep<'_> {
             let test = Test { class, method: "*".to_owned(), ..Test::default() };
             self.keep(Request::calm(&test), Run { message, ..Run::default() }, 0);
         }
-        let waiting = Vec::from_iter(found.tests.into_iter().filter(|test| own.contains(&test.name())));
+        let mut waiting = Vec::from_iter(found.tests.into_iter().filter(|test| own.contains(&test.name())));
+        Shuffler::new(self.settings.seeds.start, OF_TESTS).shuffle(&mut waiting);
         let (runs, jobs) = (self.runs_of(waiting.len()), self.settings.jobs.max(1));
         let first = if runs / jobs as u64 > QUICK_RUNS_MAX { first.optimizing() } else { first };
         let others = Vec::from_iter((1..jobs).map(|_| first.sibling()));
@@ -176,6 +182,7 @@ impl Sweep<'_> {
             found.lock().unwrap_or_else(PoisonError::into_inner).extend(invocations);
         });
         ready.sort_stable_by_key(|(test, _)| test.name());
+        Shuffler::new(self.settings.seeds.start, OF_TESTS).shuffle(ready);
         let seeds = share(self.settings.seeds.clone(), self.share_of_seeds).skip(*seeds_begun).enumerate();
         let seeds = seeds.take_while(|(place, _)| *place == 0 || end.is_none_or(|end| Instant::now() < end));
         let seeds = seeds.map(|(_, seed)| seed).inspect(|_| *seeds_begun += 1);
@@ -344,6 +351,10 @@ impl Sweep<'_> {
         self.state.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
+
+/// The streams of random numbers for the order of the modules, and for that of their tests.
+const OF_MODULES: u64 = 0;
+const OF_TESTS: u64 = 1;
 
 /// Up to about so many runs, a JVM with only its quick compiler needs less time.
 const QUICK_RUNS_MAX: u64 = 250;

@@ -1,7 +1,7 @@
 //! JUnit's XML, which every build server reads: a suite is a scenario, a case is a seed.
 //!
-//! The type of a failure is the property. Undecided and missing runs are errors. Failures that the baseline has too are
-//! skipped.
+//! The type of a failure is the property. Undecided and missing runs are errors. A run is skipped if the baseline has
+//! its failure too, if it has met a known finding, or if it is undecided because a step has missed by chance.
 //!
 //! The properties of a case are `digest`, `events`, `verdict`, and for a violation `kind` and `facts`. A case whose text
 //! has no command has the property `replay`. A suite names its `options`, and in `waived` each waiver of a flag or of its scenario.
@@ -12,10 +12,11 @@ use std::time::Duration;
 use crate::check::{Details, kinds};
 use crate::outcome::{Exit, Outcome, Verdict};
 use crate::report::index::baseline::Comparison;
-use crate::report::index::commands::FlagsOfSweep;
-use crate::report::index::{Index, Nondeterminism, Run, Swept, not_caught};
+use crate::report::index::json::Additions;
+use crate::report::index::{Index, Nondeterminism, Run, Swept, not_caught, untested};
 use crate::report::schema;
 use crate::report::schema::baseline::RisenFinding;
+use crate::report::schema::sweep::KnownViolation;
 use crate::report::xml::{self, Cause, Ending, TestCase, TestSuite};
 use crate::scenario::drawn::Expect;
 
@@ -76,6 +77,12 @@ impl Case {
         Case { seed: outcome.seed, wall_ms, properties, problem }
     }
 
+    /// The same, if the run has met these known findings.
+    pub(crate) fn with_findings(mut self, findings: &[KnownViolation]) -> Case {
+        self.properties.extend(findings.iter().map(|found| (KNOWN, format!("{}: {}", found.name, found.message))));
+        self
+    }
+
     /// The same, if the run should have had another digest.
     pub fn with_digests(mut self, (expected, found): (u64, u64)) -> Case {
         if expected != found {
@@ -122,7 +129,7 @@ impl Problem {
 
     /// Missing runs, and marks that no run reached, if the command ends with [`Exit::Missed`] because of them. Runs are
     /// missing after a panic or a signal, too.
-    pub(crate) fn of_gaps(index: &Index, exit: Exit) -> Option<Problem> {
+    pub(crate) fn of_gaps(index: &Index, additions: &Additions, exit: Exit) -> Option<Problem> {
         let is_lacking = matches!(exit, Exit::Missed | Exit::Panicked | Exit::Interrupted | Exit::Terminated);
         if !is_lacking || !index.escaped().is_empty() {
             return None;
@@ -130,7 +137,8 @@ impl Problem {
         let missing = index.missing_words().map(|missing| format!("missing: {missing}"));
         let interrupted = index.interrupted_shares().into_iter().map(|share| format!("interrupted: {share}"));
         let marks = index.never_exercised().into_iter().map(|what| format!("never exercised: {what}"));
-        let lines: Vec<String> = missing.into_iter().chain(interrupted).chain(marks).collect();
+        let untested = untested::lines(index, additions);
+        let lines: Vec<String> = missing.into_iter().chain(interrupted).chain(marks).chain(untested).collect();
         let message = lines.first().map_or("missing: runs of a sweep that was cut short", String::as_str).to_owned();
         Some(Problem { is_error: true, kind: "missed".to_owned(), message, text: lines.join("\n") })
     }
@@ -138,11 +146,12 @@ impl Problem {
 
 /// The runs of an index as suites, without those of scenarios that had no run. The command that made them ends with `exit`.
 pub fn suites(index: &Index, exit: Exit) -> Vec<Suite> {
-    compared_suites(index, &FlagsOfSweep::default(), exit, None)
+    compared_suites(index, &Additions::default(), exit, None)
 }
 
 /// The same, where a run with an old failure is skipped.
-fn compared_suites(index: &Index, flags: &FlagsOfSweep, exit: Exit, comparison: Option<&Comparison>) -> Vec<Suite> {
+fn compared_suites(index: &Index, additions: &Additions, exit: Exit, comparison: Option<&Comparison>) -> Vec<Suite> {
+    let flags = &additions.flags;
     let of = |swept: &Swept| {
         let core = index.maker.core.iter().map(|core| ("core", core.clone()));
         let options = flags.of_scenario(index, swept).properties();
@@ -155,7 +164,7 @@ fn compared_suites(index: &Index, flags: &FlagsOfSweep, exit: Exit, comparison: 
     };
     let suite = |swept: &Swept| Suite { name: name(swept), properties: of(swept), cases: Vec::new() };
     let mut suites: Vec<Suite> = index.scenarios.iter().map(suite).collect();
-    let ways = index.ways();
+    let (ways, by_chance) = (index.ways(), index.undecided_by_chance());
     for run in &index.runs {
         let trouble = run.trouble.as_deref().filter(|_| !index.is_as_expected(run));
         let problem = trouble.map(|trouble| {
@@ -165,16 +174,20 @@ fn compared_suites(index: &Index, flags: &FlagsOfSweep, exit: Exit, comparison: 
             let (property, details) = (trouble.property.as_deref(), trouble.details.as_ref());
             Problem::with_details(property, details, &trouble.message, (&trouble.replay, causes))
         });
-        let (problem, old) = match comparison.is_some_and(|comparison| comparison.is_old(run)) {
-            true => (None, problem.map(|problem| (OLD, format!("{}: {}", problem.kind, problem.message)))),
-            false => (problem, None),
+        let (problem, excuse) = if comparison.is_some_and(|comparison| comparison.is_old(run)) {
+            (None, problem.map(|problem| (OLD, format!("{}: {}", problem.kind, problem.message))))
+        } else if by_chance.contains(&(run.scenario, run.seed)) {
+            (None, problem.map(|problem| (BY_CHANCE, problem.message)))
+        } else {
+            (problem, None)
         };
         let replay = problem.is_none().then(|| ("replay", flags.replay(index, run)));
         let problem = problem.or_else(|| nondeterminism(index, run));
         let details = run.trouble.as_deref().and_then(|trouble| trouble.details.as_ref());
         let properties =
-            facts(run.digest, run.events, run.exit, details).into_iter().chain(old).chain(replay).collect();
-        suites[run.scenario].cases.push(Case { seed: run.seed, wall_ms: run.wall_ms, properties, problem });
+            facts(run.digest, run.events, run.exit, details).into_iter().chain(excuse).chain(replay).collect();
+        let case = Case { seed: run.seed, wall_ms: run.wall_ms, properties, problem };
+        suites[run.scenario].cases.push(case.with_findings(&run.known));
     }
     // A planted bug that no run caught concerns all runs: the last one reports it.
     for (swept, runs, _) in index.escaped() {
@@ -189,7 +202,7 @@ fn compared_suites(index: &Index, flags: &FlagsOfSweep, exit: Exit, comparison: 
     suites.retain(|suite| !suite.cases.is_empty());
     // Missing runs and marks concern the whole sweep: its last passed case reports them.
     let last = suites.iter_mut().flat_map(|suite| &mut suite.cases).rfind(|case| case.problem.is_none());
-    last.into_iter().for_each(|case| case.problem = Problem::of_gaps(index, exit));
+    last.into_iter().for_each(|case| case.problem = Problem::of_gaps(index, additions, exit));
     suites
 }
 
@@ -232,19 +245,18 @@ fn nondeterminism(index: &Index, run: &Run) -> Option<Problem> {
 }
 
 /// The document of a sweep, whose command ends with `exit`.
-pub(crate) fn of_sweep(index: &Index, flags: &FlagsOfSweep, exit: Exit, comparison: Option<&Comparison>) -> String {
+pub(crate) fn of_sweep(index: &Index, additions: &Additions, exit: Exit, comparison: Option<&Comparison>) -> String {
     if index.runs.is_empty() && index.is_partial() {
         xml::unfinished()
     } else {
-        document(&compared_suites(index, flags, exit, comparison))
+        document(&compared_suites(index, additions, exit, comparison))
     }
 }
 
 /// The document.
 pub fn document(suites: &[Suite]) -> String {
     let case = |case: &Case| {
-        let old = case.properties.iter().find(|(name, _)| *name == OLD).map(|(_, failure)| Ending::of_old(failure));
-        let ending = case.problem.clone().map(Ending::from).or(old).unwrap_or(Ending::Passed);
+        let ending = case.problem.clone().map(Ending::from).or_else(|| skipped(case)).unwrap_or(Ending::Passed);
         TestCase {
             name: format!("seed {}", case.seed),
             wall_ms: case.wall_ms,
@@ -260,6 +272,16 @@ pub fn document(suites: &[Suite]) -> String {
     xml::document(&Vec::from_iter(suites.iter().map(suite)))
 }
 
+/// The ending of a case whose properties have a reason why it has neither passed nor failed.
+fn skipped(case: &Case) -> Option<Ending> {
+    case.properties.iter().find_map(|(name, value)| match *name {
+        OLD => Some(Ending::of_old(value)),
+        BY_CHANCE => Some(Ending::Skipped(value.clone())),
+        KNOWN => Some(Ending::Skipped(format!("the run has met the known finding {value}"))),
+        _ => None,
+    })
+}
+
 impl From<Problem> for Ending {
     fn from(Problem { is_error, kind, message, text }: Problem) -> Ending {
         let cause = Cause { kind, message, text };
@@ -269,6 +291,12 @@ impl From<Problem> for Ending {
 
 /// The property of a case whose failure the baseline has too.
 const OLD: &str = "old_failure";
+
+/// The property of a case that is undecided because a step has missed by chance.
+const BY_CHANCE: &str = "missed_by_chance";
+
+/// The property of a case for each known finding that its run has met.
+const KNOWN: &str = "known_finding";
 
 #[cfg(test)]
 mod tests {

@@ -52,4 +52,5 @@ impl Kept {
     }
 }
 
-const RUNS_WITHOUT_PROMISE: u64 = 100;
+/// The runs of a kept file whose failure was too rare to tell how many it needs.
+pub(crate) const RUNS_WITHOUT_PROMISE: u64 = 100;

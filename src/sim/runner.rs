@@ -1,6 +1,7 @@
 //! Runs a plan to its end, or until the caller stops it.
 
 use std::cell::Cell;
+use std::rc::Rc;
 
 use crate::check::Detailed;
 use crate::check::property::Property;
@@ -112,7 +113,7 @@ impl<'r> Runner<'r> {
         world.cluster.end_foreign().await;
         let (is_spent, actions) = (world.events() >= most, world.cluster.faults().enacted.actions().to_vec());
         let (warnings, missed_steps) = (world.cluster.monitor().warnings(), world.missed_steps());
-        let mut timeline = world.cluster.take_timeline();
+        let (mut timeline, plan) = (world.cluster.take_timeline(), Rc::clone(world.cluster.plan()));
         let (mut finished, earlier, states) = world.finish_packed();
         if let Some(measured) = states.availability.as_ref().filter(|_| self.options.trace == Trace::Recorded) {
             run_timeline::add_outages(&mut timeline, measured);
@@ -120,6 +121,7 @@ impl<'r> Runner<'r> {
         if is_spent && finished.outcome.is_stopped {
             finished.outcome.verdict = Verdict::Undecided(format!("after {most} events it is not over"));
         }
+        finished.outcome.doubt_expectations(&plan, &missed_steps);
         let mut played =
             Played { finished, actions, earlier, states, prevented: Vec::new(), warnings, missed_steps, timeline };
         played.drop_figures_if_in_vain();

@@ -137,6 +137,26 @@ fn shards_share_the_runs_of_kept_files_beside_those_of_other_scenarios() {
 }
 
 #[test]
+fn a_sweep_without_names_runs_the_folder_kept() {
+    let desk = desk("unnamed");
+    desk.write("mine/calm.json", r#"{ "about": "Calm.", "version": 1, "voters": 1, "duration": "200ms" }"#);
+    let sweep = format!("sweep --library mine --seeds 2 --seed-base 5a1c09e {PLANT}");
+    call(&desk, &sweep, 0);
+    desk.write("kept/old.json", kills(r#""kept": { "failure": "until", "failed": 20, "tried": 60, "runs": 30 },"#));
+    let told = call(&desk, &sweep, 1).stdout;
+    assert!(told.starts_with("32 runs of the scenarios in the folder mine, and 1 file in the folder kept\n"), "{told}");
+}
+
+#[test]
+fn a_kept_file_that_is_left_out_does_not_pass() {
+    let desk = desk("left out");
+    desk.write("calm.json", r#"{ "about": "Calm.", "version": 1, "voters": 1, "duration": "200ms" }"#);
+    desk.write("kept/old.json", kills(r#""kept": { "failure": "until", "failed": 20, "tried": 60, "runs": 3 },"#));
+    let told = call(&desk, "sweep calm.json kept --seeds 1 --without kill", 7).stdout;
+    assert!(told.ends_with("not tested: the kept file kept/old.json is left out\nMISSED\n"), "{told}");
+}
+
+#[test]
 fn an_empty_folder_of_kept_files_is_named() {
     let desk = desk("empty");
     desk.write("kept/.gitkeep", "");

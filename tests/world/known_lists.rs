@@ -287,5 +287,8 @@ fn a_known_finding_that_has_become_more_frequent_fails_against_a_baseline() {
     })]);
     assert!(desk.read("j.xml").contains(told));
     let merge = |baseline: &str| desk.call(&["merge", "risen", "-o", "joined", "--baseline", baseline]).code;
-    assert_eq!([merge("base"), merge("risen")], [1, 0]);
+    assert_eq!([merge("base"), merge("risen")], [1, 1], "a rise stays until it is accepted");
+    assert_eq!(desk.call(&["merge", "risen", "-o", "accepted", "--accept", "--junit", "j.xml"]).code, 0);
+    assert!(desk.read("j.xml").contains("<skipped message=\"the run has met the known finding votes_twice: "));
+    assert_eq!(merge("accepted"), 0);
 }

@@ -90,6 +90,33 @@ fn a_run_names_each_step_that_missed_and_a_sweep_counts_it() {
     );
 }
 
+const TOO_EARLY: &str = r#"{ "at": "100ms", "do": { "kill": "leader", "lasting": "1s" } }"#;
+
+#[test]
+fn a_sweep_whose_step_is_always_in_vain_says_so_and_does_not_pass() {
+    let desk = with_steps("always", r#""voters": 3"#, &[TOO_EARLY]);
+    let why = "not tested: a.json:3:1: the step was in vain in all 6 runs: the step finds no leader";
+    let swept = desk.call(&["sweep", "a.json", "--seeds", "6", "--out", "swept"]);
+    assert!(swept.code == 7 && swept.stdout.contains(why), "{}", swept.printed);
+    let merged = desk.call(&["merge", "swept"]);
+    assert!(merged.code == 7 && merged.stdout.contains(why), "{}", merged.printed);
+    assert!(desk.call(&["sweep", "a.json", "--seeds", "6", "--output-format", "json"]).stderr.contains(why));
+    assert_eq!(desk.call(&["run", "a.json"]).code, 0, "one run may have missed by chance");
+}
+
+#[test]
+fn a_run_whose_step_was_in_vain_cannot_judge_its_expect() {
+    for expect in [r#""longest_outage": "5s""#, r#""leader_changes": 0"#, r#""leader_changes": { "at_least": 1 }"#] {
+        let clients = r#""workload": [{ "clients": 1, "kind": "append", "rate": "10/s" }]"#;
+        let desk = with_steps("expect", &format!(r#""voters": 3, {clients}, "expect": {{ {expect} }}"#), &[TOO_EARLY]);
+        let run = desk.call(&["run", "a.json"]);
+        let why = "UNDECIDED `expect` cannot be judged, because a step was in vain: the step finds no leader";
+        assert!(run.code == 3 && run.stdout.contains(why), "{expect}: {}", run.printed);
+        assert_eq!(desk.call(&["report", "sim-results/a/1"]).code, 0);
+        assert_eq!(desk.call(&["sweep", "a.json", "--seeds", "2"]).code, 3, "{expect}");
+    }
+}
+
 #[test]
 fn a_step_that_surprises_says_what_came_of_it() {
     let clients =

@@ -158,7 +158,7 @@ pub(crate) fn write_files(
 ) -> Result<(), WriteError> {
     let json = json::file_text(index, additions, comparison, exit);
     let page = html::render(index, additions, comparison, exit);
-    Stored::SCENARIOS.write(folder, [&json, &page])
+    Stored::SCENARIOS.write(folder, [&json, &page], comparison)
 }
 
 /// Reads and joins these files of shards. Errors use the shards' `names`. Folders are named as seen from `seen_from`.

@@ -1,16 +1,19 @@
 //! Finds and replaces the stored result of a sweep, which may also be the baseline of the next sweep.
+//!
+//! A result that was compared with a baseline has a copy of that baseline beside it. A sweep that names such a result as its
+//! baseline takes the copy, and hands it on in the same way. Otherwise a new failure would be old in the next job. If the copy
+//! is lost, the result itself serves, without the failures that it records as new.
 
 use std::path::{Path, PathBuf};
 
 use crate::campaign::store::files::{self, WriteError, put_at_once};
 use crate::campaign::store::outputs;
 use crate::campaign::store::purpose::Purpose;
-use crate::outcome::Exit;
 use crate::report::index::Index;
 use crate::report::index::absence::Absences;
-use crate::report::index::baseline::Baseline;
+use crate::report::index::baseline::{Baseline, Comparison, Origin, hash_of_copy};
 use crate::report::index::json::Additions;
-use crate::report::schema::baseline::StoredBaseline;
+use crate::report::schema::baseline::{StoredBaseline, StoredComparison};
 use crate::report::schema::flags::RunFlags;
 
 /// The place of the results of one kind of sweep.
@@ -52,9 +55,23 @@ impl Stored {
         outputs::check(&folder.join(PAGE), Purpose::SweepPage)
     }
 
+    /// Refuses a folder in which the copy of a baseline would destroy another file.
+    pub fn check_copy(self, folder: &Path) -> Result<(), WriteError> {
+        outputs::check(&self.copy(folder), self.purpose)
+    }
+
     /// `merge` may read the files at any time, and a job may be killed at any time.
-    pub fn write(self, folder: &Path, [json, page]: [&str; 2]) -> Result<(), WriteError> {
+    pub fn write(
+        self,
+        folder: &Path,
+        [json, page]: [&str; 2],
+        comparison: Option<&Comparison>,
+    ) -> Result<(), WriteError> {
         self.check(folder)?;
+        if let Some(text) = comparison.and_then(|comparison| comparison.baseline_text.as_ref()) {
+            self.check_copy(folder)?;
+            put_at_once(&self.copy(folder), text.as_bytes())?;
+        }
         put_at_once(&folder.join(self.file), json.as_bytes())?;
         let _ = std::fs::remove_file(self.earlier(folder));
         put_at_once(&folder.join(PAGE), page.as_bytes())
@@ -83,55 +100,36 @@ impl Stored {
         output: &Path,
         flags: &RunFlags,
     ) -> Result<Baseline, String> {
-        let (result, copy) = (output.join(self.file), output.join(self.copy_name()));
-        let names_result = |file: &Path| files::is_same(&result, file);
+        let is_output = |file: &Path| files::is_same(&output.join(self.file), file);
         // The command has set that result aside, or a killed command has.
-        let previous = [result.clone(), self.earlier(output)].into_iter().find(|file| file.is_file());
-        for file in [asked.to_owned()].into_iter().chain(self.places(asked)) {
+        let previous = [output.join(self.file), self.earlier(output)].into_iter().find(|file| file.is_file());
+        let candidates = Vec::from_iter([asked.to_owned()].into_iter().chain(self.places(asked)));
+        for file in &candidates {
             match &previous {
-                Some(previous) if names_result(&file) => return self.read_in_place(previous, read, &copy, flags),
-                _ if file.is_file() => return baseline_in(&file, read, flags),
+                Some(previous) if is_output(file) => {
+                    let copy = self.copy(output);
+                    let baseline = StoredResult::read(previous, read)?.into_baseline(&copy, read, flags)?;
+                    return Ok(baseline.handed_on_as(&copy));
+                }
+                _ if file.is_file() => {
+                    let copy = self.copy(file.parent().unwrap_or(Path::new(".")));
+                    return StoredResult::read(file, read)?.into_baseline(&copy, read, flags);
+                }
                 _ => {}
             }
         }
-        baseline_in(&self.find(asked)?, read, flags)
+        // Any other path may be mistyped, and no job would ever fill it.
+        let is_empty_folder = asked.is_dir() && files::entries(asked).is_empty();
+        if is_empty_folder || candidates.iter().any(|file| is_output(file)) {
+            return Ok(Baseline::empty(asked.display().to_string(), Origin::Missing, flags));
+        }
+        let why = self.find(asked).err().unwrap_or_default();
+        Err(format!("{why}; to begin a baseline in a first job, name an empty folder, or that of --out"))
     }
 
-    /// Reads a baseline that the command overwrites. A copy stays beside it, and the next such command takes the copy too.
-    /// Otherwise a new failure would be old as soon as the command is repeated.
-    fn read_in_place(
-        self,
-        previous: &Path,
-        read: Reader<'_>,
-        copy: &Path,
-        flags: &RunFlags,
-    ) -> Result<Baseline, String> {
-        let index = read(previous)?;
-        let text = std::fs::read_to_string(previous).map_err(|error| format!("{}: {error}", previous.display()))?;
-        let StoredBaseline { baseline } =
-            serde_json::from_str(&text).map_err(|error| format!("{}: {error}", previous.display()))?;
-        let counted = match baseline.filter(|stored| Path::new(&stored.file).ends_with(self.copy_name())) {
-            Some(stored) if copy.is_file() => stored.absences,
-            Some(stored) if stored.verdict != Exit::Passed => {
-                return Err(format!(
-                    "{} is missing, and the last result has not passed against it; restore that file, or leave out \
-                     --baseline once to record a new baseline",
-                    copy.display()
-                ));
-            }
-            _ => {
-                let copied = outputs::check(copy, self.purpose).and_then(|()| put_at_once(copy, text.as_bytes()));
-                copied.map_err(|error| error.to_string())?;
-                Vec::new()
-            }
-        };
-        let mut baseline = baseline_in(copy, read, flags)?;
-        baseline.absences = Some(Absences::new(counted, &index));
-        Ok(baseline)
-    }
-
-    fn copy_name(self) -> PathBuf {
-        Path::new(self.file).with_extension("baseline.json")
+    /// The copy of the baseline of the result in this folder.
+    fn copy(self, folder: &Path) -> PathBuf {
+        folder.join(self.file).with_extension("baseline.json")
     }
 
     fn places(self, folder: &Path) -> [PathBuf; 2] {
@@ -144,9 +142,59 @@ impl Stored {
     }
 }
 
-fn baseline_in(file: &Path, read: Reader<'_>, later: &RunFlags) -> Result<Baseline, String> {
-    let additions = Additions { kept: files::keys_in(file), flags: files::keys_in(file), ..Additions::default() };
-    Ok(Baseline::new(file.display().to_string(), &read(file)?, &additions, later))
+/// A result that serves as a baseline, or leads to one.
+struct StoredResult<'a> {
+    file: &'a Path,
+    text: String,
+    index: Index,
+    /// Empty if the result had no baseline.
+    comparison: StoredComparison,
+}
+
+impl<'a> StoredResult<'a> {
+    fn read(file: &'a Path, read: Reader<'_>) -> Result<StoredResult<'a>, String> {
+        let index = read(file)?;
+        let text = std::fs::read_to_string(file).map_err(|error| format!("{}: {error}", file.display()))?;
+        let StoredBaseline { baseline } =
+            serde_json::from_str(&text).map_err(|error| format!("{}: {error}", file.display()))?;
+        Ok(StoredResult { file, text, index, comparison: baseline.unwrap_or_default() })
+    }
+
+    /// The baseline that this result has had, if `copy` is its copy. Otherwise the result itself.
+    fn into_baseline(self, copy: &Path, read: Reader<'_>, later: &RunFlags) -> Result<Baseline, String> {
+        if !self.has_copy(copy) {
+            return Ok(self.as_baseline(later));
+        }
+        let mut baseline = StoredResult::read(copy, read)?.as_baseline(later).handed_on_as(copy);
+        baseline.absences = Absences::new(self.comparison.absences, &self.index);
+        Ok(baseline)
+    }
+
+    fn has_copy(&self, copy: &Path) -> bool {
+        let Ok(text) = std::fs::read_to_string(copy) else { return false };
+        match self.comparison.copy_hash {
+            Some(hash) => hash == hash_of_copy(&text),
+            // Earlier releases have stored no hash, and have made a copy only in order to compare with it.
+            None => Path::new(&self.comparison.file).file_name() == copy.file_name(),
+        }
+    }
+
+    fn as_baseline(&self, later: &RunFlags) -> Baseline {
+        let (kept, flags) = (files::keys_in(self.file), files::keys_in(self.file));
+        let additions = Additions { kept, flags, ..Additions::default() };
+        let mut baseline = Baseline::new(self.file.display().to_string(), &self.index, &additions, later);
+        baseline.forget_unaccepted(&self.comparison);
+        baseline.absences = Absences::new(Vec::new(), &self.index);
+        baseline.text = Some(self.text.clone());
+        baseline
+    }
+}
+
+impl Baseline {
+    fn handed_on_as(mut self, copy: &Path) -> Baseline {
+        (self.file, self.origin) = (copy.display().to_string(), Origin::HandedOn);
+        self
+    }
 }
 
 /// The file for people.

@@ -159,7 +159,7 @@ const CLASS_PATH_BYTES_MAX: usize = 120;
 pub(super) const LOG_LEVEL: &str = "info";
 
 /// The options that a replay would ignore.
-const OF_SWEEP: [&str; 6] = ["seeds", "seed_base", "partition", "coverage", "junit", "baseline"];
+const OF_SWEEP: [&str; 7] = ["seeds", "seed_base", "partition", "coverage", "junit", "baseline", "accept"];
 
 const EXAMPLES: &str = "\
 Examples:

@@ -110,14 +110,16 @@ impl Sweep<'_> {
         if arguments.complete {
             judged.demand_all_runs();
         }
-        judged.exit = interrupted.exit().unwrap_or(judged.exit);
+        judged.end_with(interrupted.exit().unwrap_or(judged.exit));
         let write = |judged: &Judged| summary::write(judged, &folder, arguments.junit.as_deref()).err();
         unwritten = write(&judged).or(unwritten);
         let unmeasured = programs.iter().try_for_each(|(module, program)| self.write_coverage(module, program)).err();
         if !arguments.no_shrink && unwritten.is_none() {
             shrink::all(arguments, &mut judged, &programs, self.deadline, interrupted);
             // A search can change the category of a failure.
-            judged = Judged { exit: judged.exit, ..Judged::new(judged.results, self.baseline.as_ref()) };
+            let exit = judged.exit;
+            judged = Judged::new(judged.results, self.baseline.as_ref());
+            judged.end_with(exit);
             unwritten = write(&judged);
         }
         match arguments.wants_json() {

@@ -27,7 +27,8 @@ pub(crate) fn read_baseline(asked: &baseline::Arguments, folder: &Path) -> Resul
 pub(crate) fn write(judged: &Judged, folder: &Path, junit: Option<&Path>) -> Result<(), WriteError> {
     let put = |file| outputs::write(file, Purpose::JunitReport, reports::xml(judged).as_bytes());
     let report = junit.map_or(Ok(()), put);
-    Stored::TESTS.write(folder, [&reports::json(judged), &reports::page(judged)]).and(report)
+    let (json, page) = (reports::json(judged), reports::page(judged));
+    Stored::TESTS.write(folder, [&json, &page], judged.comparison.as_ref()).and(report)
 }
 
 /// The gravest tests come last, next to the counts. `folder` has the page, if that was written.

@@ -20,8 +20,8 @@ KRAFTBED_SEEDS, KRAFTBED_SEED, KRAFTBED_JOBS, KRAFTBED_TIME_LIMIT and KRAFTBED_C
 these flags. KRAFTBED_SHARD, from 0, and KRAFTBED_SHARDS tell `--partition auto` its share.
 
 Exit codes: 0 all passed; 1 safety violated; 3 undecided; 4 nothing was run, or a run checked nothing; 5 no progress;
-6 a seed gave two different runs; 7 some event never occurred, an injected bug was never caught, or, with --complete,
-the time was too short.";
+6 a seed gave two different runs; 7 some event never occurred, a step was in vain in all runs, a kept file lacks its
+runs, an injected bug was never caught, or, with --complete, the time was too short.";
 
 pub const SHRINK: &str = "\
 Examples:

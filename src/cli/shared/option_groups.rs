@@ -46,7 +46,7 @@ const SIMULATION: Groups = &[
     ("Real nodes", "real node-program"),
     ("Another core", "core upgrade-to core-patch core-timeout core-memory known run-commands debug"),
     ("Replay (set by the line `replay:`)", "commit scenario-hash core-build file-command expect-digest"),
-    ("Results", "verbose quiet dry-run trace output-format junit coverage out keep shrink baseline"),
+    ("Results", "verbose quiet dry-run trace output-format junit coverage out keep shrink baseline accept"),
 ];
 
 const TESTS: Groups = &[
@@ -54,7 +54,7 @@ const TESTS: Groups = &[
     ("Runs", "seeds seed-base partition check-determinism"),
     ("Limits", "jobs time-limit max-fail complete core-timeout core-memory"),
     ("Replay", "seed delays debug"),
-    ("Results", "log-level shrink no-shrink coverage out junit baseline output-format"),
+    ("Results", "log-level shrink no-shrink coverage out junit baseline accept output-format"),
 ];
 
 const HISTORY: Groups = &[

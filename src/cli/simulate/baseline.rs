@@ -1,4 +1,4 @@
-//! The argument `--baseline` of `sweep`, `junit` and `merge`, and the lines about old and new failures.
+//! The arguments `--baseline` and `--accept` of `sweep`, `junit` and `merge`, and the lines about old and new failures.
 
 use std::path::{Path, PathBuf};
 
@@ -9,7 +9,7 @@ use crate::cli::shared::detail::Detail;
 use crate::cli::shared::stdout::{Unwritten, remark, say_folded};
 use crate::cli::simulate::show;
 use crate::plain;
-use crate::report::index::baseline::{Baseline, Comparison};
+use crate::report::index::baseline::{Baseline, Comparison, Origin};
 use crate::report::schema::baseline::{ComparedFailure, Status};
 use crate::report::schema::flags::RunFlags;
 
@@ -18,9 +18,12 @@ use crate::report::schema::flags::RunFlags;
 #[group(skip)]
 pub(crate) struct Arguments {
     /// The results of an earlier sweep, or their JSON file. Failures that it had too are counted apart, and fail the command
-    /// only if they have become more frequent. So do known findings.
+    /// only if they have become more frequent. So do known findings. In a first job, name an empty folder, or that of --out.
     #[arg(long, value_name = "FOLDER")]
     baseline: Option<PathBuf>,
+    /// Accept all failures of these runs. They do not fail the command, and are old for a sweep that has its result as --baseline.
+    #[arg(long)]
+    accept: bool,
 }
 
 impl Arguments {
@@ -29,9 +32,10 @@ impl Arguments {
         self.read_as(Stored::SCENARIOS, &|file| index::read(file, output), output, flags)
     }
 
-    /// Refuses a baseline that a command with this `output` removes.
+    /// Refuses a baseline that a command with this `output` removes, and another file in the place of the baseline's copy.
     pub fn check(&self, stored: Stored, output: &Path) -> Result<(), WriteError> {
-        files::apart(&stored.earlier(output), self.baseline.as_slice())
+        files::apart(&stored.earlier(output), self.baseline.as_slice())?;
+        if self.baseline.is_some() { stored.check_copy(output) } else { Ok(()) }
     }
 
     /// The same as `read`, for any kind of sweep.
@@ -42,6 +46,10 @@ impl Arguments {
         output: &Path,
         flags: &RunFlags,
     ) -> Result<Option<Baseline>, String> {
+        if self.accept {
+            let own = output.join(stored.file).display().to_string();
+            return Ok(Some(Baseline::empty(own, Origin::Accepted, flags)));
+        }
         let read =
             |asked| stored.read_baseline(asked, reader, output, flags).map_err(|why| format!("--baseline: {why}"));
         self.baseline.as_deref().map(read).transpose()

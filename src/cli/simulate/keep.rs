@@ -14,6 +14,7 @@ use crate::cli::shared::numbers;
 use crate::cli::shared::signals::Interrupted;
 use crate::cli::shared::stdout::{Unwritten, complain, remark, say, say_folded, say_lines};
 use crate::cli::simulate::failed_run::FailedRun;
+use crate::cli::simulate::selection::KEPT;
 use crate::cli::simulate::{failed_run, show};
 use crate::foreign::{self, builds, limits, runner};
 use crate::outcome::{Exit, Verdict};
@@ -34,7 +35,7 @@ pub(crate) struct Arguments {
     #[command(flatten)]
     run: failed_run::Arguments,
     /// The folder of your kept failures. No file in it is replaced.
-    #[arg(long = "out", short = 'o', visible_alias = "to", value_name = "FOLDER", default_value = "kept")]
+    #[arg(long = "out", short = 'o', visible_alias = "to", value_name = "FOLDER", default_value = KEPT)]
     to: PathBuf,
     /// The longest time for the search and the measurement together, such as 90s or 10m.
     #[arg(long, value_parser = numbers::duration, default_value = "2m", allow_hyphen_values = true)]

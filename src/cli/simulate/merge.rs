@@ -22,7 +22,7 @@ use crate::outcome::Exit;
 use crate::plain;
 use crate::plain::counted;
 use crate::report::availability::table::Table;
-use crate::report::index::baseline::Comparison;
+use crate::report::index::baseline::{Baseline, Comparison};
 use crate::report::index::scenarios_run::ScenariosRun;
 use crate::report::index::{Index, Nondeterminism};
 use crate::report::schema::mildest::MildestKey;
@@ -70,7 +70,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     let linked = LinkedRuns::relink(&mut joined, &mut additions.mildest, &arguments.output);
     let baseline = arguments.baseline.read(&arguments.output, &additions.flags.of_command(&joined))?;
     // As in an undivided sweep, a baseline replaces the comparison with the release, and a failed sweep needs none.
-    if baseline.is_some() || joined.failed() > 0 {
+    if baseline.as_ref().is_some_and(Baseline::replaces_release) || joined.failed() > 0 {
         joined.forget_release();
     } else if let Some(repeated) = &additions.shards.with_release {
         release::compare_joined(&mut joined, repeated).unwrap_or_else(|why| baseline::say_uncompared(&why));
@@ -179,6 +179,7 @@ fn print(judged: &JudgedSweep, page: Option<&Path>) -> Result<(), Unwritten> {
     joined.judged_words().map_or(Ok(()), say)?;
     comparison.map(Comparison::words).map_or(Ok(()), say)?;
     headlines::say_all(judged)?;
+    judged.reasons().into_iter().try_for_each(say_folded)?;
     say(exit.word().to_uppercase())
 }
 

@@ -123,7 +123,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     let flags = RunFlags { until_ns: flags.until_ns.filter(|_| !matches!(verdict, Verdict::Violated(_))), ..flags };
     let replay_of = |named: &Named| show::replay(named, seed, &flags);
     let (replay, mut warnings) = (replay_of(named), warnings::of_run(named, seed, warnings, replay_of));
-    warnings.join(warnings::of_steps(named, seed, missed_steps));
+    warnings.join(warnings::of_steps(named, seed, missed_steps, &flags));
     let plan = plan_for(named, seed, quirks);
     let ordered = ordered::compare(&plan, &finished.outcome, options);
     let evidence = evidence::of_failure(&plan, finished, states);
@@ -213,7 +213,8 @@ impl JudgedRun<'_> {
 
     fn case(&self, took: Duration) -> Case {
         let replay = self.again.map_or(&self.replay, |again| &again.result.replay);
-        Case::of(self.last_outcome(), &self.plan.expect, took, replay, &self.evidence)
+        let findings = self.again.map_or(&[][..], |again| &again.result.findings);
+        Case::of(self.last_outcome(), &self.plan.expect, took, replay, &self.evidence).with_findings(findings)
     }
 
     fn last_outcome(&self) -> &Outcome {

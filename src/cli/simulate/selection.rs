@@ -1,8 +1,9 @@
-//! The scenarios of a sweep: those that are named, and the shipped ones.
+//! The scenarios of a sweep: those that are named, the shipped ones, and the kept files.
 
 use std::error::Error;
+use std::path::Path;
 
-use crate::campaign::{Library, Named};
+use crate::campaign::{Library, LoadError, Named};
 use crate::cli::simulate::core_name;
 
 /// The scenarios that the arguments of a sweep name, and the named folders that have none.
@@ -29,8 +30,16 @@ pub(super) fn shipped(core: &core_name::Arguments) -> Result<Vec<Named>, Box<dyn
     Ok(of_core.map_or_else(|| library.sound(), Ok)?)
 }
 
+/// The files in the folder [`KEPT`], if there is one.
+pub(super) fn kept() -> Result<Vec<Named>, LoadError> {
+    if Path::new(KEPT).is_dir() { Library::new(KEPT).sound() } else { Ok(Vec::new()) }
+}
+
 /// The index of a sweep knows scenarios by their paths. A folder and a scenario in it may both be asked for.
 pub(super) fn not_among(chosen: &[Named], mut further: Vec<Named>) -> Vec<Named> {
     further.retain(|found| chosen.iter().all(|named| named.path != found.path));
     further
 }
+
+/// The folder to which `keep` writes, unless it is given another one.
+pub(super) const KEPT: &str = "kept";

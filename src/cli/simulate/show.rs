@@ -48,11 +48,14 @@ pub fn parse_seed(text: &str) -> Result<u64, String> {
         let is_hexadecimal = digits.bytes().all(|byte| byte.is_ascii_hexdigit());
         return u64::from_str_radix(digits, 16).ok().filter(|_| is_hexadecimal).ok_or_else(wrong);
     }
-    if text.len() == 40 && text.bytes().all(|byte| byte.is_ascii_hexdigit()) {
-        return u64::from_str_radix(&text[..16], 16).map_err(|error| error.to_string());
+    // A short hash without a letter is read as a decimal number.
+    let has_letter = text.bytes().any(|byte| byte.is_ascii_alphabetic());
+    let has_length = text.len() == 40 || (has_letter && (7..=64).contains(&text.len()));
+    if has_length && text.bytes().all(|byte| byte.is_ascii_hexdigit()) {
+        return u64::from_str_radix(&text[..text.len().min(16)], 16).map_err(|error| error.to_string());
     }
     text.parse().map_err(|_| {
-        format!("\"{text}\" is no seed: expected a decimal number from 0 to 2^64 - 1, 0x and hexadecimal digits, or a git hash of 40 digits")
+        format!("\"{text}\" is no seed: expected a decimal number from 0 to 2^64 - 1, 0x and hexadecimal digits, or a git hash of 7 digits or more")
     })
 }
 

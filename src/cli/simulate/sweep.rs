@@ -6,6 +6,7 @@ use std::path::{Path, PathBuf};
 use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
 
+use crate::campaign::admission::order::DEFAULT_SEED_BASE;
 use crate::campaign::library::LeftOut;
 use crate::campaign::shrinker::ShrinkOptions;
 use crate::campaign::store::files::WriteError;
@@ -21,6 +22,7 @@ use crate::cli::shared::numbers;
 use crate::cli::shared::signals::Interrupted;
 use crate::cli::shared::stdout::{Unwritten, complain, complain_lines, remark, say_folded, say_lines};
 use crate::cli::simulate::code_coverage::{self, Measurement};
+use crate::cli::simulate::selection::KEPT;
 use crate::cli::simulate::shards::{self, Share};
 use crate::cli::simulate::shown_failures::{self, ShownFailure};
 use crate::cli::simulate::sweep_log::{self, Caller, SweepLog};
@@ -49,12 +51,14 @@ use crate::usage::{cpu_time, descendants_cpu_time};
 pub struct Arguments {
     /// Scenarios: names, files or folders. Without them, all but those in `planted`, `cores`, `mistakes`, `availability`,
     /// `servers` and `brokers`. A whole server gets the scenarios of `servers` instead, and whole Kafka those of `brokers`.
+    /// The files of a folder `kept` then run, too.
     scenarios: Vec<String>,
     /// The number of runs in all. The scenarios take turns, those of a folder by their weights. The files of `keep` have their
     /// own runs in addition. [default: 1000]
     #[arg(long, value_name = "RUNS", value_parser = parse_seeds, allow_hyphen_values = true)]
     seeds: Option<u64>,
-    /// The first seed: decimal, 0x…, or a git hash. [default: 1]
+    /// The first seed: decimal, 0x…, or a git hash. It also decides the order in which the scenarios get their first runs.
+    /// [default: 1]
     #[arg(long, value_parser = show::parse_seed, allow_hyphen_values = true)]
     seed_base: Option<u64>,
     /// The number of parallel runs. Without it, one for each processor.
@@ -280,7 +284,8 @@ fn say_result(
         "json" => {
             let judged = index.judged_words().filter(|_| arguments.flags.core.consent.notices.are_wanted());
             let remarks = [summary.log.unfinished_words(), index.unchecked_words(summary.judged.exit), judged];
-            remarks.into_iter().flatten().for_each(|words| complain(format_args!("kraftbed: {words}")));
+            let remarks = remarks.into_iter().flatten().chain(summary.judged.reasons());
+            remarks.for_each(|words| complain(format_args!("kraftbed: {words}")));
             summary.log.other_replays.iter().for_each(complain_lines);
             say_lines(summary.json())
         }
@@ -317,14 +322,19 @@ fn announce(arguments: &Arguments, options: &SweepSettings) -> Result<(), Unwrit
         ..=3 => arguments.scenarios.join(" "),
         _ => counted(options.scenarios.len(), "scenario"),
     };
+    let is_added = |named: &&Named| arguments.scenarios.is_empty() && Path::new(&named.path).starts_with(KEPT);
+    let added = options.scenarios.iter().filter(is_added).count();
     let from = match () {
-        () if replaces_shipped => format!("{} in the folder scenarios", counted(options.scenarios.len(), "scenario")),
+        () if replaces_shipped => {
+            format!("{} in the folder scenarios", counted(options.scenarios.len() - added, "scenario"))
+        }
         () if named.is_empty() => library.to_string(),
         () if are_files => named,
         () => format!("{named}, from {library}"),
     };
     let adds_shipped = arguments.shipped && !(arguments.scenarios.is_empty() && library.is_built_in());
     let from = if adds_shipped { from + " and the shipped scenarios" } else { from };
+    let from = if added > 0 { format!("{from}, and {} in the folder {KEPT}", counted(added, "file")) } else { from };
     let hint = if replaces_shipped { "; the shipped scenarios are left out, and --shipped adds them" } else { "" };
     let (runs, builds) = (counted(options.runs(), "run"), builds_of(options));
     if arguments.detail.detail() == Detail::Verbose {
@@ -379,15 +389,16 @@ fn prepare(caller: Caller, arguments: &Arguments, interrupted: &Interrupted) -> 
         selection::named(&library, &arguments.scenarios)?
     };
     let detail = if arguments.output == "json" { Detail::Verbose } else { arguments.detail.detail() };
-    let measurement = |named: &Named| Some((named.path.clone(), named.scenario.kept.clone()?.into()));
-    let kept = KeptKey { kept: scenarios.iter().filter_map(measurement).collect() };
     // Kept failures have their own numbers of runs.
-    let usual = if kept.kept.len() == scenarios.len() && !arguments.shipped { 1 } else { 1000 };
+    let are_all_kept = scenarios.iter().all(|named| named.scenario.kept.is_some());
+    let usual = if are_all_kept && !arguments.shipped { 1 } else { 1000 };
     let chosen_seeds = environment::SEEDS.or_flag(arguments.seeds, parse_seeds)?;
     let chosen_jobs = environment::JOBS.or_flag(arguments.jobs, show::parse_jobs)?;
     let jobs = chosen_jobs.unwrap_or_else(show::default_jobs);
     adapter::expect_runs(chosen_seeds.unwrap_or(usual) / arguments.partition.share.1 / jobs.max(1) as u64);
-    scenarios = with_defaults_of_core(arguments, &library, scenarios)?;
+    scenarios = with_defaults(arguments, &library, scenarios)?;
+    let measurement = |named: &Named| Some((named.path.clone(), named.scenario.kept.clone()?.into()));
+    let kept = KeptKey { kept: scenarios.iter().filter_map(measurement).collect() };
     if !empty_folders.is_empty() && !scenarios.is_empty() {
         remark(format_args!("no scenario is in {}; the sweep runs only the others", empty_folders.join(", ")));
     }
@@ -400,7 +411,7 @@ fn prepare(caller: Caller, arguments: &Arguments, interrupted: &Interrupted) -> 
     let mut settings = SweepSettings {
         scenarios,
         seeds,
-        seed_base: seed_base.unwrap_or(1),
+        seed_base: seed_base.unwrap_or(DEFAULT_SEED_BASE),
         jobs,
         partition: arguments.partition.share,
         failures_max: arguments.max_fail,
@@ -424,8 +435,9 @@ fn prepare(caller: Caller, arguments: &Arguments, interrupted: &Interrupted) -> 
     Ok(Prepared { options: settings, left_out, tests: kept, measurement })
 }
 
-/// A whole server has default scenarios of its own, and `--shipped` adds the shipped ones.
-fn with_defaults_of_core(
+/// A whole server has default scenarios of its own, and `--shipped` adds the shipped ones. A sweep without names also has
+/// the project's kept files, except on real nodes, for which their numbers of runs were not measured.
+fn with_defaults(
     arguments: &Arguments,
     library: &Library,
     mut scenarios: Vec<Named>,
@@ -438,6 +450,9 @@ fn with_defaults_of_core(
     if arguments.shipped {
         let shipped = selection::shipped(&arguments.flags.core)?;
         scenarios.extend(selection::not_among(&scenarios, shipped));
+    }
+    if arguments.scenarios.is_empty() && !arguments.real.real {
+        scenarios.extend(selection::not_among(&scenarios, selection::kept()?));
     }
     Ok(scenarios)
 }

@@ -102,7 +102,9 @@ impl SweepLog<'_> {
                 let scenario = if namesakes > 1 { &named.path } else { &named.name };
                 self.availability.add(scenario, seed, measured, || Conditions::new(&named.scenario.plan(1, scenario)));
             }
-            Update::Missed(named, seed, steps) => self.warnings.join(warnings::of_steps(named, seed, steps)),
+            Update::Missed(named, seed, steps) => {
+                self.warnings.join(warnings::of_steps(named, seed, steps, &self.options.flags))
+            }
             Update::Nondeterministic(named, seed) => self.print(named, seed, "gives two different runs"),
             Update::Undecided(named, finished, states) => self.on_undecided(named, finished, states),
             Update::OtherReplay { named, finished, states, difference } => {

@@ -114,6 +114,7 @@ impl Summary<'_> {
         if self.log.caller == Caller::User {
             headlines::say_all(self.judged)?;
         }
+        self.judged.reasons().into_iter().try_for_each(say_folded)?;
         say(exit.word().to_uppercase())
     }
 

@@ -110,6 +110,7 @@ impl Player<'_> {
                 count;
         }
         run.outcome.is_stopped = ending == Ending::Unwanted;
+        run.outcome.doubt_expectations(self.plan, &run.missed_steps);
         run.outcome.settled_in =
             self.healed_at.filter(|_| matches!(ending, Ending::Quiet { .. })).map(|it| at.since(it));
         run

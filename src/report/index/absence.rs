@@ -1,4 +1,4 @@
-//! Takes fixed failures out of a baseline that each sweep overwrites, so that a bug which returns is new.
+//! Takes fixed failures out of a baseline that each sweep hands on to the next, so that a bug which returns is new.
 //!
 //! One sweep may be too short to show that a failure is gone. So each result stores the number of runs since the failure was last
 //! seen, and the next sweep counts on. The failure leaves once chance no longer explains its absence.
@@ -18,7 +18,7 @@ use crate::report::schema::baseline::{Absence, AbsenceCount, Scope};
 use crate::report::schema::flags::RunFlags;
 
 /// The counts of the sweeps since the baseline.
-#[derive(Debug)]
+#[derive(Debug, Default)]
 pub(crate) struct Absences {
     pub(super) counted: Vec<Absence>,
     /// The digests of the previous sweep's runs.
@@ -116,11 +116,10 @@ impl Absence {
     }
 
     fn exceeds_chance(&self, baseline: &Tally) -> bool {
-        let mut before = Rate::default();
-        for count in self.scenarios.iter().filter(|count| count.runs_since > 0) {
-            before.failed += count.failed.min(count.runs);
-            before.of += count.runs;
-        }
+        let since_and_before = |count: &AbsenceCount| {
+            (Rate { failed: 0, of: count.runs_since }, Rate { failed: count.failed.min(count.runs), of: count.runs })
+        };
+        let pairs = Vec::from_iter(self.scenarios.iter().map(since_and_before));
         // Each gap between two sightings is one more opportunity for chance. The limits 1, 3, 6, … add up to twice the first.
         let of_gap = self.sightings.saturating_mul(self.sightings + 1) / 2;
         let of_scope = match &self.scope {
@@ -130,8 +129,7 @@ impl Absence {
             }
             Scope::AllScenarios | Scope::NewScenarios => 1,
         };
-        let since = Rate { failed: 0, of: self.runs_since() };
-        has_risen((since, before), of_gap.saturating_mul(ONE_IN * of_scope))
+        has_risen(&pairs, of_gap.saturating_mul(ONE_IN * of_scope))
     }
 }
 

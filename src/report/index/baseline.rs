@@ -7,6 +7,8 @@
 //! - The baseline has a failure like it. For a kept file, the baseline has that failure in the same file.
 //! - The failure has not left the baseline through its absence.
 //! - The failure has not become more frequent than chance explains. `Tally::pairings` lists the rates that are compared.
+//!   Runs are compared with those of the same scenario, so a changed weight is no rise.
+//! - The baseline does not record the failure as new itself. Only `--accept`, or a sweep without `--baseline`, makes it old.
 //!
 //! A new bug can also look like a known finding, so those must not become more frequent either. No limit depends on how the
 //! later runs have ended, so a further failure never excuses another one.
@@ -18,6 +20,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::check::{Details, kinds};
+use crate::digest::Digest;
 use crate::outcome::Exit;
 use crate::plain::counted;
 use crate::report::index::absence::{Absences, Evidence};
@@ -25,14 +28,17 @@ use crate::report::index::json::Additions;
 use crate::report::index::rate::{ONE_IN, Rate};
 use crate::report::index::tally::{Alike, ByScenario, Pairing, Tally, unexpected_failure};
 use crate::report::index::{Index, Run, RunFailure};
-use crate::report::schema::baseline::{Absence, BaselineReport, ComparedFailure, RisenFinding, Scope, Status};
+use crate::report::schema::Hexadecimal;
+use crate::report::schema::baseline::{
+    Absence, BaselineReport, ComparedFailure, RisenFinding, Scope, Status, StoredComparison,
+};
 use crate::report::schema::flags::{KnownFlag, RunFlags};
 use crate::report::schema::sweep::KnownFinding;
 
 /// The failures of an earlier sweep.
 #[derive(Debug)]
 pub(crate) struct Baseline {
-    file: String,
+    pub file: String,
     /// False for results that have only the property and a message.
     has_details: bool,
     /// False for results that have only some of their options.
@@ -41,14 +47,32 @@ pub(crate) struct Baseline {
     conditions: RunFlags,
     later_conditions: RunFlags,
     tally: Tally,
-    /// `None` unless the later sweep overwrites the baseline.
-    pub absences: Option<Absences>,
+    pub origin: Origin,
+    pub absences: Absences,
+    /// The text of its file. The later result keeps a copy, which the sweep after it takes as its baseline.
+    pub text: Option<String>,
+}
+
+/// The way in which a command has come by its baseline.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Origin {
+    /// The user has named it. The command does not change it, so a failure never leaves it.
+    Named,
+    /// Each result hands it on to the next sweep.
+    HandedOn,
+    /// It has no runs, because this is the first job.
+    Missing,
+    /// `--accept`: the later sweep is its own baseline.
+    Accepted,
 }
 
 /// A sweep as its baseline makes it look.
 #[derive(Debug)]
 pub(crate) struct Comparison {
     pub report: BaselineReport,
+    /// The text of the baseline's file, if it has one.
+    pub baseline_text: Option<String>,
+    origin: Origin,
     /// The runs with an old failure, by the number of their scenario and their seed.
     old_runs: BTreeSet<(usize, u64)>,
 }
@@ -72,19 +96,48 @@ impl Baseline {
             conditions: additions.flags.of_command(index).conditions(),
             later_conditions: later.conditions(),
             tally: Tally::default(),
-            absences: None,
+            origin: Origin::Named,
+            absences: Absences::default(),
+            text: None,
         };
         baseline.tally = Tally::of(index, &additions.kept, |failure| baseline.likeness(failure));
         baseline
     }
 
+    /// A baseline without runs, in the place of this file.
+    pub fn empty(file: String, origin: Origin, later: &RunFlags) -> Baseline {
+        Baseline { origin, ..Baseline::new(file, &Index::default(), &Additions::default(), later) }
+    }
+
+    /// Forgets the failures that were new against the baseline's own baseline, and the known findings that had risen.
+    pub fn forget_unaccepted(&mut self, stored: &StoredComparison) {
+        let new = stored.failures.iter().filter(|failure| failure.status == Status::New);
+        let signatures = BTreeSet::from_iter(new.map(|failure| Some(failure.signature.clone())));
+        self.tally.failures.retain(|_, alike| !signatures.contains(&alike.example().signature));
+        self.tally.findings.retain(|name, _| stored.more_frequent.iter().all(|risen| risen.name != *name));
+    }
+
+    /// Whether it judges the known findings of a changed core, so that the core's release need not repeat the runs.
+    pub fn replaces_release(&self) -> bool {
+        self.origin != Origin::Missing
+    }
+
     /// Whether this failure is old, unless it turns out to have become more frequent.
     pub fn has(&self, failure: &RunFailure, scenario: LaterScenario<'_>) -> bool {
-        self.like(failure).is_some_and(|(likeness, _)| self.why_unseen(likeness, scenario).is_none())
+        let is_seen = |(likeness, _): (&String, _)| self.why_unseen(likeness, scenario).is_none();
+        self.origin == Origin::Accepted || self.like(failure).is_some_and(is_seen)
     }
 
     /// Sorts the failures of a later sweep into old and new.
     pub fn compare(&self, index: &Index, additions: &Additions) -> Comparison {
+        if self.origin != Origin::Accepted {
+            return self.compare_runs(index, additions);
+        }
+        let own = Baseline::new(self.file.clone(), index, additions, &self.later_conditions);
+        Baseline { origin: Origin::Accepted, ..own }.compare_runs(index, additions)
+    }
+
+    fn compare_runs(&self, index: &Index, additions: &Additions) -> Comparison {
         let now = Tally::of(index, &additions.kept, |failure| self.likeness(failure));
         let pairings = self.tally.pairings(&now);
         let present = now.failures.iter().map(|(likeness, alike)| (likeness, self.judge(alike, &now, &pairings)));
@@ -98,10 +151,11 @@ impl Baseline {
         for run in rest.runs.iter_mut().filter(|run| old_runs.contains(&(run.scenario, run.seed))) {
             (run.exit, run.trouble) = (Exit::Passed, None);
         }
-        let absences = self.absences.as_ref().map_or(Vec::new(), |absences| {
-            let evidence = Evidence { has_new_failure: rest.failed() > 0, ..self.evidence(index, absences) };
-            absences.after(&evidence, &self.tally, &self.later_conditions)
-        });
+        let evidence = Evidence { has_new_failure: rest.failed() > 0, ..self.evidence(index) };
+        let absences = match self.text {
+            Some(_) => self.absences.after(&evidence, &self.tally, &self.later_conditions),
+            None => Vec::new(),
+        };
         let matched = BTreeSet::from_iter(now.failures.values().filter_map(|it| Some(self.like(it.example())?.0)));
         let absent = self.tally.failures.keys().filter(|likeness| !matched.contains(likeness));
         let gone = absent.filter_map(|likeness| self.gone(likeness, &now, &absences));
@@ -112,6 +166,7 @@ impl Baseline {
             more_frequent,
             failures: present.into_values().chain(gone).collect(),
             absences,
+            copy_hash: self.text.as_deref().map(hash_of_copy),
             file: self.file.clone(),
             new: rest.failed(),
             old: old_runs.len() as u64,
@@ -120,7 +175,7 @@ impl Baseline {
             runs: self.tally.runs(),
             verdict: if is_risen { Exit::Violated } else { rest.exit() },
         };
-        Comparison { report, old_runs }
+        Comparison { report, baseline_text: self.text.clone(), origin: self.origin, old_runs }
     }
 
     /// The failures of the baseline that are like this one, with their likeness. The baseline may be older than a split of its kind,
@@ -160,7 +215,7 @@ impl Baseline {
         let one_in = ONE_IN * self.tally.failures.len().div_ceil(FAILURES_PER_LIMIT) as u64;
         for pairing in pairings {
             if let Some(rates) = pairing.rise((&self.tally, &then.runs), (now, &alike.runs), one_in) {
-                let example = alike.example_in(pairing.later.iter().copied());
+                let example = alike.example_in(pairing.later());
                 return compared(example, Status::New, format!("it has become more frequent: {rates}"), counts);
             }
         }
@@ -190,8 +245,7 @@ impl Baseline {
 
     /// The scopes that a failure has left, under the options of the baseline or under those of the later sweep.
     fn departures(&self, likeness: &str) -> impl Iterator<Item = &Absence> {
-        let all = self.absences.iter().flat_map(|absences| &absences.counted);
-        all.filter(move |absence| self.is_departure(absence, likeness))
+        self.absences.counted.iter().filter(move |absence| self.is_departure(absence, likeness))
     }
 
     fn is_departure(&self, absence: &Absence, likeness: &str) -> bool {
@@ -199,8 +253,8 @@ impl Baseline {
         absence.has_left && absence.failure == likeness && applies
     }
 
-    fn evidence(&self, index: &Index, absences: &Absences) -> Evidence<'_> {
-        let mut evidence = Evidence::default();
+    fn evidence(&self, index: &Index) -> Evidence<'_> {
+        let (mut evidence, absences) = (Evidence::default(), &self.absences);
         for run in index.runs.iter().filter(|run| !matches!(run.exit, Exit::Undecided | Exit::NothingSelected)) {
             let swept = &index.scenarios[run.scenario];
             let place = self.tally.counterpart(&swept.path, swept.hash);
@@ -245,10 +299,10 @@ impl Baseline {
             return None;
         }
         let before = self.tally.rate(&then.runs, then.runs.keys());
-        let consequence = match &self.absences {
-            None => "",
-            Some(_) if absences.iter().any(is_whole) => "; the failure leaves the baseline",
-            Some(_) => "; the failure stays in the baseline until its absence exceeds chance",
+        let consequence = match self.origin {
+            Origin::Named | Origin::Missing | Origin::Accepted => "",
+            Origin::HandedOn if absences.iter().any(is_whole) => "; the failure leaves the baseline",
+            Origin::HandedOn => "; the failure stays in the baseline until its absence exceeds chance",
         };
         let reason = format!(
             "in its scenarios, {} of the baseline failed like this, and none of {} here{consequence}",
@@ -307,11 +361,15 @@ impl Comparison {
                 counted(*count, "run")
             ),
         };
-        format!(
-            "{} with a new failure, {old} with an old one{risen}; the baseline is {file}, of {}{options}{doubt}",
-            counted(*new, "run"),
-            counted(*runs, "run")
-        )
+        let counts = format!("{} with a new failure, {old} with an old one{risen}", counted(*new, "run"));
+        let baseline = format!("the baseline is {file}, of {}{options}{doubt}", counted(*runs, "run"));
+        let is_stuck = self.origin != Origin::Named && (*new > 0 || !more_frequent.is_empty());
+        let advice = if is_stuck { "; a failure stays new until a command with --accept has it" } else { "" };
+        match self.origin {
+            Origin::Named | Origin::HandedOn => format!("{counts}; {baseline}{advice}"),
+            Origin::Missing => format!("{counts}; there is no baseline in {file} yet{advice}"),
+            Origin::Accepted => format!("accepted: {} with a failure; from now on, {baseline}", counted(*old, "run")),
+        }
     }
 }
 
@@ -320,6 +378,11 @@ impl RisenFinding {
     pub fn words(&self) -> String {
         format!("the known finding {} has become more frequent: {}", self.name, self.rates)
     }
+}
+
+/// The hash by which a result knows the copy of its baseline.
+pub(crate) fn hash_of_copy(text: &str) -> Hexadecimal {
+    Hexadecimal(Digest::of(text.as_bytes()))
 }
 
 fn compared(failure: &RunFailure, status: Status, reason: String, [baseline_runs, runs]: [u64; 2]) -> ComparedFailure {

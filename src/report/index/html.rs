@@ -16,7 +16,7 @@ use crate::report::index::commands::FlagsOfSweep;
 use crate::report::index::json::Additions;
 use crate::report::index::numbers::{digits, grouped};
 use crate::report::index::scenarios_run::ScenariosRun;
-use crate::report::index::{FailureGroup, Index, Run, SweepOrigin, heat, property_tables, table};
+use crate::report::index::{FailureGroup, Index, Run, SweepOrigin, heat, property_tables, table, untested};
 use crate::report::schema::baseline::ComparedFailure;
 use crate::report::schema::mildest::{MildestKey, MildestLine};
 use crate::report::schema::real::RealKey;
@@ -120,6 +120,7 @@ fn facts(index: &Index, additions: &Additions) -> String {
     facts.extend(index.never_exercised().into_iter().map(|mark| ("never exercised", mark.to_owned())));
     facts.extend(index.escapes().into_iter().map(|told| ("not caught", told)));
     facts.extend(additions.warnings.step_warnings(&index.runs_by_path()).into_iter().map(|step| ("missed step", step)));
+    facts.extend(untested::lines(index, additions).into_iter().map(|line| ("gap", line)));
     facts.extend(index.missing_words().map(|missing| ("missing", missing)));
     for found in &index.nondeterminism {
         let (first, second) = found.digests;

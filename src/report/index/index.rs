@@ -6,6 +6,7 @@ use crate::check::counter::Counter;
 use crate::check::{self, Evidence};
 use crate::digest::Digest;
 use crate::outcome::Exit;
+use crate::outcome::missed::{exceeds_chance, is_of_step_in_vain};
 use crate::plain::counted;
 use crate::report::index::commands::FlagsOfSweep;
 use crate::report::index::{FailureGroup, Index, Run, Swept};
@@ -27,6 +28,22 @@ impl Index {
     /// The number of runs without a verdict, including those in which nothing was judged.
     pub(crate) fn undecided(&self) -> u64 {
         self.count(Exit::Undecided) + self.count(Exit::NothingSelected)
+    }
+
+    /// The runs that are undecided only because a step has missed by chance, by the number of their scenario and their seed. They
+    /// fail no sweep that has other runs.
+    pub(crate) fn undecided_by_chance(&self) -> BTreeSet<(usize, u64)> {
+        let has_step_in_vain = |run: &&Run| run.trouble.as_ref().is_some_and(|it| is_of_step_in_vain(&it.message));
+        let in_vain =
+            Vec::from_iter(self.runs.iter().filter(|run| run.exit == Exit::Undecided).filter(has_step_in_vain));
+        if in_vain.len() == self.runs.len() {
+            return BTreeSet::new();
+        }
+        let (mut runs, mut runs_in_vain) = (vec![0; self.scenarios.len()], vec![0; self.scenarios.len()]);
+        self.runs.iter().for_each(|run| runs[run.scenario] += 1);
+        in_vain.iter().for_each(|run| runs_in_vain[run.scenario] += 1);
+        let is_chance = |run: &&Run| !exceeds_chance(runs_in_vain[run.scenario], runs[run.scenario]);
+        in_vain.into_iter().filter(is_chance).map(|run| (run.scenario, run.seed)).collect()
     }
 
     /// How many properties were judged, in a sentence; `None` if kraftbed's own core played all nodes.
@@ -218,7 +235,9 @@ impl Index {
 
     /// The exit code of a command that made these runs.
     pub fn exit(&self) -> Exit {
-        let came_to = |exit| self.runs.iter().any(|run| self.judged(run) == exit);
+        let by_chance = self.undecided_by_chance();
+        let counting = self.runs.iter().filter(|run| !by_chance.contains(&(run.scenario, run.seed)));
+        let came_to = |exit| counting.clone().any(|run| self.judged(run) == exit);
         let escaped = self.escaped();
         let escaped_to = |exit| escaped.iter().any(|(_, _, judged)| *judged == exit);
         match () {

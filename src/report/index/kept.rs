@@ -9,7 +9,7 @@ use crate::outcome::core_build::CoreBuild;
 use crate::plain::{self, counted};
 use crate::report::index::{Index, RunFailure};
 use crate::report::schema::flags::RunFlags;
-use crate::scenario::kept::Kept;
+use crate::scenario::kept::{Kept, RUNS_WITHOUT_PROMISE};
 
 /// The kept failures that a sweep was asked for, also those that its core cannot run.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
@@ -47,9 +47,36 @@ impl KeptKey {
             |(path, then): (&String, &Measurement)| format!("{path}: {}", then.worth(path, index, builds, flags));
         self.kept.iter().map(line).map(plain::line).collect()
     }
+
+    /// A sentence for each file that lacks runs, or whose runs could not show its failure.
+    pub fn untested(&self, index: &Index, flags: &RunFlags) -> Vec<String> {
+        let runs_of = index.runs_by_path();
+        // A single shard answers only for its share.
+        let shares = index.shards.first().filter(|_| !index.is_joined).map_or(1, |shard| shard.partition.1);
+        let sentence = |(path, then): (&String, &Measurement)| {
+            let runs = runs_of.get(path.as_str()).copied().unwrap_or_default();
+            let needed = then.runs.unwrap_or(RUNS_WITHOUT_PROMISE) / shares;
+            let lack = if index.scenarios.iter().all(|swept| swept.path != *path) {
+                "is left out".to_owned()
+            } else if then.is_among(&index.maker.unjudged) && !then.is_among(&flags.waive) {
+                "has a failure for which this core is not checked".to_owned()
+            } else if runs < needed && index.is_partial() {
+                format!("has had {runs} of its {}", counted(needed, "run"))
+            } else {
+                return None;
+            };
+            Some(format!("the kept file {path} {lack}"))
+        };
+        self.kept.iter().filter_map(sentence).collect()
+    }
 }
 
 impl Measurement {
+    /// Whether one of the names is the property or the kind of the failure.
+    fn is_among<'a>(&self, names: impl IntoIterator<Item = &'a String>) -> bool {
+        names.into_iter().any(|name| self.failure.split(": ").any(|part| part == name))
+    }
+
     fn worth(&self, path: &str, index: &Index, builds: &[CoreBuild], flags: &RunFlags) -> String {
         let Some(scenario) = index.scenarios.iter().position(|swept| swept.path == path) else {
             return "not tested, because this core cannot run it, or --without leaves it out".to_owned();
@@ -63,14 +90,13 @@ impl Measurement {
         let is_as_older =
             runs.clone().any(|run| run.trouble.as_deref().and_then(older).as_ref() == Some(&self.failure));
         let decided = (runs.filter(|run| run.exit == Exit::Passed).count() + signatures.len()) as u64;
-        let is_unjudged = |name: &String| self.failure.split(": ").any(|part| part == name);
         let [then, now] = [self.found_in.as_deref(), builds.first().map(|build| &*build.name)]
             .map(|name| name.unwrap_or("kraftbed's own node"));
         let doubt = match self.runs {
             _ if signatures.contains(&&self.failure) || is_as_older => String::new(),
             _ if !signatures.is_empty() => ", in another way".to_owned(),
             _ if then != now => format!(", but with {then}, and this sweep tests {now}; see --core"),
-            _ if index.maker.unjudged.iter().chain(&flags.waive).any(is_unjudged) => {
+            _ if self.is_among(index.maker.unjudged.iter().chain(&flags.waive)) => {
                 ", but this sweep does not check for that failure".to_owned()
             }
             None => ", which is too rare: a pass proves nothing".to_owned(),

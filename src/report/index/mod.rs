@@ -29,6 +29,7 @@ pub(crate) mod run_text;
 pub(crate) mod scenarios_run;
 mod table;
 mod tally;
+pub(crate) mod untested;
 
 pub use index::{count_pairs, digest_of, not_caught};
 

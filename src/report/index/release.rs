@@ -29,7 +29,7 @@ impl Frequency {
     /// Whether it has doubled, and chance explains that in fewer than one of so many sweeps.
     pub fn has_risen(self, one_in: u64) -> bool {
         let rate = |failed| Rate { failed, of: self.runs };
-        self.has_doubled() && has_risen((rate(self.released), rate(self.changed)), one_in)
+        self.has_doubled() && has_risen(&[(rate(self.released), rate(self.changed))], one_in)
     }
 
     /// Notes that this finding has risen.

@@ -39,10 +39,10 @@ pub(super) struct Alike {
     pub runs: ByScenario,
 }
 
-/// Scenarios of a later sweep, and the scenarios of the baseline to whose rate they are held.
+/// Scenarios of a later sweep, and the scenarios of the baseline to whose rates they are held.
 pub(super) struct Pairing<'a> {
-    pub later: BTreeSet<&'a String>,
-    earlier: BTreeSet<&'a String>,
+    /// The later scenarios, by the earlier ones. Runs are compared only within one entry.
+    groups: BTreeMap<Paths<'a>, Paths<'a>>,
     /// Whether the baseline has had no run of the later scenarios.
     pub is_new: bool,
     /// The words after the later rate.
@@ -50,6 +50,8 @@ pub(super) struct Pairing<'a> {
     /// The number of such pairings. Each is one more opportunity for chance, so its limit is stricter.
     opportunities: u64,
 }
+
+type Paths<'a> = BTreeSet<&'a String>;
 
 impl Tally {
     /// `likeness` gives the key of a failure.
@@ -90,21 +92,20 @@ impl Tally {
 
     /// The rates to compare: of the common scenarios together, of each scenario, and of the new scenarios together.
     pub fn pairings<'a>(&'a self, later: &'a Tally) -> Vec<Pairing<'a>> {
-        let together = |earlier, is_new, place: &str| Pairing {
-            later: BTreeSet::new(),
-            earlier,
+        let together = |is_new, place: &str| Pairing {
+            groups: BTreeMap::new(),
             is_new,
             place: place.to_owned(),
             opportunities: 1,
         };
-        let mut common = together(BTreeSet::new(), false, "");
-        let mut new = together(self.ordinary_scenarios(), true, " of the scenarios that the baseline lacks");
+        let mut common = together(false, "");
+        let mut new = together(true, " of the scenarios that the baseline lacks");
         let mut single = Vec::new();
         for (path, scenario) in &later.scenarios {
             let counterpart = self.counterpart(path, scenario.hash);
+            let earlier = counterpart.map_or_else(|| self.ordinary_scenarios(), |own_path| Paths::from([own_path]));
             single.push(Pairing {
-                later: BTreeSet::from([path]),
-                earlier: counterpart.map_or_else(|| new.earlier.clone(), |own_path| BTreeSet::from([own_path])),
+                groups: BTreeMap::from([(earlier.clone(), Paths::from([path]))]),
                 is_new: counterpart.is_none(),
                 place: format!(" of {}{path}", if counterpart.is_none() { "the new scenario " } else { "" }),
                 opportunities: later.scenarios.len() as u64,
@@ -112,8 +113,7 @@ impl Tally {
             // The runs of a kept file do not grow with `--seeds`, so they would raise the rate of the shorter sweep.
             if !scenario.is_kept {
                 let pairing = if counterpart.is_some() { &mut common } else { &mut new };
-                pairing.later.insert(path);
-                pairing.earlier.extend(counterpart);
+                pairing.groups.entry(earlier).or_default().insert(path);
             }
         }
         [common].into_iter().chain(single).chain([new]).collect()
@@ -135,13 +135,25 @@ impl Tally {
     }
 }
 
-impl Pairing<'_> {
+impl<'a> Pairing<'a> {
+    /// The scenarios of the later sweep.
+    pub fn later(&self) -> impl Iterator<Item = &'a String> {
+        self.groups.values().flatten().copied()
+    }
+
     /// Both rates in words, if chance explains the later failures in fewer than one of so many sweeps.
     pub fn rise(&self, earlier: (&Tally, &ByScenario), later: (&Tally, &ByScenario), one_in: u64) -> Option<String> {
-        let after = Some(later.0.rate(later.1, self.later.iter().copied())).filter(|rate| rate.failed > 0)?;
-        let before = earlier.0.rate(earlier.1, self.earlier.iter().copied());
-        has_risen((before, after), one_in * self.opportunities)
-            .then(|| format!("{}{}, and {} in the baseline", after.words(), self.place, before.words()))
+        let rate =
+            |(tally, failed): (&Tally, &ByScenario), paths: &Paths<'_>| tally.rate(failed, paths.iter().copied());
+        let after = Some(later.0.rate(later.1, self.later())).filter(|rate| rate.failed > 0)?;
+        let pairs = Vec::from_iter(self.groups.iter().map(|(then, now)| (rate(earlier, then), rate(later, now))));
+        let before: Rate = pairs.iter().map(|(before, _)| *before).sum();
+        // With another mix of scenarios, the sums can hide a rise in each of them.
+        let is_hidden =
+            u128::from(after.failed) * u128::from(before.of) <= u128::from(before.failed) * u128::from(after.of);
+        let mix = if is_hidden { ", which has more runs of the scenarios that fail often" } else { "" };
+        has_risen(&pairs, one_in * self.opportunities)
+            .then(|| format!("{}{}, and {} in the baseline{mix}", after.words(), self.place, before.words()))
     }
 }
 

@@ -3,6 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use crate::outcome::Exit;
+use crate::report::schema::Hexadecimal;
 use crate::report::schema::flags::RunFlags;
 
 /// A key of `sweep.json`. A sweep without a baseline lacks it.
@@ -16,9 +17,12 @@ pub(crate) struct BaselineKey<'a> {
 /// A sweep compared with an earlier one.
 #[derive(Debug, Serialize)]
 pub(crate) struct BaselineReport {
-    /// For the next sweep, if this one has overwritten its baseline.
+    /// For the next sweep, if that takes this result as its baseline.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub absences: Vec<Absence>,
+    /// The hash of the baseline's copy beside this file, `sweep.baseline.json`; absent in a first job, and after `--accept`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub copy_hash: Option<Hexadecimal>,
     /// The failures of this sweep, and then those that are gone.
     pub failures: Vec<ComparedFailure>,
     /// The earlier sweep's `sweep.json`.
@@ -42,7 +46,7 @@ pub(crate) struct BaselineReport {
 }
 
 /// Failures that are alike. Several can have one signature.
-#[derive(Debug, Serialize)]
+#[derive(Debug, Serialize, Deserialize)]
 pub(crate) struct ComparedFailure {
     /// The number of the baseline's runs that failed like this.
     pub baseline_runs: u64,
@@ -61,7 +65,7 @@ pub(crate) struct ComparedFailure {
 }
 
 /// A known finding that more runs meet than in the baseline, or with the release. A new mistake may look like it.
-#[derive(Debug, Serialize)]
+#[derive(Debug, Serialize, Deserialize)]
 pub(crate) struct RisenFinding {
     /// The name, as `list findings` shows it.
     pub name: String,
@@ -72,7 +76,7 @@ pub(crate) struct RisenFinding {
 }
 
 /// A failure of this sweep, compared with the baseline.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub(crate) enum Status {
     New,
@@ -128,12 +132,14 @@ pub(crate) struct StoredBaseline {
 }
 
 /// The fields of [`BaselineReport`] that the next sweep reads.
-#[derive(Debug, Deserialize)]
+#[derive(Debug, Default, Deserialize)]
+#[serde(default)]
 pub(crate) struct StoredComparison {
-    #[serde(default)]
     pub absences: Vec<Absence>,
+    pub copy_hash: Option<Hexadecimal>,
+    pub failures: Vec<ComparedFailure>,
     pub file: String,
-    pub verdict: Exit,
+    pub more_frequent: Vec<RisenFinding>,
 }
 
 impl Status {

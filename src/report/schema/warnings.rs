@@ -5,12 +5,12 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
-use crate::outcome::missed::MissCause;
+use crate::outcome::missed::{MissCause, exceeds_chance};
 use crate::plain::counted;
 use crate::report::schema::seeds;
 use crate::sort::Sort;
 
-/// The findings of runs that do not change their verdicts.
+/// The findings of runs that are no violations.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub(crate) struct WarningsKey {
     /// The harmless violations of a user's core, by their kinds.
@@ -29,6 +29,9 @@ pub(crate) struct MissedStepLine {
     /// The reason of the miss, for programs.
     #[serde(default)]
     pub cause: MissCause,
+    /// Whether the step fails no sweep: another core has played a shipped scenario, and may have no use for the step.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub excused: bool,
     /// The number of runs in which the step missed.
     pub runs: u64,
     /// Those of these runs in which its goal did not hold already, and in which most of its repetitions missed.
@@ -120,20 +123,20 @@ impl MissedStepLine {
     fn needs_change(&self, runs_of: &BTreeMap<&str, u64>) -> bool {
         let runs = runs_of.get(self.scenario.as_str()).copied().unwrap_or_default();
         let is_every_run = self.runs_in_vain == runs_of.values().sum::<u64>();
-        let by_chance = if self.cause == MissCause::Text || is_every_run { 0 } else { MISSES_BY_CHANCE };
-        self.runs_in_vain > runs / 4 + by_chance
+        match self.cause == MissCause::Text || is_every_run {
+            true => self.runs_in_vain > runs / 4,
+            false => exceeds_chance(self.runs_in_vain, runs),
+        }
     }
 }
-
-/// With this margin, a step that misses in one run of ten gets a warning in about one sweep of a thousand, at the most.
-const MISSES_BY_CHANCE: u64 = 3;
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
     fn is_warned(cause: MissCause, runs_in_vain: u64, runs: u64, other_runs: u64) -> bool {
-        let line = MissedStepLine { why: String::new(), cause, runs, runs_in_vain, scenario: "a".to_owned(), seed: 1 };
+        let (why, scenario) = (String::new(), "a".to_owned());
+        let line = MissedStepLine { why, cause, excused: false, runs, runs_in_vain, scenario, seed: 1 };
         line.needs_change(&BTreeMap::from([("a", runs), ("b", other_runs)]))
     }
 

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use crate::check::{Details, Facts, Violation};
+use crate::outcome::missed::{MissCause, MissedStep};
 use crate::outcome::{Outcome, Verdict};
 use crate::prng::Prng;
 use crate::report::index::digest_of;
@@ -13,6 +14,8 @@ use crate::time::Instant;
 #[derive(Clone, Debug, Default)]
 pub(super) struct Code {
     pub bugs: Vec<Bug>,
+    /// In so many of a hundred runs, the step of a scenario finds nothing to act on.
+    pub miss_percent: u64,
 }
 
 /// Bugs with the same symptom cannot be told apart by their failures.
@@ -34,7 +37,7 @@ impl Bug {
 impl Code {
     /// The same code with a further bug, which a run meets last.
     pub fn with(&self, bug: Bug) -> Code {
-        Code { bugs: [&self.bugs[..], &[bug]].concat() }
+        Code { bugs: [&self.bugs[..], &[bug]].concat(), ..*self }
     }
 
     /// The bug that ends the run of this scenario and seed. A waived property fails no run.
@@ -42,6 +45,13 @@ impl Code {
         let is_checked = |bug: &&Bug| waived.iter().all(|name| name != bug.property());
         let is_met = |bug: &&Bug| Prng::new(seed, scenario * 1000 + bug.symptom).chance(bug.percent, 100);
         self.bugs.iter().filter(|bug| bug.scenario == scenario).filter(is_checked).find(is_met)
+    }
+
+    /// The steps that miss in that run, if its scenario has a step.
+    pub fn missed_steps(&self, (scenario, seed): (u64, u64)) -> Vec<MissedStep> {
+        let has_missed = Prng::new(seed, u64::MAX - scenario).chance(self.miss_percent, 100);
+        let miss = MissedStep { step: 0, cause: MissCause::StateOfRun, why: "the step finds no leader".to_owned() };
+        Vec::from_iter(has_missed.then_some(miss))
     }
 
     /// The result of that run.

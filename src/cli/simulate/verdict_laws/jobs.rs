@@ -132,6 +132,65 @@ fn a_new_bug_stays_new_when_the_job_is_repeated() {
     }
 }
 
+/// A job that takes the result of the job before it from another place than its own: as a folder, or as a single file.
+fn next_job(project: &Project, code: &Code, (day, flags): (u64, &str), prng: &mut Prng) -> Exit {
+    let mut baseline = format!("day{}", day - 1);
+    if prng.chance(1, 3) {
+        project.write("committed.json", &project.result(&baseline));
+        baseline = "committed.json".to_owned();
+    }
+    let (seeds, out) = (random_seeds(prng, 24), format!("day{day}"));
+    if prng.chance(2, 3) {
+        return project.sweep(code, &format!("{seeds} --baseline @{baseline} {flags}"), &out);
+    }
+    let shards = project.sweep_shards(code, &seeds, 2);
+    project.merge(&format!("{shards} --baseline @{baseline} {flags}"), &out)
+}
+
+#[test]
+fn a_new_failure_stays_new_wherever_the_baseline_is_stored_until_it_is_accepted() {
+    for mut prng in cases(6) {
+        let project = Project::new();
+        let old_code = code_with(Bug { symptom: 0, scenario: ORDINARY, percent: 15 });
+        project.sweep(&old_code, &random_seeds(&mut prng, 48), "day0");
+        // The new bug fails in another way, or makes the old failure more frequent.
+        let code = code_with(Bug { symptom: prng.below(2), scenario: ORDINARY, percent: 100 });
+        for day in 1..4 {
+            assert!(has_failed(next_job(&project, &code, (day, ""), &mut prng)));
+        }
+        assert_eq!(next_job(&project, &code, (4, "--accept"), &mut prng), Exit::Passed);
+        for day in 5..7 {
+            assert_eq!(next_job(&project, &code, (day, ""), &mut prng), Exit::Passed);
+        }
+    }
+}
+
+#[test]
+fn a_fixed_bug_leaves_a_baseline_that_is_handed_on_in_other_folders() {
+    for mut prng in cases(3) {
+        let (project, code) = (Project::new(), code_with(Bug { symptom: 0, scenario: ORDINARY, percent: 100 }));
+        project.sweep(&code, "--seeds 24", "day0");
+        assert_eq!(next_job(&project, &code, (1, ""), &mut prng), Exit::Passed);
+        assert_eq!(next_job(&project, &Code::default(), (2, ""), &mut prng), Exit::Passed);
+        assert!(has_failed(next_job(&project, &code, (3, ""), &mut prng)));
+    }
+}
+
+#[test]
+fn a_first_job_begins_a_baseline_that_excuses_nothing() {
+    for mut prng in cases(4) {
+        let (project, code) = (Project::new(), code_with(Bug { symptom: 0, scenario: ORDINARY, percent: 100 }));
+        assert_eq!(project.sweep(&Code::default(), "--seeds 4 --baseline @mistyped", "other"), Exit::Usage);
+        fs::create_dir(project.path("empty")).expect("a folder");
+        assert_eq!(project.sweep(&Code::default(), "--seeds 4 --baseline @empty", "other"), Exit::Passed);
+        for _ in 0..3 {
+            assert!(has_failed(job_in_place(&project, &code, "--seeds 4", &mut prng)));
+        }
+        assert_eq!(project.sweep(&code, "--seeds 4 --baseline @last --accept", "last"), Exit::Passed);
+        assert_eq!(job_in_place(&project, &code, "--seeds 4", &mut prng), Exit::Passed);
+    }
+}
+
 #[test]
 fn a_fixed_bug_that_returns_is_new() {
     for mut prng in cases(6) {

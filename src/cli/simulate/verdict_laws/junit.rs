@@ -117,6 +117,19 @@ fn a_new_failure_of_a_known_test_stays_new_when_the_job_is_repeated() {
 }
 
 #[test]
+fn a_new_failure_of_a_test_stays_new_in_other_folders_until_it_is_accepted() {
+    for mut prng in cases(3) {
+        let (project, code) = (Project::of_tests(), Code::default().with(random_bug(&mut prng)));
+        sweep(&project, &Code::default(), "", "day0", &mut prng);
+        let passes = ["", "", "--accept", ""].into_iter().zip(0..).map(|(flags, day)| {
+            let flags = format!("--baseline @day{day} {flags}");
+            sweep(&project, &code, &flags, &format!("day{}", day + 1), &mut prng) == Exit::Passed
+        });
+        assert_eq!(Vec::from_iter(passes), [false, false, true, true]);
+    }
+}
+
+#[test]
 fn an_older_baseline_excuses_its_failures_and_says_that_it_cannot_tell_them_apart() {
     for mut prng in cases(4) {
         let (project, code) = (Project::of_tests(), Code::default().with(random_bug(&mut prng)));

@@ -1,12 +1,13 @@
 //! The laws of a sweep's exit code, on random projects. A model of the code under test gives the outcome of each run.
 //!
 //! `jobs` calls `sweep` and `merge` as a CI job does, with their files. `rates` has the laws that need thousands of sweeps,
-//! and so compares results in memory. `junit` has the laws for JUnit tests.
+//! and so compares results in memory. `junit` has the laws for JUnit tests. `omissions` has those for sweeps that leave work out.
 //! `KRAFTBED_ALL_CASES=1` takes twenty times as many cases.
 
 mod code;
 mod jobs;
 mod junit;
+mod omissions;
 mod project;
 mod rates;
 

@@ -53,11 +53,23 @@ impl Project {
         self.write(&format!("all/{name}.json"), &scenario(number));
     }
 
+    /// Adds the scenario [`SCRIPTED`], which has one step, with this value of `expect`.
+    pub fn add_scripted(&self, expect: Value) {
+        let mut file = scenario(SCRIPTED);
+        (file["steps"], file["expect"]) = (json!([{"at": "1s", "do": {"kill": "leader"}}]), expect);
+        self.write("all/scripted.json", &file);
+    }
+
     /// Adds the kept file [`KEPT`].
     pub fn keep(&self, runs: u64) {
-        let mut file = scenario(KEPT);
+        self.keep_as("kept", KEPT, runs);
+    }
+
+    /// Adds a kept file that has this number in the model of the code.
+    pub fn keep_as(&self, name: &str, number: u64, runs: u64) {
+        let mut file = scenario(number);
         file["kept"] = json!({"failure": "acked_writes_survive", "failed": 40, "tried": 50, "runs": runs});
-        self.write("all/kept.json", &file);
+        self.write(&format!("all/{name}.json"), &file);
     }
 
     pub fn write(&self, file: &str, content: &Value) {
@@ -79,7 +91,10 @@ impl Project {
                 signal.note(SIGTERM);
             }
             let number = named.scenario.about().parse().expect("a number");
-            code.outcome((number, seed), named.scenario.waived())
+            let mut outcome = code.outcome((number, seed), named.scenario.waived());
+            let missed = if number == SCRIPTED { code.missed_steps((number, seed)) } else { Vec::new() };
+            outcome.doubt_expectations(&named.scenario.plan(seed, &named.name), &missed);
+            (outcome, missed)
         })));
         let ended = sweep::run_for(Caller::User, &arguments, &interrupted);
         self.checked(ended.inspect_err(|error| println!("{error}")).unwrap_or(Exit::Usage), out)
@@ -103,6 +118,14 @@ impl Project {
     pub fn result(&self, folder: &str) -> Value {
         let text = fs::read_to_string(self.path(folder).join(self.stored.file));
         text.map_or(Value::Null, |text| text.parse().expect("JSON"))
+    }
+
+    /// The seeds that the result in this folder has run of the scenario with this name.
+    pub fn seeds_of(&self, folder: &str, name: &str) -> Vec<u64> {
+        let (result, path) = (self.result(folder), self.path(&format!("all/{name}.json")));
+        let runs =
+            result["runs"].as_array().expect("runs").iter().filter(|run| run["scenario"].as_str() == path.to_str());
+        runs.map(|run| run["seed"].as_u64().expect("a seed")).collect()
     }
 
     /// The JUnit report of the command that wrote this folder.
@@ -140,3 +163,4 @@ fn scenario(number: u64) -> Value {
 pub(super) const ORDINARY: u64 = 0;
 pub(super) const KEPT: u64 = 1;
 pub(super) const FURTHER: u64 = 2;
+pub(super) const SCRIPTED: u64 = 3;

@@ -14,12 +14,16 @@ use crate::report::schema::sweep::KnownViolation;
 
 /// A sweep with random seeds, and so many runs of each of the [`SCENARIOS`].
 fn sweep(code: &Code, runs_each: u64, prng: &mut Prng) -> Index {
+    weighted_sweep(code, [runs_each; SCENARIOS as usize], prng)
+}
+
+fn weighted_sweep(code: &Code, runs: [u64; SCENARIOS as usize], prng: &mut Prng) -> Index {
     let mut index = Index::default();
     let first_seed = prng.below(1 << 40);
     for number in 0..SCENARIOS {
         let (name, path) = (number.to_string(), format!("{number}.json"));
         index.scenarios.push(Swept { path, name, hash: number, is_pinned: false, covers_within: 0, expects: None });
-        for seed in first_seed..first_seed + runs_each {
+        for seed in first_seed..first_seed + runs[number as usize] {
             index.runs.push(run_made(number as usize, &code.outcome((number, seed), &[]), Vec::new(), 0));
         }
     }
@@ -35,7 +39,7 @@ fn compare(before: &Index, after: &Index) -> BaselineReport {
 fn random_code(bugs_max: u64, percents: &[u64], prng: &mut Prng) -> Code {
     let bugs = prng.range(1..bugs_max + 1);
     let bug = |symptom| Bug { symptom, scenario: prng.below(SCENARIOS), percent: *prng.pick(percents) };
-    Code { bugs: (0..bugs).map(bug).collect() }
+    Code { bugs: (0..bugs).map(bug).collect(), ..Code::default() }
 }
 
 /// The runs of a sweep fail one after another: in an old way, or at a known finding.
@@ -81,6 +85,24 @@ fn unchanged_code_seldom_fails_against_its_own_baseline() {
     }
     println!("{failed} of {sweeps} sweeps failed, {failed_unseen} of them for a bug that the baseline had missed");
     assert!(failed * 100 <= sweeps * 5);
+}
+
+#[test]
+fn a_changed_weight_is_no_new_bug_and_hides_none() {
+    let (mut sweeps, mut false_alarms) = (0, 0);
+    for mut prng in cases(100) {
+        let bug = Bug { symptom: 0, scenario: prng.below(SCENARIOS), percent: *prng.pick(&[40, 70, 100]) };
+        let mut sweep_of = |bug: Bug| {
+            let runs = [(); SCENARIOS as usize].map(|()| 30 * *prng.pick(&[1, 4, 10]));
+            weighted_sweep(&Code::default().with(bug), runs, &mut prng)
+        };
+        let (before, after) = (sweep_of(bug), sweep_of(bug));
+        sweeps += 1;
+        false_alarms += u64::from(compare(&before, &after).verdict != Exit::Passed);
+        let (rare, constant) = (sweep_of(Bug { percent: 20, ..bug }), sweep_of(Bug { percent: 100, ..bug }));
+        assert_eq!(compare(&rare, &constant).verdict, Exit::Violated);
+    }
+    assert!(false_alarms * 100 <= sweeps * 3, "{false_alarms} of {sweeps} sweeps have failed");
 }
 
 const SCENARIOS: u64 = 3;
