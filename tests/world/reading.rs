@@ -37,7 +37,7 @@ fn what_has_nothing_to_check_has_not_passed() {
         told.stdout
     );
     assert!(told.stderr.contains("nothing was checked"), "{}", told.stderr);
-    let told = desk.json(&["check", "open.edn", &fixture("log.jsonl")], 0);
+    let told = desk.json(&["check", "open.edn", &fixture("log.jsonl")], 4);
     assert_eq!(
         (&told["histories"][0]["verdict"], &told["histories"][0]["answers"]),
         (&"linearizable".into(), &0.into())

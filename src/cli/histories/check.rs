@@ -100,9 +100,8 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     if exit == Exit::NothingSelected {
         let is_run = arguments.files.iter().any(|file| file.join(files::VERDICT).exists());
         let run = if is_run { "; the run's summary.txt has the verdict of its other checks" } else { "" };
-        complain(format_args!(
-            "kraftbed: nothing was checked: no history has an answered operation that observes a value{run}"
-        ));
+        let empty = counted(total.empty, "history", "histories");
+        complain(format_args!("kraftbed: nothing was checked in {empty}: no answered operation observes a value{run}"));
     }
     Ok(show::unless_unwritten(exit, unsaid.or(said.err())))
 }
@@ -133,7 +132,7 @@ impl Total {
             (1.., _, _) => Exit::Violated,
             (_, 1.., _) => Exit::Usage,
             (_, _, 1..) => Exit::Undecided,
-            _ if self.empty == self.linearizable => Exit::NothingSelected,
+            _ if self.empty > 0 => Exit::NothingSelected,
             _ => Exit::Passed,
         }
     }
@@ -260,7 +259,7 @@ the rest of --time-limit.
 A history of Jepsen's or Maelstrom's Kafka workload is checked for anomalies, such as a lost record. For exit codes
 and in JSON, one without an anomaly counts as linearizable.
 
-A history in which no read was answered has nothing to check. It fails the command only if all others are like it.
+A history in which no read was answered has nothing to check. The command then does not pass.
 With --output-format json, the verdict on such a history is linearizable, and it counts both as that and as
 nothing_to_check.
 
@@ -268,7 +267,7 @@ With --failed-cas refused, a failed cas found another value if it has no :error,
 :cas-failed, :value-mismatch, :precondition-failed and 22. --refusal adds one. Of an error in a vector, the first
 element counts; of a map, its :type; of a text, the part before a colon or a number.
 
-Exit codes: 0 all are linearizable, 1 one is not, 2 one cannot be read, 3 one is undecided, 4 none had anything to
+Exit codes: 0 all are linearizable, 1 one is not, 2 one cannot be read, 3 one is undecided, 4 one has nothing to
 check, 130 interrupted, with the verdicts so far.";
 
 /// The further violated keys that get a line of their own.
