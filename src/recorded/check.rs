@@ -10,6 +10,7 @@ use serde_json::Value;
 use crate::check::Details;
 use crate::history::engine::{Exhausted, finished, log};
 use crate::history::explain::told;
+use crate::history::format::meanings::Reading;
 use crate::history::format::{Allowance, Dialect, Format, Hints, ParseError, Subject, format_of, import_with_refusals};
 use crate::history::objects::ObjectHistory;
 use crate::history::{Completion, Invocation, Model, Operation, Outcome, operation as live};
@@ -17,8 +18,8 @@ use crate::recorded::conflict::{CoreOperation, of_log};
 use crate::recorded::decisions::Goal;
 use crate::recorded::files::CheckedFile;
 use crate::recorded::keys::{KeyVerdicts, ViolatedKey};
-use crate::recorded::objects;
 use crate::recorded::reading::{LoadError, Loaded, Watch, load};
+use crate::recorded::{ambiguity, objects};
 use crate::report::schema::history::HistoryVerdict;
 use crate::report::schema::{facts_of, kind_of};
 use crate::usage::{cpu_time, peak_rss_bytes};
@@ -73,7 +74,7 @@ pub enum Verdict {
     Linearizable,
     /// There is none. The operations of `core` conflict, and each sentence of `orders` says why an order of them fails.
     NotLinearizable { message: String, core: Vec<CoreOperation>, orders: Vec<String> },
-    /// The budget was exhausted.
+    /// The budget was exhausted, or the verdict depends on a meaning that the caller has not given.
     Undecided { why: String },
 }
 
@@ -241,7 +242,8 @@ pub(super) fn decide_loaded(
     }
 }
 
-/// Reads a history and decides it.
+/// Reads a history and decides it. Most histories need only the strict reading. If that one fails, the lenient reading tells
+/// whether the verdict depends on ambiguous completions.
 fn read_and_decide(
     bytes: impl AsRef<[u8]>,
     purpose: Purpose<'_>,
@@ -250,42 +252,76 @@ fn read_and_decide(
     watch: &Watch<'_>,
     hear: &(dyn Fn(usize, usize) + Sync),
 ) -> Result<CheckedFile, ParseError> {
+    let strict = read(bytes.as_ref(), Reading::Strict, options, refusals, watch)?;
+    if strict.unchecked.ambiguous.is_empty() {
+        // Searches may need the memory of the text.
+        drop(bytes);
+        return Ok(decide(strict, purpose, options, watch, hear));
+    }
+    let text_bytes = bytes.as_ref().len() as u64;
+    let beside_text = Options { bytes_max: options.bytes_max.saturating_sub(text_bytes), ..options.clone() };
+    let strict = decide(strict, Purpose::Verdict, &beside_text, watch, hear);
+    // The figures of availability must not take an unknown error for a response.
+    if strict.checked.verdict == Verdict::Linearizable && strict.unchecked.ambiguous.unknown_error.is_none() {
+        return Ok(strict);
+    }
+    let unless_violated = ambiguity::verdict(strict);
+    let lenient = read(bytes.as_ref(), Reading::Lenient, options, refusals, watch)?;
+    drop(bytes);
+    let mut lenient = decide(lenient, purpose, options, watch, hear);
+    if lenient.checked.verdict == Verdict::Linearizable {
+        lenient.checked.verdict = unless_violated;
+    }
+    Ok(lenient)
+}
+
+/// A history without its verdict. It is undecided and has no operations if the budget ended its reading.
+fn read(
+    bytes: &[u8],
+    reading: Reading,
+    options: &Options,
+    refusals: &[String],
+    watch: &Watch<'_>,
+) -> Result<CheckedFile, ParseError> {
     let is_over = || watch.is_over();
     let allowance = Allowance::new(options.bytes_max, &is_over);
-    let (mut imported, unchecked) = match import_with_refusals(bytes.as_ref(), &options.hints, refusals, &allowance) {
+    let (imported, unchecked) = match import_with_refusals(bytes, &options.hints, refusals, reading, &allowance) {
         Ok(imported) => imported,
         Err(error) => {
             let why = error.exhausted().ok_or(error.clone())?;
             let reached = format!("at line {}", error.line);
-            let format = options.hints.format.or_else(|| format_of(bytes.as_ref()));
+            let format = options.hints.format.or_else(|| format_of(bytes));
             return Ok(Checked::unread(format, why, &reached).into());
         }
     };
-    // Searches may need the memory of the text.
-    drop(bytes);
-    let left = Options { bytes_max: options.bytes_max.saturating_sub(imported.kept_bytes), ..options.clone() };
-    let is_of_run = matches!(purpose, Purpose::Run(_));
-    imported.subject.objects.iter_mut().filter(|_| is_of_run).for_each(|history| history.failed.clear());
-    let (verdict, conflict, keys) = verdict(&imported.subject, &unchecked.failed_returns, purpose, &left, watch, hear);
-    let details = conflict.map(|conflict| conflict.details(&verdict));
     let checked = Checked {
         models: imported.models(),
         dialect: imported.dialect.clone(),
         operations: imported.operations,
-        answers: imported.answers(),
+        answers: imported.answers().saturating_sub(unchecked.ambiguous.count()),
         notes: imported.notes,
-        verdict,
-        details,
         ..Checked::blank(Some(imported.format))
     };
-    Ok(CheckedFile {
-        checked,
-        subject: imported.subject,
-        kept_bytes: imported.kept_bytes,
-        unchecked,
-        kafka: None,
-        keys,
-    })
+    Ok(CheckedFile { subject: imported.subject, kept_bytes: imported.kept_bytes, unchecked, ..checked.into() })
+}
+
+/// Gives a history that was read to its end its verdict.
+fn decide(
+    mut file: CheckedFile,
+    purpose: Purpose<'_>,
+    options: &Options,
+    watch: &Watch<'_>,
+    hear: &(dyn Fn(usize, usize) + Sync),
+) -> CheckedFile {
+    if matches!(file.checked.verdict, Verdict::Undecided { .. }) {
+        return file;
+    }
+    let left = Options { bytes_max: options.bytes_max.saturating_sub(file.kept_bytes), ..options.clone() };
+    let is_of_run = matches!(purpose, Purpose::Run(_));
+    file.subject.objects.iter_mut().filter(|_| is_of_run).for_each(|history| history.failed.clear());
+    let (verdict, conflict, keys) = verdict(&file.subject, &file.unchecked.failed_returns, purpose, &left, watch, hear);
+    let details = conflict.map(|conflict| conflict.details(&verdict));
+    CheckedFile { checked: Checked { verdict, details, ..file.checked }, keys, ..file }
 }
 
 /// The conflict, without its operations.

@@ -1,5 +1,6 @@
 //! Checks files of recorded histories: reads them, and decides their parts on several threads within a budget.
 
+mod ambiguity;
 pub(crate) mod availability;
 pub mod check;
 pub mod conflict;

@@ -43,7 +43,13 @@ fn options(hints: Hints) -> Options {
 }
 
 fn hints_of(path: &Path) -> Hints {
-    Hints { model: path.ends_with("producer.jsonl").then_some(Model::Producer), ..Hints::default() }
+    let is_of_knossos = path.components().any(|part| part.as_os_str() == "knossos");
+    Hints {
+        model: path.ends_with("producer.jsonl").then_some(Model::Producer),
+        failed_cas: (is_of_knossos || path.ends_with("failed_cas.edn")).then_some(FailedCas::DidNotHappen),
+        nil_read: (is_of_knossos || path.ends_with("nil_read.edn")).then_some(NilRead::Silent),
+        ..Hints::default()
+    }
 }
 
 fn checked(path: &Path, hints: Hints) -> Result<Checked, Unreadable> {
@@ -141,10 +147,14 @@ fn a_dialect_changes_what_a_file_says() {
     let usual = Hints::default;
     let refused = || Hints { failed_cas: Some(FailedCas::Refused), ..usual() };
     let did_not_happen = || Hints { failed_cas: Some(FailedCas::DidNotHappen), ..usual() };
-    assert!(is_legal("failed_cas.edn", usual()) && !is_legal("failed_cas.edn", refused()));
+    assert!(is_legal("failed_cas.edn", did_not_happen()) && !is_legal("failed_cas.edn", refused()));
     assert!(!is_legal("etcd_refused.log", usual()) && is_legal("etcd_refused.log", did_not_happen()));
     let observes = || Hints { nil_read: Some(NilRead::Observes), ..usual() };
-    assert!(is_legal("nil_read.edn", usual()) && !is_legal("nil_read.edn", observes()));
+    let silent = || Hints { nil_read: Some(NilRead::Silent), ..usual() };
+    assert!(is_legal("nil_read.edn", silent()) && !is_legal("nil_read.edn", observes()));
+    for ambiguous in ["failed_cas.edn", "nil_read.edn"] {
+        assert!(matches!(fixture(ambiguous, usual()), Verdict::Undecided { .. }), "{ambiguous}");
+    }
     let zero = || Hints { initial: Some("0".to_owned()), ..usual() };
     assert!(!is_legal("initial.edn", usual()) && is_legal("initial.edn", zero()));
     let producer = || Hints { model: Some(Model::Producer), ..usual() };

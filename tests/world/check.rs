@@ -100,8 +100,10 @@ fn a_read_of_nil_after_a_write_names_the_flag_that_judges_it() {
     desk.write("lost.edn", format!("{write}{}{read}", events(":read", "nil", "1")));
     desk.write("early.edn", format!("{read}{write}{}", events(":read", "nil", "1")));
     let told = |words: &[&str]| desk.call(&[&["check"], words].concat());
-    let hint = "--nil-read observes says so";
-    assert!(told(&["lost.edn"]).stdout.contains(hint) && !told(&["early.edn"]).stdout.contains(hint));
+    let lost = told(&["lost.edn"]);
+    let names_flags = lost.stdout.contains("--nil-read observes if") && lost.stdout.contains("--nil-read silent if");
+    assert!(lost.code == 3 && names_flags, "{}", lost.stdout);
+    assert_eq!([told(&["early.edn"]).code, told(&["lost.edn", "--nil-read", "silent"]).code], [0, 0]);
     assert_eq!(told(&["lost.edn", "--nil-read", "observes"]).code, 1);
 }
 

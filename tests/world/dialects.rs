@@ -76,13 +76,57 @@ fn an_unknown_error_of_a_cas_is_noted_and_can_be_named_as_a_refusal() {
             assert_eq!(answer.code, 0, "{history}{}", answer.stderr);
             let note = format!("h:4:1: 2 cas operations, the first one here, failed with the unknown error {word} and");
             assert!(answer.stdout.contains(&note) && answer.stdout.contains("add --refusal "), "{}", answer.stdout);
-            assert!(!check(&desk, &history, &[]).stdout.contains("note"), "no cas counts as refused");
+            let answer = check(&desk, &history, &[]);
+            assert!(
+                answer.code == 3 && answer.stdout.contains(&format!("such as {word}. Add --refusal ")),
+                "{}",
+                answer.stdout
+            );
             let answer = check(&desk, &history, &["--refusal", word]);
             assert_eq!((answer.code, answer.stdout.contains("note")), (1, false), "{}", answer.stdout);
         }
     }
     let answer = check(&desk, &as_edn(":timeout"), &["--failed-cas", "refused"]);
     assert_eq!((answer.code, answer.stdout.contains("note")), (0, false), "{}", answer.stdout);
+}
+
+#[test]
+fn a_failure_counts_if_its_error_says_what_the_server_saw() {
+    let desk = Desk::new("said-errors");
+    let (write, read) = (("write", ":value 3", ":value 3"), ("read", "", ":value 3"));
+    let enqueue = |value| ("enqueue", value, value);
+    let registers = edn(&[write, read]);
+    let queue = edn(&[enqueue(":value 1"), enqueue(":value 2"), ("dequeue", "", ":value 1")]);
+    let set = edn(&[("add", ":value 1", ":value 1"), ("read", "", ":value [1]")]);
+    let (cas, silent) = (["--failed-cas", "did-not-happen"], ["--nil-read", "silent"]);
+    for (before, asked, error, code, lenient) in [
+        (&registers, ":cas :value [3 4]", ":error :precondition-failed", 1, cas),
+        (&registers, ":cas :value [3 4]", r#":error [22 "expected 3"]"#, 1, cas),
+        (&registers, ":cas :value [3 4]", r#":error "cas-failed""#, 1, cas),
+        (&registers, ":cas :value [3 4]", "", 3, cas),
+        (&registers, ":cas :value [3 4]", ":error :timeout", 0, cas),
+        (&registers, ":cas :value [5 4]", "", 0, cas),
+        (&registers, ":cas :value [5 4]", ":error :unheard-of", 0, cas),
+        (&queue, ":dequeue", ":error :empty", 1, silent),
+        (&set, ":remove :value 1", ":error :not-found", 1, silent),
+    ] {
+        let failed =
+            format!("{{:process 1 :type :invoke :f {asked}}}\n{{:process 1 :type :fail :f {asked} {error}}}\n");
+        let history = format!("{before}{failed}");
+        let answer = check(&desk, &history, &[]);
+        assert_eq!(answer.code, code, "{history}{}{}", answer.stdout, answer.stderr);
+        assert_eq!(answer.stdout.contains("--failed-cas did-not-happen if"), code == 3, "{}", answer.stdout);
+        assert_eq!(check(&desk, &history, &lenient).code, 0, "{history}");
+    }
+}
+
+#[test]
+fn a_violation_that_needs_no_ambiguous_completion_is_certain() {
+    let desk = Desk::new("certain");
+    let write = |value| ("write", value, value);
+    let history = edn(&[write(":value 1"), ("read", "", ":value nil"), write(":value 2"), ("read", "", ":value 1")]);
+    let answer = check(&desk, &history, &[]);
+    assert!(answer.code == 1 && answer.stdout.contains("stale read"), "{}", answer.stdout);
 }
 
 #[test]

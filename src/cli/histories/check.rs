@@ -263,9 +263,11 @@ A history in which no read was answered has nothing to check. The command then d
 With --output-format json, the verdict on such a history is linearizable, and it counts both as that and as
 nothing_to_check.
 
-With --failed-cas refused, a failed cas found another value if it has no :error, or one of :did-not-succeed,
-:cas-failed, :value-mismatch, :precondition-failed and 22. --refusal adds one. Of an error in a vector, the first
-element counts; of a map, its :type; of a text, the part before a colon or a number.
+An error that says what the server saw counts. A cas found another value if it failed with :did-not-succeed,
+:cas-failed, :value-mismatch, :precondition-failed or 22; --refusal adds one. A key had no value after an error such as
+:key-does-not-exist, and a queue was empty after :empty. Of an error in a vector, the first element counts; of a map,
+its :type; of a text, the part before a colon or a number. If the verdict depends on a read of nil, or on a cas that
+failed without a known error, the history is undecided until --nil-read or --failed-cas gives the meaning.
 
 Exit codes: 0 all are linearizable, 1 one is not, 2 one cannot be read, 3 one is undecided, 4 one has nothing to
 check, 130 interrupted, with the verdicts so far.";

@@ -14,7 +14,7 @@ pub(super) fn of_events(call: &Event, completion: Option<&Event>, values: &Value
     let Some(completion) = completion else { return of(call.deed, Kind::Info, call.time, None) };
     let is_failed_cas = call.deed == OperationKind::Cas && completion.kind == Kind::Fail;
     let is_refused = is_failed_cas && call.value != NOTHING && !is_reason(values, completion.value);
-    let is_answered = is_refused || missing_keys::error_of(completion, values).is_some();
+    let is_answered = is_refused || missing_keys::observation(call, completion, values).is_some();
     of(call.deed, if is_answered { Kind::Ok } else { completion.kind }, call.time, Some(completion.time))
 }
 

@@ -3,6 +3,7 @@
 //! The readers take `delete` for `remove`, the operation of a set. The other operations of the history decide which one is meant.
 
 use crate::history::Model;
+use crate::history::format::jepsen::is_reason;
 use crate::history::format::names::{Form, NOTHING};
 use crate::history::format::pair::{Event, Kind, OperationKind, Recording, is_keyed};
 use crate::history::format::parse_error::Bad;
@@ -54,6 +55,8 @@ pub(super) fn rewrite(recording: &mut Recording, model: Option<Model>) -> Result
                 let expected = "a delete without a value, because the other operations have no keys";
                 return Err(Bad::expected(at, expected, values.spelled(given)));
             }
+            // The error may say that the key had no value.
+            Kind::Fail if is_reason(values, given) => event.value = given,
             // The key stays, so that an answer about another key is noticed.
             _ if has_pairs && values.pair(given).is_some() => event.value = values.row(&[key, NOTHING]),
             _ => {}

@@ -8,6 +8,7 @@ use crate::history::format::allowance::Allowance;
 use crate::history::format::body::Body;
 use crate::history::format::edn::{Cursor, Syntax};
 use crate::history::format::jepsen_log::Style;
+use crate::history::format::meanings::{Ambiguous, Reading};
 use crate::history::format::names::{Form, Values};
 use crate::history::format::nemesis::Fault;
 use crate::history::format::pair::{Event, Kind, OperationKind, Recording};
@@ -22,7 +23,7 @@ use crate::history::name::NIL;
 use crate::history::objects::{Clock, Entry};
 use crate::history::{Completion, Invocation, Model, Operation, Outcome};
 
-/// The parts of a file on which no verdict depends.
+/// The parts of a file that the deciders do not get.
 #[derive(Debug, Default)]
 pub(crate) struct Unchecked {
     pub faults: Vec<Fault>,
@@ -32,23 +33,25 @@ pub(crate) struct Unchecked {
     pub attempts: Vec<Attempt>,
     /// Whether the times of the log are only the numbers of its events.
     pub is_log_untimed: bool,
+    pub ambiguous: Ambiguous,
 }
 
 impl Unchecked {
     fn taken_from(passed: &mut Skipped) -> Unchecked {
         let (failed_returns, attempts) = (take(&mut passed.failed_returns), take(&mut passed.attempts));
-        Unchecked { failed_returns, attempts, ..Unchecked::default() }
+        let ambiguous = take(&mut passed.meanings.ambiguous);
+        Unchecked { failed_returns, attempts, ambiguous, ..Unchecked::default() }
     }
 }
 
-/// Reads a history.
+/// Reads a history. A read of nil, or a failed compare-and-set, says nothing if its meaning is open.
 pub fn import(bytes: &[u8], hints: &Hints) -> Result<Imported, ParseError> {
     import_within(bytes, hints, &Allowance::boundless())
 }
 
 /// Reads a history, as far as it is allowed.
 pub fn import_within(bytes: &[u8], hints: &Hints, allowance: &Allowance<'_>) -> Result<Imported, ParseError> {
-    import_with_refusals(bytes, hints, &[], allowance).map(|(imported, _)| imported)
+    import_with_refusals(bytes, hints, &[], Reading::Lenient, allowance).map(|(imported, _)| imported)
 }
 
 /// The same, with further errors by which a failed compare-and-set says that it found another value.
@@ -56,14 +59,16 @@ pub(crate) fn import_with_refusals(
     bytes: &[u8],
     hints: &Hints,
     refusals: &[String],
+    reading: Reading,
     allowance: &Allowance<'_>,
 ) -> Result<(Imported, Unchecked), ParseError> {
     let text = text_of(bytes, allowance)?;
     let copied = if let Cow::Owned(text) = &text { text.len() } else { 0 };
-    let (mut imported, unchecked) = read(&text, hints, refusals, &allowance.beside(copied)).map_err(|bad| {
-        let is_refused_json = !matches!(bad.wrong, ParseErrorKind::Exhausted(_)) && is_json(&text);
-        is_refused_json.then(|| porcupine::error(&text)).flatten().unwrap_or(bad).located(&text)
-    })?;
+    let (mut imported, unchecked) =
+        read(&text, hints, refusals, reading, &allowance.beside(copied)).map_err(|bad| {
+            let is_refused_json = !matches!(bad.wrong, ParseErrorKind::Exhausted(_)) && is_json(&text);
+            is_refused_json.then(|| porcupine::error(&text)).flatten().unwrap_or(bad).located(&text)
+        })?;
     imported.notes.extend(renamed(&text, &imported.subject.log));
     Ok((imported, unchecked))
 }
@@ -85,6 +90,7 @@ fn read(
     bytes: &[u8],
     hints: &Hints,
     refusals: &[String],
+    reading: Reading,
     allowance: &Allowance<'_>,
 ) -> Result<(Imported, Unchecked), Bad> {
     // Places of texts have 32 bits.
@@ -121,8 +127,10 @@ fn read(
     if (recording.is_ours || has_deletes) && hints.nil_read.is_none() {
         dialect.nil_read = NilRead::Observes;
     }
-    if dialect.failed_cas == FailedCas::Refused {
-        refusals::settle(&mut recording, refusals);
+    // In kraftbed's exports, a failed operation did not happen.
+    recording.passed.meanings.reading = if recording.is_ours { Reading::Lenient } else { reading };
+    if hints.failed_cas != Some(FailedCas::DidNotHappen) {
+        refusals::settle(&mut recording, hints.failed_cas, refusals);
     }
     let is_history = recording.has_nemesis || hints.format.is_some() && recording.passed.is_empty();
     let nemesis = take(&mut recording.passed.nemesis);
@@ -137,6 +145,7 @@ fn read(
         _ if logs::are_timed(&recording.logs) => nemesis.into_faults(bytes, Clock::Nanoseconds, among_logs),
         _ => nemesis.into_faults(bytes, Clock::Events, among_logs),
     };
+    let dialect = recording.passed.meanings.shown(dialect);
     let is_log_untimed = !subject.log.is_empty() && !logs::are_timed(&recording.logs);
     let unchecked = Unchecked { faults, is_log_untimed, ..Unchecked::taken_from(&mut recording.passed) };
     Ok((imported(format, dialect, subject, operations, recording.passed.notes(bytes)), unchecked))

@@ -259,13 +259,16 @@ impl<'b> Map<'b> {
         {
             recording.found.push((at as u32, found));
         }
+        let error = (kind == Kind::Fail && error != NOTHING).then(|| recording.values.spelled(error));
         let matters = |error: &String| match deed {
-            OperationKind::Cas => !is_refusal(error),
-            OperationKind::Read | OperationKind::Get => missing_keys::is_error(refusals::word(error)),
+            OperationKind::Cas => true,
+            OperationKind::Read | OperationKind::Get | OperationKind::Remove | OperationKind::Dequeue => {
+                missing_keys::is_error(deed, refusals::word(error))
+            }
             _ => false,
         };
-        let error = (kind == Kind::Fail && error != NOTHING).then(|| recording.values.spelled(error)).filter(matters);
-        let value = error.map_or(value, |error| refusals::reason(&error, &mut recording.values));
+        let reason = error.filter(matters).and_then(|error| refusals::reason(&error, at as u32, recording));
+        let value = reason.unwrap_or(value);
         recording.events.push(Event { at: at as u32, process, kind, deed, key, value, time });
         Ok(())
     }
@@ -371,10 +374,14 @@ const FOUND: &str = "found";
 pub const KINDS: &str = ":invoke, :ok, :fail or :info";
 
 /// Whether a compare-and-set that failed with this error found another value. Other errors say that it never got so far.
-/// (Tables write NaN, or an empty text, where there is no error.)
 pub fn is_refusal(error: &str) -> bool {
     let word = error.trim_start_matches(['[', ':']);
-    matches!(error, "NaN" | "\"\"" | "22") || REFUSALS.iter().any(|refusal| word.starts_with(refusal))
+    error == "22" || is_blank(error) || REFUSALS.iter().any(|refusal| word.starts_with(refusal))
+}
+
+/// Tables write NaN, or an empty text, where there is no error.
+pub(super) fn is_blank(error: &str) -> bool {
+    matches!(error, "" | "NaN" | "\"\"")
 }
 
 /// The errors of Jepsen's tests of etcd, of Hazelcast, and of Dgraph and Aerospike; and error 22 of Maelstrom with its name.

@@ -19,7 +19,7 @@ use std::ops::Range;
 use crate::history::format::allowance::Allowance;
 use crate::history::format::edn::{Cursor, Syntax};
 use crate::history::format::elsewhere;
-use crate::history::format::jepsen::{Actor, KINDS, deed, is_known, is_refusal};
+use crate::history::format::jepsen::{Actor, KINDS, deed, is_known};
 use crate::history::format::number::integer;
 use crate::history::format::pair::{Event, Kind, Recording, UNTIMED};
 use crate::history::format::parse_error::{Bad, line_length};
@@ -151,8 +151,8 @@ fn event(cursor: &mut Cursor<'_>, recording: &mut Recording) -> Result<(), Bad> 
     }
     // Text after the value is an error message of any form. A compare-and-set that ended with an error found no value.
     let error = String::from_utf8_lossy(cursor.rest().trim_ascii());
-    let is_error = kind == Kind::Fail && !error.is_empty() && !is_refusal(&error);
-    let value = if is_error { refusals::reason(&error, &mut recording.values) } else { value };
+    let reason = (kind == Kind::Fail).then(|| refusals::reason(&error, at as u32, recording)).flatten();
+    let value = reason.unwrap_or(value);
     recording.events.push(Event { at: at as u32, process: number, kind, deed, key: NIL, value, time: UNTIMED });
     Ok(())
 }

@@ -51,7 +51,7 @@ pub(super) fn fill_in(recording: &mut Recording, model: Option<Model>) {
 }
 
 /// Whether it is nil, or `[key nil]`.
-fn lacks_value(given: Form, values: &Values) -> bool {
+pub(super) fn lacks_value(given: Form, values: &Values) -> bool {
     values.pair(given).map_or(given, |(_, value)| value) == NOTHING
 }
 

@@ -13,9 +13,8 @@
 //!
 //! **Dialects.** The same words mean different things in different files: whether a compare-and-set that failed says that the
 //! register differed or says nothing, whether a read of nothing is an observation, what a register holds at first. A [`Dialect`]
-//! says which, each format has its usual one, and the result names the one that was used. The dialect never depends on the
-//! answers, because then a wrong answer could change its own verdict. (The first line of kraftbed's exports says that their
-//! reads of nothing are observations.)
+//! says which, each format has its usual one, and the result names the one that was used. Where the caller has not chosen, `meanings`
+//! decides each completion by itself. (The first line of kraftbed's exports says that their reads of nothing are observations.)
 //!
 //! **Order.** Where a file is a sequence of events, their order in the file is their order. Where it gives two times for each
 //! operation, times decide, and of events at one time calls come first: intervals are closed. A client keeps its own order ([`intervals`]).
@@ -44,11 +43,11 @@ mod line;
 pub mod lines;
 mod locks;
 pub mod logs;
+pub(crate) mod meanings;
 mod missing_keys;
 mod models;
 pub mod names;
 pub(crate) mod nemesis;
-mod nil_reads;
 mod number;
 pub mod operation_kind;
 pub mod pair;

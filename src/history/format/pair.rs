@@ -13,12 +13,13 @@ use crate::history::format::import::value;
 use crate::history::format::intervals::{Interval, place};
 use crate::history::format::jepsen::is_reason;
 use crate::history::format::logs::LogEvent;
+use crate::history::format::meanings::{Meanings, STRICT};
 use crate::history::format::models::model_of_events;
 use crate::history::format::names::{Form, NOTHING, Values};
 use crate::history::format::parse_error::{Bad, ParseErrorKind, line_of, newlines};
 use crate::history::format::skipped::Skipped;
 use crate::history::format::times::Times;
-use crate::history::format::{Dialect, FailedCas, Hints, NilRead, attempts, elsewhere, locks, missing_keys, nil_reads};
+use crate::history::format::{Dialect, FailedCas, Hints, NilRead, attempts, elsewhere, locks, missing_keys};
 use crate::history::name::{NIL, Name};
 use crate::history::objects::{Action, Clock, Entry, Failed, Names, OPEN, ObjectHistory};
 use crate::history::{Model, Operation};
@@ -114,14 +115,14 @@ pub fn pair(
         history: ObjectHistory::new(model, clock_of(bytes, &events)),
         is_keyed,
         has_named_locks,
+        hints,
         dialect,
+        meanings: &mut recording.passed.meanings,
         found: &recording.found,
         open: Vec::new(),
         many: HashTable::new(),
         keys: Keys::default(),
         operations: 0,
-        nil_reads: Vec::new(),
-        missing_keys: Vec::new(),
         failed_returns: Vec::new(),
         attempts: Vec::new(),
     };
@@ -136,10 +137,6 @@ pub fn pair(
         pairing.on_event(index, event, &events, &mut values).map_err(|wrong| Bad { at: event.at as usize, wrong })?;
     }
     pairing.close(&events, &mut values)?;
-    let note = nil_reads::note(&pairing.history.entries, &pairing.nil_reads).filter(|_| hints.nil_read.is_none());
-    note.into_iter().for_each(|note| recording.passed.note(0, note));
-    let note = missing_keys::note(&pairing.history.entries, &pairing.missing_keys, &events, &values);
-    note.into_iter().filter(|_| hints.nil_read.is_none()).for_each(|(at, note)| recording.passed.note(at, note));
     let Pairing { mut history, operations, failed_returns, attempts, .. } = pairing;
     (recording.passed.failed_returns, recording.passed.attempts) = (failed_returns, attempts);
     history.initial = initial_of(model, dialect, Syntax::Edn, &mut values)?;
@@ -187,7 +184,9 @@ struct Pairing<'d> {
     is_keyed: bool,
     /// Whether the values of acquire and release are keys.
     has_named_locks: bool,
+    hints: &'d Hints,
     dialect: &'d Dialect,
+    meanings: &'d mut Meanings,
     found: &'d [(u32, Form)],
     /// The event and the entry under way, by process; of those with small numbers.
     open: Vec<Option<(u32, u32)>>,
@@ -195,10 +194,6 @@ struct Pairing<'d> {
     many: HashTable<(u32, u32, u32)>,
     keys: Keys,
     operations: u64,
-    /// Reads of nil that prove nothing: their keys and their calls.
-    nil_reads: Vec<(Name, u32)>,
-    /// The same for errors that may mean that the key had no value, each with its event.
-    missing_keys: Vec<((Name, u32), u32)>,
     failed_returns: Vec<Option<u64>>,
     attempts: Vec<Attempt>,
 }
@@ -261,24 +256,13 @@ impl Pairing<'_> {
             Some((_, event)) => {
                 let (told_key, told) = self.unkeyed(event, values);
                 self.compare(call, (key, given), event.kind, (told_key, told), values)?;
-                Some((event.kind, told))
+                Some((event, told))
             }
         };
-        let found = answer.and_then(|(_, event)| self.found.binary_search_by_key(&event.at, |&(at, _)| at).ok());
         let model = self.history.model;
-        let missed = answer.filter(|(_, event)| missing_keys::error_of(event, values).is_some());
-        let said = match found.filter(|_| OperationKind::Cas.models().contains(&model)) {
-            // It was told what was there: that is a read.
-            Some(place) => Effect::Did(Action::Read, self.found[place].1, NOTHING),
-            None if missed.is_some() && self.dialect.nil_read == NilRead::Observes => {
-                say(OperationKind::Read, NOTHING, Some((Kind::Ok, NOTHING)), model, self.dialect, values)?
-            }
-            None => {
-                if let Some((event, _)) = missed {
-                    self.missing_keys.push(((self.keys.key(key, values, &mut self.history.keys), asked), event));
-                }
-                say(call.deed, given, answered, model, self.dialect, values)?
-            }
+        let said = match answered {
+            Some((completion, told)) => self.effect(call, given, (completion, told), values)?,
+            None => say(call.deed, given, None, model, self.dialect, values)?,
         };
         if self.history.clock == Clock::Nanoseconds && !matches!(said, Effect::Did(..)) {
             self.attempts.push(attempts::of_events(call, answer.map(|(_, event)| event), values));
@@ -299,9 +283,6 @@ impl Pairing<'_> {
             }
             Effect::Nothing => {
                 self.history.dropped.silent += 1;
-                if matches!(answered, Some((Kind::Ok, NOTHING))) {
-                    self.nil_reads.push((self.keys.key(key, values, &mut self.history.keys), asked));
-                }
                 return Ok(());
             }
             Effect::Did(action, a, b) => (action, a, b, answer.map_or(OPEN, |(index, _)| index)),
@@ -312,6 +293,32 @@ impl Pairing<'_> {
         let (b, process) = (values.name_of(b), call.process);
         self.history.entries[place as usize] = Entry { action, a, b, key, process, call: asked, ret };
         Ok(())
+    }
+
+    /// The effect of an operation with a completion. `given` and `told` are the values of its events, without the key.
+    fn effect(
+        &mut self,
+        call: &Event,
+        given: Form,
+        (completion, told): (&Event, Form),
+        values: &Values,
+    ) -> Result<Effect, ParseErrorKind> {
+        let model = self.history.model;
+        let found = self.found.binary_search_by_key(&completion.at, |&(at, _)| at).ok();
+        // It was told what was there: that is a read.
+        if let Some(place) = found.filter(|_| OperationKind::Cas.models().contains(&model)) {
+            return Ok(Effect::Did(Action::Read, self.found[place].1, NOTHING));
+        }
+        let counts = self.meanings.counts(completion, told, self.hints, self.dialect, values);
+        let dialect = if counts { &STRICT } else { self.dialect };
+        let said = say(call.deed, given, Some((completion.kind, told)), model, dialect, values)?;
+        let absence = missing_keys::observation(call, completion, values);
+        match absence.filter(|_| self.meanings.counts_absence(self.hints)) {
+            Some(Action::Read) => say(OperationKind::Read, NOTHING, Some((Kind::Ok, NOTHING)), model, &STRICT, values),
+            Some(Action::Lacks) => Ok(Effect::Did(Action::Lacks, given, NOTHING)),
+            Some(action) => Ok(Effect::Did(action, NOTHING, NOTHING)),
+            None => Ok(said),
+        }
     }
 
     /// An answer of another key, or an acknowledgement of another value, is none to what was asked.

@@ -1,20 +1,29 @@
 //! The errors of failed compare-and-sets: which of them say that another value was found.
 //!
-//! Each test suite has its own word for a refusal. A compare-and-set with an unknown word counts as one that did not happen. That
-//! never accuses a correct system, but it can hide a violation, so a note names the word.
+//! Each test suite has its own word for a refusal. Without `--failed-cas`, an unknown word is ambiguous. With `--failed-cas refused`
+//! it counts as a compare-and-set that did not happen. That can hide a violation, so a note names the word.
 
 use std::collections::BTreeMap;
 
-use crate::history::format::jepsen::{is_reason, is_refusal};
-use crate::history::format::missing_keys;
-use crate::history::format::names::{Form, NOTHING, Values};
+use crate::history::format::jepsen::{is_blank, is_reason, is_refusal};
+use crate::history::format::meanings::Reading;
+use crate::history::format::names::{Form, NOTHING};
 use crate::history::format::pair::{Kind, OperationKind, Recording};
+use crate::history::format::skipped::Skipped;
+use crate::history::format::{FailedCas, missing_keys};
 use crate::plain;
 use crate::sort::Sort;
 
-/// The value of a failed operation that ended with this error.
-pub(super) fn reason(error: &str, values: &mut Values) -> Form {
-    values.token(&format!("{MARK}{}", word(error)))
+/// The value that replaces that of the failed operation at this place. It keeps its own if the error is blank, or a refusal.
+pub(super) fn reason(error: &str, at: u32, recording: &mut Recording) -> Option<Form> {
+    if is_blank(error) {
+        return None;
+    }
+    if is_refusal(error) {
+        recording.passed.meanings.refusals.insert(at);
+        return None;
+    }
+    Some(recording.values.token(&format!("{MARK}{}", word(error))))
 }
 
 /// The word of the error that a value stands for; `None` if the value is no reason.
@@ -44,10 +53,9 @@ fn before_details(text: &str) -> &str {
     text[..end.map_or(text.len(), |(at, _)| at)].trim_end()
 }
 
-/// Turns the compare-and-sets that failed with a known or a `named` word into refusals, and notes the other words.
-pub(super) fn settle(recording: &mut Recording, named: &[String]) {
+/// Turns the compare-and-sets that failed with a known or a `named` word into refusals. `said` is the caller's meaning of a failed one.
+pub(super) fn settle(recording: &mut Recording, said: Option<FailedCas>, named: &[String]) {
     let Recording { events, values, found, passed, .. } = recording;
-    // The first place and the count of each word.
     let mut unknown: BTreeMap<&str, (u32, u64)> = BTreeMap::new();
     for event in events.iter_mut().filter(|event| event.deed == OperationKind::Cas && event.kind == Kind::Fail) {
         let is_found = found.binary_search_by_key(&event.at, |&(at, _)| at).is_ok();
@@ -59,10 +67,21 @@ pub(super) fn settle(recording: &mut Recording, named: &[String]) {
         };
         if is_refusal(error) || named.iter().any(is_it) {
             event.value = NOTHING;
-        } else if !is_unreached(error) && !missing_keys::is_error(error) {
+            passed.meanings.refusals.insert(event.at);
+        } else if is_unreached(error) || missing_keys::is_error(event.deed, error) {
+            continue;
+        } else if said.is_some() {
             unknown.entry(error).or_insert((event.at, 0)).1 += 1;
+        } else if passed.meanings.reading == Reading::Strict {
+            event.value = NOTHING;
+            passed.meanings.ambiguous.unknown_error.get_or_insert_with(|| error.to_owned());
         }
     }
+    note_unknown(unknown, passed);
+}
+
+/// `unknown` has the first place and the count of each word.
+fn note_unknown(unknown: BTreeMap<&str, (u32, u64)>, passed: &mut Skipped) {
     let mut unknown: Vec<((u32, u64), &str)> = unknown.into_iter().map(|(error, seen)| (seen, error)).collect();
     unknown.sort_stable();
     for &((at, count), error) in unknown.iter().take(NOTES_MAX) {

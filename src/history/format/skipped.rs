@@ -1,6 +1,7 @@
 //! Counts the parts of a file that were skipped, by kind and with the first place of each, so that the user sees them.
 
 use crate::history::availability::Attempt;
+use crate::history::format::meanings::Meanings;
 use crate::history::format::nemesis::Nemesis;
 use crate::history::format::parse_error::Bad;
 use crate::history::format::{ParseError, ParseErrorKind};
@@ -13,6 +14,7 @@ pub struct Skipped {
     /// The first place of an unknown field, and the names of such fields.
     fields: Option<(usize, Vec<Box<[u8]>>)>,
     pub(super) nemesis: Nemesis,
+    pub(super) meanings: Meanings,
     /// The stamp of the return of each [`Failed`](crate::history::objects::Failed) operation.
     pub(super) failed_returns: Vec<Option<u64>>,
     /// The operations on objects that have no entry with a return, if the history has times.

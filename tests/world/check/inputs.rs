@@ -109,28 +109,23 @@ fn the_explanation_comes_first_and_one_note_lists_the_ignored_fields() {
 }
 
 #[test]
-fn an_error_that_may_mean_a_missing_key_counts_like_a_read_of_nil() {
+fn an_error_of_a_missing_key_says_that_the_key_had_no_value() {
     let desk = Desk::new("check-missing-key");
     let write = "{:process 0 :type :invoke :f :write :value [0 1]}\n{:process 0 :type :ok :f :write :value [0 1]}\n";
     let read = "{:process 0 :type :invoke :f :read :value [0 nil]}\n{:process 0 :type :ok :f :read :value [0 1]}\n";
-    for (asked, error, word) in [
-        (":read :value [0 nil]", r#"[:key-does-not-exist "no such key"]"#, ":key-does-not-exist"),
-        (":cas :value [0 [1 2]]", ":not-found", ":not-found"),
-        (":read :value [0 nil]", r#"[20 "no such key"]"#, "20"),
+    for (asked, error) in [
+        (":read :value [0 nil]", r#"[:key-does-not-exist "no such key"]"#),
+        (":cas :value [0 [1 2]]", ":not-found"),
+        (":read :value [0 nil]", r#"[20 "no such key"]"#),
+        (":delete :value [0 nil]", ":no-node"),
     ] {
         let failed =
             format!("{{:process 1 :type :invoke :f {asked}}}\n{{:process 1 :type :fail :f {asked} :error {error}}}\n");
         desk.write("late", [write, read, &failed].concat());
         desk.write("early", [&failed, write, read].concat());
-        let silent = desk.call(&["check", "late", "early"]);
-        assert_eq!((silent.code, silent.stdout.matches("note:").count()), (0, 1), "{}", silent.stdout);
-        assert!(
-            silent.stdout.contains(&format!("late:6:1: an operation failed with {word} after")),
-            "{}",
-            silent.stdout
-        );
-        let codes = ["late", "early"].map(|file| desk.call(&["check", file, "--nil-read", "observes"]).code);
-        assert_eq!(codes, [1, 0], "{error}");
+        let codes = |flags: &[&str]| ["late", "early"].map(|file| desk.call(&[&["check", file], flags].concat()).code);
+        assert_eq!([codes(&[]), codes(&["--nil-read", "observes"])], [[1, 0]; 2], "{error}");
+        assert_eq!(codes(&["--nil-read", "silent"]), [0, 0], "{error}");
     }
 }
 
