@@ -150,8 +150,8 @@ pub(crate) static SHIPPED: &[Shipped] = &[
                 "slow_appends", "snapshots_inside_batches",
             ],
             numbers: &[
-                "bootstrap_servers", "clean_every_ms", "listeners", "observer_poll_delay_ms", "random_faults_ms", "segment_ms",
-                "send_delay_ms",
+                "bootstrap_servers", "clean_every_ms", "listeners", "no_op_ms", "observer_poll_delay_ms", "random_faults_ms",
+                "segment_ms", "send_delay_ms",
             ],
         }),
     },

@@ -37,6 +37,8 @@ pub(crate) struct DenseKeys {
     pub backup: bool,
     /// Whether a node that loses its disk first runs on the disk of another quorum.
     pub wrong_disks: bool,
+    /// With `Some(false)`, other cores run as they are deployed. A plan has `None` if that changes none of its cores.
+    pub drawn_settings: Option<bool>,
 }
 
 impl DenseKeys {
@@ -59,7 +61,24 @@ impl DenseKeys {
             rot_while_running: is_on("rot_while_running", false)?,
             backup: is_on("backup", false)?,
             wrong_disks: is_on("wrong_disks", false)?,
+            drawn_settings: faults.get("drawn_settings").map(|node| switch(reader, &node)).transpose()?,
         })
+    }
+
+    /// Gives `drawn_settings` its default. A scenario measures unless it has random faults. One that reproduces a failure, or tests
+    /// an application, looks for bugs even without them.
+    pub(super) fn with_default(self, reader: &Reader<'_>, scenario: &Object<'_>) -> Result<DenseKeys, ScenarioError> {
+        let faults = scenario.get("faults").map(|node| reader.open_object(&node)).transpose()?;
+        let is_fault = |name: &str| !["examined", "staggered"].contains(&name);
+        let has_random_faults = faults.is_some_and(|faults| faults.entries().any(|(name, _)| is_fault(name)));
+        let looks_for_bugs =
+            has_random_faults || ["seed", "kept", "roles"].iter().any(|key| scenario.get(key).is_some());
+        Ok(DenseKeys { drawn_settings: self.drawn_settings.or((!looks_for_bugs).then_some(false)), ..self })
+    }
+
+    /// Whether other cores get the settings of a deployment in place of drawn ones.
+    pub fn is_deployed(&self) -> bool {
+        self.drawn_settings == Some(false)
     }
 
     /// The keys that differ from their defaults.
@@ -79,6 +98,7 @@ impl DenseKeys {
             ("wrong_disks", truth(self.wrong_disks)),
             ("staggered", self.equal_timeouts.then(|| Value::new(Shape::Truth(false)))),
             ("examined", self.ends_early.then(|| Value::new(Shape::Truth(false)))),
+            ("drawn_settings", self.drawn_settings.map(|is_drawn| Value::new(Shape::Truth(is_drawn)))),
         ];
         members.into_iter().filter_map(|(name, value)| Some((name, value?))).collect()
     }
@@ -86,7 +106,7 @@ impl DenseKeys {
     /// All keys at their defaults, and then each one.
     pub fn simpler(self) -> [DenseKeys; 11] {
         [
-            DenseKeys::default(),
+            DenseKeys { drawn_settings: self.drawn_settings, ..DenseKeys::default() },
             DenseKeys { ends_early: false, ..self },
             DenseKeys { equal_timeouts: false, ..self },
             DenseKeys { rot_while_running: false, ..self },

@@ -4,6 +4,7 @@ use std::fmt;
 
 use crate::plain;
 use crate::plain::counted;
+use crate::scenario::dense_keys::DenseKeys;
 use crate::scenario::drawn::{DefaultDraw, Plan, Work};
 use crate::scenario::fault::STRENGTHS;
 use crate::scenario::json::Value;
@@ -137,7 +138,9 @@ impl Plan {
             let (to, after) = (plain::line(to), show_duration(*after));
             writeln!(f, "{:<10}to {to}, with each node's first restart from {after} on", "upgrade")?;
         }
-        for (label, members) in [("dense", self.dense.members()), ("snapshots", self.snapshots.members())] {
+        // The line with the settings of a core says whether they are drawn.
+        let dense = DenseKeys { drawn_settings: None, ..self.dense };
+        for (label, members) in [("dense", dense.members()), ("snapshots", self.snapshots.members())] {
             let words = |(name, value): (&str, Value)| format!("{name} {}", value.to_line().trim_matches('"'));
             let keys: Vec<String> = members.into_iter().map(words).collect();
             if !keys.is_empty() {

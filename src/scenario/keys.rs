@@ -78,6 +78,7 @@ pub const SWARM: &[&str] = &[
     "rot_while_running",
     "backup",
     "wrong_disks",
+    "drawn_settings",
 ];
 
 /// One entry of `steps`.

@@ -137,6 +137,7 @@ impl Scenario {
         }
         let settings = core_settings::read(&reader, &self.root).expect("invariant: both ends of its ranges were read");
         plan.cores.values_mut().for_each(|core| *core = core_settings::with_defaults(core, &settings));
+        plan.dense.drawn_settings = plan.dense.drawn_settings.filter(|_| !plan.cores.is_empty());
         plan.upgrade = self.draw_upgrade(&reader, &plan, &settings);
         self.overridden(plan)
     }
@@ -378,7 +379,7 @@ pub(super) fn read(reader: &Reader<'_>, root: &Value) -> Result<Plan, ScenarioEr
         workload,
         operator: OperatorKeys::read(reader, &object)?,
         faults: optional(&object, "faults", BTreeMap::new(), |node| read_faults(reader, node, cluster))?,
-        dense,
+        dense: dense.with_default(reader, &object)?,
         power_loss: optional(&object, "power_loss", PowerLoss::default(), |node| PowerLoss::read(reader, node))?,
         steps: optional(&object, "steps", Vec::new(), |node| script.read_steps(node))?,
         duration: optional(&object, "duration", DURATION, |node| reader.duration(node, 1, DAY))?,

@@ -16,6 +16,19 @@ pub(crate) fn fetch_timeout_max(plan: &Plan) -> Duration {
     if is_staggered { longest_fetch_timeout(plan.settings.fetch_timeout) } else { plan.settings.fetch_timeout }
 }
 
+/// Whether a waiting fetch is answered within the timeouts. Otherwise followers or leaders time out even without faults. The leader
+/// that measures the wait may have the slowest clock, and the follower that measures the timeout the fastest.
+pub(crate) fn is_restful(plan: &Plan) -> bool {
+    let longest_wait = by_any_clock(plan.settings.fetch_max_wait, Clocks::Slow, plan) + prompt(plan);
+    longest_wait < shortest_timeout(plan)
+}
+
+/// The shortest true time after which any node gives up a fetch.
+pub(crate) fn shortest_timeout(plan: &Plan) -> Duration {
+    let shortest = plan.shortest_settings();
+    by_any_clock(shortest.fetch_timeout.min(shortest.request_timeout), Clocks::Fast, plan)
+}
+
 /// The latency of links after the faults.
 pub(crate) fn timely(plan: &Plan) -> (Duration, Duration) {
     let timely = delay_max(&plan.shortest_settings());

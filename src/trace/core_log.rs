@@ -7,7 +7,7 @@
 //! 1.331s        n0     #57  INFO campaigns in term 1
 //! ```
 
-use std::collections::VecDeque;
+use std::collections::{BTreeSet, VecDeque};
 use std::fmt;
 
 use crate::plain;
@@ -94,6 +94,17 @@ impl fmt::Display for LogLine {
 /// The log lines with which a `core.log` begins.
 pub(crate) fn parse(text: &str) -> Vec<LogLine> {
     text.lines().map_while(LogLine::parse).collect()
+}
+
+/// The lines in which an adapter names the values that it has drawn itself, each with its time and without repetitions.
+pub(crate) fn drawn_settings(lines: &[LogLine]) -> Vec<String> {
+    let mut seen = BTreeSet::new();
+    let words = |line: &LogLine| {
+        let (_, drawn) = line.text.split_once("the drawn settings of ")?;
+        let is_new = !drawn.ends_with("{}") && seen.insert(drawn.to_owned());
+        is_new.then(|| format!("{:<10}at {}, the settings of {drawn}", "drawn", line.at))
+    };
+    lines.iter().filter_map(words).collect()
 }
 
 /// A line for each event, as [`timeline::line`] writes it, with the log lines among them.

@@ -23,6 +23,12 @@ pub(super) fn of_original(mut original: Value, failed: &Plan) -> Value {
         original.take(key);
         original = original.with_members(drawn.take(key).map(|value| (key, value)));
     }
+    if let Some(is_drawn) = failed.dense.drawn_settings {
+        let mut faults = original.take("faults").unwrap_or_else(|| Value::object([]));
+        faults.take("drawn_settings");
+        let faults = faults.with_members([("drawn_settings", Value::new(Shape::Truth(is_drawn)))]);
+        original = with_object(original, "faults", faults);
+    }
     portable(original)
 }
 

@@ -304,12 +304,14 @@ fn without_unused_settings(plan: &Plan) -> Plan {
     shown
 }
 
-/// A line with the settings that the seed has drawn for each other core.
+/// A line with the settings of each other core: those that the seed has drawn, or those of a deployment.
 fn drawn_settings(plan: &Plan, is_shown: fn(CoreSetting) -> bool) -> String {
     let drawn = |core: &str| {
-        let shown = builds::declared(core).draw(plan, core).into_iter().filter(|(_, value)| is_shown(*value));
+        let declared = builds::declared(core);
+        let label = if declared.is_deployed(plan) { "deployed" } else { "with" };
+        let shown = declared.draw(plan, core).into_iter().filter(|(_, value)| is_shown(*value));
         let words = shown.map(|(name, value)| format!(" +{name}={value}"));
-        Some(words.collect::<String>()).filter(|words| !words.is_empty()).map(|words| format!("{:<9}{words}\n", "with"))
+        Some(words.collect::<String>()).filter(|words| !words.is_empty()).map(|words| format!("{label:<9}{words}\n"))
     };
     let first = (0..plan.node_count()).filter_map(|node| plan.core_of(node));
     let cores = BTreeSet::from_iter(first.chain(plan.upgrade.iter().map(|upgrade| upgrade.to.clone())));

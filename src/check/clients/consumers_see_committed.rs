@@ -81,7 +81,7 @@ fn records_are_stored(range: Range<Offset>, told: &[(Offset, Bytes)], stored: &[
             return Ok(());
         }
     }
-    records.retain(|(offset, _)| range.contains(offset));
+    records.retain(|(offset, value)| range.contains(offset) && **value != *NO_OP);
     let Some(index) = (0..told.len().max(records.len())).find(|&index| told.get(index) != records.get(index)) else {
         return Ok(());
     };
@@ -142,6 +142,9 @@ fn value_in_words(record: Option<&(Offset, Bytes)>) -> String {
     let name = bytes.first_chunk().map(|number| format!(" {}", value::name(u64::from_be_bytes(*number))));
     format!("the value{} of {} bytes", name.unwrap_or_default(), bytes.len())
 }
+
+/// The value of a record that a core with the feature `no_ops` appends on its own. No client writes it.
+const NO_OP: &[u8] = &[0];
 
 #[cfg(test)]
 mod tests {

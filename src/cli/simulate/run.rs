@@ -245,6 +245,10 @@ impl JudgedRun<'_> {
             let events = self.played.earlier.followed_by(&outcome.trace);
             core_log::among(events, &core_log::parse(&self.played.finished.core_log)).try_for_each(say)?;
         }
+        if self.detail == Detail::Verbose {
+            let log = core_log::parse(&self.played.finished.core_log);
+            core_log::drawn_settings(&log).into_iter().try_for_each(say_folded)?;
+        }
         let is_violated = matches!(outcome.verdict, Verdict::Violated(_));
         if !is_violated && self.detail == Detail::Brief {
             say_lines(results::changed_parameters(self.named, self.plan).trim_end())?;

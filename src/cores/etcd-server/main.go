@@ -30,7 +30,8 @@ func main() {
 	kit.UseWorkload(workload)
 	kit.MainStore(kit.Core{
 		Name: "etcd-server", Version: version.Version, SourceHash: folderHash,
-		Packages: []string{"go.etcd.io"}, Settings: settings(), ReportingCures: slices.Sorted(maps.Keys(cures)),
+		Packages: []string{"go.etcd.io"}, Settings: settings(), Deployed: deployed,
+		ReportingCures: slices.Sorted(maps.Keys(cures)),
 	}, start)
 }
 
@@ -66,7 +67,7 @@ func start(node *kit.Node) (*store, error) {
 	setURLs(c, peerURL(node.ID), clientURL(node.ID))
 	set(c, s.interceptors(), "GRPCAdditionalServerOptions")
 	c.ElectionMs = uint(node.ElectionTimeout().Milliseconds())
-	c.TickMs, c.ZapLoggerBuilder = c.ElectionMs/5, logTo(s)
+	c.TickMs, c.ZapLoggerBuilder = c.ElectionMs/uint(node.Number("election_ticks", 5)), logTo(s)
 	applySettings(c, node)
 	node.Setenv(verifyVariable, verifyAssertions)
 	if err := cureFiles(node); err != nil {

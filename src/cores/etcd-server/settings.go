@@ -38,6 +38,15 @@ func settings() map[string]kit.Setting {
 	return all
 }
 
+// etcd's defaults. It neither compacts nor defragments on its own, and the scenario's clients make the load.
+var deployed = map[string]any{
+	"pre_vote": true, "election_ticks": 10, "snapshot_count": 10_000, "catch_up_entries": 5000, "kept_files": 5,
+	"batch_ms": 100, "compaction_batch": 1000, "compact_every_ms": neverMs, "defragment_every_ms": neverMs,
+	"rewatch_every_ms": neverMs, "kept_revisions": 200, "watches": 1, "padding_bytes": 64, "workload_rate": 0,
+}
+
+const neverMs = 1 << 40
+
 func applySettings(c *embed.Config, node *kit.Node) {
 	c.PreVote, c.EnableGRPCGateway = node.IsOn("pre_vote"), false
 	c.SnapshotCount = uint64(node.Number("snapshot_count", 100))

@@ -24,7 +24,7 @@ func hello() map[string]any {
 		"faults": strings.Fields(`cut cut_one_way isolate reset stall jitter drop duplicate reorder pause drift kill power
 			torn lost_sectors lost_entries slow_sync failed_sync kill_in_recovery shutdown resign`),
 		"features": strings.Fields(`log entries labels snapshots members members_when_applied joint_changes joins background_syncs resets
-			settings promises limits cures`),
+			settings promises limits cures deployed`),
 		"cures": declaredCures(),
 		"settings": map[string]any{
 			"pre_vote": flag, "check_quorum": flag, "joint_always": flag,
@@ -33,6 +33,11 @@ func hello() map[string]any {
 			"async_storage": flag, "stall_ticks": []int{1, 15}, "late_advance": flag, "keeps_applied": flag,
 			"short_reads": flag, "late_compaction": flag, "snapshot_on_demand": flag,
 			"report_ticks": []int{1, 15}, "reports_only_failures": flag, "suspects_leader": flag, "stray_calls": flag,
+		},
+		// As etcd's server configures the library.
+		"deployed": map[string]any{
+			"pre_vote": true, "check_quorum": true, "message_bytes": 1 << 20, "apply_bytes": 1 << 20,
+			"inflight_messages": 512, "inflight_bytes": 1 << 30, "entries_kept": 5000, "stall_ticks": 1, "report_ticks": 1,
 		},
 		"limits": map[string]string{"appends_in_flight": "inflight_messages"},
 		"promises": map[string][]string{

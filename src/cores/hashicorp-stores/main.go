@@ -16,6 +16,8 @@ func main() {
 	core.Features = append(core.Features, kit.Linux)
 	core.Packages = append(core.Packages, "github.com/hashicorp/raft-wal")
 	core.Settings[walSetting], core.Settings[segmentSetting] = kit.Switch(), kit.Range(1<<10, 1<<20)
+	// raft-wal's default, 64 MiB, would fill the memory of a run.
+	core.Deployed[segmentSetting] = 1 << 20
 	kit.Main(core, func(node *kit.Node) *limited { return &limited{server: start(node)} })
 }
 

@@ -21,6 +21,12 @@ var folderHash string
 // The real stores run without these two.
 const liveBootstrapSetting, restoreCommittedSetting = "live_bootstrap", "restore_committed_logs"
 
+// The library's defaults.
+var deployed = map[string]any{
+	"pre_vote": true, "short_lease": true, "real_timeouts": true, "append_entries": 64, "rpcs_in_flight": 2,
+	"trailing_logs": 10240, "cached_entries": 512, "snapshot_delay_percent": 0,
+}
+
 func declare(name string) kit.Core {
 	kit.DeclareLimit(kit.EntriesPerAppend, "append_entries")
 	settings := map[string]kit.Setting{
@@ -56,6 +62,7 @@ func declare(name string) kit.Core {
 		Features:       []kit.Feature{kit.Entries, kit.Labels, kit.Snapshots, kit.InitialState, kit.SeparateVoteWrites},
 		HasObservers:   true,
 		Settings:       settings,
+		Deployed:       deployed,
 		ReportingCures: cureNames,
 		Promises: map[string][]string{
 			"prompt_handover": {}, "leader_steps_down": {}, "datagram_reads": {}, "harmless_isolation": {"pre_vote"},

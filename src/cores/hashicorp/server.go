@@ -90,13 +90,16 @@ func configOf(node *kit.Node) *raft.Config {
 	// An election takes a connection, two calls and six syncs, and the library never extends its timeout.
 	// On slow networks that does not fit into the scenario's.
 	config, timeout := raft.DefaultConfig(), node.ElectionTimeout()*3/2
+	// An idle leader sends an append after this time. The default, a twentieth, would cause most steps of a run.
+	config.CommitTimeout = timeout / 5
+	if node.IsOn("real_timeouts") {
+		timeout, config.CommitTimeout = node.ElectionTimeout(), node.ElectionTimeout()/20
+	}
 	config.LocalID = idOf(node.ID)
 	config.ElectionTimeout, config.HeartbeatTimeout, config.LeaderLeaseTimeout = timeout, timeout, timeout
 	if node.IsOn("short_lease") {
 		config.LeaderLeaseTimeout = timeout / 2
 	}
-	// An idle leader sends an append after this time. The default, a twentieth, would cause most steps of a run.
-	config.CommitTimeout = timeout / 5
 	config.PreVoteDisabled, config.BatchApplyCh = !node.IsOn("pre_vote"), node.IsOn("batch_apply")
 	config.MaxAppendEntries = node.Number("append_entries", config.MaxAppendEntries)
 	config.TrailingLogs = uint64(node.Number("trailing_logs", int(config.TrailingLogs)))

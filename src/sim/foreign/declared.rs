@@ -15,6 +15,7 @@ use crate::scenario::core_settings::{CoreSetting, NUMBER_MAX, TIMES, is_switch};
 use crate::scenario::drawn::Plan;
 use crate::scenario::script::Action;
 use crate::sim::foreign::assertions::DeclaredAssertions;
+use crate::sim::foreign::deployed::{self, Deployed};
 use crate::sim::foreign::features::Feature;
 use crate::sim::foreign::rare_pauses;
 use crate::sim::foreign::spelling::misspelt;
@@ -25,6 +26,7 @@ use crate::sim::foreign::workload::{DeclaredWorkload, DrawnWorkload, WEIGHT_SPRE
 pub(crate) struct Declared {
     pub features: Vec<Feature>,
     settings: BTreeMap<String, Draw>,
+    pub(super) deployed: Deployed,
     /// The election timeout, if the core cannot take that of the scenario.
     pub(super) election_timeout_ms: Option<u64>,
     /// Each promise, with the switches that it needs.
@@ -171,8 +173,7 @@ impl Declared {
         let listed = greeting[0]["features"].as_array().into_iter().flatten().filter_map(Value::as_str);
         let mut warnings = Vec::from_iter(listed.filter_map(|name| misspelt("feature", name, &known)));
         warnings.extend(greeting[0]["warning"].as_str().map(plain::line));
-        let unlisted =
-            [Feature::Settings, Feature::Promises, Feature::Limits].into_iter().filter(|it| !features.contains(it));
+        let unlisted = WITH_FIELDS.into_iter().filter(|it| !features.contains(it));
         for name in unlisted.map(Feature::name).filter(|name| greeting[0][name].is_object()) {
             warnings.push(format!("`hello_ok` has `{name}`, which is ignored unless `features` lists \"{name}\""));
         }
@@ -194,11 +195,13 @@ impl Declared {
             warnings.extend(misspelt("limit", &name, &LIMITS));
             limits.insert(name.clone(), limit(&name, &value, &settings)?);
         }
+        let deployed = Deployed::parse(fields(Feature::Deployed)?)?;
         let cures = typed(Feature::Cures, fields(Feature::Cures)?)?;
         let assertions = typed(Feature::Assertions, fields(Feature::Assertions)?)?;
         Ok(Declared {
             features,
             settings,
+            deployed,
             election_timeout_ms,
             promises,
             limits,
@@ -220,7 +223,11 @@ impl Declared {
             && Prng::new(plan.seed, Digest::of(b"promises")).chance(3, 4);
         let has_expectation = plan.until.is_some() || plan.expect.leader_changes.is_some() || is_tight;
         let is_needed = |name| has_expectation && self.promises.iter().any(|(_, switches)| switches.contains(name));
+        let is_deployed = self.is_deployed(plan);
         let value = |name, draw: Draw| {
+            if let Some(value) = deployed::unlisted(draw).filter(|_| is_deployed && !is_needed(name)) {
+                return value;
+            }
             let prng = &mut Prng::new(plan.seed, Digest::of(format!("setting {name}").as_bytes()));
             match draw {
                 Draw::Between([CoreSetting::Number(least), CoreSetting::Number(most)]) => {
@@ -233,9 +240,16 @@ impl Declared {
                 Draw::RarePauses => CoreSetting::Number(rare_pauses::draw(prng, plan)),
             }
         };
-        let chosen =
-            self.settings.iter().map(|(name, draw)| (name, CoreSetting::of(core, name).unwrap_or(value(name, *draw))));
-        chosen.map(|(name, value)| (name.clone(), value)).collect()
+        let mut values = BTreeMap::from_iter(self.settings.iter().map(|(name, draw)| (name, value(name, *draw))));
+        if is_deployed {
+            values.extend(self.deployed.settings.iter().map(|(name, value)| (name, *value)));
+        }
+        values.into_iter().map(|(name, value)| (name.clone(), CoreSetting::of(core, name).unwrap_or(value))).collect()
+    }
+
+    /// Whether this run gives the core the settings of a deployment.
+    pub(crate) fn is_deployed(&self, plan: &Plan) -> bool {
+        plan.dense.is_deployed() && self.features.contains(&Feature::Deployed)
     }
 
     /// The values of its limits in this run. A setting of 0 means no limit.
@@ -277,7 +291,13 @@ impl Declared {
     pub(crate) fn setting_names(&self) -> Vec<&str> {
         let of_promises = self.promises.iter().flat_map(|(_, switches)| switches);
         let cures = self.cures.reporting.iter().chain(self.cures.unfit.keys());
-        self.settings.keys().chain(of_promises).chain(cures).map(String::as_str).collect()
+        self.settings
+            .keys()
+            .chain(self.deployed.settings.keys())
+            .chain(of_promises)
+            .chain(cures)
+            .map(String::as_str)
+            .collect()
     }
 
     /// Whether the core makes this promise with some of its settings.
@@ -340,6 +360,9 @@ fn spread(prng: &mut Prng, least: u64, most: u64) -> u64 {
     let drawn = prng.range(bits(least)..bits(most) + 1);
     prng.range(((1 << drawn) / 2).max(least)..(1 << drawn).min(most + 1))
 }
+
+/// The features whose field is easily written without the feature.
+const WITH_FIELDS: [Feature; 4] = [Feature::Settings, Feature::Promises, Feature::Limits, Feature::Deployed];
 
 const LIMITS: [&str; 2] = ["appends_in_flight", "entries_per_append"];
 

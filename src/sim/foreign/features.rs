@@ -20,6 +20,8 @@
 //! - `auto_join`. With `voters`: if `settings` has `"auto_join": true`, an observer adds itself to the voters.
 //! - `addresses`. With wire `kafka`: nodes move, and advertise wrong addresses. In such runs `start` has `hosts` (the
 //!   present host of each node, by id), `advertised_host` and `bootstrap_hosts`.
+//! - `no_ops`. With the setting `no_op_ms`, a leader appends a record with one zero byte at that interval, and leaves it out of
+//!   `read_ok`. The message `end_no_ops` ends these appends, so that the cluster can become quiet after the faults.
 
 use serde_json::Value;
 
@@ -129,6 +131,10 @@ pub(crate) enum Feature {
     ThreadDumps,
     /// The messages to a whole server and its clients have `true_now` and `faults`.
     FaultReports,
+    /// `hello_ok` has the field of this name.
+    Deployed,
+    /// The setting `no_op_ms`, and the message `end_no_ops`.
+    NoOps,
 }
 
 impl Feature {
@@ -185,6 +191,8 @@ impl Feature {
         Feature::ThreadSteps,
         Feature::ThreadDumps,
         Feature::FaultReports,
+        Feature::Deployed,
+        Feature::NoOps,
     ];
 
     /// Its name in `features`.
@@ -242,6 +250,8 @@ impl Feature {
             Feature::ThreadSteps => "thread_steps",
             Feature::ThreadDumps => "thread_dumps",
             Feature::FaultReports => "fault_reports",
+            Feature::Deployed => "deployed",
+            Feature::NoOps => "no_ops",
         }
     }
 

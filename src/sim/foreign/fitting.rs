@@ -43,6 +43,7 @@ impl Cores {
             plan.node_settings.keep_below(roster.voters().len() as u32);
         }
         plan.datagram &= hellos.iter().all(|hello| faults::takes_datagrams(hello));
+        self.fit_deployment(&mut plan);
         let evidence = self.evidence();
         match evidence.has(Evidence::CLIENTS) {
             true => plan.workload.iter_mut().for_each(|work| simplify(work, evidence)),
@@ -55,6 +56,17 @@ impl Cores {
             }
         }
         plan
+    }
+
+    /// States whether settings are drawn, so that every file that is made of the plan says so.
+    fn fit_deployment(&self, plan: &mut Plan) {
+        let players = self.players().map(|(index, _)| &self.cores[index]);
+        let deployable = Vec::from_iter(players.filter(|core| core.has(Feature::Deployed)));
+        let is_deployed = plan.dense.is_deployed();
+        plan.dense.drawn_settings = (!deployable.is_empty()).then_some(!is_deployed);
+        if is_deployed {
+            deployable.iter().for_each(|core| core.declared.deployed.fix_times(&mut plan.settings));
+        }
     }
 
     /// Why these cores cannot play the plan, for example because its script has a fault that one of them cannot take,

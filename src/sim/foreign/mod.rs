@@ -23,6 +23,7 @@
 //! - If the `voters` may change, the operator's requests pass the gateway.
 //! - A core with its own files and messages can show its `entries`, give its messages `labels`, and change its `members`. It has
 //!   `declared` its settings and promises, and all that together is its `evidence`. `order` checks the places of such outputs.
+//! - A run that measures gives a core its `deployed` settings.
 //! - A core with goroutines or tasks has `background_syncs`, and learns of their ends and of faults by `notices`.
 //! - A core with real storage has `directories`, and may get `disk_errors`. All cores have `file_limits`.
 //! - Drivers have their `own_requests` to such a core. `steps` measures its running time, and `pace` scales its clock.
@@ -41,6 +42,7 @@ pub mod blob;
 mod checksum;
 pub mod core;
 pub(crate) mod declared;
+mod deployed;
 mod directories;
 pub(crate) mod disk_errors;
 pub(crate) mod entries;

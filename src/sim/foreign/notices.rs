@@ -19,6 +19,7 @@ pub(crate) enum Notice {
     StallTasks { one_in: u64, max_ms: u64 },
     ResumeTasks,
     EndPauses,
+    EndNoOps,
     Resumed,
     Accepted { connection: i64, peer: HostId, port: u16, has_flow_control: bool },
     Connected { connection: i64, has_flow_control: bool },
@@ -43,6 +44,7 @@ impl Notice {
             }
             Notice::ResumeTasks => ("resume_tasks", String::new()),
             Notice::EndPauses => ("end_pauses", String::new()),
+            Notice::EndNoOps => ("end_no_ops", String::new()),
             Notice::Resumed => ("resumed", String::new()),
             Notice::Accepted { connection, peer, port, has_flow_control } => {
                 let more = flow_control(has_flow_control);

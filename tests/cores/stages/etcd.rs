@@ -24,7 +24,7 @@ fn a_leader_of_etcd_resigns_beside_an_observer() {
     build("etcd");
     let text = r#"{
         "about": "The leader resigns beside an observer.",
-        "version": 1, "voters": 3, "observers": 1, "core": "etcd",
+        "version": 1, "voters": 3, "observers": 1, "core": "etcd", "faults": { "drawn_settings": true },
         "workload": [{ "clients": 1, "kind": "append", "rate": "10/s" }],
         "steps": [{ "at": "5s", "let": { "old": "leader" }, "do": { "resign": "old" } }],
         "until": { "leader": { "not": "old" }, "at_most": "6s" }
@@ -45,7 +45,7 @@ fn a_run_does_not_end_while_a_follower_syncs_in_the_background() {
 fn nodes_of_etcd_are_outside_the_cluster_until_they_are_added() {
     let text = r#"{
         "about": "Node 3 joins, node 0 leaves, and node 4 waits.", "version": 1, "voters": 3, "observers": 2, "quorum": "dynamic",
-        "core": "etcd +pre_vote", "settings": { "joins": true },
+        "core": "etcd +pre_vote", "settings": { "joins": true }, "faults": { "drawn_settings": true },
         "workload": [{ "clients": 1, "kind": "append", "rate": "10/s", "reads": "none" }],
         "steps": [
             { "when": { "high_watermark_over": 5, "on": "all" }, "do": { "add_voter": 3 } },

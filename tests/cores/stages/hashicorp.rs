@@ -53,7 +53,7 @@ fn workarounds_act_only_at_their_causes() {
 #[test]
 fn a_candidate_of_hashicorp_that_cannot_store_its_vote_may_vote_for_another() {
     let scenario = r#"{
-        "about": "x", "version": 1, "voters": 5, "duration": "15s",
+        "about": "x", "version": 1, "voters": 5, "duration": "15s", "faults": { "drawn_settings": true },
         "settings": { "election_timeout": "100ms", "sync": ["20ms", "30ms"], "latency": ["40ms", "120ms"] },
         "steps": [{ "at": "10ms", "do": { "disk_full": "all", "odds": "1/2", "lasting": "15s" } }]
     }"#;

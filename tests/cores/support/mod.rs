@@ -1,6 +1,7 @@
 //! The steps that the tests of several cores share.
 
 pub mod adapters;
+pub mod controllers;
 pub mod coverage;
 pub mod debugger;
 pub mod findings;

@@ -21,11 +21,7 @@ pub fn patch(folder: &Path, class: &str, (from, to): (&str, &str)) {
 }
 
 pub fn make_checkout(checkout: &Path, core: &str) {
-    let pom = format!("{ROOT}/src/cores/{core}/pom.xml");
-    let (list, mut maven) = (checkout.with_file_name("jars.txt"), Command::new("mvn"));
-    maven.args(["-q", "-f", &pom, "org.apache.maven.plugins:maven-dependency-plugin:3.6.1:build-classpath"]);
-    assert!(maven.arg(format!("-Dmdep.outputFile={}", list.display())).status().expect("Maven starts").success());
-    for jar in fs::read_to_string(list).expect("a class path").split(':').map(Path::new) {
+    for jar in class_path(core, &checkout.with_file_name("jars.txt")).split(':').map(Path::new) {
         let name = jar.file_name().expect("a file").to_string_lossy();
         let place = match name.strip_suffix("-4.3.1.jar").filter(|_| name.starts_with("kafka")) {
             Some(module) => format!("{}/build/libs", module.strip_prefix("kafka-").unwrap_or("core")),
@@ -34,4 +30,12 @@ pub fn make_checkout(checkout: &Path, core: &str) {
         fs::create_dir_all(checkout.join(&place)).expect("a folder");
         std::os::unix::fs::symlink(jar, checkout.join(place).join(&*name)).expect("a link");
     }
+}
+
+/// The jars of Kafka that the adapter of this core needs. Maven writes their names to `list`.
+pub fn class_path(core: &str, list: &Path) -> String {
+    let (pom, mut maven) = (format!("{ROOT}/src/cores/{core}/pom.xml"), Command::new("mvn"));
+    maven.args(["-q", "-f", &pom, "org.apache.maven.plugins:maven-dependency-plugin:3.6.1:build-classpath"]);
+    assert!(maven.arg(format!("-Dmdep.outputFile={}", list.display())).status().expect("Maven starts").success());
+    fs::read_to_string(list).expect("a class path")
 }

@@ -63,7 +63,7 @@ pub fn changes(quorum: &str, core: &str, nodes: &[u32]) -> FullPlan {
         r#"{{
             "about": "Voters change.", "version": 1, "voters": 3, "observers": 1, "quorum": "{quorum}", "core": {{ {} }},
             "settings": {{ "cleanup": "delete", "snapshot_bytes": 1024, "retention_bytes": 0 }},
-            "workload": [{{ "clients": 1, "kind": "append", "rate": "10/s" }}],
+            "workload": [{{ "clients": 1, "kind": "append", "rate": "10/s" }}], "faults": {{ "drawn_settings": true }},
             "steps": [
                 {{ "when": {{ "high_watermark_over": 5, "on": "all" }}, "do": [{upgrade}{{ "add_voter": 3 }}] }},
                 {{ "when": {{ "voters": 4 }}, "do": {{ "remove_voter": "leader" }} }}

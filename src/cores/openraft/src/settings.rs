@@ -4,6 +4,7 @@
 //! |---|---|
 //! | `pre_vote` | `enable_pre_vote` |
 //! | `check_quorum` | `quorum_loss_probe_interval`, three election timeouts |
+//! | `real_timeouts` | `heartbeat_interval` is a sixth of `election_timeout_max`, as by default, and not a third. |
 //! | `payload_entries` | `max_payload_entries` |
 //! | `entries_kept` | `max_in_snapshot_log_to_keep` |
 //! | `save_committed` | The storage writes the committed log id. |
@@ -85,6 +86,18 @@ pub fn extensions() -> Extensions {
     let mut extensions = Extensions::default();
     (extensions.joins, extensions.disk_errors) = (true, true);
     extensions.limits.insert("entries_per_append", Limit::Setting("payload_entries"));
+    // The library's defaults, with pre-votes and a leader that steps down without a majority.
+    let flags = ["pre_vote", "check_quorum", "read_index", "best_successor", "real_timeouts"];
+    extensions.deployed.extend(flags.map(|flag| (flag, true.into())));
+    let numbers = [
+        ("purge_entries", 1),
+        ("read_entries", 4096),
+        ("channel_size", 65536),
+        ("batch_entries", 4096),
+        ("payload_entries", 300),
+        ("entries_kept", 1000),
+    ];
+    extensions.deployed.extend(numbers.map(|(name, number): (_, u64)| (name, number.into())));
     extensions
 }
 
@@ -115,7 +128,7 @@ pub fn config(start: &Start, store: &Store) -> Config {
         // A follower first waits for the leader's lease, which is the maximum. So it campaigns after 1.5 to 2 timeouts.
         election_timeout_min: timeout_ms / 2,
         election_timeout_max: timeout_ms,
-        heartbeat_interval: timeout_ms / 3,
+        heartbeat_interval: if start.is_on("real_timeouts") { timeout_ms / 6 } else { timeout_ms / 3 },
         install_snapshot_timeout: timeout_ms,
         // As documented, a leader that hears no response goes on sending, which renews the leases of its followers.
         // The longest delay lets them replace it.

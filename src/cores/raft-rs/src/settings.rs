@@ -14,7 +14,7 @@ pub fn hello() -> Value {
         "faults": ["cut", "cut_one_way", "isolate", "reset", "stall", "jitter", "drop", "duplicate", "reorder", "pause", "drift",
                    "kill", "power", "torn", "lost_sectors", "lost_entries", "slow_sync", "failed_sync", "kill_in_recovery", "resign"],
         "features": ["entries", "labels", "settings", "promises", "limits", "snapshots", "background_syncs", "resets",
-                     "members", "members_when_applied", "joint_changes", "joins", "cures"],
+                     "members", "members_when_applied", "joint_changes", "joins", "cures", "deployed"],
         "cures": {"reporting": ["sync_new_term", "drop_repeated_reads", "pre_vote_when_outdated", "campaign_after_sync",
                                 "step_down_on_removal", "withdraw_snapshot_request", "drop_old_snapshot", "drop_shifted_batch"]},
         "settings": {"pre_vote": flag, "check_quorum": flag, "skip_bcast_commit": flag, "batch_append": flag,
@@ -22,6 +22,9 @@ pub fn hello() -> Value {
                      "async_storage": flag, "evict_entries": flag, "resize_windows": flag, "auto_leave": flag,
                      "entries_kept": [0, 100], "change_ticks": [1, 12], "fetch_ticks": [1, 8],
                      "background_installs": flag, "late_ready": flag, "stray_calls": flag, "request_snapshots": flag},
+        // The library's defaults, with the flags and the size of messages that TiKV uses.
+        "deployed": {"pre_vote": true, "check_quorum": true, "message_bytes": 1 << 20, "apply_bytes": 1 << 30,
+                     "inflight_messages": 256, "entries_kept": 100, "change_ticks": 1, "fetch_ticks": 1},
         "limits": {"appends_in_flight": "inflight_messages"},
         "promises": {"prompt_handover": [], "datagram_reads": [], "confirmed_reads": [], "caught_up_successor": [], "handover_gives_up": [],
                      "adopts_epochs": [], "prompt_reads": [], "applies_before_campaign": [], "harmless_removal": ["check_quorum"],

@@ -129,6 +129,9 @@ pub struct Extensions {
     pub disk_errors: bool,
     /// The judge holds the labels against these limits, such as `entries_per_append`.
     pub limits: BTreeMap<&'static str, Limit>,
+    /// The values of the settings in production, each a boolean or a number. A run that measures gets them, and the other
+    /// flags are off. Without any, every run draws its settings.
+    pub deployed: BTreeMap<&'static str, Value>,
 }
 
 #[derive(Serialize)]
@@ -149,6 +152,7 @@ pub(crate) fn declaration(hello: &Hello, extensions: &Extensions, reporting_cure
         ("directories", extensions.disk_errors),
         ("disk_errors", extensions.disk_errors),
         ("limits", has_limits),
+        ("deployed", !extensions.deployed.is_empty()),
         ("cures", !reporting_cures.is_empty()),
     ];
     let further = further.into_iter().filter(|(_, is_declared)| *is_declared).map(|(name, _)| json!(name));
@@ -156,6 +160,9 @@ pub(crate) fn declaration(hello: &Hello, extensions: &Extensions, reporting_cure
     fields["features"] = hello.features.iter().map(|feature| json!(feature)).chain(further).collect();
     if has_limits {
         fields["limits"] = json!(extensions.limits);
+    }
+    if !extensions.deployed.is_empty() {
+        fields["deployed"] = json!(extensions.deployed);
     }
     if !reporting_cures.is_empty() {
         fields["cures"] = json!({ "reporting": reporting_cures });

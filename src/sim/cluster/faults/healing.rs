@@ -30,6 +30,7 @@ impl Cluster<'_> {
         self.hosts[host].dies_in_boot_after = None;
         self.resume(hooks, host);
         self.end_rare_pauses(host);
+        self.end_no_ops(host);
         self.reconnect_peers(host);
     }
 

@@ -70,6 +70,7 @@ impl Cluster<'_> {
         self.pace(host).convert(&mut settings, TIMES.into_iter().chain(["snapshot_interval_ms", "retention_ms"]));
         self.add_voter_settings(host, &mut settings);
         self.omit_pauses_after_faults(host, &mut settings);
+        self.omit_no_ops(host, &mut settings);
         if self.foreign_nodes.has_feature(host, Feature::Server) {
             settings.extend(has_lost_power.then_some(("after_power_loss", Setting::Switch(true))));
             settings.extend(self.facts_of_run(host));

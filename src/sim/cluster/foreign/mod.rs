@@ -10,6 +10,7 @@
 //! | `directories`, `entries`, `snapshots` | files, and their content as a core tells it |
 //! | `voters`, `members` | changes of voters |
 //! | `disk_errors`, `file_damage`, `task_stalls`, `rare_pauses` | the faults that only other cores get |
+//! | `no_ops` | ends the records that a leader appends on its own |
 //! | `fault_reports` | tells a core which faults are in force |
 //! | `servers`, `server_calls`, `client_machines` | whole servers and their clients |
 //! | `judging`, `steps`, `reports`, `assertions`, `topics`, `blocked_tasks` | passes the facts that a core tells to the monitor |
@@ -25,6 +26,7 @@ mod file_damage;
 mod host;
 mod judging;
 mod members;
+mod no_ops;
 mod notices;
 mod own_requests;
 mod rare_pauses;

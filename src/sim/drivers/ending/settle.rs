@@ -20,7 +20,7 @@ use crate::sim::drivers::ending::drills::Drills;
 use crate::sim::drivers::operator::Operator;
 use crate::sim::drivers::workload::Check;
 use crate::sim::hosts::Host;
-use crate::sim::limits::{self, Clocks, by_any_clock};
+use crate::sim::limits;
 use crate::time::Instant;
 
 pub use crate::compat::sim::ending_settle::*;
@@ -72,12 +72,7 @@ impl Settle {
     pub(crate) fn of(plan: &Plan) -> Settle {
         let round = plan.settings.election_timeout * 2 + limits::fetch_timeout_max(plan);
         let settings = &plan.settings;
-        // If a fetch may wait longer than a timeout, followers or leaders time out even without faults. The leader that
-        // measures the wait may have the slowest clock, and the follower that measures the timeout the fastest.
-        let longest_wait = by_any_clock(settings.fetch_max_wait, Clocks::Slow, plan) + limits::prompt(plan);
-        let shortest = plan.shortest_settings();
-        let shortest_timeout = by_any_clock(shortest.fetch_timeout.min(shortest.request_timeout), Clocks::Fast, plan);
-        let is_restful = longest_wait < shortest_timeout;
+        let (is_restful, shortest_timeout) = (limits::is_restful(plan), limits::shortest_timeout(plan));
         let calm_for = if is_restful && !plan.datagram { settings.fetch_timeout * 2 } else { Duration::ZERO };
         // Late effects of faults, such as a connection whose peer has vanished, are noticed within a timeout.
         let longest = settings.request_timeout.max(settings.fetch_timeout) * 5 / 4;

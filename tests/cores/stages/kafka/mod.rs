@@ -1,6 +1,7 @@
 //! Apache Kafka's Raft client.
 
 mod cures;
+mod deployed;
 mod findings;
 mod patches;
 mod runs;

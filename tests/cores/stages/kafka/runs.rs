@@ -110,7 +110,7 @@ fn an_observer_is_a_broker_and_is_not_accused_of_its_unsynced_log() {
     build(KAFKA);
     let text = r#"{
         "about": "An observer loses power.",
-        "version": 1, "voters": 3, "observers": 1,
+        "version": 1, "voters": 3, "observers": 1, "faults": { "drawn_settings": true },
         "workload": [{ "clients": 1, "kind": "append", "rate": "10/s" }],
         "steps": [{ "at": "4s", "do": { "crash": 3, "lasting": "100ms" } }],
         "duration": "5s"

@@ -20,7 +20,7 @@ fn catch_up(others: Option<&str>, late: Option<&str>, trace: Trace) -> Outcome {
         r#"{{
             "about": "A follower needs a snapshot.", "version": 1, "voters": 3, "core": {{ {} }},
             "settings": {{ "cleanup": "delete", "snapshot_bytes": 2048, "retention_bytes": 0, "snapshot_chunk_bytes": 128 }},
-            "core_settings": {{ "segment_ms": 500, "clean_every_ms": 300 }},
+            "core_settings": {{ "segment_ms": 500, "clean_every_ms": 300 }}, "faults": {{ "drawn_settings": true }},
             "workload": [{{ "clients": 2, "kind": "append", "rate": "20/s" }}],
             "steps": [
                 {{ "when": {{ "high_watermark_over": 5, "on": "all" }}, "do": {{ "kill": 2 }} }},

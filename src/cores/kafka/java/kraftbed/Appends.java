@@ -18,11 +18,16 @@ import java.util.TreeMap;
 
 /**
  * The appends of clients. Like Kafka's controller, this prepares records, replays them, and then schedules them.
- * Records that arrive during a replay are prepared together.
+ * Records that arrive during a replay are prepared together. With the setting {@code no_op_ms}, the leader also appends
+ * a record of its own at that interval, as QuorumController does for metadata.max.idle.interval.ms.
  */
 final class Appends {
+    /** The size of a no-op record. No value of a client is so short. */
+    static final int NO_OP_BYTES = 1;
     private static final int REPLAY_MS_MAX = 50;
     private static final int RECORDS_MAX = 8;
+    /** The operation of a record that no client has asked for. Those of clients begin at 1. */
+    private static final int NO_OP = 0;
     private static final List<byte[]> OVERSIZED =
         Collections.nCopies(64, new byte[KafkaRaftClient.MAX_BATCH_SIZE_BYTES / 64]);
 
@@ -36,6 +41,8 @@ final class Appends {
 
     private final KafkaRaftClient<byte[]> core;
     private final int lingerMs;
+    /** 0 if the leader appends no records of its own. */
+    private long noOpMs;
     private final Clock clock;
     private final Uses uses;
     private final EmptyBatch empty;
@@ -49,8 +56,11 @@ final class Appends {
     private Due prepared;
     /** The oldest records that may not be in the log yet, or null. */
     private Due scheduled;
+    private long nextNoOpAt = Node.NEVER;
+    private boolean hasAppliedRecord;
 
-    Appends(KafkaRaftClient<byte[]> core, int lingerMs, Clock clock, Uses uses, EmptyBatch empty, Outputs outputs) {
+    Appends(KafkaRaftClient<byte[]> core, int lingerMs, Start start, Clock clock, Uses uses, EmptyBatch empty, Outputs outputs) {
+        noOpMs = start.number("no_op_ms", 0);
         this.empty = empty;
         this.core = core;
         this.lingerMs = lingerMs;
@@ -64,7 +74,16 @@ final class Appends {
         runDue();
     }
 
+    void endNoOps() {
+        noOpMs = 0;
+        nextNoOpAt = Node.NEVER;
+    }
+
     void runDue() {
+        if (nextNoOpAt <= clock.milliseconds()) {
+            arrived.add(new Append(NO_OP, new byte[NO_OP_BYTES]));
+            nextNoOpAt = clock.milliseconds() + noOpMs;
+        }
         while (deadline() <= clock.milliseconds()) {
             if (prepared == null)
                 prepare();
@@ -74,6 +93,7 @@ final class Appends {
     }
 
     void onCommit(Batch<byte[]> batch) {
+        hasAppliedRecord |= !batch.records().isEmpty();
         var committed = pending.subMap(batch.baseOffset(), batch.baseOffset() + batch.records().size());
         committed.forEach((offset, append) -> {
             Contract.check(append.lastOffset <= batch.lastOffset(), "the records of an append are in one batch",
@@ -85,6 +105,9 @@ final class Appends {
 
     void onLeaderChange(int led) {
         epoch = led;
+        // The first active controller of a cluster writes its bootstrap records at once.
+        long firstAfterMs = hasAppliedRecord ? noOpMs : 0;
+        nextNoOpAt = led >= 0 && noOpMs > 0 ? clock.milliseconds() + firstAfterMs : Node.NEVER;
         prepared = null;
         scheduled = null;
         pending.forEach((offset, append) -> outputs.tell("error", "in_reply_to", append.operation, "code", 13, "text",
@@ -110,7 +133,8 @@ final class Appends {
     }
 
     long deadline() {
-        return prepared != null ? prepared.at : arrived.isEmpty() ? Node.NEVER : clock.milliseconds();
+        long nextStep = prepared != null ? prepared.at : arrived.isEmpty() ? Node.NEVER : clock.milliseconds();
+        return Math.min(nextStep, nextNoOpAt);
     }
 
     private void prepare() {
@@ -123,11 +147,14 @@ final class Appends {
             empty.beforeAppend();
             long last = core.prepareAppend(epoch, appends.stream().map(append -> append.bytes).toList());
             long first = last + 1 - appends.size();
-            for (int i = 0; i < appends.size(); i++)
-                pending.put(first + i, new Pending(appends.get(i).operation, last));
+            for (int i = 0; i < appends.size(); i++) {
+                if (appends.get(i).operation != NO_OP)
+                    pending.put(first + i, new Pending(appends.get(i).operation, last));
+            }
             int replayMs = uses.draw(Use.SLOW_APPENDS, 4) ? uses.random.nextInt(REPLAY_MS_MAX + 1) : 0;
             prepared = new Due(first, clock.milliseconds() + replayMs);
         } catch (NotLeaderException | BufferAllocationException | RecordBatchTooLargeException refusal) {
+            appends.removeIf(append -> append.operation == NO_OP);
             for (Append append : appends)
                 outputs.tell("error", "in_reply_to", append.operation, "code", 11, "text", refusal.getMessage());
         }

@@ -81,7 +81,8 @@ final class Clients implements RaftClient.Listener<byte[]> {
     private void apply(Batch<byte[]> batch) {
         long offset = batch.baseOffset();
         for (byte[] value : batch.records()) {
-            untold.add(new Object[] {offset, value});
+            if (value.length != Appends.NO_OP_BYTES)
+                untold.add(new Object[] {offset, value});
             digest.update(value);
             offset++;
         }

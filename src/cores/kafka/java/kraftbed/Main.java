@@ -44,7 +44,7 @@ public final class Main {
         switch (type) {
             case "hello" -> greet();
             case "start" -> step(message, nodes);
-            case "opened", "frame", "closed", "tick", "append", "read", "snapshot", "resign", "shutdown" -> {
+            case "opened", "frame", "closed", "tick", "append", "read", "snapshot", "resign", "shutdown", "end_no_ops" -> {
                 if (nodes.containsKey(id))
                     step(message, nodes);
                 else
@@ -67,7 +67,8 @@ public final class Main {
             outputs.tell("hello_ok", "protocol", 1, "name", "kafka", "version", Versions.version(),
                 "runtime", Build.runtime(), "libraries", Build.libraries(), "features", features(),
                 "wire", "kafka", "files", "kafka", "disk", "blocking", "operations", List.of("append", "read"),
-                "reads", "committed", "records", "new", "view", View.FACTS, "faults", FAULTS, "cures", Cure.declaration());
+                "reads", "committed", "records", "new", "view", View.FACTS, "faults", FAULTS, "cures", Cure.declaration(),
+                "deployed", Settings.DEPLOYED);
         } catch (Misfit | LinkageError fault) {
             Misfit.recognise(fault);
             Misfit misfit = Misfit.take();
@@ -77,7 +78,7 @@ public final class Main {
 
     private static List<String> features() {
         List<String> features = new ArrayList<>(List.of("log", "recovery", "listener", "elections", "snapshots", "voters"));
-        features.addAll(List.of("addresses", "cures", "unsynced_files"));
+        features.addAll(List.of("addresses", "cures", "unsynced_files", "deployed", "no_ops"));
         if (Versions.HAS_UPGRADE)
             features.add("kraft_upgrade");
         if (Versions.HAS_AUTO_JOIN)

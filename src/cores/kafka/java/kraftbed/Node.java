@@ -133,8 +133,8 @@ final class Node {
             QuorumConfig.parseBootstrapServers(bootstrap.stream().map(Settings::text).toList()), listeners,
             new SupportedVersionRange((short) 0, (short) 1), random, config);
         if (storage.snapshots.isOn)
-            Versions.cleanEvery(core, start.number("clean_every_ms", seeds.nextLong(100, 2000)));
-        appends = new Appends(core, config.appendLingerMs(), clock, uses, new EmptyBatch(core, buffers, cures), outputs);
+            Versions.cleanEvery(core, start.numberOrDrawn("clean_every_ms", seeds.nextLong(100, 2000)));
+        appends = new Appends(core, config.appendLingerMs(), start, clock, uses, new EmptyBatch(core, buffers, cures), outputs);
         clients = new Clients(id, outputs, storage, appends, machineStall);
         loader = new Loader(core, storage, uses, new Stall("second listener", 8, start, clock, uses.random.split()));
         storage.snapshots.beforeInstall = clients.queue::catchUp;
@@ -160,6 +160,7 @@ final class Node {
         mailbox.onTaken = this::beforeHandling;
         view = new View(core, storage.elections, storage.voters, start, outputs)::tell;
         network = () -> outgoing.run(channel);
+        start.logDrawn(outputs);
     }
 
     /** Returns the time at which the node wants to be asked again. */
@@ -178,6 +179,7 @@ final class Node {
             case "read" -> clients.read((int) message.number("msg_id"), (int) message.number("limit"));
             case "snapshot" -> storage.snapshots.take(core, storage.voters, message.number("end"),
                 message.texts("values").stream().map(Base64.getDecoder()::decode).toList());
+            case "end_no_ops" -> appends.endNoOps();
             case "resign" -> resign();
             case "shutdown" -> core.shutdown(SHUTDOWN_MS);
             default -> { }
@@ -347,8 +349,8 @@ final class Node {
      */
     private static int fetchWaitMs(Start start, QuorumConfig config) {
         if (start.isOn("real_fetch_wait"))
-            return REAL_FETCH_WAIT_MS;
-        return Math.min((int) start.number("fetch_max_wait_ms", REAL_FETCH_WAIT_MS), config.requestTimeoutMs() * 3 / 4);
+            return Settings.REAL_FETCH_WAIT_MS;
+        return Math.min((int) start.number("fetch_max_wait_ms", Settings.REAL_FETCH_WAIT_MS), config.requestTimeoutMs() * 3 / 4);
     }
 
     /**
@@ -361,7 +363,7 @@ final class Node {
         int drawn = random.nextBoolean() ? 0 : Math.max(2, 1 + random.nextInt(voters.size()));
         if (most < voters.size())
             drawn = most;
-        int count = (int) start.number("bootstrap_servers", drawn);
+        int count = (int) start.numberOrDrawn("bootstrap_servers", drawn);
         return voters.stream().limit(count).map(addresses::of).toList();
     }
 
@@ -375,7 +377,7 @@ final class Node {
     private static Endpoints listeners(Start start, Addresses addresses) {
         int drawn = start.mayChangeVoters() && start.directory.hashCode() % 4 == 0 ? 2 : 1;
         Map<ListenerName, InetSocketAddress> all = new HashMap<>(Map.of(LISTENER, addresses.advertised(Addresses.PORT)));
-        if (start.number("listeners", drawn) > 1)
+        if (start.numberOrDrawn("listeners", drawn) > 1)
             all.put(new ListenerName("CLIENTS"), addresses.advertised(9093));
         return Endpoints.fromInetSocketAddresses(all);
     }
@@ -385,8 +387,6 @@ final class Node {
         return new InetAddress[] {InetAddress.getByAddress(host, new byte[] {10, 0, 0, 1})};
     }
 
-    /** KafkaRaftClient.MAX_FETCH_WAIT_MS. */
-    private static final int REAL_FETCH_WAIT_MS = 500;
     /** How long Kafka's RaftManager lets a leader wait for its successor. */
     private static final int SHUTDOWN_MS = 5000;
     /** After so many polls in which it neither acts nor waits, the core is spinning. */

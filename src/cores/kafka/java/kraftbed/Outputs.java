@@ -161,6 +161,8 @@ final class Outputs {
             json.writeEndArray();
         } else if (value instanceof Number number)
             json.writeNumber(number.longValue());
+        else if (value instanceof Boolean truth)
+            json.writeBoolean(truth);
         else
             json.writeString((String) value);
     }

@@ -8,12 +8,19 @@ import org.apache.kafka.raft.QuorumConfig;
 import java.net.InetSocketAddress;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.TreeMap;
 
 /** The controller.quorum.* settings of a node. A version of Kafka ignores those that it does not have. */
 final class Settings {
     static final String AUTO_JOIN = "controller.quorum.auto.join.enable";
     static final String FETCH_BYTES = "controller.quorum.fetch.max.bytes";
     static final String CHUNK_BYTES = "controller.quorum.fetch.snapshot.max.bytes";
+    /** KafkaRaftClient.MAX_FETCH_WAIT_MS. */
+    static final int REAL_FETCH_WAIT_MS = 500;
+    /** The adapter's settings with which a node has the constants and defaults of a real controller. */
+    static final Map<String, Object> DEPLOYED = new TreeMap<>(Map.of(
+        "real_fetch_wait", true, "fetch_max_wait_ms", REAL_FETCH_WAIT_MS, "no_op_ms", 500, "clean_every_ms", 60_000,
+        "segment_ms", Storage.SEGMENT_MS_DEFAULT, "bootstrap_servers", 0, "listeners", 1, "random_faults_ms", 0));
 
     private Settings() {
     }

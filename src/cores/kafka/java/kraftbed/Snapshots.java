@@ -51,7 +51,7 @@ final class Snapshots {
         this.tasks = tasks;
         isOn = start.isOn("snapshots");
         boolean isDrawn = start.randomFaultsMs() > 0 && random.nextInt(4) == 0;
-        isInsideBatch = start.has("snapshots_inside_batches") ? start.isOn("snapshots_inside_batches") : isDrawn;
+        isInsideBatch = isOn && start.numberOrDrawn("snapshots_inside_batches", isDrawn ? 1 : 0) != 0;
     }
 
     void onApplied(Batch<byte[]> batch) {

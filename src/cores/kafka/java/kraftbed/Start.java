@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** The configuration and the files with which a node's process starts. */
@@ -27,6 +28,7 @@ final class Start {
     final List<String> bootstrapHosts;
     final String advertisedHost;
     private final Message settings;
+    private final Map<String, Object> drawn = new TreeMap<>();
 
     Start(Message start) {
         node = (int) start.number("node");
@@ -58,6 +60,22 @@ final class Start {
     /** A user may give any setting as a flag or as a number. A flag counts as 1. */
     long number(String setting, long otherwise) {
         return !has(setting) ? otherwise : settings.isOn(setting) ? 1 : settings.number(setting);
+    }
+
+    long numberOrDrawn(String setting, long value) {
+        if (!has(setting))
+            noteDrawn(setting, value);
+        return number(setting, value);
+    }
+
+    void noteDrawn(String setting, Object value) {
+        drawn.put(setting, value);
+    }
+
+    /** {@code run --verbose} prints this line. */
+    void logDrawn(Outputs outputs) {
+        if (isOn("log") && !drawn.isEmpty())
+            outputs.log("INFO", "the drawn settings of n" + node + " are " + drawn);
     }
 
     boolean isOn(String setting) {

@@ -14,7 +14,7 @@ final class Storage {
     /** The least that a user can set. Segments of a short run end by their age, and not by their size. */
     static final int SEGMENT_BYTES = 8 << 20;
     /** The default of metadata.log.segment.ms, a week. */
-    private static final long SEGMENT_MS_DEFAULT = 604_800_000;
+    static final long SEGMENT_MS_DEFAULT = 604_800_000;
     static final TopicPartition PARTITION = new TopicPartition("__cluster_metadata", 0);
 
     final Tasks tasks;
@@ -47,7 +47,7 @@ final class Storage {
         checks = new FileChecks(start, folder, snapshots, clock);
         elections = new ElectionFile(cures);
         long segmentMs = random.nextBoolean() ? SEGMENT_MS_DEFAULT : 500 + random.nextInt(5000);
-        Object kafkas = Versions.log(start.node, start.number("segment_ms", segmentMs),
+        Object kafkas = Versions.log(start.node, start.numberOrDrawn("segment_ms", segmentMs),
             checks.retentionBytes, checks.retentionMs, clock, tasks);
         if (cures.has(Cure.REPEAT_INSTALL))
             diskCures.endBeforeInstall().ifPresent(end -> repeatInstall(kafkas, end));

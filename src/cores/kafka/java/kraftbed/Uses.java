@@ -49,6 +49,8 @@ final class Uses {
         }
         if (start.mayChangeVoters())
             drawn.remove(Use.SLOW_APPENDS);
+        drawn.stream().filter(use -> !fixed.contains(use) && have(use))
+            .forEach(use -> start.noteDrawn(use.name().toLowerCase(Locale.ROOT), true));
     }
 
     boolean have(Use use) {

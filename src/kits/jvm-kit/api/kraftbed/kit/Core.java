@@ -11,6 +11,7 @@ public final class Core {
     private final String name;
     private final String version;
     private final Map<String, List<?>> settings = new LinkedHashMap<>();
+    private final Map<String, Object> deployed = new LinkedHashMap<>();
     private final List<String> features = new ArrayList<>();
     private final List<String> faults = new ArrayList<>();
     private final List<String> workarounds = new ArrayList<>();
@@ -26,9 +27,9 @@ public final class Core {
 
     /** All that {@link #serve} passes on. Only the kit reads it. */
     public record Description(
-        String name, String version, Map<String, List<?>> settings, List<String> features, List<String> faults,
-        List<String> workarounds, Workload<?> workload, Function<Boolean, Describer> describers, Class<?> type,
-        Starter<?> starter) { }
+        String name, String version, Map<String, List<?>> settings, Map<String, Object> deployed,
+        List<String> features, List<String> faults, List<String> workarounds, Workload<?> workload,
+        Function<Boolean, Describer> describers, Class<?> type, Starter<?> starter) { }
 
     /** Reports name the server and its version. */
     public Core(String name, String version) {
@@ -51,6 +52,18 @@ public final class Core {
     /** A flag that only a scenario or a {@code +} word turns on. */
     public Core option(String setting) {
         settings.put(setting, List.of(false, false));
+        return this;
+    }
+
+    /** A number as it is in production. A run that measures gets this value, and draws no flag and no weight. */
+    public Core deployed(String setting, long value) {
+        deployed.put(setting, value);
+        return this;
+    }
+
+    /** A flag that is on in production, and so in a run that measures. */
+    public Core deployed(String setting) {
+        deployed.put(setting, true);
         return this;
     }
 
@@ -87,6 +100,6 @@ public final class Core {
     /** Answers the simulator until its input ends. The methods that {@code type} overrides say what it can do. */
     public <S extends Server> void serve(Class<S> type, Starter<S> starter) {
         Simulator.get().serve(new Description(
-            name, version, settings, features, faults, workarounds, workload, describers, type, starter));
+            name, version, settings, deployed, features, faults, workarounds, workload, describers, type, starter));
     }
 }

@@ -51,6 +51,10 @@ final class Hello {
             fields.put("workload", new TreeMap<>(Map.of("operations", parts.weights(), "set_up", parts.setUp() != null,
                 "check", parts.check() != null)));
         }
+        if (!core.deployed().isEmpty()) {
+            features.add("deployed");
+            fields.put("deployed", core.deployed());
+        }
         Map<String, List<?>> settings = new TreeMap<>(core.settings());
         settings.putIfAbsent("keep_failed_pages", List.of(false, false));
         fields.putAll(new TreeMap<>(Map.of("type", "hello_ok", "protocol", 1, "name", core.name(), "version",

@@ -33,7 +33,12 @@ public final class Configuration {
             .number("weight_change_voters", 0, 0).number("settings_seed", 1 << 29, (1 << 30) - 1).flag("short_timers")
             .flag("two_log_folders").flag("authentication").flag("quotas").flag("share_groups")
             .flag("counters_near_limits").flag("small_limits").option("default_timeouts").option("short_expiry")
-            .option("tiered_storage").option("preempted_senders");
+            .option("tiered_storage").option("preempted_senders").option("default_sizes");
+        // Kafka's defaults. The clients only produce.
+        core.deployed("default_timeouts").deployed("default_sizes").deployed("without_syncs")
+            .deployed("request_timeout_ms", 30_000).deployed("segment_ms", 604_800_000)
+            .deployed("snapshot_bytes", 20 << 20).deployed("settings_seed", 0).deployed("partitions", 1)
+            .deployed("workload_rate", 20).deployed("weight_produce", 24);
     }
 
     public static List<Integer> brokers(Node node) {
@@ -176,6 +181,11 @@ public final class Configuration {
         for (String buffer
             : List.of("log.cleaner.io", "offsets.load", "transaction.state.log.load", "share.coordinator.load")) {
             all.prefer(buffer + ".buffer.size", 1 << 14);
+        }
+        if (node.isOn("default_sizes")) {
+            // An index of the default size takes 10 MiB of the run's memory. This one lasts for a segment of 20 MiB.
+            all.prefer("log.index.size.max.bytes", 1 << 16);
+            return;
         }
         all.prefer("log.index.size.max.bytes", 4096).prefer("log.index.interval.bytes", 512);
         all.prefer("num.io.threads", 2).prefer("num.network.threads", 1).prefer("background.threads", 2);

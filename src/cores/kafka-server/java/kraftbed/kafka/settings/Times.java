@@ -3,7 +3,10 @@ package kraftbed.kafka.settings;
 import java.time.Duration;
 import kraftbed.kit.Node;
 
-/** Kafka's timeouts. They follow the scenario's, unless the option {@code default_timeouts} keeps Kafka's own. */
+/**
+ * Kafka's timeouts. They follow the scenario's. The option {@code default_timeouts} keeps Kafka's own, except for the
+ * elections of controllers.
+ */
 public final class Times {
     /** Kafka's least value of {@code offsets.retention.minutes}. */
     public static final Duration OFFSETS_RETENTION = Duration.ofMinutes(1);
@@ -51,6 +54,10 @@ public final class Times {
         all.require("log.cleaner.backoff.ms", 2 * election);
         all.require("remote.log.manager.task.interval.ms", 2 * election);
         all.require("log.roll.ms", node.number("segment_ms"));
+        all.require("controller.quorum.election.timeout.ms", election);
+        all.require("controller.quorum.election.backoff.max.ms", node.number("election_backoff_max_ms"));
+        all.require("controller.quorum.fetch.timeout.ms", node.number("fetch_timeout_ms"));
+        all.require("controller.quorum.retry.backoff.ms", node.number("retry_backoff_ms"));
         if (!areDefault(node)) {
             addReplication(all, node);
             addCoordinators(all, node);
@@ -82,11 +89,7 @@ public final class Times {
         long election = node.electionTimeout().toMillis();
         long request = node.requestTimeout().toMillis();
         long fetchWait = node.number("fetch_max_wait_ms");
-        all.require("controller.quorum.election.timeout.ms", election);
-        all.require("controller.quorum.election.backoff.max.ms", node.number("election_backoff_max_ms"));
-        all.require("controller.quorum.fetch.timeout.ms", node.number("fetch_timeout_ms"));
         all.require("controller.quorum.request.timeout.ms", request);
-        all.require("controller.quorum.retry.backoff.ms", node.number("retry_backoff_ms"));
         all.require("broker.heartbeat.interval.ms", election);
         all.require("broker.session.timeout.ms", 4 * election);
         all.require("replica.lag.time.max.ms", 4 * election + fetchWait);
