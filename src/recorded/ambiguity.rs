@@ -12,20 +12,20 @@ use crate::recorded::files::CheckedFile;
 /// `strict` has the verdict of the strict reading.
 pub(super) fn verdict(strict: CheckedFile) -> Verdict {
     let ambiguous = &strict.unchecked.ambiguous;
-    let (consequence, conflict) = match &strict.checked.verdict {
+    let why = match &strict.checked.verdict {
         Verdict::Linearizable => return Verdict::Linearizable,
-        Verdict::Undecided { why } => (why, Vec::new()),
+        Verdict::Undecided { why } => format!("{why}. The verdict may depend on {}", questions(ambiguous, &[])),
         Verdict::NotLinearizable { message, core, .. } => {
             let entries = strict.subject.objects.as_ref().map_or(&[][..], |history| &history.entries);
-            (message, Vec::from_iter(core.iter().filter_map(|operation| entries.get(operation.index?))))
+            let conflict = Vec::from_iter(core.iter().filter_map(|operation| entries.get(operation.index?)));
+            format!("the verdict depends on {} With the first meaning: {message}", questions(ambiguous, &conflict))
         }
     };
-    let questions = questions(ambiguous, &conflict).join(" It also depends on ");
-    Verdict::Undecided { why: format!("the verdict depends on {questions} With the first meaning: {consequence}") }
+    Verdict::Undecided { why }
 }
 
 /// The questions about the operations of the conflict, or all questions if it has no ambiguous one.
-fn questions(ambiguous: &Ambiguous, conflict: &[&Entry]) -> Vec<String> {
+fn questions(ambiguous: &Ambiguous, conflict: &[&Entry]) -> String {
     let of_nil = (ambiguous.nil_reads > 0).then(|| OF_NIL.to_owned());
     let of_cas = match &ambiguous.unknown_error {
         Some(error) => Some(of_error(error)),
@@ -37,7 +37,7 @@ fn questions(ambiguous: &Ambiguous, conflict: &[&Entry]) -> Vec<String> {
     let all = [(of_nil, conflict.iter().any(is_nil_read)), (of_cas, has_refusal)];
     let is_any_involved = all.iter().any(|(question, is_involved)| question.is_some() && *is_involved);
     let asked = all.into_iter().filter(|(_, is_involved)| *is_involved || !is_any_involved);
-    asked.filter_map(|(question, _)| question).collect()
+    Vec::from_iter(asked.filter_map(|(question, _)| question)).join(" It also depends on ")
 }
 
 fn of_error(error: &str) -> String {

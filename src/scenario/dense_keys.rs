@@ -103,10 +103,15 @@ impl DenseKeys {
         members.into_iter().filter_map(|(name, value)| Some((name, value?))).collect()
     }
 
+    /// All keys at their defaults, except `drawn_settings`, whose default depends on the scenario.
+    pub fn simplest(self) -> DenseKeys {
+        DenseKeys { drawn_settings: self.drawn_settings, ..DenseKeys::default() }
+    }
+
     /// All keys at their defaults, and then each one.
     pub fn simpler(self) -> [DenseKeys; 11] {
         [
-            DenseKeys { drawn_settings: self.drawn_settings, ..DenseKeys::default() },
+            self.simplest(),
             DenseKeys { ends_early: false, ..self },
             DenseKeys { equal_timeouts: false, ..self },
             DenseKeys { rot_while_running: false, ..self },

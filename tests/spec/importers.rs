@@ -453,7 +453,7 @@ fn reading_ends_where_memory_or_time_does() {
     let verdict = |bytes: &[u8], options: &Options| check(bytes, options, &|_, _| ()).expect("a history").verdict;
     for path in fixtures() {
         let (name, bytes) = (path.display(), bytes_of(&path));
-        let small = |bytes_max: u64| Options { bytes_max, ..options(Hints::default()) };
+        let small = |bytes_max: u64| Options { bytes_max, ..options(hints_of(&path)) };
         let (mut least, mut most) = (0, 1 << 20);
         while least + 1 < most {
             let half = (least + most) / 2;

@@ -178,7 +178,7 @@ fn an_error_comes_after_the_value() {
     assert_eq!(told(log, hints.clone()).expect("a log").verdict, Verdict::Linearizable);
     // Without one, old logs say that the register held another value.
     let refused = log.replace("\tjava.net.ConnectException: refused {:a", "");
-    assert!(is_legal(&refused));
+    assert!(matches!(checked(&refused).verdict, Verdict::Undecided { .. }), "in a later log, the meaning is open");
     assert!(matches!(told(refused, hints).expect("a log").verdict, Verdict::NotLinearizable { .. }));
 }
 

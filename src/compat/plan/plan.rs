@@ -238,7 +238,8 @@ impl Plan {
 
     /// Marks the plan as incomplete, unless these keys have their defaults.
     pub(super) fn lacking(self, keys: &OtherKeys) -> Plan {
-        if *keys == OtherKeys::default() { self } else { Plan { covers_within: INCOMPLETE, ..self } }
+        let usual = OtherKeys { dense: keys.dense.simplest(), ..OtherKeys::default() };
+        if *keys == usual { self } else { Plan { covers_within: INCOMPLETE, ..self } }
     }
 }
 

@@ -42,10 +42,12 @@ pub(super) struct Meanings {
 }
 
 impl Ambiguous {
+    /// The number of both kinds together.
     pub fn count(&self) -> u64 {
         self.nil_reads + self.failed_cas
     }
 
+    /// Whether both readings give the same history.
     pub fn is_empty(&self) -> bool {
         self.count() == 0 && self.unknown_error.is_none()
     }
@@ -92,5 +94,5 @@ impl Meanings {
 }
 
 /// The dialect in which a completion that counts is read.
-pub(super) static STRICT: Dialect =
-    Dialect { failed_cas: FailedCas::Refused, nil_read: NilRead::Observes, initial: String::new() };
+pub(super) const STRICT: &Dialect =
+    &Dialect { failed_cas: FailedCas::Refused, nil_read: NilRead::Observes, initial: String::new() };

@@ -310,11 +310,11 @@ impl Pairing<'_> {
             return Ok(Effect::Did(Action::Read, self.found[place].1, NOTHING));
         }
         let counts = self.meanings.counts(completion, told, self.hints, self.dialect, values);
-        let dialect = if counts { &STRICT } else { self.dialect };
+        let dialect = if counts { STRICT } else { self.dialect };
         let said = say(call.deed, given, Some((completion.kind, told)), model, dialect, values)?;
         let absence = missing_keys::observation(call, completion, values);
         match absence.filter(|_| self.meanings.counts_absence(self.hints)) {
-            Some(Action::Read) => say(OperationKind::Read, NOTHING, Some((Kind::Ok, NOTHING)), model, &STRICT, values),
+            Some(Action::Read) => say(OperationKind::Read, NOTHING, Some((Kind::Ok, NOTHING)), model, STRICT, values),
             Some(Action::Lacks) => Ok(Effect::Did(Action::Lacks, given, NOTHING)),
             Some(action) => Ok(Effect::Did(action, NOTHING, NOTHING)),
             None => Ok(said),
