@@ -59,7 +59,8 @@ final class Appends {
     private long nextNoOpAt = Node.NEVER;
     private boolean hasAppliedRecord;
 
-    Appends(KafkaRaftClient<byte[]> core, int lingerMs, Start start, Clock clock, Uses uses, EmptyBatch empty, Outputs outputs) {
+    Appends(KafkaRaftClient<byte[]> core, int lingerMs, Start start, Clock clock, Uses uses, EmptyBatch empty,
+        Outputs outputs) {
         noOpMs = start.number("no_op_ms", 0);
         this.empty = empty;
         this.core = core;
