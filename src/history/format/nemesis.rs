@@ -142,12 +142,14 @@ const CHARACTERS_MAX: usize = 300;
 
 #[cfg(test)]
 mod tests {
+    use crate::history::format::meanings::Reading;
     use crate::history::format::{Allowance, Hints, Order, import_with_refusals};
 
     fn faults(text: &str, order: Option<Order>) -> Vec<String> {
         let hints = Hints { order, ..Hints::default() };
         let (_, unchecked) =
-            import_with_refusals(text.as_bytes(), &hints, &[], &Allowance::boundless()).expect("a history");
+            import_with_refusals(text.as_bytes(), &hints, &[], Reading::Lenient, &Allowance::boundless())
+                .expect("a history");
         unchecked.faults.iter().map(|fault| format!("{} {}", fault.stamp, fault.words)).collect()
     }
 
