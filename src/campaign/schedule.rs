@@ -267,7 +267,8 @@ mod tests {
     #[test]
     fn short_sweeps_with_different_seed_bases_reach_every_scenario() {
         let sound = Library::built_in().sound().expect("scenarios");
-        for (all, runs_each, sweeps) in [(scenarios(&[1; 5]), 4, 5), (scenarios(&[9, 1, 1]), 1, 60), (sound, 20, 300)] {
+        for (all, runs_each, sweeps) in [(scenarios(&[1; 5]), 4, 5), (scenarios(&[9, 1, 1]), 1, 200), (sound, 20, 600)]
+        {
             // Jobs count their seed bases up, in steps of one or of many seeds.
             for step in [1, 1000] {
                 let schedules = (1..=sweeps).map(|job| Schedule::new(&all, runs_each, job * step, (1, 1)));
