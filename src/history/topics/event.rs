@@ -100,6 +100,8 @@ pub(crate) struct Sending<'a> {
     pub may_repeat: bool,
     /// The record is a tombstone that compaction may remove.
     pub may_expire: bool,
+    /// The record may end without an acknowledgement in a healthy cluster, so it shows nothing about the availability.
+    pub may_fail: bool,
 }
 
 /// The outcome of a send, a transaction or a commit.

@@ -29,7 +29,17 @@ fn events_of(line: &str, mut show: impl FnMut(TopicEvent<'_>) -> Result<(), Stri
         () => Ending::Ok,
     };
     let [may_repeat, may_expire] = ["repeats", "expires"].map(|word| words.contains(&word));
-    let record = Sending { producer: consumer, partition, value: 0, key, transaction, source, may_repeat, may_expire };
+    let record = Sending {
+        producer: consumer,
+        partition,
+        value: 0,
+        key,
+        transaction,
+        source,
+        may_repeat,
+        may_expire,
+        may_fail: false,
+    };
     let sending = || TopicEvent::Sending(Sending { value: first(), ..record });
     let sent = || TopicEvent::Sent { value: first(), outcome, offset: option("at") };
     let committing =

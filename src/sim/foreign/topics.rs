@@ -32,6 +32,8 @@ pub(crate) struct ToldTopicEvent {
     uncommitted: Option<bool>,
     may_repeat: Option<bool>,
     may_expire: Option<bool>,
+    /// Only the measurement reads it, so it is no part of the checksum.
+    may_fail: Option<bool>,
 }
 
 impl ToldTopicEvent {
@@ -71,6 +73,7 @@ impl ToldTopicEvent {
                     source,
                     may_repeat,
                     may_expire,
+                    may_fail: self.may_fail == Some(true),
                 })
             }
             "sent" => TopicEvent::Sent { value: value()?, outcome: outcome()?, offset },

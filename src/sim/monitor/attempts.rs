@@ -71,7 +71,7 @@ impl Monitor {
     pub(crate) fn measure_record(&mut self, now: Instant, event: TopicEvent<'_>) {
         let load = &mut self.attempts.producers.load;
         match event {
-            TopicEvent::Sending(record) => {
+            TopicEvent::Sending(record) if !record.may_fail => {
                 let origin = Origin::Partition(record.partition.to_owned());
                 load.on_invoked(now, record.value, Invoked { origin, is_write: true, pace: None });
             }

@@ -122,10 +122,6 @@ final class RecordWriter {
     Future<RecordMetadata> send(TopicPartition to, Integer key, Long source) {
         long value = run.nextId();
         boolean isTombstone = key != null && Run.oneIn(6);
-        new Event("sending").with("producer", id).with("partition", to).with("value", value).with("key", key)
-            .with("transaction", transaction).with("source", source).with("may_repeat", !isIdempotent)
-            .with("may_expire", isTombstone && machine.isOn("short_expiry")).report();
-        open.put(value, to.toString());
         var record = new ProducerRecord<>(to.topic(), to.partition(), key == null ? null : "" + key, isTombstone ? null
             : "" + value);
         if (isTombstone) {
@@ -134,6 +130,12 @@ final class RecordWriter {
             Sizes.pad(record);
         }
         int size = Sizes.of(record);
+        // The workload itself deletes the extra topics.
+        boolean mayFail = !waitsForReplicas || Sizes.mayBeTooLarge(size) || to.topic().startsWith(Operator.EXTRA);
+        new Event("sending").with("producer", id).with("partition", to).with("value", value).with("key", key)
+            .with("transaction", transaction).with("source", source).with("may_repeat", !isIdempotent)
+            .with("may_expire", isTombstone && machine.isOn("short_expiry")).with("may_fail", mayFail).report();
+        open.put(value, to.toString());
         if (Sizes.mayBeTooLarge(size)) {
             Timeline.note(Fact.LARGE_RECORD, Subject.client(name));
         }
