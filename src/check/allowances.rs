@@ -34,6 +34,8 @@ table! {
     SeparateVoteWrites => DeclaringSeparateVoteWrites,
     /// A leader that restarts leads its epoch again. That is safe if no other node has an entry that the leader has lost.
     ResumedLeadership => DeclaringResumedLeadership,
+    /// A read leaves out a record of one zero byte. The leader appends such records on its own, and no client writes one.
+    HiddenNoOps => DeclaringNoOps,
     /// A node sends or shows a decision when it has another role or epoch, because one task decides and another one sends.
     TaskStalls => DeclaringTaskStalls,
     /// A process ends after a write or a sync has failed, because it cannot know what its files hold. The next process has no excuse.
@@ -139,6 +141,7 @@ table! {
 pub(super) enum Cores {
     DeclaringSeparateVoteWrites,
     DeclaringResumedLeadership,
+    DeclaringNoOps,
     DeclaringTaskStalls,
     /// The nodes whose present process has got an error from its disk, by the feature `disk_errors`, or has damaged files.
     WithDiskError,
@@ -163,6 +166,7 @@ pub(super) enum Cores {
 pub(crate) struct Allowances {
     pub separate_vote_writes: bool,
     pub resumed_leadership: bool,
+    pub no_ops: bool,
     pub task_stalls: bool,
     /// No feature: whether the core is among [`Cores::Warned`].
     pub is_warned: bool,
@@ -186,6 +190,7 @@ impl Ledger {
         match allowance.cores() {
             Cores::DeclaringSeparateVoteWrites => declared().is_some_and(|it| it.separate_vote_writes),
             Cores::DeclaringResumedLeadership => declared().is_some_and(|it| it.resumed_leadership),
+            Cores::DeclaringNoOps => declared().is_some_and(|it| it.no_ops),
             Cores::DeclaringTaskStalls => declared().is_some_and(|it| it.task_stalls),
             Cores::WithDiskError => declared().is_some_and(|it| it.has_got_disk_error),
             Cores::Warned => declared().is_some_and(|it| it.is_warned),

@@ -313,7 +313,7 @@ impl Workload {
         let Some(pace) = self.brief.pace else { return true };
         if self.stage == Phase::Finishing {
             // The rest is invoked at once. Its due times only serve the measurement.
-            self.slot.iter_mut().for_each(|slot| slot.due = slot.due + pace);
+            self.slot.iter_mut().for_each(|slot| slot.due += pace);
             return true;
         }
         let slot = match self.slot {

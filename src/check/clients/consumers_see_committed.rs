@@ -71,8 +71,13 @@ impl ConsumersSeeCommitted {
     }
 }
 
-/// The records that a core tells for a range of offsets are those of the batches.
-fn records_are_stored(range: Range<Offset>, told: &[(Offset, Bytes)], stored: &[RecordBatch]) -> Result<(), Kind> {
+/// The records that a core tells for a range of offsets are those of the batches, except for those with the hidden value.
+fn records_are_stored(
+    range: Range<Offset>,
+    told: &[(Offset, Bytes)],
+    stored: &[RecordBatch],
+    hidden: Option<&[u8]>,
+) -> Result<(), Kind> {
     let mut records = Vec::new();
     for batch in stored.iter().filter(|batch| !batch.is_control()) {
         let read =
@@ -81,7 +86,7 @@ fn records_are_stored(range: Range<Offset>, told: &[(Offset, Bytes)], stored: &[
             return Ok(());
         }
     }
-    records.retain(|(offset, value)| range.contains(offset) && **value != *NO_OP);
+    records.retain(|(offset, value)| range.contains(offset) && hidden != Some(&value[..]));
     let Some(index) = (0..told.len().max(records.len())).find(|&index| told.get(index) != records.get(index)) else {
         return Ok(());
     };
@@ -124,7 +129,9 @@ impl BuiltIn for ConsumersSeeCommitted {
                 })
             }
             ObservedEvent::ToldRead { from, end, records, stored } => {
-                self.judge(seen, from, stored, end).and_then(|()| records_are_stored(from..end, records, stored))
+                let hidden = seen.allows(Allowance::HiddenNoOps).then_some(NO_OP);
+                self.judge(seen, from, stored, end)
+                    .and_then(|()| records_are_stored(from..end, records, stored, hidden))
             }
             _ => Ok(()),
         };
@@ -196,7 +203,7 @@ mod tests {
         let judged = |told: &[(u64, u64)]| {
             let record = |&(offset, value): &(u64, u64)| (Offset(offset), Bytes::copy_from_slice(&value.to_be_bytes()));
             let told: Vec<_> = told.iter().map(record).collect();
-            records_are_stored(Offset(1)..Offset(3), &told, &[batch(0, 1, &[10, 11, 12, 13])])
+            records_are_stored(Offset(1)..Offset(3), &told, &[batch(0, 1, &[10, 11, 12, 13])], None)
         };
         let (from_offset, offset) = (Offset(1), Offset(2));
         assert_eq!(judged(&[(1, 11), (2, 12)]), Ok(()));
@@ -207,6 +214,19 @@ mod tests {
             judged(&[(1, 11), (2, 99)]),
             Err(Kind::ConsumerGivenOtherValue { from_offset, offset, found, expected })
         );
+    }
+
+    #[test]
+    fn a_core_with_no_ops_leaves_out_only_these() {
+        let stage = || Stage::of(ConsumersSeeCommitted::default(), 3);
+        Allowance::HiddenNoOps.still_reports("consumer_misses_record", stage, |stage, variant| {
+            let mut builder = crate::record::BatchBuilder::new(crate::time::Timestamp(0));
+            builder.push(None, Some(variant.pick(NO_OP, &[7])));
+            let stored = &[builder.build().stamped(Offset(0), crate::ids::Epoch(2))];
+            stage.node(0).write(&[BatchMark::of(&stored[0])]).sync().high_watermark(1);
+            stage.step(0)?;
+            stage.see(0, ObservedEvent::ToldRead { from: Offset(0), end: Offset(1), records: &[], stored })
+        });
     }
 
     #[test]

@@ -19,6 +19,7 @@ impl ForeignNodes<'_> {
         Allowances {
             separate_vote_writes: self.has_feature(host, Feature::SeparateVoteWrites),
             resumed_leadership: self.has_feature(host, Feature::ResumedLeadership),
+            no_ops: self.has_feature(host, Feature::NoOps),
             task_stalls: self.has_feature(host, Feature::TaskStalls),
             is_warned: self.are_plain_raft(),
             has_got_disk_error: false,
