@@ -5,7 +5,6 @@ use std::time::Duration;
 use crate::check::kinds::driver::Kind;
 use crate::history::availability::Availability;
 use crate::ids::Epoch;
-use crate::plain::rounded;
 use crate::script::HostId;
 use crate::time::Instant;
 
@@ -66,10 +65,7 @@ pub(crate) fn outage_over(limit: Duration, measured: &Availability) -> Option<Ki
 pub(crate) fn outage_unjudged(limit: Duration, measured: Option<&Availability>) -> Option<String> {
     let why = match measured.filter(|measured| measured.outages.is_some()) {
         None => "no write was due after the first election".to_owned(),
-        Some(measured) => {
-            let (fault, idle) = measured.longest_idle.filter(|(_, idle)| *idle > limit)?;
-            format!("no write was due for {:?} after the fault at {}; raise the rate", rounded(idle), fault.rounded())
-        }
+        Some(measured) => measured.blind_spot_for(limit)?.to_string(),
     };
     Some(format!("expect.longest_outage cannot be judged, because {why}"))
 }

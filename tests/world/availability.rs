@@ -125,6 +125,17 @@ fn a_limit_is_not_judged_if_the_clients_had_finished_before_the_fault() {
 }
 
 #[test]
+fn an_outage_that_the_end_of_the_faults_cuts_short_meets_no_limit() {
+    let late =
+        |keys: &str| format!(r#"{TWO_PRODUCERS}, "steps": [{{ "at": "11s", "do": {{ "kill": "all" {keys} }} }}]"#);
+    let cut_short = "the end of the faults at 12.000s cut an outage short";
+    assert!(printed_for("late", &late(""), 0).contains(&format!("the true outages may be longer: {cut_short}")));
+    let limit = r#", "expect": { "longest_outage": "9s" }"#;
+    assert!(printed_for("late", &(late("") + limit), 3).contains(cut_short));
+    assert!(!printed_for("late", &(late(r#", "lasting": "2s""#) + limit), 0).contains("cut an outage short"));
+}
+
+#[test]
 fn a_run_whose_step_was_in_vain_gives_no_figures() {
     let kill = r#""steps": [{ "at": "100ms", "do": { "kill": "leader" } }]"#;
     let printed = printed_for("in vain", &format!("{TWO_PRODUCERS}, {kill}"), 0);

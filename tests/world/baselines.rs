@@ -39,6 +39,15 @@ fn crash(every: u64, method: &str, line: u32) -> (u64, Value) {
 const SWEEP: &str = "sweep calm.json --seeds 24 --jobs 1 --check-determinism 0";
 
 #[test]
+fn an_undecided_sweep_accepts_nothing_and_keeps_its_baseline() {
+    let desk = desk("baseline undecided");
+    let job =
+        |flags: &str| call(&desk, crash(4, "poll", 10), &format!("{SWEEP} --baseline last --out last{flags}")).code;
+    assert_eq!([job(""), job(" --accept"), job("")], [1, 0, 0]);
+    assert_eq!([job(" --accept --events-max 20"), job("")], [3, 0]);
+}
+
+#[test]
 fn a_crash_is_old_in_another_line_and_new_in_another_method_or_more_often() {
     let desk = desk("baseline crashes");
     assert_eq!(call(&desk, crash(4, "poll", 10), &format!("{SWEEP} --index before")).code, 1);

@@ -128,6 +128,8 @@ fn sides_that_are_not_alike_get_no_verdict_on_the_figures_concerned() {
     for (keys, obstacle, concerned, spared) in [
         ("workload.0.kind=producer", "other_clients", latencies[1], "longest_outage_microseconds"),
         ("workload.0.rate=30/s", "other_clients", latencies[0], "total_outage_microseconds"),
+        ("duration=20s", "other_clients", "late_writes_per_million", "longest_outage_microseconds"),
+        ("workload.0.rate=1/5s", "blind_spots", "longest_outage_microseconds", "elections"),
         ("outage_threshold=2s", "other_threshold", "longest_outage_microseconds", latencies[1]),
     ] {
         call(&desk, &format!("sweep short.json --seeds 10 --set {keys} --out b"), 0);

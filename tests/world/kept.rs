@@ -148,12 +148,14 @@ fn a_sweep_without_names_runs_the_folder_kept() {
 }
 
 #[test]
-fn a_kept_file_that_is_left_out_does_not_pass() {
+fn a_kept_file_that_is_left_out_or_waived_does_not_pass() {
     let desk = desk("left out");
     desk.write("calm.json", r#"{ "about": "Calm.", "version": 1, "voters": 1, "duration": "200ms" }"#);
     desk.write("kept/old.json", kills(r#""kept": { "failure": "until", "failed": 20, "tried": 60, "runs": 3 },"#));
     let told = call(&desk, "sweep calm.json kept --seeds 1 --without kill", 7).stdout;
     assert!(told.ends_with("not tested: the kept file kept/old.json is left out\nMISSED\n"), "{told}");
+    let told = call(&desk, "sweep kept --waive until", 7).stdout;
+    assert!(told.ends_with("kept/old.json has a failure that --waive turns off\nMISSED\n"), "{told}");
 }
 
 #[test]

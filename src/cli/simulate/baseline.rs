@@ -46,13 +46,15 @@ impl Arguments {
         output: &Path,
         flags: &RunFlags,
     ) -> Result<Option<Baseline>, String> {
-        if self.accept {
-            let own = output.join(stored.file).display().to_string();
-            return Ok(Some(Baseline::empty(own, Origin::Accepted, flags)));
-        }
         let read =
             |asked| stored.read_baseline(asked, reader, output, flags).map_err(|why| format!("--baseline: {why}"));
-        self.baseline.as_deref().map(read).transpose()
+        let named = self.baseline.as_deref().map(read).transpose()?;
+        if !self.accept {
+            return Ok(named);
+        }
+        let mut own = Baseline::empty(output.join(stored.file).display().to_string(), Origin::Accepted, flags);
+        own.replaced = named.map(Box::new);
+        Ok(Some(own))
     }
 }
 

@@ -23,6 +23,8 @@ pub(crate) struct Course {
     pub faults: Vec<Instant>,
     /// From this time on, no further operation becomes due.
     pub load_end: Option<Instant>,
+    /// Whether the end of the load has also ended a fault that had no end of its own.
+    pub end_heals: bool,
 }
 
 /// The time that a measurement covers.
@@ -46,6 +48,7 @@ impl Default for Course {
             waits_for_set_up: false,
             faults: Vec::new(),
             load_end: None,
+            end_heals: false,
         }
     }
 }

@@ -38,7 +38,10 @@ pub(crate) fn measure(load: &Load, course: &Course, now: Instant) -> Availabilit
         Origin::Client(_) | Origin::History => (None, Some(tries.outages(course, &window))),
     };
     let (began, longest_idle) = (Some(window.began), tries.longest_idle(course, &window));
-    Availability { began, longest_idle, short_load: short_load(&schedules), ..measured }
+    let lasts_to_end = |outage: &Outage| outage.from < window.load_end && window.load_end <= outage.to;
+    let is_cut_short = course.end_heals && measured.outages.iter().flatten().any(lasts_to_end);
+    let cut_short_at = is_cut_short.then_some(window.load_end);
+    Availability { began, longest_idle, cut_short_at, short_load: short_load(&schedules), ..measured }
 }
 
 fn add_latencies(measured: &mut Availability, all: &[Series], schedules: &[Schedule], window: &Window) {

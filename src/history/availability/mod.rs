@@ -21,9 +21,11 @@ mod schedule;
 mod tests;
 
 use std::collections::BTreeSet;
+use std::fmt;
 use std::time::Duration;
 
 use crate::history::operation::Outcome;
+use crate::plain::rounded;
 use crate::time::Instant;
 
 /// The threshold of an outage, unless a scenario's distances or its own key ask for another. A commit within one region takes
@@ -110,6 +112,8 @@ pub(crate) struct Availability {
     pub short_load: Option<Share>,
     /// The fault after which the clients had no write for the longest time, and that time.
     pub longest_idle: Option<(Instant, Duration)>,
+    /// The end of the faults, if it has ended an outage early.
+    pub cut_short_at: Option<Instant>,
     pub succeeded: u64,
     pub failed: u64,
     pub open: u64,
@@ -117,6 +121,15 @@ pub(crate) struct Availability {
     pub elections: Option<u64>,
     /// The kinds of the measured clients, in words. A history does not show them.
     pub client_kinds: BTreeSet<String>,
+}
+
+/// The reason why the true outages of a run may be longer than the measured ones.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum BlindSpot {
+    /// The faults ended during an outage.
+    CutShort { at: Instant },
+    /// No write was due for this long after a fault.
+    Idle { fault: Instant, length: Duration },
 }
 
 impl Ending {
@@ -163,9 +176,37 @@ impl Availability {
     pub fn longest_outage(&self) -> Option<Outage> {
         self.outages.iter().flatten().copied().rev().max_by_key(|outage| outage.length())
     }
+
+    /// The reason why the clients may have missed an outage above this length.
+    pub fn blind_spot_for(&self, length: Duration) -> Option<BlindSpot> {
+        let idle = self.longest_idle.filter(|(_, idle)| *idle > length);
+        let idle = idle.map(|(fault, length)| BlindSpot::Idle { fault, length });
+        self.cut_short_at.map(|at| BlindSpot::CutShort { at }).or(idle)
+    }
+
+    /// The reason why the clients may have missed an outage far above the threshold.
+    pub fn blind_spot(&self) -> Option<BlindSpot> {
+        self.blind_spot_for(self.threshold * IDLE_THRESHOLDS_MAX)
+    }
+}
+
+impl fmt::Display for BlindSpot {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match *self {
+            BlindSpot::CutShort { at } => {
+                write!(f, "the end of the faults at {} cut an outage short; lengthen `duration`", at.rounded())
+            }
+            BlindSpot::Idle { fault, length } => {
+                write!(f, "no write was due for {:?} after the fault at {}", rounded(length), fault.rounded())
+            }
+        }
+    }
 }
 
 /// The place, from 0, of the least of so many sorted values that at least this share of the values does not exceed.
 pub(crate) fn rank(percent: u64, count: u64) -> u64 {
     (count * percent).div_ceil(100).saturating_sub(1)
 }
+
+/// Clients that write a few times a second pause for up to so many thresholds.
+const IDLE_THRESHOLDS_MAX: u32 = 5;

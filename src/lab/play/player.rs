@@ -25,7 +25,7 @@ use crate::outcome::missed::{ENDS_AT_ONCE, MissCause};
 use crate::prng::Prng;
 use crate::scenario::Fault;
 use crate::scenario::drawn::Plan;
-use crate::script::cluster::ClusterState;
+use crate::script::cluster::{ClusterState, Process};
 use crate::script::demands::outage_over;
 use crate::script::progress::{Progress, SCRIPT_POLL};
 use crate::script::steps::{Turn, play_next};
@@ -217,6 +217,9 @@ impl<'p> Player<'p> {
 
     /// Ends all faults: heals the links, starts all nodes, and lets the clients finish.
     fn heal_cluster(&mut self) {
+        let is_stopped = |node| self.nodes.process(node) != Process::Running || self.nodes.is_paused(node);
+        let is_open_cut = |fault: &LastingFault| !fault.has_ended && fault.impairment.is_none();
+        let has_endless_fault = self.nodes.all().any(is_stopped) || self.link_faults.iter().any(is_open_cut);
         let (now, hits, mut journal) = (self.now(), self.links.hits(), self.journal.lock());
         journal.add_fault(None, "the faults are over".to_owned());
         journal.timeline.add(now, EntryKind::EndOfFaults);
@@ -232,7 +235,7 @@ impl<'p> Player<'p> {
                 journal.add_miss(step, MissCause::StateOfRun, format!("`{}` hits no message", kind.name()));
             }
         }
-        journal.course.load_end = Some(now);
+        (journal.course.load_end, journal.course.end_heals) = (Some(now), has_endless_fault);
         drop(journal);
         self.healed_at = Some(now);
         self.links.heal(|_| true);

@@ -12,14 +12,14 @@ use crate::outcome::missed::MissedStep;
 use crate::plain::counted;
 use crate::report::availability::figure::Figure;
 use crate::scenario::drawn::{Plan, Work};
-use crate::scenario::text::show_rate;
+use crate::scenario::text::{show_duration, show_rate};
 
 /// The runs of one scenario.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Conditions {
     /// The version of the definitions of the figures. Results without the key `measurement` have version 1.
     pub definition: u64,
-    /// The scenario's groups of clients in words, as seed 1 draws them.
+    /// The scenario's groups of clients and its duration in words, as seed 1 draws them.
     pub workload: String,
     /// The kinds of clients that have played them. A core may need simpler ones.
     pub client_kinds: BTreeSet<String>,
@@ -29,6 +29,8 @@ pub(crate) struct Conditions {
     pub measured: u64,
     /// The number of these whose load fell short of its rate.
     pub short_loads: u64,
+    /// The number of these in which the end of the faults cut an outage short, or no write was due for long after a fault.
+    pub blind_spots: u64,
     /// The number of runs without figures that ended at a violation.
     pub violated: u64,
     /// The number of runs without figures that had a step in vain.
@@ -73,7 +75,8 @@ impl Conditions {
     /// Those of a scenario with this plan, before its first run.
     pub fn new(plan: &Plan) -> Conditions {
         let groups = Vec::from_iter(plan.workload.iter().map(group_words));
-        Conditions { definition: DEFINITION, workload: groups.join(" and "), ..Conditions::default() }
+        let workload = format!("{} for {}", groups.join(" and "), show_duration(plan.duration));
+        Conditions { definition: DEFINITION, workload, ..Conditions::default() }
     }
 
     /// Counts a run.
@@ -88,6 +91,7 @@ impl Conditions {
                 }
                 self.measured += 1;
                 self.short_loads += u64::from(run.short_load.is_some());
+                self.blind_spots += u64::from(run.blind_spot().is_some());
             }
             RunFigures::Violated => self.violated += 1,
             RunFigures::StepInVain => self.in_vain += 1,
@@ -102,6 +106,7 @@ impl Conditions {
         other.threshold_microseconds.into_iter().for_each(|thresholds| self.widen_thresholds(thresholds));
         self.measured = self.measured.saturating_add(other.measured);
         self.short_loads = self.short_loads.saturating_add(other.short_loads);
+        self.blind_spots = self.blind_spots.saturating_add(other.blind_spots);
         self.violated = self.violated.saturating_add(other.violated);
         self.in_vain = self.in_vain.saturating_add(other.in_vain);
         self.undecided = self.undecided.saturating_add(other.undecided);
@@ -119,6 +124,7 @@ impl Conditions {
             (self.in_vain, "had a step in vain, and gave no figures"),
             (self.undecided, "ended undecided, and gave no figures"),
             (self.short_loads, "sent fewer writes than the rate asks for"),
+            (self.blind_spots, "may have missed part of an outage: the faults ended in it, or no write was due"),
         ];
         let remark = |(count, what): (u64, &str)| format!("{count} of {} {what}", counted(self.runs(), "run"));
         sorts.into_iter().filter(|(count, _)| *count > 0).map(remark).collect()
@@ -137,11 +143,11 @@ impl Conditions {
     }
 }
 
-/// `2 clients at 20/s with values of 64 bytes`.
+/// `2 clients at 20/s (values of 64 bytes)`.
 fn group_words(work: &Work) -> String {
     let rate = work.rate.map(|rate| format!(" at {}", show_rate(rate))).unwrap_or_default();
-    let operations = work.operations.map(|count| format!(" for {}", counted(count, "operation"))).unwrap_or_default();
-    format!("{}{rate}{operations} with values of {} bytes", counted(work.clients, "client"), work.value_bytes)
+    let operations = work.operations.map(|count| format!(" with {}", counted(count, "operation"))).unwrap_or_default();
+    format!("{}{rate}{operations} (values of {} bytes)", counted(work.clients, "client"), work.value_bytes)
 }
 
 /// Version 1 measured from the first successful write on, and from the sending of each successful operation.

@@ -40,6 +40,9 @@ pub(crate) struct Measured {
     /// Only if the clients sent over 5 % fewer writes than their rate asks for.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub short_load: Option<ShortLoad>,
+    /// Only if the true outages may be longer: the reason, in words.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub blind_spot: Option<String>,
     /// The number of operations that succeeded.
     pub succeeded: u64,
     /// The number of operations that failed.
@@ -133,6 +136,7 @@ impl Measured {
             served: run.served.map(|share| served(None, share)),
             worst_client: run.worst_client.map(|(client, share)| served(Some(client), share)),
             short_load: run.short_load.map(|share| ShortLoad { sent: share.part, asked: share.due }),
+            blind_spot: run.blind_spot().map(|spot| spot.to_string()),
             succeeded: run.succeeded,
             failed: run.failed,
             open: run.open,
@@ -140,12 +144,14 @@ impl Measured {
         }
     }
 
-    /// The figures in one line; then the writes that were served in time, and a short load.
+    /// The figures in one line; then the writes that were served in time, a short load, and a blind spot.
     pub fn lines(&self) -> Vec<String> {
         let short_load = self.short_load.map(|ShortLoad { sent, asked }| {
             format!("load: the clients fell short of their rate, and sent only {sent} of {asked} writes")
         });
-        [Some(self.figures_line()), self.served_line(), short_load].into_iter().flatten().collect()
+        let blind_spot =
+            self.blind_spot.as_ref().map(|why| plain::line(format_args!("the true outages may be longer: {why}")));
+        [Some(self.figures_line()), self.served_line(), short_load, blind_spot].into_iter().flatten().collect()
     }
 
     /// `availability: longest outage 2.06s, total 2.06s; latency: median 4.1ms, p99 2.01s; 0 failed, 2 open; 1 election`.

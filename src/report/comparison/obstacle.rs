@@ -16,7 +16,9 @@ pub(crate) enum Obstacle {
     OtherDefinition,
     /// Over 1 % of the runs of a side ended at a violation or undecided. These may be its worst runs.
     RunsCutShort,
-    /// The sides have other kinds, numbers or rates of clients.
+    /// Over 1 % of the runs of a side may have missed part of an outage.
+    BlindSpots,
+    /// The sides have other kinds, numbers or rates of clients, or other durations.
     OtherClients,
     /// The sides have other thresholds of an outage.
     OtherThreshold,
@@ -45,6 +47,11 @@ pub(super) fn between(first: SampleOfSide<'_>, later: SampleOfSide<'_>) -> Vec<(
     let contrast = |of_first: String, of_later: String| {
         format!("{} has {of_first}, and {} has {of_later}", first.letter, later.letter)
     };
+    let has_blind_spots = |(_, it): &(char, &Conditions)| it.blind_spots > it.measured / CUT_SHORT_ONE_IN;
+    if let Some((letter, _)) = [(first.letter, one), (later.letter, other)].into_iter().find(has_blind_spots) {
+        let why = format!("{letter} may have missed parts of its outages; give it a longer duration, or a higher rate");
+        found.push((Obstacle::BlindSpots, why));
+    }
     if one.client_kinds != other.client_kinds {
         let kinds = contrast(listed(&one.client_kinds), listed(&other.client_kinds));
         found.push((Obstacle::OtherClients, format!("the kinds of clients differ: {kinds}")));
@@ -66,6 +73,7 @@ impl Obstacle {
     pub(super) fn concerns(self, figure: Figure) -> bool {
         match self {
             Obstacle::OtherDefinition | Obstacle::RunsCutShort => true,
+            Obstacle::BlindSpots => figure != Figure::Elections,
             Obstacle::OtherClients => figure.depends_on_clients(),
             Obstacle::OtherThreshold => figure.depends_on_threshold(),
         }
@@ -76,7 +84,8 @@ impl Obstacle {
         match self {
             Obstacle::OtherDefinition => "different definitions",
             Obstacle::RunsCutShort => "failed or undecided runs",
-            Obstacle::OtherClients => "different clients",
+            Obstacle::BlindSpots => "outages that were seen only in part",
+            Obstacle::OtherClients => "different loads",
             Obstacle::OtherThreshold => "different thresholds",
         }
     }
@@ -85,6 +94,7 @@ impl Obstacle {
     pub(super) fn figures(self) -> &'static str {
         match self {
             Obstacle::OtherDefinition | Obstacle::RunsCutShort => "any figure",
+            Obstacle::BlindSpots => "any figure but the elections",
             Obstacle::OtherClients => "latencies, late writes and failed operations",
             Obstacle::OtherThreshold => "outages and late writes",
         }

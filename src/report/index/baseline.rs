@@ -51,6 +51,8 @@ pub(crate) struct Baseline {
     pub absences: Absences,
     /// The text of its file. The later result keeps a copy, which the sweep after it takes as its baseline.
     pub text: Option<String>,
+    /// With `--accept`: the earlier baseline. It stays in force if the sweep is undecided or interrupted.
+    pub replaced: Option<Box<Baseline>>,
 }
 
 /// The way in which a command has come by its baseline.
@@ -99,6 +101,7 @@ impl Baseline {
             origin: Origin::Named,
             absences: Absences::default(),
             text: None,
+            replaced: None,
         };
         baseline.tally = Tally::of(index, &additions.kept, |failure| baseline.likeness(failure));
         baseline
@@ -134,7 +137,13 @@ impl Baseline {
             return self.compare_runs(index, additions);
         }
         let own = Baseline::new(self.file.clone(), index, additions, &self.later_conditions);
-        Baseline { origin: Origin::Accepted, ..own }.compare_runs(index, additions)
+        let accepted = Baseline { origin: Origin::Accepted, ..own }.compare_runs(index, additions);
+        let is_whole =
+            accepted.report.verdict == Exit::Passed && index.shards.iter().all(|shard| !shard.is_interrupted);
+        match &self.replaced {
+            Some(replaced) if !is_whole => replaced.compare_runs(index, additions),
+            _ => accepted,
+        }
     }
 
     fn compare_runs(&self, index: &Index, additions: &Additions) -> Comparison {

@@ -58,7 +58,9 @@ impl KeptKey {
             let needed = then.runs.unwrap_or(RUNS_WITHOUT_PROMISE) / shares;
             let lack = if index.scenarios.iter().all(|swept| swept.path != *path) {
                 "is left out".to_owned()
-            } else if then.is_among(&index.maker.unjudged) && !then.is_among(&flags.waive) {
+            } else if then.is_among(&flags.waive) {
+                "has a failure that --waive turns off".to_owned()
+            } else if then.is_among(&index.maker.unjudged) {
                 "has a failure for which this core is not checked".to_owned()
             } else if runs < needed && index.is_partial() {
                 format!("has had {runs} of its {}", counted(needed, "run"))

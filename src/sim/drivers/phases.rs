@@ -21,7 +21,7 @@ use crate::sim::drivers::operator::goals::last_progress;
 use crate::sim::drivers::reach::show_reach;
 use crate::sim::drivers::workload::Check;
 use crate::sim::drivers::workload::servers::{AuthoredClients, has_had_time};
-use crate::sim::hosts::{Host, PlannedRestart};
+use crate::sim::hosts::{Host, PauseCause, PlannedRestart};
 use crate::sim::monitor::Demand;
 use crate::sim::scheduled::Timer;
 use crate::time::Instant;
@@ -161,6 +161,7 @@ impl Drivers {
         cluster.note(|| "the faults are over".to_owned());
         cluster.add_end_of_faults();
         self.ending.judge_leader_changes(cluster, &self.script);
+        cluster.monitor_mut().course_mut().end_heals = has_endless_fault_of_step(cluster);
         self.nemesis.stop();
         self.script.missed.on_end_of_faults(cluster);
         cluster.roster().nodes().for_each(|node| self.spot_checks.close(cluster, node));
@@ -226,6 +227,13 @@ impl Drivers {
         cluster.inject(self, Source::Drill(what), effect);
         probes.into_iter().for_each(|probes| self.ending.begin_examination(cluster, probes));
     }
+}
+
+/// Whether a step still keeps a node down or paused, or a link cut, when the faults end. Random faults end there on purpose.
+fn has_endless_fault_of_step(cluster: &Cluster<'_>) -> bool {
+    let is_stopped = |host: &Host| !host.is_started() || host.is_paused_by(PauseCause::Step);
+    let has_fault = cluster.hosts().iter().any(is_stopped) || cluster.faults().cuts.under_way() > 0;
+    has_fault && cluster.plan().faults.is_empty()
 }
 
 /// The time between two checks whether a phase is over.

@@ -69,9 +69,10 @@ impl Monitor {
 
     /// Notes the beginning or the end of a producer's record.
     pub(crate) fn measure_record(&mut self, now: Instant, event: TopicEvent<'_>) {
-        let load = &mut self.attempts.producers.load;
+        let (load, course) = (&mut self.attempts.producers.load, &self.attempts.course);
         match event {
-            TopicEvent::Sending(record) if !record.may_fail => {
+            // After the load, the records are those of the last checks.
+            TopicEvent::Sending(record) if !record.may_fail && course.load_end.is_none() => {
                 let origin = Origin::Partition(record.partition.to_owned());
                 load.on_invoked(now, record.value, Invoked { origin, is_write: true, pace: None });
             }
