@@ -68,7 +68,8 @@ fn a_story_has_the_history_of_its_subjects_and_counts_the_log_lines_that_name_th
             assert!(told.replace("c1", "c0").contains(words), "{words}: {told}");
         }
         assert!(!told.contains("elsewhere") && !told.contains("t-01"), "{told}");
-        assert_eq!(told.matches(" writes ").count(), if mistake == "breaks traces" { 6 } else { 0 }, "{told}");
+        let writes_in_story = told.replace(" due writes ", " ").matches(" writes ").count();
+        assert_eq!(writes_in_story, if mistake == "breaks traces" { 6 } else { 0 }, "{told}");
         assert_eq!(told.contains("key k7 is stale"), mistake == "breaks traces", "{told}");
     }
 }
