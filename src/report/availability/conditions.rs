@@ -19,7 +19,7 @@ use crate::scenario::text::{show_duration, show_rate};
 pub(crate) struct Conditions {
     /// The version of the definitions of the figures. Results without the key `measurement` have version 1.
     pub definition: u64,
-    /// The scenario's groups of clients and its duration in words, as seed 1 draws them.
+    /// The scenario's groups of clients and its duration in words, as the first seed draws them.
     pub workload: String,
     /// The kinds of clients that have played them. A core may need simpler ones.
     pub client_kinds: BTreeSet<String>,
