@@ -86,6 +86,7 @@ var _ = (*struct {
 	Facts          []Fact
 	HasObservers   bool
 	Settings       map[string]Setting
+	Deployed       map[string]any
 	Promises       map[string][]string
 	ReportingCures []string
 	SourceHash     string
