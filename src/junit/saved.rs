@@ -116,7 +116,7 @@ mod tests {
 
     #[test]
     fn a_failed_run_is_replaced_only_by_a_failure_of_the_same_code() {
-        let released = "tests/released/results/fb8a05ca/junit/second/shop.FlakyTest.losesAnUpdate/6/run.json";
+        let released = "tests/stored/fb8a05ca/junit/second/shop.FlakyTest.losesAnUpdate/6/run.json";
         let failed: Saved = read(&Path::new(env!("CARGO_MANIFEST_DIR")).join(released)).expect("a run");
         let root = tempfile::TempDir::new().expect("a folder");
         let file = failed.folder(root.path(), RUN, None).join(RUN);

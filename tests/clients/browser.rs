@@ -205,7 +205,7 @@ fn plots_of_history() -> Result<(), Failed> {
 /// A stored result of whole Kafka, whose broker has 14 steps of the story.
 fn shows_a_cause() -> Result<(), Failed> {
     let desk = desk("browser-cause")?;
-    let result = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/released/results/fb8a05ca/kafka/kafka_duplicates/1");
+    let result = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/stored/fb8a05ca/kafka/kafka_duplicates/1");
     let page = desk.join("report.html");
     Command::new(env!("CARGO_BIN_EXE_kraftbed")).arg("report").arg(result).arg("-o").arg(&page).output()?;
     drive("cause", &page, &desk)

@@ -108,7 +108,7 @@ fn desk(name: &str) -> Desk {
     assert_eq!(call(&desk, "sweep passes.json --seeds 1 --out shard").code, 0);
     assert_eq!(call(&desk, "run fails.json").code, 1);
     fs::rename(desk.folder.join("sim-results/fails/1"), desk.folder.join("failed")).expect("a result");
-    let released = Path::new(ROOT).join("tests/released/results/fb8a05ca/junit");
+    let released = Path::new(ROOT).join("tests/stored/fb8a05ca/junit");
     for (from, to) in [
         ("first/tests.json", "tests/first/tests.json"),
         ("second/tests.json", "tests/second/tests.json"),
@@ -244,7 +244,7 @@ fn an_input_stays_although_it_has_the_purpose_of_the_output() {
 #[test]
 fn the_results_of_releases_are_replaced() {
     let desk = desk("results of releases");
-    let released = |file: &str| fs::read(Path::new(ROOT).join("tests/released/results").join(file)).expect(file);
+    let released = |file: &str| fs::read(Path::new(ROOT).join("tests/stored").join(file)).expect(file);
     desk.write("old/sweep.json", released("fb8a05ca/kafka/sweep/sweep.json"));
     desk.write("old/tests.json", released("fb8a05ca/junit/first/tests.json"));
     for (line, file) in [

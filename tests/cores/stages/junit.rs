@@ -182,7 +182,7 @@ fn a_story_names_the_race_or_the_last_reads() {
 #[test]
 fn a_failure_that_a_release_has_stored_replays_and_shrinks() {
     let (folder, files) = (project("junit-released"), "second/shop.FlakyTest.losesAnUpdate/6");
-    succeed(Command::new("cp").args(["-r", &format!("{ROOT}/tests/released/results/fb8a05ca/junit/.")]).arg(&folder));
+    succeed(Command::new("cp").args(["-r", &format!("{ROOT}/tests/stored/fb8a05ca/junit/.")]).arg(&folder));
     for (command, code) in [(format!("junit --delays {files}/smaller.json"), 1), (format!("shrink {files}"), 0)] {
         let told = printed(&folder, &command, code);
         assert!(told.contains("in add(Stock.java:20)") && told.contains("expected: <2> but was: <1>"), "{told}");

@@ -52,7 +52,7 @@ fn a_debugger_steps_in_a_broker_in_the_same_run() {
 #[test]
 fn a_failure_that_a_release_has_stored_replays() {
     let folder = folder("kafka-server-released");
-    let result = format!("{}/tests/released/results/fb8a05ca/kafka/kafka_duplicates/1", crate::ROOT);
+    let result = format!("{}/tests/stored/fb8a05ca/kafka/kafka_duplicates/1", crate::ROOT);
     let (code, told) = call(&folder, &["run", &result, "--known", "none"]);
     assert!(code == 1 && told.contains("FAILED topics_keep_promises: duplicated record"), "{told}");
 }

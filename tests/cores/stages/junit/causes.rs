@@ -33,7 +33,7 @@ fn a_failure_is_old_in_another_line_and_any_other_failure_is_new() {
 #[test]
 fn a_baseline_of_a_release_loads_and_says_what_it_cannot_tell() {
     let folder = project("junit-older-baseline");
-    let baseline = format!("{ROOT}/tests/released/results/fb8a05ca/junit/second");
+    let baseline = format!("{ROOT}/tests/stored/fb8a05ca/junit/second");
     let told = printed(&folder, &format!("junit #losesAnUpdate --seeds 8 {QUICK} --baseline {baseline}"), 0);
     assert!(told.contains("OLD shop.FlakyTest#losesAnUpdate") && told.contains("older kraftbed"), "{told}");
 }

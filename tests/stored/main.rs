@@ -1,4 +1,4 @@
-//! A result that a release has stored still opens. Never edit the files in the folder `results`.
+//! A result that a release has stored still opens. Never edit the files in these folders.
 //!
 //! | folder | written by |
 //! |---|---|
@@ -108,7 +108,7 @@ fn a_kept_file_fails_with_its_bug_and_passes_without() {
 }
 
 fn folder(name: &str) -> PathBuf {
-    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("released-results").join(name);
+    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("stored").join(name);
     let _ = fs::remove_dir_all(&folder);
     fs::create_dir_all(&folder).expect("a folder");
     folder
@@ -124,6 +124,6 @@ fn call(folder: &Path, command: &str, results: &[&str], out: &str, code: i32) ->
     String::from_utf8(output.stdout).expect("UTF-8")
 }
 
-const RESULTS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/released/results");
+const RESULTS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/stored");
 
 const KAFKA_RUNS: [&str; 3] = ["71d7556f", "fb8a05ca/kafka/kafka_duplicates/1", "7589956e"];
