@@ -15,8 +15,6 @@ use crate::scenario::drawn::Expect;
 use crate::scenario::{Fault, FaultKind};
 use crate::trace::Event;
 
-pub use crate::compat::outcome::root::*;
-
 /// How a run was judged.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Verdict {

@@ -3,32 +3,17 @@
 //! They prove that the checks find such mistakes. The code asks `contains(Plant::…)` next to the rule that the plant breaks.
 //! Each plant has a scenario in `scenarios/planted/`. A real node refuses to start with a plant.
 //!
-//! A new plant is one row at the end of the table, in `only_plants`: the rows in `also_quirks` make the public enum
-//! [`Quirk`], which cannot get a variant. Public types call a plant a *quirk*, so fields that hold [`Plants`] do too.
+//! A new plant is one row at the end of the table.
 
 use std::fmt;
 
 /// Makes the plants from a table: name in Rust, name in scenarios, and one line for `kraftbed list plants`.
 macro_rules! plants {
-    (also_quirks { $($quirk:ident $name:literal: $about:literal,)* } only_plants { $($rest:tt)* }) => {
-        plants!(all $($quirk $name: $about,)* $($rest)*);
-
+    ($($plant:ident $name:literal: $about:literal,)*) => {
         /// One planted bug. Some are harmless variants, which must never fail.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-        #[repr(u8)]
-        pub enum Quirk {
-            $(#[doc = $about] $quirk,)*
-        }
-
-        impl Quirk {
-            /// All of them, in the order of declaration.
-            pub const ALL: [Quirk; [$($name),*].len()] = [$(Quirk::$quirk),*];
-        }
-    };
-    (all $($plant:ident $name:literal: $about:literal,)*) => {
-        /// One planted bug. Some are harmless variants, which must never fail.
-        #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-        pub(crate) enum Plant {
+        #[non_exhaustive]
+        pub enum Plant {
             $(#[doc = $about] $plant,)*
         }
 
@@ -50,7 +35,6 @@ macro_rules! plants {
 }
 
 plants! {
-also_quirks {
     CompletionVouchesForAll "completion_vouches_for_all": "a disk completion also counts for operations that are still under way",
     RetryFetchesUnflushed "retry_fetches_unflushed": "a replica retries a fetch while it has unflushed records",
     DivergingRaisesHighWatermark "diverging_raises_high_watermark": "a follower applies the high watermark of a diverging answer",
@@ -153,8 +137,6 @@ also_quirks {
     HarmlessHeartbeatsAll "harmless_heartbeats_all": "harmless: heartbeats go to all voters; must never fail",
     // Kafka before KIP-1166.
     HarmlessParksUntilData "harmless_parks_until_data": "harmless: parked fetches ignore the high watermark; must never fail",
-}
-only_plants {
     RemovesBeforeRename "removes_before_rename": "a node removes its quorum-state before it renames the new one into place",
     SegmentNameNotSynced "segment_name_not_synced": "a node syncs a new segment, but not its directory; harmless if metadata stays in order",
     // Snapshots.
@@ -235,7 +217,6 @@ only_plants {
     LeaderServesOtherLog "leader_serves_other_log": "a leader serves a replica whose log began in another quorum, if offset and epoch fit",
     LogsHaveNoId "logs_have_no_id": "a node takes every node with its cluster.id for one of its own quorum",
 }
-}
 
 impl Plant {
     /// The plant of that name.
@@ -265,14 +246,14 @@ impl Plants {
 
     /// These and one more.
     #[must_use]
-    pub(crate) fn and(mut self, plant: Plant) -> Plants {
+    pub fn and(mut self, plant: Plant) -> Plants {
         self.0[plant as usize / 64] |= 1 << (plant as usize % 64);
         self
     }
 
     /// Whether the plant is on.
     #[inline]
-    pub(crate) fn contains(self, plant: Plant) -> bool {
+    pub fn contains(self, plant: Plant) -> bool {
         self.0[plant as usize / 64] & 1 << (plant as usize % 64) != 0
     }
 
@@ -282,7 +263,7 @@ impl Plants {
     }
 
     /// The plants that are on.
-    pub(crate) fn each(self) -> impl Iterator<Item = Plant> {
+    pub fn each(self) -> impl Iterator<Item = Plant> {
         Plant::ALL.iter().copied().filter(move |&plant| self.contains(plant))
     }
 }

@@ -57,10 +57,10 @@ use std::process::{Command, Stdio};
 use std::time::Duration;
 
 use bytes::Bytes;
-use kraftbed::client::{Completion, Config, Delivery, Invocation};
 use kraftbed::ids::{Endpoint, Offset};
+use kraftbed::internal::client::{Completion, Config, Delivery, Invocation};
+use kraftbed::internal::server::Client;
 use kraftbed::prng::Prng;
-use kraftbed::server::client::Client;
 
 use quorum::{Quorum, Start, free_ports};
 
@@ -75,14 +75,14 @@ fn client(quorum: &Quorum, count: usize) -> Client {
 
 fn produce(client: &mut Client, values: &[String]) -> Offset {
     let values = values.iter().map(|value| Bytes::copy_from_slice(value.as_bytes())).collect();
-    match client.ask(Invocation::Produce { values }).expect("polling works") {
+    match client.invoke(Invocation::Produce { values }).expect("polling works") {
         Completion::Produced { base } => base,
         other => panic!("expected an acknowledgement, was told {other:?}"),
     }
 }
 
 fn tail(client: &mut Client) -> Offset {
-    match client.ask(Invocation::Tail).expect("polling works") {
+    match client.invoke(Invocation::Tail).expect("polling works") {
         Completion::Tail { end } => end,
         other => panic!("expected the end of the log, was told {other:?}"),
     }
@@ -96,7 +96,7 @@ fn read_all(client: &mut Client) -> Vec<String> {
 fn read_from(client: &mut Client, mut at: Offset) -> Vec<String> {
     let (end, mut values) = (tail(client), Vec::new());
     while at < end {
-        let told = client.ask(Invocation::Fetch { from: at }).expect("polling works");
+        let told = client.invoke(Invocation::Fetch { from: at }).expect("polling works");
         let Completion::Fetched { batches, .. } = told else { panic!("expected records from {at}, was told {told:?}") };
         assert!(!batches.is_empty(), "what lies below the end can be read");
         for batch in &batches {

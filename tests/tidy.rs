@@ -16,8 +16,6 @@ mod determinism;
 mod imports;
 #[path = "tidy/java.rs"]
 mod java;
-#[path = "tidy/old_paths.rs"]
-mod old_paths;
 #[path = "tidy/sentences.rs"]
 mod sentences;
 #[path = "tidy/shape.rs"]
@@ -96,11 +94,6 @@ fn dependencies_stay_where_they_belong() {
 #[test]
 fn imports_across_modules_are_absolute() {
     obeyed(imports::plain_imports(&CRATE));
-}
-
-#[test]
-fn old_paths_are_only_for_other_programs() {
-    obeyed(old_paths::unused(&CRATE));
 }
 
 #[test]

@@ -21,8 +21,6 @@ use crate::raft::RoleKind;
 use crate::scenario::Fault;
 use crate::scenario::drawn::{Plan, Work};
 
-pub use crate::compat::campaign::coverage::*;
-
 /// Everything that the runs of these scenarios should reach, by the names that [`Sweep::exercised`] counts.
 ///
 /// Properties, notes and roles are demanded only where some scenario lets at least three voters meet faults of the network and

@@ -12,8 +12,6 @@ use crate::plant::Plants;
 use crate::progress::Task;
 use crate::sim::RunOptions;
 
-pub use crate::compat::campaign::findings::*;
-
 /// The result of a search for a finding in one version of a core.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Search {

@@ -11,8 +11,6 @@ use crate::progress::Task;
 use crate::scenario::quorum_keys::OperatorKeys;
 use crate::scenario::snapshot_keys::SnapshotKeys;
 
-pub use crate::compat::campaign::hunt::*;
-
 /// How to hunt.
 #[derive(Debug)]
 pub struct HuntOptions {
@@ -58,7 +56,7 @@ pub(crate) fn hunt_plants<'a>(
     interrupted: &'a AtomicBool,
 ) -> impl Iterator<Item = PlantHunt> + 'a {
     let plants =
-        options.planted.iter().flat_map(|named| named.scenario.quirks().each().map(move |plant| (named, plant)));
+        options.planted.iter().flat_map(|named| named.scenario.plants().each().map(move |plant| (named, plant)));
     let plants = Vec::from_iter(plants);
     let (task, total) = (Task::begin("hunting"), plants.len() as u64);
     plants.into_iter().zip(0..).map_while(move |((named, plant), done)| {

@@ -45,12 +45,10 @@ use crate::sim::foreign::core::{split_settings, with_setting};
 use crate::sim::foreign::turns::wait;
 use crate::sim::monitor::circumstances;
 
-pub use crate::compat::campaign::known::*;
-
 /// The findings of a file, or of several.
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(crate) struct FindingList {
+pub struct FindingList {
     /// The core and the version that have them.
     pub about: String,
     /// The core on which `core findings` looks for them.
@@ -80,7 +78,7 @@ pub(crate) struct FindingList {
 /// A finding that is known.
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(crate) struct ListedFinding {
+pub struct ListedFinding {
     /// A word for it.
     pub name: String,
     /// The versions of the core that have it.
@@ -143,7 +141,7 @@ pub struct ShownBy {
 /// A violation by which a finding shows.
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(crate) struct ListedViolation {
+pub struct ListedViolation {
     pub property: String,
     /// The kind of violation.
     pub kind: String,

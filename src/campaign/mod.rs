@@ -5,17 +5,18 @@
 
 pub(crate) mod admission;
 pub(crate) mod attempts;
-pub mod coverage;
-pub mod findings;
+pub mod check;
+pub(crate) mod coverage;
+pub(crate) mod findings;
 pub(crate) mod flags;
 pub(crate) mod general_sweep;
-pub mod hunt;
+pub(crate) mod hunt;
 mod judged;
 pub(crate) mod keeper;
-pub mod known;
-pub mod library;
+pub(crate) mod known;
+pub(crate) mod library;
 pub(crate) mod main_faults;
-pub mod marks;
+pub(crate) mod marks;
 pub(crate) mod ordered;
 pub(crate) mod real_runs;
 pub(crate) mod release;
@@ -25,7 +26,7 @@ pub(crate) mod schedule;
 pub(crate) mod shared_state;
 pub(crate) mod shrinker;
 pub(crate) mod store;
-pub mod sweep;
+pub(crate) mod sweep;
 pub(crate) mod verdict;
 mod workers;
 
@@ -34,5 +35,3 @@ pub use library::{Library, LoadError, Named, play};
 pub use run::Run;
 pub(crate) use sweep::SweepSettings;
 pub use sweep::{Failure, Progress, Sweep};
-
-pub use crate::compat::campaign::root::*;

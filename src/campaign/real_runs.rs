@@ -11,14 +11,14 @@ use crate::sim::Finished;
 use crate::sim::runner::Played;
 use crate::trace::states::NodeStates;
 
-pub(crate) struct RealRuns {
+pub struct RealRuns {
     play: Box<Play>,
     /// By the scenario's path and the seed. A real run cannot be made again to explain its failure.
     failed: Mutex<BTreeMap<(String, u64), (Finished, NodeStates)>>,
 }
 
 /// Plays a plan until it ends, or until the second argument returns false.
-type Play = dyn Fn(&Plan, &dyn Fn() -> bool) -> Played + Send + Sync;
+pub type Play = dyn Fn(&Plan, &dyn Fn() -> bool) -> Played + Send + Sync;
 
 impl RealRuns {
     /// Runs that this function makes.

@@ -19,7 +19,7 @@ pub struct Run {
     seed: u64,
     options: RunOptions,
     /// These are judged after the built-in ones.
-    pub(crate) properties: Vec<Box<dyn Property>>,
+    properties: Vec<Box<dyn Property>>,
 }
 
 impl Run {
@@ -38,6 +38,12 @@ impl Run {
     /// command that starts your own. A core that comes with kraftbed is built at its first use.
     pub fn core(mut self, core: &str) -> Run {
         self.scenario.set_core(core);
+        self
+    }
+
+    /// Adds a property, which is judged after the built-in ones. See [Adding a property](crate#adding-a-property).
+    pub fn property(mut self, property: impl Property + 'static) -> Run {
+        self.properties.push(Box::new(property));
         self
     }
 

@@ -46,11 +46,9 @@ use crate::sim::foreign::turns::in_turn;
 use crate::sim::{Finished, RunOptions};
 use crate::trace::states::NodeStates;
 
-pub use crate::compat::campaign::sweep::*;
-
 /// The settings of a sweep. The default of a new field must turn its feature off.
 #[derive(Debug, Default)]
-pub(crate) struct SweepSettings {
+pub struct SweepSettings {
     /// The scenarios, in the order in which runs are dealt.
     pub scenarios: Vec<Named>,
     /// Runs in all.
@@ -143,7 +141,7 @@ pub struct Failure {
 }
 
 /// The runs of an unexpected failure that have its lowest severity.
-pub(crate) struct Mildest {
+pub struct Mildest {
     pub severity: Severity,
     pub failure: Failure,
     /// Those of its recorded run.
@@ -229,7 +227,7 @@ pub struct Progress {
 }
 
 /// The news of a sweep that is under way. A run is named by its scenario and its seed.
-pub(crate) enum Update<'a> {
+pub enum Update<'a> {
     /// A run has ended.
     Progress(Progress),
     /// Neither the scenario nor the baseline expects this failure.
@@ -257,7 +255,7 @@ pub(crate) enum Update<'a> {
 }
 
 /// Runs a sweep. `interrupted` ends it early. The states are those of the first failures. The mildest runs are not recorded yet.
-pub(crate) fn run_sweep(
+pub fn run_sweep(
     options: &SweepSettings,
     interrupted: &AtomicBool,
     report: &(dyn Fn(Update<'_>) + Sync),

@@ -10,7 +10,7 @@ use crate::ids::Epoch;
 
 /// A node with another core is about to handle an input.
 #[derive(Clone, Copy, Debug, Default)]
-pub(crate) struct CoreStep {
+pub struct CoreStep {
     /// The running time of the process, up to this step.
     pub running: Duration,
     /// Whether the input may make a leader hand its leadership over: `resign`, `shutdown` or a change of voters.

@@ -13,7 +13,7 @@ use crate::time::Instant;
 
 /// A message of another node, in Kafka's format or with a label.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Delivery {
+pub struct Delivery {
     pub sender: ReplicaKey,
     /// `None` if the message names no epoch. It then counts for the receiver's.
     pub epoch: Option<Epoch>,
@@ -24,7 +24,7 @@ pub(crate) struct Delivery {
 
 /// The statement of a message about the logs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Content {
+pub enum Content {
     /// The follower has the leader's log below this offset: an acknowledgement, or a Fetch after a record of the leader's epoch.
     Match(Offset),
     /// A Fetch after a record of an earlier epoch. The logs may differ below this offset.
@@ -40,7 +40,7 @@ pub(crate) enum Content {
 
 /// A part of a leader's log. It proves that the logs match below `end`, if they match below `from`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Entries {
+pub struct Entries {
     pub from: Offset,
     pub end: Offset,
     /// The epoch of the leader's entry before `from`, if the label has it.

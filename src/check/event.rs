@@ -29,7 +29,7 @@ use crate::time::{Instant, Timestamp};
 
 /// Something that happened in a run.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Observation<'a> {
+pub struct Observation<'a> {
     /// True time, not any node's clock.
     pub at: Instant,
     /// The node it happened on, by dense number; clients use [`Observation::NO_NODE`].
@@ -48,7 +48,7 @@ impl Observation<'_> {
 
 /// The reaction of kraftbed's own node to a file that a fault has damaged.
 #[derive(Clone, Copy, Debug)]
-pub(crate) enum DamageEvent<'a> {
+pub enum DamageEvent<'a> {
     /// A start has seen the damage, and goes on. `waits_alone`: it waits for lost records, although it is the only voter.
     Seen { waits_alone: bool },
     /// A start gives up the records below this offset for a snapshot, although the node keeps its whole log.
@@ -63,7 +63,7 @@ pub(crate) enum DamageEvent<'a> {
 
 /// An event that the judge sees. It borrows all large payloads, because the judge gets several for each step.
 #[derive(Clone, Copy, Debug)]
-pub(crate) enum ObservedEvent<'a> {
+pub enum ObservedEvent<'a> {
     /// A node is about to start, or to handle an input.
     Step(&'a Step<'a>),
     /// A node started; `recovered` is what it read from its disk.
@@ -395,7 +395,7 @@ pub(crate) enum ObservedEvent<'a> {
 
 /// An observation, and the changes that it made to the ledger.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Seen<'a> {
+pub struct Seen<'a> {
     pub observation: &'a Observation<'a>,
     /// Which kinds of change it was.
     pub kinds: Interests,
@@ -413,7 +413,7 @@ impl Seen<'_> {
 
 /// The end of an outage: of a fault that has stayed when the others ended.
 #[derive(Clone, Debug)]
-pub(crate) struct OutageEnd {
+pub struct OutageEnd {
     /// The fault in words.
     pub fault: String,
     pub waited: Duration,
@@ -427,7 +427,7 @@ pub(crate) struct OutageEnd {
 
 /// The facts from which the judge finds the changes that are missing at the end of a run.
 #[derive(Clone, Debug)]
-pub(crate) struct Unfinished {
+pub struct Unfinished {
     /// The first goal that the operator has not reached, and its last answer, in words.
     pub goal: Option<(String, String)>,
     /// The key on the disk of each node.
@@ -437,7 +437,7 @@ pub(crate) struct Unfinished {
 
 /// The files of a node at the moment when it names a snapshot.
 #[derive(Clone, Debug)]
-pub(crate) struct StoredBytes {
+pub struct StoredBytes {
     /// Oldest first.
     pub snapshots: Vec<SnapshotId>,
     /// The base offset of the first segment.

@@ -7,7 +7,7 @@ use crate::log::{FileName, SnapshotId};
 use crate::time::Timestamp;
 
 /// One disk. Its driver answers from the file operations and the rules of power loss alone.
-pub(crate) trait Files: fmt::Debug {
+pub trait Files: fmt::Debug {
     /// The files that a process would find, with their lengths, in the order of their names.
     fn listing(&self) -> Vec<(FileName, u64)>;
 

@@ -63,7 +63,7 @@ impl Findings {
     pub fn judge_history(&mut self, at: Instant, history: &[Operation], released: &[history::Operation]) {
         let others = descriptions().filter(|it| it.judges != Subject::History).map(|it| it.name.to_owned());
         let waive = others.chain(self.waive.iter().cloned()).collect();
-        let mut judge = Judge::of_all(&Options { waive, ..Options::default() });
+        let mut judge = Judge::new(&Options { waive, ..Options::default() });
         let mut events = Vec::new();
         for (index, operation) in history.iter().enumerate() {
             events.push((operation.invoked, ObservedEvent::Invoked { index, operation }));
@@ -71,7 +71,7 @@ impl Findings {
         }
         events.sort_stable_by_key(|(at, _)| *at);
         let observation = |(at, what)| Observation { at, node: Observation::NO_NODE, incarnation: 0, disks: &[], what };
-        let found = events.into_iter().find_map(|event| judge.show(&observation(event)));
+        let found = events.into_iter().find_map(|event| judge.observe(&observation(event)));
         let (settle, unanswered) = (None, None);
         let end =
             End { at, views: &[], disks: &[], history: released, settle, unfinished: 0, efforts: &[], unanswered };

@@ -413,7 +413,7 @@ impl Stage {
         let disks: Vec<DiskView<'_>> = self.nodes.iter().map(Actor::disk).collect();
         let incarnation = self.nodes.get(node).map_or(0, |actor| actor.incarnation);
         let observation = Observation { at: self.at, node, incarnation, disks: &disks, what };
-        self.judge.show(&observation).map_or(Ok(()), |found| Err(self.note_kind(found)))
+        self.judge.observe(&observation).map_or(Ok(()), |found| Err(self.note_kind(found)))
     }
 
     /// The run ends with all nodes up.

@@ -69,16 +69,16 @@ pub(crate) mod final_state;
 #[cfg(test)]
 mod fixture;
 mod interests;
-mod judge;
+pub(crate) mod judge;
 pub(crate) mod kinds;
 mod ledger;
 mod ledger_acknowledgements;
 mod ledger_voters;
 mod ledger_votes;
 mod liveness;
-mod mark_log;
+pub(crate) mod mark_log;
 mod node_voters;
-mod observation;
+pub(crate) mod observation;
 pub(crate) mod own_request;
 mod process;
 pub(crate) mod property;
@@ -94,6 +94,7 @@ mod timing;
 mod voters;
 mod warnings;
 
+pub use event::{Observation, ObservedEvent, Seen};
 pub use evidence::Evidence;
 pub use facts::{Details, Fact, Facts};
 pub use interests::Interests;
@@ -106,7 +107,7 @@ pub use observation::{
 pub use process::canary::Canary;
 pub use process::no_busy_loop::NO_BUSY_LOOP;
 pub(crate) use process::no_busy_loop::steps_max;
-pub use property::{Detailed, Violation};
+pub use property::{Detailed, Property, Violation};
 pub use registry::{all, is_liveness, missing, unjudged};
 pub(crate) use registry::{by_missing, cannot_apply, inapplicable, judged_count, judged_words};
 pub use step::{ClientResponse, NodeSettings, NodeTime};
@@ -121,8 +122,6 @@ pub(crate) use registry::{descriptions, judging, not_for_kafka, only_for_ours};
 
 use built_in::BuiltIn;
 use ledger::of_node;
-
-pub use crate::compat::check::root::*;
 
 /// Judged by the runner of a scenario: the condition of its `until`, and those of its steps, come true in time.
 pub const UNTIL: &str = "until";

@@ -8,7 +8,7 @@ use crate::ids::Offset;
 
 /// The end of such a request. `request` names it in words.
 #[derive(Clone, Copy, Debug)]
-pub(crate) enum OwnRequestEnd {
+pub enum OwnRequestEnd {
     /// A read has found the log up to `end`. Appends up to `known` were acknowledged before it began.
     AimedRead { known: Offset, end: Offset },
     /// A node of a quiet cluster has answered with an error.

@@ -34,19 +34,29 @@ impl fmt::Display for Violation {
 }
 
 /// A statement about every run, as the judge calls it: a built-in property, or one of another crate.
-pub(crate) trait Property: fmt::Debug {
+pub trait Property: fmt::Debug {
     /// Its name, snake case.
     fn name(&self) -> &'static str;
     /// The events that it subscribes to; none if it judges only the end of the run.
-    fn interests(&self) -> Interests;
+    fn interests(&self) -> Interests {
+        Interests::NONE
+    }
     /// Looks at one observation that is of interest.
-    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed>;
+    fn observe(&mut self, _seen: &Seen<'_>) -> Result<(), Detailed> {
+        Ok(())
+    }
     /// Judges the end of the run.
-    fn finish(&mut self, end: &End<'_>, ledger: &Ledger) -> Result<(), Detailed>;
+    fn finish(&mut self, _end: &End<'_>, _ledger: &Ledger) -> Result<(), Detailed> {
+        Ok(())
+    }
     /// Why it cannot say whether it holds, after [`Property::finish`]; `None` when it can.
-    fn undecided(&self) -> Option<&str>;
+    fn undecided(&self) -> Option<&str> {
+        None
+    }
     /// How many batches or values it remembers of which the ledger knows nothing, or not enough.
-    fn entries(&self) -> usize;
+    fn entries(&self) -> usize {
+        0
+    }
     /// How often the property was really put to the test (0 means it proved nothing).
     fn exercised(&self) -> u64;
 }

@@ -5,11 +5,11 @@ use std::time::Duration;
 use crate::check::interests::places;
 
 /// A set of nodes, with a bit for each.
-pub(crate) type Nodes = u64;
+pub type Nodes = u64;
 
 /// The faults of a run with `tight_bounds`, at one moment.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Reach {
+pub struct Reach {
     /// By node: the running members that get its messages, itself included. None if it is no running member.
     pub receivers: Vec<Nodes>,
     /// By node: the number of its starts.
@@ -22,7 +22,7 @@ pub(crate) struct Reach {
 
 /// The limits that follow from the timeouts and promises of the cores.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Bounds {
+pub struct Bounds {
     /// Until a node follows a leader that it can reach.
     pub contact: Duration,
     /// Until voters that have lost their leader begin a new epoch.

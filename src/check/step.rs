@@ -13,7 +13,7 @@ use crate::time::{Instant, Now, Timestamp};
 
 /// A node is about to handle an input.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Step<'a> {
+pub struct Step<'a> {
     /// The node's own clocks.
     pub now: Now,
     pub input: StepInput<'a>,
@@ -27,7 +27,7 @@ pub(crate) struct Step<'a> {
 
 /// The input of a step.
 #[derive(Clone, Copy, Debug)]
-pub(crate) enum StepInput<'a> {
+pub enum StepInput<'a> {
     /// The process starts with these settings.
     Start(&'a NodeSettings),
     /// A timer fires.
@@ -77,7 +77,7 @@ pub(crate) enum StepInput<'a> {
 ///
 /// It counts for check-quorum and for the fetch timer, and acknowledges no record (R17).
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct SnapshotFetch {
+pub struct SnapshotFetch {
     /// The sender; `None` if the request names no replica.
     pub replica: Option<ReplicaKey>,
     /// The sender's epoch.
@@ -86,7 +86,7 @@ pub(crate) struct SnapshotFetch {
 
 /// The response to a FetchSnapshot, without its chunk.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct SnapshotAnswer {
+pub struct SnapshotAnswer {
     /// Kafka's error code.
     pub error: i16,
     /// The responder's epoch, and the leader of that epoch.
@@ -128,7 +128,7 @@ pub struct NodeSettings {
 
 /// A request of a client, as far as it decides about the time and the error of its response.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum ClientRequest {
+pub enum ClientRequest {
     /// `checksum` and `timestamp` are those in the header of the batch, and identify it.
     Produce {
         acks: i16,
@@ -181,7 +181,7 @@ pub struct ClientResponse {
 }
 
 /// A frame to a client. It does not name its API, so only the request tells how to read it.
-pub(crate) trait ResponseFrame: fmt::Debug {
+pub trait ResponseFrame: fmt::Debug {
     /// The content; `None` if the frame is no response to such a request.
     fn read(&self, request: &ClientRequest) -> Option<ClientResponse>;
 
@@ -193,7 +193,7 @@ pub(crate) trait ResponseFrame: fmt::Debug {
 
 /// An event on a connection that a node has opened.
 #[derive(Clone, Copy, Debug)]
-pub(crate) enum Outbound<'a> {
+pub enum Outbound<'a> {
     /// The node connects to this peer. It does not know who a bootstrap server is.
     Opened { peer: usize, is_bootstrap: bool },
     /// A request of its replica leaves. `pause` is the shortest correct wait after a refusal, in true time.
@@ -210,7 +210,7 @@ pub(crate) enum Outbound<'a> {
 
 /// An action of a node on a connection that another host has opened.
 #[derive(Clone, Copy, Debug)]
-pub(crate) enum Inbound<'a> {
+pub enum Inbound<'a> {
     /// The response to the oldest unanswered request of a client leaves.
     Responded(&'a dyn ResponseFrame),
     /// The node stops reading from the connection.

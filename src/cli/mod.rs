@@ -8,5 +8,3 @@ pub(crate) mod shared;
 pub(crate) mod simulate;
 
 pub use command::main;
-
-pub use crate::compat::cli::root::*;

@@ -11,7 +11,7 @@ use std::rc::Rc;
 use bytes::Bytes;
 use litemap::LiteMap;
 
-use crate::client::invocation::{Ending, Invocation, NextStep};
+use crate::client::invocation::{Invocation, NextStep};
 use crate::client::producer::Acks;
 use crate::client::table::Table;
 use crate::client::{
@@ -77,7 +77,7 @@ impl Client {
             Kind::Append => Delivery::AtMostOnce,
             Kind::Producer | Kind::Kv | Kind::Cas => Delivery::ExactlyOnce,
         };
-        let table = Table::new(brief.client, brief.value_bytes, config.quirks);
+        let table = Table::new(brief.client, brief.value_bytes, config.plants);
         Client {
             acks: config.acks,
             session: Session::new(config, prng),
@@ -122,7 +122,7 @@ impl Client {
         let id = self.next_ask;
         self.next_ask = OperationId(id.0 + 1);
         self.asks.insert(id, serial);
-        self.session.invoke(now, id, ask, &mut self.said);
+        self.session.step(now, Input::Ask { id, ask }, &mut self.said);
         self.hear_session(out, events);
     }
 
@@ -163,15 +163,15 @@ impl Client {
         events.extend(self.session.take_unfair_refusal().map(|error| Event::RefusedUnfairly { error }));
         for output in said.drain(..) {
             match output {
+                Output::Told { id, told: Completion::Snapshot { id: snapshot, file } } => {
+                    let next = self.table.on_snapshot(snapshot, &file);
+                    self.go_on(id, next, events);
+                }
                 Output::Told { id, told } => self.on_told(id, told, events),
                 output => out.push(output),
             }
         }
         self.said = said;
-        if let Some((id, Ending::Snapshot(snapshot, file))) = self.session.take_ending() {
-            let next = self.table.on_snapshot(snapshot, &file);
-            self.go_on(id, next, events);
-        }
     }
 
     fn on_told(&mut self, id: OperationId, told: Completion, events: &mut Vec<Event>) {
@@ -207,6 +207,7 @@ impl Client {
         match told {
             Completion::Produced { base } => Outcome::Ok(history::Completion::Appended { offset: base.0 }),
             Completion::Tail { end } => Outcome::Ok(history::Completion::Tail { end: end.0 }),
+            Completion::Start { .. } | Completion::Snapshot { .. } => unreachable!("no workload asks for {told:?}"),
             Completion::Fetched { from, batches, high_watermark } => {
                 let read = self.reader.borrow_mut().read(from, &batches);
                 if let Some(high_watermark) = high_watermark {

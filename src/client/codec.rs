@@ -49,7 +49,7 @@ impl Request {
 
 impl Response {
     /// Decodes the response to a request of this API and version. Returns it with its correlation id.
-    pub(crate) fn parse(api: Api, version: i16, frame: &Bytes) -> Result<(i32, Response), Malformed> {
+    pub fn parse(api: Api, version: i16, frame: &Bytes) -> Result<(i32, Response), Malformed> {
         usual_frames::read(api, version, frame).map_or_else(|| decode_general(api, version, frame), Ok)
     }
 }

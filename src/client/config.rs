@@ -50,7 +50,7 @@ pub struct Config {
     /// The wall clock at [`crate::time::Instant::ZERO`]. Used only for the timestamps of records.
     pub wall_origin: Timestamp,
     /// Planted bugs.
-    pub quirks: Plants,
+    pub plants: Plants,
 }
 
 impl Config {
@@ -71,7 +71,7 @@ impl Config {
             reads_anywhere: false,
             compression: Compression::None,
             wall_origin: Timestamp(0),
-            quirks: Plants::NONE,
+            plants: Plants::NONE,
         }
     }
 

@@ -26,8 +26,6 @@ use crate::prng::Prng;
 use crate::protocol::{ConnectionId, Software};
 use crate::time::Instant;
 
-pub use crate::compat::client::connection_pool::*;
-
 /// The connections, and the known leader.
 #[derive(Clone, Debug)]
 pub struct ConnectionPool {

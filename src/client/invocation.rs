@@ -14,7 +14,7 @@ use crate::time::{Instant, Timestamp};
 
 /// An operation that a session can carry out.
 #[derive(Clone, Debug)]
-pub(crate) enum Invocation {
+pub enum Invocation {
     /// Produce these values (at least one) as one batch; idempotently if the session is configured so.
     Produce { values: Vec<Bytes> },
     /// Fetch committed records from this offset on.
@@ -25,16 +25,6 @@ pub(crate) enum Invocation {
     Earliest,
     /// Fetch a whole snapshot.
     Snapshot { id: SnapshotId },
-}
-
-/// The result of an operation. [`Completion`] is released inside every client's `Output`, so a session has the other results apart.
-#[derive(Clone, Debug)]
-pub(crate) enum Ending {
-    Told(Completion),
-    /// The answer to [`Invocation::Earliest`].
-    Start(Offset),
-    /// The file of a snapshot.
-    Snapshot(SnapshotId, Bytes),
 }
 
 /// The next step of an operation on a key, which takes several invocations.

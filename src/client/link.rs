@@ -18,8 +18,6 @@ use crate::protocol::versions::highest_common;
 use crate::protocol::{Api, ConnectionId, Software, errors};
 use crate::time::Instant;
 
-pub use crate::compat::client::link::*;
-
 /// The purpose of a request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RequestPurpose {

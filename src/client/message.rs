@@ -64,7 +64,7 @@ pub struct Hint {
 
 /// A response to a session.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum Response {
+pub enum Response {
     /// API keys with their least and greatest versions, and the broker's software.
     ApiVersions { error: i16, apis: Vec<(i16, i16, i16)>, software: Software },
     /// Every broker, and the leader of the topic's only partition (−1 for none).

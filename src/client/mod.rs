@@ -32,31 +32,32 @@
 //! [`workload`] decides what to invoke and when, and reports every invocation and completion for the history. The
 //! simulator and the real sockets run this same code, and it produces the same bytes in both.
 
-pub mod client;
-pub mod cluster;
+pub(crate) mod client;
+pub(crate) mod cluster;
 pub(crate) mod codec;
-pub mod config;
-pub mod connection_pool;
-pub mod consume;
+pub(crate) mod config;
+pub(crate) mod connection_pool;
+pub(crate) mod consume;
 pub(crate) mod invocation;
-pub mod link;
+pub(crate) mod link;
 pub(crate) mod message;
-pub mod objects;
-pub mod outcome;
-pub mod producer;
-pub mod producer_identity;
-pub mod quorum_info;
-pub mod session;
+pub(crate) mod objects;
+pub(crate) mod outcome;
+pub(crate) mod producer;
+pub(crate) mod producer_identity;
+pub(crate) mod quorum_info;
+pub(crate) mod session;
 pub(crate) mod snapshots;
-pub mod table;
+pub(crate) mod table;
 pub(crate) mod usual_frames;
-pub mod values;
+pub(crate) mod values;
 pub(crate) mod voter_changes;
 pub(crate) mod work;
-pub mod workload;
+pub(crate) mod workload;
 
 pub use client::{Client, Event};
 pub use config::{Config, Delivery};
+pub use invocation::Invocation;
 pub use session::Session;
 pub use work::Audit;
 pub use work::ClientWork;
@@ -67,10 +68,9 @@ pub use workload::Workload;
 use bytes::Bytes;
 
 use crate::ids::{Endpoint, Offset};
+use crate::log::SnapshotId;
 use crate::protocol::{ConnectionId, Frame};
 use crate::record::RecordBatch;
-
-pub use crate::compat::client::root::*;
 
 /// The id of one operation of a session.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -80,7 +80,6 @@ pub struct OperationId(pub u64);
 #[derive(Clone, Debug)]
 pub enum Input {
     /// Start this operation. Its id must differ from those of all operations that have not ended.
-    // Released, with an `Invocation` that cannot get a variant. The crate itself calls `Session::invoke`.
     Ask { id: OperationId, ask: Invocation },
     /// A connection that the session requested is open.
     Opened { connection: ConnectionId },
@@ -115,6 +114,10 @@ pub enum Completion {
     Fetched { from: Offset, batches: Vec<RecordBatch>, high_watermark: Option<Offset> },
     /// The end of the log.
     Tail { end: Offset },
+    /// The start of the leader's log.
+    Start { start: Offset },
+    /// The file of a snapshot.
+    Snapshot { id: SnapshotId, file: Bytes },
     /// The operation had no effect and never will. `error` is the wire code of the last refusal, or 7 if no request was
     /// sent.
     Failed { error: i16 },

@@ -25,8 +25,6 @@
 use crate::protocol::Software;
 use crate::protocol::errors::*;
 
-pub use crate::compat::client::outcome::*;
-
 /// The result of an attempt, as far as the error code of its response tells.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum AttemptResult {

@@ -21,7 +21,7 @@ use bytes::Bytes;
 use crate::client::cluster::Cluster;
 use crate::client::codec::Malformed;
 use crate::client::connection_pool::{ConnectionPool, backoff};
-use crate::client::invocation::{Attempt, Ending, Invocation, Operation};
+use crate::client::invocation::{Attempt, Invocation, Operation};
 use crate::client::link::{Answer, ClientIdentity, RequestPurpose};
 use crate::client::message::{Hint, Request, Response};
 use crate::client::outcome::{AttemptResult, outcome_of_produce, outcome_of_read};
@@ -46,8 +46,6 @@ pub struct Session {
     operations: Vec<Operation>,
     /// The error with which a node refused something that it had to accept.
     unfair_refusal: Option<i16>,
-    /// The last result that is no [`Completion`].
-    ending: Option<(OperationId, Ending)>,
     /// The last Fetch that failed because its offset is below this start.
     below_start: Option<(OperationId, LogStart)>,
 }
@@ -70,7 +68,6 @@ impl Session {
             identity: ProducerIdentity::None,
             operations: Vec::new(),
             unfair_refusal: None,
-            ending: None,
             below_start: None,
         }
     }
@@ -78,7 +75,7 @@ impl Session {
     /// Takes one input and emits the resulting outputs. `now` never decreases.
     pub fn step(&mut self, now: Instant, input: Input, out: &mut Vec<Output>) {
         match input {
-            Input::Ask { id, ask } => self.on_ask(now, id, ask.into()),
+            Input::Ask { id, ask } => self.on_ask(now, id, ask),
             Input::Opened { connection } => self.connections.on_opened(now, connection, out),
             Input::Frame { connection, frame } => self.on_frame(now, connection, &frame, out),
             Input::Closed { connection } => self.on_lost(now, connection, out),
@@ -87,17 +84,6 @@ impl Session {
         self.expire(now, out);
         self.wake(now);
         self.advance(now, out);
-    }
-
-    /// A step that starts an operation. Its id must differ from those of all operations that have not ended.
-    pub(crate) fn invoke(&mut self, now: Instant, id: OperationId, ask: Invocation, out: &mut Vec<Output>) {
-        self.on_ask(now, id, ask);
-        self.step(now, Input::Tick, out);
-    }
-
-    /// The operation that has ended in the last step without an [`Output::Told`].
-    pub(crate) fn take_ending(&mut self) -> Option<(OperationId, Ending)> {
-        self.ending.take()
     }
 
     /// The start of the log, if this Fetch has failed in the last step because its offset is below it.
@@ -168,7 +154,7 @@ impl Session {
                     (operation.attempt, operation.deadline) = (Attempt::Waiting, now + self.config.operation_timeout);
                     return;
                 }
-                Ok(Some(file)) => return self.end_apart(index, Ending::Snapshot(id, file)),
+                Ok(Some(file)) => Completion::Snapshot { id, file },
                 Err(reason) => Completion::Unreadable { reason },
             },
             // The leader has removed the snapshot, or is another one.
@@ -220,7 +206,7 @@ impl Session {
     fn doubt(&mut self, now: Instant, index: usize) {
         self.operations[index].is_in_doubt = true;
         self.rest(now, index);
-        if self.operations[index].is_produce() && self.config.quirks.contains(Plant::RetriesAsSomebodyElse) {
+        if self.operations[index].is_produce() && self.config.plants.contains(Plant::RetriesAsSomebodyElse) {
             self.operations[index].batch = None;
             self.identity = ProducerIdentity::None;
         }
@@ -264,7 +250,7 @@ impl Session {
                     Response::Tail { error, end } => {
                         match (&self.operations[index].ask, error, Offset::from_i64(end)) {
                             (Invocation::Earliest, errors::NONE, Some(start)) => {
-                                self.end_apart(index, Ending::Start(start))
+                                self.end(index, Completion::Start { start }, out)
                             }
                             _ => self.on_read(now, index, error, None, || tail(end), out),
                         }
@@ -539,11 +525,6 @@ impl Session {
             self.identity.give_up(stamp);
         }
         out.push(Output::Told { id: operation.id, told });
-    }
-
-    /// Ends a read with a result that no output can hold.
-    fn end_apart(&mut self, index: usize, ending: Ending) {
-        self.ending = Some((self.operations.remove(index).id, ending));
     }
 
     fn rest(&mut self, now: Instant, index: usize) {

@@ -21,7 +21,7 @@ pub(crate) struct LogStart {
 
 /// A response to FetchSnapshot. With an error, it has no size, position or bytes.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Chunk {
+pub struct Chunk {
     pub error: i16,
     /// The size of the whole snapshot.
     pub size: i64,

@@ -31,8 +31,6 @@ use crate::plant::{Plant, Plants};
 use crate::protocol::errors;
 use crate::record::RecordBatch;
 
-pub use crate::compat::client::table::*;
-
 /// The client's machine and its operation under way. The module page explains the requests.
 #[derive(Clone, Debug)]
 pub struct Table {
@@ -42,7 +40,7 @@ pub struct Table {
     position: Offset,
     commands: u32,
     task: Option<Task>,
-    quirks: Plants,
+    plants: Plants,
 }
 
 /// The operation under way.
@@ -69,15 +67,15 @@ struct Found {
 
 impl Table {
     /// A client that has read nothing yet.
-    pub fn new(client: ClientId, value_bytes: usize, quirks: Plants) -> Table {
-        let (machine, position) = (KvMachine::new(quirks), Offset::ZERO);
-        Table { client, value_bytes, machine, position, commands: 0, task: None, quirks }
+    pub fn new(client: ClientId, value_bytes: usize, plants: Plants) -> Table {
+        let (machine, position) = (KvMachine::new(plants), Offset::ZERO);
+        Table { client, value_bytes, machine, position, commands: 0, task: None, plants }
     }
 
     /// The first request of an operation on a key; `None` for other operations.
     pub(crate) fn on_invocation(&mut self, ask: &history::Invocation) -> Option<Invocation> {
         let command = match *ask {
-            history::Invocation::Get { key } if self.quirks.contains(Plant::GetsSkipTail) => {
+            history::Invocation::Get { key } if self.plants.contains(Plant::GetsSkipTail) => {
                 self.start(Task::Look { key, end: self.position });
                 return Some(Invocation::Fetch { from: self.position });
             }
@@ -112,7 +110,7 @@ impl Table {
             (Task::Cas { .. }, Completion::Produced { base }) if *base < self.position => {
                 unreadable(format!("acknowledged at offset {base}, which the client had read before its write"))
             }
-            (Task::Cas { key, .. }, Completion::Produced { base }) if self.quirks.contains(Plant::CasJudgedEarly) => {
+            (Task::Cas { key, .. }, Completion::Produced { base }) if self.plants.contains(Plant::CasJudgedEarly) => {
                 let (offset, found) = (base.0, self.machine.get(key));
                 NextStep::End(Outcome::Ok(history::Completion::Compared { offset, found }))
             }
@@ -149,7 +147,7 @@ impl Table {
     /// Takes the file of that snapshot, and returns the next step of the operation under way.
     pub(crate) fn on_snapshot(&mut self, id: SnapshotId, file: &Bytes) -> NextStep {
         let task = self.task.take().expect("invariant: only an operation on a key fetches a snapshot");
-        let Some(machine) = restored(id, file, self.quirks) else {
+        let Some(machine) = restored(id, file, self.plants) else {
             return unreadable(format!("the snapshot up to offset {} holds no key-value machine", id.end));
         };
         (self.machine, self.position) = (machine, id.end);
@@ -304,7 +302,7 @@ mod tests {
     }
 
     #[test]
-    fn the_quirks_ask_less_than_they_should() {
+    fn the_plants_ask_less_than_they_should() {
         let mut table = Table::new(ClientId(0), 0, Plants::NONE.and(Plant::GetsSkipTail));
         assert!(matches!(table.on_invocation(&GET), Some(Invocation::Fetch { from: Offset(0) })));
         let nothing = Completion::Fetched { from: Offset(0), batches: vec![], high_watermark: Some(Offset(0)) };

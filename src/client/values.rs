@@ -96,7 +96,7 @@ pub fn read(from: Offset, batches: &[RecordBatch]) -> Completion {
 /// are used only if the batch is the same in every byte, so a batch that has changed is read again.
 #[derive(Clone, Debug, Default)]
 pub struct Reader {
-    quirks: Plants,
+    plants: Plants,
     known: LiteMap<Offset, (RecordBatch, BatchValues)>,
 }
 
@@ -105,8 +105,8 @@ type BatchValues = SmallVec<[(u64, u64); 2]>;
 
 impl Reader {
     /// A consumer that remembers nothing yet.
-    pub fn new(quirks: Plants) -> Reader {
-        Reader { quirks, ..Reader::default() }
+    pub fn new(plants: Plants) -> Reader {
+        Reader { plants, ..Reader::default() }
     }
 
     /// See [`read`].
@@ -119,7 +119,7 @@ impl Reader {
 
     fn try_read(&mut self, from: Offset, batches: &[RecordBatch]) -> Result<Vec<(u64, u64)>, InvalidRecord> {
         let mut values = Vec::with_capacity(batches.len());
-        let from = if self.quirks.contains(Plant::ReadsKeepBatchHeads) { Offset::ZERO } else { from };
+        let from = if self.plants.contains(Plant::ReadsKeepBatchHeads) { Offset::ZERO } else { from };
         // Batches that follow each other in the log are remembered side by side.
         let mut place = 0;
         for batch in batches.iter().filter(|batch| !batch.is_control()) {

@@ -33,8 +33,6 @@ pub use crate::client::work::{Audit, ClientWork, Kind, Reads};
 /// The acknowledgements that a client wants.
 pub use crate::client::producer::Acks;
 
-pub use crate::compat::client::workload::*;
-
 /// One client's behaviour.
 #[derive(Clone, Debug)]
 pub struct Workload {

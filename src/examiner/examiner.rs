@@ -38,8 +38,6 @@ use crate::protocol::errors::*;
 use crate::record::{BatchBuilder, Compression, ProducerStamp, RecordBatch};
 use crate::time::{Instant, Timestamp};
 
-pub use crate::compat::client::examiner::*;
-
 /// The set of probes to send.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ProbeSet {

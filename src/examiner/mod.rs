@@ -12,7 +12,7 @@
 //! The examiner needs nine connections. It sends nothing if `connections_max` has no room for them beside one for each
 //! client and, for each node, one for each listener.
 
-pub mod examiner;
+pub(crate) mod examiner;
 pub(crate) mod finding;
 pub(crate) mod flood;
 pub(crate) mod probe;

@@ -17,8 +17,6 @@ use crate::foreign::shipped::Adapter;
 use crate::plain;
 use crate::sim::foreign::CoreError;
 
-pub use crate::compat::foreign::built_in::*;
-
 /// The command of a core that comes with kraftbed, which is built if necessary. Any other text is a command already.
 /// `tell` is called before something is built.
 pub fn command(core: &str, tell: &dyn Fn(&str)) -> Result<String, CoreError> {

@@ -21,8 +21,6 @@ use memchr::memchr;
 use crate::foreign::Process;
 use crate::sim::foreign::{CoreError, Rule};
 
-pub use crate::compat::foreign::hub::*;
-
 /// The process of a core, and the worlds that it plays for all threads.
 #[derive(Debug)]
 pub struct SharedProcess(Mutex<Worlds>);

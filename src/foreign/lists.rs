@@ -36,7 +36,7 @@ impl ShippedList {
 
 /// The version of a core. A snapshot comes before its release.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct Version {
+pub struct Version {
     /// The major and the minor number.
     series: (u32, u32),
     patch: u32,

@@ -14,16 +14,15 @@
 //!
 //! The adapters are in `src/cores`, and the kits with their examples in `src/kits`; `kit_copy` updates a user's copy, and
 //! `jvm_kit` writes the JVM kit's Maven artifact. `junit_build` makes a program of a project's tests.
-//! The links from this folder to `src/cores` serve the commands on the pages of earlier releases.
 
 pub(crate) mod builds;
-pub mod built_in;
+pub(crate) mod built_in;
 pub(crate) mod cache;
-pub mod check;
+pub(crate) mod check;
 pub(crate) mod coverage;
 pub(crate) mod debug;
 mod group;
-pub mod hub;
+pub(crate) mod hub;
 mod jdwp;
 pub(crate) mod junit_build;
 pub(crate) mod jvm_kit;
@@ -33,11 +32,11 @@ mod library;
 pub(crate) mod limits;
 pub(crate) mod lists;
 pub(crate) mod name;
-pub mod pool;
-pub mod process;
+pub(crate) mod pool;
+pub(crate) mod process;
 pub(crate) mod runner;
 pub(crate) mod shipped;
-pub mod tape;
+pub(crate) mod tape;
 mod tool;
 
 pub use process::Process;
@@ -45,5 +44,3 @@ pub(crate) use process::Stop;
 pub(crate) use runner::misfit;
 pub use runner::open;
 pub use tape::Tape;
-
-pub use crate::compat::foreign::root::*;

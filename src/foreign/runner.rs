@@ -26,7 +26,7 @@ use crate::sim::{Finished, RunOptions};
 use crate::trace::core_log;
 
 /// Runs a plan to its end, with the cores that it names.
-pub(crate) fn run(plan: &Plan, options: RunOptions) -> Finished {
+pub fn run(plan: &Plan, options: RunOptions) -> Finished {
     play(plan, options).finished
 }
 
@@ -135,7 +135,7 @@ pub fn open(core: &str, tell: &dyn Fn(&str)) -> Result<(), CoreError> {
 
 /// The plan that its cores can play: without the faults that one of them cannot take, and without the properties for
 /// which one of them shows too little. The plan as it is, if a core cannot be started.
-pub(crate) fn fit(plan: Plan) -> Plan {
+pub fn fit(plan: Plan) -> Plan {
     if plan.all_cores().next().is_none() {
         return plan;
     }
@@ -162,7 +162,7 @@ pub(crate) fn lacks_pre_vote(plan: &Plan) -> bool {
 }
 
 /// Why the cores of a plan cannot play it; `None` if they can.
-pub(crate) fn refusal(plan: &Plan) -> Option<String> {
+pub fn refusal(plan: &Plan) -> Option<String> {
     plan.all_cores().next()?;
     Team::take(plan, Choice::Any, &Rc::default()).ok()?.cores.refusal(plan)
 }

@@ -8,18 +8,18 @@ use crate::history::operation::Completion;
 use crate::history::value;
 
 /// The value of a key; `None` if the key is missing.
-pub(crate) type Held = Option<u64>;
+pub type Held = Option<u64>;
 
 /// A command and its key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct KeyOperation {
+pub struct KeyOperation {
     pub key: u32,
     pub command: Command,
 }
 
 /// An operation without its key. All are linearizable.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Command {
+pub enum Command {
     Get,
     Put {
         value: u64,
@@ -34,7 +34,7 @@ pub(crate) enum Command {
 
 /// The facts about a command from which all other code works.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Description {
+pub struct Description {
     /// The name in files and in the protocol.
     pub name: &'static str,
     /// The value that the key must have for the write to take effect.

@@ -15,26 +15,24 @@
 //! `key` describes each operation on a key, and is the only file here that a new one needs.
 
 pub(crate) mod availability;
-pub mod engine;
+pub(crate) mod engine;
 pub(crate) mod explain;
-pub mod format;
+pub(crate) mod format;
 pub(crate) mod key;
-pub mod model;
+pub(crate) mod model;
 pub(crate) mod name;
-pub mod objects;
+pub(crate) mod objects;
 pub(crate) mod operation;
-pub mod recorder;
+pub(crate) mod recorder;
 pub(crate) mod released;
 pub(crate) mod topics;
-pub mod value;
+pub(crate) mod value;
 
 pub use model::Model;
 pub use recorder::Recorder;
 pub use released::{Completion, Invocation, Operation, Outcome};
 
 use std::fmt;
-
-pub use crate::compat::history::root::*;
 
 /// A client, by its number in the workload.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

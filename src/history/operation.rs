@@ -11,7 +11,7 @@ use crate::time::Instant;
 
 /// One operation.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Operation {
+pub struct Operation {
     pub client: ClientId,
     pub ask: Invocation,
     pub invoked: Instant,
@@ -22,7 +22,7 @@ pub(crate) struct Operation {
 
 /// The request of an operation.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum Invocation {
+pub enum Invocation {
     /// Appends these values to the log: all of them at adjacent offsets, or none. Each is unique in the history.
     Append {
         values: Vec<u64>,
@@ -44,7 +44,7 @@ pub(crate) enum Invocation {
 
 /// How an operation ended.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum Outcome {
+pub enum Outcome {
     /// It happened between its invocation and its return.
     Ok(Completion),
     /// It did not happen and never will.
@@ -55,7 +55,7 @@ pub(crate) enum Outcome {
 
 /// The answer to an operation. A write to a key has an offset in a log, but none on a whole server.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum Completion {
+pub enum Completion {
     /// The first value is at this offset, and the others follow without a gap.
     Appended { offset: u64 },
     /// All acknowledged records are below this offset.

@@ -47,7 +47,6 @@ use crate::server::run::{ServeError, read_properties};
 use crate::server::signals::Interrupt;
 use crate::server::{admin, config_file};
 
-pub use crate::compat::server::members::*;
 pub(crate) use launching::tell_listening;
 pub(crate) use of_scenario::ScenarioNodes;
 

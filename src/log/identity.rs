@@ -12,11 +12,11 @@ use crate::record::{RecordBatch, checksum_of};
 
 /// The digest of a log's first batch.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct LogId(pub u64);
+pub struct LogId(pub u64);
 
 /// The id of a replica's log, and whether it can still change.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum LogIdentity {
+pub enum LogIdentity {
     /// A later leader may replace the first batch. Such a log has no record of a client.
     Tentative(LogId),
     /// The first batch is committed.
@@ -25,7 +25,7 @@ pub(crate) enum LogIdentity {
 
 /// The facts that the first batches of a log show.
 #[derive(Clone, Copy, Debug, Default)]
-pub(crate) struct Beginning {
+pub struct Beginning {
     /// `None` unless the batch at offset 0 was among them.
     pub id: Option<LogId>,
     /// The writer of the first records that are no control records.
@@ -33,7 +33,7 @@ pub(crate) struct Beginning {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Writer {
+pub enum Writer {
     Client,
     KafkaController,
 }

@@ -35,6 +35,7 @@ use bytes::Bytes;
 
 use crate::ids::{DirectoryId, Epoch, Offset};
 use crate::log::checkpoint;
+use crate::log::file::{Directory, FileName, FileOp, FileRange, Replaced};
 use crate::log::segment::Segment;
 use crate::log::snapshot::{PIECE_BYTES, Snapshot};
 use crate::log::{
@@ -42,8 +43,6 @@ use crate::log::{
     SnapshotId, Stored,
 };
 use crate::record::{RecordBatch, VoterRecord};
-
-pub use crate::compat::log::layout::*;
 
 /// The places of the log's bytes: the segments with their lengths and sparse indexes.
 ///

@@ -42,7 +42,7 @@ pub struct Log {
     tail_bytes_max: usize,
     unflushed_bytes: usize,
     in_flight: VecDeque<InFlight>,
-    quirks: Plants,
+    plants: Plants,
 }
 
 /// The result of a read.
@@ -74,7 +74,7 @@ struct InFlight {
 
 impl Log {
     /// The log after recovery. `tail_bytes_max` limits the batches in memory.
-    pub fn recover(recovered: &Recovered, tail_bytes_max: usize, quirks: Plants) -> Log {
+    pub fn recover(recovered: &Recovered, tail_bytes_max: usize, plants: Plants) -> Log {
         let mut log = Log {
             start: recovered.start,
             flushed: recovered.flushed,
@@ -87,7 +87,7 @@ impl Log {
             tail_bytes_max,
             unflushed_bytes: 0,
             in_flight: VecDeque::new(),
-            quirks,
+            plants,
         };
         let mut at = log.tail_start();
         for batch in &log.tail {
@@ -96,7 +96,7 @@ impl Log {
         }
         assert!(at == log.end, "the recovered tail reaches the end of the log: {at} of {}", log.end);
         assert!(log.epochs.last().is_none_or(|last| last.start < log.end), "the last epoch has a record");
-        if quirks.contains(Plant::RecoveredCountsUnsynced) {
+        if plants.contains(Plant::RecoveredCountsUnsynced) {
             log.flushed = log.end;
         }
         log.unflushed_bytes = log.bytes_between(log.flushed, log.end);
@@ -130,7 +130,7 @@ impl Log {
     /// Operation `seq` and all earlier ones are durable (R1). Returns whether `flushed` has advanced.
     pub fn on_disk_done(&mut self, seq: DiskSeq) -> bool {
         let before = self.flushed;
-        let vouches_for_all = self.quirks.contains(Plant::CompletionVouchesForAll);
+        let vouches_for_all = self.plants.contains(Plant::CompletionVouchesForAll);
         while let Some(done) = self.in_flight.front().filter(|first| first.seq <= seq || vouches_for_all) {
             // After a truncation, the registered end of an earlier operation may be above that of a later one. Both are
             // limited to the new end, so both count.
@@ -177,7 +177,7 @@ impl Log {
             under_way.end = under_way.end.min(end);
         }
         self.epochs.truncate_from(end);
-        self.producers.truncate(if self.quirks.contains(Plant::TruncationForgetsProducers) {
+        self.producers.truncate(if self.plants.contains(Plant::TruncationForgetsProducers) {
             Offset::ZERO
         } else {
             end
@@ -258,12 +258,12 @@ impl Log {
         }
         // The records of an older epoch end below the start, where this log cannot show that they differ.
         let is_older = self.epochs.entries().first().is_some_and(|first| epoch < first.epoch);
-        let is_trusted = end == self.start && self.quirks.contains(Plant::FetchAtStartUnchecked);
+        let is_trusted = end == self.start && self.plants.contains(Plant::FetchAtStartUnchecked);
         if is_older && self.start > Offset::ZERO {
             return if is_trusted { Position::Valid } else { Position::BeforeStart };
         }
         let (own_epoch, own_end) = self.end_of_epoch(epoch);
-        if own_epoch == epoch && (end <= own_end || self.quirks.contains(Plant::FetchTrustsEpoch)) {
+        if own_epoch == epoch && (end <= own_end || self.plants.contains(Plant::FetchTrustsEpoch)) {
             return Position::Valid;
         }
         Position::Diverging { epoch: own_epoch, end: own_end }
@@ -273,7 +273,7 @@ impl Log {
     /// [`EpochIndex::end_of`].)
     pub fn end_of_epoch(&self, epoch: Epoch) -> (Epoch, Offset) {
         let (floor, end) = self.epochs.end_of(epoch, self.end);
-        (floor, if self.quirks.contains(Plant::EpochsNeverEnd) { self.end } else { end })
+        (floor, if self.plants.contains(Plant::EpochsNeverEnd) { self.end } else { end })
     }
 
     /// The offset of the first record.
@@ -350,7 +350,7 @@ impl Log {
 
     /// Removes the oldest batches from memory until the limit is met, but only durable ones.
     fn evict(&mut self) {
-        while self.tail_bytes > self.tail_bytes_max && !self.quirks.contains(Plant::WholeLogInMemory) {
+        while self.tail_bytes > self.tail_bytes_max && !self.plants.contains(Plant::WholeLogInMemory) {
             let Some(oldest) = self.tail.front().filter(|oldest| oldest.end() <= self.flushed) else { return };
             self.tail_bytes -= oldest.size_bytes();
             self.cold.push_back(oldest.base_offset());

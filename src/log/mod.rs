@@ -13,18 +13,18 @@
 //! ```
 
 mod background;
-pub mod checkpoint;
-pub mod dump;
+pub(crate) mod checkpoint;
+pub(crate) mod dump;
 mod dump_control;
-pub mod epochs;
+pub(crate) mod epochs;
 pub(crate) mod file;
 mod identity;
-pub mod layout;
-pub mod log;
-pub mod producers;
-pub mod queue;
-pub mod quorum_state;
-pub mod recovery;
+pub(crate) mod layout;
+pub(crate) mod log;
+pub(crate) mod producers;
+pub(crate) mod queue;
+pub(crate) mod quorum_state;
+pub(crate) mod recovery;
 mod retention;
 mod segment;
 pub(crate) mod snapshot;
@@ -39,7 +39,7 @@ pub use queue::{FileQueue, QueuedOp};
 
 pub(crate) use background::BackgroundQueue;
 pub use quorum_state::QuorumState;
-pub use recovery::{Cut, Demand, Recovered, Recovery, RecoveryError};
+pub use recovery::{Cut, Demand, Recovered, Recovery, RecoveryError, RecoveryOptions};
 
 pub(crate) use identity::{Beginning, LogId, LogIdentity, Writer};
 pub(crate) use layout::snapshots::SnapshotOp;
@@ -140,7 +140,7 @@ pub struct MetaProperties {
 
 /// The lines that kraftbed adds to `meta.properties`. Kafka ignores them.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct OwnProperties {
+pub struct OwnProperties {
     /// The directory ids that the node has given up, the last one first (R24).
     pub former_directories: Vec<DirectoryId>,
     /// The final id of the log (R28).

@@ -11,7 +11,7 @@ use crate::time::Timestamp;
 
 /// When a node takes snapshots, and which records it keeps. The defaults are Kafka's, except that nothing is removed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct SnapshotSettings {
+pub struct SnapshotSettings {
     /// (`kraftbed.log.cleanup`.)
     pub cleanup: Cleanup,
     /// The applied bytes after which a snapshot is taken, 20 MiB. (`metadata.log.max.record.bytes.between.snapshots`.)
@@ -37,7 +37,7 @@ pub(crate) struct SnapshotSettings {
 
 /// Whether the records below a snapshot are removed.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) enum Cleanup {
+pub enum Cleanup {
     /// Snapshots only shorten the start of the node.
     #[default]
     Keep,
@@ -46,7 +46,7 @@ pub(crate) enum Cleanup {
 
 /// A snapshot that has its name.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct SnapshotFile {
+pub struct SnapshotFile {
     pub bytes: u64,
     /// The time in its header.
     pub written: Timestamp,
@@ -54,7 +54,7 @@ pub(crate) struct SnapshotFile {
 
 /// The files that remain after cleaning.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Cleaning {
+pub struct Cleaning {
     /// The base offset of the first segment.
     pub start: Offset,
     pub oldest: SnapshotId,

@@ -31,7 +31,7 @@ use crate::time::Timestamp;
 
 /// The state that the committed records below `id.end` leave.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Snapshot {
+pub struct Snapshot {
     pub id: SnapshotId,
     /// The time in the header. In this node's snapshots it comes from the node's clock, because clients set the times of records.
     pub written: Timestamp,
@@ -43,7 +43,7 @@ pub(crate) struct Snapshot {
 
 /// The data records of a snapshot of kraftbed.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct SnapshotState {
+pub struct SnapshotState {
     pub producers: ProducerTable,
     /// The index for searches by timestamp.
     pub times: Bytes,

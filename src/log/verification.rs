@@ -41,14 +41,14 @@ enum Stage {
 
 /// The result of a check.
 #[derive(Debug)]
-pub(crate) struct Verified {
+pub struct Verified {
     /// From the base offset of the segment to the end of the records that were to be verified.
     pub offsets: Range<Offset>,
     pub state: SegmentState,
 }
 
 #[derive(Debug)]
-pub(crate) enum SegmentState {
+pub enum SegmentState {
     Intact,
     /// The records are intact, but an index file is missing or differs from this content.
     WrongIndexes(IndexFiles),
@@ -60,7 +60,7 @@ pub(crate) enum SegmentState {
 
 /// The right content of the index files of one segment.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct IndexFiles {
+pub struct IndexFiles {
     pub base: Offset,
     pub offset_index: Bytes,
     pub time_index: Bytes,

@@ -92,18 +92,18 @@ impl Command {
 pub struct KvMachine {
     held: BTreeMap<u32, u64>,
     digest: Digest,
-    quirks: Plants,
+    plants: Plants,
 }
 
 impl KvMachine {
     /// A machine that has applied no command.
-    pub fn new(quirks: Plants) -> KvMachine {
-        KvMachine { quirks, ..KvMachine::default() }
+    pub fn new(plants: Plants) -> KvMachine {
+        KvMachine { plants, ..KvMachine::default() }
     }
 
     /// The machine of a snapshot; `None` for other bytes.
-    pub(crate) fn restored(mut bytes: &[u8], quirks: Plants) -> Option<KvMachine> {
-        let mut machine = KvMachine { digest: Digest::from_state(bytes.try_get_u64().ok()?), ..KvMachine::new(quirks) };
+    pub(crate) fn restored(mut bytes: &[u8], plants: Plants) -> Option<KvMachine> {
+        let mut machine = KvMachine { digest: Digest::from_state(bytes.try_get_u64().ok()?), ..KvMachine::new(plants) };
         while !bytes.is_empty() {
             machine.held.insert(bytes.try_get_u32().ok()?, bytes.try_get_u64().ok()?);
         }
@@ -124,7 +124,7 @@ impl KvMachine {
     /// if this is the expected value.
     pub fn execute(&mut self, offset: Offset, command: Command) -> Option<u64> {
         let found = self.get(command.key());
-        let sets_all = self.quirks.contains(Plant::FailedCasSets);
+        let sets_all = self.plants.contains(Plant::FailedCasSets);
         match command {
             Command::Put { key, value } => _ = self.held.insert(key, value),
             Command::Cas { key, from, to } if from == found || sets_all => _ = self.held.insert(key, to),
@@ -252,7 +252,7 @@ mod tests {
     }
 
     #[test]
-    fn a_failed_cas_sets_the_value_with_the_quirk() {
+    fn a_failed_cas_sets_the_value_with_the_plant() {
         let mut machine = KvMachine::new(Plants::NONE.and(Plant::FailedCasSets));
         let cas = Command::Cas { key: 1, from: Some(4), to: 5 };
         assert_eq!((machine.execute(Offset(0), cas), machine.get(1)), (None, Some(5)));

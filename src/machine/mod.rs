@@ -3,9 +3,9 @@
 //! The state of a machine depends only on the committed log. Two nodes that have applied the same batches have the same
 //! digest, however many came at once. Checkers compare these digests.
 
-pub mod kv;
-pub mod log;
-pub mod monotonic;
+pub(crate) mod kv;
+pub(crate) mod log;
+pub(crate) mod monotonic;
 
 pub use kv::{Command, KvMachine};
 pub use log::LogMachine;

@@ -269,7 +269,7 @@ impl Stage {
             let listed = (1..=voters).map(voter).filter(|_| quorum == "static");
             let mut raft = raft::Config::new(ReplicaId(id), VoterSet::new(listed.collect()));
             raft.bootstrap.extend((1..=nodes).map(|id| listener(id).endpoint).filter(|_| quorum != "static"));
-            (raft.listeners, raft.quirks) = (vec![listener(id)], settings.plants);
+            (raft.listeners, raft.plants) = (vec![listener(id)], settings.plants);
             // The node with the lowest id campaigns first.
             raft.election_timeout = Duration::from_millis(100 * 3u64.pow(id));
             raft.fetch_timeout += raft.election_timeout;

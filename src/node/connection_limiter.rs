@@ -22,8 +22,6 @@ use litemap::LiteMap;
 use crate::node::backlog::counted_bytes;
 use crate::protocol::ConnectionId;
 
-pub use crate::compat::node::connection_limiter::*;
-
 /// The connections and their slots.
 #[derive(Debug)]
 pub struct ConnectionLimiter {

@@ -7,8 +7,6 @@ use litemap::LiteMap;
 use crate::protocol::Api;
 use crate::protocol::maintenance::MaintenanceApi;
 
-pub use crate::compat::node::metrics::*;
-
 /// Counts since the node started.
 #[derive(Clone, Debug, Default)]
 pub struct Metrics {

@@ -24,17 +24,17 @@ pub(crate) mod applied;
 pub(crate) mod backlog;
 #[cfg(test)]
 mod cluster_tests;
-pub mod config;
-pub mod connection_limiter;
+pub(crate) mod config;
+pub(crate) mod connection_limiter;
 mod inbound;
-pub mod metrics;
-pub mod node;
+pub(crate) mod metrics;
+pub(crate) mod node;
 pub(crate) mod output;
 pub(crate) mod peer;
 pub(crate) mod serve;
-pub mod settings;
+pub(crate) mod settings;
 pub(crate) mod start;
-pub mod vote_right;
+pub(crate) mod vote_right;
 pub(crate) mod wire;
 
 pub use config::Config;
@@ -48,8 +48,6 @@ use crate::log::{DiskSeq, Gone, LoadId};
 use crate::node::wire::peer_request::DecodedFrame;
 use crate::protocol::ConnectionId;
 use crate::time::Instant;
-
-pub use crate::compat::node::root::*;
 
 /// An input from the driver to a node.
 #[derive(Clone, Debug)]

@@ -104,7 +104,7 @@ enum Awaited {
 
 impl Node {
     /// Starts a node from the recovered state of its disk. With `features`, snapshots are on and voters can change.
-    pub(crate) fn new(
+    pub fn new(
         config: Config,
         durable: Recovered,
         features: Option<Features>,
@@ -115,17 +115,18 @@ impl Node {
     ) -> Node {
         let correlation = (prng.word() >> 33) as i32;
         let replica_prng = Prng::new(prng.word(), 0);
-        if config.raft.quirks.contains(Plant::ProducerIdsBeginAnew) {
+        if config.raft.plants.contains(Plant::ProducerIdsBeginAnew) {
             prng = Prng::new(config.raft.id.0.into(), 0);
         }
         let mut effects = Vec::new();
         let directory = Some(durable.meta.directory_id);
-        let replica = Replica::start(config.raft.clone(), durable, features.as_ref(), replica_prng, now, &mut effects);
+        let replica =
+            Replica::recover(config.raft.clone(), durable, features.as_ref(), replica_prng, now, &mut effects);
         let mut node = Node {
             names: Names::of(&config),
             listeners: Listeners::new(ReplicaKey { id: config.raft.id, directory }),
             inbound: InboundConnections::new(&config),
-            applied: AppliedState::new(config.machine, config.raft.producers_max, config.raft.quirks),
+            applied: AppliedState::new(config.machine, config.raft.producers_max, config.raft.plants),
             config,
             replica,
             layout,
@@ -156,7 +157,7 @@ impl Node {
     }
 
     /// Handles one input, and appends its outputs to `out`, which the caller reuses.
-    pub(crate) fn handle(&mut self, now: Now, input: Input, out: &mut Vec<Output>) {
+    pub fn handle(&mut self, now: Now, input: Input, out: &mut Vec<Output>) {
         if self.is_stopped {
             return;
         }
@@ -170,7 +171,7 @@ impl Node {
                 let outcome = self.peers.on_lost(connection);
                 self.receive(now, outcome);
             }
-            Input::Closed { .. } if self.config.raft.quirks.contains(Plant::ClosedConnectionsKept) => {}
+            Input::Closed { .. } if self.config.raft.plants.contains(Plant::ClosedConnectionsKept) => {}
             Input::Closed { connection } => self.inbound.forget(connection),
             Input::DiskDone { seq } => self.inbox.push_back(step::Input::DiskDone { seq }),
             Input::Loaded { load, bytes } => self.on_loaded(load, bytes, out),
@@ -237,7 +238,7 @@ impl Node {
         if connection.is_outbound() {
             return self.peers.on_connected(connection, &self.names, out);
         }
-        let listener = if self.config.raft.quirks.contains(Plant::ClientsSentToPeers) { 0 } else { listener };
+        let listener = if self.config.raft.plants.contains(Plant::ClientsSentToPeers) { 0 } else { listener };
         self.inbound.open(connection, listener, &mut self.metrics, out);
     }
 
@@ -332,7 +333,7 @@ impl Node {
             Ok(Handled::Wait(PendingResponse::Raft, step::Input::Request { body, .. })) => {
                 let voters = self.replica.voters();
                 let is_voter = body.sender().is_some_and(|sender| voters.find(sender).is_some());
-                let waits = self.config.raft.quirks.contains(Plant::VotersWaitWithClients);
+                let waits = self.config.raft.plants.contains(Plant::VotersWaitWithClients);
                 if is_voter && !waits { RequestSource::Voter } else { RequestSource::Stranger }
             }
             Ok(Handled::Learned(..)) => RequestSource::Voter,
@@ -410,7 +411,7 @@ impl Node {
                 self.inbox.clear();
                 return;
             }
-            self.replica.handle(now, input, &mut self.effects);
+            self.replica.step(now, input, &mut self.effects);
             self.carry_out(now, out);
         }
     }
@@ -436,13 +437,13 @@ impl Node {
             Effect::AnswerChange { ticket, outcome } => self.on_outcome(now, ticket, &outcome, out),
             Effect::Disk { seq, op } => {
                 self.layout.plan(seq, op, &mut self.file_ops);
-                if !self.config.raft.quirks.is_empty() {
-                    plant_bugs(&mut self.file_ops, self.config.raft.quirks);
+                if !self.config.raft.plants.is_empty() {
+                    plant_bugs(&mut self.file_ops, self.config.raft.plants);
                 }
                 self.queue_file_ops(seq, out);
             }
             Effect::SnapshotDisk { seq, op } => {
-                self.layout.plan_snapshot(seq, op, self.config.raft.quirks, &mut self.file_ops);
+                self.layout.plan_snapshot(seq, op, self.config.raft.plants, &mut self.file_ops);
                 self.queue_file_ops(seq, out);
             }
             Effect::ReplaceMeta { seq, meta, own } => {

@@ -11,7 +11,7 @@ use crate::record::RecordBatch;
 
 /// An output of a node. The driver carries them out in order.
 #[derive(Debug)]
-pub(crate) enum Output {
+pub enum Output {
     /// Open a connection, and report `Opened` or `Closed` with this id.
     Connect { connection: ConnectionId, endpoint: Endpoint, purpose: Purpose },
     /// The connection of a probe carries the requests to this replica from here on. Only the judge needs to know.
@@ -53,7 +53,7 @@ pub(crate) enum Output {
 
 /// The reason for which a node opens a connection. Its endpoint may lead to another node than the intended one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Purpose {
+pub enum Purpose {
     /// Requests to this replica.
     Replica(ReplicaId),
     /// Requests to any node that knows the leader.

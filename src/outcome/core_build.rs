@@ -10,7 +10,7 @@ use crate::digest::Digest;
 /// A core as it describes itself in `hello_ok`. Results keep a list of these under the key `core_builds`.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
-pub(crate) struct CoreBuild {
+pub struct CoreBuild {
     /// The core as the user or the scenario names it, without switches: `etcd`, or a command.
     pub core: String,
     /// The hash of each jar or module, by its name.

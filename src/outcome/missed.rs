@@ -8,7 +8,7 @@ use crate::scenario::drawn::Plan;
 
 /// One such step in one run.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct MissedStep {
+pub struct MissedStep {
     /// The index among the steps of the plan.
     pub step: usize,
     pub cause: MissCause,
@@ -67,7 +67,7 @@ pub(crate) fn exceeds_chance(runs_in_vain: u64, runs: u64) -> bool {
 /// Why a step has missed, the most harmless cause first.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub(crate) enum MissCause {
+pub enum MissCause {
     /// There was nothing left to do, as for the restart of a running node.
     GoalHolds,
     /// The step has found no node or link, was not allowed, or has waited in vain. Another seed may differ.

@@ -8,18 +8,18 @@
 //!
 //! This module knows the format of frames, but not their meaning, which `node` and `client` know.
 
-pub mod codec;
-pub mod connection;
-pub mod errors;
-pub mod fetch_writer;
-pub mod fields;
-pub mod frame;
+pub(crate) mod codec;
+pub(crate) mod connection;
+pub(crate) mod errors;
+pub(crate) mod fetch_writer;
+pub(crate) mod fields;
+pub(crate) mod frame;
 pub(crate) mod maintenance;
-pub mod old_voters;
-pub mod schema;
-pub mod software;
-pub mod special;
-pub mod versions;
+pub(crate) mod old_voters;
+pub(crate) mod schema;
+pub(crate) mod software;
+pub(crate) mod special;
+pub(crate) mod versions;
 
 pub use frame::{Frame, FrameCutter, FrameError};
 pub use software::Software;

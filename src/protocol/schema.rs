@@ -9,7 +9,7 @@
 //! A shape lists the fields in wire order, each with the versions that contain it. Tests compare every shape with the
 //! decoder's own messages.
 
-pub mod answers;
+pub(crate) mod answers;
 pub(crate) mod snapshots;
 pub(crate) mod voters;
 

@@ -56,7 +56,7 @@ pub struct Config {
     /// The recovery point is written after this many flushed bytes, 1 MiB, and also after a delay and at shutdown.
     pub recovery_point_bytes: usize,
     /// Planted bugs.
-    pub quirks: Plants,
+    pub plants: Plants,
 }
 
 impl Config {
@@ -84,7 +84,7 @@ impl Config {
             producers_max: PRODUCERS_MAX,
             batch_bytes_max: 8 << 20,
             recovery_point_bytes: 1 << 20,
-            quirks: Plants::NONE,
+            plants: Plants::NONE,
         }
     }
 }

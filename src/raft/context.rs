@@ -103,7 +103,7 @@ pub(super) struct Context {
 impl Context {
     /// The planted bugs that this node has.
     pub fn plants(&self) -> Plants {
-        self.config.quirks
+        self.config.plants
     }
 
     /// Whether the driver knows all effects. The released entry points know no snapshots, voter changes or background writes.

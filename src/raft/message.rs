@@ -231,7 +231,7 @@ pub enum Fetched {
 
 /// A request for a part of a snapshot. Each field is `None` if it is negative on the wire.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct FetchSnapshotRequest {
+pub struct FetchSnapshotRequest {
     /// The sender; `None` for a client.
     pub replica: Option<ReplicaKey>,
     /// The sender's epoch.
@@ -244,7 +244,7 @@ pub(crate) struct FetchSnapshotRequest {
 
 /// As [`Response`], for a FetchSnapshot.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct FetchSnapshotResponse {
+pub struct FetchSnapshotResponse {
     pub error: ErrorCode,
     pub epoch: Epoch,
     pub leader: Option<ReplicaId>,
@@ -256,7 +256,7 @@ pub(crate) struct FetchSnapshotResponse {
 
 /// The result of a FetchSnapshot.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum SnapshotChunk {
+pub enum SnapshotChunk {
     /// The response has an error.
     None,
     /// Error 98: the leader has no such snapshot.
@@ -269,7 +269,7 @@ pub(crate) enum SnapshotChunk {
 
 /// The answer to a probe.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct ProbeAnswer {
+pub struct ProbeAnswer {
     /// The range of `kraft.version` in the receiver's answer to ApiVersions.
     pub kraft_versions: (i16, i16),
     pub response: Response,
@@ -277,7 +277,7 @@ pub(crate) struct ProbeAnswer {
 
 /// A request to change the voters (KIP-853).
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum VoterChange {
+pub enum VoterChange {
     /// AddRaftVoter. Without `waits_for_commit`, it is answered at the append.
     Add { key: ReplicaKey, listeners: Vec<Listener>, waits_for_commit: bool },
     /// RemoveRaftVoter.
@@ -290,7 +290,7 @@ pub(crate) enum VoterChange {
 
 /// The answer to a [`VoterChange`].
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct ChangeOutcome {
+pub struct ChangeOutcome {
     /// Kafka's error code; 0 if the change is made.
     pub error: i16,
     pub message: String,

@@ -190,7 +190,7 @@
 
 mod apply;
 mod calls;
-pub mod config;
+pub(crate) mod config;
 mod conflict;
 mod context;
 mod gate;
@@ -198,13 +198,13 @@ mod identity;
 mod invariants;
 mod loaded;
 mod membership;
-pub mod message;
-pub mod note;
+pub(crate) mod message;
+pub(crate) mod note;
 mod parked;
 mod probes;
 mod recovering;
 mod recovery_point;
-pub mod replica;
+pub(crate) mod replica;
 mod requests;
 mod responses;
 mod role;
@@ -214,13 +214,14 @@ mod snapshots;
 pub(crate) mod step;
 mod transition;
 mod verification;
-pub mod view;
-pub mod voters;
+pub(crate) mod view;
+pub(crate) mod voters;
 
 pub use config::Config;
 pub use message::{ErrorCode, Request, Response};
 pub use note::Note;
 pub use replica::Replica;
+pub use step::{Effect, Input};
 pub use view::{Progress, Published, RoleKind, View, VoteRight};
 pub use voters::{Voter, VoterHistory, VoterSet};
 
@@ -234,8 +235,6 @@ use crate::ids::{Endpoint, Epoch, Offset, ReplicaId, ReplicaKey};
 use crate::log::SequenceError;
 use crate::record::RecordBatch;
 use crate::time::Instant;
-
-pub use crate::compat::raft::root::*;
 
 /// The id of a request that waits for a [`TicketResponse`]. The node chooses it; it is unique within an incarnation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

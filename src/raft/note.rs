@@ -49,7 +49,7 @@ pub enum Note {
 
 /// An event about snapshots. It is no [`Note`], because that type is part of the format of traces.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum SnapshotNote {
+pub enum SnapshotNote {
     /// A snapshot that this node has taken is durable under its name.
     Saved { id: SnapshotId, bytes: u64 },
     /// The leader has offered a snapshot, and the follower begins to fetch it.
@@ -77,7 +77,7 @@ pub(crate) enum SnapshotNote {
 
 /// An event about the voters, their addresses, or this replica's key.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum VoterNote {
+pub enum VoterNote {
     /// These voters are in force: at the start of a node in a dynamic quorum, and after each change of their keys or of the
     /// version. `offset` is that of their record; `None` if the bootstrap checkpoint or the configuration names them.
     Changed { voters: Vec<ReplicaKey>, kraft_version: i16, offset: Option<Offset> },

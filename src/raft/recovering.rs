@@ -160,10 +160,10 @@ fn conclude_inquiry(ctx: &mut Context) -> Option<Epoch> {
 /// Handles the high watermark in a fetch response. The first one from a leader after the marked epoch is the offset that
 /// the log must reach.
 pub(super) fn on_fetched(ctx: &mut Context, told: Option<Offset>) {
-    let (epoch, quirks, end) = (ctx.election.epoch, ctx.plants(), ctx.log.end());
-    let told = told.or(quirks.contains(Plant::RecoversWithoutHighWatermark).then_some(end));
+    let (epoch, plants, end) = (ctx.election.epoch, ctx.plants(), ctx.log.end());
+    let told = told.or(plants.contains(Plant::RecoversWithoutHighWatermark).then_some(end));
     if let Some(Loss { above, until_flushed: until @ None }) = &mut ctx.vote_recovery.loss
-        && (epoch > *above || quirks.contains(Plant::RecoversInSameEpoch))
+        && (epoch > *above || plants.contains(Plant::RecoversInSameEpoch))
     {
         *until = told;
     }

@@ -20,7 +20,7 @@ use crate::time::Instant;
 
 /// An input from the driver to the replica.
 #[derive(Debug)]
-pub(crate) enum Input {
+pub enum Input {
     /// Time has passed; a deadline may have come.
     Tick,
     /// A request from a peer. `link` is the connection on which it arrived, and `log` the identity of the sender's log.
@@ -59,7 +59,7 @@ pub(crate) enum Input {
 
 /// An effect of a step. The driver carries them out in order.
 #[derive(Debug)]
-pub(crate) enum Effect {
+pub enum Effect {
     /// Send a request. It replaces an unanswered request to the same destination.
     Send { to: Destination, call: CallId, body: Request },
     /// The same for a FetchSnapshot.
@@ -106,7 +106,7 @@ pub(crate) enum Effect {
 
 /// The part of a segment that an [`Effect::Verify`] is about.
 #[derive(Clone, Copy, Debug)]
-pub(crate) enum Piece {
+pub enum Piece {
     /// The beginning of the segment with the record at `from`. The check ends at `flushed` at the latest.
     First { from: Offset, flushed: Offset },
     /// The part after the last piece.

@@ -8,14 +8,14 @@
 //!
 //! This module does not know the meaning of an epoch, nor where a batch is stored.
 
-pub mod batch;
-pub mod builder;
-pub mod compress;
-pub mod control;
+pub(crate) mod batch;
+pub(crate) mod builder;
+pub(crate) mod compress;
+pub(crate) mod control;
 mod primitives;
-pub mod produced;
-pub mod record;
-pub mod writer;
+pub(crate) mod produced;
+pub(crate) mod record;
+pub(crate) mod writer;
 
 pub(crate) use batch::checksum_of;
 pub use batch::{BatchHeader, Batches, DecodeError, Fault, RecordBatch, seal_again};

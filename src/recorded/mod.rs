@@ -2,16 +2,16 @@
 
 mod ambiguity;
 pub(crate) mod availability;
-pub mod check;
-pub mod conflict;
-pub mod decisions;
+pub(crate) mod check;
+pub(crate) mod conflict;
+pub(crate) mod decisions;
 pub(crate) mod files;
 pub(crate) mod folders;
-pub mod initial_value;
+pub(crate) mod initial_value;
 mod kafka;
 pub(crate) mod keys;
 mod objects;
 mod order;
 pub(crate) mod page;
-pub mod reading;
+pub(crate) mod reading;
 mod unread;

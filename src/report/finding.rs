@@ -7,7 +7,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::check::kinds;
-use crate::compat::outcome::older;
 use crate::history;
 use crate::history::explain::labels;
 use crate::history::operation::{self as live, Invocation, Outcome};
@@ -15,6 +14,7 @@ use crate::history::value;
 use crate::plain::counted;
 use crate::raft::note::Note;
 use crate::raft::view::RoleKind;
+use crate::report::older;
 use crate::report::result::{Core, Summary};
 use crate::report::story::{self, Moment, Story};
 use crate::report::{Ending, Finding, Operation, Prefix};

@@ -27,21 +27,22 @@
 
 mod appearance;
 pub(crate) mod availability;
-pub mod columns;
+pub(crate) mod columns;
 pub(crate) mod comparison;
-pub mod export;
+pub(crate) mod export;
 pub(crate) mod extras;
-pub mod finding;
-pub mod html;
-pub mod index;
-pub mod junit;
+pub(crate) mod finding;
+pub(crate) mod html;
+pub(crate) mod index;
+pub(crate) mod junit;
 pub(crate) mod listing;
+pub(crate) mod older;
 pub(crate) mod plots;
-pub mod recorded;
-pub mod result;
-pub mod schema;
-pub mod story;
-pub mod tracks;
+pub(crate) mod recorded;
+pub(crate) mod result;
+pub(crate) mod schema;
+pub(crate) mod story;
+pub(crate) mod tracks;
 pub(crate) mod xml;
 
 pub use html::page;

@@ -12,7 +12,7 @@ use crate::scenario::text::whole;
 
 /// The value of a setting.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum CoreSetting {
+pub enum CoreSetting {
     Switch(bool),
     Number(u64),
 }

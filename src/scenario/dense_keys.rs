@@ -12,7 +12,7 @@ use crate::scenario::text::show_duration;
 
 /// The values of the keys. By default all are off.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) struct DenseKeys {
+pub struct DenseKeys {
     /// The mean time between two random faults.
     pub every: Option<Duration>,
     /// The share of the faults of single nodes that wait for a critical moment.

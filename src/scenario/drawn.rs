@@ -19,7 +19,7 @@ use crate::scenario::upgrade::Upgrade;
 
 /// The plan of one run.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Plan {
+pub struct Plan {
     /// The scenario's name: its file name without `.json`.
     pub name: String,
     /// Why it exists, one sentence.

@@ -103,7 +103,7 @@ macro_rules! faults {
     (@all $($kind:ident: $name:literal, $family:ident, $source:ident, $needs:ident, $about:literal;)*) => {
         /// A kind of fault. A released kind has the same number as in [`FaultKind`].
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-        pub(crate) enum Fault {
+        pub enum Fault {
             $($kind,)*
         }
 
@@ -162,7 +162,7 @@ faults! {
 
 /// The harm that a fault can do, the mildest first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Severity {
+pub enum Severity {
     NoFault,
     /// Faults of the network and of clocks, pauses and slow syncs. No process ends.
     Timing,

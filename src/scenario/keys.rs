@@ -11,8 +11,6 @@ use crate::scenario::script::{Advertised, Format};
 use crate::scenario::settings::SETTINGS;
 use crate::scenario::{Fault, snapshot_keys};
 
-pub use crate::compat::scenario::keys::*;
-
 /// The scenario itself. By `about`, readers and the library recognise a file as a scenario. `$schema` is for editors, and changes
 /// nothing.
 pub const SCENARIO: &[&str] = &[

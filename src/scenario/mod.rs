@@ -18,43 +18,41 @@
 //! The language by example is `scenarios/README.md`, its grammar `scenarios/schema.json`; both are tested against [`keys`].
 
 pub(crate) mod core_settings;
-pub mod decisions;
+pub(crate) mod decisions;
 pub(crate) mod dense_keys;
-pub mod describe;
-pub mod draw;
+pub(crate) mod describe;
+pub(crate) mod draw;
 pub(crate) mod drawn;
-pub mod error;
+pub(crate) mod error;
 mod expect;
-pub mod fault;
+pub(crate) mod fault;
 mod idle_steps;
-pub mod json;
+pub(crate) mod json;
 pub(crate) mod kept;
-pub mod keys;
+pub(crate) mod keys;
 pub(crate) mod node_settings;
 pub(crate) mod outages;
 pub(crate) mod overrides;
 pub(crate) mod power_loss;
 pub(crate) mod quorum_keys;
-pub mod reader;
+pub(crate) mod reader;
 mod repeats;
 pub(crate) mod roles;
-pub mod scenario;
+pub(crate) mod scenario;
 pub(crate) mod script;
-pub mod settings;
+pub(crate) mod settings;
 pub(crate) mod snapshot_keys;
 mod step_places;
-pub mod steps;
-pub mod swarm;
+pub(crate) mod steps;
+pub(crate) mod swarm;
 pub(crate) mod sweep_keys;
-pub mod text;
+pub(crate) mod text;
 pub(crate) mod upgrade;
 mod voter_rules;
-mod workload;
-pub mod write;
+pub(crate) mod workload;
+pub(crate) mod write;
 
 pub use error::{ScenarioError, nearest};
 pub(crate) use fault::Fault;
 pub use fault::{Family, FaultKind};
 pub use scenario::Scenario;
-
-pub use crate::compat::scenario::root::*;

@@ -14,7 +14,7 @@ use crate::scenario::settings::{FETCH_MAX_WAIT, SETTINGS, Setting, Unit};
 
 /// By the id of a node: its own timeouts in nanoseconds, by their names.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct NodeSettings(BTreeMap<u32, BTreeMap<&'static str, u64>>);
+pub struct NodeSettings(BTreeMap<u32, BTreeMap<&'static str, u64>>);
 
 impl NodeSettings {
     /// Reads the key. `common` are the scenario's settings, and the ids are below `nodes`.

@@ -11,7 +11,7 @@ use crate::scenario::{Fault, ScenarioError, keys};
 
 /// Both keys.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) struct OutageKeys {
+pub struct OutageKeys {
     pub threshold: Option<Duration>,
     pub longest: Option<Duration>,
 }

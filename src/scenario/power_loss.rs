@@ -5,7 +5,7 @@ use crate::scenario::reader::{Node, Reader};
 
 /// The guarantees of a file system in a power loss, the weakest first.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) enum PowerLoss {
+pub enum PowerLoss {
     /// Only what was synced is safe.
     #[default]
     Posix,

@@ -10,7 +10,7 @@ use crate::scenario::text::show_rate;
 
 /// The way in which the nodes are formatted and configured. The default is a static quorum.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) struct QuorumKeys {
+pub struct QuorumKeys {
     /// Whether the run begins at `kraft.version` 1.
     pub is_dynamic: bool,
     pub auto_join: bool,
@@ -28,7 +28,7 @@ pub(crate) struct QuorumKeys {
 
 /// An operator who changes voters at random.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct OperatorKeys {
+pub struct OperatorKeys {
     /// The mean time between two goals.
     pub pause: Duration,
 }

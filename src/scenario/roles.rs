@@ -16,7 +16,7 @@ use crate::scenario::steps::check_name;
 
 /// Nodes that run the same program.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Role {
+pub struct Role {
     pub name: String,
     pub nodes: u32,
     /// A name or a command, with its settings.

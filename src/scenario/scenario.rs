@@ -117,7 +117,8 @@ impl Scenario {
 
     /// Settles every range with this seed, even if the text pins another one: see [`Scenario::seed`]. `name` is the
     /// scenario's name: its file name without `.json`.
-    pub(crate) fn plan(&self, seed: u64, name: &str) -> Plan {
+    #[doc(hidden)]
+    pub fn plan(&self, seed: u64, name: &str) -> Plan {
         let properties: Vec<&str> = self.properties.iter().map(String::as_str).collect();
         let reader = Reader { file: &self.file, draws: Draws::Seeded(seed), properties: &properties };
         let drawn = read(&reader, &self.root);
@@ -315,7 +316,7 @@ impl Scenario {
     }
 
     /// The bugs that it plants.
-    pub fn quirks(&self) -> Plants {
+    pub fn plants(&self) -> Plants {
         self.least.plants
     }
 
@@ -534,16 +535,16 @@ fn read_plant(reader: &Reader<'_>, node: &Node<'_>) -> Result<Plants, ScenarioEr
         _ => vec![node.clone()],
     };
     let known = Plant::ALL.iter().map(|plant| plant.name()).collect::<Vec<_>>();
-    let mut quirks = Plants::NONE;
+    let mut plants = Plants::NONE;
     for entry in entries {
         let name = reader.text(&entry)?;
         let Some(plant) = Plant::parse(name) else {
             let near = nearest(name, &known).map(|near| format!("{near:?}"));
             return Err(reader.wrong(&entry, near.unwrap_or_else(|| format!("one of {}", either(&known)))));
         };
-        quirks = quirks.and(plant);
+        plants = plants.and(plant);
     }
-    Ok(quirks)
+    Ok(plants)
 }
 
 /// The words of `otherwise`.

@@ -9,7 +9,7 @@ use crate::scenario::text::show_duration;
 
 /// The values of the keys. `scenarios/schema.json` explains each.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct SnapshotKeys {
+pub struct SnapshotKeys {
     /// Whether `cleanup` is `delete`.
     pub cleans: bool,
     /// `None` for the default, which depends on the duration: see [`SnapshotKeys::snapshot_bytes`].

@@ -17,8 +17,6 @@ use crate::scenario::script::{Action, Condition, Format, LeaderIs, Moment, Step,
 use crate::scenario::swarm::ClusterTraits;
 use crate::scenario::{Fault, keys, repeats};
 
-pub use crate::compat::scenario::steps::*;
-
 /// Reads a script and checks that it can be carried out: every node exists, every name is bound before it is used.
 pub struct ScriptReader<'a, 'r> {
     reader: &'r Reader<'a>,

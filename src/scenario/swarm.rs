@@ -11,8 +11,6 @@ use crate::scenario::fault::{Family, Needs, STRENGTHS};
 use crate::scenario::reader::{Node, Reader};
 use crate::scenario::{Fault, keys};
 
-pub use crate::compat::scenario::swarm::*;
-
 /// The traits of a cluster that decide which faults are possible.
 #[derive(Clone, Copy, Debug)]
 pub struct ClusterTraits {

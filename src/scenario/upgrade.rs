@@ -14,7 +14,7 @@ use crate::scenario::text::show_duration;
 
 /// The upgrade of a run. It concerns the nodes that begin with another core than kraftbed's.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Upgrade {
+pub struct Upgrade {
     /// The name or the command of the later core, with its settings.
     pub to: String,
     /// A node has the later core from its first restart at or after this time on.

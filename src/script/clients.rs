@@ -35,7 +35,7 @@ fn session_config(plan: &Plan, client: usize, nodes: &[Endpoint], draw: impl Fn(
     let mut config = Config::new(bootstrap, &format!("client-{client}"), "__cluster_metadata");
     config.request_timeout = plan.settings.request_timeout;
     config.delivery = Delivery::AtMostOnce;
-    config.quirks = plan.plants;
+    config.plants = plan.plants;
     // Users of another core may read at every node that answers.
     config.reads_anywhere = !plan.cores.is_empty();
     // One client in sixteen compresses its batches. With more, decompression would take most of the time, because the

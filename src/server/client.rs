@@ -3,7 +3,8 @@
 use std::io;
 use std::time::Duration;
 
-use crate::client::invocation::{Ending, Invocation};
+use crate::client::Completion;
+use crate::client::invocation::Invocation;
 use crate::client::{Config, Input, OperationId, Output, Session};
 use crate::prng::Prng;
 use crate::server::clock::Clock;
@@ -48,10 +49,10 @@ impl Client {
     }
 
     /// Asks, and waits until the session says what came of it: its operation timeout or an interrupt bounds the wait.
-    pub(crate) fn invoke(&mut self, ask: Invocation) -> io::Result<Ending> {
+    pub fn invoke(&mut self, ask: Invocation) -> io::Result<Completion> {
         let (id, now) = (self.next, self.clock.monotonic());
         self.next = OperationId(id.0 + 1);
-        self.session.invoke(now, id, ask, &mut self.outputs);
+        self.session.step(now, Input::Ask { id, ask }, &mut self.outputs);
         let (mut told, mut grace) = (self.carry_out(now), self.interrupt.grace());
         loop {
             if let Some((_, answer)) = told.into_iter().find(|(answered, _)| *answered == id) {
@@ -64,7 +65,7 @@ impl Client {
         }
     }
 
-    fn turn(&mut self) -> io::Result<Vec<(OperationId, Ending)>> {
+    fn turn(&mut self) -> io::Result<Vec<(OperationId, Completion)>> {
         self.network.flush();
         let deadline = self.session.deadline().into_iter().chain(self.network.deadline()).min();
         let patience = deadline.map_or(PATIENCE, |deadline| self.clock.until(deadline).min(PATIENCE));
@@ -84,7 +85,7 @@ impl Client {
         Ok(told)
     }
 
-    fn step(&mut self, input: Input) -> Vec<(OperationId, Ending)> {
+    fn step(&mut self, input: Input) -> Vec<(OperationId, Completion)> {
         let now: Instant = self.clock.monotonic();
         self.session.step(now, input, &mut self.outputs);
         self.outputs.extend(self.session.take_leaderless(now).map(|connection| Output::Close { connection }));
@@ -92,14 +93,14 @@ impl Client {
     }
 
     /// Carries out the outputs of the last step. Returns the operations that have ended.
-    fn carry_out(&mut self, now: Instant) -> Vec<(OperationId, Ending)> {
-        let mut told = Vec::from_iter(self.session.take_ending());
+    fn carry_out(&mut self, now: Instant) -> Vec<(OperationId, Completion)> {
+        let mut told = Vec::new();
         for output in self.outputs.drain(..) {
             match output {
                 Output::Connect { connection, endpoint } => self.network.connect(connection, &endpoint, now),
                 Output::Frame { connection, frame } => self.network.send(connection, frame),
                 Output::Close { connection } => self.network.close(connection, now),
-                Output::Told { id, told: answer } => told.push((id, Ending::Told(answer))),
+                Output::Told { id, told: answer } => told.push((id, answer)),
             }
         }
         told

@@ -25,24 +25,22 @@
 //!
 //! `lab/` starts local quorums of these servers, for benchmarks and fault tests.
 
-pub mod admin;
+pub(crate) mod admin;
 mod bootstrap_monitor;
-pub mod client;
-pub mod client_config;
-pub mod clock;
+pub(crate) mod client;
+pub(crate) mod client_config;
+pub(crate) mod clock;
 pub(crate) mod config_file;
-pub mod console;
+pub(crate) mod console;
 pub(crate) mod data;
-pub mod entropy;
+pub(crate) mod entropy;
 mod limits;
-pub mod load;
-pub mod metrics;
+pub(crate) mod load;
+pub(crate) mod metrics;
 pub(crate) mod net;
 mod providers;
-pub mod run;
-pub mod signals;
+pub(crate) mod run;
+pub(crate) mod signals;
 pub(crate) mod snapshot_monitor;
-pub mod vote_right_monitor;
+pub(crate) mod vote_right_monitor;
 mod voter_monitor;
-
-pub use crate::compat::server::root::*;

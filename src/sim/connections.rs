@@ -21,8 +21,6 @@ use crate::sort::Sort;
 use crate::time::Instant;
 use crate::trace::EventId;
 
-pub use crate::compat::sim::connections::*;
-
 /// A packet of one direction of a connection.
 #[derive(Clone, Debug)]
 pub enum Packet {

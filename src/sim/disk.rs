@@ -30,8 +30,6 @@ use crate::sim::disk::journal::Journal;
 use crate::sim::disk::tree::Tree;
 use crate::trace::EventId;
 
-pub use crate::compat::sim::disk::*;
-
 /// The number of a file on one disk; names come and go, and no file gets the number of another.
 pub type FileNumber = usize;
 

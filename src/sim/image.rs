@@ -34,8 +34,6 @@ use crate::sim::decide::{Stream, pick};
 use crate::sim::disk::journal::{Change, Journal};
 use crate::sim::disk::{Disk, File, FileNumber};
 
-pub use crate::compat::sim::image::*;
-
 /// The bytes that a disk writes as a whole or not at all.
 pub const SECTOR_BYTES: usize = 512;
 

@@ -45,35 +45,33 @@
 
 mod backlog;
 pub(crate) mod client_hosts;
-pub mod clock;
+pub(crate) mod clock;
 pub(crate) mod cluster;
-pub mod connections;
+pub(crate) mod connections;
 pub(crate) mod context;
-pub mod decide;
-pub mod disk;
+pub(crate) mod decide;
+pub(crate) mod disk;
 #[cfg(test)]
 mod disk_tests;
 pub(crate) mod drivers;
-pub mod foreign;
+pub(crate) mod foreign;
 pub(crate) mod hosts;
-pub mod image;
+pub(crate) mod image;
 pub(crate) mod limits;
 pub(crate) mod membership;
 pub(crate) mod monitor;
 pub(crate) mod net;
 pub(crate) mod panics;
-pub mod queue;
+pub(crate) mod queue;
 pub(crate) mod roster;
 pub(crate) mod runner;
 pub(crate) mod scheduled;
-pub mod world;
+pub(crate) mod world;
 
 pub use crate::script::HostId;
 pub use runner::RunOptions;
 pub use world::finish::Finished;
 pub use world::{World, WorldSize};
-
-pub use crate::compat::sim::root::*;
 
 /// The most nodes in one world, observers included.
 pub const NODES_MAX: usize = crate::scenario::scenario::NODES_MAX as usize;

@@ -44,7 +44,7 @@ pub(crate) struct Runner<'r> {
 
 /// A run that is over.
 #[derive(Debug)]
-pub(crate) struct Played {
+pub struct Played {
     pub finished: Finished,
     /// The faults of the nemesis and the steps of the script, if the run was recorded.
     pub actions: Vec<TimedAction>,
@@ -166,6 +166,11 @@ impl Played {
 #[cfg(test)]
 pub(crate) fn run(plan: &Plan, options: RunOptions) -> Finished {
     crate::sim::foreign::turns::wait(Runner::new(options).with_own_nodes(plan)).finished
+}
+
+/// Runs a plan to its end with cores that the caller has connected.
+pub fn run_with(plan: &Plan, options: RunOptions, cores: &mut Cores) -> Finished {
+    crate::sim::foreign::turns::wait(Runner::new(options).with_cores(plan, cores)).finished
 }
 
 /// The limit of events, after which a run counts as endless: a thousand times what the longest scenario needs.

@@ -10,7 +10,7 @@ use crate::trace::{EventId, Place};
 
 /// A broker event at its place in a trace.
 #[derive(Debug, PartialEq, Eq)]
-pub(crate) struct PlacedBrokerEvent {
+pub struct PlacedBrokerEvent {
     /// The event with its sentence, or the sending of its message, or else the last event before it.
     pub event: EventId,
     pub place: Place,
@@ -18,7 +18,7 @@ pub(crate) struct PlacedBrokerEvent {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct BrokerEvent {
+pub struct BrokerEvent {
     #[serde(flatten)]
     pub kind: BrokerEventKind,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
@@ -27,7 +27,7 @@ pub(crate) struct BrokerEvent {
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(tag = "event", rename_all = "snake_case")]
-pub(crate) enum BrokerEventKind {
+pub enum BrokerEventKind {
     /// The `process.roles` of a server that starts.
     Roles {
         roles: Vec<String>,
@@ -81,7 +81,7 @@ pub(crate) enum BrokerEventKind {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub(crate) enum MessageKind {
+pub enum MessageKind {
     Request,
     Response,
     /// The response to a Fetch request.
@@ -91,7 +91,7 @@ pub(crate) enum MessageKind {
 /// Something that a story can follow.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub(crate) enum About {
+pub enum About {
     /// The record with this value.
     Value(u64),
     /// A group's offset of a partition. Newer requests lack the topic's name, so only the partition's index counts.

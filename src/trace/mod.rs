@@ -6,7 +6,7 @@
 //! `phrase` writes and parses them, and reports match on the `typed` events that it gives.
 
 pub(crate) mod brokers;
-pub mod codec;
+pub(crate) mod codec;
 pub(crate) mod core_log;
 pub(crate) mod operations;
 pub(crate) mod packed;
@@ -15,9 +15,9 @@ pub(crate) mod recorder;
 pub(crate) mod run_timeline;
 pub(crate) mod states;
 pub(crate) mod threads;
-pub mod timeline;
+pub(crate) mod timeline;
 pub(crate) mod typed;
-pub mod words;
+pub(crate) mod words;
 
 use crate::history::Operation;
 use crate::raft::note::Note;

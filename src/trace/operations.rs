@@ -9,11 +9,11 @@ use crate::trace::EventId;
 
 /// Invocations and returns, in their order.
 #[derive(Debug, Default, PartialEq, Eq)]
-pub(crate) struct LaterOperations(pub Vec<OperationEvent>);
+pub struct LaterOperations(pub Vec<OperationEvent>);
 
 /// An operation at its invocation or its return.
 #[derive(Debug, PartialEq, Eq)]
-pub(crate) struct OperationEvent {
+pub struct OperationEvent {
     /// `None` if the run is not recorded.
     pub event: Option<EventId>,
     /// Its index in the history.

@@ -9,7 +9,7 @@ use crate::trace::{Event, codec};
 
 /// The first events of a trace.
 #[derive(Debug, Default)]
-pub(crate) struct PackedEvents {
+pub struct PackedEvents {
     blocks: Vec<Box<[u8]>>,
     count: usize,
 }

@@ -14,7 +14,7 @@ use crate::time::Instant;
 
 /// One line of a whole timeline.
 #[derive(Clone, Debug)]
-pub(crate) struct Entry {
+pub struct Entry {
     pub at: Instant,
     pub kind: EntryKind,
     pub acts: Vec<Act>,
@@ -22,7 +22,7 @@ pub(crate) struct Entry {
 
 /// The kinds of entries.
 #[derive(Clone, Debug)]
-pub(crate) enum EntryKind {
+pub enum EntryKind {
     /// The step with this index in the plan, and the links after it.
     Step {
         step: usize,
@@ -50,7 +50,7 @@ pub(crate) enum EntryKind {
 
 /// One effect: `kill`, `n1`.
 #[derive(Clone, Debug)]
-pub(crate) struct Act {
+pub struct Act {
     pub verb: &'static str,
     pub object: String,
     pub end: End,
@@ -58,7 +58,7 @@ pub(crate) struct Act {
 
 /// The end of an effect.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum End {
+pub enum End {
     /// The effect takes no time.
     None,
     /// The run has ended first.
@@ -68,7 +68,7 @@ pub(crate) enum End {
 
 /// The nodes by their state, and the cut directions of the links between the running ones.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Reach {
+pub struct Reach {
     pub running: Vec<u32>,
     pub stopping: Vec<u32>,
     pub paused: Vec<u32>,

@@ -17,7 +17,7 @@ use crate::trace::{EventId, Place};
 
 /// The part of a trace that is no event.
 #[derive(Debug, Default, PartialEq, Eq)]
-pub(crate) struct NodeStates {
+pub struct NodeStates {
     pub changes: PackedChanges,
     /// Empty unless the run ends in a violation.
     pub waits: Vec<Wait>,
@@ -33,7 +33,7 @@ pub(crate) struct NodeStates {
 /// The time in which a lasting fault is in force at a node: a cut, a pause, an impairment, or an error that its process has got
 /// from the disk.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Course {
+pub struct Course {
     /// The event of the fault.
     pub event: EventId,
     pub node: u32,
@@ -46,7 +46,7 @@ pub(crate) struct Course {
 
 /// A change of one node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct NodeChange {
+pub struct NodeChange {
     pub after: EventId,
     pub node: u32,
     pub what: Change,
@@ -54,7 +54,7 @@ pub(crate) struct NodeChange {
 
 /// The log is the one in the node's files, together with the records that its snapshot replaces.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Change {
+pub enum Change {
     Appended {
         epoch: Epoch,
         first: Offset,
@@ -101,18 +101,18 @@ pub(crate) enum Change {
 
 /// The voters, and during a joint change the former ones.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Configuration {
+pub struct Configuration {
     pub voters: NodeSet,
     pub outgoing: Option<NodeSet>,
 }
 
 /// Nodes by their numbers, with one bit for each.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) struct NodeSet(pub u32);
+pub struct NodeSet(pub u32);
 
 /// A request that a node or client has sent shortly before the violation, mostly several times.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Wait {
+pub struct Wait {
     pub from: Place,
     /// The world, if no node listens at the address.
     pub to: Place,
@@ -128,7 +128,7 @@ pub(crate) struct Wait {
 
 /// The reason for a request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Purpose {
+pub enum Purpose {
     Connection,
     PreVote,
     Vote,

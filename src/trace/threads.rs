@@ -9,14 +9,14 @@ use crate::trace::Place;
 
 /// A dump of a node, or of the machine of a client.
 #[derive(Debug, PartialEq, Eq)]
-pub(crate) struct PlacedDump {
+pub struct PlacedDump {
     pub place: Place,
     pub dump: ThreadDump,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
-pub(crate) struct ThreadDump {
+pub struct ThreadDump {
     pub reason: Reason,
     pub at: u64,
     /// The work that is overdue or unfinished, such as `Consumer.poll of consumer7`.
@@ -32,7 +32,7 @@ pub(crate) struct ThreadDump {
 /// The moment of a dump.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub(crate) enum Reason {
+pub enum Reason {
     /// The time limit of the work passes.
     Overdue,
     /// The run ends before the work.
@@ -46,7 +46,7 @@ pub(crate) enum Reason {
 /// `owner` and `last_woken` are positions in the dump. They come from a core, so they may be out of range.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
-pub(crate) struct Thread {
+pub struct Thread {
     pub name: String,
     pub awaits: Awaited,
     pub since: Option<u64>,
@@ -67,7 +67,7 @@ pub(crate) struct Thread {
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub(crate) enum Awaited {
+pub enum Awaited {
     /// It runs, or is ready to.
     #[default]
     Nothing,
@@ -89,7 +89,7 @@ pub(crate) enum Awaited {
 /// A connection for which a thread waits.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
-pub(crate) struct Connection {
+pub struct Connection {
     /// `n1:9092`.
     pub peer: String,
     pub connecting_since: Option<u64>,
@@ -100,14 +100,14 @@ pub(crate) struct Connection {
 
 /// A request without a response.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct Request {
+pub struct Request {
     pub name: String,
     pub since: u64,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
-pub(crate) struct Frame {
+pub struct Frame {
     /// With its package.
     pub class: String,
     pub method: String,

@@ -19,11 +19,8 @@ use std::hint::black_box;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use kraftbed::history::engine::Budget;
-use kraftbed::history::engine::decide::{Verdict, core_of, decide, parts};
-use kraftbed::history::engine::sweep;
-use kraftbed::history::format::{self, Hints};
-use kraftbed::history::objects::ObjectHistory;
+use kraftbed::internal::history;
+use kraftbed::internal::history::{Budget, Hints, ObjectHistory, Verdict, conflict_of, decide, is_legal, parts};
 use rustix::time::{ClockId, clock_gettime};
 
 /// What Porcupine said of each file.
@@ -116,8 +113,8 @@ fn made_here() {
     for operations in [1_000_000, 10_000_000] {
         for is_stale in [false, true] {
             let history = made::log(operations, 100, is_stale);
-            let verdict = if sweep::is_legal(&history) == Some(true) { "legal" } else { "illegal" };
-            let seconds = median(3, || _ = black_box(sweep::is_legal(&history)));
+            let verdict = if is_legal(&history) == Some(true) { "legal" } else { "illegal" };
+            let seconds = median(3, || _ = black_box(is_legal(&history)));
             let what = format!("log with offsets, 100 clients: {verdict}");
             println!("{what:<52} {operations:>10} {:>12.1}", seconds * 1e3);
         }
@@ -129,7 +126,7 @@ fn show(name: &str, theirs: f64, ours: f64, note: &str) {
 }
 
 fn read(text: &[u8]) -> ObjectHistory {
-    let imported = format::import(text, &Hints::default()).expect("a history that can be read");
+    let imported = history::import(text, &Hints::default()).expect("a history that can be read");
     *imported.subject.objects.expect("Porcupine's histories are about registers and texts")
 }
 
@@ -150,7 +147,7 @@ fn cores(history: &ObjectHistory) -> Vec<usize> {
             Verdict::NotLinearizable(refutation) => Some(refutation),
             _ => None,
         });
-    refutations.map(|refutation| core_of(history, &refutation, &Budget::BOUNDLESS).required().count()).collect()
+    refutations.map(|refutation| conflict_of(history, &refutation, &Budget::BOUNDLESS).required().count()).collect()
 }
 
 /// Seconds of CPU time that this thread took for the median of `rounds`.

@@ -8,8 +8,8 @@
 use std::fs;
 use std::path::Path;
 
+use kraftbed::internal::scenario::FaultKind;
 use kraftbed::raft::RoleKind;
-use kraftbed::scenario::FaultKind;
 
 fn main() {
     let Some(path) = std::env::args().skip(1).find(|argument| !argument.starts_with("--")) else {

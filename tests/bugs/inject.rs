@@ -5,7 +5,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use kraftbed::plain::word;
+use kraftbed::internal::text::word;
 use serde_json::Value;
 
 use super::{Bug, Edit, Language, List, ROOT, Source};

@@ -1,6 +1,6 @@
 //! The release build makes the same runs as the debug build.
 
-use kraftbed::sim::recorder::Trace;
+use kraftbed::internal::trace::Trace;
 
 use crate::installed::Installed;
 use crate::sample::{SAMPLE, digest_here};

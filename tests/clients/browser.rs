@@ -4,8 +4,8 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use kraftbed::history::objects::Clock;
-use kraftbed::report::{Ending, Finding, Operation, Prefix, Report, page};
+use kraftbed::internal::history::Clock;
+use kraftbed::internal::report::{Ending, Finding, Operation, Prefix, Report, page};
 use kraftbed::time::Instant;
 use libtest_mimic::Failed;
 

@@ -6,8 +6,8 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use kraftbed::campaign::torture::disks;
 use kraftbed::ids::Offset;
+use kraftbed::internal::real_quorum::stored_batches;
 use kraftbed::record::RecordBatch;
 use libtest_mimic::Failed;
 
@@ -239,7 +239,7 @@ fn dump_log(kafka: &Kafka) -> Result<(), Failed> {
         |dumped: &Dumped| expect(dumped.batches.iter().take(log.len()).copied().collect(), log.clone());
     let end = Offset(log.last().map_or(0, |&(_, last, _)| last + 1));
     stage.quorum.wait_for("a follower that holds the whole log", || {
-        let held = disks::batches(&stage.quorum.log_directory(2), Offset::ZERO, end).ok()?;
+        let held = stored_batches(&stage.quorum.log_directory(2), Offset::ZERO, end).ok()?;
         (held.len() >= log.len()).then_some(())
     });
     begins_with_log(&dump_all()?)?;
@@ -254,7 +254,7 @@ fn dump_log(kafka: &Kafka) -> Result<(), Failed> {
     begins_with_log(&dumped)?;
     expect(dumped.trailing_bytes, 0)?;
     let end = dumped.batches.last().map_or(0, |&(_, last, _)| last + 1);
-    let held = disks::batches(&stage.quorum.log_directory(2), Offset::ZERO, Offset(end))?;
+    let held = stored_batches(&stage.quorum.log_directory(2), Offset::ZERO, Offset(end))?;
     expect(dumped.batches, held.iter().map(told).collect())
 }
 

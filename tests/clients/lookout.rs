@@ -3,11 +3,12 @@
 use std::collections::BTreeMap;
 use std::time::{Duration, Instant};
 
-use kraftbed::campaign::torture::disks;
-use kraftbed::client::quorum_info::QuorumInfo;
 use kraftbed::ids::{Endpoint, Offset};
+use kraftbed::internal::client::QuorumInfo;
+use kraftbed::internal::real_quorum;
+use kraftbed::internal::real_quorum::stored_batches;
+use kraftbed::internal::server::{ask_leader, ask_quorum};
 use kraftbed::record::RecordBatch;
-use kraftbed::server::admin;
 use libtest_mimic::Failed;
 
 use crate::load::Load;
@@ -23,7 +24,7 @@ impl Lookout<'_> {
     /// The leader and its epoch, by the answer with the latest epoch.
     pub fn leader(&self) -> (usize, u32) {
         self.quorum.wait_for("a leader", || {
-            let told = self.endpoints.values().filter_map(|endpoint| admin::leader(endpoint).ok());
+            let told = self.endpoints.values().filter_map(|endpoint| ask_leader(endpoint).ok());
             let (epoch, leader) = told.filter_map(|(leader, epoch)| Some((epoch, leader?))).max()?;
             Some((usize::try_from(leader).ok()?, u32::try_from(epoch).ok()?))
         })
@@ -33,7 +34,7 @@ impl Lookout<'_> {
     pub fn describe(&self) -> QuorumInfo {
         self.quorum.wait_for("a leader that describes the quorum", || {
             let (leader, _) = self.leader();
-            admin::quorum(self.endpoints.get(&leader)?).ok().filter(|info| info.high_watermark >= 0)
+            ask_quorum(self.endpoints.get(&leader)?).ok().filter(|info| info.high_watermark >= 0)
         })
     }
 
@@ -65,11 +66,11 @@ impl Lookout<'_> {
         let end = Offset(u64::try_from(end)?);
         let mut logs = Vec::new();
         for &id in self.endpoints.keys() {
-            logs.push((id, disks::batches(&self.quorum.log_directory(id), Offset::ZERO, end)?));
+            logs.push((id, stored_batches(&self.quorum.log_directory(id), Offset::ZERO, end)?));
         }
         let (first, log) = logs.swap_remove(0);
         for (id, other) in &logs {
-            if let Some(what) = disks::difference(&log, other, end) {
+            if let Some(what) = real_quorum::difference(&log, other, end) {
                 return Err(format!("the disks of nodes {first} and {id} differ: {what}").into());
             }
         }

@@ -4,8 +4,8 @@ use std::fs;
 use std::path::PathBuf;
 
 use bytes::Bytes;
-use kraftbed::log::checkpoint::escape;
-use kraftbed::plain::word;
+use kraftbed::internal::log::escape;
+use kraftbed::internal::text::word;
 use kraftbed::record::{Batches, RecordBatch};
 use libtest_mimic::Failed;
 use serde_json::Value;

@@ -4,9 +4,9 @@ use std::fs::{self, File};
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command};
 
-use kraftbed::campaign::torture::disks;
 use kraftbed::ids::Offset;
-use kraftbed::log::checkpoint::escape;
+use kraftbed::internal::log::escape;
+use kraftbed::internal::real_quorum::stored_batches;
 use libtest_mimic::Failed;
 
 use crate::client::{TOPIC, run};
@@ -68,7 +68,7 @@ fn cleaned(name: &str) -> Result<(Quorum, String), Failed> {
     run(kraftbed(&load.split(' ').chain([&*quorum.bootstrap()]).collect::<Vec<_>>()), "")?;
     // The last record may have begun a snapshot.
     std::thread::sleep(std::time::Duration::from_secs(1));
-    let log = disks::batches(&quorum.log_directory(1), Offset::ZERO, Offset(u64::MAX))?;
+    let log = stored_batches(&quorum.log_directory(1), Offset::ZERO, Offset(u64::MAX))?;
     let first = log.first().filter(|batch| batch.base_offset() > Offset(1)).ok_or("no record was removed")?;
     let value = first.records().next().ok_or("an empty batch")??.value.unwrap_or_default();
     Ok((quorum, String::from_utf8(value.to_vec())?))
@@ -93,7 +93,7 @@ pub fn observer_follows_a_controller(kafka: &Kafka) -> Result<(), Failed> {
     let log = File::create(quorum.properties(1).with_file_name("1.stderr"))?;
     let _controller = Process(kafka.class("kafka.Kafka", &[&file]).stdout(log.try_clone()?).stderr(log).spawn()?);
     quorum.wait_for("a snapshot of Kafka", || (files(&theirs, "checkpoint").len() > 1).then_some(()));
-    let read = |directory: &Path, from| disks::batches(directory, from, Offset(u64::MAX)).unwrap_or_default();
+    let read = |directory: &Path, from| stored_batches(directory, from, Offset(u64::MAX)).unwrap_or_default();
     for _ in 0..2 {
         let wanted = read(&theirs, Offset::ZERO).last().ok_or("Kafka has no records")?.end() + 20;
         quorum.launch(2);

@@ -6,10 +6,10 @@ use std::net::{Ipv4Addr, SocketAddr};
 use std::thread;
 use std::time::{Duration, Instant};
 
-use kraftbed::client::quorum_info::QuorumInfo;
 use kraftbed::ids::Endpoint;
+use kraftbed::internal::client::QuorumInfo;
+use kraftbed::internal::real_quorum::Relay;
 use kraftbed::record::RecordBatch;
-use kraftbed::server::relay::Relay;
 use libtest_mimic::Failed;
 
 use crate::load::Load;

@@ -2,7 +2,7 @@
 
 use std::fs::{self, File};
 
-use kraftbed::log::checkpoint::escape;
+use kraftbed::internal::log::escape;
 use libtest_mimic::Failed;
 
 use crate::client::run;

@@ -8,8 +8,8 @@ use std::thread::sleep;
 use std::time::Duration;
 
 use kraftbed::ids::Endpoint;
-use kraftbed::log::checkpoint::escape;
-use kraftbed::server::admin;
+use kraftbed::internal::log::escape;
+use kraftbed::internal::server::ask_quorum;
 
 use crate::quorum::{Quorum, Start, free_ports};
 use crate::snapshots::await_line;
@@ -60,7 +60,7 @@ fn await_addresses(quorum: &Quorum, places: &[usize]) {
     let listener = |&place: &usize| vec![format!("PLAINTEXT://{}", address(quorum, place))];
     let expected: Vec<(i32, Vec<String>)> = (1..).zip(places.iter().map(listener)).collect();
     quorum.wait_for(&format!("the voters {expected:?}"), || {
-        let described = |&place: &usize| admin::quorum(&Endpoint::new("127.0.0.1", quorum.port(place))).ok();
+        let described = |&place: &usize| ask_quorum(&Endpoint::new("127.0.0.1", quorum.port(place))).ok();
         places.iter().find_map(described).filter(|info| info.nodes == expected)
     });
 }

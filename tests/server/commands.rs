@@ -82,7 +82,7 @@ fn stage(name: &str) -> (PathBuf, String, String) {
     let properties = format!(
         "process.roles=broker,controller\nnode.id=1\nlisteners=PLAINTEXT://localhost:9092\n\
          controller.quorum.voters=1@localhost:9092,2@localhost:9093,3@localhost:9094\nlog.dirs={}\n",
-        kraftbed::log::checkpoint::escape(&data.display().to_string())
+        kraftbed::internal::log::escape(&data.display().to_string())
     );
     std::fs::write(&file, properties).expect("a file of this test");
     (directory, file.display().to_string(), data.display().to_string())

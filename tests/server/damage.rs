@@ -6,10 +6,10 @@ use std::process::Command;
 use std::thread::sleep;
 use std::time::Duration;
 
-use kraftbed::client::{Completion, Config, Invocation};
 use kraftbed::ids::{Endpoint, Offset};
+use kraftbed::internal::client::{Completion, Config, Invocation};
+use kraftbed::internal::server::Client;
 use kraftbed::prng::Prng;
-use kraftbed::server::client::Client;
 
 use crate::quorum::Quorum;
 use crate::snapshots::{await_line, files, fill, strays, with_snapshots};
@@ -225,7 +225,7 @@ fn fetch_first_records(quorum: &Quorum, id: usize) -> Completion {
         Config::new(vec![Endpoint::new("localhost", quorum.port(id))], "tests-server", "__cluster_metadata");
     config.operation_timeout = Duration::from_secs(2);
     let mut consumer = Client::new(config, Prng::new(1, 0)).expect("a poll can be made");
-    consumer.ask(Invocation::Fetch { from: Offset::ZERO }).expect("polling works")
+    consumer.invoke(Invocation::Fetch { from: Offset::ZERO }).expect("polling works")
 }
 
 #[test]

@@ -6,11 +6,11 @@ use std::net::TcpStream;
 use std::process::Command;
 use std::time::Duration;
 
-use kraftbed::client::Config;
 use kraftbed::ids::Endpoint;
-use kraftbed::log::checkpoint::escape;
+use kraftbed::internal::client::Config;
+use kraftbed::internal::log::escape;
+use kraftbed::internal::server::Client;
 use kraftbed::prng::Prng;
-use kraftbed::server::client::Client;
 
 use crate::quorum::{Quorum, Start, free_ports};
 use crate::voters::{STANDALONE, await_voters, done};

@@ -7,7 +7,7 @@ use std::{fs, thread};
 use kafka_protocol::messages::api_versions_response::ApiVersion;
 use kafka_protocol::messages::{ApiKey, ApiVersionsResponse};
 use kafka_protocol::protocol::Encodable;
-use kraftbed::client::{Completion, Invocation};
+use kraftbed::internal::client::{Completion, Invocation};
 
 use crate::quorum::{Quorum, Start};
 use crate::snapshots::{await_line, fill, with_snapshots};
@@ -23,7 +23,7 @@ fn a_write_to_kafkas_directory_is_refused_unless_the_protection_is_off() {
     // `kafka-storage.sh format` leaves this file.
     fs::write(quorum.log_directory(1).join("bootstrap.checkpoint"), "").expect("a file of this test");
     quorum.launch(1);
-    let told = client(&quorum, 1).ask(Invocation::Produce { values: vec!["20".into()] }).expect("polling works");
+    let told = client(&quorum, 1).invoke(Invocation::Produce { values: vec!["20".into()] }).expect("polling works");
     assert!(matches!(told, Completion::Failed { error: 17 }), "{told:?}");
     assert_eq!(read_all(&mut client(&quorum, 1)), numbers(0..20));
     quorum.terminate(1);

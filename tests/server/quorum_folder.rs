@@ -6,10 +6,10 @@ use std::os::unix::fs::PermissionsExt;
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
 
-use kraftbed::client::{Config, Delivery};
 use kraftbed::ids::Endpoint;
+use kraftbed::internal::client::{Config, Delivery};
+use kraftbed::internal::server::Client;
 use kraftbed::prng::Prng;
-use kraftbed::server::client::Client;
 
 use crate::quorum::free_ports;
 use crate::{folder, numbers, produce, read_all, shell};

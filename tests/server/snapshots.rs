@@ -3,8 +3,8 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use kraftbed::client::{Completion, Invocation};
 use kraftbed::ids::Offset;
+use kraftbed::internal::client::{Completion, Invocation};
 
 use crate::commands::run;
 use crate::quorum::{Quorum, Start, free_ports};
@@ -107,7 +107,7 @@ fn a_cleaned_log_stays_small_and_begins_later() {
     produce(&mut speaker, &numbers(2000..2001));
     let start = describe(&quorum).0.expect("a start above 0");
     assert_eq!(read_from(&mut speaker, start), numbers(start.0 as u32 - 1..2001));
-    let below = speaker.ask(Invocation::Fetch { from: Offset(start.0 - 1) }).expect("polling works");
+    let below = speaker.invoke(Invocation::Fetch { from: Offset(start.0 - 1) }).expect("polling works");
     assert!(matches!(below, Completion::Failed { error: 1 }), "{below:?}");
 }
 

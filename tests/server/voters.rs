@@ -4,8 +4,8 @@ use std::fs;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
-use kraftbed::log::checkpoint::escape;
-use kraftbed::server::admin;
+use kraftbed::internal::log::escape;
+use kraftbed::internal::server::ask_quorum;
 
 use crate::commands::run;
 use crate::quorum::{Quorum, Start, free_ports};
@@ -65,7 +65,7 @@ pub fn directory_id(quorum: &Quorum, id: usize) -> String {
 pub fn await_voters(quorum: &Quorum, ids: &[usize]) {
     quorum.wait_for(&format!("the voters {ids:?}"), || {
         let at = |id: &usize| kraftbed::ids::Endpoint::new("localhost", quorum.port(*id));
-        let voters = ids.iter().find_map(|id| admin::quorum(&at(id)).ok())?.voters.into_iter();
+        let voters = ids.iter().find_map(|id| ask_quorum(&at(id)).ok())?.voters.into_iter();
         let mut found: Vec<_> = voters.map(|at| (at.id as usize, kraftbed::ids::uuid_to_text(at.directory))).collect();
         found.sort();
         found.into_iter().eq(ids.iter().map(|&id| (id, directory_id(quorum, id)))).then_some(())

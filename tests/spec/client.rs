@@ -29,17 +29,19 @@ use goldenscript::{Argument, Command, Context, Runner};
 use kafka_protocol::messages as kafka;
 use kafka_protocol::protocol::{Decodable, Encodable, HeaderVersion, StrBytes};
 
-use kraftbed::client::outcome::{AttemptResult, outcome_of_produce};
-use kraftbed::client::producer::Producer;
-use kraftbed::client::producer::exception::exception_of;
-use kraftbed::client::{Completion, Config, Delivery, Input, Invocation, OperationId, Output, Session};
 use kraftbed::ids::{Endpoint, Epoch, Offset, ReplicaId};
+use kraftbed::internal::client::{
+    AttemptResult, Completion, Config, Delivery, Input, Invocation, OperationId, Output, Producer, Session,
+    exception_of, outcome_of_produce,
+};
+use kraftbed::internal::node;
+use kraftbed::internal::node::{error_of_defect, error_of_produce};
+use kraftbed::internal::protocol::{Api, ConnectionId, Software};
+use kraftbed::internal::record::{ClientLimits, Defect, INFLATED_BYTES_MAX};
 use kraftbed::log::SequenceError;
-use kraftbed::node::errors;
 use kraftbed::prng::Prng;
-use kraftbed::protocol::{Api, ConnectionId, Software};
 use kraftbed::raft::Refusal;
-use kraftbed::record::{BatchBuilder, ClientLimits, ControlRecord, Defect, INFLATED_BYTES_MAX, RecordBatch};
+use kraftbed::record::{BatchBuilder, ControlRecord, RecordBatch};
 use kraftbed::time::{Instant, Timestamp};
 
 use crate::scripts::run_scripts;
@@ -53,7 +55,7 @@ fn golden_scripts() {
 #[test]
 fn the_exception_says_what_is_wrong_with_a_record() {
     for defect in [Defect::Malformed, Defect::UnknownCodec, Defect::TooLarge, Defect::Timestamp] {
-        assert_ne!(exception_of(errors::of_defect(defect)).0, "UnknownServerException", "{defect:?}");
+        assert_ne!(exception_of(error_of_defect(defect)).0, "UnknownServerException", "{defect:?}");
     }
 }
 
@@ -79,18 +81,18 @@ fn what_our_nodes_refuse_is_not_left_open() {
         Defect::ProducerEpoch,
     ];
     let before = [
-        errors::CORRUPT_MESSAGE,
-        errors::UNKNOWN_TOPIC_OR_PARTITION,
-        errors::UNKNOWN_TOPIC_ID,
-        errors::INVALID_REQUIRED_ACKS,
-        errors::INVALID_REQUEST,
+        node::CORRUPT_MESSAGE,
+        node::UNKNOWN_TOPIC_OR_PARTITION,
+        node::UNKNOWN_TOPIC_ID,
+        node::INVALID_REQUIRED_ACKS,
+        node::INVALID_REQUEST,
     ];
-    let codes = refusals.map(errors::of_produce).into_iter().chain(defects.map(errors::of_defect)).chain(before);
+    let codes = refusals.map(error_of_produce).into_iter().chain(defects.map(error_of_defect)).chain(before);
     for code in codes {
         assert_ne!(outcome_of_produce(Software::Kraftbed, code), AttemptResult::Open, "error {code}");
     }
     for refusal in [Refusal::TimedOut, Refusal::Sequence(SequenceError::DuplicateForgotten)] {
-        assert_eq!(outcome_of_produce(Software::Kraftbed, errors::of_produce(refusal)), AttemptResult::Open);
+        assert_eq!(outcome_of_produce(Software::Kraftbed, error_of_produce(refusal)), AttemptResult::Open);
     }
 }
 
@@ -352,6 +354,8 @@ fn show_told(told: &Completion) -> String {
     match told {
         Completion::Produced { base } => format!("appended at {base}"),
         Completion::Tail { end } => format!("the log ends at {end}"),
+        Completion::Start { start } => format!("the log starts at {start}"),
+        Completion::Snapshot { id, file } => format!("snapshot {id} has {} bytes", file.len()),
         Completion::Failed { error } => format!("failed, error {error}"),
         Completion::Open => "open".to_owned(),
         Completion::Unreadable { reason } => format!("unreadable: {reason}"),

@@ -5,10 +5,10 @@
 #![expect(clippy::disallowed_methods, reason = "reads the fixtures")]
 
 use bytes::Bytes;
-use kraftbed::log::dump::{Dump, DumpError, File, Options};
+use kraftbed::internal::log::{Dump, DumpError, DumpFile, DumpOptions};
 use kraftbed::prng::Prng;
 
-const DEEP: Options = Options {
+const DEEP: DumpOptions = DumpOptions {
     deep_iteration: true,
     print_data_log: false,
     skip_record_metadata: false,
@@ -17,14 +17,17 @@ const DEEP: Options = Options {
     bytes_max: None,
     is_for_terminal: false,
 };
-const DATA: Options = Options { print_data_log: true, ..DEEP };
+const DATA: DumpOptions = DumpOptions { print_data_log: true, ..DEEP };
 
 /// A file with its name, as if it lay in the root.
-fn file<'a>(path: &'a str, bytes: &'a Bytes) -> File<'a> {
-    File { path, absolute: path, bytes }
+fn file<'a>(path: &'a str, bytes: &'a Bytes) -> DumpFile<'a> {
+    DumpFile { path, absolute: path, bytes }
 }
 
-fn dumped(options: Options, dump: impl FnOnce(&mut Dump<&mut Vec<u8>>) -> Result<(), DumpError>) -> (String, String) {
+fn dumped(
+    options: DumpOptions,
+    dump: impl FnOnce(&mut Dump<&mut Vec<u8>>) -> Result<(), DumpError>,
+) -> (String, String) {
     let mut out = Vec::new();
     let mut all = Dump::new(&mut out, options);
     let result = dump(&mut all);
@@ -108,7 +111,7 @@ fn damaged_files_are_dumped_without_a_panic() {
         });
         let [log, index, times] =
             [("0.log", &log), ("0.index", &index), ("0.timeindex", &times)].map(|(path, bytes)| file(path, bytes));
-        let options = Options { index_sanity_check: round % 5 == 0, ..DATA };
+        let options = DumpOptions { index_sanity_check: round % 5 == 0, ..DATA };
         let (_, errors) = dumped(options, |dump| {
             dump.index(index, log)?;
             dump.time_index(times, log, index)?;

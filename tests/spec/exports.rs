@@ -1,12 +1,13 @@
 //! Histories that are exported, and read back.
 
 use kraftbed::campaign::check::{Options, Verdict, check};
-use kraftbed::history::format::{Hints, lines};
-use kraftbed::history::{ClientId, Completion, Invocation, Model, Operation, Outcome, value};
+use kraftbed::internal::history::{
+    ClientId, Completion, Hints, Invocation, LINES_HEADER, Model, Operation, Outcome, value_number, write_lines,
+};
+use kraftbed::internal::report::Target;
+use kraftbed::internal::trace::{Event, EventId, EventKind, Place};
 use kraftbed::prng::Prng;
-use kraftbed::report::export::Target;
 use kraftbed::time::Instant;
-use kraftbed::trace::{Event, EventId, EventKind, Place};
 
 fn options(hints: Hints) -> Options {
     Options { hints, time_max: None, bytes_max: 1 << 30, steps_max: 1_000_000, jobs: 1 }
@@ -19,8 +20,8 @@ fn an_export_is_judged_as_our_own_lines_are() {
     let (mut legal, mut illegal) = (0, 0);
     for seed in 0..600 {
         let history = random_history(&mut Prng::new(seed, 0));
-        let mut text = lines::HEADER.to_owned();
-        history.iter().enumerate().for_each(|(index, operation)| lines::write(index, operation, &mut text));
+        let mut text = LINES_HEADER.to_owned();
+        history.iter().enumerate().for_each(|(index, operation)| write_lines(index, operation, &mut text));
         let exported = Target::Jepsen.export(&trace_of(&history));
         let verdict = |text: &str, model: Option<Model>| {
             let hints = Hints { model, ..Hints::default() };
@@ -53,7 +54,7 @@ fn random_history(prng: &mut Prng) -> Vec<Operation> {
         let client = ClientId(prng.range(0..3) as u32);
         let (key, to) = (
             prng.range(0..2) as u32,
-            if prng.chance(1, 4) { place as u64 } else { value::number(client, place as u32) },
+            if prng.chance(1, 4) { place as u64 } else { value_number(client, place as u32) },
         );
         let kind = if keys && (!log || prng.chance(1, 2)) { prng.range(0..3) } else { 3 + prng.range(0..3) };
         let (ask, mut answer) = match kind {
@@ -72,7 +73,7 @@ fn random_history(prng: &mut Prng) -> Vec<Operation> {
             }
             3 => {
                 let values: Vec<u64> = (0..1 + prng.range(0..2))
-                    .map(|more| value::number(client, (place as u64 * 10 + more) as u32))
+                    .map(|more| value_number(client, (place as u64 * 10 + more) as u32))
                     .collect();
                 let offset = end;
                 told.extend((offset..).zip(values.iter().copied()));

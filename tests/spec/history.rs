@@ -21,13 +21,11 @@ mod unanswered;
 #[path = "history/witnesses.rs"]
 mod witnesses;
 
-use kraftbed::history::Model;
-use kraftbed::history::engine::decide::{Engine, Verdict, by_search, core_of, decide, parts};
-use kraftbed::history::engine::queue::{self, Queues};
-use kraftbed::history::engine::zones::{self, Zones};
-use kraftbed::history::engine::{Budget, Exhausted, words};
-use kraftbed::history::model::Start;
-use kraftbed::history::objects::{Action, Clock, Entry, NIL, OPEN, ObjectHistory};
+use kraftbed::internal::history;
+use kraftbed::internal::history::{
+    Action, Budget, Clock, Engine, Entry, Exhausted, Model, NIL, OPEN, ObjectHistory, Queues, Start, Verdict, Zones,
+    by_search, conflict_of, decide, decide_queues, decide_zones, parts,
+};
 use kraftbed::prng::Prng;
 
 use random::Shape;
@@ -102,9 +100,9 @@ fn every_decider_agrees_with_all_orders() {
 /// without an answer, it may be wrong.)
 fn monitored(history: &ObjectHistory) -> Option<bool> {
     match history.model {
-        Model::Queue => queue::decide(&history.entries).map(|found| found == Queues::Legal),
+        Model::Queue => decide_queues(&history.entries).map(|found| found == Queues::Legal),
         Model::Set => None,
-        _ => zones::decide(&history.entries, history.initial).map(|found| matches!(found, Zones::Order(_))),
+        _ => decide_zones(&history.entries, history.initial).map(|found| matches!(found, Zones::Order(_))),
     }
 }
 
@@ -263,7 +261,7 @@ fn operations_without_an_answer_are_neither_certain_nor_impossible() {
         );
         for part in parts(&history) {
             if let Verdict::NotLinearizable(refutation) = decide(&history, &part, &Budget::BOUNDLESS).verdict {
-                let core = core_of(&history, &refutation, &Budget::BOUNDLESS);
+                let core = conflict_of(&history, &refutation, &Budget::BOUNDLESS);
                 assert!(core.required().count() > 0, "{core:?}");
             }
         }
@@ -283,7 +281,7 @@ fn a_value_that_nothing_wrote_needs_no_search() {
     let part = &parts(&history)[0];
     let verdict = decide(&history, part, &Budget::BOUNDLESS).verdict;
     let Verdict::NotLinearizable(refutation) = verdict else { panic!("{verdict:?}") };
-    let core = core_of(&history, &refutation, &Budget::BOUNDLESS);
+    let core = conflict_of(&history, &refutation, &Budget::BOUNDLESS);
     assert_eq!(core.required().collect::<Vec<_>>(), [&history.entries[4999]]);
 }
 
@@ -297,7 +295,7 @@ fn a_core_cannot_be_explained_and_without_any_of_its_operations_can() {
             for part in parts(&history) {
                 let budget = Budget { steps_max: 20_000, ..Budget::BOUNDLESS };
                 let Verdict::NotLinearizable(refutation) = decide(&history, &part, &budget).verdict else { continue };
-                let core = core_of(&history, &refutation, &budget);
+                let core = conflict_of(&history, &refutation, &budget);
                 if !core.is_minimal {
                     continue;
                 }
@@ -315,7 +313,7 @@ fn a_core_cannot_be_explained_and_without_any_of_its_operations_can() {
                         .filter_map(|other| if other == entry { other.relaxed() } else { Some(*other) });
                     assert!(is_legal(&weaker.collect::<Vec<_>>()), "{entry:?} is not needed in {core:?}");
                 }
-                assert!(!words::sentence(&history, &part.entries, &core).is_empty());
+                assert!(!history::sentence(&history, &part.entries, &core).is_empty());
             }
         }
     }

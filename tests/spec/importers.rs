@@ -5,10 +5,9 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use kraftbed::campaign::check::{Checked, Options, Unreadable, Verdict, check, check_file};
-use kraftbed::campaign::reading::{Loaded, Watch, load};
-use kraftbed::history::Model;
-use kraftbed::history::format::{FailedCas, Format, Hints, NilRead, import};
+use kraftbed::campaign::check::{Checked, Options, Unreadable, Verdict, check};
+use kraftbed::internal::history::{FailedCas, Format, Hints, Model, NilRead, import};
+use kraftbed::internal::history_files::{Loaded, Watch, check_file, load};
 use kraftbed::prng::Prng;
 
 use crate::known::{self, Known};

@@ -1,12 +1,8 @@
 //! A history with many keys comes to the same however many threads decide about it: verdict, sentence, core, all of it.
 
-use kraftbed::campaign::check::{Options, check, facts};
-use kraftbed::campaign::decisions::{Limits, decide_all};
-use kraftbed::history::Model;
-use kraftbed::history::engine::Budget;
-use kraftbed::history::engine::decide::{Verdict, decide, parts};
-use kraftbed::history::format::{Hints, import};
-use kraftbed::history::objects::{Action, NIL, Name};
+use kraftbed::campaign::check::{Options, check};
+use kraftbed::internal::history::{Action, Budget, Hints, Model, NIL, Name, Verdict, decide, import, parts};
+use kraftbed::internal::history_files::{Limits, decide_all, facts};
 use kraftbed::prng::Prng;
 
 use crate::history::random::{self, Shape};

@@ -2,7 +2,7 @@
 
 use std::fs;
 
-use kraftbed::scenario::scenario::{CLIENTS_MAX, NODES_MAX, OPERATIONS_MAX, VALUE_BYTES_MAX, VOTERS_MAX};
+use kraftbed::internal::scenario::{CLIENTS_MAX, NODES_MAX, OPERATIONS_MAX, VALUE_BYTES_MAX, VOTERS_MAX};
 use kraftbed::scenario::{Scenario, ScenarioError};
 
 /// A scenario in which one of the values is this.

@@ -6,13 +6,12 @@ use std::fmt::Write;
 
 use goldenscript::{ArgumentConsumer, Command};
 use kraftbed::ids::{DirectoryId, Epoch, Offset, ReplicaId};
-use kraftbed::log::{
-    Admission, DiskSeq, EpochIndex, EpochStart, Log, MetaProperties, Position, ProducerTable, Recovered, SequenceError,
-    Slice,
-};
+use kraftbed::internal::log::{Admission, EpochIndex, Log, Position, ProducerTable, Slice};
+use kraftbed::internal::record::{HEADER_BYTES, ProducerStamp};
+use kraftbed::log::{DiskSeq, EpochStart, MetaProperties, Recovered, SequenceError};
+use kraftbed::plant::{Plant, Plants};
 use kraftbed::prng::Prng;
-use kraftbed::quirk::{Quirk, Quirks};
-use kraftbed::record::{BatchBuilder, HEADER_BYTES, ProducerStamp, RecordBatch};
+use kraftbed::record::{BatchBuilder, RecordBatch};
 use kraftbed::time::Timestamp;
 
 use crate::scripts::run_scripts;
@@ -31,7 +30,7 @@ struct Script {
 
 impl Default for Script {
     fn default() -> Script {
-        Script { log: Log::recover(&recovered(Offset::ZERO), usize::MAX, Quirks::NONE) }
+        Script { log: Log::recover(&recovered(Offset::ZERO), usize::MAX, Plants::NONE) }
     }
 }
 
@@ -108,9 +107,9 @@ impl Script {
         let start = Offset(args.take_key("start").unwrap_or("0").parse()?);
         let tail_bytes_max = args.take_key("tail").map_or(Ok(usize::MAX), str::parse)?;
         let flushed = args.take_key("flushed").map(str::parse).transpose()?.map(Offset);
-        let quirks = match args.take_key("plant") {
-            Some(name) => Quirks::NONE.with(Quirk::parse(name).ok_or("unknown plant")?),
-            None => Quirks::NONE,
+        let plants = match args.take_key("plant") {
+            Some(name) => Plants::NONE.and(Plant::parse(name).ok_or("unknown plant")?),
+            None => Plants::NONE,
         };
         let mut recovered = recovered(start);
         if let Some(most) = args.take_key("producers") {
@@ -123,7 +122,7 @@ impl Script {
             recovered.tail.push(batch);
         }
         recovered.flushed = flushed.unwrap_or(recovered.end);
-        self.log = Log::recover(&recovered, tail_bytes_max, quirks);
+        self.log = Log::recover(&recovered, tail_bytes_max, plants);
         Ok(String::new())
     }
 
@@ -286,7 +285,7 @@ fn a_follower_that_truncates_as_told_keeps_the_common_prefix() {
 }
 
 fn log_of(epochs: &[u32]) -> Log {
-    let mut log = Log::recover(&recovered(Offset::ZERO), usize::MAX, Quirks::NONE);
+    let mut log = Log::recover(&recovered(Offset::ZERO), usize::MAX, Plants::NONE);
     for (offset, &epoch) in epochs.iter().enumerate() {
         log.append(batch(Offset(offset as u64), Epoch(epoch), 1, None));
     }
@@ -506,7 +505,7 @@ fn flushed_never_vouches_for_bytes_that_no_finished_operation_carried() {
     let mut prng = Prng::new(6, 0);
     for _ in 0..500 {
         let tail_bytes_max = prng.below(2_000) as usize;
-        let mut log = Log::recover(&recovered(Offset::ZERO), tail_bytes_max, Quirks::NONE);
+        let mut log = Log::recover(&recovered(Offset::ZERO), tail_bytes_max, Plants::NONE);
         let mut carried: Vec<Option<u64>> = Vec::new();
         let (mut issued, mut done, mut epoch) = (0u64, 0u64, 1);
         for _ in 0..100 {

@@ -10,14 +10,14 @@ mod naive;
 
 use std::collections::BTreeMap;
 
-use kraftbed::campaign::Library;
-use kraftbed::campaign::check::{self, Options, Verdict};
-use kraftbed::history::engine::decide::parts;
-use kraftbed::history::format::{Format, Hints, Subject, import, lines};
-use kraftbed::history::objects::OPEN;
-use kraftbed::history::{Model, Operation, Outcome};
+use kraftbed::campaign::check::{Options, Verdict};
+use kraftbed::campaign::{Library, check};
+use kraftbed::internal::adapters::run;
+use kraftbed::internal::history::{
+    Format, Hints, LINES_HEADER, Model, OPEN, Operation, Outcome, Subject, import, parts, write_lines,
+};
+use kraftbed::internal::sim::RunOptions;
 use kraftbed::prng::Prng;
-use kraftbed::sim::{RunOptions, run};
 use kraftbed::time::Instant;
 
 use crate::history::breadth;
@@ -69,7 +69,7 @@ fn bent_histories_of_runs_are_caught_or_true() {
 fn history_of(name: &str, seed: u64) -> Vec<Operation> {
     let library = Library::new(concat!(env!("CARGO_MANIFEST_DIR"), "/scenarios"));
     let named = library.find(name).unwrap_or_else(|error| panic!("{error}")).remove(0);
-    run(&named.scenario.draw(seed, name), RunOptions::default()).history
+    run(&named.scenario.plan(seed, name), RunOptions::default()).history
 }
 
 /// A history as it was when so many operations had been asked for.
@@ -111,8 +111,8 @@ fn judged(history: &[Operation], model: Model) -> Option<(bool, bool)> {
 }
 
 fn text_of(history: &[Operation]) -> String {
-    let mut text = lines::HEADER.to_owned();
-    history.iter().enumerate().for_each(|(index, operation)| lines::write(index, operation, &mut text));
+    let mut text = LINES_HEADER.to_owned();
+    history.iter().enumerate().for_each(|(index, operation)| write_lines(index, operation, &mut text));
     text
 }
 

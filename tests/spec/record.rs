@@ -6,11 +6,9 @@ use std::fmt::Write;
 use bytes::Bytes;
 use goldenscript::{ArgumentConsumer, Command};
 use kraftbed::ids::{Epoch, Offset, ReplicaId};
+use kraftbed::internal::record::{ClientLimits, Compression, Defect, HEADER_BYTES, INFLATED_BYTES_MAX, ProducerStamp};
 use kraftbed::prng::Prng;
-use kraftbed::record::{
-    BatchBuilder, ClientLimits, Compression, ControlRecord, Defect, HEADER_BYTES, INFLATED_BYTES_MAX, ProducerStamp,
-    RecordBatch,
-};
+use kraftbed::record::{BatchBuilder, ControlRecord, RecordBatch};
 use kraftbed::time::Timestamp;
 
 use crate::scripts::run_scripts;

@@ -7,11 +7,14 @@ use std::path::{Path, PathBuf};
 
 use goldenscript::{Command, Context, Runner};
 use kraftbed::check;
+use kraftbed::internal::scenario::{
+    ACTION_OPTIONS, ACTIONS, CHOICES, CONDITION, DECISION, EXPECT, Plan, READS, SCENARIO, SETTINGS, STEP, STREAMS,
+    WORK, families, faults, is_stream, parse_duration, parse_rate, parse_ratio, parse_signed, settings, words,
+    work_kinds,
+};
+use kraftbed::plant::{Plant, Plants};
 use kraftbed::prng::Prng;
-use kraftbed::quirk::{Quirk, Quirks};
-use kraftbed::scenario::settings::SETTINGS;
-use kraftbed::scenario::text::{parse_duration, parse_rate, parse_ratio, parse_signed};
-use kraftbed::scenario::{Plan, Scenario, ScenarioError, keys};
+use kraftbed::scenario::{Scenario, ScenarioError};
 
 use crate::cases;
 
@@ -20,11 +23,11 @@ fn every_shipped_scenario_draws_with_every_seed() {
     for (name, scenario) in shipped() {
         let raw = serde_json::from_str(&read(&format!("scenarios/{name}.json"))).expect("is JSON");
         for seed in cases::sample(10, 0..100) {
-            let plan = scenario.draw(seed, &name);
+            let plan = scenario.plan(seed, &name);
             assert_eq!((plan.name.as_str(), plan.seed), (name.as_str(), seed));
             assert_within_ranges(&raw, &plan);
             assert!(plan.faults.values().all(|strength| (1..=3).contains(strength)), "{name}");
-            assert_eq!(plan, scenario.draw(seed, &name), "{name} draws otherwise a second time");
+            assert_eq!(plan, scenario.plan(seed, &name), "{name} draws otherwise a second time");
         }
     }
 }
@@ -65,12 +68,12 @@ fn a_resolved_scenario_is_a_scenario_and_draws_the_same_plan() {
     let is_dynamic = |name: &str| read(&format!("scenarios/{name}.json")).contains(r#""quorum": "dynamic""#);
     for (name, scenario) in shipped().into_iter().filter(|(name, _)| !is_dynamic(name)) {
         for seed in cases::sample(5, 0..50) {
-            let plan = scenario.draw(seed, &name);
+            let plan = scenario.plan(seed, &name);
             let text = plan.to_scenario_text();
             let resolved = parse("scenario.json", &text);
             assert_eq!(resolved.seed(), Some(seed));
             for other_seed in [seed, seed + 1] {
-                let again = Plan { hash: plan.hash, seed, ..resolved.draw(other_seed, &name) };
+                let again = Plan { hash: plan.hash, seed, ..resolved.plan(other_seed, &name) };
                 assert_eq!(again, plan, "{name} is resolved to\n{text}");
             }
         }
@@ -80,15 +83,15 @@ fn a_resolved_scenario_is_a_scenario_and_draws_the_same_plan() {
 #[test]
 fn every_plant_has_a_scenario_that_names_what_must_catch_it() {
     let shipped = shipped();
-    for quirk in Quirk::ALL {
-        let scenario = &shipped[&format!("planted/{quirk}")];
-        assert_eq!(scenario.quirks(), Quirks::NONE.with(quirk), "{quirk}");
+    for &plant in Plant::ALL {
+        let scenario = &shipped[&format!("planted/{plant}")];
+        assert_eq!(scenario.plants(), Plants::NONE.and(plant), "{plant}");
         let demanded = scenario.expect().violates.is_some().then_some(1000);
-        assert_eq!(scenario.expect().violates.is_none(), quirk.is_harmless(), "{quirk}");
-        assert_eq!(scenario.expect().within_seeds, demanded, "{quirk}");
+        assert_eq!(scenario.expect().violates.is_none(), plant.is_harmless(), "{plant}");
+        assert_eq!(scenario.expect().within_seeds, demanded, "{plant}");
     }
     let elsewhere = shipped.iter().filter(|(name, _)| !name.starts_with("planted/"));
-    elsewhere.for_each(|(name, scenario)| assert!(scenario.quirks().is_empty(), "{name} plants a bug"));
+    elsewhere.for_each(|(name, scenario)| assert!(scenario.plants().is_empty(), "{name} plants a bug"));
 }
 
 #[test]
@@ -107,18 +110,18 @@ fn every_block_of_the_language_by_example_is_a_scenario() {
     for block in &blocks {
         let scenario = parse("example.json", block);
         for seed in 0..20 {
-            scenario.draw(seed, "example");
+            scenario.plan(seed, "example");
         }
         let block = serde_json::from_str(block).expect("is JSON");
         assert_eq!(Schema::shipped().objection(&block), None);
     }
     let page_of_keys = read("scenarios/KEYS.md");
-    for word in keys::SCENARIO.iter().chain(keys::ACTIONS).chain(keys::CONDITION) {
+    for word in SCENARIO.iter().chain(ACTIONS).chain(CONDITION) {
         assert!(page_of_keys.contains(&format!("| `{word}` |")), "the page of keys lacks {word}");
     }
-    let settings = &Schema::shipped().root["definitions"]["settings"]["properties"];
-    for name in keys::settings() {
-        let description = settings[name]["description"].as_str().unwrap_or_default();
+    let described = &Schema::shipped().root["definitions"]["settings"]["properties"];
+    for name in settings() {
+        let description = described[name]["description"].as_str().unwrap_or_default();
         assert!(description.contains("Default: "), "the schema does not give the default of {name}");
     }
 }
@@ -126,17 +129,17 @@ fn every_block_of_the_language_by_example_is_a_scenario() {
 #[test]
 fn schema_and_reader_know_the_same_keys() {
     let schema = Schema::shipped();
-    let actions = keys::ACTIONS.iter().chain(keys::ACTION_OPTIONS).copied();
+    let actions = ACTIONS.iter().chain(ACTION_OPTIONS).copied();
     let lists: [(&str, Vec<&str>); 9] = [
-        ("/properties", keys::SCENARIO.to_vec()),
-        ("/definitions/settings/properties", keys::settings()),
-        ("/definitions/work/properties", keys::WORK.to_vec()),
-        ("/definitions/faults/properties", keys::faults()),
-        ("/definitions/step/properties", keys::STEP.to_vec()),
-        ("/definitions/condition/properties", keys::CONDITION.to_vec()),
+        ("/properties", SCENARIO.to_vec()),
+        ("/definitions/settings/properties", settings()),
+        ("/definitions/work/properties", WORK.to_vec()),
+        ("/definitions/faults/properties", faults()),
+        ("/definitions/step/properties", STEP.to_vec()),
+        ("/definitions/condition/properties", CONDITION.to_vec()),
         ("/definitions/action/anyOf/1/properties", actions.collect()),
-        ("/definitions/expect/properties", keys::EXPECT.to_vec()),
-        ("/definitions/decision/properties", keys::DECISION.to_vec()),
+        ("/definitions/expect/properties", EXPECT.to_vec()),
+        ("/definitions/decision/properties", DECISION.to_vec()),
     ];
     for (pointer, known) in lists {
         let properties = schema.root.pointer(pointer).and_then(serde_json::Value::as_object).expect("is an object");
@@ -144,27 +147,27 @@ fn schema_and_reader_know_the_same_keys() {
         assert_eq!(listed, known.into_iter().collect::<BTreeSet<_>>(), "{pointer}");
     }
     let enums: [(&str, Vec<&str>); 4] = [
-        ("/definitions/choice/anyOf/2/enum", keys::words(keys::CHOICES)),
+        ("/definitions/choice/anyOf/2/enum", words(CHOICES)),
         (
             "/definitions/faults/properties/swarm/items/enum",
-            [keys::families(), vec!["disk_full", "move", "advertise", "task_stall"]].concat(),
+            [families(), vec!["disk_full", "move", "advertise", "task_stall"]].concat(),
         ),
-        ("/definitions/work/properties/kind/enum", [keys::words(&keys::work_kinds()), vec!["operator"]].concat()),
-        ("/definitions/work/properties/reads/enum", keys::words(keys::READS)),
+        ("/definitions/work/properties/kind/enum", [words(&work_kinds()), vec!["operator"]].concat()),
+        ("/definitions/work/properties/reads/enum", words(READS)),
     ];
     for (pointer, known) in enums {
         assert_eq!(schema.root.pointer(pointer), Some(&serde_json::json!(known)), "{pointer}");
     }
-    // `Quirk` has only the released plants, but every plant has a scenario.
+    // `Plant` has only the released plants, but every plant has a scenario.
     let plant_of = |(name, _): (String, Scenario)| {
         let scenario: serde_json::Value = serde_json::from_str(&read(&format!("scenarios/{name}.json"))).ok()?;
         Some(scenario["plant"].as_str()?.to_owned())
     };
-    let released = Quirk::ALL.map(|quirk| quirk.name().to_owned());
-    let plants: BTreeSet<String> = shipped().into_iter().filter_map(plant_of).chain(released).collect();
+    let known = Plant::ALL.iter().map(|plant| plant.name().to_owned());
+    let plants: BTreeSet<String> = shipped().into_iter().filter_map(plant_of).chain(known).collect();
     let listed = schema.root.pointer("/definitions/plant/enum").cloned().unwrap_or_default();
     assert_eq!(serde_json::from_value::<BTreeSet<String>>(listed).expect("is a list of names"), plants);
-    let streams = format!("^({})$", keys::STREAMS.join("|").replace('N', "[0-9]+"));
+    let streams = format!("^({})$", STREAMS.join("|").replace('N', "[0-9]+"));
     assert_eq!(schema.root["definitions"]["decision"]["properties"]["stream"]["pattern"], streams.as_str());
 }
 
@@ -186,7 +189,7 @@ fn what_the_reader_takes_the_schema_takes() {
             match try_parse("x.json", &damaged) {
                 Ok(scenario) => {
                     taken += 1;
-                    scenario.draw(prng.word(), "x");
+                    scenario.plan(prng.word(), "x");
                     assert_eq!(schema.objection(&value), None, "the reader takes, the schema does not:\n{damaged}");
                 }
                 Err(error) => {
@@ -213,7 +216,7 @@ fn damage(value: &mut serde_json::Value, prng: &mut Prng) {
             },
             serde_json::Value::Object(members) => {
                 let key = members.keys().nth(at).expect("invariant: below the length").clone();
-                let other = *prng.pick(&[keys::SCENARIO, keys::WORK, keys::STEP, keys::CONDITION, keys::ACTIONS]);
+                let other = *prng.pick(&[SCENARIO, WORK, STEP, CONDITION, ACTIONS]);
                 match prng.below(8) {
                     0 => drop(members.remove(&key)),
                     1 => drop(members.insert((*prng.pick(other)).to_owned(), members[&key].clone())),
@@ -271,7 +274,7 @@ fn shipped_and_resolved_scenarios_conform_to_the_schema() {
     let schema = Schema::shipped();
     for (name, scenario) in shipped() {
         let text = read(&format!("scenarios/{name}.json"));
-        let resolved = scenario.draw(1, &name).to_scenario_text();
+        let resolved = scenario.plan(1, &name).to_scenario_text();
         for text in [text, resolved] {
             let value = serde_json::from_str(&text).expect("is JSON");
             assert_eq!(schema.objection(&value), None, "{name}:\n{text}");
@@ -327,9 +330,9 @@ impl Runner for Script {
             Err(error) => return Ok(error.to_string()),
         };
         match command.name.as_str() {
-            "draw" => Ok(scenario.draw(seed, "x").to_string()),
-            "resolve" => Ok(scenario.draw(seed, "x").to_scenario_text()),
-            "steps" => Ok(steps(&scenario.draw(seed, "x").to_string())),
+            "draw" => Ok(scenario.plan(seed, "x").to_string()),
+            "resolve" => Ok(scenario.plan(seed, "x").to_scenario_text()),
+            "steps" => Ok(steps(&scenario.plan(seed, "x").to_string())),
             name => Err(format!("{name} found nothing wrong").into()),
         }
     }
@@ -428,7 +431,7 @@ fn fits_pattern(value: &serde_json::Value, schema: &serde_json::Value) -> bool {
         r"^[0-9]+/([0-9]+(\.[0-9]+)?)?(ns|us|ms|s|m|h)$" => parse_rate(text).is_some(),
         r"^-?[0-9]+(\.[0-9]+)?(ns|us|ms|s|m|h)(/s)?$" => parse_signed(text.trim_end_matches("/s")).is_some(),
         "^[0-9]+/[0-9]+$" => parse_ratio(text).is_some(),
-        streams if streams.starts_with("^(answers|") => keys::is_stream(text),
+        streams if streams.starts_with("^(answers|") => is_stream(text),
         other => panic!("the schema has a pattern {other} that this test does not know"),
     }
 }

@@ -1,8 +1,7 @@
 //! Histories as people bring them: one history in every form says the same, and what a file says otherwise is told.
 
 use kraftbed::campaign::check::{Checked, Options, Unreadable, Verdict, check};
-use kraftbed::history::Model;
-use kraftbed::history::format::{FailedCas, Format, Hints, Order};
+use kraftbed::internal::history::{FailedCas, Format, Hints, Model, Order};
 
 fn told(text: impl AsRef<[u8]>, hints: Hints) -> Result<Checked, Unreadable> {
     let options = Options { hints, time_max: None, bytes_max: 1 << 30, steps_max: 1_000_000, jobs: 1 };

@@ -60,7 +60,7 @@ pub fn prove(scenarios: &[(Named, Value)], core: Option<&str>, seeds: u64) {
 /// Whether a sweep with this core has the scenario. A core may lack the scenario's main fault.
 fn is_playable(named: &Named, core: Option<&str>) -> bool {
     let mut kept = vec![named.clone()];
-    kraftbed::campaign::play(&mut kept, core, &|_| ()).expect("the core starts");
+    kraftbed::internal::campaign::play(&mut kept, core, &|_| ()).expect("the core starts");
     !kept.is_empty()
 }
 

@@ -194,7 +194,7 @@ impl Quorum {
             self.port(id),
             self.bootstrap(),
             ids.join(","),
-            kraftbed::log::checkpoint::escape(&self.log_directory(id).display().to_string())
+            kraftbed::internal::log::escape(&self.log_directory(id).display().to_string())
         )
     }
 }

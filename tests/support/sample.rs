@@ -1,9 +1,9 @@
 //! A few runs whose digests are compared between processes and builds.
 
 use kraftbed::campaign::Library;
-use kraftbed::foreign::run_full;
-use kraftbed::sim::RunOptions;
-use kraftbed::sim::recorder::Trace;
+use kraftbed::internal::adapters::run;
+use kraftbed::internal::sim::RunOptions;
+use kraftbed::internal::trace::Trace;
 
 use crate::program::ROOT;
 
@@ -14,6 +14,6 @@ pub const SAMPLE: [(&str, u64); 5] =
 /// The digest of a run in this process, as the program prints it.
 pub fn digest_here(name: &str, seed: u64, trace: Trace) -> String {
     let named = Library::new(format!("{ROOT}/scenarios")).find(name).expect("it ships").remove(0);
-    let finished = run_full(&named.scenario.draw_full(seed, name), RunOptions { trace, ..RunOptions::default() });
+    let finished = run(&named.scenario.plan(seed, name), RunOptions { trace, ..RunOptions::default() });
     format!("0x{:016x}", finished.outcome.digest)
 }

@@ -60,7 +60,7 @@ pub fn plants_are_planted(plants: &Source, scenarios: &[(String, String)]) -> Ve
                 && text.contains("\"expect\": ")
         })
     };
-    let unplanted = variants(plants, "also_quirks {")
+    let unplanted = variants(plants, "also_plants {")
         .into_iter()
         .chain(variants(plants, "only_plants {"))
         .filter(|(_, name)| !is_planted(name));
@@ -153,7 +153,7 @@ mod tests {
 
     #[test]
     fn plants_without_a_scenario_are_seen() {
-        let plants = Source::new("src/plant.rs", "also_quirks {\n    Canary,\n}\nonly_plants {\n    EatsVotes,\n}\n");
+        let plants = Source::new("src/plant.rs", "also_plants {\n    Canary,\n}\nonly_plants {\n    EatsVotes,\n}\n");
         let planted = "{ \"about\": \"x\", \"plant\": \"canary\", \"expect\": {} }";
         let breaches = plants_are_planted(&plants, &texts(&[("scenarios/planted/canary.json", planted)]));
         assert_eq!(breaches.len(), 1);

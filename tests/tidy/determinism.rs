@@ -7,7 +7,7 @@ use crate::source::{Breach, Source, begins_with_word, has_word};
 
 /// Modules that meet the real world, the build script and the forwarders to them included. All others are the deterministic zone.
 const DRIVERS: &[&str] = &[
-    "server", "bundle", "foreign", "usage", "progress", "recorded", "campaign", "junit", "lab", "cli", "compat",
+    "server", "bundle", "foreign", "usage", "progress", "recorded", "campaign", "junit", "lab", "cli", "internal",
     "main", "build", "limited",
 ];
 

@@ -11,8 +11,8 @@ const COMMON: &[&str] = &["ids", "digest", "encoding", "plain", "sort"];
 pub const MODULES: &[(&str, &str)] = &[
     // The build script.
     ("build", ""),
-    // Old paths lead to any module.
-    ("compat", "*"),
+    // The items that the integration tests use.
+    ("internal", "*"),
     ("ids", ""),
     ("digest", ""),
     ("encoding", ""),
@@ -36,11 +36,11 @@ pub const MODULES: &[(&str, &str)] = &[
     ("trace", "time log raft::view raft::message raft::note history scenario::fault"),
     ("outcome", "time plant history check scenario trace"),
     ("script", "time prng record history client check scenario trace outcome"),
-    ("report", "time plant history check scenario trace outcome compat::outcome raft::view raft::note"),
+    ("report", "time plant history check scenario trace outcome raft::view raft::note"),
     (
         "sim",
         "time prng plant record log protocol raft machine node history client examiner check scenario trace outcome \
-         script compat::plan compat::sim",
+         script",
     ),
     ("limited", ""),
     ("server", "time prng plant record log protocol raft machine node client history limited"),
@@ -88,19 +88,19 @@ pub const CRATES: &[(&str, &str)] = &[
     ("lz4_flex", "record"),
     ("ruzstd", "record"),
     // Message structs of the wire, and the type of their ids. Raft speaks no version.
-    ("kafka_protocol", "compat protocol node client examiner sim/foreign/gateway"),
+    ("kafka_protocol", "protocol node client examiner sim/foreign/gateway"),
     ("uuid", "node client examiner"),
     // Positions of keys in scenario files, which serde_json does not keep.
     ("jsonc_parser", "scenario"),
     // quorum-state is JSON on disk; the rest is what people and tools read.
     (
         "serde_json",
-        "compat log/quorum_state scenario trace report recorded campaign junit lab cli sim/foreign sim/cluster/foreign foreign",
+        "log/quorum_state scenario trace report recorded campaign junit lab cli sim/foreign sim/cluster/foreign foreign",
     ),
     // Results are types, and a broken file is told by the place of the error; the messages of other cores are types too.
     (
         "serde",
-        "compat/known compat/sim/answers report trace/brokers trace/timeline outcome check/facts recorded campaign cli/servers/verifiable_producer sim/foreign \
+        "report trace/brokers trace/timeline outcome check/facts recorded campaign cli/servers/verifiable_producer sim/foreign \
          trace/threads junit foreign/junit_build",
     ),
     ("serde_path_to_error", "report/schema/read"),
@@ -154,7 +154,6 @@ pub fn modules(sources: &[Source]) -> Vec<Breach> {
                 let part = format!("{used}::{}", path.next().unwrap_or_default());
                 let is_allowed = used == module
                     || COMMON.contains(&used) && !COMMON.contains(&module)
-                    || used == "compat" && line.starts_with("pub use ") && line.ends_with("::*;")
                     || allowed.split_whitespace().any(|name| ["*", used, &part].contains(&name));
                 // A macro's path and a grouped import have laws of their own.
                 if !is_allowed && !used.is_empty() {

@@ -1,7 +1,7 @@
 //! The few operations that a reader is shown of each planted bug that clients alone can tell.
 
 use kraftbed::campaign::Library;
-use kraftbed::sim::recorder::Trace;
+use kraftbed::internal::trace::Trace;
 use kraftbed::time::Instant;
 use serde_json::Value;
 

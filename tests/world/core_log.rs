@@ -2,12 +2,11 @@
 
 use std::task::Poll;
 
-use kraftbed::foreign::tape::compare;
+use kraftbed::internal::adapters::compare;
+use kraftbed::internal::sim::{Core, Cores, Finished, Rule, RunOptions, run_with};
+use kraftbed::internal::trace::Trace;
 use kraftbed::outcome::Verdict;
 use kraftbed::scenario::Scenario;
-use kraftbed::sim::foreign::{Core, Cores, Rule};
-use kraftbed::sim::recorder::Trace;
-use kraftbed::sim::{Finished, RunOptions, run_with};
 
 use crate::foreign::toy_in_one_file;
 use crate::program::Desk;
@@ -29,8 +28,8 @@ fn play(features: &str, trace: Trace, answer: impl Fn(&str, u64) -> String + 'st
     };
     let mut cores = Cores::new(vec![Core::open(Box::new(pipe)).expect("a greeting")], vec![Some(0)]);
     let text = r#"{"about": "One node.", "version": 1, "voters": 1, "duration": "3s"}"#;
-    let plan = Scenario::parse("one.json", text, &[]).expect("a scenario").draw(1, "one");
-    run_with(&plan, RunOptions { trace, ..RunOptions::default() }, &mut cores, || true)
+    let plan = Scenario::parse("one.json", text, &[]).expect("a scenario").plan(1, "one");
+    run_with(&plan, RunOptions { trace, ..RunOptions::default() }, &mut cores)
 }
 
 fn logging(text: &str, next: u64) -> String {

@@ -2,10 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use kraftbed::scenario::{Plan, Scenario};
-use kraftbed::sim::HostId;
-use kraftbed::sim::foreign::assignment::settings;
-use kraftbed::sim::foreign::core::with_setting;
+use kraftbed::internal::scenario::{Plan, with_setting};
+use kraftbed::internal::sim::HostId;
+use kraftbed::internal::sim::settings_for;
+use kraftbed::scenario::Scenario;
 use serde_json::{Value, json};
 
 use crate::foreign::toy_in_one_file;
@@ -18,18 +18,18 @@ fn scenario(settings: &str) -> Result<Scenario, String> {
 
 fn played(mut scenario: Scenario, core: &str, seed: u64) -> Plan {
     scenario.set_core(core);
-    scenario.draw(seed, "settings")
+    scenario.plan(seed, "settings")
 }
 
 /// The `settings` of the first node's `start`.
 fn sent(plan: &Plan) -> Value {
-    json!(settings(plan, HostId(0)))
+    json!(settings_for(&plan.settings, &plan.cores[&0], &[]))
 }
 
 #[test]
 fn the_seed_draws_settings_and_those_of_the_user_win() {
     let scenario = scenario(r#"{"delay": [0, 300], "size": 7, "on": true, "off": false}"#).expect("a scenario");
-    assert!(scenario.draw(1, "settings").cores.is_empty(), "kraftbed's own node ignores them");
+    assert!(scenario.plan(1, "settings").cores.is_empty(), "kraftbed's own node ignores them");
     let delays = (1..=20).map(|seed| sent(&played(scenario.clone(), "toy", seed))["delay"].as_u64());
     let delays: BTreeSet<u64> = delays.map(|delay| delay.expect("a number")).collect();
     assert!(delays.len() > 10 && delays.last() <= Some(&300), "{delays:?}");
@@ -43,11 +43,11 @@ fn the_seed_draws_settings_and_those_of_the_user_win() {
 fn a_resolved_scenario_keeps_its_settings_for_any_core() {
     let plan = played(scenario(r#"{"delay": [0, 300], "on": true}"#).expect("a scenario"), "toy +cure", 3);
     let mut resolved = Scenario::parse("resolved.json", &plan.to_scenario_text(), &[]).expect("a scenario");
-    assert_eq!(resolved.draw(3, "settings").cores, plan.cores);
+    assert_eq!(resolved.plan(3, "settings").cores, plan.cores);
     let other = sent(&played(resolved.clone(), "etcd", 3));
     assert_eq!([&other["delay"], &other["on"], &other["cure"]], [&sent(&plan)["delay"], &json!(true), &Value::Null]);
     resolved.change_cores(|core| with_setting(core, "on"));
-    assert_eq!(resolved.draw(3, "settings").cores, plan.cores, "the switch is on already");
+    assert_eq!(resolved.plan(3, "settings").cores, plan.cores, "the switch is on already");
 }
 
 #[test]

@@ -6,16 +6,14 @@ use std::task::Poll;
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
-use kraftbed::history::{Invocation, Outcome};
 use kraftbed::ids::{Epoch, Offset};
+use kraftbed::internal::history::{Invocation, Outcome};
+use kraftbed::internal::sim::{Core, Cores, Finished, RunOptions, run_with};
+use kraftbed::internal::trace::{EventKind, Trace};
 use kraftbed::outcome::Verdict;
 use kraftbed::record::BatchBuilder;
 use kraftbed::scenario::Scenario;
-use kraftbed::sim::foreign::{Core, Cores};
-use kraftbed::sim::recorder::Trace;
-use kraftbed::sim::{Finished, RunOptions, run_full_with};
 use kraftbed::time::Timestamp;
-use kraftbed::trace::EventKind;
 use serde_json::{Value, json};
 
 const CLEANS: &str =
@@ -39,10 +37,10 @@ fn play(keys: &str, files: &str, features: &[&str], mut outputs: impl FnMut(&Val
     };
     let workload = r#""workload": [{ "clients": 2, "kind": "append", "rate": "20/s" }]"#;
     let text = format!(r#"{{ "about": "Snapshots.", "version": 1, "duration": "4s", {workload}, {keys} }}"#);
-    let plan = Scenario::parse("snapshots.json", &text, &[]).expect("a scenario").draw_full(1, "snapshots");
+    let plan = Scenario::parse("snapshots.json", &text, &[]).expect("a scenario").plan(1, "snapshots");
     let nodes = std::iter::repeat_n(None, (plan.voters + plan.observers - 1) as usize).chain([Some(0)]).collect();
     let mut cores = Cores::new(vec![Core::open(Box::new(pipe)).expect("a greeting")], nodes);
-    run_full_with(&plan, RunOptions { trace: Trace::Recorded, ..RunOptions::default() }, &mut cores, || true)
+    run_with(&plan, RunOptions { trace: Trace::Recorded, ..RunOptions::default() }, &mut cores)
 }
 
 /// A quorum of one node, which never stops.

@@ -4,12 +4,12 @@ use std::path::Path;
 
 use kraftbed::campaign::Named;
 use kraftbed::check;
-use kraftbed::foreign::run_full;
+use kraftbed::internal::adapters::run;
+use kraftbed::internal::scenario::{Decisions, DefaultDraw, FaultKind, Plan};
+use kraftbed::internal::sim::{Finished, RunOptions};
+use kraftbed::internal::trace::Trace;
 use kraftbed::outcome::Verdict;
-use kraftbed::scenario::plan::{Decisions, DefaultDraw, Plan};
-use kraftbed::scenario::{FaultKind, FullPlan, Scenario};
-use kraftbed::sim::recorder::Trace;
-use kraftbed::sim::{Finished, RunOptions, run};
+use kraftbed::scenario::Scenario;
 
 use crate::cases;
 use crate::plants::{play, shipped};
@@ -33,7 +33,7 @@ const SAMPLE: [(&str, u64); 12] = [
 ];
 
 fn plan(name: &str, seed: u64) -> Plan {
-    shipped(name).scenario.draw(seed, name)
+    shipped(name).scenario.plan(seed, name)
 }
 
 fn run_recorded(plan: &Plan) -> Finished {
@@ -41,15 +41,15 @@ fn run_recorded(plan: &Plan) -> Finished {
 }
 
 /// The plan of a scenario's text.
-fn reread(text: &str, name: &str) -> FullPlan {
+fn reread(text: &str, name: &str) -> Plan {
     let properties: Vec<&str> = check::all().iter().map(|(name, _)| *name).collect();
     let scenario = Scenario::parse("scenario.json", text, &properties).unwrap_or_else(|error| panic!("{error}"));
-    scenario.draw_full(scenario.seed().expect("a resolved scenario pins its seed"), name)
+    scenario.plan(scenario.seed().expect("a resolved scenario pins its seed"), name)
 }
 
 pub fn assert_replays(named: &Named, first: &Finished) {
     let (name, seed) = (&named.name, first.outcome.seed);
-    let plan = named.scenario.draw_full(seed, name);
+    let plan = named.scenario.plan(seed, name);
     assert!(first.decisions.values().map(|draws| draws.len()).sum::<usize>() > 100, "{name} seed {seed} draws nothing");
     let resolved = reread(&plan.decided(first.decisions.clone()).to_scenario_text(), name);
     assert_eq!(
@@ -58,8 +58,7 @@ pub fn assert_replays(named: &Named, first: &Finished) {
         "{name} seed {seed}"
     );
     for otherwise in [DefaultDraw::Neutral, DefaultDraw::Seed] {
-        let again =
-            run_full(&resolved.with(Plan { otherwise, ..Plan::clone(&resolved) }), RunOptions::default()).outcome;
+        let again = run(&Plan { otherwise, ..resolved.clone() }, RunOptions::default()).outcome;
         assert_eq!(again.digest, first.outcome.digest, "{name} seed {seed}, otherwise {otherwise:?}");
         assert_eq!(again.verdict, first.outcome.verdict, "{name} seed {seed}, otherwise {otherwise:?}");
         assert_eq!(again.doses, first.outcome.doses, "{name} seed {seed}, otherwise {otherwise:?}");

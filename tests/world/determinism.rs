@@ -2,9 +2,9 @@
 
 use std::sync::atomic::AtomicBool;
 
-use kraftbed::campaign::{SweepOptions, sweep};
-use kraftbed::quirk::{Quirk, Quirks};
-use kraftbed::sim::recorder::Trace;
+use kraftbed::internal::campaign::{SweepSettings, run_sweep};
+use kraftbed::internal::trace::Trace;
+use kraftbed::plant::{Plant, Plants};
 
 use crate::cases;
 use crate::program::Desk;
@@ -32,10 +32,10 @@ fn a_seed_has_one_digest_in_two_processes() {
 #[test]
 fn a_sweep_has_one_digest_whatever_the_jobs_and_the_shares() {
     let wanted = ["light", "network_faults", "canElectInitialLeader"];
-    let digest = |change: &dyn Fn(&mut SweepOptions)| {
+    let digest = |change: &dyn Fn(&mut SweepSettings)| {
         let mut options = options(&wanted, if cases::are_all() { 5 } else { 2 });
         change(&mut options);
-        let result = sweep(&options, &AtomicBool::new(false), &|_| {});
+        let result = run_sweep(&options, &AtomicBool::new(false), &|_| {}).0;
         (result.runs, result.digest)
     };
     let whole = digest(&|_| {});
@@ -49,8 +49,8 @@ fn a_sweep_has_one_digest_whatever_the_jobs_and_the_shares() {
 #[test]
 fn a_seed_that_failed_in_a_sweep_fails_alone_in_the_same_way() {
     let mut options = options(&["standard"], 6);
-    options.quirks = Quirks::NONE.with(Quirk::RestartsAsLeader);
-    let result = sweep(&options, &AtomicBool::new(false), &|_| {});
+    options.plants = Plants::NONE.and(Plant::RestartsAsLeader);
+    let result = run_sweep(&options, &AtomicBool::new(false), &|_| {}).0;
     let failure = result.failures.first().expect("this plant does not survive six seeds");
 
     let desk = Desk::new("alone");

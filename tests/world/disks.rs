@@ -17,14 +17,12 @@ use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use goldenscript::{Command, Context, Runner};
 use kraftbed::campaign::Library;
-use kraftbed::foreign::run_full;
+use kraftbed::internal::adapters::run;
+use kraftbed::internal::sim::{Core, Cores, Finished, RunOptions, run_with};
+use kraftbed::internal::trace::{EventKind, Trace};
 use kraftbed::outcome::Verdict;
 use kraftbed::scenario::Scenario;
-use kraftbed::sim::foreign::{Core, Cores};
-use kraftbed::sim::recorder::Trace;
-use kraftbed::sim::{Finished, RunOptions, run, run_full_with};
 use kraftbed::time::Instant;
-use kraftbed::trace::EventKind;
 use serde_json::{Value, json};
 
 use crate::program::{Desk, ROOT};
@@ -71,7 +69,7 @@ fn only_a_stop_between_operations_catches_a_removal_before_a_rename() {
     let properties: Vec<&str> = kraftbed::check::all().iter().map(|(name, _)| *name).collect();
     let in_sync = Scenario::parse("sync.json", &in_sync, &properties).expect("a scenario");
     for seed in 1..=3 {
-        assert_eq!(run(&in_sync.draw(seed, "sync"), RunOptions::default()).outcome.verdict, Verdict::Passed);
+        assert_eq!(run(&in_sync.plan(seed, "sync"), RunOptions::default()).outcome.verdict, Verdict::Passed);
     }
 }
 
@@ -106,23 +104,11 @@ fn a_seed_gives_the_same_run_under_both_models_while_no_loss_is_out_of_order() {
         let keys = r#""faults": {"power": "strong", "torn": "strong"}, "settings": {"preallocate_bytes": 0}"#;
         let workload = r#"[{"clients": 2, "kind": "append", "rate": "10/s", "value_bytes": 900}]"#;
         let keys = format!(r#"{keys}, "workload": {workload}, "duration": "12s", "power_loss": "{model}""#);
-        let outcome = run_full(&scenario(&keys).draw_full(seed, "disk"), RunOptions::default()).outcome;
+        let outcome = run(&scenario(&keys).plan(seed, "disk"), RunOptions::default()).outcome;
         assert!(outcome.verdict == Verdict::Passed && !outcome.doses.is_empty(), "{:?}", outcome.verdict);
         outcome.digest
     };
     (1..=3).for_each(|seed| assert_eq!(digest("posix", seed), digest("ordered", seed)));
-}
-
-#[test]
-fn a_plan_that_has_lost_its_later_keys_is_not_judged() {
-    let ordered = scenario(r#""duration": "1s", "power_loss": "ordered""#);
-    for plan in [&ordered.draw(1, "disk"), &ordered.draw_full(1, "disk")] {
-        let Verdict::Undecided(why) = run(plan, RunOptions::default()).outcome.verdict else { panic!("a verdict") };
-        assert!(why.contains("draw_full"), "{why}");
-    }
-    let either = Library::built_in().find("between_file_operations").expect("it ships").remove(0).scenario;
-    assert!((1..=9).any(|seed| either.draw_full(seed, "x").to_scenario_text().contains("ordered")));
-    assert!((1..=9).all(|seed| either.draw(seed, "x").covers_within == 1000), "the seed may choose the default");
 }
 
 #[derive(Default)]
@@ -184,7 +170,7 @@ fn run_core(outputs: &[Value], keys: &str, seed: u64, seconds: u64) -> Finished 
     let mut cores = Cores::new(vec![core.unwrap_or_else(|error| panic!("{error}"))], vec![Some(0)]);
     let until = Some(Instant::ZERO + Duration::from_millis(seconds * 1000 + 500));
     let options = RunOptions { trace: Trace::Recorded, until, ..RunOptions::default() };
-    let finished = run_full_with(&scenario(keys).draw_full(seed, "disk"), options, &mut cores, || true);
+    let finished = run_with(&scenario(keys).plan(seed, "disk"), options, &mut cores);
     assert!(!matches!(finished.outcome.verdict, Verdict::Violated(_)), "{:?}", finished.outcome.verdict);
     finished
 }

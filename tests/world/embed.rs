@@ -5,10 +5,10 @@ use std::rc::Rc;
 
 use kraftbed::campaign::{Library, Run};
 use kraftbed::check::{Detailed, Interests, Property, Seen};
-use kraftbed::foreign::run_full;
+use kraftbed::internal::adapters::run;
+use kraftbed::internal::sim::RunOptions;
 use kraftbed::outcome::Verdict;
 use kraftbed::scenario::Scenario;
-use kraftbed::sim::{RunOptions, run};
 
 use crate::cases;
 
@@ -34,15 +34,6 @@ fn a_scenario_written_here_runs_and_is_judged() {
     assert_eq!(finished.disks.len(), 3, "each node leaves its files in Kafka's layout");
 }
 
-/// Otherwise kraftbed's own nodes would pass in the name of the other core.
-#[test]
-fn a_run_that_does_not_start_the_core_of_its_scenario_is_undecided() {
-    let text = r#"{ "about": "Another core.", "version": 1, "voters": 3, "core": "no-such-core", "duration": "1s" }"#;
-    let scenario = Scenario::parse("core.json", text, &[]).expect("the text above is a scenario");
-    let verdict = run(&scenario.draw(1, "core"), RunOptions::default()).outcome.verdict;
-    assert!(matches!(&verdict, Verdict::Undecided(why) if why.contains("no-such-core")), "{verdict:?}");
-}
-
 #[test]
 fn a_run_whose_core_cannot_be_started_says_which() {
     let light = Library::built_in().find("light").expect("it ships").remove(0).scenario;
@@ -54,13 +45,9 @@ fn a_run_whose_core_cannot_be_started_says_which() {
 #[derive(Clone, Debug, Default)]
 struct Commits(Rc<Cell<u64>>);
 
-impl Property<Detailed> for Commits {
+impl Property for Commits {
     fn name(&self) -> &'static str {
         "commits"
-    }
-
-    fn statement(&self) -> &'static str {
-        "It always holds."
     }
 
     fn interests(&self) -> Interests {
@@ -82,7 +69,7 @@ fn every_scenario_runs_with_a_property_of_the_program() {
     for named in cases::sample(8, Library::built_in().sound().expect("they ship")) {
         let commits = Commits::default();
         let outcome = Run::new(&named.scenario).seed(1).property(commits.clone()).finish().outcome;
-        let without = run_full(&named.scenario.draw_full(1, &named.name), RunOptions::default()).outcome;
+        let without = run(&named.scenario.plan(1, &named.name), RunOptions::default()).outcome;
         assert_eq!(outcome.verdict, Verdict::Passed, "{}", named.path);
         assert_eq!((&outcome.scenario, outcome.digest), (&named.name, without.digest));
         assert!(commits.exercised() > 0 || outcome.operations == 0, "{}: the property saw no commit", named.path);

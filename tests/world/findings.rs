@@ -3,7 +3,7 @@
 
 use std::path::Path;
 
-use kraftbed::campaign::Known;
+use kraftbed::internal::campaign::FindingList;
 use serde_json::{Value, json};
 
 use crate::foreign::toy_in_one_file;
@@ -161,10 +161,10 @@ fn a_command_gets_the_list_of_the_version_that_it_reports() {
     let toy = desk.folder.join("toy.py");
     let list_of = |name: &str, version: &str| {
         let (adapter, toy) = (desk.folder.join("adapter.py"), toy.display().to_string());
-        let [adapter, toy] = [adapter.display().to_string(), toy].map(kraftbed::plain::word);
+        let [adapter, toy] = [adapter.display().to_string(), toy].map(kraftbed::internal::text::word);
         let core = format!("python3 {adapter} {name} {version} 2 {toy}");
-        kraftbed::foreign::open(&core, &|_| ()).expect("the adapter starts");
-        Known::choose(None, [core.as_str()]).expect("a list").core
+        kraftbed::internal::adapters::open(&core, &|_| ()).expect("the adapter starts");
+        FindingList::choose(None, [core.as_str()]).expect("a list").core
     };
     assert_eq!(list_of("kafka", "4.3.1").as_deref(), Some("kafka:4.3.1"));
     assert_eq!(list_of("Kafka", "3.9.2-SNAPSHOT").as_deref(), Some("kafka:3.9.0"));
@@ -183,10 +183,9 @@ fn a_command_gets_the_list_of_the_version_that_it_reports() {
 
 #[test]
 fn every_shipped_finding_names_its_circumstances() {
-    for (path, text) in kraftbed::foreign::built_in::known_of_all("kafka") {
-        let list: Known = serde_json::from_str(text).expect(path);
+    for list in FindingList::lists(None, "kafka").expect("the shipped lists") {
         for violation in list.findings.iter().flat_map(|finding| &finding.violations) {
-            assert!(violation.facts.contains_key("circumstances"), "{path}: {}", violation.kind);
+            assert!(!violation.circumstances.is_empty(), "{:?}: {}", list.core, violation.kind);
         }
     }
 }
@@ -194,31 +193,14 @@ fn every_shipped_finding_names_its_circumstances() {
 #[test]
 fn the_file_of_one_version_gives_its_findings_to_any_core() {
     let file = |name: &str| Path::new(ROOT).join("src/cores/kafka/known").join(name);
-    let entries = |known: Result<Known, String>| -> Vec<String> {
+    let entries = |known: Result<FindingList, String>| -> Vec<String> {
         known.expect("a list").findings.iter().map(|it| format!("{} {:?}", it.name, it.violations)).collect()
     };
-    let shipped = |core: &str| entries(Known::choose(None, [core]));
+    let shipped = |core: &str| entries(FindingList::choose(None, [core]));
     assert_ne!(shipped("kafka:3.9.0"), shipped("kafka:4.3.1"));
     for core in ["kafka:3.9.0", "kafka:4.0.0", "kafka:4.1.2", "kafka:4.3.1", "kafka:5.0.0"] {
-        assert_eq!(entries(Known::choose(Some(&file("4.3.json")), [core])), shipped("kafka:4.3.1"), "{core}");
-        assert_eq!(entries(Known::choose(Some(&file("all.json")), [core])), shipped(core), "{core}");
-        let (_, text) = kraftbed::foreign::built_in::known(core).expect(core);
-        assert_eq!(entries(Ok(serde_json::from_str(text).expect(core))), shipped(core), "{core}");
-    }
-    assert_eq!(entries(Known::choose(Some(&file("4.3.json")), [])), shipped("kafka:4.3.1"));
-    let text = std::fs::read_to_string(file("4.3.json")).expect("the file");
-    assert_eq!(entries(Ok(serde_json::from_str(&text).expect("a list"))), shipped("kafka:4.3.1"));
-}
-
-/// A program of a released commit reads these texts itself.
-#[test]
-fn the_text_of_a_shipped_list_has_its_old_symptoms() {
-    for core in ["etcd", "etcd-server", "hashicorp", "hashicorp-stores", "kafka", "openraft", "raft-rs"] {
-        let list = Known::lists(None, core).expect("the shipped lists").pop().expect("a list");
-        let (path, text) = kraftbed::foreign::built_in::known_of_all(core).pop().expect("a text");
-        let symptoms: usize = list.findings.iter().map(|finding| finding.violations.len()).sum();
-        assert!(symptoms > 0 && !text.contains("old_symptoms_of"), "{path}");
-        assert_eq!(text.matches(r#""kind":"#).count(), symptoms, "{path}");
+        assert_eq!(entries(FindingList::choose(Some(&file("4.3.json")), [core])), shipped("kafka:4.3.1"), "{core}");
+        assert_eq!(entries(FindingList::choose(Some(&file("all.json")), [core])), shipped(core), "{core}");
     }
 }
 

@@ -2,14 +2,12 @@
 
 use std::task::Poll;
 
-use kraftbed::foreign::{Process, run};
+use kraftbed::internal::adapters::{Process, run};
+use kraftbed::internal::sim::{Core, Cores, Finished, Pipe, RunOptions, run_with};
+use kraftbed::internal::text::word;
+use kraftbed::internal::trace::{Event, EventKind, Trace};
 use kraftbed::outcome::Verdict;
-use kraftbed::plain::word;
 use kraftbed::scenario::Scenario;
-use kraftbed::sim::foreign::{Core, Cores, Pipe};
-use kraftbed::sim::recorder::Trace;
-use kraftbed::sim::{Finished, RunOptions, run_with};
-use kraftbed::trace::{Event, EventKind};
 
 use crate::cases;
 use crate::plants::showing;
@@ -35,7 +33,7 @@ fn toy_file(name: &str) -> String {
 fn run_toy(seed: u64) -> Finished {
     let mut scenario = Scenario::parse("foreign.json", SCENARIO, &[]).expect("the text above is a scenario");
     scenario.set_core(&toy(""));
-    run(&scenario.draw(seed, "foreign"), RunOptions::default())
+    run(&scenario.plan(seed, "foreign"), RunOptions::default())
 }
 
 /// The role of a leader stays while its log grows.
@@ -44,7 +42,7 @@ fn a_trace_has_each_log_end_that_a_core_tells() {
     let mut scenario = Scenario::parse("foreign.json", SCENARIO, &[]).expect("the text above is a scenario");
     scenario.set_core(&toy(""));
     let options = RunOptions { trace: Trace::Recorded, ..RunOptions::default() };
-    let trace = run(&scenario.draw(1, "foreign"), options).outcome.trace;
+    let trace = run(&scenario.plan(1, "foreign"), options).outcome.trace;
     let is_of_leader = |event: &&Event| matches!(&event.kind, EventKind::State { what } if what.starts_with("leader@"));
     assert!(trace.iter().filter(is_of_leader).count() > 20);
 }
@@ -71,7 +69,7 @@ fn clients_of_the_toy_get_no_answers_to_batches_without_acknowledgements() {
     let mut scenario = Scenario::parse(&path, &text, &[]).expect("a valid scenario");
     scenario.set_core(&toy(""));
     for seed in cases::sample(1, 1..=5) {
-        let outcome = run(&scenario.draw(seed, "without_acknowledgements"), RunOptions::default()).outcome;
+        let outcome = run(&scenario.plan(seed, "without_acknowledgements"), RunOptions::default()).outcome;
         assert_eq!(outcome.verdict, Verdict::Passed, "seed {seed}");
     }
 }
@@ -126,7 +124,7 @@ fn run_behind(pipe: Pipe) -> Verdict {
     };
     let scenario = Scenario::parse("foreign.json", SCENARIO, &[]).expect("the text above is a scenario");
     let mut cores = Cores::new(vec![core], vec![Some(0); 3]);
-    run_with(&scenario.draw(1, "foreign"), RunOptions::default(), &mut cores, || true).outcome.verdict
+    run_with(&scenario.plan(1, "foreign"), RunOptions::default(), &mut cores).outcome.verdict
 }
 
 #[test]

@@ -114,7 +114,10 @@ fn cores_are_listed_without_building_one() {
     );
     assert!(line("etcd").contains("go.etcd.io/raft/v3 v3."), "{}", told.stdout);
     assert!(line("kafka:4.3.1").ends_with("`kafka` means this version. Needs a JDK and Maven."), "{}", told.stdout);
-    assert_eq!(told.stdout.matches("\nkafka:").count(), kraftbed::foreign::built_in::known_of_all("kafka").len() + 1);
+    assert_eq!(
+        told.stdout.matches("\nkafka:").count(),
+        kraftbed::internal::campaign::FindingList::lists(None, "kafka").expect("the lists").len() + 1
+    );
 }
 
 #[test]

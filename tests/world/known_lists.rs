@@ -1,7 +1,7 @@
 //! Lists of known findings: how they are read, what sweeps make of them, and the table of `core findings`.
 #![expect(clippy::disallowed_methods, reason = "lists and scenarios are files")]
 
-use kraftbed::campaign::Known;
+use kraftbed::internal::campaign::FindingList;
 
 use crate::cases;
 use crate::foreign::{toy, toy_in_one_file};
@@ -71,13 +71,13 @@ fn an_entry_holds_for_the_versions_that_it_names() {
         let text = text.replace("\"kind\"", &format!("\"versions\": {of_violation}, \"kind\""));
         std::fs::write(&file, text).expect("the folder can be written");
     };
-    let violations = |known: Known| known.findings.first().map(|finding| finding.violations.len());
+    let violations = |known: FindingList| known.findings.first().map(|finding| finding.violations.len());
     let cores = r#""cores": ["kafka:3.9.0", "kafka:4.9.0"],"#;
     write(cores, r#"{"since": "4.0", "before": "4.10"}"#, r#"{"since": "4.1"}"#);
-    let of = |core| violations(Known::choose(Some(&file), [core]).expect("a list"));
+    let of = |core| violations(FindingList::choose(Some(&file), [core]).expect("a list"));
     let found = ["kafka:3.9.1", "kafka:4.0.0", "kafka:4.9.2", "kafka:4.10.0", "./no-version"].map(of);
     assert_eq!(found, [None, Some(0), Some(1), None, None]);
-    let lists = Known::lists(Some(&file), "kafka").expect("a list for each version");
+    let lists = FindingList::lists(Some(&file), "kafka").expect("a list for each version");
     assert_eq!(lists[1].core.as_deref(), Some("kafka:4.9.0"));
     assert_eq!(lists.into_iter().map(violations).collect::<Vec<_>>(), [None, Some(1)]);
 

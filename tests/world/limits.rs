@@ -3,7 +3,7 @@
 
 use std::fs;
 
-use kraftbed::trace::{codec, timeline};
+use kraftbed::internal::trace;
 use serde_json::{Value, json};
 
 use crate::cases;
@@ -101,11 +101,11 @@ fn the_files_of_a_long_run_have_all_events_whether_it_passes_or_fails() {
         let answer = run(&desk, json!({"workload": workload, "duration": "40s", "expect": expect}), &["--trace"]);
         assert_eq!(answer.code == 0, is_passed, "{}", answer.stderr);
         let folder = desk.folder.join("sim-results/x/1");
-        let events = codec::decode(&fs::read(folder.join("trace.kbed")).unwrap()).unwrap();
+        let events = trace::decode(&fs::read(folder.join("trace.kbed")).unwrap()).unwrap();
         assert!(events.len() > 1 << 16, "{} events fill no block", events.len());
         assert!((0..).zip(&events).all(|(id, event)| event.id.0 == id));
         let lines = fs::read_to_string(folder.join("events.jsonl")).unwrap();
-        assert!(lines.lines().eq(events.iter().map(timeline::json_line)));
+        assert!(lines.lines().eq(events.iter().map(trace::json_line)));
         assert!(answer.stdout.lines().count() > events.len());
         assert_eq!(folder.join("report.html").exists(), !is_passed);
         fs::remove_dir_all(folder).unwrap();

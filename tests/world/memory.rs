@@ -1,16 +1,17 @@
 //! A world holds no more after a long run than after a short one, but for the logs, the history and a mark a batch.
 
 use kraftbed::check;
+use kraftbed::internal::sim::ForeignNodes;
+use kraftbed::internal::sim::{World, WorldSize};
+use kraftbed::internal::trace::Trace;
 use kraftbed::scenario::Scenario;
-use kraftbed::sim::recorder::Trace;
-use kraftbed::sim::{World, WorldSize};
 use kraftbed::time::Instant;
 
 /// Kinds of things that a world holds, with the most of each that it held in each part of its run.
 fn most_by_part<const PARTS: usize>(text: &str, minutes_each: u64) -> [Vec<(&'static str, usize)>; PARTS] {
     let properties: Vec<&str> = check::all().into_iter().map(|(name, _)| name).collect();
-    let plan = Scenario::parse("long.json", text, &properties).expect("a scenario").draw(1, "long");
-    let mut world = World::new(&plan, Trace::Digest);
+    let plan = Scenario::parse("long.json", text, &properties).expect("a scenario").plan(1, "long");
+    let mut world = World::of(&plan, Trace::Digest, ForeignNodes::none());
     world.begin();
     let mut second = 0;
     std::array::from_fn(|part| {

@@ -220,7 +220,7 @@ fn no_shipped_scenario_has_a_step_that_can_never_act() {
     let mut scenarios = Library::new(format!("{ROOT}/scenarios")).all().expect("they ship");
     scenarios.retain(|named| named.scenario.cores().next().is_none());
     let tell = |line: &str| panic!("{line}");
-    kraftbed::campaign::library::play(&mut scenarios, None, &tell).expect("no other core");
+    kraftbed::internal::campaign::play(&mut scenarios, None, &tell).expect("no other core");
 }
 
 #[test]

@@ -1,12 +1,12 @@
 //! The property that a planted scenario names catches its bug, within the seeds that the scenario allows.
 
 use kraftbed::campaign::{Library, Named};
-use kraftbed::foreign::run_full;
+use kraftbed::internal::adapters::run;
+use kraftbed::internal::sim::{Finished, RunOptions};
+use kraftbed::internal::trace::Trace;
 use kraftbed::outcome::Verdict;
-use kraftbed::quirk::Quirk;
+use kraftbed::plant::Plant;
 use kraftbed::scenario::Scenario;
-use kraftbed::sim::recorder::Trace;
-use kraftbed::sim::{Finished, RunOptions, run};
 
 use crate::cases;
 use crate::decisions::assert_replays;
@@ -19,7 +19,7 @@ pub fn shipped(name: &str) -> Named {
 
 pub fn play(named: &Named, seed: u64, trace: Trace) -> Finished {
     let options = RunOptions { trace, ..RunOptions::default() };
-    run_full(&named.scenario.draw_full(seed, &named.name), options)
+    run(&named.scenario.plan(seed, &named.name), options)
 }
 
 /// A run that violates the property that its scenario expects.
@@ -70,10 +70,10 @@ fn the_committed_table_of_the_hunt_has_every_plant_with_its_property() {
 
 #[test]
 fn harmless_plants_are_never_accused() {
-    for plant in Quirk::ALL.iter().filter(|plant| plant.is_harmless()) {
+    for plant in Plant::ALL.iter().filter(|plant| plant.is_harmless()) {
         let named = shipped(plant.name());
         for seed in 1..=SEEDS_OF_HARMLESS {
-            let outcome = run(&named.scenario.draw(seed, plant.name()), RunOptions::default()).outcome;
+            let outcome = run(&named.scenario.plan(seed, plant.name()), RunOptions::default()).outcome;
             assert_eq!(outcome.verdict, Verdict::Passed, "{plant} seed {seed}");
         }
     }
@@ -87,7 +87,7 @@ fn a_refusal_of_an_appended_batch_is_caught_without_clients() {
         "plant": "unknown_said_refused"
     }"#;
     let scenario = Scenario::parse("refused.json", text, &[]).expect("a scenario");
-    match run(&scenario.draw(1, "refused"), RunOptions::default()).outcome.verdict {
+    match run(&scenario.plan(1, "refused"), RunOptions::default()).outcome.verdict {
         Verdict::Violated(violation) => assert_eq!(violation.property, "answers_are_right", "{violation}"),
         verdict => panic!("{verdict:?}"),
     }

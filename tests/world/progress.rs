@@ -1,11 +1,12 @@
 //! Progress is judged by what clients get done, however much they were asked to do.
 
+use kraftbed::internal::adapters::run;
+use kraftbed::internal::sim::RunOptions;
 use kraftbed::outcome::{Outcome, Verdict};
 use kraftbed::scenario::Scenario;
-use kraftbed::sim::{RunOptions, run};
 
 fn outcome(text: &str) -> Outcome {
-    run(&Scenario::parse("progress.json", text, &[]).expect("a scenario").draw(1, "progress"), RunOptions::default())
+    run(&Scenario::parse("progress.json", text, &[]).expect("a scenario").plan(1, "progress"), RunOptions::default())
         .outcome
 }
 

@@ -2,11 +2,12 @@
 
 use std::collections::BTreeSet;
 
-use kraftbed::check::{self, Details, Fact, Facts};
-use kraftbed::history::engine::log::Anomaly;
-use kraftbed::report::finding;
-use kraftbed::report::result::Summary;
-use kraftbed::sim::foreign::core::Rule;
+use kraftbed::check;
+use kraftbed::check::{Details, Fact, Facts};
+use kraftbed::internal::check::CORE;
+use kraftbed::internal::history::Anomaly;
+use kraftbed::internal::report::{Summary, finding_of_run};
+use kraftbed::internal::sim::Rule;
 
 use crate::plants::showing;
 use crate::program::{Desk, FAILS};
@@ -15,7 +16,7 @@ use crate::program::{Desk, FAILS};
 fn rule_of(property: &str, kind: Option<&str>, facts: Facts) -> Option<String> {
     let details = kind.map(|kind| Details { kind: kind.to_owned(), facts });
     let summary = Summary { property: Some(property.to_owned()), details, ..Summary::default() };
-    finding::of_run(&summary, None, &[], &[]).rule.map(|(_, rule)| rule)
+    finding_of_run(&summary, None, &[], &[]).rule.map(|(_, rule)| rule)
 }
 
 #[test]
@@ -82,7 +83,7 @@ fn each_anomaly_of_a_log_and_each_rule_for_cores_has_its_own_sentence() {
     ];
     let of_log = |kind| rule_of("log_linearizable", kind, Facts::default());
     let of_core = |fact: &str| {
-        rule_of(check::CORE, Some("core_broken"), Facts::default().with("rule", Some(Fact::Text(fact.to_owned()))))
+        rule_of(CORE, Some("core_broken"), Facts::default().with("rule", Some(Fact::Text(fact.to_owned()))))
     };
     let mut sentences = vec![of_log(None), of_core("a rule of a later version")];
     sentences.extend(anomalies.map(|anomaly| of_log(Some(anomaly.kind()))));

@@ -2,37 +2,26 @@
 
 use std::sync::atomic::AtomicBool;
 
-use kraftbed::campaign::{Known, Library, SweepOptions, sweep};
+use kraftbed::campaign::Library;
 use kraftbed::check;
-use kraftbed::foreign::run_full;
+use kraftbed::internal::adapters::run;
+use kraftbed::internal::campaign::{FindingList, SweepSettings, run_sweep};
+use kraftbed::internal::sim::RunOptions;
 use kraftbed::outcome::Verdict;
-use kraftbed::quirk::Quirks;
+use kraftbed::plant::Plants;
 use kraftbed::scenario::Scenario;
-use kraftbed::sim::RunOptions;
 
 use crate::cases;
 use crate::program::{Desk, ROOT};
 use crate::repository;
 
 /// A sweep of these scenarios, `each` seeds of every one.
-pub fn options(wanted: &[&str], each: u64) -> SweepOptions {
+pub fn options(wanted: &[&str], each: u64) -> SweepSettings {
     let library = Library::new(format!("{ROOT}/scenarios"));
     let scenarios: Vec<_> =
         wanted.iter().flat_map(|name| library.find(name).unwrap_or_else(|error| panic!("{error}"))).collect();
-    SweepOptions {
-        seeds: each * scenarios.len() as u64,
-        scenarios,
-        seed_base: 1,
-        jobs: 2,
-        partition: (1, 1),
-        time_limit: None,
-        failures_max: None,
-        events_max: None,
-        quirks: Quirks::NONE,
-        known: Known::default(),
-        check_determinism: (0, 1),
-        keep_all_below: None,
-    }
+    let seeds = each * scenarios.len() as u64;
+    SweepSettings { jobs: 2, ..SweepSettings::new(scenarios, seeds) }
 }
 
 /// Readers run the examples first. Unlike the scenarios that ship, these have Kafka's timeouts.
@@ -45,11 +34,11 @@ fn examples_of_the_page_pass() {
     assert!(page.contains(&begin), "the pages have no example");
     for text in page.split(&begin).skip(1).filter_map(|rest| rest.split(&fence).next()) {
         let scenario = Scenario::parse("example.json", text, &properties).expect("a scenario");
-        if !scenario.quirks().is_empty() {
+        if !scenario.plants().is_empty() {
             continue;
         }
         for seed in 1..=4 {
-            let outcome = run_full(&scenario.draw_full(seed, "example"), RunOptions::default()).outcome;
+            let outcome = run(&scenario.plan(seed, "example"), RunOptions::default()).outcome;
             assert_eq!(outcome.verdict, Verdict::Passed, "seed {seed} of {text}");
         }
     }
@@ -58,7 +47,7 @@ fn examples_of_the_page_pass() {
 #[test]
 fn what_ships_passes() {
     let each = if cases::are_all() { 2 } else { 1 };
-    let result = sweep(&options(&[&format!("{ROOT}/scenarios")], each), &AtomicBool::new(false), &|_| {});
+    let result = run_sweep(&options(&[&format!("{ROOT}/scenarios")], each), &AtomicBool::new(false), &|_| {}).0;
 
     let told: Vec<String> = result
         .failures

@@ -1,13 +1,14 @@
 //! Snapshots in scenarios: their keys, the faults that aim at them, and their place in traces and in `shrink`.
 
 use kraftbed::check;
-use kraftbed::foreign::run_full;
-use kraftbed::history::{self, Invocation};
+use kraftbed::internal::adapters::run;
+use kraftbed::internal::history;
+use kraftbed::internal::history::Invocation;
+use kraftbed::internal::scenario::Plan;
+use kraftbed::internal::sim::RunOptions;
+use kraftbed::internal::trace::{Event, EventKind, Trace, event_in_words};
 use kraftbed::outcome::{Outcome, Verdict};
-use kraftbed::scenario::{Plan, Scenario};
-use kraftbed::sim::recorder::Trace;
-use kraftbed::sim::{RunOptions, run};
-use kraftbed::trace::{Event, EventKind, words};
+use kraftbed::scenario::Scenario;
 
 use crate::program::Desk;
 
@@ -37,17 +38,17 @@ fn late_follower(action: &str) -> String {
 
 fn passed(text: &str) -> Outcome {
     let options = RunOptions { trace: Trace::Recorded, ..RunOptions::default() };
-    let outcome = run_full(&parse(text).draw_full(1, "x"), options).outcome;
+    let outcome = run(&parse(text).plan(1, "x"), options).outcome;
     assert_eq!(outcome.verdict, Verdict::Passed, "{text}");
     outcome
 }
 
 #[test]
 fn a_resolved_scenario_keeps_settings_conditions_and_moments() {
-    let plan = parse(&late_follower(r#"{"kill": "late", "during": "install"}"#)).draw_full(3, "x");
+    let plan = parse(&late_follower(r#"{"kill": "late", "during": "install"}"#)).plan(3, "x");
     for text in [plan.to_scenario_text(), plan.to_short_text()] {
-        let again = parse(&text).draw_full(3, "x");
-        assert_eq!(again.with(Plan { hash: plan.hash, ..Plan::clone(&again) }), plan, "{text}");
+        let again = parse(&text).plan(3, "x");
+        assert_eq!(Plan { hash: plan.hash, ..again }, plan, "{text}");
     }
     assert!(
         plan.to_string().contains("\nsnapshots cleanup delete, snapshot_bytes 2048, retention_bytes 0\n"),
@@ -58,7 +59,7 @@ fn a_resolved_scenario_keeps_settings_conditions_and_moments() {
 #[test]
 fn a_plain_plan_is_judged_unless_the_scenario_demands_cleaning() {
     let verdict =
-        |settings| run(&parse(&text(settings, r#""duration": "1s""#)).draw(1, "x"), Default::default()).outcome.verdict;
+        |settings| run(&parse(&text(settings, r#""duration": "1s""#)).plan(1, "x"), Default::default()).outcome.verdict;
     assert_eq!(verdict(r#""cleanup": ["keep", "delete"], "snapshot_bytes": 2048"#), Verdict::Passed);
     assert!(matches!(verdict(CLEANING), Verdict::Undecided(_)));
 }
@@ -79,7 +80,7 @@ fn a_step_stops_a_node_in_each_task() {
 fn neither_cleaning_nor_an_install_is_a_truncation() {
     let outcome = passed(&late_follower(r#""heal""#));
     assert!(!outcome.exercised.contains_key("truncated:whole_segment"));
-    let lines: Vec<String> = outcome.trace.iter().map(words::event).collect();
+    let lines: Vec<String> = outcome.trace.iter().map(event_in_words).collect();
     assert!(!lines.iter().any(|line| line.starts_with("disk remove") && line.ends_with(".log")));
     for words in [".log, below a snapshot", "has saved snapshot ", "has installed snapshot ", "cleans its log below "] {
         assert!(lines.iter().any(|line| line.contains(words)), "{words}");
@@ -109,7 +110,7 @@ fn replicas_and_clients_below_the_start_go_on() {
         .replace(r#"{"clients": 2, "kind": "append", "rate": "40/s"}"#, &kinds.join(", "))
         .replace("2048", r#"256, "snapshot_chunk_bytes": 128"#);
     let options = RunOptions { trace: Trace::Recorded, ..RunOptions::default() };
-    let finished = run_full(&parse(&text).draw_full(1, "x"), options);
+    let finished = run(&parse(&text).plan(1, "x"), options);
     assert_eq!(finished.outcome.verdict, Verdict::Passed);
     for words in ["FetchSnapshot v0#", " from byte 128", " bytes 128..256 of "] {
         let has_words = |event: &Event| matches!(&event.kind, EventKind::Sent { what, .. } if what.contains(words));

@@ -3,12 +3,13 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
+use kraftbed::internal::adapters::run;
+use kraftbed::internal::scenario::FaultKind;
+use kraftbed::internal::sim::{Finished, RunOptions};
+use kraftbed::internal::trace::{Event, EventKind, Place, Trace};
 use kraftbed::outcome::Verdict;
-use kraftbed::scenario::{FaultKind, Scenario};
-use kraftbed::sim::recorder::Trace;
-use kraftbed::sim::{Finished, RunOptions, run};
+use kraftbed::scenario::Scenario;
 use kraftbed::time::Instant;
-use kraftbed::trace::{Event, EventKind, Place};
 
 /// Three voters with healthy disks and links, a client, and these steps.
 fn run_steps(more: &str, steps: &str) -> Finished {
@@ -20,7 +21,7 @@ fn run_steps(more: &str, steps: &str) -> Finished {
         }}"#
     );
     let scenario = Scenario::parse("steps.json", &text, &[]).unwrap_or_else(|error| panic!("{error}"));
-    let finished = run(&scenario.draw(3, "steps"), RunOptions { trace: Trace::Recorded, ..RunOptions::default() });
+    let finished = run(&scenario.plan(3, "steps"), RunOptions { trace: Trace::Recorded, ..RunOptions::default() });
     assert_eq!(finished.outcome.verdict, Verdict::Passed, "{steps}");
     finished
 }
@@ -445,7 +446,7 @@ fn all_pass(seeds: u64, settings: &str, rest: &str) {
     );
     let scenario = Scenario::parse("calm.json", &text, &[]).unwrap_or_else(|error| panic!("{error}"));
     for seed in 1..=seeds {
-        let outcome = run(&scenario.draw(seed, "calm"), RunOptions::default()).outcome;
+        let outcome = run(&scenario.plan(seed, "calm"), RunOptions::default()).outcome;
         assert_eq!(outcome.verdict, Verdict::Passed, "seed {seed} of {text}");
     }
 }

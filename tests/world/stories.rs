@@ -5,9 +5,9 @@
 #![expect(clippy::disallowed_methods, reason = "traces are files")]
 
 use kraftbed::check::Details;
-use kraftbed::report::story::{Story, text};
-use kraftbed::sim::recorder::Trace;
-use kraftbed::trace::{Event, codec, timeline};
+use kraftbed::internal::report::{Story, story_lines};
+use kraftbed::internal::trace;
+use kraftbed::internal::trace::{Event, Trace, timeline_line};
 
 use crate::plants::{play, shipped};
 use crate::program::{Desk, ROOT};
@@ -19,7 +19,7 @@ fn stories_are_told_as_written_down_and_new_runs_have_them_too() {
     golden::sections("stories.txt", |heading, _| {
         let (name, kind, facts): (String, _, _) = serde_json::from_str(heading).expect(heading);
         let bytes = std::fs::read(format!("{ROOT}/tests/golden/stories/{name}.kbed")).expect(&name);
-        let trace = codec::decode(&bytes).expect(&name);
+        let trace = trace::decode(&bytes).expect(&name);
         let details = Details { kind, facts };
         let stored = story(&details, &trace).expect(&name);
         searches.push(is_told_of_a_new_run(&name, &details, &stored, &trace));
@@ -41,7 +41,7 @@ fn a_wrong_answer_stands_in_its_story_with_its_request() {
 
 /// A story parses the texts of events. If the simulator changes these, new runs lose words that the story adds.
 fn is_told_of_a_new_run(name: &str, details: &Details, stored: &str, trace: &[Event]) -> Result<(), String> {
-    let (named, quoted) = (shipped(name), String::from_iter(trace.iter().map(timeline::line)));
+    let (named, quoted) = (shipped(name), String::from_iter(trace.iter().map(timeline_line)));
     let own =
         Vec::from_iter(stored.split(|letter: char| !letter.is_alphabetic()).filter(|word| !quoted.contains(word)));
     seeds::find(&format!("story of {name}"), 1000, |seed| {
@@ -53,5 +53,5 @@ fn is_told_of_a_new_run(name: &str, details: &Details, stored: &str, trace: &[Ev
 }
 
 fn story(details: &Details, trace: &[Event]) -> Option<String> {
-    Story::of(details, trace).map(|story| text::lines(&story, trace))
+    Story::of(details, trace).map(|story| story_lines(&story, trace))
 }

@@ -2,11 +2,11 @@
 
 use kraftbed::campaign::Library;
 use kraftbed::check;
-use kraftbed::foreign::run_full;
+use kraftbed::internal::adapters::run;
+use kraftbed::internal::scenario::{FaultKind, Plan};
+use kraftbed::internal::trace::Trace;
 use kraftbed::outcome::{Outcome, Verdict};
-use kraftbed::scenario::{FaultKind, Plan, Scenario};
-use kraftbed::sim::recorder::Trace;
-use kraftbed::sim::run;
+use kraftbed::scenario::Scenario;
 
 use crate::cases;
 use crate::plants::{caught, play};
@@ -25,7 +25,7 @@ fn reread(text: &str) -> Scenario {
 }
 
 fn passed(keys: &str) -> Outcome {
-    let outcome = run_full(&scenario(keys).draw_full(1, "x"), Default::default()).outcome;
+    let outcome = run(&scenario(keys).plan(1, "x"), Default::default()).outcome;
     assert_eq!(outcome.verdict, Verdict::Passed, "{keys}");
     outcome
 }
@@ -39,20 +39,20 @@ fn a_resolved_scenario_keeps_the_keys_and_steps_about_voters() {
     let library = Library::new(format!("{ROOT}/scenarios"));
     for named in ["voters", "mistakes", "elections"].iter().flat_map(|folder| library.find(folder).expect("they ship"))
     {
-        for plan in (1..=8).map(|seed| named.scenario.draw_full(seed, "x")) {
+        for plan in (1..=8).map(|seed| named.scenario.plan(seed, "x")) {
             for text in [plan.to_scenario_text(), plan.to_short_text()] {
-                let again = reread(&text).draw_full(plan.seed, "x");
-                assert_eq!(again.with(Plan { hash: plan.hash, ..Plan::clone(&again) }), plan, "{text}");
+                let again = reread(&text).plan(plan.seed, "x");
+                assert_eq!(Plan { hash: plan.hash, ..again }, plan, "{text}");
             }
         }
     }
-    let plan = scenario(&format!(r#""settings": {{"auto_join": true}}, {OPERATOR}"#)).draw_full(1, "x");
+    let plan = scenario(&format!(r#""settings": {{"auto_join": true}}, {OPERATOR}"#)).plan(1, "x");
     assert!(plan.to_string().contains("\nquorum    static at first, auto join, an operator who acts every 500ms\n"));
 }
 
 #[test]
 fn a_plain_plan_is_judged_unless_the_scenario_demands_a_dynamic_quorum() {
-    let verdict = |keys| run(&scenario(keys).draw(1, "x"), Default::default()).outcome.verdict;
+    let verdict = |keys| run(&scenario(keys).plan(1, "x"), Default::default()).outcome.verdict;
     assert_eq!(verdict(r#""quorum": ["static", "dynamic"]"#), Verdict::Passed);
     assert!(matches!(verdict(r#""quorum": "dynamic""#), Verdict::Undecided(_)));
 }

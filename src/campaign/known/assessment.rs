@@ -12,7 +12,7 @@ use crate::foreign::lists::Version;
 /// The meaning of a finding for the operators of a core.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(crate) struct Assessment {
+pub struct Assessment {
     /// A lower rank is graver. Findings can share a rank, and the lists of Kafka share one scale.
     pub rank: u32,
     pub group: Option<Group>,
@@ -36,7 +36,7 @@ pub(crate) struct Assessment {
 /// A finding that has no workaround and no listed violation, so a run that meets it fails.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(crate) struct UnhandledFinding {
+pub struct UnhandledFinding {
     pub name: String,
     pub about: String,
     pub ticket: Option<String>,
@@ -48,7 +48,7 @@ pub(crate) struct UnhandledFinding {
 /// The table of a finding on the page of its core. Each finding in Kafka has a group.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize)]
 #[serde(rename_all = "snake_case")]
-pub(crate) enum Group {
+pub enum Group {
     /// This repository has a ticket, a test and a fix for Kafka's default release.
     Ticket,
     /// This repository has a ticket, a test and a fix for a release that lacks a newer fix.
@@ -69,7 +69,7 @@ pub(crate) enum Group {
 /// The part of Kafka whose release decides whether a cluster has the defect.
 #[derive(Clone, Copy, Debug, Deserialize, Serialize)]
 #[serde(rename_all = "snake_case")]
-pub(crate) enum Component {
+pub enum Component {
     Broker,
     Controller,
     Client,
@@ -80,7 +80,7 @@ pub(crate) enum Component {
 /// A way for an operator to avoid the harm.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(crate) struct Advice {
+pub struct Advice {
     pub text: String,
     /// The trial and its result; `None` if the advice only follows from the cause.
     pub tried: Option<String>,
@@ -92,7 +92,7 @@ pub(crate) struct Advice {
 /// The releases with the defect, and the evidence for each.
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(crate) struct Releases {
+pub struct Releases {
     /// `None` if these are the finding's `versions`, which switch its workaround.
     pub affected: Option<Versions>,
     #[serde(default)]
@@ -105,7 +105,7 @@ pub(crate) struct Releases {
 /// Releases whose source has the cause.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(try_from = "Value")]
-pub(crate) enum ReadReleases {
+pub enum ReadReleases {
     One(String),
     Range(Versions),
 }
@@ -113,7 +113,7 @@ pub(crate) enum ReadReleases {
 /// The reason to believe that a release has a defect.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
-pub(crate) enum Evidence {
+pub enum Evidence {
     /// A test or a simulation has shown the defect in this release.
     Run,
     /// The source of this release has the cause.

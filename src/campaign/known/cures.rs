@@ -31,7 +31,7 @@ use crate::sim::foreign::core::with_setting;
 /// The cure that a finding had before it got one that reports.
 #[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(crate) struct OlderCure {
+pub struct OlderCure {
     /// `None` if it had none.
     cure: Option<String>,
 }
@@ -39,7 +39,7 @@ pub(crate) struct OlderCure {
 /// The effect of a cure when the cause of its finding occurs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize)]
 #[serde(rename_all = "snake_case")]
-pub(crate) enum CureEffect {
+pub enum CureEffect {
     /// The cure changes the behaviour of the core, so that the harm does not occur.
     Repairs,
     /// The harm occurs, and the checks accept it.
@@ -65,7 +65,7 @@ pub(crate) trait Attempt: Borrow<Outcome> {
 impl FindingList {
     /// Runs a seed with the reporting cures, and again with a further cure for each finding that is recognised by its violation.
     /// `run` also gets the number of the attempt, which is 0 again if a cure has reported an unlisted finding. `None` if `run` gives none.
-    pub async fn by_causes<'a, T: Attempt>(
+    pub(crate) async fn by_causes<'a, T: Attempt>(
         &self,
         named: &'a Named,
         mut run: impl AsyncFnMut(&Named, usize) -> Option<T>,

@@ -9,7 +9,7 @@ use crate::campaign::known::{Cured, Found};
 
 /// The run that gives the result of a seed.
 #[derive(Debug)]
-pub(crate) struct LastRun<'a, T> {
+pub struct LastRun<'a, T> {
     /// The scenario as this run played it: with all cures that were tried.
     pub named: Cow<'a, Named>,
     pub made: T,
@@ -19,7 +19,7 @@ pub(crate) struct LastRun<'a, T> {
 
 /// A known finding in a run.
 #[derive(Clone, Debug)]
-pub(crate) struct MetFinding {
+pub struct MetFinding {
     pub name: String,
     pub cure: Option<String>,
     /// The violation or the report, in words.
@@ -28,7 +28,7 @@ pub(crate) struct MetFinding {
 }
 
 #[derive(Clone, Copy, Debug)]
-pub(crate) enum Recognised {
+pub enum Recognised {
     /// A run has ended in one of its listed violations.
     BySymptom { property: &'static str },
     /// Its cure has prevented the violation, and reported that.

@@ -14,7 +14,7 @@ pub(crate) struct Names<'a> {
 
 impl FindingList {
     /// Notes the findings with a misspelt word, and returns a line for the user about each word.
-    pub fn note_misspelt(&mut self, names: &Names<'_>) -> Vec<String> {
+    pub(crate) fn note_misspelt(&mut self, names: &Names<'_>) -> Vec<String> {
         let Some(file) = &self.asked else { return Vec::new() };
         let mut lines = Vec::new();
         for finding in self.findings.iter_mut().filter(|finding| !finding.is_included) {

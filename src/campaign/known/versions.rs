@@ -8,7 +8,7 @@ use crate::foreign::lists::Version;
 /// Ranges of versions; a fix with backports leaves several. Without a range, the entry holds for every core.
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(try_from = "Value")]
-pub(crate) struct Versions(Vec<Range>);
+pub struct Versions(Vec<Range>);
 
 impl Versions {
     /// Whether a core of this version is in a range; `None` for a core that names no version.

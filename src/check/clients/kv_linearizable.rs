@@ -234,7 +234,7 @@ impl KvLinearizable {
             }
             (Verdict::NotLinearizable(refutation), _) => {
                 let (first, refutation) = earliest(history, parts, (index, &refutation), &BUDGET);
-                let core = decide::core_of(history, &refutation, &BUDGET);
+                let core = decide::conflict_of(history, &refutation, &BUDGET);
                 let explanation = explain(history, &parts[first].entries, &core);
                 let contradiction = Contradiction {
                     kind: core.kind(),

@@ -1,4 +1,4 @@
 //! The command that checks recorded histories, and its options.
 
-pub mod check;
-pub mod deciding;
+pub(crate) mod check;
+pub(crate) mod deciding;

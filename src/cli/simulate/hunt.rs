@@ -48,8 +48,8 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     let library = Library::choose_planted(arguments.library.as_deref());
     let mut planted = library.planted()?;
     if !arguments.plants.is_empty() {
-        planted.retain(|named| named.scenario.quirks().each().any(|plant| arguments.plants.contains(&plant)));
-        let is_planted = |plant| planted.iter().any(|named| named.scenario.quirks().contains(plant));
+        planted.retain(|named| named.scenario.plants().each().any(|plant| arguments.plants.contains(&plant)));
+        let is_planted = |plant| planted.iter().any(|named| named.scenario.plants().contains(plant));
         if let Some(plant) = arguments.plants.iter().find(|&&plant| !is_planted(plant)) {
             return Err(format!("no scenario for the injected bug {plant} is among {library}").into());
         }

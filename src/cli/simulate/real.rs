@@ -78,8 +78,8 @@ impl Arguments {
 }
 
 fn played(RealRun { outcome, history, files, states, timeline, missed_steps }: RealRun) -> Played {
-    let (decisions, actions, core_log) = Default::default();
-    let finished = Finished { outcome, history, disks: files, decisions, actions, core_log };
+    let (decisions, core_log) = Default::default();
+    let finished = Finished { outcome, history, disks: files, decisions, core_log };
     let (actions, earlier, prevented, warnings) = Default::default();
     let mut played = Played { finished, actions, earlier, states, prevented, warnings, missed_steps, timeline };
     played.drop_figures_if_in_vain();

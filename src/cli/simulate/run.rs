@@ -90,12 +90,12 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     junit_report::reserve(arguments.junit.as_deref(), &[])?;
     let Some((named, known)) = prepare(arguments)? else { return Ok(Exit::NothingSelected) };
     let (named, seed) = (&named, seed_of(arguments, &named)?);
-    let quirks = arguments.flags.plants();
+    let plants = arguments.flags.plants();
     let as_json = arguments.output == "json";
     // The run is made and judged even if its output is on a full disk.
     let is_announced = !as_json && arguments.detail.detail() == Detail::Verbose;
     let mut unsaid =
-        is_announced.then(|| say_lines(results::parameters(&plan_for(named, seed, quirks))).err()).flatten();
+        is_announced.then(|| say_lines(results::parameters(&plan_for(named, seed, plants))).err()).flatten();
     arguments.debug.wait(named);
     let began = std::time::Instant::now();
     let (until, events_max) = (arguments.until, arguments.events_max);
@@ -104,7 +104,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     // Real nodes must be ended, and their files removed.
     let interrupted = arguments.real.real.then(Interrupted::catch).transpose()?;
     let play = |named: &Named| {
-        let plan = plan_for(named, seed, quirks);
+        let plan = plan_for(named, seed, plants);
         let played = match &interrupted {
             Some(interrupted) => arguments.real.run(&plan, interrupted),
             None => runner::run_packed(&plan, options),
@@ -124,7 +124,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     let replay_of = |named: &Named| show::replay(named, seed, &flags);
     let (replay, mut warnings) = (replay_of(named), warnings::of_run(named, seed, warnings, replay_of));
     warnings.join(warnings::of_steps(named, seed, missed_steps, &flags));
-    let plan = plan_for(named, seed, quirks);
+    let plan = plan_for(named, seed, plants);
     let ordered = ordered::compare(&plan, &finished.outcome, options);
     let evidence = evidence::of_failure(&plan, finished, states);
     let evidence = shared_state::before(evidence, &plan, &finished.outcome, options);

@@ -526,7 +526,7 @@ fn hints(arguments: &Arguments, options: &SweepSettings) -> Vec<String> {
     }
     let planted = Library::choose(arguments.library.as_deref()).planted().unwrap_or_default();
     let made_for = |plant: Plant| {
-        let is_for = |named: &&Named| named.scenario.quirks().contains(plant);
+        let is_for = |named: &&Named| named.scenario.plants().contains(plant);
         planted.iter().find(is_for).map(|named| (named.path.clone(), plant))
     };
     let is_new = |(path, _): &(String, Plant)| options.scenarios.iter().all(|named| named.path != *path);

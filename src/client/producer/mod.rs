@@ -15,10 +15,10 @@
 //! The settings have Kafka's names and defaults ([`Settings`]). One thing differs: while the maximum number of batches
 //! is in flight, the open batch takes more records instead of being closed, so that waiting records share a batch.
 
-pub mod accumulator;
-pub mod exception;
-pub mod producer;
-pub mod settings;
+pub(crate) mod accumulator;
+pub(crate) mod exception;
+pub(crate) mod producer;
+pub(crate) mod settings;
 
 pub use accumulator::{Accumulator, Refused};
 pub use producer::Producer;

@@ -8,20 +8,20 @@
 //! A probe is a request frame with a check of the response frame. [`prober`] sends the probes of a node, one at a time.
 //! The other files are tables of probes.
 
-pub mod batches;
-pub mod closes;
+pub(crate) mod batches;
+pub(crate) mod closes;
 mod descriptions;
 mod elections;
 mod fetches;
-pub mod partitions;
-pub mod prober;
+pub(crate) mod partitions;
+pub(crate) mod prober;
 pub(crate) mod samples;
-pub mod searches;
+pub(crate) mod searches;
 mod snapshots;
 pub(crate) mod table;
-pub mod versions;
+pub(crate) mod versions;
 mod voters;
-pub mod waits;
+pub(crate) mod waits;
 
 use std::fmt;
 use std::time::Duration;

@@ -71,7 +71,7 @@ pub(crate) enum WhenLate {
 
 /// A time in which a write was due, and no write succeeded.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Outage {
+pub struct Outage {
     pub from: Instant,
     pub to: Instant,
     /// Whether no write succeeded afterwards. Then the outage lasted at least until `to`.
@@ -80,7 +80,7 @@ pub(crate) struct Outage {
 
 /// The times of the writes, each from its due time. A write without success lasts until its client's next success.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Latencies {
+pub struct Latencies {
     pub median: Duration,
     pub p99: Duration,
     pub longest: Duration,
@@ -88,14 +88,14 @@ pub(crate) struct Latencies {
 
 /// A part of the due writes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Share {
+pub struct Share {
     pub part: u64,
     pub due: u64,
 }
 
 /// The result of a measurement. A figure that cannot be measured is `None`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Availability {
+pub struct Availability {
     pub threshold: Duration,
     /// When the measurement began; `None` if the load ended during the first election.
     pub began: Option<Instant>,
@@ -125,7 +125,7 @@ pub(crate) struct Availability {
 
 /// The reason why the true outages of a run may be longer than the measured ones.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum BlindSpot {
+pub enum BlindSpot {
     /// The faults ended during an outage.
     CutShort { at: Instant },
     /// No write was due for this long after a fault.

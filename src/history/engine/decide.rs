@@ -17,8 +17,6 @@ use crate::history::model::{Model, Start};
 use crate::history::name::Name;
 use crate::history::objects::{Action, Entry, OPEN, ObjectHistory};
 
-pub use crate::compat::history::engine_decide::*;
-
 /// The operations on one object.
 #[derive(Clone, Debug)]
 pub struct Part {

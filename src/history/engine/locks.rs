@@ -15,8 +15,6 @@ use crate::history::engine::conflict::Conflict;
 use crate::history::model::Start;
 use crate::history::objects::{Action, Entry, OPEN};
 
-pub use crate::compat::history::engine_locks::*;
-
 /// An order of all operations that returned, and of others that it needs; else the first return that no order gets past, and an
 /// order up to there.
 pub fn order(entries: &[Entry], is_held: bool) -> Result<Vec<u32>, (u32, Vec<u32>)> {

@@ -21,29 +21,27 @@
 //! that already have none (`conflict.rs`). [`orders`] explains why each order of these fails.
 //! `order`, `longest` and `log_order` give a page its order. `precedence` orders the operations that have equal times.
 
-pub mod bits;
+pub(crate) mod bits;
 pub(crate) mod conflict;
-pub mod decide;
-pub mod finished;
-pub mod gaps;
-pub mod locks;
-pub mod log;
+pub(crate) mod decide;
+pub(crate) mod finished;
+pub(crate) mod gaps;
+pub(crate) mod locks;
+pub(crate) mod log;
 pub(crate) mod log_conflict;
 pub(crate) mod log_order;
 pub(crate) mod longest;
 pub(crate) mod order;
 pub(crate) mod precedence;
-pub mod producer;
-pub mod proof;
-pub mod queue;
+pub(crate) mod producer;
+pub(crate) mod proof;
+pub(crate) mod queue;
 mod removals;
-pub mod search;
-pub mod sets;
-pub mod sweep;
-pub mod witness;
-pub mod zones;
-
-pub use crate::compat::history::engine::*;
+pub(crate) mod search;
+pub(crate) mod sets;
+pub(crate) mod sweep;
+pub(crate) mod witness;
+pub(crate) mod zones;
 
 /// The time and memory that a decider may use for one part.
 #[derive(Clone, Copy)]

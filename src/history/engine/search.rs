@@ -34,8 +34,6 @@ use crate::history::engine::bits::Bits;
 use crate::history::engine::{Budget, Exhausted};
 use crate::history::objects::{OPEN, mix};
 
-pub use crate::compat::history::engine_search::*;
-
 /// An operation as the search sees it.
 #[derive(Clone, Copy, Debug)]
 pub struct Op {

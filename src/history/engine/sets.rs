@@ -18,8 +18,6 @@ use crate::history::engine::removals;
 use crate::history::name::Name;
 use crate::history::objects::{Action, Entry, OPEN};
 
-pub use crate::compat::history::engine_sets::*;
-
 /// The result.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Sets {

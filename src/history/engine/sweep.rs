@@ -7,8 +7,6 @@
 
 use crate::history::objects::OPEN;
 
-pub use crate::compat::history::engine_sweep::*;
-
 /// An operation on a log, with its answer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum OperationKind {

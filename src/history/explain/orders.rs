@@ -16,8 +16,6 @@ use crate::history::name::Name;
 use crate::history::objects::{Action, Entry, OPEN, ObjectHistory};
 use crate::sort::Sort;
 
-pub use crate::compat::history::engine_orders::*;
-
 /// Orders of operations that place the same ones and cannot go on.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct DeadEnd {

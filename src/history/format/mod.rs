@@ -23,41 +23,41 @@
 //! **What is not understood** is an error, or it is counted and named with its first place ([`skipped`]). Nothing is left out in silence.
 
 mod alike;
-pub mod allowance;
+pub(crate) mod allowance;
 mod attempts;
 mod body;
 mod clock;
-pub mod columns;
+pub(crate) mod columns;
 mod deletes;
-pub mod edn;
+pub(crate) mod edn;
 mod elsewhere;
-pub mod import;
-pub mod intervals;
-pub mod jepsen;
-pub mod jepsen_log;
+pub(crate) mod import;
+pub(crate) mod intervals;
+pub(crate) mod jepsen;
+pub(crate) mod jepsen_log;
 mod json_log;
 pub(crate) mod kafka;
 mod keys;
 mod late_values;
 mod line;
-pub mod lines;
+pub(crate) mod lines;
 mod locks;
-pub mod logs;
+pub(crate) mod logs;
 pub(crate) mod meanings;
 mod missing_keys;
 mod models;
-pub mod names;
+pub(crate) mod names;
 pub(crate) mod nemesis;
 mod number;
-pub mod operation_kind;
-pub mod pair;
-pub mod parse_error;
+pub(crate) mod operation_kind;
+pub(crate) mod pair;
+pub(crate) mod parse_error;
 mod porcupine;
-pub mod prefix;
+pub(crate) mod prefix;
 mod refusals;
-pub mod skipped;
+pub(crate) mod skipped;
 mod text;
-pub mod times;
+pub(crate) mod times;
 
 pub use allowance::Allowance;
 pub(crate) use import::{Unchecked, import_with_refusals};
@@ -67,8 +67,6 @@ pub use times::Order;
 
 use crate::history::objects::{Entry, OPEN, ObjectHistory};
 use crate::history::{Model, Operation, Outcome};
-
-pub use crate::compat::history::format::*;
 
 /// How a file is written.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

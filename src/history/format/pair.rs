@@ -25,8 +25,6 @@ use crate::history::objects::{Action, Clock, Entry, Failed, Names, OPEN, ObjectH
 use crate::history::{Model, Operation};
 use crate::sort::Sort;
 
-pub use crate::compat::history::format_pair::*;
-
 /// One event.
 #[derive(Clone, Copy, Debug)]
 pub struct Event {

@@ -6,8 +6,6 @@ use crate::history::Model;
 use crate::history::engine::Exhausted;
 use crate::time::Instant;
 
-pub use crate::compat::history::format_parse_error::*;
-
 /// A file that is no history, or not one that can be judged.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ParseError {

@@ -15,8 +15,6 @@ use crate::history::format::parse_error::{Bad, ParseErrorKind};
 use crate::history::{ClientId, Completion, Invocation, Operation, Outcome};
 use crate::time::Instant;
 
-pub use crate::compat::history::format_prefix::*;
-
 /// The operations of such a log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum OperationKind {

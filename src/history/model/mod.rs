@@ -10,12 +10,12 @@
 //! | `set` | add, remove, contains, read | [`collection`] |
 //! | `log`, `producer` | append, tail, read, with offsets | [`crate::history::engine::log`] |
 
-pub mod collection;
+pub(crate) mod collection;
 mod queue_states;
-pub mod register;
+pub(crate) mod register;
 mod set_states;
 pub(crate) mod state;
-pub mod text;
+pub(crate) mod text;
 
 use std::fmt;
 

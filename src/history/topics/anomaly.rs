@@ -2,7 +2,7 @@
 
 /// One broken promise.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Anomaly {
+pub struct Anomaly {
     pub kind: AnomalyKind,
     /// The number of the partition that shows it; `None` for the offsets of a group.
     pub partition: Option<usize>,
@@ -16,7 +16,7 @@ pub(crate) struct Anomaly {
 
 /// Causes stand before their consequences.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum AnomalyKind {
+pub enum AnomalyKind {
     UnsentRecord,
     TwoRecordsAtOneOffset,
     DuplicatedRecord,

@@ -2,7 +2,7 @@
 
 /// One event. A `value` names one record of the whole history.
 #[derive(Clone, Copy, Debug)]
-pub(crate) enum TopicEvent<'a> {
+pub enum TopicEvent<'a> {
     /// The partition has this policy from now on, in addition to earlier ones. Without any, it keeps all records.
     Partition {
         partition: &'a str,
@@ -88,7 +88,7 @@ pub(crate) enum TopicEvent<'a> {
 
 /// A producer begins to send a record.
 #[derive(Clone, Copy, Debug, Default)]
-pub(crate) struct Sending<'a> {
+pub struct Sending<'a> {
     pub producer: u64,
     pub partition: &'a str,
     pub value: u64,
@@ -106,7 +106,7 @@ pub(crate) struct Sending<'a> {
 
 /// The outcome of a send, a transaction or a commit.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) enum Ending {
+pub enum Ending {
     Ok,
     /// It never takes effect.
     Failed,
@@ -116,14 +116,14 @@ pub(crate) enum Ending {
 
 /// Kafka's `cleanup.policy`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Cleanup {
+pub enum Cleanup {
     Delete,
     Compact,
 }
 
 /// Kafka's `isolation.level`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Isolation {
+pub enum Isolation {
     Committed,
     Uncommitted,
 }

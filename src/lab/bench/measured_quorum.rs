@@ -19,8 +19,6 @@ use crate::server::load::payload::{Keys, Source};
 use crate::server::load::perf::{self, FollowUp, Further, Line};
 use crate::server::signals::Interrupt;
 
-pub use crate::compat::campaign::bench_measured_quorum::*;
-
 /// A quorum that is measured.
 #[derive(Debug)]
 pub struct MeasuredQuorum {

@@ -16,12 +16,12 @@
 //! | [`compare`] | thresholds, and one result against another |
 
 pub(crate) mod appender;
-pub mod compare;
+pub(crate) mod compare;
 pub(crate) mod disk;
-pub mod floor;
-pub mod limits;
-pub mod measured_quorum;
-pub mod run;
+pub(crate) mod floor;
+pub(crate) mod limits;
+pub(crate) mod measured_quorum;
+pub(crate) mod run;
 
 pub use run::bench;
 
@@ -34,8 +34,6 @@ use crate::lab::members::SystemError;
 use crate::recorded::check::Verdict;
 use crate::server::load::histogram::Percentiles;
 use crate::server::load::reading::ReadError;
-
-pub use crate::compat::campaign::bench::*;
 
 /// The settings of `bench`.
 #[derive(Clone, Debug)]

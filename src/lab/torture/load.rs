@@ -19,8 +19,6 @@ use crate::server::load::payload::{Keys, Payloads, Source};
 use crate::server::signals::Interrupt;
 use crate::time::Instant;
 
-pub use crate::compat::campaign::torture_load::*;
-
 /// The settings of the load.
 #[derive(Clone, Debug)]
 pub struct Plan {

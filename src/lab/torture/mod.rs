@@ -17,12 +17,12 @@
 //! | [`disks`] | the content of the files |
 //! | [`round_error`] | the errors that a round can find |
 
-pub mod disks;
+pub(crate) mod disks;
 pub(crate) mod fault;
-pub mod load;
+pub(crate) mod load;
 pub(crate) mod round;
-pub mod round_error;
-pub mod strangers;
+pub(crate) mod round_error;
+pub(crate) mod strangers;
 mod witness;
 
 pub(crate) use fault::Fault;
@@ -33,8 +33,6 @@ pub use round_error::RoundError;
 use std::path::PathBuf;
 
 use crate::lab::members::QuorumKind;
-
-pub use crate::compat::campaign::torture::*;
 
 /// The settings of `torture`.
 #[derive(Clone, Debug)]

@@ -8,8 +8,6 @@ use std::time::Duration;
 use crate::lab::members::{ExitedNode, SystemError, system};
 use crate::server::load::reading::ReadError;
 
-pub use crate::compat::campaign::torture_round_error::*;
-
 /// An error that a round found, or the reason why it could not go on.
 #[derive(Debug)]
 pub enum RoundError {

@@ -101,7 +101,7 @@ pub(crate) struct Replay {
 impl Replay {
     /// The empty log of nodes with this configuration.
     pub fn new(node: &Config) -> Replay {
-        let state = AppliedState::new(node.machine, node.raft.producers_max, node.raft.quirks);
+        let state = AppliedState::new(node.machine, node.raft.producers_max, node.raft.plants);
         Replay { state, batches: BTreeMap::new() }
     }
 
@@ -136,7 +136,7 @@ impl Replay {
             return Ok(Err(format!("the log begins at {start}, and no snapshot covers the records before it")));
         }
         for (id, bytes) in snapshots.iter().filter(|(id, _)| id.end > Offset::ZERO && (start..=end).contains(&id.end)) {
-            let mut state = AppliedState::new(node.machine, node.raft.producers_max, node.raft.quirks);
+            let mut state = AppliedState::new(node.machine, node.raft.producers_max, node.raft.plants);
             let what = match Snapshot::parse(*id, bytes) {
                 Ok(snapshot) => {
                     state.restore(&snapshot);

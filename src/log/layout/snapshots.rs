@@ -15,7 +15,7 @@ use crate::time::Timestamp;
 
 /// A disk operation on snapshots. It is numbered and completed like a [`DiskOp`](crate::log::DiskOp).
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum SnapshotOp {
+pub enum SnapshotOp {
     /// Write and sync the next chunk of a temporary file.
     Write { file: FileName, at: u64, bytes: Bytes },
     /// Remove an unfinished temporary file.

@@ -4,7 +4,7 @@ use crate::log::{FileName, RecoveryError};
 
 /// One way to go on. The text of a refusal says the same in words.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Advice {
+pub enum Advice {
     /// Delete this file. No record is lost.
     Delete(FileName),
     /// Put the damaged or missing file back, from a backup or from the place to which it was moved.

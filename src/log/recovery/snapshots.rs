@@ -31,7 +31,7 @@ use crate::time::Timestamp;
 
 /// The snapshots of a node after recovery.
 #[derive(Clone, Debug)]
-pub(crate) struct FoundSnapshots {
+pub struct FoundSnapshots {
     pub settings: SnapshotSettings,
     /// The newest snapshot, which the log continues.
     pub newest: Option<Snapshot>,
@@ -55,7 +55,7 @@ pub(crate) struct FoundSnapshots {
 
 /// A whole segment or snapshot that recovery removes, and why.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Discarded {
+pub struct Discarded {
     pub file: FileName,
     pub reason: String,
     /// Whether the reason is damage, which no crash causes.

@@ -57,7 +57,7 @@ impl Node {
     /// Encodes the applied state for the replica.
     pub(super) fn take_snapshot(&mut self, now: Now, id: SnapshotId) {
         let mut snapshot = self.applied.snapshot(id, now.wall);
-        if self.config.raft.quirks.contains(Plant::SnapshotVotersFromLogEnd)
+        if self.config.raft.plants.contains(Plant::SnapshotVotersFromLogEnd)
             && let Some(ControlRecord::Voters(voters)) = snapshot.controls.last_mut()
         {
             *voters = self.replica.voters().records();
@@ -66,7 +66,7 @@ impl Node {
             id,
             bytes: snapshot.encode(self.replica.snapshot_settings().piece_bytes),
         });
-        self.planted_snapshot = self.config.raft.quirks.contains(Plant::LeaderRestoresSnapshot).then_some(snapshot);
+        self.planted_snapshot = self.config.raft.plants.contains(Plant::LeaderRestoresSnapshot).then_some(snapshot);
     }
 
     pub(super) fn restore(&mut self, snapshot: &Snapshot, out: &mut Vec<Output>) {

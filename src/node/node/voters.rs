@@ -131,7 +131,7 @@ impl Node {
     fn withdraw_unwanted(&mut self, wanted: Option<&VoterChange>, out: &mut Vec<Output>) {
         let is_own = matches!(self.sent_changes.open, Some((_, None)));
         let is_unwanted = is_own && self.peers.unsent_change().is_some_and(|unsent| Some(unsent) != wanted);
-        if is_unwanted && !self.config.raft.quirks.contains(Plant::OutdatedJoinSent) {
+        if is_unwanted && !self.config.raft.plants.contains(Plant::OutdatedJoinSent) {
             self.sent_changes.open = None;
             self.peers.leave(Lane::Changes, out);
         }

@@ -11,8 +11,6 @@ use crate::ids::ReplicaId;
 use crate::raft::step::Input;
 use crate::raft::{LinkId, Request, VoterSet};
 
-pub use crate::compat::node::peer_duplicate_ids::*;
-
 /// The connections on which voters have sent their fetches.
 #[derive(Debug, Default)]
 pub struct DuplicateIds {

@@ -7,7 +7,7 @@
 //! | [`listener_calls`] | encodes and decodes the requests to the leader about listeners |
 //! | [`duplicate_ids`] | notices two processes that run with the same `node.id` |
 
-pub mod duplicate_ids;
-pub mod listener_calls;
-pub mod listeners;
-pub mod peers;
+pub(crate) mod duplicate_ids;
+pub(crate) mod listener_calls;
+pub(crate) mod listeners;
+pub(crate) mod peers;

@@ -122,7 +122,7 @@ fn offered(cx: &Context<'_>) -> ApiVersionsResponse {
     let mut response = ApiVersionsResponse::default().with_api_keys(with_maintenance_apis(ranges));
     let name = || translate::text(KRAFT_VERSION);
     // KAFKA-17011: clients of version 3 fail on a range that begins at 0.
-    let from = if cx.config.raft.quirks.contains(Plant::FeatureRangeInV3) { 3 } else { 4 };
+    let from = if cx.config.raft.plants.contains(Plant::FeatureRangeInV3) { 3 } else { 4 };
     if let Some((least, most)) = cx.replica.kraft_versions().filter(|_| cx.caller.version >= from) {
         let feature = SupportedFeatureKey::default().with_name(name());
         response.supported_features.push(feature.with_min_version(least).with_max_version(most));

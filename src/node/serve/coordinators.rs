@@ -86,7 +86,7 @@ pub(crate) fn init_producer_id(cx: &Context<'_>, asked: &InitProducerIdRequest, 
             body.with_error_code(errors::INVALID_REQUEST).with_producer_id(ProducerId(-1)).with_producer_epoch(-1)
         }
         None => {
-            let is_small = cx.config.raft.quirks.contains(Plant::ProducerIdsRepeat);
+            let is_small = cx.config.raft.plants.contains(Plant::ProducerIdsRepeat);
             let id = (prng.word() >> if is_small { 62 } else { 1 }) as i64;
             body.with_producer_id(ProducerId(id)).with_producer_epoch(0)
         }

@@ -186,7 +186,7 @@ fn quorum_partition(cx: &Context<'_>) -> quorum_response::PartitionData {
         let rows = progress.iter().filter(move |row| row.is_voter == is_voter);
         rows.map(|row| replica_state(cx, row)).collect()
     };
-    let tells_end = cx.config.raft.quirks.contains(Plant::DescribesEndAsCommitted);
+    let tells_end = cx.config.raft.plants.contains(Plant::DescribesEndAsCommitted);
     named
         .with_high_watermark(
             if tells_end { Some(published.log_end) } else { published.high_watermark }.map_or(-1, Offset::as_i64),
@@ -216,7 +216,7 @@ fn quorum_node(cx: &Context<'_>, voter: &Voter) -> quorum_response::Node {
     let id = voter.key.id;
     let told = if id == cx.config.raft.id { Some(&cx.config.advertised[..]) } else { cx.listeners.of(id) };
     let is_added = || cx.replica.voter_history().at(Offset::ZERO).find(id).is_none();
-    let is_lost = cx.config.raft.quirks.contains(Plant::AddedVoterLacksEndpoints) && is_added();
+    let is_lost = cx.config.raft.plants.contains(Plant::AddedVoterLacksEndpoints) && is_added();
     let listeners = if is_lost { &[] } else { told.unwrap_or(&voter.endpoints) };
     let listeners = listeners.iter().map(|at| {
         let listener = quorum_response::Listener::default().with_name(translate::text(&at.name));

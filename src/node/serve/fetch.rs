@@ -26,7 +26,7 @@ pub(crate) fn fetch(cx: &Context<'_>, ticket: Ticket, asked: &FetchRequest) -> H
         let error = errors::FETCH_SESSION_ID_NOT_FOUND;
         return respond(&FetchResponse::default().with_error_code(error), error);
     }
-    let ids_from = 13 + i16::from(cx.config.raft.quirks.contains(Plant::TopicIdsOneVersionLate));
+    let ids_from = 13 + i16::from(cx.config.raft.plants.contains(Plant::TopicIdsOneVersionLate));
     let mut search = PartitionSearch::new(cx, ids_from);
     let (mut position, mut has_errors) = (None, false);
     let mut topics = Vec::with_capacity(asked.topics.len());
@@ -131,7 +131,7 @@ pub fn fetched(
         }
         other => unreachable!("a read is answered with {other:?}"),
     }
-    if cx.caller.version < FETCH_ZSTD_FROM && !cx.config.raft.quirks.contains(Plant::ZstdForOldConsumers) {
+    if cx.caller.version < FETCH_ZSTD_FROM && !cx.config.raft.plants.contains(Plant::ZstdForOldConsumers) {
         // The client can read the records before the first zstd batch. (KIP-110.)
         let readable = found.iter().take_while(|batch| batch.compression() != Some(Compression::Zstd)).count();
         if readable == 0 && !found.is_empty() {

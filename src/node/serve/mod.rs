@@ -13,14 +13,14 @@
 //! | `usual_frames` | a faster reader and writer for the usual Produce and Metadata |
 //! | [`errors`] | the error code of each API for a refusal of the replica |
 
-pub mod api;
-pub mod coordinators;
-pub mod describe;
-pub mod errors;
-pub mod exchange;
-pub mod fetch;
-pub mod offsets;
-pub mod partitions;
-pub mod produce;
-pub mod times;
+pub(crate) mod api;
+pub(crate) mod coordinators;
+pub(crate) mod describe;
+pub(crate) mod errors;
+pub(crate) mod exchange;
+pub(crate) mod fetch;
+pub(crate) mod offsets;
+pub(crate) mod partitions;
+pub(crate) mod produce;
+pub(crate) mod times;
 mod usual_frames;

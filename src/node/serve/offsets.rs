@@ -164,7 +164,7 @@ impl Listing {
             OffsetQuery::Since(since) => {
                 let found = batches.iter().find_map(|batch| Some((batch.first_since(since)?, batch)));
                 if let Some(((offset, timestamp), batch)) = found {
-                    let is_coarse = cx.config.raft.quirks.contains(Plant::SearchEndsAtBatch);
+                    let is_coarse = cx.config.raft.plants.contains(Plant::SearchEndsAtBatch);
                     let offset = if is_coarse { batch.base_offset() } else { offset };
                     return self.tell(cx, Some((timestamp, offset, Some(batch.leader_epoch()))));
                 }

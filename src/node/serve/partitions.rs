@@ -12,9 +12,8 @@ use uuid::Uuid;
 
 use crate::node::serve::errors;
 use crate::node::serve::exchange::Context;
+use crate::node::serve::exchange::PartitionPlace;
 use crate::time::Instant;
-
-pub use crate::compat::node::partitions::*;
 
 /// Finds our partition among those that a request names, in the order of the request.
 #[derive(Debug)]

@@ -86,7 +86,7 @@ fn propose(
     mut response: ProduceResponse,
     place: Result<PartitionPlace, i16>,
 ) -> Handled {
-    let is_silent = asked.acks == 0 && !cx.config.raft.quirks.contains(Plant::SilentBatchesAnswered);
+    let is_silent = asked.acks == 0 && !cx.config.raft.plants.contains(Plant::SilentBatchesAnswered);
     let unless_silent = |served: Handled| if is_silent { served.silenced() } else { served };
     let place = match place {
         Ok(place) => place,
@@ -140,7 +140,7 @@ fn batch(cx: &Context<'_>, records: Bytes, frame_bytes: usize) -> Result<RecordB
         let why = format!("zstd comes with Produce from version {PRODUCE_ZSTD_FROM} on");
         return Err(Refused::new(errors::UNSUPPORTED_COMPRESSION_TYPE, why));
     }
-    if cx.config.raft.quirks.contains(Plant::RecordsUnchecked) {
+    if cx.config.raft.plants.contains(Plant::RecordsUnchecked) {
         return Ok(batch);
     }
     batch.validate_from_client(&limits(cx)).map_err(|invalid| Refused {
@@ -153,7 +153,7 @@ fn batch(cx: &Context<'_>, records: Bytes, frame_bytes: usize) -> Result<RecordB
 /// The limits for a batch that arrives now. Kafka also compares timestamps with the leader's clock.
 fn limits(cx: &Context<'_>) -> ClientLimits {
     let (now, config) = (cx.now.wall.0, cx.config);
-    let is_unlimited = config.raft.quirks.contains(Plant::InflatesWithoutLimit);
+    let is_unlimited = config.raft.plants.contains(Plant::InflatesWithoutLimit);
     let millis = |duration: Duration| i64::try_from(duration.as_millis()).unwrap_or(i64::MAX);
     ClientLimits {
         inflated_bytes_max: if is_unlimited { INFLATED_BYTES_MAX } else { config.inflated_bytes_max },
@@ -179,7 +179,7 @@ fn refused(cx: &Context<'_>, mut response: ProduceResponse, place: PartitionPlac
     let Refused { error, why, rejected } = refused;
     let partition = &mut response.responses[place.topic].partition_responses[place.partition];
     partition.error_code = error;
-    if cx.caller.version >= REASONS_FROM + i16::from(cx.config.raft.quirks.contains(Plant::ReasonsOneVersionLate)) {
+    if cx.caller.version >= REASONS_FROM + i16::from(cx.config.raft.plants.contains(Plant::ReasonsOneVersionLate)) {
         partition.error_message = Some(translate::text(&why));
         let record_error = |record: RejectedRecord| {
             let index = i32::try_from(record.index).expect("invariant: a batch has fewer than 2^31 records");
@@ -194,7 +194,7 @@ fn refused(cx: &Context<'_>, mut response: ProduceResponse, place: PartitionPlac
 /// The reply to a Produce with `acks=0`: nothing, or a closed connection after an error.
 pub fn produced_silently(cx: &Context<'_>, answer: &TicketResponse) -> OutgoingResponse {
     match answer {
-        _ if cx.config.raft.quirks.contains(Plant::SilentProducersNotTold) => OutgoingResponse::Silent,
+        _ if cx.config.raft.plants.contains(Plant::SilentProducersNotTold) => OutgoingResponse::Silent,
         TicketResponse::Proposed(_) => OutgoingResponse::Silent,
         TicketResponse::Refused(refusal) => match errors::blame(*refusal) {
             Some(why) => OutgoingResponse::Close.because(why),
@@ -217,12 +217,12 @@ pub fn produced(
     partition.log_start_offset = published.log_start.as_i64();
     match answer {
         TicketResponse::Proposed(Proposed::Committed(base) | Proposed::Appended(base) | Proposed::Duplicate(base)) => {
-            let is_next = cx.config.raft.quirks.contains(Plant::AcksTellNextOffset);
+            let is_next = cx.config.raft.plants.contains(Plant::AcksTellNextOffset);
             partition.base_offset = base.as_i64() + i64::from(is_next);
         }
         // The batch may still be committed by a later leader. This is the only error that leaves the outcome open.
         TicketResponse::Proposed(Proposed::Unknown)
-            if !published.is_leader && cx.config.raft.quirks.contains(Plant::UnknownSaidRefused) =>
+            if !published.is_leader && cx.config.raft.plants.contains(Plant::UnknownSaidRefused) =>
         {
             partition.error_code = errors::NOT_LEADER_OR_FOLLOWER;
         }

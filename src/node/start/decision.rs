@@ -51,7 +51,7 @@ pub(crate) fn decide(
     voters::check(&mut settings, &recovered, &found, &mut repairs.lines)?;
     let StartSettings { mut config, voters, kafka_writes, .. } = settings;
     // After a new loss, the replica moves to an epoch without a leader, and it must not do so again at each start.
-    if let Some(epoch) = recovered.recovering.filter(|_| !config.raft.quirks.contains(Plant::RecoveringIsForgotten)) {
+    if let Some(epoch) = recovered.recovering.filter(|_| !config.raft.plants.contains(Plant::RecoveringIsForgotten)) {
         repairs.operations.extend(layout.record_loss(epoch));
     } else if !found.has_recovery_point {
         repairs.operations.extend(layout.begin_recovery_point());

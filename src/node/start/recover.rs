@@ -131,7 +131,7 @@ fn follows_from_log(file: FileName) -> bool {
 }
 
 fn has_other_machine(StartSettings { config, .. }: &StartSettings, found: &FoundSnapshots) -> bool {
-    let mut state = AppliedState::new(config.machine, config.raft.producers_max, config.raft.quirks);
+    let mut state = AppliedState::new(config.machine, config.raft.producers_max, config.raft.plants);
     found.newest.as_ref().is_some_and(|newest| newest.state.is_some() && state.restore(newest).is_none())
 }
 

@@ -22,7 +22,7 @@ pub(crate) fn keep_only_voter(settings: &mut StartSettings, files: &[(FileName, 
     let text = machine.read(FileRange { file: FileName::QuorumState, at: 0, length: u64::MAX }).unwrap_or_default();
     let has_records = files.iter().any(|(file, length)| matches!(file, FileName::Segment(_)) && *length > 0);
     let was_only_voter = match QuorumState::parse(&text) {
-        Ok(state) if state.epoch == Epoch::ZERO => config.quirks.contains(Plant::EmptyDirectoryBeginsQuorum),
+        Ok(state) if state.epoch == Epoch::ZERO => config.plants.contains(Plant::EmptyDirectoryBeginsQuorum),
         Ok(state) => state.voters == [config.id],
         // The log decides: if it names voters, these count.
         Err(_) => has_records,

@@ -9,14 +9,13 @@ use kafka_protocol::messages::{
 
 use crate::ids::{Endpoint, Epoch, Offset, ReplicaId};
 use crate::log::SnapshotId;
+use crate::node::wire::fetched::batches;
 use crate::node::wire::names::Names;
 use crate::node::wire::replica_fetch;
 use crate::protocol::{Api, codec, schema};
 use crate::raft::Response;
 use crate::raft::message::{ErrorCode, FetchResponse as Answered, Fetched, ResponseBody};
 use crate::record::DecodeError;
-
-pub use crate::compat::node::wire_answers::*;
 
 /// The fields that all responses have, although each message keeps them at another place.
 struct CommonFields {

@@ -11,12 +11,12 @@
 //! | [`peer_request`] | decodes frames for drivers that watch the wire |
 //! | [`names`], [`fetched`] | the names that messages contain; the batches in a Fetch response |
 
-pub mod answers;
+pub(crate) mod answers;
 pub(crate) mod fetch_snapshot;
-pub mod fetched;
+pub(crate) mod fetched;
 pub(crate) mod log_tag;
-pub mod names;
-pub mod peer_request;
-pub mod replica_fetch;
-pub mod translate;
+pub(crate) mod names;
+pub(crate) mod peer_request;
+pub(crate) mod replica_fetch;
+pub(crate) mod translate;
 pub(crate) mod voter_changes;

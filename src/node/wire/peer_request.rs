@@ -16,8 +16,6 @@ use crate::protocol::maintenance::api_name;
 use crate::protocol::{Api, codec, schema};
 use crate::raft::{Request, Response};
 
-pub use crate::compat::node::peer_request::*;
-
 /// A request from one replica to another.
 #[derive(Clone, Debug, PartialEq)]
 pub struct PeerRequest {

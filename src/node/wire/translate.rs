@@ -23,13 +23,12 @@ use kafka_protocol::protocol::StrBytes;
 use uuid::Uuid;
 
 use crate::ids::{DirectoryId, Endpoint, Epoch, Listener, Offset, ReplicaId, ReplicaKey};
+use crate::node::wire::names::{LeaderAt, Names};
 use crate::node::wire::replica_fetch;
 use crate::protocol::{Api, Frame, codec, schema};
 use crate::raft::message::{self, ErrorCode, FetchResponse as Answered, Fetched, ResponseBody, SaidHighWatermark};
 use crate::raft::{Request, Response};
 use crate::record::{DecodeError, RecordBatch};
-
-pub use crate::compat::node::wire_translate::*;
 
 /// The level at which a response reports an error.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -6,14 +6,14 @@ use crate::time::Instant;
 
 /// The state and the settings with which a replica takes part in snapshots and in changes of voters.
 #[derive(Clone, Debug)]
-pub(crate) struct Features {
+pub struct Features {
     pub found: FoundSnapshots,
     pub voters: VoterSettings,
 }
 
 /// How a node takes part in changes of voters.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct VoterSettings {
+pub struct VoterSettings {
     /// False for a broker, which never votes.
     pub can_vote: bool,
     /// Whether an observer asks to become a voter. (`controller.quorum.auto.join.enable`.)

@@ -78,7 +78,7 @@ pub(in crate::raft) fn on_chunk(ctx: &mut Context, chunk: SnapshotChunk, log: Op
         return true;
     }
     let leader_start = download.leader_start;
-    match Snapshot::verify(wanted, &Bytes::copy_from_slice(&download.bytes), ctx.config.quirks) {
+    match Snapshot::verify(wanted, &Bytes::copy_from_slice(&download.bytes), ctx.config.plants) {
         Ok(snapshot) => begin_install(ctx, snapshot, log, size, leader_start),
         Err(error) => return abandon(ctx, &format!("it is damaged: {error}")),
     }

@@ -16,7 +16,7 @@ use crate::scenario::text::{show_duration, show_rate};
 
 /// The runs of one scenario.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct Conditions {
+pub struct Conditions {
     /// The version of the definitions of the figures. Results without the key `measurement` have version 1.
     pub definition: u64,
     /// The scenario's groups of clients and its duration in words, as the first seed draws them.
@@ -41,7 +41,7 @@ pub(crate) struct Conditions {
 
 /// The contribution of a run with clients to the figures of a sweep.
 #[derive(Clone, Debug)]
-pub(crate) enum RunFigures {
+pub enum RunFigures {
     Measured(Box<Availability>),
     /// Such a run ends early, and so has seen fewer outages.
     Violated,

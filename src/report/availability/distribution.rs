@@ -14,7 +14,7 @@ use crate::report::availability::figure::{Figure, rounded_up};
 
 /// The keys of a sweep as they are read. Each is by the name of the scenario, or by its path if two scenarios have that name.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
-pub(crate) struct Distributions {
+pub struct Distributions {
     /// `None` for an older result.
     #[serde(default)]
     pub availability: Option<BTreeMap<String, Figures>>,
@@ -23,11 +23,11 @@ pub(crate) struct Distributions {
 }
 
 /// The distributions of one scenario.
-pub(crate) type Figures = BTreeMap<Figure, Distribution>;
+pub type Figures = BTreeMap<Figure, Distribution>;
 
 /// The values of one figure in the runs that could measure it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct Distribution {
+pub struct Distribution {
     /// The number of runs with each rounded value.
     pub counts: BTreeMap<u64, u64>,
     /// The run with the highest value.
@@ -36,7 +36,7 @@ pub(crate) struct Distribution {
 
 /// The highest value, which is not rounded, and the smallest seed that has it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct Worst {
+pub struct Worst {
     /// The value, in the unit of the figure.
     pub value: u64,
     /// The seed of that run.

@@ -9,7 +9,7 @@ use crate::plain;
 
 /// One number of a run: a time in microseconds, a share in parts per million, or a count.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-pub(crate) enum Figure {
+pub enum Figure {
     #[serde(rename = "longest_outage_microseconds")]
     LongestOutage,
     #[serde(rename = "total_outage_microseconds")]

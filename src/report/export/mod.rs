@@ -9,11 +9,11 @@
 //!
 //! No format holds the whole trace. The page of each one says what is left out.
 
-pub mod jepsen;
-pub mod perfetto;
-pub mod porcupine;
-pub mod processes;
-pub mod shiviz;
+pub(crate) mod jepsen;
+pub(crate) mod perfetto;
+pub(crate) mod porcupine;
+pub(crate) mod processes;
+pub(crate) mod shiviz;
 
 use crate::trace::Event;
 use crate::trace::core_log::LogLine;

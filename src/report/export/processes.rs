@@ -10,8 +10,6 @@ use crate::history::ClientId;
 use crate::history::operation::{Invocation, Operation, Outcome};
 use crate::trace::typed::{Kind, TypedEvent};
 
-pub use crate::compat::report::export_processes::*;
-
 /// The kind of an operation's event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum OperationEvent {

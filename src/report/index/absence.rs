@@ -19,7 +19,7 @@ use crate::report::schema::flags::RunFlags;
 
 /// The counts of the sweeps since the baseline.
 #[derive(Debug, Default)]
-pub(crate) struct Absences {
+pub struct Absences {
     pub(super) counted: Vec<Absence>,
     /// The digests of the previous sweep's runs.
     previous_runs: BTreeSet<u64>,

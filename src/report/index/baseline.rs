@@ -37,7 +37,7 @@ use crate::report::schema::sweep::KnownFinding;
 
 /// The failures of an earlier sweep.
 #[derive(Debug)]
-pub(crate) struct Baseline {
+pub struct Baseline {
     pub file: String,
     /// False for results that have only the property and a message.
     has_details: bool,
@@ -57,7 +57,7 @@ pub(crate) struct Baseline {
 
 /// The way in which a command has come by its baseline.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Origin {
+pub enum Origin {
     /// The user has named it. The command does not change it, so a failure never leaves it.
     Named,
     /// Each result hands it on to the next sweep.
@@ -70,7 +70,7 @@ pub(crate) enum Origin {
 
 /// A sweep as its baseline makes it look.
 #[derive(Debug)]
-pub(crate) struct Comparison {
+pub struct Comparison {
     pub report: BaselineReport,
     /// The text of the baseline's file, if it has one.
     pub baseline_text: Option<String>,
@@ -81,7 +81,7 @@ pub(crate) struct Comparison {
 
 /// The scenario of a run in the later sweep.
 #[derive(Clone, Copy)]
-pub(crate) struct LaterScenario<'a> {
+pub struct LaterScenario<'a> {
     pub path: &'a str,
     pub hash: u64,
     pub is_kept: bool,

@@ -11,7 +11,7 @@ use crate::report::schema::flags::{FlagsOfRun, KnownFlag, RunFlags};
 /// The keys of `sweep.json` about options. The results of commit 7589956e and earlier lack all of them.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 #[serde(default)]
-pub(crate) struct FlagsOfSweep {
+pub struct FlagsOfSweep {
     /// The program as the user has called it, as a word of a shell.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub called_as: Option<String>,

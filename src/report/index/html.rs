@@ -15,6 +15,7 @@ use crate::report::index::baseline::Comparison;
 use crate::report::index::commands::FlagsOfSweep;
 use crate::report::index::json::Additions;
 use crate::report::index::numbers::{digits, grouped};
+use crate::report::index::run_text::{class, sign};
 use crate::report::index::scenarios_run::ScenariosRun;
 use crate::report::index::{FailureGroup, Index, Run, SweepOrigin, heat, property_tables, table, untested};
 use crate::report::schema::baseline::ComparedFailure;
@@ -22,8 +23,6 @@ use crate::report::schema::mildest::{MildestKey, MildestLine};
 use crate::report::schema::real::RealKey;
 use crate::report::schema::sweep::KnownFinding;
 use crate::sort::Sort;
-
-pub use crate::compat::report::index_html::*;
 
 /// The page as the text of an HTML file.
 pub fn page(index: &Index) -> String {

@@ -13,7 +13,6 @@ use serde_json::Value;
 use serde_json::ser::{Formatter, Serializer};
 
 use crate::check::{self, is_liveness};
-use crate::compat::outcome::older::signature_of;
 use crate::outcome::Exit;
 use crate::outcome::core_build::{CoreBuild, StoredBuilds};
 use crate::report::availability::distribution::Distributions;
@@ -25,6 +24,7 @@ use crate::report::index::scenarios_run::ScenariosRun;
 use crate::report::index::{
     Failure, FailureGroup, Index, Nondeterminism, Run, RunFailure, Shard, SweepOrigin, Swept, Totals,
 };
+use crate::report::older::signature_of;
 use crate::report::schema::baseline::BaselineKey;
 use crate::report::schema::mildest::MildestKey;
 use crate::report::schema::read::{Misfit, read as read_as};
@@ -43,7 +43,7 @@ pub fn write(index: &Index) -> String {
 
 /// The parts of a sweep's result that the released [`Index`] cannot hold.
 #[derive(Debug, Default)]
-pub(crate) struct Additions {
+pub struct Additions {
     /// Of the cores that have played.
     pub builds: Vec<CoreBuild>,
     pub warnings: WarningsKey,

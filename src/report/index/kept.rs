@@ -13,7 +13,7 @@ use crate::scenario::kept::{Kept, RUNS_WITHOUT_PROMISE};
 
 /// The kept failures that a sweep was asked for, also those that its core cannot run.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
-pub(crate) struct KeptKey {
+pub struct KeptKey {
     /// By the paths of their files.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub kept: BTreeMap<String, Measurement>,
@@ -21,7 +21,7 @@ pub(crate) struct KeptKey {
 
 /// The fields of the key `kept` of a scenario.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-pub(crate) struct Measurement {
+pub struct Measurement {
     /// The number of measured runs that had the failure.
     failed: u64,
     /// The property and the kind of the violation.

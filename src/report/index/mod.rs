@@ -15,10 +15,10 @@ pub(crate) mod absence;
 pub(crate) mod baseline;
 pub(crate) mod commands;
 mod heat;
-pub mod html;
-pub mod index;
-pub mod join;
-pub mod json;
+pub(crate) mod html;
+pub(crate) mod index;
+pub(crate) mod join;
+pub(crate) mod json;
 pub(crate) mod kept;
 mod numbers;
 pub(crate) mod properties;
@@ -39,8 +39,6 @@ use std::time::Duration;
 use crate::check::Details;
 use crate::outcome::Exit;
 use crate::report::schema::sweep::KnownViolation;
-
-pub use crate::compat::report::index::*;
 
 /// A sweep, or several joined.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

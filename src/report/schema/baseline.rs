@@ -16,7 +16,7 @@ pub(crate) struct BaselineKey<'a> {
 
 /// A sweep compared with an earlier one.
 #[derive(Debug, Serialize)]
-pub(crate) struct BaselineReport {
+pub struct BaselineReport {
     /// For the next sweep, if that takes this result as its baseline.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub absences: Vec<Absence>,
@@ -47,7 +47,7 @@ pub(crate) struct BaselineReport {
 
 /// Failures that are alike. Several can have one signature.
 #[derive(Debug, Serialize, Deserialize)]
-pub(crate) struct ComparedFailure {
+pub struct ComparedFailure {
     /// The number of the baseline's runs that failed like this.
     pub baseline_runs: u64,
     /// The violation of the smallest seed; of the baseline's, if the failure is gone.
@@ -66,7 +66,7 @@ pub(crate) struct ComparedFailure {
 
 /// A known finding that more runs meet than in the baseline, or with the release. A new mistake may look like it.
 #[derive(Debug, Serialize, Deserialize)]
-pub(crate) struct RisenFinding {
+pub struct RisenFinding {
     /// The name, as `list findings` shows it.
     pub name: String,
     /// Both rates, in words.
@@ -78,7 +78,7 @@ pub(crate) struct RisenFinding {
 /// A failure of this sweep, compared with the baseline.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub(crate) enum Status {
+pub enum Status {
     New,
     Old,
     Gone,
@@ -86,7 +86,7 @@ pub(crate) enum Status {
 
 /// The runs in which a failure of the baseline has not occurred.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-pub(crate) struct Absence {
+pub struct Absence {
     /// The text that is equal for failures that are alike.
     pub failure: String,
     /// Whether the absence has exceeded chance. From then on, the failure is new in this scope.
@@ -104,7 +104,7 @@ pub(crate) struct Absence {
 /// The scenarios from which a failure is absent.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub(crate) enum Scope {
+pub enum Scope {
     AllScenarios,
     /// With its path in the baseline.
     Scenario(String),
@@ -114,7 +114,7 @@ pub(crate) enum Scope {
 
 /// The runs of one scenario, up to the last sweep with the failure and after it.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-pub(crate) struct AbsenceCount {
+pub struct AbsenceCount {
     /// So many of the `runs` had the failure.
     pub failed: u64,
     /// The number of runs up to the last sweep with the failure.
@@ -134,7 +134,7 @@ pub(crate) struct StoredBaseline {
 /// The fields of [`BaselineReport`] that the next sweep reads.
 #[derive(Debug, Default, Deserialize)]
 #[serde(default)]
-pub(crate) struct StoredComparison {
+pub struct StoredComparison {
     pub absences: Vec<Absence>,
     pub copy_hash: Option<Hexadecimal>,
     pub failures: Vec<ComparedFailure>,

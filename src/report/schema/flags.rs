@@ -15,7 +15,7 @@ use crate::time::Instant;
 /// Each field is named after its flag. The JSON lacks the options that were not given.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
-pub(crate) struct RunFlags {
+pub struct RunFlags {
     /// `--core`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub core: Option<String>,
@@ -69,7 +69,7 @@ pub(crate) struct RunFlags {
 /// The value of `--known`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub(crate) enum KnownFlag {
+pub enum KnownFlag {
     #[serde(rename = "none")]
     NoFindings,
     /// `hash` is that of the file's text. Results without the key `options` do not have it.
@@ -79,7 +79,7 @@ pub(crate) enum KnownFlag {
 /// A path, which need not be UTF-8.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(untagged)]
-pub(crate) enum FilePath {
+pub enum FilePath {
     Text(String),
     Bytes(Vec<u8>),
 }
@@ -87,7 +87,7 @@ pub(crate) enum FilePath {
 /// The keys of `verdict.json` and of `run --output-format json`.
 #[derive(Debug, Default, Serialize, Deserialize)]
 #[serde(default)]
-pub(crate) struct FlagsOfRun {
+pub struct FlagsOfRun {
     /// The options that decide the run.
     pub options: RunFlags,
     /// The waivers that the scenario's text has.

@@ -13,7 +13,7 @@ use crate::sort::Sort;
 
 /// The mildest runs of each group of unexpected failures.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
-pub(crate) struct MildestKey {
+pub struct MildestKey {
     /// The mildest first, and then by signature.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub mildest: Vec<MildestLine>,
@@ -21,7 +21,7 @@ pub(crate) struct MildestKey {
 
 /// The runs of a group that have its lowest severity, as the smallest seed among them shows them.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-pub(crate) struct MildestLine {
+pub struct MildestLine {
     /// The events that led to the failure, as text; empty if the run was not recorded.
     pub causes: String,
     /// The folder of the run's result, from where `sweep.json` is; null if it was not kept.

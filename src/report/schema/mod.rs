@@ -33,23 +33,23 @@
 //! of earlier versions lack it. The version rises only when a key is removed or changes its meaning.
 
 pub(crate) mod baseline;
-pub mod bench;
+pub(crate) mod bench;
 pub(crate) mod compare;
 pub(crate) mod disks;
 pub(crate) mod flags;
-pub mod history;
-pub mod hunt;
+pub(crate) mod history;
+pub(crate) mod hunt;
 pub(crate) mod list;
 pub(crate) mod mildest;
-pub mod perf;
-pub mod read;
+pub(crate) mod perf;
+pub(crate) mod read;
 pub(crate) mod real;
-pub mod run;
+pub(crate) mod run;
 pub(crate) mod searches;
 mod seeds;
 pub(crate) mod shards;
-pub mod sweep;
-pub mod torture;
+pub(crate) mod sweep;
+pub(crate) mod torture;
 pub(crate) mod warnings;
 
 use std::fmt;

@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 /// Keys of `sweep.json`. Most sweeps lack both.
 #[derive(Debug, Default, Serialize, Deserialize)]
 #[serde(default)]
-pub(crate) struct ShardKeys {
+pub struct ShardKeys {
     /// The shares that ended early, but not for a time limit or a signal; by their names, such as `slice:2/4`.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub stopped_shares: BTreeMap<String, Stop>,
@@ -19,7 +19,7 @@ pub(crate) struct ShardKeys {
 /// The reason why a share has stopped.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub(crate) enum Stop {
+pub enum Stop {
     MaxFail,
     /// kraftbed itself has panicked.
     Panic,
@@ -27,7 +27,7 @@ pub(crate) enum Stop {
 
 /// The runs of the shards of a checkout or patch, repeated with its release.
 #[derive(Debug, Default, Serialize, Deserialize)]
-pub(crate) struct ReleaseRuns {
+pub struct ReleaseRuns {
     /// The number of findings in the core's list.
     pub listed_findings: u64,
     /// The known findings that each run has met, by the scenario's place in `scenarios`, and by seed.

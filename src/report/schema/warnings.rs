@@ -12,7 +12,7 @@ use crate::sort::Sort;
 
 /// The findings of runs that are no violations.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
-pub(crate) struct WarningsKey {
+pub struct WarningsKey {
     /// The harmless violations of a user's core, by their kinds.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub warnings: BTreeMap<String, Warning>,
@@ -23,7 +23,7 @@ pub(crate) struct WarningsKey {
 
 /// One such step, as the run with the gravest cause and then the smallest seed shows it.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-pub(crate) struct MissedStepLine {
+pub struct MissedStepLine {
     /// The reason of the miss, in words.
     pub why: String,
     /// The reason of the miss, for programs.
@@ -47,7 +47,7 @@ pub(crate) struct MissedStepLine {
 
 /// One kind of warning, as the run with the smallest seed shows it.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-pub(crate) struct Warning {
+pub struct Warning {
     /// The warning in a sentence.
     pub message: String,
     /// The property that has warned.

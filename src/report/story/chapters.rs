@@ -9,8 +9,6 @@ use crate::report::story::{clients, elections, records, repeats};
 use crate::trace::typed::{DiskChange, Kind, SnapshotEvent, State};
 use crate::trace::{Place, words};
 
-pub use crate::compat::report::story_chapters::*;
-
 /// The moments of a subject.
 pub fn of(past: &Past<'_>, subject: &Subject) -> Vec<Moment> {
     match *subject {

@@ -23,12 +23,12 @@
 //! and of their `threads`.
 
 mod authored;
-pub mod beliefs;
+pub(crate) mod beliefs;
 pub(crate) mod brokers;
 pub(crate) mod causes;
-pub mod chapters;
-pub mod clients;
-pub mod elections;
+pub(crate) mod chapters;
+pub(crate) mod clients;
+pub(crate) mod elections;
 mod excerpt;
 mod faults;
 pub(crate) mod logged;
@@ -36,20 +36,20 @@ pub(crate) mod logs;
 mod loops;
 pub(crate) mod mentions;
 mod moment;
-pub mod past;
+pub(crate) mod past;
 mod picture;
-pub mod records;
-pub mod remedy;
+pub(crate) mod records;
+pub(crate) mod remedy;
 mod repeats;
 mod servers;
 mod snapshots;
 mod stake;
-mod story;
-pub mod subjects;
+pub(crate) mod story;
+pub(crate) mod subjects;
 mod tail;
 #[cfg(test)]
 mod tests;
-pub mod text;
+pub(crate) mod text;
 pub(crate) mod threads;
 mod topics;
 mod voters;

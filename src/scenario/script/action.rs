@@ -8,7 +8,7 @@ use crate::scenario::script::{Moment, Target};
 
 /// Something to do.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum Action {
+pub enum Action {
     /// Power loss.
     Crash(Target),
     /// Kill the process. Its files keep everything that it wrote.
@@ -99,7 +99,7 @@ impl Action {
 
 /// The flags of `storage format` for a disk of a dynamic quorum.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Format {
+pub enum Format {
     NoInitialControllers,
     /// The directory id is that of the node's first disk.
     InitialControllers,
@@ -110,7 +110,7 @@ pub(crate) enum Format {
 
 /// The host that a node advertises for its listeners.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Advertised {
+pub enum Advertised {
     /// The one at which it listens.
     Own,
     /// One at which no node listens.

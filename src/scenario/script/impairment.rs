@@ -13,7 +13,7 @@ use crate::scenario::text::{parse_signed, show_duration, show_signed};
 
 /// A fault that a step puts on nodes or links. It lasts until its time is over, a step heals it, or faults are over.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Impairment {
+pub struct Impairment {
     pub kind: Fault,
     /// The range of its size, in the unit of [`Size`]; 0 if it has none.
     pub by: (i64, i64),
@@ -25,7 +25,7 @@ pub(crate) struct Impairment {
 
 /// The description of one kind of impairment.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Entry {
+pub struct Entry {
     /// The kind; its name is the action's.
     pub kind: Fault,
     /// The target: a node or a link.

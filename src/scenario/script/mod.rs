@@ -13,7 +13,7 @@ pub(crate) use moment::Moment;
 
 /// One step: wait for the trigger, then do.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Step {
+pub struct Step {
     /// The conditions for the step. They compare with the values after the previous step.
     pub trigger: Trigger,
     /// Names for nodes, bound in this order before the actions. Within one list, `any` draws no node that already has a
@@ -27,7 +27,7 @@ pub(crate) struct Step {
 
 /// The conditions of a step. All must hold.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Trigger {
+pub struct Trigger {
     /// The time since the previous step.
     pub after: Option<Duration>,
     /// The time since the start of the run.
@@ -38,7 +38,7 @@ pub(crate) struct Trigger {
 
 /// A condition on the cluster. All its parts must hold.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Condition {
+pub struct Condition {
     /// The high watermark is larger than this.
     pub high_watermark_over: Option<u64>,
     /// It is larger by this than the largest one after the previous step.

@@ -10,7 +10,7 @@ use crate::scenario::text::show_duration;
 
 /// A moment in the work of a node, at which it can be most harmful to end its process.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum Moment {
+pub enum Moment {
     /// The next sync.
     Sync,
     /// The first repair of a recovery. The node then starts again by itself.
@@ -20,7 +20,7 @@ pub(crate) enum Moment {
 
 /// The moment before or after a certain file operation.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct FileMoment {
+pub struct FileMoment {
     pub side: Side,
     pub operation: Operation,
     /// The end of the file's name, of either one for a rename; empty for any file.
@@ -33,14 +33,14 @@ pub(crate) struct FileMoment {
 
 /// Whether the operation that a moment names is the first that is not carried out, or the last that is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Side {
+pub enum Side {
     Before,
     After,
 }
 
 /// A kind of file operation, or several kinds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Operation {
+pub enum Operation {
     /// The first write to a file.
     Create,
     Write,
@@ -58,7 +58,7 @@ pub(crate) enum Operation {
 
 /// A series of file operations about a snapshot.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Task {
+pub enum Task {
     /// The node writes a snapshot of its own, and names it.
     Snapshot,
     /// It writes the chunks of its leader's snapshot.

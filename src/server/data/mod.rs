@@ -14,16 +14,16 @@
 //! | [`allow_vote`] | `storage allow-vote`: lets a node vote although the nodes that it waits for are lost |
 //! | `marks` | the small files in which a node and `storage allow-vote` leave word for each other |
 
-pub mod allow_vote;
+pub(crate) mod allow_vote;
 mod background;
-pub mod disk;
-pub mod files;
+pub(crate) mod disk;
+pub(crate) mod files;
 pub(crate) mod initial_voters;
 pub(crate) mod lock;
 pub(in crate::server) mod marks;
 pub(super) mod reader;
-pub mod release;
-pub mod start;
-pub mod storage;
+pub(crate) mod release;
+pub(crate) mod start;
+pub(crate) mod storage;
 mod stray;
 mod zeros;

@@ -13,7 +13,7 @@ use crate::node::Node;
 use crate::node::output::Output;
 use crate::node::settings::{ServerConfig, ServerSettings, VoterSource};
 use crate::node::start::{self, Decision, Line, Machine, Refusal, Repairs, Severity, StartSettings, meta_of};
-use crate::plant::Quirk;
+use crate::plant::Plant;
 use crate::raft::VoterSet;
 use crate::record::VoterRecord;
 use crate::server::clock::{Clock, wall};
@@ -28,7 +28,7 @@ use crate::server::net::addresses::host_name;
 #[derive(Debug)]
 pub enum StartError {
     /// A planted bug is configured; those belong to the simulator.
-    Planted(Quirk),
+    Planted(Plant),
     /// The directory belongs to another node.
     OtherNode { found: ReplicaId, configured: ReplicaId },
     /// The directory belongs to another cluster.
@@ -64,7 +64,7 @@ pub(crate) fn start(
     read.membership.voters.is_host_guessed =
         config.node.advertised.first().is_some_and(|own| own.endpoint.host.is_empty());
     name_host(config, console);
-    if let Some(plant) = config.node.raft.quirks.iter().next() {
+    if let Some(plant) = config.node.raft.plants.each().next() {
         return Err(StartError::Planted(plant));
     }
     // Where directories were given in another order, an empty first one would be formatted, and the node would forget what

@@ -20,8 +20,6 @@ use crate::ids::Offset;
 use crate::protocol::errors;
 use crate::record::{ProducerStamp, RecordBatch};
 
-pub use crate::compat::server::load_ledger::*;
-
 /// The batches of a run.
 #[derive(Clone, Debug, Default)]
 pub struct Ledger {

@@ -16,15 +16,15 @@
 //! | [`stats`], [`histogram`] | results for people and programs |
 //! | [`ledger`], [`reading`] | acknowledged records, compared with the log |
 
-pub mod drive;
-pub mod histogram;
-pub mod ledger;
-pub mod myself;
-pub mod pace;
-pub mod payload;
-pub mod perf;
-pub mod random;
-pub mod reading;
-pub mod settings;
-pub mod stats;
-pub mod verifiable;
+pub(crate) mod drive;
+pub(crate) mod histogram;
+pub(crate) mod ledger;
+pub(crate) mod myself;
+pub(crate) mod pace;
+pub(crate) mod payload;
+pub(crate) mod perf;
+pub(crate) mod random;
+pub(crate) mod reading;
+pub(crate) mod settings;
+pub(crate) mod stats;
+pub(crate) mod verifiable;

@@ -29,8 +29,6 @@ use crate::server::load::verifiable::outcome;
 use crate::server::signals::{Grace, Interrupt};
 use crate::time::Instant;
 
-pub use crate::compat::server::load_perf::*;
-
 /// The settings of a test.
 #[derive(Clone, Debug)]
 pub struct Plan {

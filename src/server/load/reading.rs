@@ -3,7 +3,7 @@
 use std::io;
 use std::time::Duration;
 
-use crate::client::invocation::{Ending, Invocation};
+use crate::client::invocation::Invocation;
 use crate::client::producer::Settings;
 use crate::client::{Completion, Config};
 use crate::history::{self, ClientId, Outcome, Recorder};
@@ -114,7 +114,7 @@ impl Reader {
     /// The end of what is committed.
     pub fn end(&mut self) -> Result<Offset, ReadError> {
         match self.client.invoke(Invocation::Tail)? {
-            Ending::Told(Completion::Tail { end }) => Ok(end),
+            Completion::Tail { end } => Ok(end),
             other => Err(failed(other)),
         }
     }
@@ -145,7 +145,7 @@ impl Reader {
     /// The start of the leader's log. A read below it is refused with OFFSET_OUT_OF_RANGE.
     pub(crate) fn start(&mut self) -> Result<Offset, ReadError> {
         match self.client.invoke(Invocation::Earliest)? {
-            Ending::Start(start) => Ok(start),
+            Completion::Start { start } => Ok(start),
             other => Err(failed(other)),
         }
     }
@@ -153,7 +153,7 @@ impl Reader {
     /// The batches of one Fetch; none if no record is committed within its wait.
     pub(crate) fn fetch(&mut self, from: Offset) -> Result<Vec<RecordBatch>, ReadError> {
         match self.client.invoke(Invocation::Fetch { from })? {
-            Ending::Told(Completion::Fetched { batches, .. }) => Ok(batches),
+            Completion::Fetched { batches, .. } => Ok(batches),
             other => Err(failed(other)),
         }
     }
@@ -196,10 +196,10 @@ impl Fetched<'_> {
     }
 }
 
-fn failed(told: Ending) -> ReadError {
+fn failed(told: Completion) -> ReadError {
     match told {
-        Ending::Told(Completion::Failed { error }) => ReadError::Refused { error },
-        Ending::Told(Completion::Unreadable { reason }) => ReadError::Unreadable { reason },
+        Completion::Failed { error } => ReadError::Refused { error },
+        Completion::Unreadable { reason } => ReadError::Unreadable { reason },
         other => ReadError::Unreadable { reason: format!("an answer to another question: {other:?}") },
     }
 }

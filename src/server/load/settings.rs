@@ -9,9 +9,8 @@ use std::time::Duration;
 use crate::client::producer::{Acks, Idempotence, Settings};
 use crate::ids::Endpoint;
 use crate::node::settings::is_provider_key;
+use crate::server::client_config::ConfigException;
 use crate::server::client_config::{self, SECURITY_PROTOCOL, check_protocol, invalid, read_resolved};
-
-pub use crate::compat::server::load_settings::*;
 
 /// Properties by key; the last value that was set.
 #[derive(Clone, Debug, Default)]

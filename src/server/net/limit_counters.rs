@@ -9,8 +9,6 @@ use std::time::Duration;
 
 use crate::time::Instant;
 
-pub use crate::compat::server::limit_counters::*;
-
 /// How often each limit was hit, and what is to be told of it.
 #[derive(Debug, Default)]
 pub struct LimitCounters {

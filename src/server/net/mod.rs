@@ -10,11 +10,11 @@
 //! | `rotation` | lets the addresses of a name take turns |
 //! | [`limit_counters`] | counts how often each limit is reached, and warns at a bounded rate |
 
-pub mod addresses;
-pub mod binding;
-pub mod connection;
-pub mod limit_counters;
+pub(crate) mod addresses;
+pub(crate) mod binding;
+pub(crate) mod connection;
+pub(crate) mod limit_counters;
 mod memory;
-pub mod network;
+pub(crate) mod network;
 mod rotation;
 mod transfer;

@@ -43,7 +43,7 @@ pub(crate) struct Answer {
 
 /// A violation that a reporting cure has prevented.
 #[derive(Clone, Debug, Deserialize)]
-pub(crate) struct Prevented {
+pub struct Prevented {
     pub cure: String,
     /// The name in the list of known findings.
     pub finding: String,

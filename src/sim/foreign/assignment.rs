@@ -19,8 +19,6 @@ use crate::sim::foreign::messages::{Address, Fact, Fields, Format, Hello, Messag
 use crate::sim::foreign::{Rule, upgrade};
 use crate::trace::states::Wait;
 
-pub use crate::compat::sim::foreign_assignment::*;
-
 /// The foreign cores of a run, and which node has which.
 #[derive(Debug)]
 pub struct Cores {
@@ -402,7 +400,7 @@ impl<'c> ForeignNodes<'c> {
 
 /// The times of a scenario by the names of the protocol, the settings behind the command of a core, and those that the
 /// seed has drawn for it.
-pub(crate) fn settings_for<'c>(
+pub fn settings_for<'c>(
     settings: &Settings,
     core: &'c str,
     drawn: &'c [(String, CoreSetting)],

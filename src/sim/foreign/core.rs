@@ -17,7 +17,6 @@ use crate::sim::foreign::spelling::misspelt;
 use crate::sim::foreign::turns::wait;
 use crate::sim::foreign::{labels, reader};
 
-pub use crate::compat::sim::foreign_core::*;
 pub use crate::scenario::core_settings::{is_switch, split_settings, with_setting};
 
 /// Gives a line to a core and returns its answer, both without the end of the line. While the answer is `Pending`,

@@ -36,8 +36,6 @@ use crate::protocol::{Api, ConnectionId, Frame, Software, codec, schema};
 use crate::record::{BatchBuilder, ControlRecord, RecordBatch};
 use crate::time::Timestamp;
 
-pub use crate::compat::sim::foreign_gateway::*;
-
 /// The connections of a node's clients, and the requests to its core that are under way.
 #[derive(Debug)]
 pub struct Gateway {

@@ -17,8 +17,6 @@ use crate::sim::foreign::blob::Blob;
 use crate::sim::foreign::features::Feature;
 use crate::sim::hosts::Host;
 
-pub use crate::compat::sim::foreign_messages::*;
-
 /// The version of the protocol that the simulator speaks.
 pub const PROTOCOL: u32 = 1;
 

@@ -5,7 +5,6 @@ use std::collections::{BTreeMap, VecDeque};
 
 use bytes::Bytes;
 
-use crate::compat::sim::answers::Output as ReleasedOutput;
 use crate::ids::{DirectoryId, Epoch, Offset, ReplicaId, ReplicaKey};
 use crate::log::QuorumState;
 use crate::node::{Config, Input};
@@ -64,8 +63,6 @@ pub struct Foreign {
     pub is_blocked: bool,
     /// Whether its core has not answered the last message yet.
     pub is_asked: bool,
-    /// Always empty. It stays because it is released, and its type cannot hold the outputs of features.
-    pub behind: VecDeque<ReleasedOutput>,
     /// Outputs that happen after the sync.
     pub(crate) after_sync: VecDeque<Output>,
     pub(crate) background_syncs: BackgroundSyncs,
@@ -172,7 +169,6 @@ impl Foreign {
             next: None,
             is_blocked: false,
             is_asked: false,
-            behind: VecDeque::new(),
             after_sync: VecDeque::new(),
             background_syncs: BackgroundSyncs::default(),
             write_faults: WriteFaults::default(),

@@ -12,8 +12,6 @@ use crate::sim::foreign::entries::{Entry, Stored};
 use crate::sim::foreign::labels::Label;
 use crate::sim::foreign::messages::Facts;
 
-pub use crate::compat::sim::foreign_reader::*;
-
 /// Reads a line that holds one answer.
 pub(crate) fn reply(line: &[u8]) -> Option<Answer> {
     let mut text = Text(line);

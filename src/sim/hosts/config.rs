@@ -54,7 +54,7 @@ pub(crate) fn node_config_with(plan: &Plan, settings: &Settings, id: HostId) -> 
     }
     raft.recovery_point_bytes = settings.recovery_point_bytes;
     raft.producers_max = settings.producers_max;
-    raft.quirks = plan.plants;
+    raft.plants = plan.plants;
     let mut config = node::Config::new(raft);
     config.connections_max = settings.connections_max;
     if has_little_memory {

@@ -23,7 +23,6 @@ use crate::sim::disk::{Disk, EntryChange};
 use crate::sim::monitor::marks::shown::ShownLog;
 use crate::sim::monitor::marks::snapshots::SnapshotFiles;
 
-pub use crate::compat::sim::marks::*;
 pub(crate) use shown::{Holder, StaleTail};
 pub(crate) use snapshots::Finding;
 

@@ -34,14 +34,14 @@
 //! | `tracing`, `run_digest` | the trace, and the digest of all events |
 
 mod attempts;
-pub mod audit;
+pub(crate) mod audit;
 pub(crate) mod busy_loops;
 mod change_frames;
 pub(crate) mod circumstances;
 mod client_frames;
 mod connections;
 mod cores;
-pub mod coverage;
+pub(crate) mod coverage;
 mod deliveries;
 pub(crate) mod exchanges;
 mod files;
@@ -52,15 +52,15 @@ mod inputs;
 mod labels;
 mod leaders;
 mod logs;
-pub mod marks;
+pub(crate) mod marks;
 mod memory;
 mod monitor;
 mod nodes;
-pub mod peer_requests;
+pub(crate) mod peer_requests;
 mod replay;
 mod results;
 pub(crate) mod run_digest;
-pub mod run_judge;
+pub(crate) mod run_judge;
 mod snapshot_frames;
 mod tracing;
 mod upkeep;

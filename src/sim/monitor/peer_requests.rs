@@ -16,8 +16,6 @@ use crate::sim::HostId;
 use crate::sim::monitor::snapshot_frames::ChunkRequest;
 use crate::trace::phrase;
 
-pub use crate::compat::sim::peer_requests::*;
-
 /// The requests that were delivered and wait for their answers.
 #[derive(Debug)]
 pub struct PeerRequests {

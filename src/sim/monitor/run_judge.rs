@@ -12,8 +12,6 @@ use crate::sim::hosts::Host;
 use crate::sim::monitor::circumstances::{self, Circumstances};
 use crate::time::Instant;
 
-pub use crate::compat::sim::run_judge::*;
-
 /// The judge, and the first violation it found.
 #[derive(Debug)]
 pub struct RunJudge {
@@ -30,7 +28,7 @@ pub struct RunJudge {
 impl RunJudge {
     /// A judge that has seen no event.
     pub fn new(options: &Options) -> RunJudge {
-        RunJudge { judge: Judge::of_all(options), found: None, undecided: None, is_strict: false, circumstances: None }
+        RunJudge { judge: Judge::new(options), found: None, undecided: None, is_strict: false, circumstances: None }
     }
 
     /// The judge of a plan.
@@ -59,7 +57,7 @@ impl RunJudge {
             circumstances.on_event(host, &what);
         }
         let observation = Observation { at, node, incarnation, disks: &HostDisks(hosts), what };
-        let found = self.judge.show(&observation);
+        let found = self.judge.observe(&observation);
         if self.is_strict
             && let Some(warning) = self.judge.warnings.first()
         {

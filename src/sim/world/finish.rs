@@ -3,7 +3,6 @@
 use std::time::Duration;
 
 use crate::check::counter::Counter;
-use crate::compat::plan::script::EnactedAction as ReleasedAction;
 use crate::history::Operation;
 use crate::outcome::missed::MissedStep;
 use crate::outcome::{NOTHING_JUDGED, Outcome, Verdict};
@@ -26,9 +25,6 @@ pub struct Finished {
     pub disks: Vec<Vec<(String, Vec<u8>)>>,
     /// The value of every draw, if the run was recorded.
     pub decisions: Decisions,
-    /// The faults of the nemesis and the steps of the script, if the run was recorded.
-    // Only other programs read this field, so it has their type. `Played` has the live actions.
-    pub actions: Vec<ReleasedAction>,
     /// The log lines of other cores than kraftbed's, if the run was recorded, and then their standard error.
     pub core_log: String,
 }
@@ -52,8 +48,7 @@ impl World<'_> {
         }
         self.cluster.record_end();
         let mut outcome = Outcome { is_stopped: is_sound && !self.drivers.settle().is_over(), ..self.outcome() };
-        let (decisions, enacted) = (self.cluster.decider().decisions(), &self.cluster.faults().enacted);
-        let actions = enacted.actions().iter().map(|(at, action)| (*at, action.clone().into())).collect();
+        let decisions = self.cluster.decider().decisions();
         // A sweep would save the files of many such runs.
         let keeps_files = !self.cluster.has_too_much_data();
         let availability = self.cluster.monitor().availability(self.cluster.now());
@@ -65,7 +60,7 @@ impl World<'_> {
         let (core_log, earlier) = (recorder.log_text(), recorder.earlier.take().unwrap_or_default());
         let states = NodeStates { availability, ..std::mem::take(&mut recorder.states) };
         outcome.trace = recorder.into_events();
-        (Finished { outcome, history, disks, decisions, actions, core_log }, earlier, states)
+        (Finished { outcome, history, disks, decisions, core_log }, earlier, states)
     }
 
     /// The steps that have not done all that the scenario asked for.

@@ -9,10 +9,8 @@
 #[cfg(test)]
 mod damage_tests;
 pub(crate) mod finish;
-pub mod size;
-pub mod world;
+pub(crate) mod size;
+pub(crate) mod world;
 
 pub use size::WorldSize;
 pub use world::World;
-
-pub use crate::compat::sim::world::*;

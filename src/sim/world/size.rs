@@ -7,8 +7,6 @@
 use crate::sim::hosts::Host;
 use crate::sim::world::World;
 
-pub use crate::compat::sim::world_size::*;
-
 /// The number of objects at one time.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct WorldSize {

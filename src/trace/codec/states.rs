@@ -15,7 +15,7 @@ use crate::trace::states::{Change, Configuration, NodeChange, NodeSet, NodeState
 
 /// Changes in the order of their events. They stay encoded in memory, because a long run has millions.
 #[derive(Debug, Default, PartialEq, Eq)]
-pub(crate) struct PackedChanges {
+pub struct PackedChanges {
     bytes: Vec<u8>,
     last_event: u64,
 }

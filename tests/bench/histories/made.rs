@@ -1,8 +1,8 @@
 //! Histories by construction: clients that are always busy, which is harsher than real ones.
 
-use kraftbed::history::Model;
-use kraftbed::history::engine::sweep::{LogEntry, LogHistory, OperationKind};
-use kraftbed::history::objects::{Action, Clock, Entry, NIL, Name, OPEN, ObjectHistory};
+use kraftbed::internal::history::{
+    Action, Clock, Entry, LogEntry, LogHistory, Model, NIL, Name, OPEN, ObjectHistory, OperationKind,
+};
 use kraftbed::prng::Prng;
 
 /// What registers to make.

@@ -1,9 +1,9 @@
 //! etcd's Raft library: its findings, its coverage, and copies of its adapter.
 
-use kraftbed::foreign::{run, run_full};
+use kraftbed::internal::adapters::run;
+use kraftbed::internal::sim::RunOptions;
 use kraftbed::outcome::Verdict;
 use kraftbed::scenario::Scenario;
-use kraftbed::sim::RunOptions;
 use serde_json::Value;
 
 use crate::support::adapters::{names_its_build, pass_with_equal_digests, refusal_of_changes};
@@ -30,7 +30,7 @@ fn a_leader_of_etcd_resigns_beside_an_observer() {
         "until": { "leader": { "not": "old" }, "at_most": "6s" }
     }"#;
     let scenario = Scenario::parse("resign.json", text, &[]).expect("the text is a scenario");
-    assert_eq!(run(&scenario.draw(1, "resign"), RunOptions::default()).outcome.verdict, Verdict::Passed);
+    assert_eq!(run(&scenario.plan(1, "resign"), RunOptions::default()).outcome.verdict, Verdict::Passed);
 }
 
 #[test]
@@ -56,7 +56,7 @@ fn nodes_of_etcd_are_outside_the_cluster_until_they_are_added() {
     build("etcd");
     for (nodes, get_log) in [(r#""all""#, true), ("0", false), ("4", false)] {
         let scenario = Scenario::parse("joins.json", &text.replace("NODES", nodes), &[]).expect("a scenario");
-        match run_full(&scenario.draw_full(1, "joins"), RunOptions::default()).outcome.verdict {
+        match run(&scenario.plan(1, "joins"), RunOptions::default()).outcome.verdict {
             Verdict::Passed if get_log => {}
             Verdict::Violated(violation) if !get_log && violation.property == "until" => {}
             other => panic!("{nodes}: {other:?}"),

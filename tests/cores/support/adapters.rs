@@ -2,7 +2,7 @@
 
 use std::path::Path;
 
-use kraftbed::foreign::refusal;
+use kraftbed::internal::adapters::refusal;
 use kraftbed::outcome::Verdict;
 
 use crate::support::program::{call, call_line, folder, read_json};

@@ -6,8 +6,8 @@ use std::io::Write;
 use std::path::Path;
 use std::process::{Command, Stdio};
 
-use kraftbed::campaign::Known;
-use kraftbed::foreign::built_in;
+use kraftbed::internal::adapters::built_in_command;
+use kraftbed::internal::campaign::FindingList;
 use serde_json::Value;
 
 use crate::seeds;
@@ -16,7 +16,7 @@ use crate::support::runs::play_shipped;
 
 /// A run that meets a known finding, in the scenario that the core's list names for it.
 pub fn meets(core: &str, finding: &str) -> Result<(String, u64), String> {
-    let lists = Known::lists(None, core.split([':', ' ']).next().expect("a name")).expect("the core's lists");
+    let lists = FindingList::lists(None, core.split([':', ' ']).next().expect("a name")).expect("the core's lists");
     let runs = lists.into_iter().flat_map(|list| list.findings).find(|it| it.name == finding).expect(finding).shown_by;
     // A process for each seed would take hours with whole Kafka, so sweeps propose the seeds.
     let proposed = (2..=10 * runs.seeds).step_by(SWEEP_RUNS).flat_map(|base| {
@@ -87,14 +87,14 @@ pub fn recognises_causes(core: &str) {
 }
 
 /// The list of a core, with the cures of today's adapter. A name without a version gets that of the newest one.
-pub fn list_of(core: &str) -> Known {
-    let mut lists = Known::lists(None, core.split(':').next().expect("a name")).expect("the shipped lists");
+pub fn list_of(core: &str) -> FindingList {
+    let mut lists = FindingList::lists(None, core.split(':').next().expect("a name")).expect("the shipped lists");
     lists.retain(|list| !core.contains(':') || list.core.as_deref() == Some(core));
     lists.pop().expect("a list")
 }
 
 fn reporting_cures(core: &str) -> Vec<String> {
-    let (command, mut shell) = (built_in::command(core, &|_| ()).expect("the core is built"), Command::new("sh"));
+    let (command, mut shell) = (built_in_command(core, &|_| ()).expect("the core is built"), Command::new("sh"));
     let mut adapter = shell.args(["-c", &command]).stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().expect("sh");
     let hello = r#"[{"type":"hello","protocol":1,"features":["cures","settings"]}]"#;
     writeln!(adapter.stdin.take().expect("a pipe"), "{hello}").expect("the adapter reads");

@@ -2,7 +2,7 @@
 
 use std::path::Path;
 
-use kraftbed::campaign::Known;
+use kraftbed::internal::campaign::FindingList;
 use kraftbed::outcome::Verdict;
 
 use crate::bugs::inject::{Build, Injector};
@@ -29,7 +29,7 @@ fn search(injector: &Injector<'_>, list: &List, name: &str, test: &Test) -> Resu
         let core = format!("{core} {}", format!("{} {}", list.settings, test.settings).trim());
         let mut named = shipped(scenario, core.trim());
         test.waive.iter().for_each(|property| named.scenario.waive(property));
-        play_cured(&named, seed, &Known::choose(None, [core.trim()]).expect("the core's list")).made
+        play_cured(&named, seed, &FindingList::choose(None, [core.trim()]).expect("the core's list")).made
     };
     let first_seed = || {
         seeds::find(&name, test.seeds.unwrap_or(200), |seed| {

@@ -2,12 +2,13 @@
 
 use std::convert::Infallible;
 
-use kraftbed::campaign::known::Cured;
-use kraftbed::campaign::{Known, Library, Named};
-use kraftbed::foreign::{fit_full, open, run, run_full};
+use kraftbed::campaign::{Library, Named};
+use kraftbed::internal::adapters::{fit, open, run};
+use kraftbed::internal::campaign::{FindingList, LastRun};
+use kraftbed::internal::scenario::Plan;
+use kraftbed::internal::sim::{Finished, RunOptions};
 use kraftbed::outcome::Outcome;
-use kraftbed::scenario::{FullPlan, Scenario};
-use kraftbed::sim::{Finished, RunOptions};
+use kraftbed::scenario::Scenario;
 
 use crate::swarm::SCENARIO;
 use crate::{ROOT, seeds};
@@ -21,7 +22,7 @@ pub fn play(core: &str, seed: u64) -> Outcome {
     build(core);
     let mut scenario = Scenario::parse("foreign.json", SCENARIO, &[]).expect("the text is a scenario");
     scenario.set_core(core);
-    run(&scenario.draw(seed, "foreign"), RunOptions::default()).outcome
+    run(&scenario.plan(seed, "foreign"), RunOptions::default()).outcome
 }
 
 /// A shipped scenario or a file, with a core that is ready to play it.
@@ -33,7 +34,7 @@ pub fn shipped(name: &str, core: &str) -> Named {
 }
 
 pub fn play_named(named: &Named, seed: u64) -> Finished {
-    run_full(&fit_full(named.scenario.draw_full(seed, &named.name)), RunOptions::default())
+    run(&fit(named.scenario.plan(seed, &named.name)), RunOptions::default())
 }
 
 pub fn play_shipped(name: &str, core: &str, seed: u64) -> Finished {
@@ -41,8 +42,9 @@ pub fn play_shipped(name: &str, core: &str, seed: u64) -> Finished {
 }
 
 /// Repeats a run with the cure of each known finding in which it ends.
-pub fn play_cured<'a>(named: &'a Named, seed: u64, known: &Known) -> Cured<'a, Outcome> {
-    let Ok(cured) = known.run(named, |named| Ok::<_, Infallible>(Some(play_named(named, seed).outcome)));
+pub fn play_cured<'a>(named: &'a Named, seed: u64, known: &FindingList) -> LastRun<'a, Outcome> {
+    let play = async |named: &Named| Ok::<_, Infallible>(Some(play_named(named, seed).outcome));
+    let Ok(cured) = kraftbed::internal::sim::wait(known.without_reports(named, play));
     cured.expect("every run is made")
 }
 
@@ -56,7 +58,7 @@ pub fn violating(named: &Named, kind: &str) -> Outcome {
 }
 
 /// Nodes 0 to 2 begin as voters. Node 3 is added, the leader is removed, and the three that remain commit records.
-pub fn changes(quorum: &str, core: &str, nodes: &[u32]) -> FullPlan {
+pub fn changes(quorum: &str, core: &str, nodes: &[u32]) -> Plan {
     let cores: Vec<String> = nodes.iter().map(|node| format!(r#""{node}": "{core} +rest_when_idle""#)).collect();
     let upgrade = if quorum == "static" { r#""upgrade", "# } else { "" };
     let text = format!(
@@ -72,5 +74,5 @@ pub fn changes(quorum: &str, core: &str, nodes: &[u32]) -> FullPlan {
         }}"#,
         cores.join(", ")
     );
-    Scenario::parse("changes.json", &text, &[]).expect("a scenario").draw_full(1, "changes")
+    Scenario::parse("changes.json", &text, &[]).expect("a scenario").plan(1, "changes")
 }

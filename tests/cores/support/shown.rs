@@ -2,8 +2,7 @@
 //!
 //! The list of known findings names the scenario, and a search finds the seed. The tickets follow these runs.
 
-use kraftbed::campaign::Known;
-use kraftbed::campaign::known::Cured;
+use kraftbed::internal::campaign::{FindingList, LastRun};
 use kraftbed::outcome::Verdict;
 
 use crate::support::runs::{play_cured, shipped};
@@ -31,17 +30,17 @@ pub fn search(finding: &str) -> Result<Shown, String> {
     let listed = lists().into_iter().flat_map(|list| list.findings).find(|it| it.name == finding).expect(finding);
     let scenario = other(OTHER_SCENARIOS).unwrap_or(&listed.shown_by.scenario);
     let core = other(OTHER_CORES).unwrap_or(KAFKA);
-    let (named, known) = (shipped(scenario, core), Known::choose(None, [core]).expect("the core's list"));
+    let (named, known) = (shipped(scenario, core), FindingList::choose(None, [core]).expect("the core's list"));
     seeds::find(&format!("kafka: {finding}"), 200, |seed| {
-        let Cured { found, made, .. } = play_cured(&named, seed, &known);
+        let LastRun { found, made, .. } = play_cured(&named, seed, &known);
         let first = found.first().filter(|first| first.name == finding && made.verdict == Verdict::Passed);
         let shown = first.map(|it| Shown { scenario: scenario.to_owned(), seed, core, message: it.message.clone() });
         shown.ok_or_else(|| format!("{found:?}, and then {:?}", made.verdict))
     })
 }
 
-fn lists() -> Vec<Known> {
-    Known::lists(None, "kafka").expect("the lists that come with the core")
+fn lists() -> Vec<FindingList> {
+    FindingList::lists(None, "kafka").expect("the lists that come with the core")
 }
 
 /// These tickets show the harm, which the list's scenario does not reach.

@@ -1,11 +1,10 @@
 //! Record batches, as producers, consumers, replicas and the log read them.
 
 use bytes::Bytes;
-use kraftbed::client::{consume, values};
 use kraftbed::ids::{Epoch, Offset, ReplicaId};
-use kraftbed::record::{
-    BatchBuilder, ClientLimits, Compression, ControlRecord, HEADER_BYTES, ProducerStamp, RecordBatch, seal_again,
-};
+use kraftbed::internal::client::{read_consumed, read_value};
+use kraftbed::internal::record::{ClientLimits, Compression, HEADER_BYTES, ProducerStamp, seal_again};
+use kraftbed::record::{BatchBuilder, ControlRecord, RecordBatch};
 use kraftbed::time::Timestamp;
 
 /// Batches with each codec, control records, and the logs of real brokers.
@@ -27,7 +26,7 @@ pub fn check(input: &[u8]) -> bool {
 }
 
 fn check_batches(buffer: &Bytes) -> bool {
-    let _ = consume::read(Offset::ZERO, buffer, i64::MAX);
+    let _ = read_consumed(Offset::ZERO, buffer, i64::MAX);
     let _ = RecordBatch::parse_produced(buffer);
     let batches = match RecordBatch::parse_all(buffer) {
         Ok(batches) => batches,
@@ -43,7 +42,7 @@ fn check_batches(buffer: &Bytes) -> bool {
         check_records(batch);
         at = end;
     }
-    let _ = values::read(Offset::ZERO, &batches);
+    let _ = read_value(Offset::ZERO, &batches);
     !batches.is_empty()
 }
 

@@ -3,10 +3,9 @@
 use std::sync::LazyLock;
 use std::task::Poll;
 
+use kraftbed::internal::sim::{Core, Cores, Pipe, RunOptions, run_with};
 use kraftbed::outcome::Verdict;
 use kraftbed::scenario::Scenario;
-use kraftbed::sim::foreign::{Core, Cores, Pipe};
-use kraftbed::sim::{RunOptions, run_with};
 
 /// The answers of two cores. The first line describes the core. Each other line answers one message; after the last, they repeat.
 pub fn samples() -> Vec<Vec<u8>> {
@@ -27,7 +26,7 @@ pub fn samples() -> Vec<Vec<u8>> {
 pub fn check(input: &[u8]) -> bool {
     let Some(first) = play(input) else { return false };
     assert_eq!(play(input).as_ref(), Some(&first), "the same answers give the same run");
-    !matches!(first.1, Verdict::Violated(violation) if violation.property == kraftbed::check::CORE)
+    !matches!(first.1, Verdict::Violated(violation) if violation.property == kraftbed::internal::check::CORE)
 }
 
 fn play(input: &[u8]) -> Option<(u64, Verdict)> {
@@ -43,7 +42,7 @@ fn play(input: &[u8]) -> Option<(u64, Verdict)> {
     });
     let mut cores = Cores::new(vec![Core::open(pipe).ok()?], vec![Some(0), None, Some(0)]);
     let options = RunOptions { events_max: Some(2_000), ..RunOptions::default() };
-    let outcome = run_with(&SCENARIO.draw(1, "short"), options, &mut cores, || true).outcome;
+    let outcome = run_with(&SCENARIO.plan(1, "short"), options, &mut cores).outcome;
     Some((outcome.digest, outcome.verdict))
 }
 

@@ -4,9 +4,10 @@ use std::sync::LazyLock;
 
 use bytes::Bytes;
 use kraftbed::ids::{DirectoryId, Epoch, Offset, ReplicaId, ReplicaKey};
-use kraftbed::log::dump::{Dump, File, Options};
-use kraftbed::log::{CLUSTER_METADATA_ID, FileName, Layout, MetaProperties, QuorumState};
-use kraftbed::record::{Compression, RecordBatch};
+use kraftbed::internal::log::{CLUSTER_METADATA_ID, Dump, DumpFile, DumpOptions, Layout};
+use kraftbed::internal::record::Compression;
+use kraftbed::log::{FileName, MetaProperties, QuorumState};
+use kraftbed::record::RecordBatch;
 
 use super::batches::{batch, control, whole, with_checksums};
 use crate::recovery::disk::{Disk, options, recover};
@@ -23,8 +24,8 @@ pub fn check_segment(input: &[u8]) -> bool {
     let mended = with_checksums(input);
     for segment in [input, &mended] {
         let bytes = Bytes::copy_from_slice(segment);
-        let file = File { path: "00000000000000000000.log", absolute: "/00000000000000000000.log", bytes: &bytes };
-        let shown = Options { print_data_log: true, ..Options::default() };
+        let file = DumpFile { path: "00000000000000000000.log", absolute: "/00000000000000000000.log", bytes: &bytes };
+        let shown = DumpOptions { print_data_log: true, ..DumpOptions::default() };
         let _ = Dump::new(std::io::sink(), shown).log(file);
     }
     check_file(SEGMENT, input) | (mended != input && check_file(SEGMENT, &mended))

@@ -3,16 +3,14 @@
 use std::sync::LazyLock;
 
 use bytes::Bytes;
-use kraftbed::client::{quorum_info, wire};
 use kraftbed::ids::{Endpoint, Epoch, Offset, ReplicaId, ReplicaKey};
-use kraftbed::node::listener_calls::ListenerRequest;
-use kraftbed::node::translate::{self, LeaderAt, Names};
-use kraftbed::node::{Config, answers, replica_fetch};
-use kraftbed::protocol::codec::{self, RequestStart};
-use kraftbed::protocol::versions::OFFERS;
-use kraftbed::protocol::{Api, schema};
-use kraftbed::raft::message::{FetchResponse, Fetched, ResponseBody};
-use kraftbed::raft::{self, Request, Voter, VoterSet};
+use kraftbed::internal::client::{ask_versions, read_cluster, read_leader, read_objection, read_quorum, read_versions};
+use kraftbed::internal::node::{Config, LeaderAt, ListenerRequest, Names, read_answer, read_replica_fetch};
+use kraftbed::internal::protocol::{Api, OFFERS, RequestStart, decode_request};
+use kraftbed::internal::raft::{FetchResponse, Fetched, ResponseBody};
+use kraftbed::internal::{client, node, protocol};
+use kraftbed::raft;
+use kraftbed::raft::{Request, Voter, VoterSet};
 use kraftbed::record::BatchBuilder;
 use kraftbed::time::Timestamp;
 
@@ -53,19 +51,19 @@ fn check_peer_request(api: Api, start: RequestStart, frame: &Bytes) {
     }
     let read = |frame: &Bytes| match api {
         Api::Fetch => read_fetch(start.version, frame),
-        _ => translate::request(api, start.version, frame, &NAMES).ok()?.ok(),
+        _ => node::request(api, start.version, frame, &NAMES).ok()?.ok(),
     };
     let Some(request) = read(frame) else { return };
-    if let Some(again) = translate::call(&request, start.version, start.correlation, &NAMES) {
+    if let Some(again) = node::call(&request, start.version, start.correlation, &NAMES) {
         assert_eq!(read(&again.payload()), Some(request), "{api} v{}", start.version);
     }
 }
 
 /// Reads the Fetch of a replica in the general way. The quick way reads the same, or nothing.
 fn read_fetch(version: i16, frame: &Bytes) -> Option<Request> {
-    let asked = codec::decode_request(Api::Fetch, &schema::FETCH_REQUEST, version, frame).ok();
-    let request = asked.and_then(|asked| translate::fetch(&asked, version, &NAMES).ok());
-    if let Some(quick) = replica_fetch::read_request(frame, version, &NAMES) {
+    let asked = decode_request(Api::Fetch, &protocol::FETCH_REQUEST, version, frame).ok();
+    let request = asked.and_then(|asked| node::fetch(&asked, version, &NAMES).ok());
+    if let Some(quick) = read_replica_fetch(frame, version, &NAMES) {
         assert_eq!(Some(&Request::Fetch(quick)), request.as_ref(), "both ways to read a Fetch agree");
     }
     request
@@ -83,7 +81,7 @@ pub fn responses() -> Vec<Vec<u8>> {
         for (version, answer) in (from..=to).flat_map(|version| peer_answers(api).map(move |answer| (version, answer)))
         {
             let leader = LeaderAt { id: ReplicaId(1), endpoint: Endpoint::new("host", 9092) };
-            all.push((api, version, translate::answer(api, version, 7, &answer, Some(&leader), &NAMES).payload()));
+            all.push((api, version, node::answer(api, version, 7, &answer, Some(&leader), &NAMES).payload()));
         }
     }
     all.iter()
@@ -101,7 +99,7 @@ pub fn check_response(input: &[u8]) -> bool {
     let mut is_accepted = false;
     if Api::OF_SESSIONS.contains(&api)
         && is_between(version, api.spoken())
-        && let Ok((correlation, _)) = wire::decode(api, version, &frame)
+        && let Ok((correlation, _)) = kraftbed::internal::client::Response::parse(api, version, &frame)
     {
         assert_eq!(correlation.to_be_bytes(), frame[..4]);
         is_accepted = true;
@@ -113,12 +111,11 @@ pub fn check_response(input: &[u8]) -> bool {
         | match api {
             Api::UpdateRaftVoter => TELL.read(version, rest).is_ok(),
             Api::DescribeQuorum => {
-                let _ =
-                    (quorum_info::read_leader(*TOOL, frame.clone()), quorum_info::read_objection(*TOOL, frame.clone()));
-                quorum_info::read_quorum(*TOOL, frame).is_ok() | ListenerRequest::Ask.read(version, rest).is_ok()
+                let _ = (read_leader(*TOOL, frame.clone()), read_objection(*TOOL, frame.clone()));
+                read_quorum(*TOOL, frame).is_ok() | ListenerRequest::Ask.read(version, rest).is_ok()
             }
-            Api::DescribeCluster => quorum_info::read_cluster(*TOOL, frame).is_ok(),
-            Api::ApiVersions => quorum_info::read_versions(frame).is_ok(),
+            Api::DescribeCluster => read_cluster(*TOOL, frame).is_ok(),
+            Api::ApiVersions => read_versions(frame).is_ok(),
             _ => false,
         }
 }
@@ -126,7 +123,7 @@ pub fn check_response(input: &[u8]) -> bool {
 /// Reads the response of a replica. It is written and read again as the same. An error of the whole message names no epoch, and
 /// gets that of the request, here 5.
 fn check_peer_response(api: Api, version: i16, rest: &Bytes) -> bool {
-    let read = |rest: &Bytes| answers::answer(api, version, rest.clone(), Epoch(5), &NAMES);
+    let read = |rest: &Bytes| read_answer(api, version, rest.clone(), Epoch(5), &NAMES);
     let mut answer = match read(rest) {
         Ok(answer) => answer,
         Err(error) => {
@@ -139,7 +136,7 @@ fn check_peer_response(api: Api, version: i16, rest: &Bytes) -> bool {
         answer.endpoint = None;
     }
     let leader = answer.leader.zip(answer.endpoint.clone()).map(|(id, endpoint)| LeaderAt { id, endpoint });
-    let again = translate::answer(api, version, 7, &answer, leader.as_ref(), &NAMES).payload();
+    let again = node::answer(api, version, 7, &answer, leader.as_ref(), &NAMES).payload();
     assert_eq!(read(&again.slice(4..)).as_ref(), Ok(&answer), "{api} v{version}");
     true
 }
@@ -164,9 +161,9 @@ pub static NAMES: LazyLock<Names> = LazyLock::new(|| {
 });
 
 /// The versions in which tools ask a node of this version.
-static TOOL: LazyLock<quorum_info::Versions> = LazyLock::new(|| {
-    let answer = stage::answer_to(quorum_info::ask_versions().slice(4..)).expect("an answer");
-    quorum_info::read_versions(answer).expect("versions")
+static TOOL: LazyLock<client::Versions> = LazyLock::new(|| {
+    let answer = stage::answer_to(ask_versions().slice(4..)).expect("an answer");
+    read_versions(answer).expect("versions")
 });
 
 /// A request to which the response is an error code.

@@ -1,7 +1,8 @@
 //! Recorded histories, from their bytes to the verdict.
 
-use kraftbed::campaign::check::{self, Options, Unreadable};
-use kraftbed::history::format::{Format, Hints, import, lines};
+use kraftbed::campaign::check;
+use kraftbed::campaign::check::{Options, Unreadable};
+use kraftbed::internal::history::{Format, Hints, LINES_HEADER, import, write_lines};
 
 /// The histories of `tests/histories`, which have all formats.
 pub fn samples() -> Vec<Vec<u8>> {
@@ -32,8 +33,8 @@ pub fn check(input: &[u8]) -> bool {
         }
         let Ok(read) = import(input, &hints) else { continue };
         let log = read.subject.log;
-        let mut text = lines::HEADER.to_owned();
-        log.iter().enumerate().for_each(|(index, operation)| lines::write(index, operation, &mut text));
+        let mut text = LINES_HEADER.to_owned();
+        log.iter().enumerate().for_each(|(index, operation)| write_lines(index, operation, &mut text));
         if !log.is_empty() {
             let again = import(
                 text.as_bytes(),

@@ -2,15 +2,16 @@
 
 use std::time::Duration;
 
+use kraftbed::internal::adapters::run;
+use kraftbed::internal::report::{
+    Core, Index, Run, RunFailure, Shard, Summary, Swept, Target, index_page, page_of, read_index, write_index,
+};
+use kraftbed::internal::sim::RunOptions;
+use kraftbed::internal::trace::{Trace, timeline_line};
+use kraftbed::internal::{report, trace};
 use kraftbed::outcome::Exit;
-use kraftbed::report::export::Target;
-use kraftbed::report::index::{Index, Run, RunFailure, Shard, Swept, html, join, json};
-use kraftbed::report::result::{Core, Summary, page_of};
 use kraftbed::scenario::Scenario;
-use kraftbed::sim::recorder::Trace;
-use kraftbed::sim::{RunOptions, run};
 use kraftbed::time::Instant;
-use kraftbed::trace::{codec, timeline};
 
 /// The trace of a short run with faults.
 pub fn traces() -> Vec<Vec<u8>> {
@@ -20,23 +21,23 @@ pub fn traces() -> Vec<Vec<u8>> {
     }"#;
     let scenario = Scenario::parse("short.json", text, &[]).expect("a scenario");
     let options = RunOptions { trace: Trace::Recorded, until: Some(Instant(1_500_000_000)), events_max: None };
-    let trace = run(&scenario.draw(1, "short"), options).outcome.trace;
+    let trace = run(&scenario.plan(1, "short"), options).outcome.trace;
     // Most events are alike, and changes of a small input reach more of it.
-    [&trace[..50], &trace[trace.len() - 300..], &[]].map(codec::encode).into()
+    [&trace[..50], &trace[trace.len() - 300..], &[]].map(trace::encode).into()
 }
 
 /// Reads a trace, and makes lines, a page and every export from it. The trace is written and read again as the same.
 pub fn check_trace(input: &[u8]) -> bool {
-    let events = match codec::decode(input) {
+    let events = match trace::decode(input) {
         Ok(events) => events,
         Err(error) => {
             assert!(error.at <= input.len(), "{error}");
             return false;
         }
     };
-    assert_eq!(codec::decode(&codec::encode(&events)).as_ref(), Ok(&events));
-    events.iter().for_each(|event| drop((timeline::line(event), timeline::json_line(event))));
-    let _ = timeline::last_causes(&events, 10);
+    assert_eq!(trace::decode(&trace::encode(&events)).as_ref(), Ok(&events));
+    events.iter().for_each(|event| drop((timeline_line(event), trace::json_line(event))));
+    let _ = trace::last_causes(&events, 10);
     let _ = page_of(VERDICT, None, &events, "");
     Target::ALL.into_iter().for_each(|format| drop(format.export(&events)));
     true
@@ -44,23 +45,23 @@ pub fn check_trace(input: &[u8]) -> bool {
 
 /// The verdict of a run, that of a history, and the index of a sweep.
 pub fn samples() -> Vec<Vec<u8>> {
-    [VERDICT.to_owned(), CORE.to_owned(), json::write(&index())].map(String::into_bytes).into()
+    [VERDICT.to_owned(), CORE.to_owned(), write_index(&index())].map(String::into_bytes).into()
 }
 
 /// Reads a result as each kind of result. An index is written and read again as the same.
 pub fn check(input: &[u8]) -> bool {
     let Ok(text) = std::str::from_utf8(input) else { return false };
     let summary = Summary::parse(text).is_ok_and(|_| page_of(text, None, &[], "").is_ok());
-    let index = json::read(text).or_else(|error| match error.split_once("its runs come to 0x") {
+    let index = read_index(text).or_else(|error| match error.split_once("its runs come to 0x") {
         // An index with a wrong digest does not reach the checks of the other fields.
-        Some((_, digest)) => json::read(&with_digest(text, &digest[..16])),
+        Some((_, digest)) => read_index(&with_digest(text, &digest[..16])),
         None => Err(error),
     });
     if let Ok(index) = &index {
-        let again = json::read(&json::write(index));
+        let again = read_index(&write_index(index));
         assert_eq!(again.as_ref(), Ok(index));
-        let _ = html::page(index);
-        let _ = join::join(vec![("one".to_owned(), index.clone()), ("other".to_owned(), index.clone())]);
+        let _ = index_page(index);
+        let _ = report::join(vec![("one".to_owned(), index.clone()), ("other".to_owned(), index.clone())]);
     }
     summary | index.is_ok() | Core::parse(text).is_some()
 }

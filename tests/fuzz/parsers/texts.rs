@@ -1,12 +1,11 @@
 //! Texts that people write: scenarios, and the properties of nodes and clients.
 
 use kraftbed::check;
-use kraftbed::log::checkpoint::escape;
-use kraftbed::node::{Properties, ServerConfig};
+use kraftbed::internal::log::escape;
+use kraftbed::internal::node::{Properties, ServerConfig};
+use kraftbed::internal::scenario::Plan;
+use kraftbed::internal::server::{Patience, ProducerProperties};
 use kraftbed::scenario::Scenario;
-use kraftbed::scenario::plan::Plan;
-use kraftbed::server::client_config::Patience;
-use kraftbed::server::load::settings::ProducerProperties;
 
 /// The scenarios of the library.
 pub fn scenarios() -> Vec<Vec<u8>> {
@@ -31,11 +30,11 @@ pub fn check_scenario(input: &[u8]) -> bool {
         }
     };
     for seed in [1, u64::MAX] {
-        let plan = scenario.draw(seed, "input");
+        let plan = scenario.plan(seed, "input");
         for text in [plan.to_scenario_text(), plan.to_short_text()] {
             let again =
                 Scenario::parse("again.json", &text, &properties).unwrap_or_else(|error| panic!("{error}\n{text}"));
-            assert_eq!(Plan { hash: plan.hash, seed, ..again.draw(3, "input") }, plan, "written as\n{text}");
+            assert_eq!(Plan { hash: plan.hash, seed, ..again.plan(3, "input") }, plan, "written as\n{text}");
         }
     }
     true

@@ -26,21 +26,29 @@
 use std::error::Error;
 
 use goldenscript::{ArgumentConsumer, Command, Context, Runner};
-use kraftbed::check::{
-    BatchMark, Damage, DiskView, Drill, End, Handover, Judge, MarkLog, Observation, ObservedEvent, Options, Violation,
-    WorkDone,
-};
+use kraftbed::check::{End, Observation, ObservedEvent, Violation};
 use kraftbed::ids::{DirectoryId, Epoch, Offset, ReplicaId, ReplicaKey};
-use kraftbed::log::{EpochIndex, MetaProperties, ProducerTable, QuorumState, Recovered};
-use kraftbed::raft::message::{
-    BeginQuorumEpochRequest, EndQuorumEpochRequest, ErrorCode, FetchRequest, Response, ResponseBody, SaidHighWatermark,
-    VoteRequest,
+use kraftbed::internal::check::{BatchMark, Damage, DiskView, Drill, Handover, Judge, MarkLog, Options, WorkDone};
+use kraftbed::internal::log::{EpochIndex, ProducerTable};
+use kraftbed::internal::raft::{
+    BeginQuorumEpochRequest, EndQuorumEpochRequest, FetchRequest, ResponseBody, SaidHighWatermark, VoteRequest,
 };
-use kraftbed::raft::{Note, Request, RoleKind, View, Voter, VoterSet};
+use kraftbed::log::{MetaProperties, QuorumState, Recovered};
+use kraftbed::raft::{ErrorCode, Note, Request, Response, RoleKind, View, Voter, VoterSet};
 use kraftbed::record::{BatchBuilder, ControlRecord, RecordBatch};
 use kraftbed::time::{Instant, Timestamp};
 
 type Failure = Box<dyn Error>;
+
+/// These properties need the messages that reach a node, or its single file operations. The dialect has no commands for those.
+const NEEDING_OTHER_EVENTS: [&str; 6] = [
+    "commits_are_acknowledged",
+    "dependencies_are_durable",
+    "followers_rely_on_leader",
+    "quorum_is_described_truly",
+    "reads_are_confirmed",
+    "voter_changes_have_reasons",
+];
 
 /// The nodes and their judge.
 pub struct Court {
@@ -66,7 +74,8 @@ struct Actor {
 
 impl Default for Court {
     fn default() -> Court {
-        Court { judge: Judge::new(&Options::default()), voters: VoterSet::default(), nodes: vec![], at: Instant::ZERO }
+        let options = Options { waive: NEEDING_OTHER_EVENTS.map(str::to_owned).into(), ..Options::default() };
+        Court { judge: Judge::new(&options), voters: VoterSet::default(), nodes: vec![], at: Instant::ZERO }
     }
 }
 
@@ -76,6 +85,7 @@ impl Runner for Court {
     fn run(&mut self, command: &Command, _context: &Context) -> Result<String, Failure> {
         let mut args = command.consume_args();
         let first: usize = args.next_pos().ok_or("a number is missing")?.parse()?;
+        let voters = self.voters.clone();
         let seen = match command.name.as_str() {
             "cluster" => {
                 // Another history, another judge.
@@ -90,48 +100,49 @@ impl Runner for Court {
                 node.change(&command.name, &mut args)?;
                 Ok(())
             }
-            "look" => self.see(first, |_, view| ObservedEvent::Stepped { view }),
+            "look" => self.see(first, ObservedEvent::Stepped { view: &self.nodes[first].view(first, &voters) }),
             "start" => {
                 let mut recovered = self.nodes[first].recovered(first);
                 if let Some(flushed) = args.take_key("flushed") {
                     recovered.flushed = Offset(flushed.parse()?);
                 }
-                self.see(first, |_, view| ObservedEvent::Started { view, recovered: &recovered })
+                let view = &self.nodes[first].view(first, &voters);
+                self.see(first, ObservedEvent::Started { view, recovered: &recovered })
             }
-            "close" => self.see(first, |_, _| ObservedEvent::Closed),
+            "close" => self.see(first, ObservedEvent::Closed),
             "down" => {
-                let seen = self.see(first, |_, _| ObservedEvent::Down { power: true });
+                let seen = self.see(first, ObservedEvent::Down { power: true });
                 self.nodes[first].incarnation += 1;
                 seen
             }
             "grant" | "heed" => {
                 let (request, response) = answered(&command.name, &mut args)?;
-                self.see(first, |_, _| ObservedEvent::Answered { request: &request, response: &response })
+                self.see(first, ObservedEvent::Answered { request: &request, response: &response })
             }
             "part" | "mend" => {
                 let drill = self.drill(&command.name, first, &mut args)?;
-                self.see(first, |_, _| ObservedEvent::Drilled(drill))
+                self.see(first, ObservedEvent::Drilled(drill))
             }
             "end" => self.end(first, &mut args)?,
             "fetch" | "leave" => {
                 let request = asked(&command.name, first as u32, &mut args)?;
-                self.see(first, |_, _| ObservedEvent::Asked { request: &request })
+                self.see(first, ObservedEvent::Asked { request: &request })
             }
             "begin" => {
                 let batch = leader_change(&mut args)?;
                 let (batches, end) = ([batch.clone()], batch.end());
-                self.see(first, |_, _| ObservedEvent::Applied { batches: &batches, end, machine: 0 })
+                self.see(first, ObservedEvent::Applied { batches: &batches, end, machine: 0 })
             }
             "announce" | "become" => {
                 let note = note(&command.name, &mut args)?;
-                self.see(first, |_, _| ObservedEvent::Noted(&note))
+                self.see(first, ObservedEvent::Noted(&note))
             }
             "hand" => {
                 let epoch = Epoch(args.next_pos().ok_or("which epoch?")?.parse()?);
                 let moment = std::time::Duration::from_millis(50);
                 let handover =
                     Handover { epoch, stops: None, prompt: moment, alone_for: moment, elected_within: moment };
-                self.see(first, |_, _| ObservedEvent::HandedOver(handover))
+                self.see(first, ObservedEvent::HandedOver(&handover))
             }
             other => return Err(format!("unknown command {other}").into()),
         };
@@ -161,18 +172,13 @@ impl Court {
         Ok(self.judge.finish(&end).map_or(Ok(()), Err))
     }
 
-    fn see<'a>(
-        &'a mut self,
-        node: usize,
-        what: impl FnOnce(&'a Actor, View<'a>) -> ObservedEvent<'a>,
-    ) -> Result<(), Violation> {
+    fn see(&mut self, node: usize, what: ObservedEvent<'_>) -> Result<(), Violation> {
         self.at += std::time::Duration::from_millis(1);
-        let Court { judge, voters, nodes, at } = self;
+        let Court { judge, nodes, at, .. } = self;
         let disks: Vec<DiskView<'_>> = nodes.iter().map(Actor::disk).collect();
-        let what = what(&nodes[node], nodes[node].view(node, voters));
         let incarnation = nodes[node].incarnation;
         let observation = Observation { at: *at, node, incarnation, disks: &disks, what };
-        judge.observe(&observation).map_or(Ok(()), Err)
+        judge.observe(&observation).map_or(Ok(()), |found| Err(found.violation))
     }
 }
 

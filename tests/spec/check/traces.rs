@@ -1,12 +1,13 @@
 //! Traces: the timeline of a failure, JSON lines, and bytes that come back or are refused.
 
-use kraftbed::history::{ClientId, Completion, Invocation, Operation, Outcome};
 use kraftbed::ids::{DirectoryId, Epoch, Offset, ReplicaId, ReplicaKey};
+use kraftbed::internal::history::{ClientId, Completion, Invocation, Operation, Outcome};
+use kraftbed::internal::scenario::FaultKind;
+use kraftbed::internal::trace;
+use kraftbed::internal::trace::{Event, EventId, EventKind, Place, timeline_line};
 use kraftbed::prng::Prng;
 use kraftbed::raft::{Note, RoleKind};
-use kraftbed::scenario::FaultKind;
 use kraftbed::time::Instant;
-use kraftbed::trace::{Event, EventId, EventKind, Place, codec, timeline};
 
 const N0: Place = Place::Node(0);
 const N1: Place = Place::Node(1);
@@ -93,7 +94,7 @@ fn everything() -> Vec<Event> {
 
 #[test]
 fn a_timeline_shows_what_led_to_a_violation() {
-    let text = timeline::last_causes(&failure(), 8);
+    let text = trace::last_causes(&failure(), 8);
     assert!(text.lines().all(|line| line.chars().count() <= 120), "{text}");
     let expected = "\
 time          n0                                                   n1
@@ -120,7 +121,7 @@ fn a_timeline_skips_routine_disk_operations() {
         event(6, 4, N0, disk("write 0.log 70+9")),
         event(7, 6, N0, EventKind::Violated { property: "files_match_log", message: "a gap".into() }),
     ];
-    let text = timeline::last_causes(&events, 8);
+    let text = trace::last_causes(&events, 8);
     let told: Vec<&str> = text.lines().skip(1).map(|line| line[14..].trim()).collect();
     let direct_cause = "disk write 0.log 70+9";
     assert_eq!(
@@ -132,16 +133,16 @@ fn a_timeline_skips_routine_disk_operations() {
 #[test]
 fn a_trace_without_a_violation_ends_with_its_last_event() {
     let events: Vec<Event> = failure().into_iter().take(3).collect();
-    assert!(timeline::last_causes(&events, 8).ends_with("→ n0  Fetch#7 6@3\n"));
-    assert_eq!(timeline::last_causes(&[], 8), "");
+    assert!(trace::last_causes(&events, 8).ends_with("→ n0  Fetch#7 6@3\n"));
+    assert_eq!(trace::last_causes(&[], 8), "");
 }
 
 #[test]
 fn events_as_lines() {
     let events = failure();
-    assert_eq!(timeline::line(&events[5]), "14.0075s      n0     note: high watermark 6");
+    assert_eq!(timeline_line(&events[5]), "14.0075s      n0     note: high watermark 6");
     assert_eq!(
-        timeline::json_line(&events[4]),
+        trace::json_line(&events[4]),
         r#"{"at_ns":14006250000,"cause":3,"from":"n1","id":5,"kind":"received","place":"n0","what":"← n1  Fetch#7 6@3"}"#
     );
 }
@@ -149,16 +150,16 @@ fn events_as_lines() {
 #[test]
 fn a_trace_comes_back_from_its_bytes() {
     let events = everything();
-    let bytes = codec::encode(&events);
-    assert_eq!(codec::decode(&bytes).expect("a trace"), events);
+    let bytes = trace::encode(&events);
+    assert_eq!(trace::decode(&bytes).expect("a trace"), events);
     assert!(bytes.len() < events.len() * 48, "{} bytes for {} events", bytes.len(), events.len());
 }
 
 #[test]
 fn damaged_traces_are_refused_or_read_but_never_trusted() {
-    let bytes = codec::encode(&everything());
+    let bytes = trace::encode(&everything());
     for length in 0..bytes.len() {
-        assert!(codec::decode(&bytes[..length]).is_err(), "{length} bytes of {}", bytes.len());
+        assert!(trace::decode(&bytes[..length]).is_err(), "{length} bytes of {}", bytes.len());
     }
     let mut prng = Prng::new(1, 0);
     for _ in 0..5_000 {
@@ -167,8 +168,8 @@ fn damaged_traces_are_refused_or_read_but_never_trusted() {
             let at = prng.below(damaged.len() as u64) as usize;
             damaged[at] ^= 1 << prng.below(8);
         }
-        if let Ok(events) = codec::decode(&damaged) {
-            timeline::last_causes(&events, 8);
+        if let Ok(events) = trace::decode(&damaged) {
+            trace::last_causes(&events, 8);
         }
     }
 }

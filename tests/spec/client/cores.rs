@@ -2,10 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use kraftbed::history::engine::log::{Anomaly, Violation};
-use kraftbed::history::engine::{finished, log, log_core};
-use kraftbed::history::value;
-use kraftbed::history::{ClientId, Completion, Invocation, Model, Operation, Outcome};
+use kraftbed::internal::history::{
+    Anomaly, ClientId, Completion, Invocation, Model, Operation, Outcome, Violation, check_finished, check_log,
+    relaxed_log_conflict, shrink_log_conflict, value_name,
+};
 use kraftbed::prng::Prng;
 
 use super::histories::{agreed_bases, appended, is_explained, random_history, read};
@@ -21,14 +21,14 @@ fn a_core_of_a_log_cannot_be_explained_and_without_any_of_its_operations_can() {
         if case % 50 == 0 {
             history[0].outcome = Outcome::Ok(Completion::Unreadable { reason: "noise".to_owned() });
         }
-        let judged = finished::check(&history, model);
+        let judged = check_finished(&history, model);
         assert_eq!(judged.is_ok(), holds(&history, model), "case {case}: {judged:?}\n{history:?}");
         let Err(violation) = judged else { continue };
         *found.entry(violation.anomaly).or_default() += 1;
         assert_is_core(&history, model, &violation);
         assert_nothing_was_wrong_before(&history, model, &violation);
         // The same from the whole history, without a hint at the operations that conflict.
-        let blind = log_core::shrink(&history, &[], |operations| finished::check(operations, model));
+        let blind = shrink_log_conflict(&history, &[], |operations| check_finished(operations, model));
         assert_is_core(&history, model, &blind);
     }
     assert!(found.len() == 11 && found.values().all(|&count| count > 5), "each kind is to be met: {found:?}");
@@ -40,14 +40,14 @@ fn an_append_that_was_seen_keeps_its_answer() {
     let seen = appended(1, 5, 0, 10);
     let read = read(0, &[(4, 1)], 9, 12, 13);
     let history = [seen, appended(2, 6, 1, 11), read];
-    let decide = |operations: &[Operation]| finished::check(operations, Model::Log);
-    let core = log_core::shrink(&history, &[], decide);
+    let decide = |operations: &[Operation]| check_finished(operations, Model::Log);
+    let core = shrink_log_conflict(&history, &[], decide);
     assert_eq!((core.anomaly, core.operations), (Anomaly::Duplicate, vec![0, 2]));
 }
 
 #[test]
 fn the_operation_that_was_answered_last_is_the_last_of_the_core() {
-    let shared = finished::check(&[appended(1, 5, 0, 20), appended(2, 5, 1, 10)], Model::Log).unwrap_err();
+    let shared = check_finished(&[appended(1, 5, 0, 20), appended(2, 5, 1, 10)], Model::Log).unwrap_err();
     assert_eq!((shared.anomaly, shared.operations), (Anomaly::SharedOffset, vec![1, 0]));
 }
 
@@ -61,7 +61,7 @@ fn assert_is_core(history: &[Operation], model: Model, violation: &Violation) {
         let mut certain: Vec<usize> = subset(*members).map(|(_, &index)| index).collect();
         certain.sort();
         let is_open = |index: &usize| history[*index].outcome == Outcome::Open;
-        let relaxed = |required: &[usize]| log_core::relaxed(history, required).0;
+        let relaxed = |required: &[usize]| relaxed_log_conflict(history, required).0;
         let is_needed = |index: &usize| {
             let others: Vec<usize> = certain.iter().copied().filter(|other| other != index).collect();
             holds(&relaxed(&others), model)
@@ -73,7 +73,7 @@ fn assert_is_core(history: &[Operation], model: Model, violation: &Violation) {
         !holds(&relaxed(&certain), model)
             && certain.iter().all(|index| is_open(index) || is_needed(index))
             && subset(!members).all(|(_, index)| is_asked(index))
-            && finished::check(&relaxed(&certain), model).is_err_and(|again| again.message == violation.message)
+            && check_finished(&relaxed(&certain), model).is_err_and(|again| again.message == violation.message)
     };
     assert!((0..1 << core.len()).any(|members| is_it(&members)), "{violation:?} of {history:?}");
     for (index, operation) in history.iter().enumerate() {
@@ -86,7 +86,7 @@ fn assert_is_core(history: &[Operation], model: Model, violation: &Violation) {
 fn is_named(violation: &Violation, value: u64) -> bool {
     let is_nobodys = violation.anomaly == Anomaly::Invented;
     let mut words = violation.message.split([' ', ',', '.']);
-    !is_nobodys && words.any(|word| word == value::name(value))
+    !is_nobodys && words.any(|word| word == value_name(value))
 }
 
 /// The last of a core is the first answer that cannot be explained, or the first that contradicts what was said of an offset.
@@ -96,10 +96,10 @@ fn assert_nothing_was_wrong_before(history: &[Operation], model: Model, violatio
         let required: Vec<usize> = (0..history.len()).filter(|&index| history[index].returned < Some(end)).collect();
         let required: Vec<usize> =
             required.into_iter().filter(|&index| history[index].outcome != Outcome::Open).collect();
-        let before = log_core::relaxed(history, &required).0;
+        let before = relaxed_log_conflict(history, &required).0;
         let is_late = |of: Violation| matches!(of.anomaly, Anomaly::StaleTail | Anomaly::Reordered);
         let is_of_content = !matches!(violation.anomaly, Anomaly::StaleTail | Anomaly::Reordered);
-        let was_late = is_of_content && log::check(&before).is_err_and(is_late);
+        let was_late = is_of_content && check_log(&before).is_err_and(is_late);
         assert!(was_late || is_explained(&before), "{violation:?} of {history:?}");
     }
 }

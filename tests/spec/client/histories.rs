@@ -6,12 +6,10 @@
 
 use std::collections::BTreeMap;
 
-use kraftbed::history::engine::finished;
-use kraftbed::history::engine::log::{Anomaly, OFFSET_MAX, check};
-use kraftbed::history::engine::sweep::{LogHistory, is_legal};
-use kraftbed::history::format::{Hints, import, lines};
-use kraftbed::history::value::{foreign, number};
-use kraftbed::history::{ClientId, Completion, Invocation, Model, Operation, Outcome};
+use kraftbed::internal::history::{
+    Anomaly, ClientId, Completion, Hints, Invocation, LINES_HEADER, LogHistory, Model, OFFSET_MAX, Operation, Outcome,
+    check_finished, check_log, foreign_value, import, is_legal, value_number, write_lines,
+};
 use kraftbed::prng::Prng;
 use kraftbed::time::Instant;
 
@@ -39,22 +37,22 @@ pub fn read(from: u64, values: &[(u64, u64)], next: u64, invoked: u64, returned:
 }
 
 fn anomaly(history: &[Operation]) -> Option<Anomaly> {
-    check(history).err().map(|violation| violation.anomaly)
+    check_log(history).err().map(|violation| violation.anomaly)
 }
 
 #[test]
 fn concurrent_appends_may_stand_in_any_order() {
     let history = [appended(1, 3, 0, 10), appended(2, 1, 5, 15), tail(4, 16, 17), read(0, &[(1, 2), (3, 1)], 4, 2, 20)];
-    assert_eq!(check(&history), Ok(()));
+    assert_eq!(check_log(&history), Ok(()));
 }
 
 #[test]
 fn an_open_append_stands_once_or_not_at_all() {
     let open = append(1, Outcome::Open, 0, 0);
     let once = [open.clone(), read(0, &[(0, 1)], 1, 5, 6), read(0, &[(0, 1)], 1, 7, 8)];
-    assert_eq!(check(&once), Ok(()));
+    assert_eq!(check_log(&once), Ok(()));
     let never = [open.clone(), read(0, &[(1, 2)], 2, 5, 6), append(2, Outcome::Open, 1, 0)];
-    assert_eq!(check(&never), Ok(()));
+    assert_eq!(check_log(&never), Ok(()));
     let twice = [open, read(0, &[(0, 1)], 1, 5, 6), read(1, &[(1, 1)], 2, 7, 8)];
     assert_eq!(anomaly(&twice), Some(Anomaly::Duplicate));
 }
@@ -132,13 +130,13 @@ fn an_append_that_is_acknowledged_where_nothing_was_read_is_lost() {
 fn an_append_of_no_values_is_torn_by_no_tail() {
     let empty =
         operation(Invocation::Append { values: vec![] }, Outcome::Ok(Completion::Appended { offset: 5 }), 11, 12);
-    assert_eq!(finished::check(&[tail(5, 0, 10), empty, tail(5, 13, 14)], Model::Log), Ok(()));
+    assert_eq!(check_finished(&[tail(5, 0, 10), empty, tail(5, 13, 14)], Model::Log), Ok(()));
 }
 
 #[test]
 fn offsets_end_where_sums_of_them_might_overflow() {
-    assert_eq!(finished::check(&[appended(1, OFFSET_MAX, 0, 1)], Model::Log), Ok(()));
-    assert_eq!(finished::check(&[tail(OFFSET_MAX, 0, 1)], Model::Log), Ok(()));
+    assert_eq!(check_finished(&[appended(1, OFFSET_MAX, 0, 1)], Model::Log), Ok(()));
+    assert_eq!(check_finished(&[tail(OFFSET_MAX, 0, 1)], Model::Log), Ok(()));
     assert_eq!(anomaly(&[appended(1, OFFSET_MAX + 1, 0, 1)]), Some(Anomaly::Unreadable));
     assert_eq!(anomaly(&[tail(OFFSET_MAX + 1, 0, 1)]), Some(Anomaly::Unreadable));
 }
@@ -150,8 +148,8 @@ fn an_answer_without_a_time_comes_at_the_end() {
     let seen = timeless(read(0, &[(0, 1)], 1, 6, 7));
     let failed = timeless(append(2, Outcome::Failed, 6, 7));
     let history = [append(1, Outcome::Open, 5, 0), seen, failed.clone()];
-    assert_eq!(finished::check(&history, Model::Log), Ok(()));
-    let dirty = finished::check(&[failed, read(0, &[(0, 2)], 1, 7, 8)], Model::Log).unwrap_err();
+    assert_eq!(check_finished(&history, Model::Log), Ok(()));
+    let dirty = check_finished(&[failed, read(0, &[(0, 2)], 1, 7, 8)], Model::Log).unwrap_err();
     assert_eq!((dirty.anomaly, dirty.operations), (Anomaly::DirtyRead, vec![1, 0]));
 }
 
@@ -159,7 +157,7 @@ fn an_answer_without_a_time_comes_at_the_end() {
 fn an_acknowledged_value_that_was_read_and_replaced_is_a_lost_write() {
     let acked = [appended(1, 5, 0, 10), read(0, &[(5, 1)], 6, 1, 2), append(2, Outcome::Open, 0, 0)];
     let replaced = [&acked[..], &[read(0, &[(5, 2)], 6, 11, 12)]].concat();
-    let violation = check(&replaced).unwrap_err();
+    let violation = check_log(&replaced).unwrap_err();
     assert_eq!(violation.anomaly, Anomaly::LostWrite);
     assert!(
         violation
@@ -175,8 +173,8 @@ fn a_violation_names_the_operations_in_words() {
     let second = |n: u64| n * 1_000_000_000;
     let mut stale = tail(4, second(3), second(4));
     stale.client = ClientId(7);
-    let acked = appended(number(ClientId(2), 3), 4, second(1), second(2));
-    let violation = check(&[stale, acked]).unwrap_err();
+    let acked = appended(value_number(ClientId(2), 3), 4, second(1), second(2));
+    let violation = check_log(&[stale, acked]).unwrap_err();
     assert_eq!(
         violation.message,
         "stale read: at 2s, client 1's append of c2-3 was acknowledged at offset 4. At 3s, client 7 asked where \
@@ -189,7 +187,7 @@ fn a_violation_names_the_operations_in_words() {
 #[test]
 fn a_violation_names_only_what_was_read() {
     let open = operation(Invocation::Append { values: vec![1, 2] }, Outcome::Open, 0, 0);
-    let message = |last| check(&[open.clone(), read(5, &[(5, 2)], 6, 1, 2), last]).unwrap_err().message;
+    let message = |last| check_log(&[open.clone(), read(5, &[(5, 2)], 6, 1, 2), last]).unwrap_err().message;
     assert_eq!(
         message(read(4, &[], 5, 3, 4)),
         "dirty read: at 0.000000002s, client 1 read 5..6, and the values that it found put c0-1 at offset 4. At \
@@ -209,7 +207,7 @@ fn monitor_and_sweep_agree_with_brute_force() {
     for case in 0..60_000 {
         let history = random_history(&mut prng);
         let expected = is_explained(&history);
-        let found = check(&history);
+        let found = check_log(&history);
         assert_eq!(found.is_ok(), expected, "case {case}: {found:?}\n{history:?}");
         // What no log could have answered the sweep does not take.
         let swept = LogHistory::of(&history).and_then(|history| is_legal(&history));
@@ -225,24 +223,24 @@ fn what_is_written_in_json_lines_is_read_back() {
     for case in 0..2_000 {
         let mut history = random_history(&mut prng);
         history.push(operation(Invocation::Tail, Outcome::Failed, 90, 91));
-        history.push(append(foreign(case), Outcome::Open, u64::MAX, 0));
+        history.push(append(foreign_value(case), Outcome::Open, u64::MAX, 0));
         // Those by key too, whatever is between them.
         let mut by_key =
             |ask: Invocation, told: Completion| history.push(operation(ask, Outcome::Ok(told), case, case + 1));
         by_key(Invocation::Get { key: 3 }, Completion::Got { value: None });
-        by_key(Invocation::Get { key: 4 }, Completion::Got { value: Some(foreign(case)) });
-        by_key(Invocation::Put { key: 3, value: number(ClientId(2), 7) }, Completion::Put { offset: case });
+        by_key(Invocation::Get { key: 4 }, Completion::Got { value: Some(foreign_value(case)) });
+        by_key(Invocation::Put { key: 3, value: value_number(ClientId(2), 7) }, Completion::Put { offset: case });
         by_key(
             Invocation::Cas { key: 3, from: None, to: 5 },
-            Completion::Compared { offset: 9, found: Some(number(ClientId(2), 7)) },
+            Completion::Compared { offset: 9, found: Some(value_number(ClientId(2), 7)) },
         );
         by_key(Invocation::Cas { key: 3, from: Some(6), to: 5 }, Completion::Compared { offset: 9, found: None });
         history.push(operation(Invocation::Put { key: u32::MAX, value: 1 }, Outcome::Open, 1, 0));
         history.push(operation(Invocation::Cas { key: 9, from: Some(1), to: 2 }, Outcome::Failed, 1, 2));
         let reason = "a \"quoted\" \\ reason\n\u{1}, é".to_owned();
         history.push(operation(Invocation::Read { from: 3 }, Outcome::Ok(Completion::Unreadable { reason }), 92, 93));
-        let mut text = lines::HEADER.to_owned();
-        history.iter().enumerate().for_each(|(index, operation)| lines::write(index, operation, &mut text));
+        let mut text = LINES_HEADER.to_owned();
+        history.iter().enumerate().for_each(|(index, operation)| write_lines(index, operation, &mut text));
         let imported = import(text.as_bytes(), &Hints::default()).unwrap_or_else(|error| panic!("{error}\n{text}"));
         assert_eq!(imported.subject.log, history, "{text}");
     }
@@ -253,7 +251,7 @@ fn a_producer_sends_in_order() {
     let acked =
         |client, value, offset, invoked| Operation { client: ClientId(client), ..appended(value, offset, invoked, 9) };
     let judge =
-        |history: &[Operation]| finished::check(history, Model::Producer).map_err(|violation| violation.operations);
+        |history: &[Operation]| check_finished(history, Model::Producer).map_err(|violation| violation.operations);
     // At one time, the order of the history is the order in which they were sent.
     assert_eq!(judge(&[acked(1, 1, 0, 1), acked(2, 2, 1, 1), acked(1, 3, 2, 1)]), Ok(()));
     assert_eq!(judge(&[acked(1, 1, 2, 1), acked(2, 2, 1, 1), acked(1, 3, 0, 1)]), Err(vec![0, 2]));

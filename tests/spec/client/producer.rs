@@ -11,10 +11,9 @@ use std::collections::BTreeMap;
 use std::error::Error;
 use std::time::Duration;
 
-use kraftbed::client::Input;
-use kraftbed::client::producer::{Acks, Ended, Fate, Idempotence, Producer, Settings};
+use kraftbed::internal::client::{Acks, Ended, Fate, Idempotence, Input, Producer, ProducerSettings};
+use kraftbed::internal::record::Shape;
 use kraftbed::prng::Prng;
-use kraftbed::record::Shape;
 use kraftbed::time::{Instant, Timestamp};
 
 use crate::scripts::run_scripts;
@@ -30,7 +29,7 @@ impl Script {
     pub fn start_producer(&mut self, options: &BTreeMap<&str, &str>) -> Result<String, Box<dyn Error>> {
         let number = |key: &str, default: u64| options.get(key).map_or(Ok(default), |text| text.parse::<u64>());
         let brokers = number("brokers", 1)? as u16;
-        let mut settings = Settings::new((1..=brokers).map(broker).collect(), "client", "log");
+        let mut settings = ProducerSettings::new((1..=brokers).map(broker).collect(), "client", "log");
         settings.batch_bytes = number("batch", 16384)? as usize;
         settings.linger = Duration::from_millis(number("linger", 5)?);
         settings.in_flight_max = number("in-flight", 5)? as usize;

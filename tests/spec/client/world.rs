@@ -10,14 +10,14 @@ use bytes::{Bytes, BytesMut};
 use kafka_protocol::messages as kafka;
 use kafka_protocol::protocol::{Decodable, Encodable, HeaderVersion, StrBytes};
 
-use kraftbed::check::{self, End, Judge, Observation, ObservedEvent};
-use kraftbed::client::workload::Reads;
-use kraftbed::client::{Audit, Client, ClientWork, Config, Event, Input, Kind, Output};
-use kraftbed::history::engine::log::{Anomaly, LogMonitor, Violation};
-use kraftbed::history::{ClientId, Recorder};
+use kraftbed::check;
+use kraftbed::check::{End, Observation, ObservedEvent};
 use kraftbed::ids::{Endpoint, Epoch, Offset};
+use kraftbed::internal::check::{Judge, Options};
+use kraftbed::internal::client::{Audit, Client, ClientWork, Config, Event, Input, Kind, Output, Reads};
+use kraftbed::internal::history::{Anomaly, ClientId, LogMonitor, Recorder, Violation};
+use kraftbed::internal::protocol::{Api, ConnectionId, Software};
 use kraftbed::prng::Prng;
-use kraftbed::protocol::{Api, ConnectionId, Software};
 use kraftbed::record::RecordBatch;
 use kraftbed::time::Instant;
 
@@ -191,14 +191,15 @@ impl World {
         for event in events {
             let Some(number) = event.record(self.now, ClientId(index as u32), &mut self.history) else { continue };
             let operation = &self.history.operations()[number];
+            let observed = &operation.clone().into();
             let what = match event {
                 Event::Invoked { .. } => {
                     self.monitor.on_invoked(number, operation);
-                    ObservedEvent::Invoked { index: number, operation }
+                    ObservedEvent::Invoked { index: number, operation: observed }
                 }
                 _ => {
                     self.monitor.on_returned(number, operation)?;
-                    ObservedEvent::Returned { index: number, operation }
+                    ObservedEvent::Returned { index: number, operation: observed }
                 }
             };
             let (at, node) = (self.now, Observation::NO_NODE);
@@ -245,7 +246,7 @@ impl World {
 
 fn judge_of_keys() -> Judge {
     let others = check::all().into_iter().map(|(name, _)| name).filter(|name| *name != "kv_linearizable");
-    Judge::new(&check::Options { waive: others.map(String::from).collect(), ..check::Options::default() })
+    Judge::new(&Options { waive: others.map(String::from).collect(), ..Options::default() })
 }
 
 /// One log behind the Kafka API.

@@ -5,7 +5,7 @@
 
 use std::collections::BTreeSet;
 
-use kraftbed::history::objects::{Entry, OPEN, ObjectHistory};
+use kraftbed::internal::history::{Entry, OPEN, ObjectHistory};
 
 use super::brute::{self, Held};
 

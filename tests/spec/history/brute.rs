@@ -2,8 +2,7 @@
 //!
 //! What an operation means is written down here once more, on plain texts and lists, so that nothing is shared with the deciders.
 
-use kraftbed::history::Model;
-use kraftbed::history::objects::{Action, Entry, NIL, Name, OPEN, ObjectHistory};
+use kraftbed::internal::history::{Action, Entry, Model, NIL, Name, OPEN, ObjectHistory};
 
 /// What one object holds.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]

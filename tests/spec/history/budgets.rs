@@ -1,9 +1,10 @@
 //! What a budget may and may not do to a verdict: a monitor's is made sure of however small it is, and a core that could not be
 //! shrunk says so.
 
-use kraftbed::history::engine::decide::{Engine, Verdict, by_search, core_of, decide, parts};
-use kraftbed::history::engine::{Budget, finished};
-use kraftbed::history::{ClientId, Completion, Invocation, Model, Operation, Outcome};
+use kraftbed::internal::history::{
+    Budget, ClientId, Completion, Engine, Invocation, Model, Operation, Outcome, Verdict, by_search,
+    check_finished_within, conflict_of, decide, parts,
+};
 use kraftbed::prng::Prng;
 use kraftbed::time::Instant;
 
@@ -44,7 +45,7 @@ fn a_core_says_whether_everything_smaller_was_tried() {
             for part in parts(&history) {
                 let whole = decide(&history, &part, &Budget::BOUNDLESS).verdict;
                 let Verdict::NotLinearizable(refutation) = whole else { continue };
-                let core = core_of(&history, &refutation, &TINY);
+                let core = conflict_of(&history, &refutation, &TINY);
                 let searched = |entries: &[_]| by_search(&history, entries, core.start, &Budget::BOUNDLESS).verdict;
                 let is_needed = |entry: &_| {
                     let weaker =
@@ -70,7 +71,7 @@ fn shrinking_and_logs_end_when_time_is_over() {
         let history = random::draw(&mut prng, Shape { operations: 30, ..shape });
         for part in parts(&history) {
             if let Verdict::NotLinearizable(refutation) = decide(&history, &part, &Budget::BOUNDLESS).verdict {
-                let core = core_of(&history, &refutation, &over);
+                let core = conflict_of(&history, &refutation, &over);
                 assert!(!core.is_minimal && core.entries == refutation.conflict, "{core:?}");
                 cut += 1;
             }
@@ -87,8 +88,8 @@ fn shrinking_and_logs_end_when_time_is_over() {
     };
     let mut log: Vec<Operation> = (0..5_000).map(append).collect();
     log.push(Operation { ask: Invocation::Tail, outcome: Outcome::Ok(Completion::Tail { end: 1 }), ..append(5_000) });
-    assert_eq!(finished::check_within(&log, Model::Log, &|| true), None);
-    assert!(finished::check_within(&log, Model::Log, &|| false).is_some_and(|judged| judged.is_err()));
+    assert_eq!(check_finished_within(&log, Model::Log, &|| true), None);
+    assert!(check_finished_within(&log, Model::Log, &|| false).is_some_and(|judged| judged.is_err()));
 }
 
 /// Hardly enough for a search to begin.

@@ -2,14 +2,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use kraftbed::history::Model;
-use kraftbed::history::engine::Budget;
-use kraftbed::history::engine::core::Core;
-use kraftbed::history::engine::decide::{Verdict, core_of, decide, parts};
-use kraftbed::history::engine::orders::{self, DeadEnd, dead_ends};
-use kraftbed::history::model::Start;
-use kraftbed::history::model::register::PRESENT;
-use kraftbed::history::objects::{Action, Entry, Name, OPEN, ObjectHistory};
+use kraftbed::internal::history;
+use kraftbed::internal::history::{
+    Action, Budget, Conflict, DeadEnd, Entry, Model, Name, OPEN, ObjectHistory, PRESENT, Start, Verdict, conflict_of,
+    dead_ends, decide, parts,
+};
 use kraftbed::prng::Prng;
 
 use super::brute::{self, Held};
@@ -37,10 +34,10 @@ fn dead_ends_are_where_all_orders_end() {
     assert!(explained.len() == 6 && explained.values().all(|&count| count > 100), "{explained:?}");
 }
 
-fn cores(history: &ObjectHistory) -> Vec<Core> {
+fn cores(history: &ObjectHistory) -> Vec<Conflict> {
     let decided = parts(history).into_iter().map(|part| decide(history, &part, &Budget::BOUNDLESS).verdict);
     let core = |verdict| match verdict {
-        Verdict::NotLinearizable(refutation) => Some(core_of(history, &refutation, &Budget::BOUNDLESS)),
+        Verdict::NotLinearizable(refutation) => Some(conflict_of(history, &refutation, &Budget::BOUNDLESS)),
         _ => None,
     };
     decided.filter_map(core).collect()
@@ -58,7 +55,7 @@ struct Orders<'h> {
 
 impl<'h> Orders<'h> {
     /// `None` where there are too many.
-    fn new(history: &'h ObjectHistory, core: &Core) -> Option<Orders<'h>> {
+    fn new(history: &'h ObjectHistory, core: &Conflict) -> Option<Orders<'h>> {
         let (required, optional): (Vec<Entry>, Vec<Entry>) = core.entries.iter().partition(|entry| entry.ret != OPEN);
         let starts = starts(history, core.start);
         let mut all = Orders { history, starts, required, optional, reached: BTreeMap::new() };
@@ -137,16 +134,18 @@ impl<'h> Orders<'h> {
     }
 
     /// What is held, in the terms of all orders, if it is told as one value.
-    fn plain(&self, held: &orders::ObjectState) -> Option<Held> {
+    fn plain(&self, held: &history::ObjectState) -> Option<Held> {
         let element = self.required[0].a;
         match (held, self.history.model) {
-            (orders::ObjectState::AnythingBut(_) | orders::ObjectState::Unobserved, _) => None,
-            (orders::ObjectState::Value(value), Model::Set) if *value == PRESENT => Some(Held::Elements(vec![element])),
-            (orders::ObjectState::Value(_), Model::Set) => Some(Held::Elements(Vec::new())),
-            (orders::ObjectState::Value(value), Model::Kv) => Some(Held::Text(brute::text(self.history, *value))),
-            (orders::ObjectState::Value(value), _) => Some(Held::Value(*value)),
-            (orders::ObjectState::Text(text), _) => Some(Held::Text(text.clone())),
-            (orders::ObjectState::Elements(elements), _) => Some(Held::Elements(elements.clone())),
+            (history::ObjectState::AnythingBut(_) | history::ObjectState::Unobserved, _) => None,
+            (history::ObjectState::Value(value), Model::Set) if *value == PRESENT => {
+                Some(Held::Elements(vec![element]))
+            }
+            (history::ObjectState::Value(_), Model::Set) => Some(Held::Elements(Vec::new())),
+            (history::ObjectState::Value(value), Model::Kv) => Some(Held::Text(brute::text(self.history, *value))),
+            (history::ObjectState::Value(value), _) => Some(Held::Value(*value)),
+            (history::ObjectState::Text(text), _) => Some(Held::Text(text.clone())),
+            (history::ObjectState::Elements(elements), _) => Some(Held::Elements(elements.clone())),
         }
     }
 }

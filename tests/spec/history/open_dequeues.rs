@@ -1,10 +1,9 @@
 //! Queues with dequeues that never returned, beside dequeues that found nothing: the monitor against all orders.
 
-use kraftbed::history::Model;
-use kraftbed::history::engine::Budget;
-use kraftbed::history::engine::decide::{Engine, Verdict, core_of, decide, parts};
-use kraftbed::history::engine::queue::{self, Queues};
-use kraftbed::history::objects::{Action, Clock, Entry, NIL, OPEN, ObjectHistory};
+use kraftbed::internal::history::{
+    Action, Budget, Clock, Engine, Entry, Model, NIL, OPEN, ObjectHistory, Queues, Verdict, conflict_of, decide,
+    decide_queues, parts,
+};
 use kraftbed::prng::Prng;
 
 use super::brute;
@@ -29,12 +28,12 @@ fn open_dequeues_are_decided_as_all_orders_decide_them() {
             continue;
         }
         let expected = brute::is_linearizable(&history);
-        let found = queue::decide(&history.entries).map(|found| found == Queues::Legal);
+        let found = decide_queues(&history.entries).map(|found| found == Queues::Legal);
         assert!(found.is_none_or(|found| found == expected), "round {round}: {expected}: {:#?}", history.entries);
         counts[usize::from(expected)] += usize::from(found.is_some());
         let decided = decide(&history, &parts(&history)[0], &Budget::BOUNDLESS);
         if let (Engine::Queue, Verdict::NotLinearizable(refutation)) = (decided.engine, decided.verdict) {
-            let core = core_of(&history, &refutation, &Budget::BOUNDLESS);
+            let core = conflict_of(&history, &refutation, &Budget::BOUNDLESS);
             let alone = ObjectHistory { entries: core.entries, ..history.clone() };
             assert!(core.is_minimal && !brute::is_linearizable(&alone), "round {round}: {:#?}", alone.entries);
             cores += 1;

@@ -1,7 +1,6 @@
 //! Random small histories: some that happened, some that were bent, some out of nothing.
 
-use kraftbed::history::Model;
-use kraftbed::history::objects::{Action, Clock, Entry, NIL, Name, OPEN, ObjectHistory};
+use kraftbed::internal::history::{Action, Clock, Entry, Model, NIL, Name, OPEN, ObjectHistory};
 use kraftbed::prng::Prng;
 
 /// What to draw.

@@ -1,7 +1,6 @@
 //! What must follow from a verdict, whatever it is: changes to a history that keep it, or can turn it one way only.
 
-use kraftbed::history::Model;
-use kraftbed::history::objects::{Action, Entry, NIL, Name, OPEN, ObjectHistory};
+use kraftbed::internal::history::{Action, Entry, Model, NIL, Name, OPEN, ObjectHistory};
 use kraftbed::prng::Prng;
 
 use super::brute::{self, Held};

@@ -1,7 +1,6 @@
 //! Every small history of each kind of object: three operations, with every shape of intervals and every outcome.
 
-use kraftbed::history::Model;
-use kraftbed::history::objects::{Action, Clock, Entry, NIL, Name, OPEN, ObjectHistory};
+use kraftbed::internal::history::{Action, Clock, Entry, Model, NIL, Name, OPEN, ObjectHistory};
 
 use super::{brute, interval_shapes, is_linearizable};
 

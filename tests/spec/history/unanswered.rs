@@ -1,10 +1,9 @@
 //! Operations of one key that were never answered: as many as a search can handle, and one more.
 
-use kraftbed::history::Model;
-use kraftbed::history::engine::decide::{Decision, Engine, Verdict, decide, parts};
-use kraftbed::history::engine::search::WIDTH_MAX;
-use kraftbed::history::engine::{Budget, Exhausted};
-use kraftbed::history::objects::{Action, Clock, Entry, NIL, OPEN, ObjectHistory};
+use kraftbed::internal::history::{
+    Action, Budget, Clock, Decision, Engine, Entry, Exhausted, Model, NIL, OPEN, ObjectHistory, Verdict, WIDTH_MAX,
+    decide, parts,
+};
 
 /// Compare-and-sets from 1 to 2 without an answer; then 1 is written and 2 read, a few times, and something else last.
 fn history(unanswered: usize, last: u32) -> ObjectHistory {

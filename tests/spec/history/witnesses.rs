@@ -1,8 +1,6 @@
 //! Witnessed orders of the changes, against a brute force that tries all places of the reads.
 
-use kraftbed::history::Model;
-use kraftbed::history::engine::decide::{Engine, by_witness, parts};
-use kraftbed::history::objects::{Action, Entry, OPEN, ObjectHistory};
+use kraftbed::internal::history::{Action, Engine, Entry, Model, OPEN, ObjectHistory, by_witness, parts};
 use kraftbed::prng::Prng;
 
 use super::brute::{self, Held};

@@ -1,6 +1,6 @@
 //! Histories bent a little: one lie, or one change that may be none.
 
-use kraftbed::history::{Completion, Invocation, Operation, Outcome};
+use kraftbed::internal::history::{Completion, Invocation, Operation, Outcome};
 use kraftbed::prng::Prng;
 use kraftbed::time::Instant;
 

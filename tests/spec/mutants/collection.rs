@@ -3,11 +3,7 @@
 
 use std::fs;
 
-use kraftbed::history::engine::Budget;
-use kraftbed::history::engine::core::until;
-use kraftbed::history::engine::decide::{Part, Verdict, decide, parts};
-use kraftbed::history::format::{Hints, import};
-use kraftbed::history::objects::{Action, Entry, OPEN};
+use kraftbed::internal::history::{Action, Budget, Entry, Hints, OPEN, Part, Verdict, decide, import, parts, until};
 use kraftbed::prng::Prng;
 
 use crate::history::breadth;

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use kraftbed::history::{Completion, Invocation, Model, Operation, Outcome};
+use kraftbed::internal::history::{Completion, Invocation, Model, Operation, Outcome};
 
 /// Whether one log, and where it is asked for its producers, can have given these answers.
 pub fn is_legal(history: &[Operation], model: Model) -> bool {

@@ -4,12 +4,13 @@
 use bytes::{BufMut, Bytes, BytesMut};
 use kafka_protocol::protocol::{Encodable, StrBytes};
 use kraftbed::ids::{DirectoryId, Epoch, Offset, ReplicaId, ReplicaKey};
-use kraftbed::node::{answers as answers_of_peers, translate};
-use kraftbed::protocol::Api;
-use kraftbed::protocol::codec::{self, RequestStart};
-use kraftbed::protocol::schema::{self, Shape, answers};
-use kraftbed::protocol::versions::OFFERS;
-use kraftbed::raft::{self, Request};
+use kraftbed::internal::node::read_answer;
+use kraftbed::internal::protocol::{
+    Api, OFFERS, RequestStart, Shape, decode_request, encode_fetch_response, encode_response,
+};
+use kraftbed::internal::raft::SaidHighWatermark;
+use kraftbed::internal::{node, protocol};
+use kraftbed::raft::Request;
 
 use super::requests;
 use crate::parsers::frames::{NAMES, captured};
@@ -24,11 +25,11 @@ fn raft_request(frame: &Bytes) -> Request {
     let (api, version) = (Api::find(start.key).expect("an API"), start.version);
     match api {
         Api::Fetch => {
-            let shape = &schema::FETCH_REQUEST;
-            let asked = codec::decode_request(api, shape, version, frame).expect("a Fetch");
-            translate::fetch(&asked, version, &NAMES).expect("passes the checks")
+            let shape = &protocol::FETCH_REQUEST;
+            let asked = decode_request(api, shape, version, frame).expect("a Fetch");
+            node::fetch(&asked, version, &NAMES).expect("passes the checks")
         }
-        _ => translate::request(api, version, frame, &NAMES).expect("well-formed").expect("passes the checks"),
+        _ => node::request(api, version, frame, &NAMES).expect("well-formed").expect("passes the checks"),
     }
 }
 
@@ -38,7 +39,7 @@ fn requests_of_real_replicas_are_written_as_they_were_read() {
         let real = frame(name);
         let start = RequestStart::parse(&real).expect("a header");
         let request = raft_request(&real);
-        let ours = translate::call(&request, start.version, start.correlation, &NAMES).expect("the version can say it");
+        let ours = node::call(&request, start.version, start.correlation, &NAMES).expect("the version can say it");
         assert_eq!(ours.payload(), real, "{name}");
     }
 }
@@ -49,11 +50,10 @@ fn answers_of_real_replicas_are_written_as_they_were_read() {
         let (asked, real) = (frame(&format!("{name}-request")), frame(&format!("{name}-response")));
         let start = RequestStart::parse(&asked).expect("a header");
         let api = Api::find(start.key).expect("an API");
-        let answer =
-            answers_of_peers::answer(api, start.version, real.slice(4..), Epoch::ZERO, &NAMES).expect("well-formed");
+        let answer = read_answer(api, start.version, real.slice(4..), Epoch::ZERO, &NAMES).expect("well-formed");
         let leader = answer.leader.zip(answer.endpoint.clone());
-        let leader = leader.map(|(id, endpoint)| translate::LeaderAt { id, endpoint });
-        let ours = translate::answer(api, start.version, start.correlation, &answer, leader.as_ref(), &NAMES);
+        let leader = leader.map(|(id, endpoint)| node::LeaderAt { id, endpoint });
+        let ours = node::answer(api, start.version, start.correlation, &answer, leader.as_ref(), &NAMES);
         assert_eq!(ours.payload(), real, "{name}");
     }
 }
@@ -65,18 +65,18 @@ fn a_real_fetch_means_what_kafka_meant() {
         requests::unhex("3d77c9d8beafe84a3dcac006701b71bb").expect("digits")[..].try_into().expect("16 bytes");
     assert_eq!(fetch.replica, Some(ReplicaKey { id: ReplicaId(0), directory: Some(DirectoryId(directory)) }));
     assert_eq!((fetch.offset, fetch.last_epoch, fetch.epoch), (Some(Offset(0)), Some(Epoch(0)), Epoch(0)));
-    assert_eq!(fetch.high_watermark, raft::message::SaidHighWatermark::Known(None));
+    assert_eq!(fetch.high_watermark, SaidHighWatermark::Known(None));
 }
 
 /// A frame of three bytes an element would become a hundred times as much memory.
 #[test]
 fn a_frame_of_too_many_elements_is_refused() {
     use kafka_protocol::messages::{MetadataRequest, metadata_request::MetadataRequestTopic};
-    for (count, is_fine) in [(schema::ELEMENTS_MAX, true), (schema::ELEMENTS_MAX + 1, false)] {
+    for (count, is_fine) in [(protocol::ELEMENTS_MAX, true), (protocol::ELEMENTS_MAX + 1, false)] {
         let topics = vec![MetadataRequestTopic::default().with_name(Some(Default::default())); count];
         let mut bytes = BytesMut::new();
         MetadataRequest::default().with_topics(Some(topics)).encode(&mut bytes, 4).expect("encodable");
-        assert_eq!(schema::METADATA_REQUEST.check(4, &bytes).is_ok(), is_fine, "{count}");
+        assert_eq!(protocol::METADATA_REQUEST.check(4, &bytes).is_ok(), is_fine, "{count}");
     }
 }
 
@@ -139,53 +139,53 @@ fn shapes_agree_with_the_decoders() {
     let name = || TopicName(StrBytes::from_static_str("topic"));
     let partition = produce_request::PartitionProduceData::default().with_records(Some(Bytes::from_static(b"abc")));
     let topic = produce_request::TopicProduceData::default().with_partition_data(vec![partition]);
-    check(&schema::PRODUCE_REQUEST, 3..=13, ProduceRequest::default().with_topic_data(vec![topic]));
+    check(&protocol::PRODUCE_REQUEST, 3..=13, ProduceRequest::default().with_topic_data(vec![topic]));
     let topic = fetch_request::FetchTopic::default().with_partitions(vec![fetch_request::FetchPartition::default()]);
     let forgotten = fetch_request::ForgottenTopic::default().with_partitions(vec![1, 2]);
     let fetch = FetchRequest::default().with_topics(vec![topic]).with_forgotten_topics_data(vec![forgotten]);
-    check(&schema::FETCH_REQUEST, 4..=18, fetch);
+    check(&protocol::FETCH_REQUEST, 4..=18, fetch);
     let partition = list_offsets_request::ListOffsetsPartition::default();
     let topic = list_offsets_request::ListOffsetsTopic::default().with_name(name()).with_partitions(vec![partition]);
-    check(&schema::LIST_OFFSETS_REQUEST, 1..=10, ListOffsetsRequest::default().with_topics(vec![topic]));
+    check(&protocol::LIST_OFFSETS_REQUEST, 1..=10, ListOffsetsRequest::default().with_topics(vec![topic]));
     let topic = metadata_request::MetadataRequestTopic::default().with_name(Some(name()));
-    check(&schema::METADATA_REQUEST, 0..=12, MetadataRequest::default().with_topics(Some(vec![topic])));
+    check(&protocol::METADATA_REQUEST, 0..=12, MetadataRequest::default().with_topics(Some(vec![topic])));
     let topic = offset_fetch_request::OffsetFetchRequestTopic::default().with_partition_indexes(vec![1, 2]);
-    check(&schema::OFFSET_FETCH_REQUEST, 1..=7, OffsetFetchRequest::default().with_topics(Some(vec![topic])));
+    check(&protocol::OFFSET_FETCH_REQUEST, 1..=7, OffsetFetchRequest::default().with_topics(Some(vec![topic])));
     let keys = vec![StrBytes::from_static_str("key")];
-    check(&schema::FIND_COORDINATOR_REQUEST, 0..=4, FindCoordinatorRequest::default().with_coordinator_keys(keys));
-    check(&schema::API_VERSIONS_REQUEST, 0..=4, ApiVersionsRequest::default());
-    check(&schema::INIT_PRODUCER_ID_REQUEST, 0..=5, InitProducerIdRequest::default());
+    check(&protocol::FIND_COORDINATOR_REQUEST, 0..=4, FindCoordinatorRequest::default().with_coordinator_keys(keys));
+    check(&protocol::API_VERSIONS_REQUEST, 0..=4, ApiVersionsRequest::default());
+    check(&protocol::INIT_PRODUCER_ID_REQUEST, 0..=5, InitProducerIdRequest::default());
     let partition = offset_for_leader_epoch_request::OffsetForLeaderPartition::default();
     let topic = offset_for_leader_epoch_request::OffsetForLeaderTopic::default().with_topic(name());
     let ends = OffsetForLeaderEpochRequest::default().with_topics(vec![topic.with_partitions(vec![partition])]);
-    check(&schema::OFFSET_FOR_LEADER_EPOCH_REQUEST, 2..=4, ends);
-    check(&schema::DESCRIBE_CLUSTER_REQUEST, 0..=2, DescribeClusterRequest::default());
+    check(&protocol::OFFSET_FOR_LEADER_EPOCH_REQUEST, 2..=4, ends);
+    check(&protocol::DESCRIBE_CLUSTER_REQUEST, 0..=2, DescribeClusterRequest::default());
     let topic = describe_quorum_request::TopicData::default().with_partitions(vec![Default::default()]);
-    check(&schema::DESCRIBE_QUORUM_REQUEST, 0..=2, DescribeQuorumRequest::default().with_topics(vec![topic]));
+    check(&protocol::DESCRIBE_QUORUM_REQUEST, 0..=2, DescribeQuorumRequest::default().with_topics(vec![topic]));
     let topic = vote_request::TopicData::default().with_topic_name(name()).with_partitions(vec![Default::default()]);
-    check(&schema::VOTE_REQUEST, 0..=2, VoteRequest::default().with_topics(vec![topic]));
+    check(&protocol::VOTE_REQUEST, 0..=2, VoteRequest::default().with_topics(vec![topic]));
     let topic = begin_quorum_epoch_request::TopicData::default().with_partitions(vec![Default::default()]);
-    check(&schema::BEGIN_QUORUM_EPOCH_REQUEST, 0..=1, BeginQuorumEpochRequest::default().with_topics(vec![topic]));
+    check(&protocol::BEGIN_QUORUM_EPOCH_REQUEST, 0..=1, BeginQuorumEpochRequest::default().with_topics(vec![topic]));
     let topic = end_quorum_epoch_request::TopicData::default().with_partitions(vec![Default::default()]);
-    check(&schema::END_QUORUM_EPOCH_REQUEST, 0..=1, EndQuorumEpochRequest::default().with_topics(vec![topic]));
+    check(&protocol::END_QUORUM_EPOCH_REQUEST, 0..=1, EndQuorumEpochRequest::default().with_topics(vec![topic]));
     let listener = update_raft_voter_request::Listener::default().with_host(StrBytes::from_static_str("host"));
     let update = UpdateRaftVoterRequest::default().with_listeners(vec![listener]);
-    check(&schema::UPDATE_RAFT_VOTER_REQUEST, 0..=0, update);
+    check(&protocol::UPDATE_RAFT_VOTER_REQUEST, 0..=0, update);
     let leader = update_raft_voter_response::CurrentLeader::default().with_host(StrBytes::from_static_str("host"));
     let updated = UpdateRaftVoterResponse::default().with_current_leader(leader.with_port(9093));
-    check(&schema::UPDATE_RAFT_VOTER_RESPONSE, 0..=0, updated);
+    check(&protocol::UPDATE_RAFT_VOTER_RESPONSE, 0..=0, updated);
     let keys = vec![api_versions_response::ApiVersion::default()];
-    check(&schema::API_VERSIONS_RESPONSE, 0..=4, ApiVersionsResponse::default().with_api_keys(keys));
+    check(&protocol::API_VERSIONS_RESPONSE, 0..=4, ApiVersionsResponse::default().with_api_keys(keys));
     let topic = vote_response::TopicData::default().with_partitions(vec![Default::default()]);
-    check(&schema::VOTE_RESPONSE, 0..=2, VoteResponse::default().with_topics(vec![topic]));
+    check(&protocol::VOTE_RESPONSE, 0..=2, VoteResponse::default().with_topics(vec![topic]));
     let topic = begin_quorum_epoch_response::TopicData::default().with_partitions(vec![Default::default()]);
     let begin = BeginQuorumEpochResponse::default().with_topics(vec![topic]);
-    check(&schema::BEGIN_QUORUM_EPOCH_RESPONSE, 0..=1, begin);
+    check(&protocol::BEGIN_QUORUM_EPOCH_RESPONSE, 0..=1, begin);
     let topic = end_quorum_epoch_response::TopicData::default().with_partitions(vec![Default::default()]);
-    check(&schema::END_QUORUM_EPOCH_RESPONSE, 0..=1, EndQuorumEpochResponse::default().with_topics(vec![topic]));
+    check(&protocol::END_QUORUM_EPOCH_RESPONSE, 0..=1, EndQuorumEpochResponse::default().with_topics(vec![topic]));
     let partition = fetch_response::PartitionData::default().with_records(Some(Bytes::from_static(b"abc")));
     let topic = fetch_response::FetchableTopicResponse::default().with_partitions(vec![partition]);
-    check(&schema::FETCH_RESPONSE, 4..=18, FetchResponse::default().with_responses(vec![topic]));
+    check(&protocol::FETCH_RESPONSE, 4..=18, FetchResponse::default().with_responses(vec![topic]));
 }
 
 /// The same for what clients and tools are answered.
@@ -205,21 +205,21 @@ fn shapes_of_answers_agree_with_the_decoders() {
             body.node_endpoints = vec![produce_response::NodeEndpoint::default().with_host(text("host"))];
         }
         let topic = produce_response::TopicProduceResponse::default().with_partition_responses(vec![partition]);
-        check(&answers::PRODUCE_RESPONSE, version..=version, body.with_responses(vec![topic]));
+        check(&protocol::PRODUCE_RESPONSE, version..=version, body.with_responses(vec![topic]));
     }
     let topic = list_offsets_response::ListOffsetsTopicResponse::default().with_partitions(vec![Default::default()]);
-    check(&answers::LIST_OFFSETS_RESPONSE, 1..=7, ListOffsetsResponse::default().with_topics(vec![topic]));
+    check(&protocol::LIST_OFFSETS_RESPONSE, 1..=7, ListOffsetsResponse::default().with_topics(vec![topic]));
     let partition =
         metadata_response::MetadataResponsePartition::default().with_replica_nodes(vec![1.into(), 2.into()]);
     let topic = metadata_response::MetadataResponseTopic::default().with_partitions(vec![partition]);
     let topic = topic.with_name(Some(TopicName(text("topic"))));
     let broker = metadata_response::MetadataResponseBroker::default().with_host(text("host"));
     let metadata = MetadataResponse::default().with_topics(vec![topic]).with_brokers(vec![broker]);
-    check(&answers::METADATA_RESPONSE, 0..=12, metadata);
-    check(&answers::INIT_PRODUCER_ID_RESPONSE, 0..=5, InitProducerIdResponse::default());
+    check(&protocol::METADATA_RESPONSE, 0..=12, metadata);
+    check(&protocol::INIT_PRODUCER_ID_RESPONSE, 0..=5, InitProducerIdResponse::default());
     let broker = describe_cluster_response::DescribeClusterBroker::default().with_host(text("host"));
     check(
-        &answers::DESCRIBE_CLUSTER_RESPONSE,
+        &protocol::DESCRIBE_CLUSTER_RESPONSE,
         0..=2,
         DescribeClusterResponse::default().with_brokers(vec![broker]).with_cluster_id(text("cluster")),
     );
@@ -228,9 +228,9 @@ fn shapes_of_answers_agree_with_the_decoders() {
         .with_observers(vec![Default::default(), Default::default()]);
     let topic = describe_quorum_response::TopicData::default().with_partitions(vec![partition]);
     let quorum = DescribeQuorumResponse::default().with_topics(vec![topic]);
-    check(&answers::DESCRIBE_QUORUM_RESPONSE, 0..=1, quorum.clone());
+    check(&protocol::DESCRIBE_QUORUM_RESPONSE, 0..=1, quorum.clone());
     let node = describe_quorum_response::Node::default().with_listeners(vec![Default::default()]);
-    check(&answers::DESCRIBE_QUORUM_RESPONSE, 2..=2, quorum.with_nodes(vec![node]));
+    check(&protocol::DESCRIBE_QUORUM_RESPONSE, 2..=2, quorum.with_nodes(vec![node]));
 }
 
 /// Fetch responses are written by hand: without records they must be what the codec writes.
@@ -255,7 +255,7 @@ fn fetch_responses_are_what_the_codec_writes() {
             let endpoint = NodeEndpoint::default().with_host(StrBytes::from_static_str("host")).with_port(9092);
             response.node_endpoints = vec![endpoint];
         }
-        let ours = codec::encode_fetch_response(version, 7, &response, Some((0, 1)), &[]);
-        assert_eq!(ours, codec::encode_response(Api::Fetch, version, 7, &response), "version {version}");
+        let ours = encode_fetch_response(version, 7, &response, Some((0, 1)), &[]);
+        assert_eq!(ours, encode_response(Api::Fetch, version, 7, &response), "version {version}");
     }
 }

@@ -8,7 +8,8 @@ use bytes::{BufMut, Bytes, BytesMut};
 use goldenscript::{Argument, Command};
 use kafka_protocol::messages::*;
 use kafka_protocol::protocol::{Encodable, StrBytes, decode_request_header_from_buffer};
-use kraftbed::record::{BatchBuilder, Compression, ProducerStamp, RecordBatch};
+use kraftbed::internal::record::{Compression, ProducerStamp};
+use kraftbed::record::{BatchBuilder, RecordBatch};
 use kraftbed::time::Timestamp;
 use uuid::Uuid;
 

@@ -5,13 +5,14 @@ use std::fmt::Write;
 use bytes::{Buf, Bytes};
 use kafka_protocol::messages::*;
 use kafka_protocol::protocol::{Decodable, HeaderVersion, decode_request_header_from_buffer};
-use kraftbed::node::Output;
-use kraftbed::record::{Compression, RecordBatch};
+use kraftbed::internal::node::Output;
+use kraftbed::internal::record::Compression;
+use kraftbed::record::RecordBatch;
 
 /// What a node asks of its driver, if a reader of scripts wants to know it.
 pub fn output(output: &Output) -> Option<String> {
     match output {
-        Output::Connect { connection, endpoint } => Some(format!("{connection} connect {endpoint}")),
+        Output::Connect { connection, endpoint, .. } => Some(format!("{connection} connect {endpoint}")),
         Output::Close { connection } => Some(format!("{connection} close")),
         Output::Hold { connection } => Some(format!("{connection} hold")),
         Output::Resume { connection } => Some(format!("{connection} resume")),
@@ -19,7 +20,8 @@ pub fn output(output: &Output) -> Option<String> {
         Output::Printed(line) => Some(format!("printed {line}")),
         Output::Complaint { line, .. } => Some(format!("complains: {line}")),
         Output::Stopped => Some("stopped".into()),
-        Output::Note(_) | Output::File(_) | Output::Load { .. } | Output::Frame { .. } => None,
+        Output::Warning(line) => Some(format!("complains: {line}")),
+        _ => None,
     }
 }
 

@@ -16,16 +16,14 @@ use std::time::Duration;
 use bytes::Bytes;
 use goldenscript::{Command, Context, Runner};
 use kraftbed::ids::{DirectoryId, Endpoint, Listener, ReplicaId, ReplicaKey, uuid_to_text};
-use kraftbed::log::recovery::RecoveryOptions;
-use kraftbed::log::{
-    CLUSTER_METADATA_ID, Demand, DiskSeq, FileName, FileOp, FileRange, Layout, MetaProperties, Recovery,
-};
-use kraftbed::node::config::MachineKind;
-use kraftbed::node::{Config, Input, Node, Output};
+use kraftbed::internal::log::{CLUSTER_METADATA_ID, Layout};
+use kraftbed::internal::node::{Config, Input, MachineKind, Node, Output};
+use kraftbed::internal::protocol::ConnectionId;
+use kraftbed::log::{Demand, DiskSeq, FileName, FileOp, FileRange, MetaProperties, Recovery, RecoveryOptions};
+use kraftbed::plant::Plant;
 use kraftbed::prng::Prng;
-use kraftbed::protocol::ConnectionId;
-use kraftbed::quirk::Quirk;
-use kraftbed::raft::{self, Voter, VoterSet};
+use kraftbed::raft;
+use kraftbed::raft::{Voter, VoterSet};
 use kraftbed::time::{Instant, Now, Timestamp};
 
 use super::requests::Args;
@@ -118,8 +116,8 @@ impl Stage {
         raft.batch_bytes_max = args.parse_key("batch_bytes_max")?.unwrap_or(raft.batch_bytes_max);
         raft.log_tail_bytes_max = args.parse_key("tail")?.unwrap_or(raft.log_tail_bytes_max);
         raft.unflushed_bytes_max = args.parse_key("unflushed")?.unwrap_or(raft.unflushed_bytes_max);
-        if let Some(name) = args.take("quirk") {
-            raft.quirks = raft.quirks.with(Quirk::parse(&name).ok_or("no such quirk")?);
+        if let Some(name) = args.take("plant") {
+            raft.plants = raft.plants.and(Plant::parse(&name).ok_or("no such plant")?);
         }
         let mut config = Config::new(raft);
         config.requests_in_flight_max = args.parse_key("in_flight")?.unwrap_or(config.requests_in_flight_max);
@@ -140,7 +138,7 @@ impl Stage {
         }
         let (durable, layout) = self.recover(config.raft.voters.len() == 1)?;
         let mut out = Vec::new();
-        let node = Node::recover(config, durable, layout, Prng::new(1, 1), self.clock(), &mut out);
+        let node = Node::new(config, durable, None, layout, Prng::new(1, 1), self.clock(), &mut out);
         self.node = Some(node);
         self.carry_out(out);
         Ok(())
@@ -205,7 +203,7 @@ impl Stage {
     fn step(&mut self, input: Input) {
         let now = self.clock();
         let mut out = Vec::new();
-        self.node.as_mut().expect("a node was started").step(now, input, &mut out);
+        self.node.as_mut().expect("a node was started").handle(now, input, &mut out);
         self.carry_out(out);
     }
 
@@ -301,17 +299,17 @@ pub fn answer_among(voters: u32, frame: Bytes) -> Option<Bytes> {
     let node = stage.node.as_mut().expect("a node was started");
     let mut out = Vec::new();
     let mut now = Now { monotonic: stage.now, wall: Timestamp(0) };
-    node.step(now, Input::Opened { connection, listener: 0 }, &mut out);
-    node.step(now, Input::Frame { connection, frame }, &mut out);
+    node.handle(now, Input::Opened { connection, listener: 0 }, &mut out);
+    node.handle(now, Input::Frame { connection, frame }, &mut out);
     let done: Vec<DiskSeq> = out
         .iter()
         .filter_map(|output| if let Output::File(queued) = output { queued.completes } else { None })
         .collect();
     for seq in done {
-        node.step(now, Input::DiskDone { seq }, &mut out);
+        node.handle(now, Input::DiskDone { seq }, &mut out);
     }
     now.monotonic += Duration::from_secs(61);
-    node.step(now, Input::Tick, &mut out);
+    node.handle(now, Input::Tick, &mut out);
     out.into_iter().find_map(|output| match output {
         Output::Frame { connection: to, frame } if to == connection => Some(frame.payload()),
         _ => None,

@@ -5,11 +5,12 @@ use std::time::Duration;
 
 use goldenscript::ArgumentConsumer;
 use kraftbed::ids::{Endpoint, Epoch, Listener, Offset, ReplicaId, ReplicaKey};
-use kraftbed::raft::message::{
+use kraftbed::internal::raft::{
     BeginQuorumEpochRequest, EndQuorumEpochRequest, FetchRequest, SaidHighWatermark, VoteRequest,
 };
+use kraftbed::internal::record::ProducerStamp;
 use kraftbed::raft::{Acks, Input, LinkId, ReadLimits, Request};
-use kraftbed::record::{BatchBuilder, ProducerStamp, RecordBatch};
+use kraftbed::record::{BatchBuilder, RecordBatch};
 use kraftbed::time::Timestamp;
 
 use crate::raft::cluster::{Cluster, Outcome};
@@ -105,7 +106,7 @@ impl Cluster {
         };
         let link = LinkId(args.take_key("link").unwrap_or("900").parse()?);
         let ticket = self.client();
-        self.step(id, Input::Request { ticket, link, body })
+        self.step(id, Input::Request { ticket, link, log: None, body })
     }
 }
 

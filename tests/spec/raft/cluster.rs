@@ -2,7 +2,7 @@
 //!
 //! | command | what it does |
 //! |---|---|
-//! | `cluster voters=3 observers=0 disks=auto\|held loads=auto\|held quirk=… …` | describes the replicas; nothing starts; with `load=gone` the first load finds nothing |
+//! | `cluster voters=3 observers=0 disks=auto\|held loads=auto\|held plant=… …` | describes the replicas; nothing starts; with `load=gone` the first load finds nothing |
 //! | `cluster voters=1 observers=1 bootstrap=1` | the observers know no voters, only the addresses of so many replicas |
 //! | `image 3 0..3@1 3..5@3 epoch=3 leader=1 vote=2 recovering=3 point=3` | what lies on a disk before the start |
 //! | `start [3]` | starts all, or one; again after `crash` (what was not synced is gone) or `kill` (the page cache stays) |
@@ -30,8 +30,8 @@ use std::time::Duration;
 use goldenscript::{ArgumentConsumer, Command, Context, Runner};
 use kraftbed::ids::{Epoch, Offset, ReplicaId, ReplicaKey};
 use kraftbed::log::{DiskSeq, Gone, LoadId, QuorumState, Stored};
+use kraftbed::plant::Plant;
 use kraftbed::prng::Prng;
-use kraftbed::quirk::Quirk;
 use kraftbed::raft::{
     CallError, CallId, Config, Effect, Input, LinkId, Replica, Request, Response, RoleKind, Ticket, TicketResponse,
     Voter, VoterSet,
@@ -174,7 +174,7 @@ impl Cluster {
         let mut config = Config::new(ReplicaId(0), set);
         while let Some((key, value)) = args.next_key() {
             match key {
-                "quirk" => config.quirks = config.quirks.with(Quirk::parse(value).ok_or("no such quirk")?),
+                "plant" => config.plants = config.plants.and(Plant::parse(value).ok_or("no such plant")?),
                 "tail" => self.tail_batches = value.parse()?,
                 "tail_bytes" => config.log_tail_bytes_max = value.parse()?,
                 "unflushed_bytes" => config.unflushed_bytes_max = value.parse()?,
@@ -249,7 +249,7 @@ impl Cluster {
             let recovered = node.disk.platter.recover(ReplicaId(id), tail_batches);
             let prng = Prng::new(u64::from(id), node.incarnation);
             let mut out = Vec::new();
-            node.replica = Some(Replica::recover(node.config.clone(), recovered, prng, now, &mut out));
+            node.replica = Some(Replica::recover(node.config.clone(), recovered, None, prng, now, &mut out));
             self.carry_out(id, out)?;
             let node = &self.nodes[&id];
             let shown = show::view(&node.replica.as_ref().ok_or("started")?.view());
@@ -301,7 +301,7 @@ impl Cluster {
                     let incarnation = self.nodes[&message.from].incarnation;
                     let asker = Asker::Peer { node: message.from, call: message.call, incarnation };
                     let ticket = self.ticket(asker);
-                    self.step(message.to, Input::Request { ticket, link, body })?;
+                    self.step(message.to, Input::Request { ticket, link, log: None, body })?;
                 }
                 What::Response { body, incarnation } if incarnation == self.nodes[&message.to].incarnation => {
                     let calls = &mut self.nodes.get_mut(&message.to).ok_or("no such node")?.calls;
@@ -482,6 +482,7 @@ impl Cluster {
             }
             Effect::Stopped => writeln!(self.lines, "n{id} stopped")?,
             Effect::Note(note) => writeln!(self.lines, "n{id} note: {}", show::note(&note))?,
+            other => return Err(format!("unexpected effect {other:?}").into()),
         }
         Ok(())
     }

@@ -3,7 +3,8 @@
 use std::collections::VecDeque;
 
 use kraftbed::ids::{DirectoryId, Epoch, Offset, ReplicaId};
-use kraftbed::log::{DiskOp, DiskSeq, EpochIndex, EpochStart, MetaProperties, ProducerTable, QuorumState, Recovered};
+use kraftbed::internal::log::{EpochIndex, ProducerTable};
+use kraftbed::log::{DiskOp, DiskSeq, EpochStart, MetaProperties, QuorumState, Recovered};
 use kraftbed::record::{ControlRecord, RecordBatch};
 
 /// What lies on a disk.

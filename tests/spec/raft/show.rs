@@ -1,9 +1,9 @@
 //! How scripts show what replicas say: one line each; what follows `@` is an epoch, `#` numbers calls and operations.
 
 use kraftbed::ids::{Epoch, Offset, ReplicaKey};
+use kraftbed::internal::raft::{FetchResponse, Fetched, Progress, ResponseBody, SaidHighWatermark};
 use kraftbed::log::{DiskOp, Stored};
-use kraftbed::raft::message::{FetchResponse, Fetched, ResponseBody, SaidHighWatermark};
-use kraftbed::raft::{ErrorCode, Note, Progress, Proposed, Request, Response, TicketResponse, View};
+use kraftbed::raft::{ErrorCode, Note, Proposed, Request, Response, TicketResponse, View};
 use kraftbed::record::{ControlRecord, RecordBatch};
 
 pub fn view(view: &View<'_>) -> String {

@@ -2,10 +2,10 @@
 //! with any subset of what was not synced surviving, and recovery itself killed the same way.
 
 use kraftbed::ids::{Epoch, Offset, ReplicaId};
-use kraftbed::log::recovery::RecoveryOptions;
+use kraftbed::internal::log::{CLUSTER_METADATA_ID, EpochIndex, FileQueue, Layout};
 use kraftbed::log::{
-    CLUSTER_METADATA_ID, Demand, DiskOp, DiskSeq, EpochIndex, EpochStart, FileName, FileOp, FileQueue, Layout,
-    MetaProperties, QuorumState, Recovered, Recovery,
+    Demand, DiskOp, DiskSeq, EpochStart, FileName, FileOp, MetaProperties, QuorumState, Recovered, Recovery,
+    RecoveryOptions,
 };
 use kraftbed::prng::Prng;
 use kraftbed::record::{BatchBuilder, RecordBatch};

@@ -6,11 +6,8 @@
 use std::collections::BTreeMap;
 
 use bytes::Bytes;
-use kraftbed::log::layout::Directory;
-use kraftbed::log::recovery::RecoveryOptions;
-use kraftbed::log::{
-    CLUSTER_METADATA_ID, Demand, FileName, FileOp, FileRange, Layout, Recovered, Recovery, RecoveryError,
-};
+use kraftbed::internal::log::{CLUSTER_METADATA_ID, Directory, Layout};
+use kraftbed::log::{Demand, FileName, FileOp, FileRange, Recovered, Recovery, RecoveryError, RecoveryOptions};
 use kraftbed::prng::Prng;
 
 /// Bytes that reach the platter together or not at all.

@@ -14,10 +14,9 @@ use std::error::Error;
 
 use goldenscript::{Command, Context, Runner};
 use kraftbed::ids::{DirectoryId, Epoch, Offset, ReplicaId, ReplicaKey};
-use kraftbed::log::recovery::RecoveryOptions;
+use kraftbed::internal::log::{CLUSTER_METADATA_ID, Layout};
 use kraftbed::log::{
-    CLUSTER_METADATA_ID, DiskOp, DiskSeq, EpochStart, FileName, FileOp, Layout, MetaProperties, QuorumState,
-    SnapshotId, Stored,
+    DiskOp, DiskSeq, EpochStart, FileName, FileOp, MetaProperties, QuorumState, RecoveryOptions, SnapshotId, Stored,
 };
 use kraftbed::record::{BatchBuilder, RecordBatch};
 use kraftbed::time::Timestamp;

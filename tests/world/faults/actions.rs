@@ -1,7 +1,7 @@
 //! The rule of each action: the sections "Actions", "Voters" and "Addresses" of the reference.
 
-use kraftbed::scenario::keys;
-use kraftbed::trace::{Event, EventKind, Place};
+use kraftbed::internal::scenario::ACTIONS;
+use kraftbed::internal::trace::{Event, EventKind, Place};
 use serde_json::Value;
 
 use crate::faults::generate::SHARES;
@@ -14,7 +14,7 @@ impl Model<'_> {
     /// Applies an action. `effects` are the events between its two markers.
     pub fn act(&mut self, action: &Value, effects: &[Event]) -> Objection {
         let is_named = |name: &&&str| action == **name || !action[**name].is_null();
-        let name = *keys::ACTIONS.iter().find(is_named).expect("an action");
+        let name = *ACTIONS.iter().find(is_named).expect("an action");
         let (value, lasting) = (&action[name], time(&action["lasting"]).unwrap_or(OPEN));
         let end = self.now.saturating_add(lasting);
         if !SHARES.contains(&name) && !action["odds"].is_null() && self.draws.below(2) == 1 {

@@ -2,11 +2,12 @@
 
 use std::time::Duration;
 
-use kraftbed::foreign::run_full;
+use kraftbed::internal::adapters::run;
+use kraftbed::internal::scenario::{ACTION_OPTIONS, ACTIONS, CONDITION, TARGETS};
+use kraftbed::internal::sim::RunOptions;
+use kraftbed::internal::trace::Trace;
 use kraftbed::outcome::Outcome;
-use kraftbed::scenario::{Scenario, keys};
-use kraftbed::sim::RunOptions;
-use kraftbed::sim::recorder::Trace;
+use kraftbed::scenario::Scenario;
 use kraftbed::time::Instant;
 use serde_json::{Value, json};
 
@@ -20,7 +21,7 @@ fn play(scenario: &Value, seed: u64) -> Outcome {
     let text = scenario.to_string();
     let parsed = Scenario::parse("random.json", &text, &[WAIVED]).unwrap_or_else(|error| panic!("{error}\n{text}"));
     let until = Some(Instant::ZERO + Duration::from_secs(5));
-    run_full(&parsed.draw_full(seed, "random"), RunOptions { trace: Trace::Recorded, until, events_max: None }).outcome
+    run(&parsed.plan(seed, "random"), RunOptions { trace: Trace::Recorded, until, events_max: None }).outcome
 }
 
 #[track_caller]
@@ -32,7 +33,7 @@ fn obeys(keys: Value) {
 
 #[test]
 fn random_scenarios_do_what_the_reference_says() {
-    let count = keys::ACTIONS.len() as u64 * if cases::are_all() { 40 } else { 8 };
+    let count = ACTIONS.len() as u64 * if cases::are_all() { 40 } else { 8 };
     let (mut objections, mut finished) = (Vec::new(), Vec::new());
     for number in 0..count {
         let scenario = generate::scenario(number);
@@ -42,7 +43,7 @@ fn random_scenarios_do_what_the_reference_says() {
         finished.extend(is_finished.then(|| scenario["steps"].to_string() + &scenario["until"].to_string()));
     }
     assert!(objections.is_empty(), "{} of {count} runs:\n{}", objections.len(), objections.join("\n"));
-    let words = [keys::ACTIONS, keys::ACTION_OPTIONS, keys::CONDITION, keys::TARGETS].concat();
+    let words = [ACTIONS, ACTION_OPTIONS, CONDITION, TARGETS].concat();
     let is_judged = |word: &&str| finished.iter().any(|steps| steps.contains(&format!("\"{word}\"")));
     assert_eq!(Vec::from_iter(words.into_iter().filter(|word| !is_judged(word))), [""; 0], "no finished run has these");
 }

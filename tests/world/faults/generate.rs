@@ -1,7 +1,7 @@
 //! Random scenarios, in which each action has a marker before and after it.
 
+use kraftbed::internal::scenario::{ACTION_OPTIONS, ACTIONS, CONDITION, TARGETS};
 use kraftbed::prng::Prng;
-use kraftbed::scenario::keys;
 use serde_json::{Value, json};
 
 /// A scenario whose first action depends on the number alone, so that consecutive numbers have all actions.
@@ -9,7 +9,7 @@ pub fn scenario(number: u64) -> Value {
     let mut prng = Prng::new(number, 116);
     let (voters, observers) = (*prng.pick(&[3, 3, 5]), prng.below(2));
     let random_faults = if prng.chance(1, 3) { *prng.pick(RANDOM_FAULTS) } else { "" };
-    let first = keys::ACTIONS[number as usize % keys::ACTIONS.len()];
+    let first = ACTIONS[number as usize % ACTIONS.len()];
     let mut generator = Generator {
         quorum: if first != "upgrade" && (ABOUT_VOTERS.contains(&first) || prng.chance(1, 4)) {
             "dynamic"
@@ -104,7 +104,7 @@ impl Generator {
     }
 
     fn condition(&mut self) -> Value {
-        let key = *self.prng.pick(keys::CONDITION);
+        let key = *self.prng.pick(CONDITION);
         let value = match key {
             "high_watermark_over" | "high_watermark_gains" | "acknowledged" => json!(1 + self.prng.below(6)),
             "high_watermark_times" | "log_start_over" => json!(self.prng.below(3)),
@@ -148,7 +148,7 @@ impl Generator {
 
     /// Restarts and heals are frequent, because they end the faults of earlier steps.
     fn any_action(&mut self) -> &'static str {
-        let name = if self.prng.chance(1, 2) { *self.prng.pick(FREQUENT) } else { *self.prng.pick(keys::ACTIONS) };
+        let name = if self.prng.chance(1, 2) { *self.prng.pick(FREQUENT) } else { *self.prng.pick(ACTIONS) };
         let is_impossible = name == "upgrade"
             || (NEED_DATAGRAMS.contains(&name) && !self.is_datagram)
             || (ABOUT_VOTERS.contains(&name) && self.quorum == "static");
@@ -156,7 +156,7 @@ impl Generator {
     }
 
     fn add_options(&mut self, name: &str, action: &mut Value) {
-        for &option in keys::ACTION_OPTIONS {
+        for &option in ACTION_OPTIONS {
             let is_wanted = self.prng.chance(2, 3);
             action[option] = match (option, name) {
                 ("lasting", _) if is_wanted && !WITHOUT_LASTING.contains(&name) && action["during"] != "recovery" => {
@@ -199,7 +199,7 @@ impl Generator {
     }
 
     fn single_target(&mut self, place: Place) -> Value {
-        let word = *self.prng.pick(keys::TARGETS);
+        let word = *self.prng.pick(TARGETS);
         let is_known = match word {
             "rest" => place != Place::Condition,
             "all" | "leader" => true,

@@ -2,10 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use kraftbed::history::{Completion, Outcome};
-use kraftbed::raft::RoleKind;
-use kraftbed::raft::note::Note;
-use kraftbed::trace::{Event, EventKind, Place};
+use kraftbed::internal::history::{Completion, Outcome};
+use kraftbed::internal::trace::{Event, EventKind, Place};
+use kraftbed::raft::{Note, RoleKind};
 use serde_json::Value;
 
 use crate::faults::generate::SHARES;

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use kraftbed::trace::{Event, EventKind, Place};
+use kraftbed::internal::trace::{Event, EventKind, Place};
 use serde_json::Value;
 
 /// Nanoseconds since the start of the run.

@@ -1,6 +1,6 @@
 //! The sections "Targets" and "Conditions" of the reference.
 
-use kraftbed::trace::Place;
+use kraftbed::internal::trace::Place;
 use serde_json::Value;
 
 use crate::faults::state::{Model, Node, id, number};

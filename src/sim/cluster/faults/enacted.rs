@@ -15,7 +15,7 @@ use crate::time::Instant;
 use crate::trace::recorder::Trace;
 
 /// An action, and the time at which it was carried out. Its targets are ids.
-pub(crate) type TimedAction = (Instant, Action);
+pub type TimedAction = (Instant, Action);
 
 /// The actions so far, if the run is recorded.
 #[derive(Debug, Default)]

@@ -5,8 +5,6 @@ use std::collections::BTreeMap;
 use crate::check::counter::Counter;
 use crate::scenario::{Fault, FaultKind};
 
-pub use crate::compat::sim::fault_counts::*;
-
 /// How many faults of each kind happened in one run.
 #[derive(Clone, Debug)]
 pub struct FaultCounts {

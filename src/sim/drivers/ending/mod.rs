@@ -15,12 +15,12 @@
 
 mod addresses;
 mod calm_requests;
-pub mod drills;
-pub mod examination;
+pub(crate) mod drills;
+pub(crate) mod examination;
 mod expectations;
 mod first_entry;
 pub(crate) mod outage;
-pub mod settle;
+pub(crate) mod settle;
 
 use crate::examiner::Examiner;
 use crate::scenario::drawn::Plan;

@@ -23,8 +23,6 @@ use crate::sim::hosts::Host;
 use crate::sim::limits;
 use crate::time::Instant;
 
-pub use crate::compat::sim::ending_settle::*;
-
 /// The state of a run between its faults and its end.
 #[derive(Debug)]
 pub struct Settle {

@@ -10,9 +10,9 @@
 //! Some faults wait for a role, a file operation or the work on a snapshot, because random times rarely hit these. A long run has
 //! fewer lost and damaged disks, because a node must copy the whole log after each.
 
-pub mod awaited_role;
+pub(crate) mod awaited_role;
 pub(super) mod choices;
 mod cuts;
-pub mod hits;
+pub(crate) mod hits;
 pub(super) mod moments;
-pub mod nemesis;
+pub(crate) mod nemesis;

@@ -11,5 +11,5 @@
 pub(super) mod effects;
 pub(crate) mod missed;
 mod orders;
-pub mod script;
+pub(crate) mod script;
 mod state;

@@ -4,7 +4,7 @@
 
 use std::fs;
 
-use kraftbed::campaign::Known;
+use kraftbed::internal::campaign::FindingList;
 use kraftbed::outcome::Verdict;
 
 use crate::support::findings::{keeps_digests, recognises_causes};
@@ -30,7 +30,7 @@ fn reporting_cures_change_no_run_in_which_they_prevent_nothing() {
 fn truncated_records_before_an_empty_segment_are_known() {
     build(KAFKA);
     let named = shipped("power_loss_in_new_segment", KAFKA);
-    let known = Known::choose(None, [KAFKA]).expect("the shipped list");
+    let known = FindingList::choose(None, [KAFKA]).expect("the shipped list");
     let cured = play_cured(&named, violating(&named, "durable_records_cut").seed, &known);
     assert_eq!(cured.made.verdict, Verdict::Passed);
     assert_eq!(cured.found[0].name, "truncated_records_return");

@@ -2,7 +2,7 @@
 
 use std::path::Path;
 
-use kraftbed::campaign::Known;
+use kraftbed::internal::campaign::FindingList;
 use kraftbed::outcome::Verdict;
 use regex_lite::{NoExpand, Regex};
 
@@ -78,7 +78,7 @@ fn a_voter_that_spins_is_not_taken_for_a_known_observer() {
     let core = "kafka:4.1.0";
     build(core);
     let list = format!("{ROOT}/src/cores/kafka/known/4.3.json");
-    let known = Known::choose(Some(Path::new(&list)), [core]).expect("the list of another version");
+    let known = FindingList::choose(Some(Path::new(&list)), [core]).expect("the list of another version");
     let named = shipped("fetch_waits", core);
     let shown = shown::search("follower_spins_while_its_fetch_waits").expect("a run");
     let cured = play_cured(&named, shown.seed, &known);

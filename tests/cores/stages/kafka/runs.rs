@@ -3,14 +3,13 @@
 use std::collections::BTreeSet;
 use std::path::PathBuf;
 
-use kraftbed::foreign::{built_in, fit, run};
-use kraftbed::history::{Invocation, Outcome as Answer};
+use kraftbed::internal::adapters::{built_in_command, fit, run};
+use kraftbed::internal::history::{Invocation, Outcome as Answer};
+use kraftbed::internal::sim::RunOptions;
+use kraftbed::internal::text::word;
+use kraftbed::internal::trace::{EventKind, Place, Trace};
 use kraftbed::outcome::Verdict;
-use kraftbed::plain::word;
 use kraftbed::scenario::Scenario;
-use kraftbed::sim::RunOptions;
-use kraftbed::sim::recorder::Trace;
-use kraftbed::trace::{EventKind, Place};
 
 use crate::KAFKA;
 use crate::support::adapters::{names_its_build, pass_with_equal_digests};
@@ -51,7 +50,7 @@ fn kafka_and_ours_commit_in_one_quorum_whoever_leads() {
     let (mut under_ours, mut under_kafkas) = (0, 0);
     for seed in 1..=4 {
         let options = RunOptions { trace: Trace::Recorded, ..RunOptions::default() };
-        let finished = run(&scenario.draw(seed, "mixed"), options);
+        let finished = run(&scenario.plan(seed, "mixed"), options);
         assert_eq!(finished.outcome.verdict, Verdict::Passed, "seed {seed}");
         let elections = finished.outcome.trace.iter().filter_map(|event| match (&event.kind, event.place) {
             (EventKind::State { what }, Place::Node(node)) if what.starts_with("leader@") => Some((event.at, node)),
@@ -80,7 +79,7 @@ fn a_seed_has_one_digest_with_every_jdk_and_any_identity_hashes() {
         let swarm = play(&format!("{core} +sync_on_start"), 2).digest;
         [play_shipped("restart_after_split_vote", core, seed).outcome.digest, swarm]
     };
-    let command = built_in::command(KAFKA, &|_| ()).expect("the core is built");
+    let command = built_in_command(KAFKA, &|_| ()).expect("the core is built");
     let with_jdk = |jdk: PathBuf| format!("PATH={}:$PATH", word(jdk.join("bin").display().to_string()));
     let equal_hashes = "JDK_JAVA_OPTIONS='-XX:+UnlockExperimentalVMOptions -XX:hashCode=2'".to_owned();
     let expected = digests(KAFKA);
@@ -119,7 +118,7 @@ fn an_observer_is_a_broker_and_is_not_accused_of_its_unsynced_log() {
         let mut scenario = Scenario::parse("broker.json", text, &[]).expect("the text is a scenario");
         scenario.set_core(&format!("{KAFKA} +rest_as_observer {switch}"));
         let options = RunOptions { trace: Trace::Recorded, ..RunOptions::default() };
-        let outcome = run(&fit(scenario.draw(1, "broker")), options).outcome;
+        let outcome = run(&fit(scenario.plan(1, "broker")), options).outcome;
         assert_eq!(outcome.verdict, Verdict::Passed, "{switch}");
         let is_sync = |kind: &EventKind| matches!(kind, EventKind::Disk { what } if what.contains("sync") && what.contains(".log"));
         outcome.trace.iter().filter(|event| event.place == Place::Node(3) && is_sync(&event.kind)).count()

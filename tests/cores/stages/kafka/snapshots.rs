@@ -1,11 +1,10 @@
 //! Kafka's core takes, cleans and fetches snapshots: alone, and in one quorum with other versions and with our nodes.
 
-use kraftbed::foreign::run_full;
+use kraftbed::internal::adapters::run;
+use kraftbed::internal::sim::RunOptions;
+use kraftbed::internal::trace::{EventKind, Place, Trace};
 use kraftbed::outcome::{Outcome, Verdict};
 use kraftbed::scenario::Scenario;
-use kraftbed::sim::RunOptions;
-use kraftbed::sim::recorder::Trace;
-use kraftbed::trace::{EventKind, Place};
 
 use crate::KAFKA;
 use crate::support::runs::{build, play_shipped};
@@ -31,8 +30,8 @@ fn catch_up(others: Option<&str>, late: Option<&str>, trace: Trace) -> Outcome {
         }}"#,
         cores.join(", ")
     );
-    let plan = Scenario::parse("late.json", &text, &[]).expect("a scenario").draw_full(1, "late");
-    let outcome = run_full(&plan, RunOptions { trace, ..RunOptions::default() }).outcome;
+    let plan = Scenario::parse("late.json", &text, &[]).expect("a scenario").plan(1, "late");
+    let outcome = run(&plan, RunOptions { trace, ..RunOptions::default() }).outcome;
     assert_eq!(outcome.verdict, Verdict::Passed, "{others:?} and {late:?}");
     outcome
 }

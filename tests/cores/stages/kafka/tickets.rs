@@ -3,7 +3,7 @@
 use std::fs;
 use std::process::Command;
 
-use kraftbed::campaign::Known;
+use kraftbed::internal::campaign::FindingList;
 use kraftbed::outcome::Verdict;
 
 use crate::KAFKA;
@@ -25,7 +25,7 @@ fn every_test_fails_on_both_releases_and_the_fixes_remove_every_finding() {
     assert_eq!(maven(&project, "-Pfixed", "4.3.1-fixed"), (tests, tests));
 
     let core = format!("{KAFKA} patch:{}", project.join("fixed").display());
-    let (tickets, mut known) = (tickets(), Known::choose(None, [KAFKA]).expect("the shipped list"));
+    let (tickets, mut known) = (tickets(), FindingList::choose(None, [KAFKA]).expect("the shipped list"));
     known.findings.retain(|finding| !tickets.contains(&finding.name));
     for finding in tickets {
         let Shown { scenario, seed, .. } = shown::search(&finding).expect("a run");

@@ -1,16 +1,16 @@
 //! Kafka changes its voters under the operator: alone, and in one quorum with our nodes.
 
-use kraftbed::foreign::run_full;
+use kraftbed::internal::adapters::run;
+use kraftbed::internal::scenario::Plan;
+use kraftbed::internal::sim::RunOptions;
 use kraftbed::outcome::{Outcome, Verdict};
-use kraftbed::scenario::FullPlan;
-use kraftbed::sim::RunOptions;
 
 use crate::KAFKA;
 use crate::support::adapters::refusal_of_changes;
 use crate::support::runs::{build, changes, play_shipped};
 
-fn passed(plan: &FullPlan) -> Outcome {
-    let outcome = run_full(plan, RunOptions::default()).outcome;
+fn passed(plan: &Plan) -> Outcome {
+    let outcome = run(plan, RunOptions::default()).outcome;
     assert_eq!(outcome.verdict, Verdict::Passed, "{:?}", plan.cores);
     outcome
 }

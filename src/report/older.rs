@@ -4,21 +4,14 @@
 //! No other code searches the text of a message. The phrases below are those of that commit, and stay when messages
 //! change.
 
-use crate::check::Violation;
-use crate::compat::check::root::KV_LINEARIZABLE;
 use crate::history::explain::reason::Anomaly::{
     self, ContradictoryReads, DirtyRead, FutureRead, Invented, LostUpdate, NoOrder, StaleCas, StaleRead, WrongFailure,
 };
 
-/// The signature of a violation by its message alone.
-pub fn signature(violation: &Violation) -> String {
-    signature_of(violation.property, &violation.message)
-}
-
 /// The signature of a violation in a result: the property, and the message with `N` for each number or list of numbers.
 /// For a conflict about a key, only its sort takes the place of the message.
 pub fn signature_of(property: &str, message: &str) -> String {
-    if let Some(sort) = sort_of_conflict(message).filter(|_| property == KV_LINEARIZABLE) {
+    if let Some(sort) = sort_of_conflict(message).filter(|_| property == "kv_linearizable") {
         return format!("{property}: {sort}");
     }
     let mut text = format!("{property}: ");
