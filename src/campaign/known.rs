@@ -158,17 +158,6 @@ pub struct ListedViolation {
     pub versions: Versions,
 }
 
-/// A run that ended in no known finding, or not without a cure.
-#[derive(Debug)]
-pub struct Cured<'a, T> {
-    /// The scenario as this run played it: with all cures that were tried.
-    pub named: Cow<'a, Named>,
-    /// The run.
-    pub made: T,
-    /// The findings by which the runs before it ended, without those whose violation survived the cure.
-    pub found: Vec<Found>,
-}
-
 /// A known finding in a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Found {

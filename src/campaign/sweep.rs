@@ -80,7 +80,7 @@ pub struct SweepSettings {
     /// Real nodes play the runs, in the place of the simulator.
     pub real: Option<RealRuns>,
     #[cfg(test)]
-    pub made_up: Option<crate::campaign::attempts::MadeUpRuns>,
+    pub(crate) made_up: Option<crate::campaign::attempts::MadeUpRuns>,
 }
 
 impl SweepSettings {

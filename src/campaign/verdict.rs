@@ -70,7 +70,7 @@ impl JudgedSweep {
     /// Writes `sweep.json` and the page to the folder, and a JUnit report if the user has asked for one.
     pub fn write(&self, folder: &Path, report_file: Option<&Path>) -> Result<(), WriteError> {
         let JudgedSweep { index, additions, comparison, exit } = self;
-        let indexed = index::write_files(index, additions, comparison.as_ref(), *exit, folder);
+        let indexed = index::write(index, additions, comparison.as_ref(), *exit, folder);
         let Some(file) = report_file else { return indexed };
         // The report may go to another disk.
         let report = junit::of_sweep(index, additions, *exit, comparison.as_ref());

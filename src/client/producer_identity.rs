@@ -8,7 +8,6 @@ use crate::time::Instant;
 
 /// The state of a producer id.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[expect(missing_docs, reason = "a variant's sentence names its fields")]
 pub enum ProducerIdentity {
     /// There is no id, and none was requested.
     None,

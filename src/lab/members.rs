@@ -161,12 +161,6 @@ impl Plan {
         Plan { nodes: 1, base_port: 0, advertised, metrics_base_port: None, directory: directory.into(), overrides }
     }
 
-    /// `host:port,…` of all nodes, as clients are told.
-    pub fn bootstrap(&self) -> String {
-        let endpoints: Vec<String> = self.clients_endpoints().iter().map(Endpoint::to_string).collect();
-        endpoints.join(",")
-    }
-
     /// Where clients find the nodes, in the order of their ids.
     pub fn clients_endpoints(&self) -> Vec<Endpoint> {
         match self.advertised.is_empty() {
@@ -249,13 +243,8 @@ impl Plan {
 }
 
 impl Members {
-    /// Directories and properties of a quorum, none of whose nodes runs yet.
-    pub fn prepare(plan: Plan) -> Result<Members, SystemError> {
-        Members::prepare_as(plan, QuorumKind::Static)
-    }
-
-    /// As [`Members::prepare`], for a quorum of this kind.
-    pub(crate) fn prepare_as(plan: Plan, kind: QuorumKind) -> Result<Members, SystemError> {
+    /// Writes the directories and properties of a quorum, none of whose nodes runs yet.
+    pub(crate) fn prepare(plan: Plan, kind: QuorumKind) -> Result<Members, SystemError> {
         let ids = 1..plan.nodes + 1;
         let members = Members::in_directory(plan, ids)?;
         members.plan.write_properties(kind)?;

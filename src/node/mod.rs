@@ -39,8 +39,8 @@ pub(crate) mod wire;
 
 pub use config::Config;
 pub use node::Node;
+pub use settings::ServerConfig;
 pub use settings::properties::Properties;
-pub use settings::{ServerConfig, SettingsError};
 
 use bytes::Bytes;
 

@@ -98,12 +98,6 @@ impl FrameCutter {
         &mut self.buffer
     }
 
-    /// Adds a copy of these bytes.
-    pub fn push(&mut self, chunk: &[u8]) {
-        self.drop_taken();
-        self.buffer.extend_from_slice(chunk);
-    }
-
     /// The next whole frame, without its length field; `None` until more bytes arrive.
     pub fn next_frame(&mut self) -> Result<Option<Bytes>, FrameError> {
         let Some(frame_bytes) = self.announced_bytes()? else { return Ok(None) };
@@ -180,7 +174,7 @@ mod tests {
             let mut cutter = FrameCutter::new(5);
             let mut frames = Vec::new();
             for chunk in stream.chunks(step) {
-                cutter.push(chunk);
+                cutter.space().extend_from_slice(chunk);
                 while let Some(frame) = cutter.next_frame().expect("lengths are allowed") {
                     frames.push(frame);
                 }
@@ -193,7 +187,7 @@ mod tests {
     fn forbidden_lengths_are_named_before_any_memory_is_taken() {
         for (length, text) in [(6i32, "found 6"), (-1, "found -1"), (i32::MAX, "found 2147483647")] {
             let mut cutter = FrameCutter::new(5);
-            cutter.push(&length.to_be_bytes());
+            cutter.space().extend_from_slice(&length.to_be_bytes());
             let error = cutter.next_frame().expect_err("too long");
             assert_eq!(error.to_string(), format!("frame length: expected 0 to 5 bytes, {text}"));
         }
@@ -203,8 +197,8 @@ mod tests {
     fn a_frame_larger_than_the_buffer_is_collected() {
         let body = vec![7u8; 200_000];
         let mut cutter = FrameCutter::new(1 << 20);
-        cutter.push(&200_000u32.to_be_bytes());
-        cutter.push(&body);
+        cutter.space().extend_from_slice(&200_000u32.to_be_bytes());
+        cutter.space().extend_from_slice(&body);
         assert_eq!(cutter.next_frame().expect("allowed").expect("whole"), body);
     }
 
@@ -212,7 +206,7 @@ mod tests {
     #[test]
     fn a_small_frame_does_not_keep_the_read_buffer() {
         let mut cutter = FrameCutter::new(5);
-        cutter.push(&[0, 0, 0, 3, 7, 7, 7]);
+        cutter.space().extend_from_slice(&[0, 0, 0, 3, 7, 7, 7]);
         let frame = cutter.next_frame().expect("allowed").expect("whole");
         drop(cutter);
         let frame = frame.try_into_mut().expect("the frame has no other owner");

@@ -21,7 +21,7 @@ pub(crate) mod software;
 pub(crate) mod special;
 pub(crate) mod versions;
 
-pub use frame::{Frame, FrameCutter, FrameError};
+pub use frame::{Frame, FrameCutter};
 pub use software::Software;
 pub use versions::Api;
 

@@ -24,8 +24,6 @@ use crate::report::schema::history::HistoryVerdict;
 use crate::report::schema::{facts_of, kind_of};
 use crate::usage::{cpu_time, peak_rss_bytes};
 
-pub use crate::recorded::order::reached;
-
 /// How to check.
 #[derive(Clone, Debug)]
 pub struct Options {
@@ -184,12 +182,7 @@ pub fn check(bytes: &[u8], options: &Options, hear: &(dyn Fn(usize, usize) + Syn
 }
 
 /// Checks the history of a simulated run. Its clients know that what failed did not happen, so no failed operation is offered as an
-/// explanation.
-pub fn check_simulated(bytes: &[u8], options: &Options) -> Result<Checked, Unreadable> {
-    check_run(bytes, &[], options)
-}
-
-/// The same with the operations of which the bytes were written. A conflict has their indexes, also if the subject's log lacks them.
+/// explanation. The bytes were written from `run`. A conflict has the indexes in `run`, also if the subject's log lacks them.
 pub(crate) fn check_run(bytes: &[u8], run: &[live::Operation], options: &Options) -> Result<Checked, Unreadable> {
     let (watch, cpu) = (Watch::new(options.time_max, None), cpu_time());
     let read =

@@ -7,7 +7,6 @@ use crate::history::engine::Budget;
 use crate::history::explain::steps::{Numbering, Steps};
 use crate::history::format::Subject;
 use crate::recorded::check::{Options, Places};
-use crate::recorded::conflict::{CoreOperation, of_object};
 use crate::recorded::reading::Watch;
 
 /// `conflict` has the indexes in the subject of the operations that show a violation.
@@ -32,22 +31,6 @@ pub(super) fn of(
         steps.add_log(&subject.log, number, conflict);
     }
     steps
-}
-
-/// The longest order of the operations in the refuted part: a sentence about it, and its last operations. `None` if the
-/// search does not finish within its budget, or a signal comes.
-pub fn reached(
-    subject: &Subject,
-    core: &[CoreOperation],
-    options: &Options,
-    interrupted: &AtomicBool,
-) -> Option<(String, Vec<CoreOperation>)> {
-    let conflict = Vec::from_iter(core.iter().filter_map(|operation| operation.index));
-    let steps = of(subject, &Some, &conflict, options, interrupted);
-    let stop = steps.stop_in(&conflict)?;
-    let history = subject.objects.as_ref().filter(|_| subject.log.is_empty());
-    let last_steps = stop.last_steps.iter().filter_map(|&index| history.map(|it| of_object(it, &it.entries[index])));
-    Some((stop.sentence.clone(), last_steps.collect()))
 }
 
 /// How long the search for the orders of a violated history may take.

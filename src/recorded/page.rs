@@ -73,7 +73,7 @@ pub(crate) fn of(file: &CheckedFile, heading: Heading, options: &Options, interr
     let prefix = prefix.map(|stop| (stop.sentence.clone(), stop.last_steps.clone()));
     let Heading { name, replay } = heading;
     let (facts, orders) = (facts(file, interrupted), orders.to_vec());
-    let judged = Judged { name, subject, verdict, message, core: Vec::new(), orders, prefix, facts, notes, replay };
+    let judged = Judged { name, subject, verdict, message, orders, prefix, facts, notes, replay };
     let long_answer = |(number, &index): (usize, &usize)| Some((number, listing.long_answer(index)?));
     let extras = Extras {
         faults: excerpt.faults(&listing, faults),

@@ -104,7 +104,8 @@ mod tests {
         let finding = Finding { causes: vec![6, 7, 8], notes, ..Finding::default() };
         let (title, facts, operations) = Default::default();
         let report = Report { title, finding, facts, clock: Clock::Nanoseconds, events, operations };
-        let data: Value = serde_json::from_str(&columns::json(&report)).expect("JSON");
+        let data: Value =
+            serde_json::from_str(&columns::json(&report, &crate::report::extras::Extras::NONE)).expect("JSON");
         for (row, name) in subkinds.into_iter().enumerate() {
             assert_eq!(data["subkinds"][data["subkind"][row].as_u64().expect("an index") as usize], name);
         }

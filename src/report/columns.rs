@@ -38,13 +38,8 @@ use crate::trace::states::{Change, NodeChange};
 use crate::trace::typed::{Fault, Kind, TypedEvent};
 use crate::trace::{Event, Place, words};
 
-/// The whole of the data, as the text of a JSON object.
-pub fn json(report: &Report<'_>) -> String {
-    json_with(report, &Extras::NONE)
-}
-
-/// The same with further parts.
-pub(crate) fn json_with(report: &Report<'_>, extras: &Extras<'_>) -> String {
+/// All data of a page, as the text of a JSON object.
+pub(crate) fn json(report: &Report<'_>, extras: &Extras<'_>) -> String {
     let spans = vec![(None, None); report.operations.len()];
     let mut table = Table { spans, ..Table::default() };
     let events = TypedEvent::all_with(report.events, &extras.states.operations);

@@ -73,11 +73,6 @@ pub(crate) fn with_story(
     finding
 }
 
-/// The operations of clients, as pages show them.
-pub fn operations(history: &[history::Operation]) -> Vec<Operation> {
-    shown(&live::Operation::all_stored(history))
-}
-
 /// The same for any operations of a run.
 pub(crate) fn shown(history: &[live::Operation]) -> Vec<Operation> {
     history.iter().map(shown_one).collect()

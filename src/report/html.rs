@@ -32,7 +32,7 @@ pub(crate) fn page_with(report: &Report<'_>, extras: &Extras<'_>) -> String {
         ("style", STYLE.to_owned()),
         ("title", escaped_text(&report.title)),
         ("sentence", escaped_text(&report.finding.sentence)),
-        ("data", escaped_json(&columns::json_with(report, extras))),
+        ("data", escaped_json(&columns::json(report, extras))),
         ("scripts", scripts),
     ];
     filled(PAGE, &parts)

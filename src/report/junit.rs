@@ -145,12 +145,8 @@ impl Problem {
 }
 
 /// The runs of an index as suites, without those of scenarios that had no run. The command that made them ends with `exit`.
-pub fn suites(index: &Index, exit: Exit) -> Vec<Suite> {
-    compared_suites(index, &Additions::default(), exit, None)
-}
-
-/// The same, where a run with an old failure is skipped.
-fn compared_suites(index: &Index, additions: &Additions, exit: Exit, comparison: Option<&Comparison>) -> Vec<Suite> {
+/// A run with an old failure is skipped.
+fn suites(index: &Index, additions: &Additions, exit: Exit, comparison: Option<&Comparison>) -> Vec<Suite> {
     let flags = &additions.flags;
     let of = |swept: &Swept| {
         let core = index.maker.core.iter().map(|core| ("core", core.clone()));
@@ -249,7 +245,7 @@ pub(crate) fn of_sweep(index: &Index, additions: &Additions, exit: Exit, compari
     if index.runs.is_empty() && index.is_partial() {
         xml::unfinished()
     } else {
-        document(&compared_suites(index, additions, exit, comparison))
+        document(&suites(index, additions, exit, comparison))
     }
 }
 

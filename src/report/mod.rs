@@ -45,8 +45,6 @@ pub(crate) mod story;
 pub(crate) mod tracks;
 pub(crate) mod xml;
 
-pub use html::page;
-
 use crate::history::objects::Clock;
 use crate::time::Instant;
 use crate::trace::Event;

@@ -1,7 +1,6 @@
 //! The page of a history that was recorded elsewhere: the verdict, and all operations.
 
 use crate::history::explain::headline::capitalized;
-use crate::history::explain::told;
 use crate::history::format::Subject;
 use crate::history::objects::{Dropped, ObjectHistory};
 use crate::plain::counted;
@@ -21,8 +20,6 @@ pub struct Judged<'a> {
     pub verdict: &'static str,
     /// The conflict, or the reason why the history is undecided.
     pub message: Option<String>,
-    /// The operations that conflict, by their places in the subject.
-    pub core: Vec<usize>,
     /// Why no order of them works.
     pub orders: Vec<String>,
     /// The longest valid order: a sentence, and its last operations.
@@ -44,18 +41,7 @@ pub(crate) struct Listed {
     pub failed: usize,
 }
 
-/// The page.
-pub fn page_of(judged: Judged<'_>) -> String {
-    let (listing, log) = (Listing::of(judged.subject), &judged.subject.log);
-    let told = told::of_log(&Vec::from_iter(judged.core.iter().filter_map(|&index| log.get(index))));
-    let why = |place: usize, index: usize| told.get(place).filter(|_| listing.is_abridged(index)).cloned();
-    let conflict = judged.core.iter().enumerate().map(|(place, &index)| (index, why(place, index).unwrap_or_default()));
-    let operations = (0..listing.len()).map(|index| listing.operation(index)).collect();
-    let listed = Listed { operations, conflict: conflict.collect(), failed: 0 };
-    page(judged, &listing, listed, Extras::NONE)
-}
-
-/// The same with further parts. The conflict in `listed` replaces that in `judged`.
+/// The page of a history.
 pub(crate) fn page(judged: Judged<'_>, listing: &Listing<'_>, listed: Listed, extras: Extras<'_>) -> String {
     let Listed { operations, conflict, failed } = listed;
     let Subject { objects, log, .. } = judged.subject;
@@ -101,7 +87,8 @@ fn left_out(history: &ObjectHistory, shown: usize) -> Option<(String, Option<usi
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::history::format::{Hints, import};
+    use crate::history::format::Hints;
+    use crate::history::format::import::import;
 
     const STALE: &[u8] = br#"{:process 0, :type :invoke, :f :write, :value 1}
         {:process 0, :type :ok, :f :write, :value 1}
@@ -121,14 +108,16 @@ mod tests {
             subject: &imported.subject,
             verdict,
             message: message.map(str::to_owned),
-            core,
             orders: vec!["it holds 2".into()],
             prefix: Some(("So far.".into(), vec![0])),
             facts: Vec::new(),
             notes: vec!["1:1: clients have names here".into()],
             replay: "kraftbed check stale.edn".into(),
         };
-        let page = page_of(judged);
+        let listing = Listing::of(&imported.subject);
+        let operations = (0..listing.len()).map(|index| listing.operation(index)).collect();
+        let conflict = core.into_iter().map(|index| (index, String::new())).collect();
+        let page = page(judged, &listing, Listed { operations, conflict, failed: 0 }, Extras::NONE);
         let (_, rest) = page.split_once("id=\"data\">").expect("data");
         serde_json::from_str(rest.split("</script>").next().expect("an end")).expect("JSON")
     }

@@ -7,8 +7,8 @@ use std::collections::BTreeMap;
 
 use crate::raft::note::Note;
 use crate::raft::view::RoleKind;
+use crate::trace::Place;
 use crate::trace::typed::{Api, Fault, Kind, NodeFault, SnapshotEvent, State, TypedEvent, Voters};
-use crate::trace::{Event, Place};
 
 /// Something that a node has at every moment.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -58,9 +58,6 @@ impl Field {
     }
 }
 
-/// The states of a node: a role, or none of them.
-pub const ROLES: [&str; 8] = *STATES.first_chunk().expect("invariant: there are more states");
-
 /// The same, and behind them those of a whole server.
 pub(crate) const STATES: [&str; 10] =
     ["unattached", "follower", "prospective", "candidate", "leader", "resigned", "down", "starting", "ready", "idle"];
@@ -71,11 +68,6 @@ const IDLE: i64 = 9;
 
 /// One node's changes of one field: event and value.
 pub type Track = Vec<(usize, i64)>;
-
-/// The tracks of all nodes that a trace names.
-pub fn tracks(events: &[Event]) -> BTreeMap<u32, BTreeMap<Field, Track>> {
-    of(&TypedEvent::all(events))
-}
 
 /// The same from typed events.
 pub(crate) fn of(events: &[TypedEvent<'_>]) -> BTreeMap<u32, BTreeMap<Field, Track>> {
@@ -217,7 +209,7 @@ mod tests {
     use super::*;
     use crate::ids::{Epoch, Offset, ReplicaId};
     use crate::time::Instant;
-    use crate::trace::{EventId, EventKind};
+    use crate::trace::{Event, EventId, EventKind};
 
     fn events(kinds: Vec<(Place, EventKind)>) -> Vec<Event> {
         let event = |(id, (place, kind))| Event { id: EventId(id), cause: None, at: Instant(id), place, kind };
@@ -240,12 +232,12 @@ mod tests {
             (node, became(RoleKind::Leader, 4, Some(1))),
             (node, EventKind::Down { what: "power lost".into() }),
         ]);
-        let tracks = &tracks(&events)[&1];
+        let tracks = &of(&TypedEvent::all(&events))[&1];
         assert_eq!(tracks[&Field::Role], [(0, STARTING), (1, RoleKind::Leader as i64), (2, DOWN)]);
         assert_eq!(tracks[&Field::Epoch], [(1, 4)]);
         assert_eq!(tracks[&Field::Leader], [(0, -1), (1, 1), (2, -1)]);
         assert_eq!(tracks[&Field::End], [(0, 7)]);
-        assert_eq!(ROLES[RoleKind::Leader as usize], RoleKind::Leader.name());
+        assert_eq!(STATES[RoleKind::Leader as usize], RoleKind::Leader.name());
     }
 
     #[test]
@@ -261,7 +253,7 @@ mod tests {
             (node, EventKind::Note(Note::Diverged { keep: Offset(90) })),
             (node, EventKind::State { what: "has the voters n1, n2, from offset 95".into() }),
         ]);
-        let tracks = &tracks(&events)[&1];
+        let tracks = &of(&TypedEvent::all(&events))[&1];
         assert_eq!(tracks[&Field::End], [(0, 98), (3, 120), (5, 121), (6, 90), (7, 96)]);
         assert_eq!(tracks[&Field::HighWatermark], [(4, 119), (5, 121)]);
     }
@@ -272,6 +264,6 @@ mod tests {
         let down = (Place::Node(3), EventKind::Down { what: "power lost".into() });
         let events =
             events(vec![fault("n3 is paused for 1s"), fault("n3 continues"), fault("n3 stands still for 1s"), down]);
-        assert_eq!(tracks(&events)[&3][&Field::Paused], [(0, 1), (1, 0), (2, 1), (3, 0)]);
+        assert_eq!(of(&TypedEvent::all(&events))[&3][&Field::Paused], [(0, 1), (1, 0), (2, 1), (3, 0)]);
     }
 }

@@ -30,7 +30,7 @@ use crate::scenario::upgrade::{Upgrade, WrittenUpgrade};
 use crate::scenario::workload::read_workload;
 use crate::scenario::{Fault, core_settings, keys, repeats, voter_rules};
 
-pub use crate::scenario::workload::{CLIENTS_MAX, OPERATIONS_MAX, VALUE_BYTES_MAX};
+pub use crate::scenario::workload::CLIENTS_MAX;
 
 /// A scenario that was read and checked. Ranges are still ranges; a seed settles them.
 ///

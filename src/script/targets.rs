@@ -144,11 +144,6 @@ fn fixed_nodes(driver: &impl Driver, target: &Target) -> Option<Vec<HostId>> {
     Conditions { cluster: driver.cluster(), progress: driver.progress() }.nodes_of(target)
 }
 
-/// Whether a target depends on nodes that have a name already. `before` are the names before it in the same `let`.
-pub fn leaves_out_named(target: &Target, before: &[(String, Target)]) -> bool {
-    turn_of(target, &turns_of(before)) != Turn::Fixed
-}
-
 /// The turn of each name of a `let`. A target with an earlier name of the same `let` gets its nodes after that name.
 pub(super) fn turns_of(bind: &[(String, Target)]) -> Turns<'_> {
     let mut turns = Turns::new();

@@ -91,12 +91,7 @@ impl Watchers {
     }
 
     /// Answers the requests that have arrived.
-    pub fn answer(&self, watched: &Watched<'_>) {
-        self.answer_with(watched, &SnapshotMonitor::default());
-    }
-
-    /// The same, with the counts of snapshots.
-    pub(in crate::server) fn answer_with(&self, watched: &Watched<'_>, snapshots: &SnapshotMonitor) {
+    pub(in crate::server) fn answer(&self, watched: &Watched<'_>, snapshots: &SnapshotMonitor) {
         for Question { about, answer } in self.questions.try_iter() {
             // The receiver is gone if the request timed out.
             let _ = answer.send(match about {

@@ -15,7 +15,7 @@ use std::time::Duration;
 use crate::ids::{DirectoryId, Endpoint, Listener};
 use crate::log::{DiskSeq, Gone};
 use crate::node::output::Output;
-use crate::node::settings::{ServerConfig, ServerSettings};
+use crate::node::settings::ServerSettings;
 use crate::node::{Input, Node};
 use crate::protocol::ConnectionId;
 use crate::raft::note::Note;
@@ -117,13 +117,8 @@ pub enum ServeError {
 }
 
 /// Runs the node that a properties file describes until it is asked to stop. If it ends for another reason, the last line of
-/// its log says why.
-pub fn serve(options: &Options) -> Result<(), ServeError> {
-    serve_and_tell(options, || {}, |_| {})
-}
-
-/// The same. `on_listening` is called once the node holds all its ports, and `on_turn` before each wait for input.
-pub(crate) fn serve_and_tell(
+/// its log says why. `on_listening` is called once the node holds all its ports, and `on_turn` before each wait for input.
+pub(crate) fn serve(
     options: &Options,
     on_listening: impl FnOnce(),
     on_turn: impl FnMut(&Node),
@@ -136,9 +131,9 @@ pub(crate) fn serve_and_tell(
         for ignored in &settings.config.ignored {
             log.line(Level::Debug, "KafkaConfig", format_args!("{file}: {ignored}"));
         }
-        let mut server = Server::recover_and_listen(settings, options)?;
+        let mut server = Server::start(settings, options)?;
         on_listening();
-        server.run_and_tell(on_turn)
+        server.run(on_turn)
     });
     if let Err(error) = &outcome {
         log.line(Level::Error, "KafkaRaftServer", format_args!("Exiting: {error}"));
@@ -151,12 +146,8 @@ pub(crate) fn read_properties(file: &Path, overrides: &[(String, String)]) -> Re
 }
 
 impl Server {
-    /// Locks the directory, recovers the node and listens. The node keeps every record; only [`serve`] can turn cleaning on.
-    pub fn start(config: ServerConfig, options: &Options) -> Result<Server, ServeError> {
-        Server::recover_and_listen(config.into(), options)
-    }
-
-    fn recover_and_listen(mut settings: ServerSettings, options: &Options) -> Result<Server, ServeError> {
+    /// Locks the directory, recovers the node and listens.
+    fn start(mut settings: ServerSettings, options: &Options) -> Result<Server, ServeError> {
         let config = &mut settings.config;
         let clock = Clock::start();
         let console = Console::new(config.node.raft.id, Log(options.log_level));
@@ -235,11 +226,7 @@ impl Server {
     }
 
     /// Works until the node has stopped.
-    pub fn run(&mut self) -> Result<(), ServeError> {
-        self.run_and_tell(|_| {})
-    }
-
-    fn run_and_tell(&mut self, mut on_turn: impl FnMut(&Node)) -> Result<(), ServeError> {
+    fn run(&mut self, mut on_turn: impl FnMut(&Node)) -> Result<(), ServeError> {
         while self.life != ServerPhase::Stopped {
             self.turn(&mut on_turn)?;
         }
@@ -373,7 +360,7 @@ impl Server {
             let connections = self.network.connections();
             let (node, syncs, standing) = (&self.node, self.disk.syncs(), &self.standing);
             let watched = Watched { node, hits: self.network.hits(), connections, syncs, standing };
-            watchers.answer_with(&watched, &self.snapshots);
+            watchers.answer(&watched, &self.snapshots);
         }
     }
 

@@ -16,8 +16,6 @@ use crate::time::Instant;
 #[derive(Debug)]
 pub struct Signals {
     source: mio::net::UnixStream,
-    /// Set once SIGTERM has come.
-    terminated: Arc<AtomicBool>,
     clock: Clock,
     /// When the last signal came that was counted.
     counted_at: Option<Instant>,
@@ -31,10 +29,8 @@ impl Signals {
         for signal in [SIGTERM, SIGINT] {
             pipe::register(signal, wake.try_clone()?)?;
         }
-        let terminated = Arc::new(AtomicBool::new(false));
-        signal_hook::flag::register(SIGTERM, terminated.clone())?;
         let source = mio::net::UnixStream::from_std(source);
-        Ok(Signals { source, terminated, clock: Clock::start(), counted_at: None })
+        Ok(Signals { source, clock: Clock::start(), counted_at: None })
     }
 
     /// While `is_starting` is set, a signal ends the process at once, with exit code 0.
@@ -43,11 +39,6 @@ impl Signals {
             signal_hook::flag::register_conditional_shutdown(signal, 0, is_starting.clone())?;
         }
         Ok(())
-    }
-
-    /// The number of the signal that came: SIGTERM if that was among them.
-    pub fn number(&self) -> i32 {
-        if self.terminated.load(Ordering::Relaxed) { SIGTERM } else { SIGINT }
     }
 
     /// The source to register with a poll.

@@ -194,10 +194,6 @@ impl Files {
     }
 
     /// A copy in which files that are not wanted are empty.
-    pub fn copy(&self, is_wanted: impl Fn(FileNumber, &File) -> bool) -> Files {
-        self.copy_wanted(&is_wanted)
-    }
-
     fn copy_wanted(&self, is_wanted: &dyn Fn(FileNumber, &File) -> bool) -> Files {
         let copy = |(number, file): &(FileNumber, File)| match is_wanted(*number, file) {
             true => (*number, file.clone()),
@@ -386,11 +382,6 @@ impl Disk {
             _ => return false,
         };
         self.names.keys().rev().any(|name| matches!(name, FileName::Snapshot(newer) if newer.end > offset))
-    }
-
-    /// Every file as a process would find it: its path and its bytes.
-    pub fn into_contents(self) -> Vec<(String, Vec<u8>)> {
-        self.into_files().into_iter().map(|(name, bytes)| (name.to_string(), bytes)).collect()
     }
 
     /// Every file as a process would find it: its name and its bytes.

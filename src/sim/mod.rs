@@ -71,7 +71,6 @@ pub(crate) mod world;
 pub use crate::script::HostId;
 pub use runner::RunOptions;
 pub use world::finish::Finished;
-pub use world::{World, WorldSize};
 
 /// The most nodes in one world, observers included.
 pub const NODES_MAX: usize = crate::scenario::scenario::NODES_MAX as usize;

@@ -36,6 +36,7 @@ impl<T> PartialEq for Entry<T> {
     }
 }
 impl<T> Eq for Entry<T> {}
+
 impl<T> PartialOrd for Entry<T> {
     fn partial_cmp(&self, other: &Self) -> Option<std::cmp::Ordering> {
         Some(self.cmp(other))
@@ -79,11 +80,6 @@ impl<T> Queue<T> {
     /// The number of scheduled events.
     pub fn len(&self) -> usize {
         self.heap.len()
-    }
-
-    /// Whether the queue is empty.
-    pub fn is_empty(&self) -> bool {
-        self.heap.is_empty()
     }
 }
 

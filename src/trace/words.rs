@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use crate::history::key::{KeyOperation, word};
 use crate::history::operation::{Completion, Invocation, Operation, Outcome};
-use crate::history::{self, value};
+use crate::history::value;
 use crate::ids::ReplicaId;
 use crate::raft::note::Note;
 use crate::raft::view::RoleKind;
@@ -103,17 +103,12 @@ pub fn note(note: &Note) -> String {
     }
 }
 
-/// A client's operation: the invocation, and the answer where there is one.
-pub fn operation(operation: &history::Operation) -> String {
-    of_operation(&Operation::of_stored(operation))
-}
-
 /// The event of an operation, with its index in the history.
 pub(crate) fn numbered(index: usize, operation: &Operation) -> String {
     format!("operation {index}: {}", of_operation(operation))
 }
 
-/// Any operation of a run, as [`operation`] words a released one.
+/// A client's operation: the invocation, and the answer where there is one.
 pub(crate) fn of_operation(operation: &Operation) -> String {
     let asked = match &operation.ask {
         Invocation::Append { values } => {

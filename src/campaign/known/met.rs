@@ -1,11 +1,9 @@
 //! The known findings that the runs of one seed have met, and how each was recognised.
-//!
-//! These types succeed the released [`Cured`] and [`Found`].
 
 use std::borrow::Cow;
 
 use crate::campaign::Named;
-use crate::campaign::known::{Cured, Found};
+use crate::campaign::known::Found;
 
 /// The run that gives the result of a seed.
 #[derive(Debug)]
@@ -33,12 +31,6 @@ pub enum Recognised {
     BySymptom { property: &'static str },
     /// Its cure has prevented the violation, and reported that.
     ByCause,
-}
-
-impl<'a, T> From<LastRun<'a, T>> for Cured<'a, T> {
-    fn from(LastRun { named, made, found }: LastRun<'a, T>) -> Self {
-        Cured { named, made, found: found.into_iter().map(Found::from).collect() }
-    }
 }
 
 impl From<MetFinding> for Found {

@@ -144,12 +144,7 @@ pub fn name_folders(index: &mut Index, folders: &BTreeMap<String, PathBuf>, from
 }
 
 /// Writes both files into a folder. `merge` may read them at any time, and a job may be killed at any time.
-pub fn write(index: &Index, folder: &Path) -> Result<(), WriteError> {
-    write_files(index, &Additions::default(), None, index.exit(), folder)
-}
-
-/// The same, with the additions, the comparison with a baseline, and the exit code of the command.
-pub(crate) fn write_files(
+pub(crate) fn write(
     index: &Index,
     additions: &Additions,
     comparison: Option<&Comparison>,
@@ -200,11 +195,6 @@ fn builds_of(shards: &[PathBuf]) -> Result<Vec<CoreBuild>, String> {
         }
     }
     Ok(all.into_iter().map(|(_, build)| build).collect())
-}
-
-/// Removes the index that an earlier sweep left in a folder.
-pub fn remove(folder: &Path) -> Result<(), WriteError> {
-    Stored::SCENARIOS.remove(folder)
 }
 
 /// The index that is in a folder, or in its folder `sweep`.

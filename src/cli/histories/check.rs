@@ -19,7 +19,7 @@ use crate::recorded::availability::Timed;
 use crate::recorded::check::{Checked, Unreadable, Verdict, verdict_of};
 use crate::recorded::files::CheckedFile;
 use crate::report::availability::measured::MeasuredKey;
-use crate::report::schema::history::{CheckOutputWithKeys, CheckTotal, CheckedHistory, HistoryVerdict, UnreadableFile};
+use crate::report::schema::history::{CheckOutput, CheckTotal, CheckedHistory, HistoryVerdict, UnreadableFile};
 use crate::report::schema::{self, Joined};
 use crate::usage::peak_rss_bytes;
 
@@ -94,7 +94,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     let exit = total.exit();
     let took = start.elapsed();
     let said = match as_json {
-        true => say_lines(schema::pretty(&CheckOutputWithKeys { histories, total: total.output(took) })),
+        true => say_lines(schema::pretty(&CheckOutput { histories, total: total.output(took) })),
         false => total.say(took),
     };
     if exit == Exit::NothingSelected {

@@ -17,10 +17,10 @@ use crate::cli::shared::signals::Interrupted;
 use crate::cli::shared::stdout::{complain, say, say_lines};
 use crate::cli::simulate::show;
 use crate::lab::bench::appender::Writes;
-use crate::lab::bench::compare::{Threshold, worse_rows};
+use crate::lab::bench::compare::{self, Threshold};
 use crate::lab::bench::disk::DiskRate;
 use crate::lab::bench::limits::Limits;
-use crate::lab::bench::run::{EarlierFloor, Further, bench_apart};
+use crate::lab::bench::run::{EarlierFloor, Further, bench};
 use crate::lab::bench::{Checked, Load, Measured, Options, Row, floor, measured_quorum};
 use crate::lab::members::QuorumKind;
 use crate::outcome::Exit;
@@ -105,8 +105,8 @@ pub fn run_floor(arguments: &FloorArguments) -> ExitCode {
         return ExitCode::FAILURE;
     }
     let done = match arguments.role.as_str() {
-        "lead" => floor::lead_by(&arguments.file, arguments.nodes, arguments.frame_bytes, arguments.writes),
-        _ => floor::follow_by(arguments.port, &arguments.file, arguments.writes),
+        "lead" => floor::lead(&arguments.file, arguments.nodes, arguments.frame_bytes, arguments.writes),
+        _ => floor::follow(arguments.port, &arguments.file, arguments.writes),
     };
     match done {
         Ok(()) => ExitCode::SUCCESS,
@@ -146,7 +146,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
         if interrupted.exit().is_some() { ControlFlow::Break(()) } else { ControlFlow::Continue(()) }
     };
     let mut further = Further::default();
-    let measured = bench_apart(&options, go_on, &floors.unwrap_or_default(), &interrupted.interrupt(), &mut further);
+    let measured = bench(&options, go_on, &floors.unwrap_or_default(), &interrupted.interrupt(), &mut further);
     drop(task);
     // After an error, the logs of the nodes may say more.
     if measured.as_ref().is_ok_and(|measured| measured.error.is_none()) {
@@ -183,7 +183,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
 fn misses_of(result: &BenchResult, old: Option<&BenchResult>, arguments: &Arguments) -> Vec<String> {
     let mut misses = Vec::new();
     for threshold in &arguments.threshold {
-        let missed = threshold.missed_by(&result.rows);
+        let missed = threshold.missed(&result.rows);
         match (missed.is_empty(), result.partial) {
             (false, _) => complain(format_args!("✗ {}", threshold.text)),
             (true, false) => complain(format_args!("✓ {}", threshold.text)),
@@ -192,7 +192,7 @@ fn misses_of(result: &BenchResult, old: Option<&BenchResult>, arguments: &Argume
         misses.extend(missed);
     }
     if let Some(old) = old {
-        let worse = worse_rows(result, old, arguments.tolerance);
+        let worse = compare::worse(result, old, arguments.tolerance);
         // The measurements are shown all the same.
         misses.extend(worse.unwrap_or_else(|reason| vec![format!("--baseline: {reason}")]));
     }

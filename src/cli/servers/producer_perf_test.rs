@@ -17,7 +17,7 @@ use crate::server::load::histogram::Percentiles;
 use crate::server::load::ledger::Report;
 use crate::server::load::pace::Pace;
 use crate::server::load::payload::{self, Keys, Source};
-use crate::server::load::perf::{FollowUp, Further, Line, Plan, Summary, run_with};
+use crate::server::load::perf::{self, FollowUp, Further, Line, Plan, Summary};
 use crate::server::load::reading::Consumed;
 
 /// The arguments. As in Kafka's tool, a later option replaces an earlier one of the same name.
@@ -175,7 +175,7 @@ fn measure(arguments: &Arguments, plan: &Plan, further: &Further) -> ExitCode {
     if let Some(Err(error)) = arguments.ours.history.as_deref().map(reserve) {
         return thread_died(&error);
     }
-    let summary = run_with(plan, further, Prng::new(plan.seed, 0), &mut |line| match line {
+    let summary = perf::run(plan, further, Prng::new(plan.seed, 0), &mut |line| match line {
         Line::Progress(text) if output == Output::Text => say(&text),
         Line::Progress(text) | Line::Trouble(text) => complain(text),
         Line::Begins | Line::Ends => {}

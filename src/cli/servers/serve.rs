@@ -12,7 +12,7 @@ use crate::lab::status::StatusTeller;
 use crate::node::Node;
 use crate::server::console::Level;
 use crate::server::load::myself::Plan;
-use crate::server::run::{Options, serve_and_tell};
+use crate::server::run::{Options, serve};
 
 /// The arguments.
 #[derive(Debug, clap::Args)]
@@ -80,7 +80,7 @@ pub fn run(arguments: &Arguments) -> ExitCode {
     };
     let mut teller = arguments.tell_status.then(StatusTeller::default);
     let on_turn = |node: &Node| teller.iter_mut().for_each(|teller| teller.tell(node));
-    match serve_and_tell(&options, on_listening, on_turn) {
+    match serve(&options, on_listening, on_turn) {
         Ok(()) => ExitCode::SUCCESS,
         Err(_) => ExitCode::FAILURE,
     }

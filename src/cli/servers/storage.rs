@@ -117,7 +117,7 @@ pub fn run(arguments: &Arguments) -> ExitCode {
         Action::AllowVote(arguments) => return allow_vote::run(arguments),
         Action::Format(format) => format.run().map(|text| (text + "\n", true)),
         Action::Info(config) => {
-            let info = storage::info_with_voters(&config.config, &|warning| config.warn(warning));
+            let info = storage::info(&config.config, &|warning| config.warn(warning));
             info.map(|(info, voters)| {
                 // Kafka's output has no place for it.
                 voters.inspect(|voters| complain(format_args!("The log names these voters: {voters}")));

@@ -107,11 +107,6 @@ impl Accumulator {
         self.open.take()
     }
 
-    /// The number of records accepted so far.
-    pub fn pushed(&self) -> u64 {
-        self.next_record
-    }
-
     /// Releases the memory of an ended batch. Its buffer is reused unless it is still referenced.
     pub fn release(&mut self, memory_bytes: usize, buffer: Option<Bytes>) {
         self.memory_bytes -= memory_bytes;
@@ -174,7 +169,7 @@ mod tests {
         assert_eq!(push(&mut accumulator, 2, 10), Ok(Some(2)));
         let open = accumulator.take().expect("the third record");
         assert_eq!((open.first_record, open.writer.count(), open.created), (2, 1, Instant(2)));
-        assert_eq!(accumulator.pushed(), 3);
+        assert_eq!(accumulator.next_record, 3);
     }
 
     /// Brokers refuse larger ones, with all their records.
@@ -219,7 +214,7 @@ mod tests {
             Err(Refused::Full),
             "two batches of 100 bytes, and no room for a third"
         );
-        assert_eq!(accumulator.pushed(), 2, "a refused record was not taken");
+        assert_eq!(accumulator.next_record, 2, "a refused record was not taken");
         let open = accumulator.take().expect("the second is still open");
         let (bytes, _) = open.writer.seal(None);
         accumulator.release(open.memory_bytes, Some(bytes));

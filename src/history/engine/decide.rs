@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 use crate::history::engine::conflict::{self, Conflict};
 use crate::history::engine::precedence::{self, Precedence};
 use crate::history::engine::queue::Queues;
-use crate::history::engine::search::{Found, Object, Op, SearchCost, search_with_ties};
+use crate::history::engine::search::{Found, Object, Op, SearchCost, search};
 use crate::history::engine::sets::{self, Sets};
 use crate::history::engine::zones::Zones;
 use crate::history::engine::{Budget, Exhausted, locks, order, proof, queue, removals, witness, zones};
@@ -403,7 +403,7 @@ impl SearchTask<'_> {
             predecessors = self.precedence.predecessors(&Vec::from_iter((0..ops.len() as u32).map(|op| *entry(&op))));
             precedence::separate_classes(self.history, &mut ops, &predecessors);
         }
-        let (found, effort) = search_with_ties(&mut object, &ops, &predecessors, self.budget);
+        let (found, effort) = search(&mut object, &ops, &predecessors, self.budget);
         let entries = |ops: Vec<u32>| ops.into_iter().map(|op| which[op as usize]).collect();
         let found = match found {
             Found::Order(order) => {

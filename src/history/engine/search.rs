@@ -84,13 +84,10 @@ pub struct SearchCost {
 }
 
 /// Looks for an order of all operations that return, and any others. They are in the order of their calls.
-pub fn search(object: &mut impl Object, ops: &[Op], budget: &Budget<'_>) -> (Found, SearchCost) {
-    search_with_ties(object, ops, &[], budget)
-}
-
-/// The same, where each operation must follow its predecessor, unless that is [`OPEN`]. A predecessor is called earlier, and returns.
-/// If there are any, the operation that is blocked may not be the one to blame.
-pub(super) fn search_with_ties(
+///
+/// Each operation must follow its predecessor, unless that is [`OPEN`]. A predecessor is called earlier, and returns. If there
+/// are any, the operation that is blocked may not be the one to blame.
+pub(super) fn search(
     object: &mut impl Object,
     ops: &[Op],
     predecessors: &[u32],

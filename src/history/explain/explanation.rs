@@ -158,15 +158,16 @@ pub(super) mod tests {
     use crate::history::engine::conflict::Conflict;
     use crate::history::engine::decide::{Part, Verdict, conflict_of, decide, parts};
     use crate::history::explain::explanation::explain;
-    use crate::history::explain::words::deed;
-    use crate::history::format::{Hints, import};
+    use crate::history::explain::words::Words;
+    use crate::history::format::Hints;
+    use crate::history::format::import::import;
     use crate::history::objects::ObjectHistory;
 
     /// The explanation of the first part that is not linearizable, and the operations that show it.
     pub fn told(model: Model, lines: &str) -> (String, Vec<String>) {
         let (history, part, conflict) = refuted(model, lines);
         let told = explain(&history, &part.entries, &conflict);
-        (told.sentence, told.operations.iter().map(|entry| deed(&history, entry)).collect())
+        (told.sentence, told.operations.iter().map(|entry| Words { history: &history }.deed(entry)).collect())
     }
 
     /// The first part that is not linearizable, with its conflict. A line is `process type f value`.

@@ -26,11 +26,6 @@ pub fn describe(history: &ObjectHistory, entry: &Entry) -> String {
     Words { history }.told(entry)
 }
 
-/// An operation as a noun: `write of 5`.
-pub fn deed(history: &ObjectHistory, entry: &Entry) -> String {
-    Words { history }.deed(entry)
-}
-
 /// How far an order of a conflict's operations gets, and why it does not go on.
 pub fn dead_end(history: &ObjectHistory, end: &DeadEnd) -> String {
     let words = Words { history };

@@ -61,7 +61,7 @@ pub(crate) mod times;
 
 pub use allowance::Allowance;
 pub(crate) use import::{Unchecked, import_with_refusals};
-pub use import::{format_of, import, import_within, is_value};
+pub use import::{format_of, is_value};
 pub use parse_error::{ParseError, ParseErrorKind};
 pub use times::Order;
 

@@ -1,9 +1,6 @@
 //! Thresholds on a result, and one result against an earlier one.
 
-use serde_json::Value;
-
 use crate::report::schema::bench::{BenchResult, BenchRow};
-use crate::report::schema::read::read;
 
 /// A bound on one figure of every row: `p99<30ms`, `records_per_second>100000`.
 #[derive(Clone, Debug, PartialEq)]
@@ -55,7 +52,7 @@ impl Threshold {
     }
 
     /// The rows that miss it, in words. A row without the figure misses it.
-    pub fn missed_by(&self, rows: &[BenchRow]) -> Vec<String> {
+    pub fn missed(&self, rows: &[BenchRow]) -> Vec<String> {
         let miss = |row: &BenchRow| {
             let value = (self.figure.of)(row);
             let holds = value.is_some_and(|value| if self.is_most { value < self.bound } else { value > self.bound });
@@ -64,18 +61,13 @@ impl Threshold {
         };
         rows.iter().filter_map(miss).collect()
     }
-
-    /// The rows of a result that miss it, in words; none of a value that is no result.
-    pub fn missed(&self, result: &Value) -> Vec<String> {
-        read::<BenchResult>(result).map_or(Vec::new(), |result| self.missed_by(&result.rows))
-    }
 }
 
 /// Lists the figures that are worse in `new` than in `old` by more than a share. Loads that only one of them has are left out; if
 /// they have none in common, that is an error.
 ///
 /// The speed of a machine may change threefold within an hour. So the figures of `old` first change as much as those of the floor.
-pub fn worse_rows(new: &BenchResult, old: &BenchResult, tolerance: f64) -> Result<Vec<String>, String> {
+pub fn worse(new: &BenchResult, old: &BenchResult, tolerance: f64) -> Result<Vec<String>, String> {
     let pairs: Vec<(&BenchRow, &BenchRow)> =
         new.rows.iter().filter_map(|row| Some((row, find(&old.rows, &load_of(row))?))).collect();
     if pairs.is_empty() {
@@ -105,21 +97,10 @@ fn find<'r>(rows: &'r [BenchRow], load: &str) -> Option<&'r BenchRow> {
     rows.iter().find(|row| load_of(row) == load)
 }
 
-/// The same for two results as they are in their files.
-pub fn worse(new: &Value, old: &Value, tolerance: f64) -> Result<Vec<String>, String> {
-    let result = |result| read::<BenchResult>(result).map_err(|misfit| format!("no result of a bench: {misfit}"));
-    worse_rows(&result(new)?, &result(old)?, tolerance)
-}
-
 /// The load of a row in words.
 pub fn load_of(row: &BenchRow) -> String {
     let BenchRow { nodes, record_bytes, in_flight, clients, .. } = row;
     format!("{nodes} nodes, {record_bytes} B, {in_flight} in flight, {clients} clients")
-}
-
-/// [`load_of`] for a row as it is in its file; empty for a value that is no row.
-pub fn name(row: &Value) -> String {
-    read::<BenchRow>(row).map_or(String::new(), |row| load_of(&row))
 }
 
 /// The figures of two results that are compared. Few slow syncs decide the 99th percentile, on the floor as well.
@@ -183,12 +164,16 @@ const FIGURES: &[Figure] = &[
 
 #[cfg(test)]
 mod tests {
-    use serde_json::json;
+    use serde_json::{Value, json};
 
     use super::*;
 
-    fn result(rate: f64, p99_us: u64) -> Value {
-        json!({ "rows": [row(rate, 500, p99_us)] })
+    fn result(rate: f64, p99_us: u64) -> BenchResult {
+        parsed(json!({ "rows": [row(rate, 500, p99_us)] }))
+    }
+
+    fn parsed(result: Value) -> BenchResult {
+        serde_json::from_value(result).expect("a result")
     }
 
     fn row(rate: f64, p50_us: u64, p99_us: u64) -> Value {
@@ -200,7 +185,8 @@ mod tests {
 
     #[test]
     fn thresholds_hold_or_name_the_row() {
-        let missed = |text: &str| Threshold::parse(text).expect("a threshold").missed(&result(50_000.0, 20_000)).len();
+        let missed =
+            |text: &str| Threshold::parse(text).expect("a threshold").missed(&result(50_000.0, 20_000).rows).len();
         assert_eq!((missed("p99<30ms"), missed("p99<20ms"), missed("p99 < 0.03s")), (0, 1, 0));
         assert_eq!((missed("records_per_second>40k"), missed("throughput>5MB/s")), (0, 1));
         assert_eq!(missed("max<1s"), 1, "a figure that is not there is missed");
@@ -218,12 +204,12 @@ mod tests {
         let all = worse(&result(40_000.0, 20_000), &old, 0.1).expect("comparable");
         assert_eq!(all.len(), 1);
         assert!(all[0].ends_with("records_per_second was 50000, is 40000, worse by 20 %"), "{all:?}");
-        assert!(worse(&json!({}), &old, 0.1).is_err() && worse(&json!({ "rows": [] }), &old, 0.1).is_err());
+        assert!(worse(&parsed(json!({ "rows": [] })), &old, 0.1).is_err());
     }
 
     #[test]
     fn a_slower_machine_is_no_worse_result() {
-        let result = |row: Value, floor: Value| json!({ "rows": [row], "floor": [floor] });
+        let result = |row: Value, floor: Value| parsed(json!({ "rows": [row], "floor": [floor] }));
         let old = result(row(60_000.0, 800, 1), row(120_000.0, 400, 1));
         let slower = result(row(20_000.0, 2_400, 1), row(40_000.0, 1_200, 1));
         assert_eq!(worse(&slower, &old, 0.1), Ok(vec![]));

@@ -60,11 +60,6 @@ impl Drop for Processes {
 }
 
 impl Floor<'_> {
-    /// Starts the processes, loads them, and ends them. The processes use plain writes.
-    pub fn measure(&self) -> Result<Row, SystemError> {
-        self.measure_by(Writes::Plain, &Interrupt::default())
-    }
-
     /// The way to write that has the highest rate in a short trial of this load.
     pub(super) fn cheapest(
         &self,
@@ -73,13 +68,14 @@ impl Floor<'_> {
     ) -> Result<Writes, SystemError> {
         let (trial, mut best) = (Floor { seconds: self.seconds / 4, ..*self }, (0.0, Writes::Plain));
         for writes in ways {
-            let rate = trial.measure_by(writes, interrupt)?.records_per_second();
+            let rate = trial.measure(writes, interrupt)?.records_per_second();
             best = if rate > best.0 { (rate, writes) } else { best };
         }
         Ok(best.1)
     }
 
-    pub(super) fn measure_by(&self, writes: Writes, interrupt: &Interrupt) -> Result<Row, SystemError> {
+    /// Starts the processes, loads them, and ends them.
+    pub(super) fn measure(&self, writes: Writes, interrupt: &Interrupt) -> Result<Row, SystemError> {
         let files: Vec<PathBuf> =
             (0..self.nodes).map(|node| self.directory.join(format!("floor-{node}.tmp"))).collect();
         let measured =
@@ -233,11 +229,7 @@ fn name_silence(error: io::Error) -> io::Error {
 const ANSWER_WITHIN: Duration = Duration::from_secs(30);
 
 /// A follower, until its leader is gone.
-pub fn follow(port: u16, file: &Path) -> io::Result<()> {
-    follow_by(port, file, Writes::Plain)
-}
-
-pub(crate) fn follow_by(port: u16, file: &Path, writes: Writes) -> io::Result<()> {
+pub(crate) fn follow(port: u16, file: &Path, writes: Writes) -> io::Result<()> {
     let mut log = Appender::create(file, writes)?;
     let mut stream = TcpStream::connect((Ipv4Addr::LOCALHOST, port))?;
     stream.set_nodelay(true)?;
@@ -256,11 +248,7 @@ pub(crate) fn follow_by(port: u16, file: &Path, writes: Writes) -> io::Result<()
 }
 
 /// The leader: says its port on stdout, waits for its followers and one client, and serves until that one is gone.
-pub fn lead(file: &Path, nodes: u16, frame_bytes: usize) -> io::Result<()> {
-    lead_by(file, nodes, frame_bytes, Writes::Plain)
-}
-
-pub(crate) fn lead_by(file: &Path, nodes: u16, frame_bytes: usize, writes: Writes) -> io::Result<()> {
+pub(crate) fn lead(file: &Path, nodes: u16, frame_bytes: usize, writes: Writes) -> io::Result<()> {
     let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0))?;
     println!("{}", listener.local_addr()?.port());
     let mut leader = Leader {

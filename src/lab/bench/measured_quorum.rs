@@ -39,17 +39,9 @@ struct Cost {
 }
 
 impl MeasuredQuorum {
-    /// Starts `nodes` nodes on empty directories, and waits for a leader.
-    pub fn start(options: &Options, nodes: u16) -> Result<MeasuredQuorum, BenchError> {
-        MeasuredQuorum::start_until(options, nodes, &Interrupt::default())
-    }
-
-    /// The same. After an interrupt, the start and each measurement end with an error.
-    pub(crate) fn start_until(
-        options: &Options,
-        nodes: u16,
-        interrupt: &Interrupt,
-    ) -> Result<MeasuredQuorum, BenchError> {
+    /// Starts `nodes` nodes on empty directories, and waits for a leader. After an interrupt, the start and each measurement
+    /// end with an error.
+    pub(crate) fn start(options: &Options, nodes: u16, interrupt: &Interrupt) -> Result<MeasuredQuorum, BenchError> {
         let mut members = Members::start(plan(options, nodes), QuorumKind::Static, interrupt)?;
         all_alive(&mut members)?;
         let end = Instant::now() + LEADER_WITHIN;
@@ -65,13 +57,8 @@ impl MeasuredQuorum {
         Ok(MeasuredQuorum { members, serial: 0 })
     }
 
-    /// Loads the quorum, and says what it did and what it cost.
-    pub fn measure(&mut self, options: &Options, record_bytes: usize, load: Load) -> Result<Row, BenchError> {
-        Ok(self.measure_apart(options, record_bytes, load)?.0)
-    }
-
-    /// The same, with the client's part of the row's CPU-seconds.
-    pub(crate) fn measure_apart(
+    /// Loads the quorum. Returns its row, and the client's part of the row's CPU-seconds.
+    pub(crate) fn measure(
         &mut self,
         options: &Options,
         record_bytes: usize,
@@ -136,7 +123,7 @@ impl MeasuredQuorum {
         let clients_with_one_more = (load.in_flight % u64::from(load.clients)) as u32;
         let further = Further { interrupt: self.members.interrupt().clone(), clients_with_one_more };
         let (mut trouble, mut begin, mut end) = (None, Ok(Cost::default()), Ok(Cost::default()));
-        let summary = perf::run_with(&plan, &further, Prng::new(self.serial, 0), &mut |line| match line {
+        let summary = perf::run(&plan, &further, Prng::new(self.serial, 0), &mut |line| match line {
             Line::Begins => begin = self.cost(),
             Line::Ends if begin.is_ok() => end = self.cost(),
             Line::Trouble(what) => {

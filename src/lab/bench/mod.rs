@@ -23,8 +23,6 @@ pub(crate) mod limits;
 pub(crate) mod measured_quorum;
 pub(crate) mod run;
 
-pub use run::bench;
-
 use std::path::PathBuf;
 use std::time::Duration;
 

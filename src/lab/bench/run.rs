@@ -13,14 +13,6 @@ use crate::report::schema::bench::BenchRow;
 use crate::server::signals::Interrupt;
 use crate::sort::Sort;
 
-/// Measures all loads. `say` gets the name of the next one, the number of those done, and of all. It may end the bench.
-pub fn bench(
-    options: &Options,
-    say: impl FnMut(&str, usize, usize) -> ControlFlow<()>,
-) -> Result<Measured, BenchError> {
-    bench_apart(options, say, &[], &Interrupt::default(), &mut Further::default())
-}
-
 /// The measurements for which the released [`Measured`] has no field.
 #[derive(Default)]
 pub(crate) struct Further {
@@ -42,9 +34,11 @@ impl EarlierFloor {
     }
 }
 
-/// The same. The floor of a load in `earlier` writes as it did then, so that the two floors differ only by the machine's speed.
+/// Measures all loads. `say` gets the name of the next one, the number of those done, and of all. It may end the bench.
+///
+/// The floor of a load in `earlier` writes as it did then, so that the two floors differ only by the machine's speed.
 /// An interrupt ends the current measurement, which then does not count.
-pub(crate) fn bench_apart(
+pub(crate) fn bench(
     options: &Options,
     mut say: impl FnMut(&str, usize, usize) -> ControlFlow<()>,
     earlier: &[EarlierFloor],
@@ -85,7 +79,7 @@ fn measure_all(
     for &nodes in &options.nodes {
         let rates = disk::rates(&options.directory, nodes, options.seconds / 2, interrupt);
         further.disk.extend(&rates);
-        let mut quorum = MeasuredQuorum::start_until(options, nodes, interrupt)?;
+        let mut quorum = MeasuredQuorum::start(options, nodes, interrupt)?;
         for &record_bytes in &options.record_bytes {
             for &load in &options.loads {
                 let what =
@@ -101,8 +95,8 @@ fn measure_all(
                 let writes = same.map_or_else(|| floor.cheapest(ways(), interrupt), |earlier| Ok(earlier.writes))?;
                 let (mut rows, mut floors) = (Vec::new(), Vec::new());
                 let ended = (0..options.rounds).try_for_each(|_| -> Result<(), BenchError> {
-                    let of_floor = floor.measure_by(writes, interrupt)?;
-                    rows.push(quorum.measure_apart(options, record_bytes, load)?);
+                    let of_floor = floor.measure(writes, interrupt)?;
+                    rows.push(quorum.measure(options, record_bytes, load)?);
                     floors.push((of_floor, ()));
                     Ok(())
                 });

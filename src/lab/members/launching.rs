@@ -46,7 +46,7 @@ impl Members {
         interrupt: &Interrupt,
     ) -> Result<Members, SystemError> {
         plan.check_ports(plan.ids())?;
-        let mut members = Members::prepare_as(plan, kind)?;
+        let mut members = Members::prepare(plan, kind)?;
         members.interrupt = interrupt.clone();
         Ok(members)
     }

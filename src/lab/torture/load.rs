@@ -72,13 +72,8 @@ struct Ack {
 }
 
 impl Load {
-    /// Begins.
-    pub fn start(plan: Plan) -> io::Result<Load> {
-        Load::start_within(plan, None, Interrupt::default())
-    }
-
     /// Begins a load that waits for a consumer, if it has a window. An interrupt ends the load with an error.
-    pub(crate) fn start_within(plan: Plan, window: Option<Window>, interrupt: Interrupt) -> io::Result<Load> {
+    pub(crate) fn start(plan: Plan, window: Option<Window>, interrupt: Interrupt) -> io::Result<Load> {
         let drive = Drive::new(&plan.settings, plan.clients, Prng::new(plan.seed, 1))?;
         let (clock, is_over, (sender, acks)) = (drive.clock(), Arc::new(AtomicBool::new(false)), channel());
         let flag = Arc::clone(&is_over);

@@ -151,7 +151,7 @@ impl Torture {
             value_bytes: round.value_bytes,
             seed: prng.word(),
         };
-        let load = Load::start_within(plan, window, self.members.interrupt().clone());
+        let load = Load::start(plan, window, self.members.interrupt().clone());
         let load = load.map_err(|source| system("start the load", source))?;
         load.next_ack(load.now(), ACK_WITHIN).ok_or(RoundError::NoAck { within: ACK_WITHIN })?;
         self.members.pause(round.after)?;

@@ -111,11 +111,6 @@ impl TimeIndex {
         self.end
     }
 
-    /// The epoch of the first batch that was pushed.
-    pub fn first_epoch(&self) -> Option<Epoch> {
-        self.first_epoch
-    }
-
     fn make_room(&mut self) {
         if self.stretches.len() >= STRETCHES_MAX {
             self.merge_pairs();

@@ -65,18 +65,9 @@ fn replica_fetch_of(frame: &Bytes, version: i16, names: &Names) -> Option<Reques
     is_replica.then(|| translate::fetch(&asked, version, names).ok()).flatten()
 }
 
-/// The response to an observed request; `None` if the frame has another correlation id.
-pub fn answer(frame: &Bytes, asked: &PeerRequest, names: &Names) -> Option<Response> {
-    answer_after(None, frame, asked, names)
-}
-
-/// The same after an earlier response with this endpoint. Nearly all responses repeat it, and share its host name.
-pub(crate) fn answer_after(
-    known: Option<&Endpoint>,
-    frame: &Bytes,
-    asked: &PeerRequest,
-    names: &Names,
-) -> Option<Response> {
+/// The response to an observed request; `None` if the frame has another correlation id. Nearly all responses repeat the
+/// endpoint of an earlier one, and share its host name.
+pub(crate) fn answer(known: Option<&Endpoint>, frame: &Bytes, asked: &PeerRequest, names: &Names) -> Option<Response> {
     let mut fields = Fields { rest: frame };
     if fields.i32()? != asked.correlation {
         return None;

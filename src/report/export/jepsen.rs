@@ -22,13 +22,7 @@ use crate::history::operation::{Completion, Invocation, Operation, Outcome};
 use crate::history::released::stored_offset;
 use crate::history::value;
 use crate::report::export::processes::{OperationEvent, OperationStep, Processes, has_model, is_write_in_doubt};
-use crate::trace::Event;
 use crate::trace::typed::{Fault, Kind, TypedEvent};
-
-/// The history of a trace.
-pub fn export(events: &[Event]) -> String {
-    write(&TypedEvent::all(events))
-}
 
 pub(super) fn write(events: &[TypedEvent<'_>]) -> String {
     let mut lines = Lines::default();

@@ -24,11 +24,6 @@ use crate::trace::core_log::LogLine;
 use crate::trace::typed::{Kind, TypedEvent};
 use crate::trace::{Event, EventId, Place, words};
 
-/// The trace events of a trace.
-pub fn export(events: &[Event]) -> String {
-    write(&TypedEvent::all(events), &[])
-}
-
 /// The same, with a track for the log lines of each node that has any.
 pub(super) fn write(events: &[TypedEvent<'_>], log: &[LogLine]) -> String {
     let mut processes = Processes::of(events);

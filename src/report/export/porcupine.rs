@@ -26,12 +26,7 @@ use crate::report::export::processes::{OperationEvent, Processes, has_model};
 use crate::report::schema::compact;
 use crate::time::Instant;
 use crate::trace::typed::{Kind, TypedEvent};
-use crate::trace::{Event, Place, words};
-
-/// The history of a trace.
-pub fn export(events: &[Event]) -> String {
-    write(&TypedEvent::all(events))
-}
+use crate::trace::{Place, words};
 
 pub(super) fn write(events: &[TypedEvent<'_>]) -> String {
     let end = events.last().map_or(Instant::ZERO, |event| event.at);

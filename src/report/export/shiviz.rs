@@ -19,15 +19,10 @@ use std::collections::BTreeMap;
 use std::fmt::Write;
 
 use crate::trace::typed::{Kind, TypedEvent};
-use crate::trace::{Event, EventId, Place, words};
+use crate::trace::{EventId, Place, words};
 
 /// A vector clock.
 type Clock = BTreeMap<Place, u64>;
-
-/// The log of a trace.
-pub fn export(events: &[Event]) -> String {
-    write(&TypedEvent::all(events))
-}
 
 pub(super) fn write(events: &[TypedEvent<'_>]) -> String {
     let is_violation = |event: &TypedEvent<'_>| matches!(event.kind, Kind::Violated(_));

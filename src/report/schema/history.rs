@@ -151,21 +151,12 @@ pub(crate) struct UndecidedKey {
 /// One history of `check`, with the verdicts on its keys and its availability.
 pub(crate) type CheckedHistory = Joined<Joined<HistoryVerdict, KeyVerdicts>, MeasuredKey>;
 
-/// [`CheckOutput`], with the further keys of each history.
+/// `check --output-format json`.
 #[derive(Serialize)]
-pub(crate) struct CheckOutputWithKeys {
+pub(crate) struct CheckOutput {
     /// Each has the keys of `HistoryVerdict`, `KeyVerdicts` and `MeasuredKey`.
     pub histories: Vec<CheckedHistory>,
     /// The counts of all histories.
-    pub total: CheckTotal,
-}
-
-/// `check --output-format json`.
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-pub struct CheckOutput {
-    /// The histories, in the order of the command line.
-    pub histories: Vec<HistoryVerdict>,
-    /// All of them together.
     pub total: CheckTotal,
 }
 

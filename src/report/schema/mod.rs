@@ -135,7 +135,7 @@ mod tests {
     fn fields_are_written_in_alphabetical_order() {
         assert!(is_alphabetical::<run::RunVerdict>() && is_alphabetical::<run::RunOutput>());
         assert!(is_alphabetical::<history::HistoryVerdict>() && is_alphabetical::<history::CoreOperation>());
-        assert!(is_alphabetical::<history::CheckOutput>() && is_alphabetical::<history::UnreadableFile>());
+        assert!(is_alphabetical::<history::UnreadableFile>());
         assert!(is_alphabetical::<sweep::SweepOutput>() && is_alphabetical::<sweep::FailureOutput>());
         assert!(is_alphabetical::<sweep::FailureLine>());
         assert!(is_alphabetical::<sweep::ShardLine>() && is_alphabetical::<sweep::ScenarioLine>());

@@ -13,8 +13,6 @@ use crate::trace::{Event, Place};
 /// The events before a violation, and the violation.
 pub struct Past<'e> {
     /// The last one is the violation.
-    pub events: &'e [Event],
-    /// The same events.
     pub(crate) trace: Vec<TypedEvent<'e>>,
     tracks: BTreeMap<u32, BTreeMap<Field, Track>>,
     pub(crate) states: &'e NodeStates,
@@ -31,7 +29,7 @@ impl<'e> Past<'e> {
         let mut trace = TypedEvent::all_with(events, &states.operations);
         let last = trace.iter().rposition(|event| matches!(event.kind, Kind::Violated(_)))?;
         trace.truncate(last + 1);
-        Some(Past { events: &events[..=last], tracks: tracks::of(&trace), trace, states })
+        Some(Past { tracks: tracks::of(&trace), trace, states })
     }
 
     /// The index of the violation.

@@ -14,24 +14,21 @@
 //! - operations complete in the order they were pushed;
 //! - after the first error nothing more is carried out (R9).
 
-use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::sync::mpsc::{Receiver, Sender, TryRecvError, channel};
 use std::thread::JoinHandle;
 use std::{io, thread};
 
-use bytes::Bytes;
 use mio::Waker;
 
-use crate::log::{DiskSeq, FileOp, FileQueue, FileRange, QueuedOp};
+use crate::log::{DiskSeq, FileOp, FileQueue, QueuedOp};
 use crate::node::metrics::Histogram;
 use crate::server::data::background::Background;
-use crate::server::data::files::{DataDirectory, FileError, read_range};
+use crate::server::data::files::{DataDirectory, FileError};
 
 /// A node's disk. Operations are pushed, then [`Disk::work`] is called once the frames of the turn have left.
 #[derive(Debug)]
 pub struct Disk {
-    root: PathBuf,
     queue: FileQueue,
     /// Disk operations in `queue`, each of which is one or more file operations.
     waiting: usize,
@@ -75,7 +72,6 @@ impl Disk {
         let shared = Arc::clone(&background);
         let raises = named("kraftbed-point").spawn(move || shared.serve(twin, &waker))?;
         Ok(Disk {
-            root: directory.root().to_path_buf(),
             queue: FileQueue::default(),
             waiting: 0,
             directory: Some(directory),
@@ -160,16 +156,6 @@ impl Disk {
     pub fn syncs(&self) -> &Histogram {
         &self.syncs
     }
-
-    /// Reads a range, outside the order of operations; `None` when there is no such file.
-    pub fn read(&self, range: FileRange) -> Result<Option<Bytes>, FileError> {
-        read_range(&self.root, range)
-    }
-
-    /// Where the files are.
-    pub fn root(&self) -> &Path {
-        &self.root
-    }
 }
 
 impl Drop for Disk {
@@ -209,16 +195,20 @@ fn serve_jobs(jobs: &Receiver<Job>, background: &Background, reports: &Sender<Re
 #[expect(clippy::disallowed_methods, reason = "a real directory is looked at")]
 mod tests {
     use std::fs;
+    use std::path::PathBuf;
     use std::sync::atomic::{AtomicU32, Ordering};
     use std::time::Duration;
 
+    use bytes::Bytes;
     use mio::{Events, Poll, Token};
 
     use super::*;
     use crate::ids::{DirectoryId, Offset, ReplicaId};
+    use crate::log::FileRange;
     use crate::log::recovery::RecoveryOptions;
     use crate::log::{CLUSTER_METADATA_ID, Demand, FileName, Layout, MetaProperties, Recovery};
     use crate::prng::Prng;
+    use crate::server::data::files::read_range;
 
     /// A directory of its own for each test, removed at the end.
     struct Scratch(PathBuf);
@@ -256,22 +246,22 @@ mod tests {
         (Disk::start(DataDirectory::open(&scratch.0).unwrap(), waker).unwrap(), poll)
     }
 
-    fn content(disk: &Disk) -> Option<Bytes> {
-        disk.read(FileRange { file: SEGMENT, at: 0, length: 1 << 40 }).unwrap()
+    fn content(scratch: &Scratch) -> Option<Bytes> {
+        read_range(&scratch.0, FileRange { file: SEGMENT, at: 0, length: 1 << 40 }).unwrap()
     }
 
     #[test]
     fn a_lone_operation_is_durable_when_work_returns() {
         let scratch = Scratch::new();
         let (mut disk, _poll) = disk(&scratch);
-        assert_eq!(content(&disk), None);
+        assert_eq!(content(&scratch), None);
         let mut done = Vec::new();
         for operation in [write(0, &[b"one", b"", b"two"]), sync(1)] {
             disk.push(operation);
         }
         disk.work(&mut done).unwrap();
         assert_eq!((done, disk.has_work()), (vec![DiskSeq(1)], false));
-        assert_eq!(content(&disk).as_deref(), Some(&b"onetwo"[..]));
+        assert_eq!(content(&scratch).as_deref(), Some(&b"onetwo"[..]));
     }
 
     #[test]
@@ -290,7 +280,7 @@ mod tests {
         assert_eq!(done.last(), Some(&DiskSeq(2)), "what came later was not part of the job");
         disk.work(&mut done).unwrap();
         assert_eq!((done.last(), done.is_sorted()), (Some(&DiskSeq(3)), true));
-        assert_eq!(content(&disk).as_deref(), Some(&b"onetwothree"[..]));
+        assert_eq!(content(&scratch).as_deref(), Some(&b"onetwothree"[..]));
     }
 
     fn await_thread(disk: &mut Disk, poll: &mut Poll, done: &mut Vec<DiskSeq>) {
@@ -313,7 +303,7 @@ mod tests {
         disk.hand_over();
         assert!(disk.directory.is_none());
         await_thread(&mut disk, &mut poll, &mut done);
-        assert_eq!((done, content(&disk).as_deref()), (vec![DiskSeq(1)], Some(&b"one"[..])));
+        assert_eq!((done, content(&scratch).as_deref()), (vec![DiskSeq(1)], Some(&b"one"[..])));
     }
 
     #[test]

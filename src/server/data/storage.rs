@@ -132,11 +132,6 @@ fn configuration(
 }
 
 /// Formats the directories that a properties file names. The text is for stdout.
-pub fn format(file: &Path, wishes: &FormatOptions, warn: &dyn Fn(&str)) -> Result<String, StorageError> {
-    format_directories(file, wishes, &InitialVoters::Unsaid, warn)
-}
-
-/// As [`format()`], with a flag for dynamic quorums.
 pub(crate) fn format_directories(
     file: &Path,
     wishes: &FormatOptions,
@@ -309,13 +304,9 @@ pub struct Info {
     pub problems: Vec<String>,
 }
 
-/// Looks at the directories that a properties file names. (Kafka: `StorageTool.infoCommand`.)
-pub fn info(file: &Path, warn: &dyn Fn(&str)) -> Result<Info, StorageError> {
-    info_with_voters(file, warn).map(|(info, _)| info)
-}
-
-/// The same, and the voters that the files name, if the properties have no static list.
-pub(crate) fn info_with_voters(file: &Path, warn: &dyn Fn(&str)) -> Result<(Info, Option<String>), StorageError> {
+/// Looks at the directories that a properties file names. The text has the voters in their files, if the properties have no
+/// static list. (Kafka: `StorageTool.infoCommand`.)
+pub(crate) fn info(file: &Path, warn: &dyn Fn(&str)) -> Result<(Info, Option<String>), StorageError> {
     let read = configuration(file, &[], warn)?;
     let (mut info, mut first) = (Info::default(), None);
     for root in directories(&read.config) {

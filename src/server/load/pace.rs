@@ -20,14 +20,6 @@ impl Pace {
         if throughput < 0.0 { Pace::Unlimited } else { Pace::PerSecond(throughput) }
     }
 
-    /// One of `parts` equal parts of the pace.
-    pub fn part(self, parts: usize) -> Pace {
-        match self {
-            Pace::Unlimited => Pace::Unlimited,
-            Pace::PerSecond(rate) => Pace::PerSecond(rate / parts as f64),
-        }
-    }
-
     /// The turns of one of several clients, which share this pace.
     pub(crate) fn of_client(self, client: u32, clients: u32) -> Schedule {
         Schedule { pace: self, client: client.into(), clients: clients.into() }
@@ -102,7 +94,6 @@ mod tests {
         let start = Instant(5_000_000);
         assert_eq!(pace.due(start, 3), Instant(8_000_000));
         assert_eq!(pace.due_by(start, Instant(8_000_001)), 4);
-        assert_eq!(pace.part(2).due(start, 3), Instant(11_000_000));
         assert_eq!(Pace::of(-1.0).due_by(start, start), u64::MAX);
         assert_eq!(Pace::of(f64::INFINITY).due_by(start, Instant(8_000_000)), u64::MAX);
         assert_eq!((Pace::of(0.0).due_by(start, Instant(9_000_000)), Pace::of(0.0).due(start, 1).0), (1, u64::MAX));

@@ -124,17 +124,7 @@ pub struct Summary {
 }
 
 /// Runs the test. `say` gets the messages of the running test.
-pub fn run(plan: &Plan, prng: Prng, say: &mut dyn FnMut(Line)) -> Result<Summary, ReadError> {
-    run_with(plan, &Further::default(), prng, say)
-}
-
-/// As [`run`].
-pub(crate) fn run_with(
-    plan: &Plan,
-    further: &Further,
-    prng: Prng,
-    say: &mut dyn FnMut(Line),
-) -> Result<Summary, ReadError> {
+pub(crate) fn run(plan: &Plan, further: &Further, prng: Prng, say: &mut dyn FnMut(Line)) -> Result<Summary, ReadError> {
     let mut test = Test::new(plan, further, prng)?;
     let from = match plan.after.is_reading() {
         true => Some(test.reader()?.end()?),

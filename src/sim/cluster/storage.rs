@@ -105,7 +105,7 @@ impl Cluster<'_> {
             Some(seq) => {
                 let state = &mut self.hosts[host];
                 state.disk.complete(seq);
-                state.marks.complete_beside(&state.disk, &state.background);
+                state.marks.complete(&state.disk, &state.background);
                 state.synced_ends.note(state.clock.read(self.now).monotonic, state.marks.view().durable_end());
                 let has_recovered = was_damaged && state.marks.damage == Damage::None;
                 let has_cut_log = std::mem::take(&mut state.has_cut_log);

@@ -80,5 +80,5 @@ pub(crate) mod voters;
 pub(crate) mod workload;
 
 pub use assignment::{Cores, ForeignNodes};
-pub use core::{Core, CoreError, Pipe, Rule};
+pub use core::{Core, CoreError, Rule};
 pub use node::Foreign;

@@ -118,12 +118,6 @@ pub fn listener(id: HostId) -> Listener {
     Listener { name: "PLAINTEXT".into(), endpoint: Endpoint::new(&format!("n{}", id.0), PORT) }
 }
 
-/// The host that listens at an endpoint at the start of a run.
-pub fn host_at(endpoint: &Endpoint, hosts: usize) -> Option<HostId> {
-    let number: u32 = endpoint.host.strip_prefix('n')?.parse().ok()?;
-    ([PORT, CLIENT_PORT].contains(&endpoint.port) && (number as usize) < hosts).then_some(HostId(number))
-}
-
 /// The effects that a power loss may have under this plan's faults.
 pub(crate) fn crash_model(plan: &Plan) -> CrashModel {
     let is_on = |kind| plan.faults.contains_key(&kind);

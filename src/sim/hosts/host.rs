@@ -7,7 +7,7 @@ use std::time::Duration;
 use bytes::Bytes;
 use litemap::LiteMap;
 
-use crate::log::{BackgroundQueue, FileName, FileOp, FileRange, Gone, LoadId, QueuedOp, Recovery};
+use crate::log::{BackgroundQueue, FileName, FileOp, FileRange, Gone, LoadId, QueuedOp};
 use crate::node::Node;
 use crate::node::start::Decision;
 use crate::prng::Prng;
@@ -140,8 +140,6 @@ pub enum State {
 pub struct Boot {
     /// The next operations: those that format an empty directory, and then the repairs.
     pub format: VecDeque<FileOp>,
-    /// The simulator does not use this released field.
-    pub recovery: Option<Recovery>,
     /// Repairs carried out so far.
     pub repairs: u64,
 }

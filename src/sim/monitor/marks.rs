@@ -266,13 +266,9 @@ impl Marks {
         RecordBatch::parse(&disk.read(range)).ok()
     }
 
-    /// Handles the completion of a disk operation: no power loss may undo it or an earlier one. Index files are exempt.
-    pub fn complete(&mut self, disk: &Disk) {
-        self.complete_beside(disk, &BackgroundQueue::default());
-    }
-
-    /// The same while these operations are left in the background. No completion covers an unfinished raise of the recovery point.
-    pub(crate) fn complete_beside(&mut self, disk: &Disk, background: &BackgroundQueue) {
+    /// Handles the completion of a disk operation: no power loss may undo it or an earlier one. Index files are exempt, and so is
+    /// a raise of the recovery point that is left in the background.
+    pub(crate) fn complete(&mut self, disk: &Disk, background: &BackgroundQueue) {
         if self.lapse.is_some() {
             return;
         }

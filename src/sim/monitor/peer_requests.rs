@@ -64,7 +64,7 @@ impl PeerRequests {
         // An answer that cannot be read ends its request, too. Otherwise no later answer would be read.
         let ended = frame.first_chunk().and_then(|number| self.end(host, connection, i32::from_be_bytes(*number)));
         let Some(Waiting::Request(asked)) = ended else { return PeerMessage::Nothing };
-        let Some(response) = peer_request::answer_after(self.endpoint.as_ref(), frame, &asked, &self.names) else {
+        let Some(response) = peer_request::answer(self.endpoint.as_ref(), frame, &asked, &self.names) else {
             return PeerMessage::Nothing;
         };
         if response.endpoint.is_some() && response.endpoint != self.endpoint {

@@ -23,7 +23,7 @@ use crate::sim::queue::Queue;
 use crate::sim::scheduled::{ClusterEvent, Scheduled};
 use crate::time::Instant;
 
-pub use crate::sim::cluster::faults::held::{Held, Impaired, Link};
+pub use crate::sim::cluster::faults::held::{Held, Link};
 
 impl Host {
     /// Changes the drift of a node's clocks, and its timer with it.

@@ -100,11 +100,6 @@ impl Settle {
         }
     }
 
-    /// Whether the faults are over.
-    pub fn has_begun(&self) -> bool {
-        self.began.is_some()
-    }
-
     /// Whether the run is over.
     pub fn is_over(&self) -> bool {
         self.ended.is_some()

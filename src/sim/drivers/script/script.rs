@@ -29,11 +29,6 @@ impl Script {
         Script { progress, stream, first_commit: None, missed: Missed::default() }
     }
 
-    /// Whether all steps are done.
-    pub fn is_done(&self) -> bool {
-        self.progress.is_done()
-    }
-
     /// Records the high watermark and the log end of a node.
     pub fn reached(&mut self, host: HostId, high_watermark: Option<Offset>, log_end: Offset) {
         self.progress.reached(host, high_watermark, log_end);
