@@ -13,12 +13,12 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-#[path = "bundle/checkout.rs"]
+#[path = "embedded/checkout.rs"]
 mod checkout;
 #[path = "digest.rs"]
 #[expect(dead_code, reason = "the script needs only a part of it")]
 mod digest;
-#[path = "bundle/topics.rs"]
+#[path = "embedded/topics.rs"]
 mod topics;
 
 use digest::Digest;

@@ -4,10 +4,10 @@
 //! the program does not use it, so list only what a test needs.
 
 pub mod adapters {
-    pub use crate::foreign::built_in::command as built_in_command;
-    pub use crate::foreign::process::Process;
-    pub use crate::foreign::runner::{fit, open, refusal, run};
-    pub use crate::foreign::tape::compare;
+    pub use crate::adapters::build::built_in::command as built_in_command;
+    pub use crate::adapters::processes::process::Process;
+    pub use crate::adapters::processes::tape::compare;
+    pub use crate::adapters::runner::{fit, open, refusal, run};
 }
 
 pub mod campaign {
@@ -74,9 +74,9 @@ pub mod history {
 }
 
 pub mod history_files {
-    pub use crate::recorded::check::{check_file, facts};
-    pub use crate::recorded::decisions::{Limits, decide_all};
-    pub use crate::recorded::reading::{Loaded, Watch, load};
+    pub use crate::history_files::check::{check_file, facts};
+    pub use crate::history_files::decisions::{Limits, decide_all};
+    pub use crate::history_files::reading::{Loaded, Watch, load};
 }
 
 pub mod log {
@@ -137,8 +137,8 @@ pub mod raft {
 }
 
 pub mod real_quorum {
-    pub use crate::lab::relay::Relay;
-    pub use crate::lab::torture::disks::{batches as stored_batches, difference};
+    pub use crate::real_quorum::relay::Relay;
+    pub use crate::real_quorum::torture::disks::{batches as stored_batches, difference};
 }
 
 pub mod record {
@@ -187,9 +187,9 @@ pub mod server {
 
 pub mod sim {
     pub use crate::sim::HostId;
-    pub use crate::sim::foreign::assignment::{Cores, ForeignNodes, settings_for};
-    pub use crate::sim::foreign::core::{Core, Pipe, Rule};
-    pub use crate::sim::foreign::turns::wait;
+    pub use crate::sim::adapter_protocol::assignment::{Cores, ForeignNodes, settings_for};
+    pub use crate::sim::adapter_protocol::core::{Core, Pipe, Rule};
+    pub use crate::sim::adapter_protocol::turns::wait;
     pub use crate::sim::runner::{RunOptions, run_with};
     pub use crate::sim::world::finish::Finished;
     pub use crate::sim::world::size::WorldSize;
@@ -197,7 +197,7 @@ pub mod sim {
 }
 
 pub mod text {
-    pub use crate::plain::word;
+    pub use crate::text::plain::word;
 }
 
 pub mod trace {

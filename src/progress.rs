@@ -9,7 +9,7 @@ use std::fmt::Display;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 
-use crate::plain::counted;
+use crate::text::plain::counted;
 
 /// A task, which ends when the value is dropped.
 #[must_use]

@@ -13,7 +13,7 @@ use std::pin::pin;
 use std::task::Poll;
 use std::time::{Duration, Instant};
 
-use crate::foreign::limits::{self, OVERTIME};
+use crate::adapters::processes::limits::{self, OVERTIME};
 
 /// Does the work on a thread for each worker, under this time limit. Returns false if a thread has panicked.
 pub(crate) fn on_threads<Worker: Send>(
@@ -201,7 +201,7 @@ mod tests {
             admission.run(takes_turns).await;
             ended.borrow_mut().push(name);
         };
-        crate::sim::foreign::turns::in_turn([run('a', 9), run('b', 5), run('c', 1)]);
+        crate::sim::adapter_protocol::turns::in_turn([run('a', 9), run('b', 5), run('c', 1)]);
         assert_eq!(ended.take(), "abc");
     }
 }

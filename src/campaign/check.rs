@@ -1,3 +1,3 @@
 //! Checks a recorded history for linearizability, as `kraftbed check` does. The [first page](crate#checking-a-history) has an example.
 
-pub use crate::recorded::check::{Checked, Options, Unreadable, Verdict, check};
+pub use crate::history_files::check::{Checked, Options, Unreadable, Verdict, check};

@@ -2,11 +2,11 @@
 
 use std::collections::BTreeMap;
 
+use crate::adapters::runner;
 use crate::campaign::known::{FindingList, ListedFinding, ShownBy};
 use crate::campaign::library::Library;
 use crate::campaign::sweep::plan_for;
 use crate::campaign::{Named, play};
-use crate::foreign::runner;
 use crate::outcome::Verdict;
 use crate::plant::Plants;
 use crate::progress::Task;

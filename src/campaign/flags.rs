@@ -3,9 +3,9 @@
 use std::collections::BTreeSet;
 use std::os::unix::ffi::OsStrExt;
 
+use crate::adapters::name::{Kafka, with_patch};
 use crate::campaign::FindingList;
 use crate::digest::Digest;
-use crate::foreign::name::{Kafka, with_patch};
 use crate::plant::Plants;
 use crate::report::schema::flags::{FlagsOfRun, KnownFlag, RunFlags};
 use crate::scenario::Scenario;

@@ -5,11 +5,11 @@ use std::time::Duration;
 
 use crate::campaign::library::Named;
 use crate::campaign::sweep::{Failure, SweepSettings, Update, run_sweep};
-use crate::plain::counted;
 use crate::plant::{Plant, Plants};
 use crate::progress::Task;
 use crate::scenario::quorum_keys::OperatorKeys;
 use crate::scenario::snapshot_keys::SnapshotKeys;
+use crate::text::plain::counted;
 
 /// How to hunt.
 #[derive(Debug)]

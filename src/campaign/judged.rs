@@ -5,12 +5,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::adapters::runner;
 use crate::campaign::known::FindingList;
 use crate::campaign::known::met::{MetFinding, Recognised};
 use crate::campaign::sweep::{Sweep, SweepSettings, plan_for};
 use crate::check::counter::{Counter, KnownPair};
 use crate::check::{Violation, descriptions};
-use crate::foreign::runner;
 use crate::outcome::Outcome;
 
 /// Counts one run. It was made once more for each known finding: `violations` are those of all attempts, `outcome` is the last.

@@ -28,22 +28,22 @@ use std::path::{Path, PathBuf};
 use serde::Deserialize;
 use serde_json::Value;
 
+use crate::adapters::lists::{self, Version};
 use crate::campaign::Named;
 use crate::campaign::known::assessment::{Assessment, UnhandledFinding};
 use crate::campaign::known::met::{LastRun, MetFinding, Recognised};
 use crate::campaign::known::reading::{parse, read, shipped};
 use crate::campaign::known::versions::Versions;
 use crate::check::{Details, Fact, Violation, kinds};
-use crate::foreign::lists::{self, Version};
 use crate::outcome::{Outcome, Verdict};
-use crate::plain::counted;
 use crate::report::schema::sweep::KnownViolation;
 use crate::scenario::Scenario;
 use crate::scenario::drawn::Plan;
 use crate::scenario::power_loss::PowerLoss;
-use crate::sim::foreign::core::{split_settings, with_setting};
-use crate::sim::foreign::turns::wait;
+use crate::sim::adapter_protocol::core::{split_settings, with_setting};
+use crate::sim::adapter_protocol::turns::wait;
 use crate::sim::monitor::circumstances;
+use crate::text::plain::counted;
 
 /// The findings of a file, or of several.
 #[derive(Clone, Debug, Default, Deserialize)]

@@ -9,20 +9,20 @@ use std::path::{Path, PathBuf};
 
 use serde_json::Value;
 
-use crate::bundle;
+use crate::adapters;
+use crate::adapters::runner;
 use crate::campaign::main_faults;
 use crate::campaign::store::{files, results};
 use crate::check;
 use crate::digest::Digest;
-use crate::encoding;
-use crate::foreign;
-use crate::foreign::runner;
-use crate::limited;
+use crate::embedded;
+use crate::os::limited_read;
 use crate::scenario::drawn::Plan;
 use crate::scenario::{Fault, Scenario, ScenarioError};
-use crate::sim::foreign::CoreError;
-use crate::sim::foreign::faults::without_effect;
+use crate::sim::adapter_protocol::CoreError;
+use crate::sim::adapter_protocol::faults::without_effect;
 use crate::sort::Sort;
+use crate::text::encoding;
 
 /// A scenario and the file it came from.
 #[derive(Clone, Debug)]
@@ -71,7 +71,7 @@ pub(crate) fn fit_to_cores(
     }
     scenarios.iter().flat_map(|named| named.scenario.step_warnings()).for_each(|warning| tell(&warning));
     let cores: BTreeSet<&str> = scenarios.iter().flat_map(|named| named.scenario.cores()).collect();
-    cores.into_iter().try_for_each(|core| foreign::open(core, tell))?;
+    cores.into_iter().try_for_each(|core| adapters::open(core, tell))?;
     if let Some(why) = scenarios.iter().find_map(refuse_upgrade) {
         return Err(CoreError::Silent(why));
     }
@@ -125,7 +125,7 @@ pub(crate) fn fit_to_cores(
 
 /// Why the upgrade of a scenario cannot be played, if it has one.
 fn refuse_upgrade(named: &Named) -> Option<String> {
-    let to = crate::plain::word(named.scenario.upgrade()?);
+    let to = crate::text::plain::word(named.scenario.upgrade()?);
     match named.scenario.cores().next() {
         Some(_) => runner::refusal_of_upgrade(&named.scenario.plan(1, &named.name)),
         None => {
@@ -346,7 +346,7 @@ pub(crate) fn is_shipped(scenario: &Scenario) -> bool {
 
 /// Path and text of the repository's scenarios, sorted by path.
 fn built_in() -> impl Iterator<Item = (&'static str, &'static str)> {
-    bundle::below(FOLDER).filter(|(path, _)| path.ends_with(".json") && *path != "schema.json")
+    embedded::below(FOLDER).filter(|(path, _)| path.ends_with(".json") && *path != "schema.json")
 }
 
 /// The scenarios of a folder, except those in a folder `planted`, `cores` or `mistakes` below it. If the folder itself has
@@ -373,7 +373,7 @@ fn holds_a_scenario(path: &Path) -> bool {
 }
 
 fn is_scenario(path: &Path) -> bool {
-    let bytes = match limited::read(path, FILE_MEBIBYTES_MAX) {
+    let bytes = match limited_read::read(path, FILE_MEBIBYTES_MAX) {
         Ok(bytes) => bytes,
         // Such a file is more likely the data of another program.
         Err(error) => return error.kind() != io::ErrorKind::FileTooLarge,
@@ -400,7 +400,7 @@ pub fn read(path: &Path) -> Result<String, LoadError> {
 
 fn read_at_most(path: &Path, mebibytes_max: u64) -> Result<String, LoadError> {
     let fail = |error| LoadError::Io { path: path.to_owned(), error };
-    let bytes = limited::read(path, mebibytes_max).map_err(fail)?;
+    let bytes = limited_read::read(path, mebibytes_max).map_err(fail)?;
     let text = encoding::decode(&bytes).map_err(|garbled| {
         let line = garbled.before.matches('\n').count() + 1;
         fail(io::Error::new(io::ErrorKind::InvalidData, format!("line {line}: {garbled}")))

@@ -6,8 +6,8 @@
 
 use std::collections::BTreeMap;
 
+use crate::adapters::runner;
 use crate::check::counter::Counter;
-use crate::foreign::runner;
 use crate::outcome::Outcome;
 use crate::scenario::{Fault, Scenario};
 

@@ -3,8 +3,8 @@
 //! The seed is run once more with metadata in order. Both runs make the same draws, and are equal up to the first power loss whose
 //! result the stricter model forbids: see [`crate::sim::image`].
 
+use crate::adapters::runner;
 use crate::campaign::sweep::{Failure, SweepSettings, plan_for};
-use crate::foreign::runner;
 use crate::outcome::{Outcome, Verdict};
 use crate::report::schema::disks::OrderedRun;
 use crate::scenario::FaultKind;

@@ -15,19 +15,20 @@ use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use std::sync::mpsc;
 use std::time::Instant;
 
+use crate::adapters;
+use crate::adapters::name::{CoreName, is_command, with_patch};
+use crate::adapters::processes::limits;
 use crate::campaign::attempts::run_with_cures;
 use crate::campaign::sweep::{Sweep, SweepSettings, WORLDS_EACH};
 use crate::campaign::{FindingList, Named};
-use crate::foreign::name::{CoreName, is_command, with_patch};
-use crate::foreign::{self, limits};
 use crate::outcome::Exit;
 use crate::progress::Task;
 use crate::report::index::baseline::Baseline;
 use crate::report::index::release::Frequency;
 use crate::report::index::{Index, Run};
 use crate::report::schema::shards::ReleaseRuns;
-use crate::sim::foreign::core::{split_settings, with_setting};
-use crate::sim::foreign::turns::in_turn;
+use crate::sim::adapter_protocol::core::{split_settings, with_setting};
+use crate::sim::adapter_protocol::turns::in_turn;
 use crate::sort::Sort;
 
 /// Marks the findings that have risen. A user's baseline or list replaces this comparison, and a failed sweep needs none.
@@ -71,7 +72,7 @@ pub(crate) fn compare(
         }
         while let Some(core) = unopened.pop_first() {
             tell(&format!("repeating runs with {core}, to compare how often it shows the known findings"));
-            foreign::open(core, tell).map_err(|error| error.to_string())?;
+            adapters::open(core, tell).map_err(|error| error.to_string())?;
         }
         let met = repeat(batch, &released, deadline, interrupted).ok_or("one of its runs did not end in time")?;
         for (run, findings) in met {

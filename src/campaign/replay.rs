@@ -3,13 +3,14 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
+use crate::adapters::processes::limits;
+use crate::adapters::{Tape, runner};
 use crate::campaign::attempts::is_silent;
 use crate::campaign::sweep::{Failure, SweepSettings, Update, plan_for};
-use crate::foreign::{Tape, limits, runner};
 use crate::progress::Task;
 use crate::scenario::drawn::Plan;
 use crate::sim::RunOptions;
-use crate::sim::foreign::turns::wait;
+use crate::sim::adapter_protocol::turns::wait;
 use crate::sim::runner::{Played, Runner};
 use crate::trace::recorder::Trace;
 use crate::trace::states::NodeStates;

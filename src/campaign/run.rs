@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
+use crate::adapters::runner;
 use crate::check::property::Property;
-use crate::foreign::runner;
 use crate::scenario::Scenario;
-use crate::sim::foreign::turns::wait;
+use crate::sim::adapter_protocol::turns::wait;
 use crate::sim::runner::Runner;
 use crate::sim::{Finished, RunOptions};
 

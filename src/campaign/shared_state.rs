@@ -2,7 +2,7 @@
 //!
 //! The seed is run once more with a process for each node. Without shared state, that run is the same.
 
-use crate::foreign::{builds, runner};
+use crate::adapters::{builds, runner};
 use crate::outcome::{Outcome, Verdict};
 use crate::scenario::core_settings::{CoreSetting, with_setting};
 use crate::scenario::drawn::Plan;

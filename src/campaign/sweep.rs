@@ -17,6 +17,7 @@ use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::sync::{Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
+use crate::adapters::{self, builds, runner};
 use crate::campaign::admission::{Admission, on_threads};
 use crate::campaign::attempts::{Made, run_with_cures};
 use crate::campaign::judged;
@@ -30,7 +31,6 @@ use crate::campaign::schedule::Schedule;
 use crate::campaign::store::files::WriteError;
 use crate::check::counter::Counter;
 use crate::check::{Detailed, Details, Violation};
-use crate::foreign::{self, builds, runner};
 use crate::outcome::missed::MissedStep;
 use crate::outcome::{Exit, Outcome, Verdict};
 use crate::plant::Plants;
@@ -42,7 +42,7 @@ use crate::report::schema::sweep::KnownViolation;
 use crate::scenario::FaultKind;
 use crate::scenario::drawn::Plan;
 use crate::scenario::fault::Severity;
-use crate::sim::foreign::turns::in_turn;
+use crate::sim::adapter_protocol::turns::in_turn;
 use crate::sim::{Finished, RunOptions};
 use crate::trace::states::NodeStates;
 
@@ -372,7 +372,7 @@ impl Sweeper<'_> {
         if let Some(failure) = entry.trouble.as_deref().filter(|_| has_failed_anew) {
             self.failed_anew.fetch_add(1, Ordering::Relaxed);
             (self.report)(Update::Failed(&named, entry.seed, failure));
-        } else if foreign::misfit(&made.outcome).is_some() {
+        } else if adapters::misfit(&made.outcome).is_some() {
             self.has_misfit.store(true, Ordering::Relaxed);
         } else if let Some((finished, states)) = made.undecided.as_deref() {
             (self.report)(Update::Undecided(&named, finished, states));

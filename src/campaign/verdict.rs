@@ -6,13 +6,13 @@ use crate::campaign::store::files::WriteError;
 use crate::campaign::store::purpose::Purpose;
 use crate::campaign::store::{index, outputs};
 use crate::outcome::Exit;
-use crate::plain::counted;
 use crate::report::index::baseline::{Baseline, Comparison};
 use crate::report::index::json::Additions;
 use crate::report::index::{Index, RunFailure, untested};
 use crate::report::junit;
 use crate::report::schema::shards::Stop;
-use crate::sim::foreign::core::is_misfit;
+use crate::sim::adapter_protocol::core::is_misfit;
+use crate::text::plain::counted;
 
 /// A sweep, or its joined shards, with the verdict.
 pub(crate) struct JudgedSweep {

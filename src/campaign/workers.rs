@@ -1,6 +1,6 @@
 //! The threads of a search that makes its runs in many small batches.
 
-use crate::foreign::pool::{self, Lent};
+use crate::adapters::processes::pool::{self, Lent};
 
 /// Keeps the processes of other cores from one batch to the next, because some take seconds to start.
 #[derive(Default)]

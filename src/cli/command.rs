@@ -7,7 +7,8 @@ use std::process::ExitCode;
 use clap::error::{ContextKind, ContextValue};
 use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
 
-use crate::bundle;
+use crate::adapters::builds;
+use crate::adapters::processes::pool;
 use crate::campaign::store::build;
 use crate::cli::histories::check;
 use crate::cli::junit;
@@ -43,10 +44,10 @@ use crate::cli::simulate::run;
 use crate::cli::simulate::shrink;
 use crate::cli::simulate::sweep;
 use crate::cli::simulate::sweeps;
-use crate::foreign::{builds, pool};
+use crate::embedded;
 use crate::outcome::Exit;
-use crate::plain::COLUMNS;
-use crate::sim::foreign::CoreError;
+use crate::sim::adapter_protocol::CoreError;
+use crate::text::plain::COLUMNS;
 
 /// Kafka Raft as a deterministic simulation testbed.
 #[derive(Debug, Parser)]
@@ -135,7 +136,7 @@ enum Command {
 /// Parses the command line, runs the command, and says how the process is to end.
 #[expect(clippy::disallowed_methods, reason = "the command line is read here")]
 pub fn main() -> ExitCode {
-    if let Err(why) = bundle::check() {
+    if let Err(why) = embedded::check() {
         return ended(Err(why.into()));
     }
     let line = names::translate(std::env::args_os().collect());

@@ -14,11 +14,11 @@ use kafka_protocol::messages::list_offsets_request::{ListOffsetsPartition, ListO
 use kafka_protocol::protocol::{Decodable, Encodable, StrBytes};
 
 use crate::ids::{Endpoint, Offset, uuid_to_text};
-use crate::plain;
 use crate::protocol::schema::{Shape, answers};
 use crate::protocol::special::EARLIEST;
 use crate::protocol::versions::highest_common;
 use crate::protocol::{Api, codec, schema};
+use crate::text::plain;
 
 /// The kind of endpoint that the user gave to a tool. (KIP-919.)
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 use crate::junit::results::TestResult;
 use crate::junit::run::CALM;
 use crate::junit::symptom::Symptom;
-use crate::plain::{self, counted};
+use crate::text::plain::{self, counted};
 
 /// As the adapter reports it.
 #[derive(Clone, Debug, Deserialize)]

@@ -8,8 +8,8 @@ use std::path::PathBuf;
 use serde::Deserialize;
 use serde_json::json;
 
-use crate::foreign::junit_build::project::Module;
-use crate::foreign::limits;
+use crate::adapters::build::junit::project::Module;
+use crate::adapters::processes::limits;
 use crate::junit::build_filter::BuildFilter;
 use crate::junit::jvm::Jvm;
 use crate::junit::leaves::{self, Leaf, Named, Searched};

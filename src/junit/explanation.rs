@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use crate::junit::run::Delay;
-use crate::plain::{self, counted};
+use crate::text::plain::{self, counted};
 
 /// The findings from the recorded repetitions of a failing run.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]

@@ -5,8 +5,8 @@ use std::time::Duration;
 use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
 
-use crate::foreign::limits::{self, Limits};
-use crate::foreign::{Process, Stop};
+use crate::adapters::processes::limits::{self, Limits};
+use crate::adapters::{Process, Stop};
 use crate::junit::explanation::Explanation;
 use crate::junit::run::{CALM, Delay, Outcome, Run, Size, Test};
 use crate::junit::trials::Trial;

@@ -5,11 +5,11 @@ use std::path::PathBuf;
 
 use serde::{Deserialize, Serialize};
 
-use crate::foreign::junit_build::subject::Date;
+use crate::adapters::build::junit::subject::Date;
 use crate::junit::deaths::Death;
 use crate::junit::run::{CALM, Category, Ending, MetLimit, Outcome, Run};
 use crate::outcome::Exit;
-use crate::plain::{self, counted};
+use crate::text::plain::{self, counted};
 
 /// The tests of a sweep, with their runs.
 #[derive(Debug, Default, Serialize, Deserialize)]

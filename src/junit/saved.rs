@@ -6,11 +6,11 @@ use std::path::{Path, PathBuf};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
+use crate::adapters::build::junit::subject::Subject;
 use crate::campaign::store::files::{self, WriteError};
 use crate::campaign::store::outputs;
 use crate::campaign::store::place::folder_name;
 use crate::campaign::store::purpose::Purpose;
-use crate::foreign::junit_build::subject::Subject;
 use crate::junit::jvm::Request;
 use crate::junit::results::VERSION;
 use crate::junit::run::{Run, Size, Test};

@@ -5,16 +5,16 @@
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
-use crate::foreign::junit_build::subject::Date;
+use crate::adapters::build::junit::subject::Date;
 use crate::junit::explanation::Evidence;
 use crate::junit::judged::Judged;
 use crate::junit::results::{TestResult, Trouble, Verdict, some_of};
 use crate::junit::run::{CALM, Category, Delay, DelayKind, MetLimit, Outcome, Run};
 use crate::junit::trials::Diagnosis;
 use crate::outcome::Exit;
-use crate::plain::{self, counted};
 use crate::report::story::threads;
 use crate::sort::Sort;
+use crate::text::plain::{self, counted};
 
 /// The lines about one run.
 pub(crate) fn of(run: &Run) -> String {

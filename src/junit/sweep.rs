@@ -12,13 +12,13 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::Instant;
 
+use crate::adapters::build::junit::subject::Subject;
+use crate::adapters::processes::limits;
 use crate::campaign::admission::order::Shuffler;
 use crate::campaign::admission::{Admission, on_threads};
 use crate::campaign::store::build;
 use crate::campaign::store::files::WriteError;
 use crate::digest::Digest;
-use crate::foreign::junit_build::subject::Subject;
-use crate::foreign::limits;
 use crate::junit::discovery::Found;
 use crate::junit::jvm::{Jvm, Request};
 use crate::junit::results::{Results, RunResult, TestResult, Trouble, VERSION, Verdict};
@@ -26,7 +26,7 @@ use crate::junit::run::{CALM, Ending, Outcome, Run, Size, Test};
 use crate::junit::saved::{self, Saved};
 use crate::junit::{judged, story};
 use crate::report::index::baseline::Baseline;
-use crate::sim::foreign::turns::wait;
+use crate::sim::adapter_protocol::turns::wait;
 use crate::sort::Sort;
 
 /// The user's choices.

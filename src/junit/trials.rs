@@ -6,7 +6,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::foreign::limits;
+use crate::adapters::processes::limits;
 use crate::junit::jvm::{Jvm, Request};
 use crate::junit::run::{CALM, Outcome, Run};
 use crate::junit::symptom::{SymptomKind, is_stuck};

@@ -16,8 +16,8 @@ use bytes::Bytes;
 use crate::ids::{Epoch, Offset};
 use crate::log::dump_control::describe_control;
 use crate::log::layout::HEADER_UP_TO_MAGIC;
-use crate::plain;
 use crate::record::{BatchHeader, Compression, HEADER_BYTES, Record, RecordBatch};
+use crate::text::plain;
 use crate::time::Timestamp;
 
 /// The options of a dump. The flags are Kafka's.

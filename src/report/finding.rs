@@ -11,7 +11,6 @@ use crate::history;
 use crate::history::explain::labels;
 use crate::history::operation::{self as live, Invocation, Outcome};
 use crate::history::value;
-use crate::plain::counted;
 use crate::raft::note::Note;
 use crate::raft::view::RoleKind;
 use crate::report::older;
@@ -19,6 +18,7 @@ use crate::report::result::{Core, Summary};
 use crate::report::story::{self, Moment, Story};
 use crate::report::{Ending, Finding, Operation, Prefix};
 use crate::scenario::fault::FaultKind;
+use crate::text::plain::counted;
 use crate::trace::typed::{Kind, TypedEvent};
 use crate::trace::{Event, Place, timeline, words};
 

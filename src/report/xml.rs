@@ -7,7 +7,7 @@
 
 use std::fmt::Write;
 
-use crate::plain;
+use crate::text::plain;
 
 /// The element `testsuite`. Its name is also the `classname` of its cases.
 pub(crate) struct TestSuite {

@@ -2,8 +2,6 @@
 
 use std::fmt;
 
-use crate::plain;
-use crate::plain::counted;
 use crate::scenario::dense_keys::DenseKeys;
 use crate::scenario::drawn::{DefaultDraw, Plan, Work};
 use crate::scenario::fault::STRENGTHS;
@@ -14,6 +12,8 @@ use crate::scenario::settings::SETTINGS;
 use crate::scenario::text::{show_duration, show_rate};
 use crate::scenario::upgrade::Upgrade;
 use crate::scenario::write::{action, condition};
+use crate::text::plain;
+use crate::text::plain::counted;
 
 impl Plan {
     /// The kinds of fault that are on, with their strengths, on one line: `cut weak, power strong`; `none`.

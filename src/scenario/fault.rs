@@ -9,7 +9,7 @@
 //!    step: `sim/net.rs` or `sim/cluster/storage.rs` draws it, and calls `FaultCounts::add_described`.)
 //! 4. Describe it in `scenarios/REFERENCE.md` and `scenarios/schema.json`.
 //!
-//! The nemesis then injects it into kraftbed's node. Other cores get it only if `sim/foreign/fitting.rs` keeps it in their
+//! The nemesis then injects it into kraftbed's node. Other cores get it only if `sim/adapter_protocol/fitting.rs` keeps it in their
 //! plans. For scenarios and `shrink` to name it, it also needs a step: follow `Action::Advertise` from `script/action.rs`.
 //!
 //! Such a kind is traced as `EventKind::Fault` without a kind, and its count is the entry `fault:NAME` of

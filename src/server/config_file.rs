@@ -2,10 +2,10 @@
 
 use std::path::Path;
 
-use crate::limited;
 use crate::log::FileName;
 use crate::node::settings::properties::{Properties, Property};
 use crate::node::settings::{Controller, ServerSettings, has_effect, misreading};
+use crate::os::limited_read;
 use crate::server::providers::{Providers, Variable};
 
 /// The configuration in a file, which is read only once, because it may be a pipe. An error does not name the file.
@@ -34,7 +34,7 @@ pub(crate) fn settings_of(
 
 /// The properties in a user's file. An error does not name the file.
 pub(crate) fn read_properties(file: &Path) -> Result<Properties, String> {
-    let bytes = limited::read(file, FILE_MEBIBYTES_MAX).map_err(|error| error.to_string())?;
+    let bytes = limited_read::read(file, FILE_MEBIBYTES_MAX).map_err(|error| error.to_string())?;
     Properties::parse(&bytes).map_err(|error| error.to_string())
 }
 

@@ -8,9 +8,9 @@ use std::io::{self, BufWriter, Write};
 use std::str::FromStr;
 
 use crate::ids::ReplicaId;
-use crate::plain;
 use crate::raft::note::Note;
 use crate::server::clock::wall;
+use crate::text::plain;
 use crate::time::Timestamp;
 
 /// The two streams of one server.

@@ -23,7 +23,7 @@
 //! | [`admin`], [`client_config`] | questions to a running quorum, and changes of its voters; the properties of clients |
 //! | [`client`], [`load`] | clients on sockets: one that waits for each answer, and the load tools |
 //!
-//! `lab/` starts local quorums of these servers, for benchmarks and fault tests.
+//! `real_quorum/` starts local quorums of these servers, for benchmarks and fault tests.
 
 pub(crate) mod admin;
 mod bootstrap_monitor;

@@ -18,9 +18,9 @@ use std::path::{Component, Path, PathBuf};
 
 use regex_lite::Regex;
 
-use crate::limited;
 use crate::node::settings::is_provider_key;
 use crate::node::settings::properties::Properties;
+use crate::os::limited_read;
 use crate::server::config_file::FILE_MEBIBYTES_MAX;
 use crate::sort::Sort;
 
@@ -246,7 +246,7 @@ fn file_of_directory(directory: &Path, name: &str) -> Result<String, String> {
 }
 
 fn read(file: &Path) -> Result<String, String> {
-    let bytes = limited::read(file, FILE_MEBIBYTES_MAX).map_err(|error| format!("{}: {error}", file.display()))?;
+    let bytes = limited_read::read(file, FILE_MEBIBYTES_MAX).map_err(|error| format!("{}: {error}", file.display()))?;
     String::from_utf8(bytes).map_err(|error| format!("{}: {}", file.display(), error.utf8_error()))
 }
 

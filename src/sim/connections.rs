@@ -203,7 +203,7 @@ mod tests {
             "steps": [{ "at": "5s", "do": { "cut": [["clients", 0]] } }]
         }"#;
         let plan = Scenario::parse("cut.json", text, &[]).expect("a scenario").plan(1, "cut");
-        let mut world = World::of(&plan, Trace::Digest, crate::sim::foreign::ForeignNodes::none());
+        let mut world = World::of(&plan, Trace::Digest, crate::sim::adapter_protocol::ForeignNodes::none());
         world.begin();
         while world.step(Some(Instant(250_000_000_000))) {}
         let held = world.cluster.network().connections();

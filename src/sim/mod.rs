@@ -24,7 +24,7 @@
 //! | a fault | `drivers/nemesis/choices.rs` or `drivers/script/effects.rs`, then `cluster/faults/effect.rs` |
 //! | a violation | `monitor/run_judge.rs` and the properties of [`crate::check`], or else `monitor/violations.rs` |
 //! | an operation of a Kafka client | `drivers/workload/kafka.rs`, `cluster/frames.rs`, `monitor/history.rs` |
-//! | an operation on a whole server | `drivers/workload/servers/clients.rs`, `cluster/foreign/server_calls.rs`, `monitor/history.rs` |
+//! | an operation on a whole server | `drivers/workload/servers/clients.rs`, `cluster/adapter_nodes/server_calls.rs`, `monitor/history.rs` |
 //!
 //! All random choices are made through [`decide`]. Each link, disk or clock has its own numbered sequence, and a
 //! scenario can replace single choices. A run's digest covers every event, so equal digests mean equal runs.
@@ -43,6 +43,7 @@
 //!
 //! `runner` runs a world to its end.
 
+pub(crate) mod adapter_protocol;
 mod backlog;
 pub(crate) mod client_hosts;
 pub(crate) mod clock;
@@ -54,7 +55,6 @@ pub(crate) mod disk;
 #[cfg(test)]
 mod disk_tests;
 pub(crate) mod drivers;
-pub(crate) mod foreign;
 pub(crate) mod hosts;
 pub(crate) mod image;
 pub(crate) mod limits;
@@ -68,7 +68,7 @@ pub(crate) mod runner;
 pub(crate) mod scheduled;
 pub(crate) mod world;
 
-pub use crate::script::HostId;
+pub use crate::interpreter::HostId;
 pub use runner::RunOptions;
 pub use world::finish::Finished;
 

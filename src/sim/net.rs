@@ -16,7 +16,6 @@ use std::time::Duration;
 
 use litemap::LiteMap;
 
-use crate::plain::rounded;
 use crate::protocol::ConnectionId;
 use crate::scenario::Fault;
 use crate::scenario::drawn::Plan;
@@ -28,6 +27,7 @@ use crate::sim::context::Context;
 use crate::sim::decide::{Decider, Stream};
 use crate::sim::roster::Roster;
 use crate::sim::scheduled::ClusterEvent;
+use crate::text::plain::rounded;
 use crate::time::Instant;
 
 pub(crate) use crate::sim::connections::Packet;

@@ -9,9 +9,9 @@ use crate::outcome::Verdict;
 use crate::outcome::missed::MissedStep;
 use crate::scenario::drawn::Plan;
 use crate::sim::Finished;
+use crate::sim::adapter_protocol::answer::Prevented;
+use crate::sim::adapter_protocol::{CoreError, Cores, ForeignNodes};
 use crate::sim::cluster::faults::enacted::TimedAction;
-use crate::sim::foreign::answer::Prevented;
-use crate::sim::foreign::{CoreError, Cores, ForeignNodes};
 use crate::sim::roster::Roster;
 use crate::sim::world::World;
 use crate::time::Instant;
@@ -74,7 +74,7 @@ impl<'r> Runner<'r> {
     }
 
     /// Runs a plan with these cores, after it is fitted to what they can do. While the run waits for a core, other runs
-    /// have their [turns](crate::sim::foreign::turns).
+    /// have their [turns](crate::sim::adapter_protocol::turns).
     pub async fn with_cores(&mut self, plan: &Plan, cores: &mut Cores) -> Played {
         let plan = cores.fitted(plan.clone());
         let of_upgrade = plan.upgrade.as_ref().and_then(|_| cores.refuse_upgrade());
@@ -165,12 +165,12 @@ impl Played {
 /// Runs a plan of kraftbed's own nodes to its end.
 #[cfg(test)]
 pub(crate) fn run(plan: &Plan, options: RunOptions) -> Finished {
-    crate::sim::foreign::turns::wait(Runner::new(options).with_own_nodes(plan)).finished
+    crate::sim::adapter_protocol::turns::wait(Runner::new(options).with_own_nodes(plan)).finished
 }
 
 /// Runs a plan to its end with cores that the caller has connected.
 pub fn run_with(plan: &Plan, options: RunOptions, cores: &mut Cores) -> Finished {
-    crate::sim::foreign::turns::wait(Runner::new(options).with_cores(plan, cores)).finished
+    crate::sim::adapter_protocol::turns::wait(Runner::new(options).with_cores(plan, cores)).finished
 }
 
 /// The limit of events, after which a run counts as endless: a thousand times what the longest scenario needs.

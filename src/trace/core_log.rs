@@ -10,7 +10,7 @@
 use std::collections::{BTreeSet, VecDeque};
 use std::fmt;
 
-use crate::plain;
+use crate::text::plain;
 use crate::time::Instant;
 use crate::trace::{Event, EventId, Place, timeline, words};
 

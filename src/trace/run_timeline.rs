@@ -8,8 +8,8 @@ use std::time::Duration;
 
 use crate::history::availability::{Availability, Outage};
 use crate::ids::Epoch;
-use crate::plain::{counted, rounded};
 use crate::sort::Sort;
+use crate::text::plain::{counted, rounded};
 use crate::time::Instant;
 
 /// One line of a whole timeline.

@@ -5,7 +5,7 @@ use std::fmt::Write;
 
 use serde::Serialize;
 
-use crate::plain;
+use crate::text::plain;
 use crate::trace::operations::LaterOperations;
 use crate::trace::typed::{DiskChange, Kind, TypedEvent};
 use crate::trace::{Event, EventKind, Place, words};

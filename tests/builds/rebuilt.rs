@@ -21,10 +21,10 @@ const COMPILED: &str = "src/server/mod.rs";
 const REAL: [&str; 7] = [
     ".ci/install",
     "src/build.rs",
-    "src/bundle/checkout.rs",
-    "src/bundle/in_use.rs",
-    "src/bundle/mod.rs",
-    "src/bundle/topics.rs",
+    "src/embedded/checkout.rs",
+    "src/embedded/in_use.rs",
+    "src/embedded/mod.rs",
+    "src/embedded/topics.rs",
     "src/digest.rs",
 ];
 

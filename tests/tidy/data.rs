@@ -40,6 +40,6 @@ const CHECKED: [&str; 7] = [
     "src/cores/kafka-server/README.md",
     "src/cores/kafka/FINDINGS.md",
     "src/cores/kafka/defects/tickets/",
-    "src/foreign/README.md",
+    "src/adapters/README.md",
     "src/server/README.md",
 ];

@@ -7,8 +7,19 @@ use crate::source::{Breach, Source, begins_with_word, has_word};
 
 /// Modules that meet the real world, the build script and the forwarders to them included. All others are the deterministic zone.
 const DRIVERS: &[&str] = &[
-    "server", "bundle", "foreign", "usage", "progress", "recorded", "campaign", "junit", "lab", "cli", "internal",
-    "main", "build", "limited",
+    "server",
+    "embedded",
+    "adapters",
+    "os",
+    "progress",
+    "history_files",
+    "campaign",
+    "junit",
+    "real_quorum",
+    "cli",
+    "internal",
+    "main",
+    "build",
 ];
 
 /// Words that do not occur in the zone, and what to use in their place.

@@ -3,7 +3,7 @@
 use crate::source::{Breach, Source};
 
 /// Modules that all others may use, and that use none.
-const COMMON: &[&str] = &["ids", "digest", "encoding", "plain", "sort"];
+const COMMON: &[&str] = &["ids", "digest", "sort", "text"];
 
 /// The modules that each module may use, besides itself and [`COMMON`]. `raft::view` allows only that part of `raft`.
 ///
@@ -15,8 +15,7 @@ pub const MODULES: &[(&str, &str)] = &[
     ("internal", "*"),
     ("ids", ""),
     ("digest", ""),
-    ("encoding", ""),
-    ("plain", ""),
+    ("text", ""),
     ("sort", ""),
     ("time", ""),
     ("prng", ""),
@@ -35,36 +34,38 @@ pub const MODULES: &[(&str, &str)] = &[
     ("scenario", "time prng plant history::availability check raft::config client::work client::workload"),
     ("trace", "time log raft::view raft::message raft::note history scenario::fault"),
     ("outcome", "time plant history check scenario trace"),
-    ("script", "time prng record history client check scenario trace outcome"),
+    ("interpreter", "time prng record history client check scenario trace outcome"),
     ("report", "time plant history check scenario trace outcome raft::view raft::note"),
     (
         "sim",
         "time prng plant record log protocol raft machine node history client examiner check scenario trace outcome \
-         script",
+         interpreter",
     ),
-    ("limited", ""),
-    ("server", "time prng plant record log protocol raft machine node client history limited"),
-    ("bundle", ""),
-    ("usage", ""),
+    ("server", "time prng plant record log protocol raft machine node client history os"),
+    ("embedded", ""),
+    ("os", ""),
     ("progress", ""),
     // Processes, which the simulator asks through a function from bytes to bytes.
-    ("foreign", "check scenario trace::core_log outcome sim bundle usage progress"),
-    ("recorded", "time history check::Details outcome report usage"),
+    ("adapters", "check scenario trace::core_log outcome sim embedded os progress"),
+    ("history_files", "time history check::Details outcome report os"),
     (
         "campaign",
-        "time prng plant raft history client check scenario trace outcome report sim bundle foreign usage progress \
-         recorded limited",
+        "time prng plant raft history client check scenario trace outcome report sim embedded adapters os progress \
+         history_files",
     ),
-    ("junit", "outcome trace::threads report foreign progress campaign::store campaign::admission check sim::foreign"),
     (
-        "lab",
-        "time prng plant record log protocol raft machine node history client check scenario trace outcome script report \
-         server recorded campaign::store",
+        "junit",
+        "outcome trace::threads report adapters progress campaign::store campaign::admission check sim::adapter_protocol",
+    ),
+    (
+        "real_quorum",
+        "time prng plant record log protocol raft machine node history client check scenario trace outcome interpreter report \
+         server history_files campaign::store",
     ),
     (
         "cli",
         "time prng plant record log protocol raft machine node history client check scenario trace outcome report sim \
-         server bundle foreign usage progress recorded campaign junit lab",
+         server embedded adapters os progress history_files campaign junit real_quorum",
     ),
 ];
 
@@ -82,51 +83,51 @@ pub const CRATES: &[(&str, &str)] = &[
     // Batches are checksummed; the simulator folds payloads into its digest by the same sum, which processors have built in.
     ("crc32c", "record sim"),
     // The codecs of compressed batches; histories may be gzipped too, and jars are deflated.
-    ("flate2", "record recorded/reading foreign/kafka_build/jar sim/foreign/entries"),
+    ("flate2", "record history_files/reading adapters/build/kafka/jar sim/adapter_protocol/entries"),
     ("miniz_oxide", "record trace"),
     ("snap", "record"),
     ("lz4_flex", "record"),
     ("ruzstd", "record"),
     // Message structs of the wire, and the type of their ids. Raft speaks no version.
-    ("kafka_protocol", "protocol node client examiner sim/foreign/gateway"),
+    ("kafka_protocol", "protocol node client examiner sim/adapter_protocol/gateway"),
     ("uuid", "node client examiner"),
     // Positions of keys in scenario files, which serde_json does not keep.
     ("jsonc_parser", "scenario"),
     // quorum-state is JSON on disk; the rest is what people and tools read.
     (
         "serde_json",
-        "log/quorum_state scenario trace report recorded campaign junit lab cli sim/foreign sim/cluster/foreign foreign",
+        "log/quorum_state scenario trace report history_files campaign junit real_quorum cli sim/adapter_protocol sim/cluster/adapter_nodes adapters",
     ),
     // Results are types, and a broken file is told by the place of the error; the messages of other cores are types too.
     (
         "serde",
-        "report trace/brokers trace/timeline outcome check/facts recorded campaign cli/servers/verifiable_producer sim/foreign \
-         trace/threads junit foreign/junit_build",
+        "report trace/brokers trace/timeline outcome check/facts history_files campaign cli/servers/verifiable_producer sim/adapter_protocol \
+         trace/threads junit adapters/build/junit",
     ),
     ("serde_path_to_error", "report/schema/read"),
     // The bytes in those messages.
-    ("base64", "sim/foreign"),
+    ("base64", "sim/adapter_protocol"),
     // Where a text in those messages ends.
-    ("memchr", "sim/foreign foreign"),
+    ("memchr", "sim/adapter_protocol adapters"),
     // A page's policy names its code by hash, and browsers compute SHA-2. A built core is named by its content.
-    ("sha2", "report foreign/cache"),
+    ("sha2", "report adapters/build/cache"),
     // The pattern of the environment variables that a config provider may read, and patterns of tests.
-    ("regex_lite", "server/providers report/story/logged foreign/junit_build campaign/store/purpose"),
+    ("regex_lite", "server/providers report/story/logged adapters/build/junit campaign/store/purpose"),
     // Latencies of the load tools, at a precision that whole milliseconds lack.
     ("hdrhistogram", "server/load"),
     // Tables whose hash and equality are the caller's: states of a search, texts. What is taken out of one is sorted.
     ("hashbrown", "history"),
     // Sockets, signals, terminals; and the bare processes that a quorum is measured beside.
-    ("mio", "server lab/bench"),
+    ("mio", "server real_quorum/bench"),
     // What std lacks and a safe call has: allocating a file ahead, keepalive, SIGTERM, the CPU time of this process.
-    ("rustix", "server foreign cli/simulate/consent lab recorded/reading usage"),
+    ("rustix", "server adapters cli/simulate/consent real_quorum history_files/reading os"),
     ("signal_hook", "server cli"),
     // The name of an address, which std does not look up.
     ("dns_lookup", "server/net/addresses"),
     // JaCoCo's report and POMs, the changed lines of a patch, and temporary files.
-    ("roxmltree", "foreign/coverage/jacoco foreign/junit_build/reactor"),
-    ("similar", "foreign/coverage/changes"),
-    ("tempfile", "foreign/coverage/session foreign/junit_build lab/play/site lab/quorum/folder"),
+    ("roxmltree", "adapters/coverage/jacoco adapters/build/junit/reactor"),
+    ("similar", "adapters/coverage/changes"),
+    ("tempfile", "adapters/coverage/session adapters/build/junit real_quorum/play/site real_quorum/quorum/folder"),
     ("clap", "cli"),
     // Completions and manual pages, from what clap knows.
     ("clap_complete", "cli"),

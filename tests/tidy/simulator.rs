@@ -59,9 +59,9 @@ pub fn faults_take_effect_in_one_place(sources: &[Source]) -> Vec<Breach> {
 
 /// The protocol of adapters uses nothing in the folder of a part.
 pub fn protocol_knows_no_part(sources: &[Source]) -> Vec<Breach> {
-    let protocol = sources.iter().filter(|source| source.path.starts_with("src/sim/foreign/"));
+    let protocol = sources.iter().filter(|source| source.path.starts_with("src/sim/adapter_protocol/"));
     let names_part = |line: &str| PARTS.iter().any(|(name, _)| line.contains(&format!("sim::{}", name.to_lowercase())));
-    lines_that_break("src/sim/foreign uses no part of the simulator", protocol, names_part)
+    lines_that_break("src/sim/adapter_protocol uses no part of the simulator", protocol, names_part)
 }
 
 /// The cluster and the drivers report facts. Only properties and one file of the monitor make violations of them.
@@ -145,8 +145,8 @@ mod tests {
 
     #[test]
     fn the_protocol_may_not_use_the_folder_of_the_cluster() {
-        let text = "use crate::sim::cluster::foreign::servers::Servers;\n";
-        assert_eq!(count(protocol_knows_no_part, "src/sim/foreign/a.rs", text), 1);
+        let text = "use crate::sim::cluster::adapter_nodes::servers::Servers;\n";
+        assert_eq!(count(protocol_knows_no_part, "src/sim/adapter_protocol/a.rs", text), 1);
         assert_eq!(count(protocol_knows_no_part, "src/sim/drivers/a.rs", text), 0);
     }
 

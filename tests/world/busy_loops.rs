@@ -1,4 +1,4 @@
-//! Runs that would not end: the toy of `src/foreign` with a loop in it. And the limit for the connections of kraftbed's node.
+//! Runs that would not end: the toy of `src/adapters` with a loop in it. And the limit for the connections of kraftbed's node.
 
 use serde_json::Value;
 

@@ -3,7 +3,6 @@
 use std::collections::BTreeSet;
 
 use kraftbed::internal::scenario::{Plan, with_setting};
-use kraftbed::internal::sim::HostId;
 use kraftbed::internal::sim::settings_for;
 use kraftbed::scenario::Scenario;
 use serde_json::{Value, json};

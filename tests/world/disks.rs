@@ -16,7 +16,6 @@ use std::time::Duration;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use goldenscript::{Command, Context, Runner};
-use kraftbed::campaign::Library;
 use kraftbed::internal::adapters::run;
 use kraftbed::internal::sim::{Core, Cores, Finished, RunOptions, run_with};
 use kraftbed::internal::trace::{EventKind, Trace};

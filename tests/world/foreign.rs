@@ -1,4 +1,4 @@
-//! Other cores than ours under the simulator: the toy of `src/foreign`, and programs that break the protocol's rules.
+//! Other cores than ours under the simulator: the toy of `src/adapters`, and programs that break the protocol's rules.
 
 use std::task::Poll;
 
@@ -431,7 +431,7 @@ fn a_core_with_messages_of_its_own_plays_all_nodes_or_none() {
 /// The page's conversation is the toy's. `…` stands for anything.
 #[test]
 fn the_page_quotes_the_toy() {
-    let page = std::fs::read_to_string(format!("{ROOT}/src/foreign/PROTOCOL.md")).expect("the page of the protocol");
+    let page = std::fs::read_to_string(format!("{ROOT}/src/adapters/PROTOCOL.md")).expect("the page of the protocol");
     let (_, quoted) = page.split_once("```text\n>").expect("a conversation");
     let (quoted, _) = quoted.split_once("```").expect("its end");
     let mut process = Process::start(&toy(""), std::time::Duration::from_secs(30)).expect("there is a Python");
@@ -450,7 +450,7 @@ fn the_page_quotes_the_toy() {
 
 #[test]
 fn the_tutorial_quotes_the_toy_and_each_stage_misses_the_bug_of_the_next() {
-    let page = std::fs::read_to_string(format!("{ROOT}/src/foreign/README.md")).expect("the tutorial");
+    let page = std::fs::read_to_string(format!("{ROOT}/src/adapters/README.md")).expect("the tutorial");
     let blocks = page.split("```python\n").skip(1).map(|rest| rest.split_once("```").expect("its end").0);
     let (stages, quoted): (Vec<&str>, Vec<&str>) = blocks.partition(|block| block.starts_with("from toy import"));
     let toy = toy_in_one_file();

@@ -19,7 +19,7 @@ const GUIDES: [&str; 12] = [
     "scenarios/README.md",
     "scenarios/availability/README.md",
     "sim-results/README.md",
-    "src/foreign/README.md",
+    "src/adapters/README.md",
     "src/cores/README.md",
     "src/kits/go-kit/README.md",
     "src/kits/tokio-kit/README.md",
@@ -281,7 +281,7 @@ fn readme_of_the_server_names_flags_that_exist() {
 
 #[test]
 fn readme_of_the_cores_shows_what_its_commands_print() {
-    holds("src/foreign/README.md");
+    holds("src/adapters/README.md");
     holds("src/cores/README.md");
 }
 
@@ -302,7 +302,7 @@ fn readme_is_short_and_names_every_guide() {
 #[test]
 fn readme_links_a_short_guide_for_each_kind_of_user() {
     let uses = ["scenarios", "sim-results", "src/server", "tests/histories"];
-    let users = ["src/cores/kafka-server", "src/kits/junit", "src/kits/application", "src/kits", "src/foreign"];
+    let users = ["src/cores/kafka-server", "src/kits/junit", "src/kits/application", "src/kits", "src/adapters"];
     for guide in uses.into_iter().chain(users).map(|folder| format!("{folder}/README.md")) {
         let words = read(&guide).split_whitespace().count();
         assert!(words <= 1200 && read("README.md").contains(&format!("]({guide}")), "{guide} has {words} words");

@@ -5,10 +5,9 @@ use std::sync::atomic::AtomicBool;
 use kraftbed::campaign::Library;
 use kraftbed::check;
 use kraftbed::internal::adapters::run;
-use kraftbed::internal::campaign::{FindingList, SweepSettings, run_sweep};
+use kraftbed::internal::campaign::{SweepSettings, run_sweep};
 use kraftbed::internal::sim::RunOptions;
 use kraftbed::outcome::Verdict;
-use kraftbed::plant::Plants;
 use kraftbed::scenario::Scenario;
 
 use crate::cases;

@@ -2,17 +2,17 @@
 
 use std::time::Duration;
 
+use crate::adapters::builds;
 use crate::campaign::shrinker::simplifications::{
     changed, fewer_clients, fewer_faults, fewer_nodes, fewer_steps, usual_features, usual_settings,
 };
 use crate::campaign::shrinker::switched_off::fewer_authored_operations;
 use crate::campaign::shrinker::trials::Failed;
-use crate::foreign::builds;
 use crate::scenario::core_settings::{split_settings, with_setting};
 use crate::scenario::dense_keys::DenseKeys;
 use crate::scenario::drawn::Plan;
 use crate::scenario::fault::STRENGTHS;
-use crate::sim::foreign::workload::RATE;
+use crate::sim::adapter_protocol::workload::RATE;
 
 /// One kind of change.
 pub(super) struct Pass {

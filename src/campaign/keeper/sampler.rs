@@ -6,16 +6,16 @@ use std::collections::BTreeMap;
 use std::sync::Mutex;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 
+use crate::adapters::{builds, runner};
 use crate::campaign::attempts::run_with_cures;
 use crate::campaign::keeper::budget::Phase;
 use crate::campaign::keeper::rate::Rate;
 use crate::campaign::shrinker::trials::read;
 use crate::campaign::workers::Workers;
 use crate::campaign::{Named, SweepSettings};
-use crate::foreign::{builds, runner};
 use crate::scenario::drawn::Plan;
 use crate::scenario::json::Value;
-use crate::sim::foreign::turns::in_turn;
+use crate::sim::adapter_protocol::turns::in_turn;
 
 /// The code under test, and the runs so far.
 pub(super) struct Sampler<'a> {

@@ -6,6 +6,7 @@ use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::sync::mpsc::{self, RecvTimeoutError};
 use std::time::{Duration, Instant};
 
+use crate::adapters::builds;
 use crate::campaign::keeper::budget::{Budget, Phases};
 use crate::campaign::keeper::proposals::{PASSES, Pass, dense};
 use crate::campaign::keeper::rate::Rate;
@@ -19,7 +20,6 @@ use crate::campaign::sweep::plan_for;
 use crate::campaign::workers::Workers;
 use crate::campaign::{FindingList, Named, SweepSettings};
 use crate::check::{self, Subject};
-use crate::foreign::builds;
 use crate::scenario::core_settings::{split_settings, with_setting};
 use crate::scenario::drawn::{Decisions, Plan};
 use crate::scenario::json::Value;

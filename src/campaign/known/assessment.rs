@@ -5,9 +5,9 @@
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
+use crate::adapters::lists::Version;
 use crate::campaign::known::ShownBy;
 use crate::campaign::known::versions::Versions;
-use crate::foreign::lists::Version;
 
 /// The meaning of a finding for the operators of a core.
 #[derive(Clone, Debug, Deserialize)]

@@ -3,11 +3,11 @@
 //! A run needs the list of one version. An operator needs each finding once, with the releases that have it, also if the finding
 //! has no workaround. Whole Kafka contains the Raft client, so its catalog also has the findings of the core `kafka`.
 
+use crate::adapters::lists::{self, ShippedList, Version};
+use crate::adapters::shipped::{Adapter, KafkaPart, Shipped};
 use crate::campaign::known::assessment::{Assessment, Evidence, UnhandledFinding};
 use crate::campaign::known::reading::parse;
 use crate::campaign::known::{FindingList, ListedFinding};
-use crate::foreign::lists::{self, ShippedList, Version};
-use crate::foreign::shipped::{Adapter, KafkaPart, Shipped};
 use crate::sort::Sort;
 
 /// The findings of a core.
@@ -159,8 +159,8 @@ fn records_in(file: &FindingList, core: &'static Shipped) -> Vec<Record> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::adapters::shipped::SHIPPED;
     use crate::campaign::known::assessment::Group;
-    use crate::foreign::shipped::SHIPPED;
 
     #[test]
     fn each_entry_of_a_list_has_exactly_one_record() {

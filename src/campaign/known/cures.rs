@@ -19,14 +19,14 @@ use std::convert::Infallible;
 
 use serde::{Deserialize, Serialize};
 
+use crate::adapters::builds;
+use crate::adapters::name::is_command;
 use crate::campaign::Named;
 use crate::campaign::known::met::{LastRun, MetFinding, Recognised};
 use crate::campaign::known::{FindingList, ListedFinding};
-use crate::foreign::builds;
-use crate::foreign::name::is_command;
 use crate::outcome::{Exit, Outcome, Verdict};
-use crate::sim::foreign::answer::Prevented;
-use crate::sim::foreign::core::with_setting;
+use crate::sim::adapter_protocol::answer::Prevented;
+use crate::sim::adapter_protocol::core::with_setting;
 
 /// The cure that a finding had before it got one that reports.
 #[derive(Clone, Debug, Deserialize)]
@@ -209,8 +209,8 @@ impl<T> LastRun<'_, T> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::adapters::lists;
     use crate::campaign::known::{Found, parse};
-    use crate::foreign::lists;
     use crate::scenario::Scenario;
 
     #[test]

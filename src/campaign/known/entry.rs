@@ -2,13 +2,13 @@
 
 use serde::Serialize;
 
+use crate::adapters::lists::Version;
+use crate::adapters::name::DEFAULT_VERSION;
+use crate::adapters::shipped::Adapter;
 use crate::campaign::known::assessment::{Advice, Component, Evidence, Group};
 use crate::campaign::known::catalog::{Catalog, Handling, Record};
 use crate::campaign::known::cures::CureEffect;
 use crate::campaign::known::{ListedFinding, ShownBy};
-use crate::foreign::lists::Version;
-use crate::foreign::name::DEFAULT_VERSION;
-use crate::foreign::shipped::Adapter;
 
 /// A finding in a shipped core, from `list findings`. Each key is present, and null if it has no value.
 #[derive(Clone, Debug, Serialize)]

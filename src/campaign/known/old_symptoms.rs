@@ -6,8 +6,8 @@
 
 use std::collections::BTreeMap;
 
+use crate::adapters::lists;
 use crate::campaign::known::{FindingList, ListedViolation};
-use crate::foreign::lists;
 
 impl FindingList {
     /// Gives each finding its old symptoms, if the list asks for those of a core.
@@ -27,7 +27,7 @@ impl FindingList {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::foreign::shipped::SHIPPED;
+    use crate::adapters::shipped::SHIPPED;
 
     /// A renamed finding would lose its symptoms without an error.
     #[test]

@@ -2,14 +2,14 @@
 
 use std::path::Path;
 
+use crate::adapters::lists::{self, ShippedList};
 use crate::campaign::known::{FindingList, ListedFinding};
 use crate::campaign::library;
 use crate::check;
 use crate::digest::Digest;
-use crate::foreign::lists::{self, ShippedList};
 use crate::scenario::nearest;
 use crate::scenario::power_loss::PowerLoss;
-use crate::sim::foreign::core::is_switch;
+use crate::sim::adapter_protocol::core::is_switch;
 use crate::sim::monitor::circumstances;
 
 /// The list in this file, whatever encoding it was saved in; an empty one for `none`.

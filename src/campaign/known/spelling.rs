@@ -60,8 +60,8 @@ fn mistake(ListedViolation { kind, facts, .. }: &ListedViolation) -> Option<Stri
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::adapters::lists::SHIPPED;
     use crate::campaign::known::shipped;
-    use crate::foreign::lists::SHIPPED;
 
     #[test]
     fn the_shipped_lists_name_only_kinds_and_facts_that_exist() {

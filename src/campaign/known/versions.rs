@@ -3,7 +3,7 @@
 use serde::Deserialize;
 use serde_json::Value;
 
-use crate::foreign::lists::Version;
+use crate::adapters::lists::Version;
 
 /// Ranges of versions; a fix with backports leaves several. Without a range, the entry holds for every core.
 #[derive(Clone, Debug, Default, Deserialize)]

@@ -3,8 +3,8 @@
 //! A changed scenario can miss them with correct code. For example, no record is committed without a client. So if the failure is a
 //! missed demand, the search changes nothing that the demand may need. For any other failure, the smaller scenario waives its demands.
 
+use crate::adapters::runner;
 use crate::check;
-use crate::foreign::runner;
 use crate::scenario::drawn::Plan;
 use crate::scenario::script::{Condition, LeaderIs};
 

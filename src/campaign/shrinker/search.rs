@@ -2,13 +2,13 @@
 
 use std::sync::atomic::AtomicBool;
 
+use crate::adapters::runner;
 use crate::campaign::shrinker::demands::{drop_waivers_of_cores, is_demand, may_need_faults, waive_demands};
 use crate::campaign::shrinker::options::{Progress, ShrinkOptions};
 use crate::campaign::shrinker::simplifications::{
     PASSES, PASSES_FOR_DEMANDS, PASSES_WITH_ALL_FAULTS, PASSES_WITH_ROLES, Pass, as_steps, count_parts, usual_features,
 };
 use crate::campaign::shrinker::trials::{Failed, Trials, read};
-use crate::foreign::runner;
 use crate::outcome::Verdict;
 use crate::scenario::drawn::{COVERS_WITHIN, Expect, Plan};
 use crate::sim::cluster::faults::enacted::TimedAction;

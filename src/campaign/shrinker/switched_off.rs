@@ -1,11 +1,11 @@
 //! Proposals that turn off operations of a server's workload, the whole workload, or pauses at rare places.
 
+use crate::adapters::builds;
 use crate::campaign::shrinker::simplifications::changed;
 use crate::campaign::shrinker::trials::Failed;
-use crate::foreign::builds;
 use crate::scenario::core_settings::{CoreSetting, with_setting};
 use crate::scenario::drawn::Plan;
-use crate::sim::foreign::workload::RATE;
+use crate::sim::adapter_protocol::workload::RATE;
 
 /// Without the workload. Then without all that the seed has turned off anyway, and without half of the rest, a quarter, and so on.
 pub(crate) fn fewer_authored_operations(plan: &Plan, _: &Failed) -> Vec<Plan> {

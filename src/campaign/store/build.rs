@@ -2,8 +2,8 @@
 
 use std::sync::LazyLock;
 
-use crate::bundle;
 use crate::digest::Digest;
+use crate::embedded;
 
 /// The version of the package.
 pub const VERSION: &str = env!("CARGO_PKG_VERSION");
@@ -15,7 +15,7 @@ pub const COMMIT: &str = env!("KRAFTBED_COMMIT");
 /// [`COMMIT`], with a `+` also if this process has other scenarios, kits or adapters than the build had.
 pub(crate) fn commit() -> &'static str {
     static IN_USE: LazyLock<String> = LazyLock::new(|| match COMMIT {
-        commit if commit.is_empty() || commit.ends_with('+') || !bundle::is_edited() => commit.to_owned(),
+        commit if commit.is_empty() || commit.ends_with('+') || !embedded::is_edited() => commit.to_owned(),
         commit => format!("{commit}+"),
     });
     &IN_USE
@@ -26,7 +26,7 @@ pub(crate) fn commit() -> &'static str {
 pub fn sources() -> u64 {
     let mut digest = Digest::new();
     digest.word(env!("KRAFTBED_COMPILED").parse().expect("invariant: the build script writes a number"));
-    digest.word(bundle::digest());
+    digest.word(embedded::digest());
     digest.value()
 }
 

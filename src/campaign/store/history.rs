@@ -9,7 +9,7 @@ use crate::client::Kind;
 use crate::history;
 use crate::history::format::{Format, Hints, lines};
 use crate::history::operation::Operation;
-use crate::recorded::check;
+use crate::history_files::check;
 use crate::report::schema;
 use crate::report::schema::history::{HistoryVerdict, UnreadableHistory};
 use crate::scenario::drawn::Plan;

@@ -20,6 +20,8 @@ use std::io::Write;
 use std::os::unix::ffi::OsStrExt;
 use std::path::{Path, PathBuf};
 
+use crate::adapters::builds;
+use crate::adapters::runner;
 use crate::campaign::Named;
 use crate::campaign::store::files::{
     CORE_LOG, EVENTS, HISTORY, LINEARIZABILITY, NODES, PAGE, SCENARIO, SMALLER, SUMMARY, TRACE, VERDICT, WriteError,
@@ -29,11 +31,8 @@ use crate::campaign::store::history::{linearizability, text_of_run};
 use crate::campaign::store::place::{self, RunIdentity};
 use crate::campaign::store::{build, evidence, panics};
 use crate::check::{self, Evidence, kinds};
-use crate::foreign::builds;
-use crate::foreign::runner;
 use crate::outcome::core_build::{CoreBuild, StoredBuilds};
 use crate::outcome::{Outcome, Verdict};
-use crate::plain;
 use crate::report;
 use crate::report::availability::measured::MeasuredKey;
 use crate::report::result::Core;
@@ -46,7 +45,8 @@ use crate::report::story::threads;
 use crate::scenario::core_settings::{CoreSetting, settings_of};
 use crate::scenario::drawn::Plan;
 use crate::sim::Finished;
-use crate::sim::foreign::features::Feature;
+use crate::sim::adapter_protocol::features::Feature;
+use crate::text::plain;
 use crate::time::Instant;
 use crate::trace;
 use crate::trace::core_log::{self, LogLine};

@@ -117,7 +117,7 @@ pub(super) use kinds;
 pub(super) fn for_people<T: Any + Clone>(fact: &T) -> T {
     let mut shown = fact.clone();
     if let Some(duration) = (&mut shown as &mut dyn Any).downcast_mut::<Duration>() {
-        *duration = crate::plain::rounded(*duration);
+        *duration = crate::text::plain::rounded(*duration);
     }
     shown
 }

@@ -12,16 +12,16 @@ use crate::cli::shared::signals::Interrupted;
 use crate::cli::shared::stdout::{Unwritten, complain, say, say_lines};
 use crate::cli::simulate::show;
 use crate::history::format::{ParseError, ParseErrorKind};
+use crate::history_files::availability::Timed;
+use crate::history_files::check::{Checked, Unreadable, Verdict, verdict_of};
+use crate::history_files::files::CheckedFile;
+use crate::os::usage::peak_rss_bytes;
 use crate::outcome::Exit;
-use crate::plain;
 use crate::progress::Task;
-use crate::recorded::availability::Timed;
-use crate::recorded::check::{Checked, Unreadable, Verdict, verdict_of};
-use crate::recorded::files::CheckedFile;
 use crate::report::availability::measured::MeasuredKey;
 use crate::report::schema::history::{CheckOutput, CheckTotal, CheckedHistory, HistoryVerdict, UnreadableFile};
 use crate::report::schema::{self, Joined};
-use crate::usage::peak_rss_bytes;
+use crate::text::plain;
 
 /// Arguments of `check`.
 #[derive(Debug, clap::Args)]

@@ -8,10 +8,10 @@ use crate::cli::shared::signals::Interrupted;
 use crate::cli::simulate::show;
 use crate::history::Model;
 use crate::history::format::{FailedCas, Format, Hints, NilRead, Order, is_value};
-use crate::plain;
+use crate::history_files::check::{Options, Unreadable};
+use crate::history_files::files::{self, CheckedFile};
 use crate::progress::Task;
-use crate::recorded::check::{Options, Unreadable};
-use crate::recorded::files::{self, CheckedFile};
+use crate::text::plain;
 
 /// The meaning of a history's words, and the limits of the decision.
 #[derive(Debug, clap::Args)]

@@ -3,13 +3,13 @@
 use std::path::PathBuf;
 use std::time::Duration;
 
+use crate::adapters::build::junit::subject::{Date, Source, Subject};
 use crate::campaign::store::files::{self, WriteError};
 use crate::campaign::store::stored::Stored;
 use crate::cli::shared::numbers;
 use crate::cli::simulate::shards::{self, Share};
 use crate::cli::simulate::{baseline, core_limits, show, sweep};
 use crate::digest::Digest;
-use crate::foreign::junit_build::subject::{Date, Source, Subject};
 
 /// Arguments of `junit`.
 #[derive(Debug, clap::Args)]

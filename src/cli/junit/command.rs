@@ -8,6 +8,8 @@ use std::time::Instant;
 
 use serde_json::json;
 
+use crate::adapters::build::junit::program::Program;
+use crate::adapters::build::junit::subject::Subject;
 use crate::campaign::store::files::WriteError;
 use crate::campaign::store::stored::Stored;
 use crate::cli::junit::arguments::Arguments;
@@ -19,8 +21,6 @@ use crate::cli::shared::signals::Interrupted;
 use crate::cli::shared::stdout::{Unwritten, complain, remark, say, say_lines};
 use crate::cli::simulate::sweep::{parse_ratio, parse_seeds};
 use crate::cli::simulate::{code_coverage, core_limits, environment, show};
-use crate::foreign::junit_build::program::Program;
-use crate::foreign::junit_build::subject::Subject;
 use crate::junit::discovery::Found;
 use crate::junit::judged::Judged;
 use crate::junit::jvm::Jvm;
@@ -29,10 +29,10 @@ use crate::junit::results::Results;
 use crate::junit::run::{CALM, Test};
 use crate::junit::sweep::{self, Progress, Settings};
 use crate::outcome::Exit;
-use crate::plain::{self, counted};
 use crate::progress::Task;
 use crate::report::index::baseline::Baseline;
 use crate::report::schema;
+use crate::text::plain::{self, counted};
 
 /// A sweep whose tests are built.
 struct Sweep<'a> {

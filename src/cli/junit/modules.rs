@@ -3,17 +3,17 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::error::Error;
 
+use crate::adapters::build::junit::program::Program;
+use crate::adapters::build::junit::project::{Module, Project, folder_of};
+use crate::adapters::build::junit::subject::Subject;
 use crate::cli::junit::arguments::Arguments;
 use crate::cli::shared::stdout::remark;
-use crate::foreign::junit_build::program::Program;
-use crate::foreign::junit_build::project::{Module, Project, folder_of};
-use crate::foreign::junit_build::subject::Subject;
 use crate::junit::discovery::{self, Found};
 use crate::junit::jvm::Jvm;
 use crate::junit::run::{self, Test};
 use crate::junit::selection::Selection;
 use crate::progress::Task;
-use crate::sim::foreign::CoreError;
+use crate::sim::adapter_protocol::CoreError;
 
 /// The tests that a command selects.
 pub(super) struct Selected {

@@ -5,13 +5,13 @@ use std::path::Path;
 
 use serde_json::json;
 
+use crate::adapters::build::junit::subject::Subject;
+use crate::adapters::processes::debug;
 use crate::cli::junit::arguments::Arguments;
 use crate::cli::junit::{modules, shrink};
 use crate::cli::shared::progress;
 use crate::cli::shared::stdout::{remark, say, say_lines};
 use crate::cli::simulate::show;
-use crate::foreign::debug;
-use crate::foreign::junit_build::subject::Subject;
 use crate::junit::jvm::{Jvm, Request};
 use crate::junit::results::{RunResult, TestResult};
 use crate::junit::run::{CALM, Run, Test};

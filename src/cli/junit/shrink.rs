@@ -6,6 +6,7 @@ use std::error::Error;
 use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
 
+use crate::adapters::build::junit::program::Program;
 use crate::campaign::store::files::{self, WriteError};
 use crate::campaign::store::outputs;
 use crate::cli::junit::arguments::{Arguments, LOG_LEVEL};
@@ -15,7 +16,6 @@ use crate::cli::shared::signals::Interrupted;
 use crate::cli::shared::stdout::{remark, say, say_lines};
 use crate::cli::simulate::consent;
 use crate::cli::simulate::shrink::USUAL_TIME_LIMIT;
-use crate::foreign::junit_build::program::Program;
 use crate::junit::judged::Judged;
 use crate::junit::jvm::Request;
 use crate::junit::results::{Trouble, Verdict};
@@ -24,9 +24,9 @@ use crate::junit::saved::{self, Saved};
 use crate::junit::search::{self, Jvms, Settings, Smaller, Stage};
 use crate::junit::story;
 use crate::outcome::Exit;
-use crate::plain::{self, counted};
 use crate::progress::Task;
 use crate::sort::Sort;
+use crate::text::plain::{self, counted};
 
 /// The search for one failure.
 pub(crate) struct Search<'a> {

@@ -12,10 +12,10 @@ use crate::cli::simulate::{baseline, shards};
 use crate::junit::judged::Judged;
 use crate::junit::results::{Results, Verdict};
 use crate::junit::{reports, saved, story};
-use crate::plain;
 use crate::report::index::baseline::Baseline;
 use crate::report::schema::flags::RunFlags;
 use crate::sort::Sort;
+use crate::text::plain;
 
 /// The results that `--baseline` names, for a command that writes its own results to this folder.
 pub(crate) fn read_baseline(asked: &baseline::Arguments, folder: &Path) -> Result<Option<Baseline>, String> {

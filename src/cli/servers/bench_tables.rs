@@ -2,11 +2,11 @@
 //!
 //! Each table has a row for each load, and fits 100 columns.
 
-use crate::lab::bench::compare::load_of;
-use crate::lab::bench::disk::APPEND_BYTES;
-use crate::lab::bench::run::Further;
-use crate::plain::counted;
+use crate::real_quorum::bench::compare::load_of;
+use crate::real_quorum::bench::disk::APPEND_BYTES;
+use crate::real_quorum::bench::run::Further;
 use crate::report::schema::bench::{BenchResult, BenchRow, CheckedLoad, MachineLimits};
+use crate::text::plain::counted;
 
 /// All lines.
 pub(super) fn lines(result: &BenchResult, further: &Further) -> Vec<String> {

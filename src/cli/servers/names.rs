@@ -10,7 +10,7 @@ use std::process::ExitCode;
 
 use clap::Command;
 
-use crate::plain;
+use crate::text::plain;
 
 /// Kafka's scripts, and what they are here.
 const SCRIPTS: &[(&str, &[&str])] = &[

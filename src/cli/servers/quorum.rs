@@ -10,8 +10,8 @@ use crate::cli::shared::numbers;
 use crate::cli::shared::signals;
 use crate::cli::shared::stdout::{complain, say, say_lines};
 use crate::ids::{Endpoint, Offset};
-use crate::lab::members::ExitedNode;
-use crate::lab::quorum::{Event, Options, watch};
+use crate::real_quorum::members::ExitedNode;
+use crate::real_quorum::quorum::{Event, Options, watch};
 use crate::server::admin;
 use crate::server::clock::wall;
 

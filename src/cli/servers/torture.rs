@@ -12,14 +12,14 @@ use crate::cli::shared::numbers;
 use crate::cli::shared::signals::Interrupted;
 use crate::cli::shared::stdout::{Unwritten, complain, say, say_lines};
 use crate::cli::simulate::show;
-use crate::lab::members::QuorumKind;
-use crate::lab::torture::{Fault, Options, Round, RoundError, Torture};
 use crate::outcome::Exit;
-use crate::plain;
-use crate::plain::counted;
+use crate::real_quorum::members::QuorumKind;
+use crate::real_quorum::torture::{Fault, Options, Round, RoundError, Torture};
 use crate::report::schema::torture::{FailedRound, InstallsKey, TortureOutput, TortureRound, WaitAfterFault};
 use crate::report::schema::{self, Joined};
 use crate::server::load::ledger::DeliveryGuarantee;
+use crate::text::plain;
+use crate::text::plain::counted;
 
 /// Arguments of `torture`.
 #[derive(Debug, clap::Args)]

@@ -13,7 +13,6 @@ use crate::campaign::store::history::{reserve_history, write_history};
 use crate::cli::servers::producer_properties::{Sources, thread_died};
 use crate::cli::shared::numbers;
 use crate::cli::shared::stdout::{complain, say};
-use crate::plain;
 use crate::report::schema;
 use crate::server::client_config::ConfigException;
 use crate::server::clock::wall;
@@ -21,6 +20,7 @@ use crate::server::entropy;
 use crate::server::load::pace::Pace;
 use crate::server::load::settings::ProducerProperties;
 use crate::server::load::verifiable::{Event, Plan, Record, run as run_plan};
+use crate::text::plain;
 
 /// The arguments. As in Kafka's tool, a later option replaces an earlier one of the same name.
 #[derive(Debug, clap::Args)]

@@ -4,8 +4,8 @@ use clap::builder::PossibleValuesParser;
 use clap::{Arg, ArgGroup, Command, Id};
 
 use crate::check;
-use crate::lab::torture;
 use crate::plant::Plant;
+use crate::real_quorum::torture;
 use crate::report::export::Target;
 use crate::scenario::{Fault, power_loss};
 

@@ -2,7 +2,7 @@
 
 use clap::{Arg, Command};
 
-use crate::plain::COLUMNS;
+use crate::text::plain::COLUMNS;
 
 /// The program, with a short and a long help for each command that has many options.
 pub(crate) fn with_groups(program: Command) -> Command {

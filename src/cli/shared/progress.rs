@@ -10,8 +10,8 @@ use std::time::{Duration, Instant};
 use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
 
 use crate::cli::shared::stdout::complain;
-use crate::plain;
 use crate::progress::{NOTICED_AFTER, Status, status};
+use crate::text::plain;
 
 /// No progress is shown while such a value exists.
 #[must_use]

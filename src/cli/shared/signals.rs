@@ -8,8 +8,8 @@ use signal_hook::consts::{SIGINT, SIGTERM};
 use signal_hook::flag::register_conditional_shutdown;
 use signal_hook::iterator::Signals;
 
+use crate::adapters::processes::limits;
 use crate::cli::shared::stdout::complain;
-use crate::foreign::limits;
 use crate::outcome::Exit;
 use crate::server::clock::Clock;
 use crate::server::signals::{Interrupt, REPEATED_WITHIN};

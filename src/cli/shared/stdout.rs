@@ -11,7 +11,7 @@ use std::fmt::{self, Display};
 use std::io::{ErrorKind, Write, stderr, stdout};
 
 use crate::cli::shared::progress;
-use crate::plain;
+use crate::text::plain;
 
 /// The output could not be written.
 #[derive(Debug)]

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use crate::check::counter::{ChecklistItem, Counter};
 use crate::cli::shared::detail::Detail;
 use crate::cli::simulate::few_lines;
-use crate::plain;
+use crate::text::plain;
 
 /// The counts of the events that must sometimes happen, and the names of all that no run has reached. `exercised` has the marks
 /// of the sweep.

@@ -8,10 +8,10 @@ use crate::campaign::store::stored::{Reader, Stored};
 use crate::cli::shared::detail::Detail;
 use crate::cli::shared::stdout::{Unwritten, remark, say_folded};
 use crate::cli::simulate::show;
-use crate::plain;
 use crate::report::index::baseline::{Baseline, Comparison, Origin};
 use crate::report::schema::baseline::{ComparedFailure, Status};
 use crate::report::schema::flags::RunFlags;
+use crate::text::plain;
 
 /// The earlier sweep.
 #[derive(Debug, clap::Args)]

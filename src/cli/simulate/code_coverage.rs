@@ -3,15 +3,15 @@
 use std::error::Error;
 use std::path::{Path, PathBuf};
 
+use crate::adapters::coverage::session::{PAGES, RESULTS, Session};
 use crate::campaign::store::files::{self, WriteError};
 use crate::campaign::store::outputs;
 use crate::campaign::store::purpose::Purpose;
-use crate::foreign::coverage::session::{PAGES, RESULTS, Session};
 use crate::outcome::coverage::{Coverage, CoverageKey, File, Function, PatchedFile};
-use crate::plain::{self, counted};
 use crate::progress::Task;
-use crate::sim::foreign::CoreError;
+use crate::sim::adapter_protocol::CoreError;
 use crate::sort::Sort;
+use crate::text::plain::{self, counted};
 
 /// Whether to measure, and which files.
 #[derive(Debug, clap::Args)]

@@ -10,15 +10,16 @@ use std::os::unix::fs::OpenOptionsExt;
 
 use rustix::event::{PollFd, PollFlags, poll};
 
+use crate::adapters::build::cache;
+use crate::adapters::build::junit::application;
+use crate::adapters::builds;
+use crate::adapters::name::Kafka;
 use crate::campaign::Named;
 use crate::cli::shared::detail::Notices;
 use crate::cli::shared::progress;
 use crate::cli::shared::stdout::complain;
 use crate::cli::simulate::environment;
-use crate::foreign::junit_build::application;
-use crate::foreign::name::Kafka;
-use crate::foreign::{builds, cache};
-use crate::plain;
+use crate::text::plain;
 
 /// The answer that a user gives in advance.
 #[derive(Clone, Debug, clap::Args)]

@@ -9,6 +9,12 @@ use std::error::Error;
 use std::os::unix::ffi::OsStrExt;
 use std::path::{Path, PathBuf};
 
+use crate::adapters::build::junit::application;
+use crate::adapters::build::jvm_kit;
+use crate::adapters::build::kafka::source;
+use crate::adapters::check::{Played, RuleResult, SEED, check, rule_of};
+use crate::adapters::name::{self, Kafka, Origin};
+use crate::adapters::{self, builds};
 use crate::campaign::Named;
 use crate::campaign::known::cures::Attempt;
 use crate::campaign::known::met::LastRun;
@@ -17,21 +23,16 @@ use crate::cli::shared::detail::{self, Detail};
 use crate::cli::shared::stdout::{complain, remark, say, say_folded, say_lines};
 use crate::cli::shared::{examples, long_help};
 use crate::cli::simulate::{consent, core_limits, core_name, core_new, core_update, findings, known, show, ticket};
-use crate::foreign::check::{Played, RuleResult, SEED, check, rule_of};
-use crate::foreign::junit_build::application;
-use crate::foreign::kafka_build::source;
-use crate::foreign::name::{self, Kafka, Origin};
-use crate::foreign::{self, builds, jvm_kit};
 use crate::outcome::Exit;
-use crate::plain::{self, counted};
 use crate::report::index::commands::run_words;
 use crate::report::schema::flags::{KnownFlag, RunFlags};
 use crate::scenario::Scenario;
-use crate::sim::foreign::CoreError;
-use crate::sim::foreign::answer::Prevented;
-use crate::sim::foreign::core::is_misfit;
-use crate::sim::foreign::declared::Promise;
-use crate::sim::foreign::turns::wait;
+use crate::sim::adapter_protocol::CoreError;
+use crate::sim::adapter_protocol::answer::Prevented;
+use crate::sim::adapter_protocol::core::is_misfit;
+use crate::sim::adapter_protocol::declared::Promise;
+use crate::sim::adapter_protocol::turns::wait;
+use crate::text::plain::{self, counted};
 
 /// The arguments.
 #[derive(Debug, clap::Args)]
@@ -151,7 +152,7 @@ fn run_source(core: &str, class: &str, folder: &Path) -> Result<Exit, Box<dyn Er
 }
 
 fn run_check(core: &str, known: &known::Arguments, detail: Detail) -> Result<Exit, Box<dyn Error>> {
-    match foreign::open(core, &|line| remark(line)) {
+    match adapters::open(core, &|line| remark(line)) {
         // The check finds a greeting that breaks a rule again, and says how to fix it.
         Ok(()) | Err(CoreError::Broken(..)) => {}
         Err(silent) => return Err(silent.into()),
@@ -210,7 +211,7 @@ impl Attempt for Played {
 
 /// The properties that judge a core, and a line for each fact, feature or promise with which more would.
 fn gains(core: &str) -> Vec<String> {
-    let Some(shown) = foreign::check::evidence(core) else { return Vec::new() };
+    let Some(shown) = adapters::check::evidence(core) else { return Vec::new() };
     let unjudged = Vec::from_iter(check::unjudged(shown));
     let others = unjudged.iter().filter(|property| check::cannot_apply(property, shown)).count();
     let (all, declared) = (check::all().len(), builds::declared(core));

@@ -2,8 +2,8 @@
 
 use std::time::Duration;
 
+use crate::adapters::processes::limits::Limits;
 use crate::cli::shared::numbers;
-use crate::foreign::limits::Limits;
 use crate::report::schema::flags::RunFlags;
 
 /// The limits of another core's process.

@@ -2,20 +2,21 @@
 
 use std::collections::BTreeSet;
 
+use crate::adapters::build::built_in;
+use crate::adapters::name::{CoreName, Kafka, KafkaPart, is_command, with_patch};
+use crate::adapters::shipped::Shipped;
+use crate::adapters::{builds, lists};
 use crate::campaign::library::{LeftOut, OF_KAFKA, SERVERS, fit_to_cores};
 use crate::campaign::{FindingList, Named};
 use crate::cli::shared::detail::Detail;
 use crate::cli::shared::stdout::remark;
 use crate::cli::simulate::{consent, core_limits};
-use crate::foreign::name::{CoreName, Kafka, KafkaPart, is_command, with_patch};
-use crate::foreign::shipped::Shipped;
-use crate::foreign::{builds, built_in, lists};
 use crate::report::schema::flags::RunFlags;
 use crate::scenario::core_settings::{CoreSetting, NUMBER_MAX, TIMES, settings_of};
 use crate::scenario::nearest;
-use crate::sim::foreign::CoreError;
-use crate::sim::foreign::core::{split_settings, with_setting};
-use crate::sim::foreign::features::Feature;
+use crate::sim::adapter_protocol::CoreError;
+use crate::sim::adapter_protocol::core::{split_settings, with_setting};
+use crate::sim::adapter_protocol::features::Feature;
 
 /// The core that plays the nodes.
 #[derive(Clone, Debug, clap::Args)]
@@ -105,7 +106,7 @@ impl Arguments {
         }
         let Some(core) = self.core.as_deref().filter(|_| self.patch.core_patch.is_none()) else { return Ok(None) };
         self.limits.set();
-        crate::foreign::open(core, &|line| remark(line))?;
+        crate::adapters::open(core, &|line| remark(line))?;
         let features = builds::declared(core).features;
         Ok([Feature::KeyValues, Feature::Server].iter().any(|it| features.contains(it)).then_some(SERVERS))
     }

@@ -7,15 +7,15 @@ use std::path::{Path, PathBuf};
 
 use clap::ValueEnum;
 
+use crate::adapters::build::jvm_kit::Artifact;
+use crate::adapters::build::kit_copy::KitCopy;
+use crate::adapters::build::{built_in, jvm_kit};
+use crate::adapters::shipped::Adapter;
 use crate::campaign::store::files;
 use crate::cli::shared::stdout::{remark, say};
 use crate::cli::simulate::show;
-use crate::foreign::jvm_kit::Artifact;
-use crate::foreign::kit_copy::KitCopy;
-use crate::foreign::shipped::Adapter;
-use crate::foreign::{built_in, jvm_kit};
 use crate::outcome::Exit;
-use crate::plain;
+use crate::text::plain;
 
 /// The arguments.
 #[derive(Debug, clap::Args)]

@@ -4,12 +4,12 @@ use std::error::Error;
 use std::fs;
 use std::path::Path;
 
+use crate::adapters::build::jvm_kit::{self, Artifact};
+use crate::adapters::build::kit_copy::{KitCopy, Step};
 use crate::campaign::store::files;
 use crate::cli::shared::stdout::{remark, say};
-use crate::foreign::jvm_kit::{self, Artifact};
-use crate::foreign::kit_copy::{KitCopy, Step};
 use crate::outcome::Exit;
-use crate::plain::{self, counted};
+use crate::text::plain::{self, counted};
 
 /// Runs it.
 pub(super) fn run(project: &Path) -> Result<Exit, Box<dyn Error>> {

@@ -2,12 +2,12 @@
 
 use std::io::{IsTerminal, stderr, stdin};
 
+use crate::adapters::processes::debug::{self, Debugging};
 use crate::campaign::Named;
 use crate::cli::shared::numbers;
 use crate::cli::shared::progress;
 use crate::cli::shared::stdout::complain;
 use crate::cli::simulate::core_name;
-use crate::foreign::debug::{self, Debugging};
 use crate::outcome::{Outcome, Verdict};
 
 /// Whether a debugger follows the run.

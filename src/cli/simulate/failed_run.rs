@@ -3,13 +3,13 @@
 use std::error::Error;
 use std::path::{Path, PathBuf};
 
+use crate::adapters::runner;
 use crate::campaign::store::results;
 use crate::campaign::sweep::plan_for;
 use crate::campaign::{FindingList, Library, Named};
 use crate::cli::shared::detail::Detail;
 use crate::cli::shared::stdout::{Unwritten, complain_lines, say_lines};
 use crate::cli::simulate::{environment, known_run, origin, run_flags, show};
-use crate::foreign::runner;
 use crate::outcome::Verdict;
 use crate::report::schema::flags::RunFlags;
 use crate::scenario::drawn::Plan;

@@ -1,6 +1,6 @@
 //! Shortens the parts of a sweep's summary, so that the failures and the verdict stay on the screen.
 
-use crate::plain;
+use crate::text::plain;
 
 /// Each text escaped, and broken into lines that fit a terminal.
 pub(super) fn folded(texts: impl IntoIterator<Item = String>) -> Vec<String> {

@@ -3,6 +3,9 @@
 use std::error::Error;
 use std::path::PathBuf;
 
+use crate::adapters::build::built_in;
+use crate::adapters::builds;
+use crate::adapters::name::CoreName;
 use crate::campaign::findings::{FindingSearch, Search, search_lists};
 use crate::campaign::general_sweep::GeneralSweep;
 use crate::campaign::known::runs_in_words;
@@ -11,11 +14,9 @@ use crate::campaign::store::results;
 use crate::campaign::{FindingList, Library};
 use crate::cli::shared::stdout::{complain, say};
 use crate::cli::simulate::consent;
-use crate::foreign::name::CoreName;
-use crate::foreign::{builds, built_in};
 use crate::outcome::Exit;
-use crate::plain;
-use crate::sim::foreign::core::split_settings;
+use crate::sim::adapter_protocol::core::split_settings;
+use crate::text::plain;
 
 /// The arguments.
 #[derive(Debug, clap::Args)]

@@ -8,10 +8,10 @@ use std::path::Path;
 use crate::campaign::verdict::JudgedSweep;
 use crate::cli::shared::stdout::{Unwritten, say, say_lines};
 use crate::cli::simulate::{few_lines, show};
-use crate::plain::{self, counted};
 use crate::report::index::FailureGroup;
 use crate::report::schema::baseline::{ComparedFailure, Status};
 use crate::sort::Sort;
+use crate::text::plain::{self, counted};
 
 /// A reason for which a sweep fails.
 struct Headline {

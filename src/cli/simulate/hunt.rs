@@ -12,10 +12,10 @@ use crate::cli::shared::signals::Interrupted;
 use crate::cli::shared::stdout::{say, say_lines};
 use crate::cli::simulate::{consent, environment, show};
 use crate::outcome::Exit;
-use crate::plain::counted;
 use crate::plant::Plant;
 use crate::report::schema;
 use crate::report::schema::hunt::{HuntOutput, HuntedPlant};
+use crate::text::plain::counted;
 
 /// Arguments of `hunt`.
 #[derive(Debug, clap::Args)]

@@ -5,6 +5,8 @@ use std::os::unix::ffi::OsStrExt;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
+use crate::adapters::processes::limits;
+use crate::adapters::{self, builds, runner};
 use crate::campaign::keeper::{Budget, Failure, KeepOptions, KeptFile, keep};
 use crate::campaign::shrinker::trials::Failed;
 use crate::campaign::store::{files, outputs, results};
@@ -16,9 +18,7 @@ use crate::cli::shared::stdout::{Unwritten, complain, remark, say, say_folded, s
 use crate::cli::simulate::failed_run::FailedRun;
 use crate::cli::simulate::selection::KEPT;
 use crate::cli::simulate::{failed_run, show};
-use crate::foreign::{self, builds, limits, runner};
 use crate::outcome::{Exit, Verdict};
-use crate::plain::{self, counted};
 use crate::progress::Task;
 use crate::report::schema;
 use crate::report::schema::flags::RunFlags;
@@ -28,6 +28,7 @@ use crate::scenario::core_settings::split_settings;
 use crate::scenario::drawn::Plan;
 use crate::scenario::kept::Kept;
 use crate::sim::RunOptions;
+use crate::text::plain::{self, counted};
 
 /// Arguments of `keep`.
 #[derive(Debug, clap::Args)]
@@ -108,7 +109,7 @@ fn failure_of(
     let options = RunOptions { events_max: arguments.events_max, ..RunOptions::default() };
     let time_limit = arguments.runs_max.is_none().then_some(arguments.time_limit);
     let outcome = limits::within(time_limit, || runner::play_until_overdue(plan, options)).finished.outcome;
-    foreign::misfit(&outcome).map_or(Ok(()), Err)?;
+    adapters::misfit(&outcome).map_or(Ok(()), Err)?;
     let stored = results::verdict_beside(Path::new(&named.path));
     let is_same = |property: &str| stored.as_ref().and_then(|it| it.property.as_ref()).is_none_or(|it| it == property);
     let (property, failed) = match (&outcome.verdict, Failed::of(&outcome)) {

@@ -6,19 +6,19 @@ use std::ffi::OsStr;
 use std::os::unix::ffi::OsStrExt;
 use std::path::{Path, PathBuf};
 
+use crate::adapters::{builds, lists};
 use crate::campaign::known::spelling::Names;
 use crate::campaign::known::{FindingList, ListedFinding, ShownBy, runs_in_words};
 use crate::campaign::{Library, Named, Sweep, SweepSettings};
 use crate::cli::shared::stdout::{Unwritten, complain, remark, say_folded, say_lines};
 use crate::cli::simulate::{few_lines, show};
-use crate::foreign::{builds, lists};
 use crate::outcome::{Exit, Outcome, Verdict};
-use crate::plain;
-use crate::plain::counted;
 use crate::report::schema::flags::{KnownFlag, RunFlags};
 use crate::report::schema::run::CuredRun;
 use crate::report::schema::sweep::KnownFinding;
 use crate::sort::Sort;
+use crate::text::plain;
+use crate::text::plain::counted;
 
 /// The arguments about known findings.
 #[derive(Clone, Debug, clap::Args)]

@@ -8,11 +8,11 @@ use crate::campaign::known::met::{LastRun, MetFinding};
 use crate::campaign::known::{FindingList, ListedFinding};
 use crate::cli::simulate::known::Again;
 use crate::outcome::{Outcome, Verdict};
-use crate::plain;
 use crate::report::schema::run::CuredRun;
-use crate::sim::foreign::answer::Prevented;
-use crate::sim::foreign::turns::wait;
+use crate::sim::adapter_protocol::answer::Prevented;
+use crate::sim::adapter_protocol::turns::wait;
 use crate::sim::runner::Played;
+use crate::text::plain;
 
 /// The run to show: the first one, unless a later one has not passed.
 pub(crate) struct Shown {

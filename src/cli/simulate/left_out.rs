@@ -3,6 +3,7 @@
 
 use std::os::unix::ffi::OsStrExt;
 
+use crate::adapters::runner;
 use crate::campaign::SweepSettings;
 use crate::campaign::library::LeftOut;
 use crate::campaign::store::index;
@@ -10,9 +11,8 @@ use crate::campaign::sweep::plan_for;
 use crate::check::{self, Evidence};
 use crate::cli::shared::stdout::{Unwritten, say_folded};
 use crate::cli::simulate::show;
-use crate::foreign::runner;
-use crate::plain::{self, counted};
 use crate::report::index::Index;
+use crate::text::plain::{self, counted};
 
 /// The line of counts, with the command that lists them; `None` if kraftbed's own core played all nodes.
 pub(super) fn counts(index: &Index, left_out: &LeftOut) -> Option<String> {

@@ -4,19 +4,19 @@ use std::collections::BTreeMap;
 use std::error::Error;
 use std::path::PathBuf;
 
+use crate::adapters::build::built_in;
+use crate::adapters::shipped::{Adapter, KafkaPart, SHIPPED};
 use crate::campaign::{FindingList, Library};
 use crate::check;
 use crate::cli::shared::stdout::{say, say_lines};
 use crate::cli::simulate::list_findings::{self, Format, Question};
-use crate::foreign::built_in;
-use crate::foreign::shipped::{Adapter, KafkaPart, SHIPPED};
 use crate::outcome::Exit;
-use crate::plain::{self, counted};
 use crate::plant::Plant;
 use crate::report::schema;
 use crate::report::schema::list::ListEntry;
 use crate::scenario::Fault;
 use crate::scenario::keys;
+use crate::text::plain::{self, counted};
 
 /// Arguments of `list`.
 #[derive(Debug, clap::Args)]

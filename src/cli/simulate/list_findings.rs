@@ -3,18 +3,18 @@
 use std::collections::BTreeMap;
 use std::error::Error;
 
+use crate::adapters::name::{CoreName, Origin};
+use crate::adapters::shipped::{Adapter, KafkaPart, SHIPPED, Shipped};
 use crate::campaign::known::assessment::{Component, Evidence};
 use crate::campaign::known::catalog::Catalog;
 use crate::campaign::known::cures::CureEffect;
 use crate::campaign::known::entry::{AdviceEntry, FindingEntry, ReleaseWords, Tried};
 use crate::cli::shared::stdout::{Unwritten, remark, say, say_folded, say_lines};
 use crate::cli::simulate::show;
-use crate::foreign::name::{CoreName, Origin};
-use crate::foreign::shipped::{Adapter, KafkaPart, SHIPPED, Shipped};
 use crate::outcome::Exit;
-use crate::plain::{self, counted};
 use crate::report::schema;
 use crate::scenario::nearest;
+use crate::text::plain::{self, counted};
 
 /// The arguments of the command.
 pub(super) struct Question<'a> {

@@ -19,8 +19,6 @@ use crate::junit::judged::Judged;
 use crate::junit::results::Results;
 use crate::junit::saved;
 use crate::outcome::Exit;
-use crate::plain;
-use crate::plain::counted;
 use crate::report::availability::table::Table;
 use crate::report::index::baseline::{Baseline, Comparison};
 use crate::report::index::scenarios_run::ScenariosRun;
@@ -29,6 +27,8 @@ use crate::report::schema::mildest::MildestKey;
 use crate::report::schema::real::RealKey;
 use crate::report::schema::shards::Stop;
 use crate::sort::Sort;
+use crate::text::plain;
+use crate::text::plain::counted;
 
 /// Arguments of `merge`.
 #[derive(Debug, clap::Args)]

@@ -2,17 +2,17 @@
 
 use std::path::Path;
 
+use crate::adapters::builds;
 use crate::campaign::Named;
 use crate::campaign::store::files::{SCENARIO, SMALLER, VERDICT, builds_in};
 use crate::campaign::store::{build, results};
 use crate::cli::shared::stdout::complain;
 use crate::cli::simulate::{core_name, show};
-use crate::foreign::builds;
 use crate::outcome::core_build::CoreBuild;
-use crate::plain;
 use crate::report::schema::flags::RunFlags;
 use crate::report::schema::warnings::WarningsKey;
 use crate::scenario::drawn::Plan;
+use crate::text::plain;
 
 /// Where the run was made that is to be repeated.
 #[derive(Debug, clap::Args)]

@@ -8,13 +8,13 @@ use crate::cli::shared::detail::Detail;
 use crate::cli::shared::signals::Interrupted;
 use crate::cli::shared::stdout::remark;
 use crate::cli::simulate::show;
-use crate::lab::play::{self, Options, RealRun, refusal};
-use crate::plain::counted;
 use crate::progress::Task;
+use crate::real_quorum::play::{self, Options, RealRun, refusal};
 use crate::report::schema::flags::RunFlags;
 use crate::scenario::drawn::Plan;
 use crate::sim::Finished;
 use crate::sim::runner::Played;
+use crate::text::plain::counted;
 
 /// The arguments.
 #[derive(Clone, Debug, clap::Args)]

@@ -12,13 +12,13 @@ use crate::cli::shared::paths::warn_of_format;
 use crate::cli::shared::signals::Interrupted;
 use crate::cli::shared::stdout::{complain, say};
 use crate::cli::simulate::show;
+use crate::history_files::folders;
+use crate::history_files::page::{self, Heading};
 use crate::outcome::Exit;
-use crate::plain;
 use crate::progress::Task;
-use crate::recorded::folders;
-use crate::recorded::page::{self, Heading};
 use crate::report::result;
 use crate::report::story::mentions::{self, Mentions};
+use crate::text::plain;
 use crate::trace::codec;
 use crate::trace::typed::TypedEvent;
 

@@ -6,6 +6,7 @@ use std::error::Error;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
+use crate::adapters::{self, runner};
 use crate::campaign::store::files::WriteError;
 use crate::campaign::store::purpose::Purpose;
 use crate::campaign::store::results::Remarks;
@@ -20,9 +21,7 @@ use crate::cli::shared::signals::Interrupted;
 use crate::cli::shared::stdout::{Unwritten, complain, remark, say, say_folded, say_lines};
 use crate::cli::simulate::known_run::{self, Shown};
 use crate::cli::simulate::{debug, environment, junit_report, known, origin, real, run_flags, show, warnings};
-use crate::foreign::{self, runner};
 use crate::outcome::{Exit, Outcome, Verdict};
-use crate::plain::{self, counted};
 use crate::report::availability::measured::{Measured, MeasuredKey};
 use crate::report::junit::{self, Case, Suite};
 use crate::report::schema::disks::{Disks, OrderedRun};
@@ -34,6 +33,7 @@ use crate::report::schema::{self, Joined};
 use crate::scenario::drawn::{Expect, Plan};
 use crate::sim::RunOptions;
 use crate::sim::runner::Played;
+use crate::text::plain::{self, counted};
 use crate::time::Instant;
 use crate::trace::core_log;
 use crate::trace::recorder::Trace;
@@ -117,7 +117,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     let replay_of = |named: &Named| show::replay(named, seed, &flags);
     let Shown { named, played, first_digest, known: again } = known_run::play(&known, named, play, replay_of);
     let (named, Played { finished, states, warnings, missed_steps, .. }) = (&named, &played);
-    foreign::misfit(&finished.outcome).map_or(Ok(()), Err)?;
+    adapters::misfit(&finished.outcome).map_or(Ok(()), Err)?;
     // A violation has ended the run before `--until` did, so its line also serves `shrink` and `keep`.
     let verdict = &finished.outcome.verdict;
     let flags = RunFlags { until_ns: flags.until_ns.filter(|_| !matches!(verdict, Verdict::Violated(_))), ..flags };

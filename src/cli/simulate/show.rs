@@ -6,15 +6,15 @@ use std::os::unix::ffi::OsStrExt;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
+use crate::adapters::builds;
 use crate::campaign::store::{build, files, results};
 use crate::campaign::{Named, ordered};
 use crate::check::counter::Counter;
 use crate::check::{self, Evidence, kinds};
 use crate::cli::shared::detail::Detail;
 use crate::cli::shared::stdout::complain;
-use crate::foreign::builds;
+use crate::os::usage::{cpu_time, peak_rss_bytes};
 use crate::outcome::{Exit, Outcome, Verdict};
-use crate::plain;
 use crate::plant::Plant;
 use crate::report::index::commands::run_words;
 use crate::report::schema::disks::OrderedRun;
@@ -24,11 +24,11 @@ use crate::report::schema::run::RunOutput;
 use crate::report::schema::{self, Hexadecimal};
 use crate::scenario::drawn::{Expect, Plan};
 use crate::sim::Finished;
-use crate::sim::foreign::core::shown;
+use crate::sim::adapter_protocol::core::shown;
 use crate::sim::monitor::coverage::{RUN_WITH_CHANGE, RUN_WITH_CHANGE_AND_CLEANING, RUN_WITH_FETCH, VoterMark};
+use crate::text::plain;
 use crate::trace::core_log;
 use crate::trace::typed::SnapshotEvent;
-use crate::usage::{cpu_time, peak_rss_bytes};
 
 /// The properties that a core leaves unjudged: a line for all that lack the same, and one for those that cannot apply.
 pub(super) fn unjudged(properties: &[String], shown: Evidence) -> Vec<String> {

@@ -8,6 +8,8 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::mpsc::{self, RecvTimeoutError};
 use std::time::{Duration, Instant};
 
+use crate::adapters::processes::limits;
+use crate::adapters::{self, builds};
 use crate::campaign::shrinker::demands::is_demand;
 use crate::campaign::shrinker::simplifications::parts_in_words;
 use crate::campaign::shrinker::{NotShrunk, Progress, ShrinkOptions, Shrunk, shrink};
@@ -23,11 +25,8 @@ use crate::cli::shared::signals::Interrupted;
 use crate::cli::shared::stdout::{Unwritten, complain, say, say_lines};
 use crate::cli::simulate::failed_run::FailedRun;
 use crate::cli::simulate::{failed_run, show};
-use crate::foreign::{self, builds, limits};
 use crate::junit::saved;
 use crate::outcome::{Exit, Verdict};
-use crate::plain;
-use crate::plain::counted;
 use crate::progress::Task;
 use crate::report::schema;
 use crate::report::schema::flags::RunFlags;
@@ -35,6 +34,8 @@ use crate::report::schema::searches::{Limit, ShrinkOutput};
 use crate::scenario::drawn::Plan;
 use crate::sim::runner::Played;
 use crate::sim::{Finished, RunOptions};
+use crate::text::plain;
+use crate::text::plain::counted;
 
 /// Arguments of `shrink`.
 #[derive(Debug, clap::Args)]
@@ -103,7 +104,7 @@ fn check_place(named: &Named, asked: Option<&Path>) -> Result<(), WriteError> {
 fn say_not_shrunk(arguments: &Arguments, named: &Named, plan: &Plan, why: NotShrunk) -> Result<Exit, Box<dyn Error>> {
     match why {
         NotShrunk::Passed(finished) => {
-            foreign::misfit(&finished.outcome).map_or(Ok(()), Err)?;
+            adapters::misfit(&finished.outcome).map_or(Ok(()), Err)?;
             let run = format!("{} with seed {}", named.path, plan.seed);
             let Verdict::Undecided(why) = &finished.outcome.verdict else {
                 complain(format_args!("kraftbed: {run} does not fail"));

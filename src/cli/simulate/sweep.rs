@@ -6,6 +6,9 @@ use std::path::{Path, PathBuf};
 use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
 
+use crate::adapters::build::kafka::adapter;
+use crate::adapters::builds;
+use crate::adapters::processes::pool;
 use crate::campaign::admission::order::DEFAULT_SEED_BASE;
 use crate::campaign::library::LeftOut;
 use crate::campaign::shrinker::ShrinkOptions;
@@ -28,13 +31,10 @@ use crate::cli::simulate::shown_failures::{self, ShownFailure};
 use crate::cli::simulate::sweep_log::{self, Caller, SweepLog};
 use crate::cli::simulate::sweep_summary::{KeptFailure, Summary, replay, replay_of};
 use crate::cli::simulate::{baseline, environment, left_out, real, run_flags, selection, show, shrink};
-use crate::foreign::kafka_build::adapter;
-use crate::foreign::{builds, pool};
+use crate::os::usage::{cpu_time, descendants_cpu_time};
 use crate::outcome::Exit;
 use crate::outcome::core_build::CoreBuild;
 use crate::outcome::coverage::CoverageKey;
-use crate::plain;
-use crate::plain::counted;
 use crate::plant::Plant;
 use crate::report::index::Index;
 use crate::report::index::baseline::Comparison;
@@ -43,8 +43,9 @@ use crate::report::index::kept::KeptKey;
 use crate::report::schema::flags::RunFlags;
 use crate::report::schema::mildest::MildestKey;
 use crate::report::schema::shards::ShardKeys;
+use crate::text::plain;
+use crate::text::plain::counted;
 use crate::trace::states::NodeStates;
-use crate::usage::{cpu_time, descendants_cpu_time};
 
 /// Arguments of `sweep`.
 #[derive(Debug, clap::Args)]

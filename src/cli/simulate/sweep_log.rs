@@ -15,7 +15,6 @@ use crate::cli::shared::stdout::{complain_lines, remark};
 use crate::cli::simulate::sweep_summary::replay_of;
 use crate::cli::simulate::{show, warnings};
 use crate::outcome::{Exit, Verdict};
-use crate::plain::{self, counted};
 use crate::progress::Task;
 use crate::report::availability::conditions::Conditions;
 use crate::report::availability::distribution::Distributions;
@@ -23,6 +22,7 @@ use crate::report::index::commands::FlagsOfSweep;
 use crate::report::index::json::Additions;
 use crate::report::schema::warnings::WarningsKey;
 use crate::sim::Finished;
+use crate::text::plain::{self, counted};
 use crate::trace::states::NodeStates;
 
 /// The origin of a sweep.

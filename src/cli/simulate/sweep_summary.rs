@@ -5,6 +5,7 @@ use std::os::unix::ffi::OsStrExt;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
+use crate::adapters::builds;
 use crate::campaign::store::{evidence, files};
 use crate::campaign::sweep::plan_for;
 use crate::campaign::verdict::JudgedSweep;
@@ -15,11 +16,8 @@ use crate::cli::shared::stdout::{Unwritten, say, say_folded, say_lines};
 use crate::cli::simulate::shown_failures::ShownFailure;
 use crate::cli::simulate::sweep_log::{Caller, SweepLog};
 use crate::cli::simulate::{assertions, baseline, code_coverage, few_lines, headlines, known, show, shrink, warnings};
-use crate::foreign::builds;
 use crate::outcome::coverage::CoverageKey;
 use crate::outcome::{Exit, fault_counts};
-use crate::plain;
-use crate::plain::counted;
 use crate::report::availability::table::Table;
 use crate::report::index::baseline::Comparison;
 use crate::report::index::scenarios_run::ScenariosRun;
@@ -31,7 +29,9 @@ use crate::report::schema::real::RealKey;
 use crate::report::schema::sweep::{FailureOutput, NondeterminismLine, SweepOutput, UndecidedRun};
 use crate::report::schema::{self, Hexadecimal, Joined};
 use crate::sim::RunOptions;
-use crate::sim::foreign::features::Feature;
+use crate::sim::adapter_protocol::features::Feature;
+use crate::text::plain;
+use crate::text::plain::counted;
 use crate::trace::states::NodeStates;
 
 /// A sweep that has ended and has been judged.

@@ -3,18 +3,18 @@
 use std::error::Error;
 use std::os::unix::ffi::OsStrExt;
 
+use crate::adapters::build::kafka::ticket::{self, Defects, FIXED};
+use crate::adapters::name::{self, KafkaPart};
+use crate::adapters::shipped::Adapter;
 use crate::campaign::known::ListedFinding;
 use crate::campaign::known::assessment::Group;
 use crate::campaign::known::catalog::{Catalog, Record};
 use crate::cli::shared::stdout::{complain, say};
 use crate::cli::simulate::show;
-use crate::foreign::kafka_build::ticket::{self, Defects, FIXED};
-use crate::foreign::name::{self, KafkaPart};
-use crate::foreign::shipped::Adapter;
 use crate::outcome::Exit;
-use crate::plain;
 use crate::scenario::nearest;
-use crate::sim::foreign::CoreError;
+use crate::sim::adapter_protocol::CoreError;
+use crate::text::plain;
 
 /// The arguments.
 #[derive(Debug, clap::Args)]

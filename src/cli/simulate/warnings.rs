@@ -8,9 +8,9 @@ use crate::check::Detailed;
 use crate::cli::shared::detail::Detail;
 use crate::cli::shared::stdout::{Unwritten, say, say_folded};
 use crate::outcome::missed::{MissCause, MissedStep};
-use crate::plain::{self, counted};
 use crate::report::schema::flags::RunFlags;
 use crate::report::schema::warnings::{MissedStepLine, Warning, WarningsKey};
+use crate::text::plain::{self, counted};
 
 /// The warnings of one run. The replay of each is strict, and waives the earlier ones, so that it ends at this one.
 pub(super) fn of_run(named: &Named, seed: u64, found: &[Detailed], replay: impl Fn(&Named) -> String) -> WarningsKey {

@@ -25,7 +25,7 @@ use std::fmt;
 use std::time::Duration;
 
 use crate::history::operation::Outcome;
-use crate::plain::rounded;
+use crate::text::plain::rounded;
 use crate::time::Instant;
 
 /// The threshold of an outage, unless a scenario's distances or its own key ask for another. A commit within one region takes

@@ -7,8 +7,8 @@ use crate::history::explain::words::Words;
 use crate::history::model::{Model, Start};
 use crate::history::name::Name;
 use crate::history::objects::{Action, Entry, ObjectHistory};
-use crate::plain::counted;
 use crate::sort::Sort;
+use crate::text::plain::counted;
 
 /// The message about the object that has these operations.
 pub(super) fn message(history: &ObjectHistory, all: &[Entry], reason: &Reason) -> String {

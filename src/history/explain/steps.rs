@@ -15,7 +15,7 @@ use crate::history::model::state::State;
 use crate::history::name::NIL;
 use crate::history::objects::{Action, Clock, Entry, ObjectHistory};
 use crate::history::{ClientId, Invocation, Operation, Outcome, operation as live};
-use crate::plain::counted;
+use crate::text::plain::counted;
 use crate::time::Instant;
 
 /// The orders of the keys and the log of one history, joined into one. Operations have the numbers of the page.

@@ -8,7 +8,7 @@ use crate::history::format::jepsen::is_reason;
 use crate::history::format::logs::Asked;
 use crate::history::format::names::{Form, NOTHING, Values};
 use crate::history::format::pair::{Event, Kind, OperationKind, Recording};
-use crate::plain::counted;
+use crate::text::plain::counted;
 
 /// Gives each such invocation the value of its completion, whatever the outcome.
 pub(super) fn fill_in(recording: &mut Recording, model: Option<Model>) {

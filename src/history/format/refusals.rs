@@ -11,8 +11,8 @@ use crate::history::format::names::{Form, NOTHING};
 use crate::history::format::pair::{Kind, OperationKind, Recording};
 use crate::history::format::skipped::Skipped;
 use crate::history::format::{FailedCas, missing_keys};
-use crate::plain;
 use crate::sort::Sort;
+use crate::text::plain;
 
 /// The value that replaces that of the failed operation at this place. It keeps its own if the error is blank, or a refusal.
 pub(super) fn reason(error: &str, at: u32, recording: &mut Recording) -> Option<Form> {

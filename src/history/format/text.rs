@@ -4,9 +4,9 @@
 
 use std::borrow::Cow;
 
-use crate::encoding;
 use crate::history::format::allowance::Allowance;
 use crate::history::format::parse_error::{Bad, ParseError};
+use crate::text::encoding;
 
 /// The text of these bytes. Text in UTF-8 is not copied.
 pub fn decode<'b>(bytes: &'b [u8], allowance: &Allowance<'_>) -> Result<Cow<'b, [u8]>, ParseError> {

@@ -1,4 +1,4 @@
-//! The events that clients and nodes report about topics. `src/foreign/PROTOCOL.md` has their form in JSON.
+//! The events that clients and nodes report about topics. `src/adapters/PROTOCOL.md` has their form in JSON.
 
 /// One event. A `value` names one record of the whole history.
 #[derive(Clone, Copy, Debug)]

@@ -12,7 +12,7 @@ use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::fmt;
 
-use crate::encoding;
+use crate::text::encoding;
 
 /// A key with its value, and the place where it was set.
 #[derive(Clone, Debug, PartialEq, Eq)]

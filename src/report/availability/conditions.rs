@@ -9,10 +9,10 @@ use serde::{Deserialize, Serialize};
 use crate::history::availability::Availability;
 use crate::outcome::Verdict;
 use crate::outcome::missed::MissedStep;
-use crate::plain::counted;
 use crate::report::availability::figure::Figure;
 use crate::scenario::drawn::{Plan, Work};
 use crate::scenario::text::{show_duration, show_rate};
+use crate::text::plain::counted;
 
 /// The runs of one scenario.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]

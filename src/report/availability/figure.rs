@@ -5,7 +5,7 @@ use std::time::Duration;
 use serde::{Deserialize, Serialize};
 
 use crate::history::availability::{Availability, Outage, Share};
-use crate::plain;
+use crate::text::plain;
 
 /// One number of a run: a time in microseconds, a share in parts per million, or a count.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]

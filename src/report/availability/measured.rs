@@ -5,8 +5,8 @@ use std::time::Duration;
 use serde::{Deserialize, Serialize};
 
 use crate::history::availability::{Availability, Outage, Share};
-use crate::plain::{self, counted};
 use crate::report::availability::figure::percentage;
+use crate::text::plain::{self, counted};
 
 /// The key `availability` of a run. A figure that could not be measured has no key.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

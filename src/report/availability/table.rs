@@ -5,13 +5,13 @@ use std::collections::BTreeMap;
 use serde::Serialize;
 
 use crate::history::availability::THRESHOLD;
-use crate::plain;
 use crate::report::availability::conditions::Conditions;
 use crate::report::availability::distribution::{Distribution, Distributions, Figures};
 use crate::report::availability::figure::Figure;
 use crate::report::html::escaped_text;
 use crate::report::index::Index;
 use crate::report::index::json::Additions;
+use crate::text::plain;
 
 /// The keys `availability` and `measurement` of a sweep.
 #[derive(Serialize)]

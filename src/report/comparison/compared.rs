@@ -3,7 +3,6 @@
 use std::collections::BTreeMap;
 
 use crate::outcome::Exit;
-use crate::plain::counted;
 use crate::report::availability::conditions::Conditions;
 use crate::report::availability::figure::Figure;
 use crate::report::comparison::obstacle::{self, Obstacle, SampleOfSide};
@@ -11,6 +10,7 @@ use crate::report::comparison::pairs::{NothingInCommon, Pair, Pairs, listed};
 use crate::report::comparison::row::{Cell, Row, Verdict};
 use crate::report::comparison::scan::{Direction, Scan};
 use crate::report::comparison::side::{Side, letter};
+use crate::text::plain::counted;
 
 /// Two or more sweeps, compared.
 #[derive(Debug)]

@@ -1,11 +1,11 @@
 //! One figure of one scenario on all sides, and its verdicts in words.
 
-use crate::plain::counted;
 use crate::report::availability::distribution::Distribution;
 use crate::report::availability::figure::Figure;
 use crate::report::comparison::obstacle::Obstacle;
 use crate::report::comparison::scan::{Difference, Direction, NEGLIGIBLE, Scan};
 use crate::report::comparison::splits::CERTAIN;
+use crate::text::plain::counted;
 
 /// One figure of one scenario.
 #[derive(Debug)]

@@ -8,7 +8,6 @@ use std::fmt;
 use serde::Deserialize;
 
 use crate::outcome::core_build::CoreBuild;
-use crate::plain::counted;
 use crate::report::availability::conditions::Conditions;
 use crate::report::availability::distribution::{Distribution, Figures};
 use crate::report::comparison::splits::RUNS_MAX;
@@ -16,6 +15,7 @@ use crate::report::index::json::VERSION;
 use crate::report::schema::Hexadecimal;
 use crate::report::schema::flags::RunFlags;
 use crate::report::schema::sweep::ScenarioLine;
+use crate::text::plain::counted;
 
 /// The runs of one scenario. Each distribution has runs.
 #[derive(Debug, Default)]

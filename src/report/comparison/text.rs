@@ -1,9 +1,9 @@
 //! A comparison for a terminal: the sides, one table, and the conclusions.
 
-use crate::plain;
 use crate::report::comparison::compared::Compared;
 use crate::report::comparison::row::{COLUMNS, Row};
 use crate::report::comparison::side::letter;
+use crate::text::plain;
 
 /// Which rows the table has.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -22,7 +22,6 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::check::{Details, kinds};
 use crate::digest::Digest;
 use crate::outcome::Exit;
-use crate::plain::counted;
 use crate::report::index::absence::{Absences, Evidence};
 use crate::report::index::json::Additions;
 use crate::report::index::rate::{ONE_IN, Rate};
@@ -34,6 +33,7 @@ use crate::report::schema::baseline::{
 };
 use crate::report::schema::flags::{KnownFlag, RunFlags};
 use crate::report::schema::sweep::KnownFinding;
+use crate::text::plain::counted;
 
 /// The failures of an earlier sweep.
 #[derive(Debug)]

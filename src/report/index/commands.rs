@@ -4,9 +4,9 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
-use crate::plain;
 use crate::report::index::{Index, Run, SweepOrigin, Swept};
 use crate::report::schema::flags::{FlagsOfRun, KnownFlag, RunFlags};
+use crate::text::plain;
 
 /// The keys of `sweep.json` about options. The results of commit 7589956e and earlier lack all of them.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]

@@ -7,11 +7,11 @@ use crate::check::{self, Evidence};
 use crate::digest::Digest;
 use crate::outcome::Exit;
 use crate::outcome::missed::{exceeds_chance, is_of_step_in_vain};
-use crate::plain::counted;
 use crate::report::index::commands::FlagsOfSweep;
 use crate::report::index::{FailureGroup, Index, Run, Swept};
 use crate::report::schema::sweep::{KnownFinding, KnownViolation};
 use crate::sort::Sort;
+use crate::text::plain::counted;
 
 impl Index {
     /// The wrapping sum over all runs: independent of the number of jobs and of the division into shares.

@@ -6,10 +6,10 @@ use serde::{Deserialize, Serialize};
 
 use crate::outcome::Exit;
 use crate::outcome::core_build::CoreBuild;
-use crate::plain::{self, counted};
 use crate::report::index::{Index, RunFailure};
 use crate::report::schema::flags::RunFlags;
 use crate::scenario::kept::{Kept, RUNS_WITHOUT_PROMISE};
+use crate::text::plain::{self, counted};
 
 /// The kept failures that a sweep was asked for, also those that its core cannot run.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]

@@ -2,7 +2,7 @@
 
 use std::iter::Sum;
 
-use crate::plain::counted;
+use crate::text::plain::counted;
 
 /// Failed runs among all runs.
 #[derive(Clone, Copy, Debug, Default)]

@@ -5,12 +5,12 @@
 use std::collections::BTreeMap;
 
 use crate::check::counter::Counter;
-use crate::plain::counted;
 use crate::report::index::Index;
 use crate::report::index::commands::FlagsOfSweep;
 use crate::report::index::rate::{Rate, has_risen};
 use crate::report::schema::baseline::RisenFinding;
 use crate::report::schema::sweep::KnownFinding;
+use crate::text::plain::counted;
 
 /// How many of the same runs meet a finding with each core.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -4,8 +4,8 @@
 
 use serde::Serialize;
 
-use crate::plain::counted;
 use crate::report::index::Index;
+use crate::text::plain::counted;
 
 /// The scenarios that the core cannot run are not among the selected ones.
 #[derive(Debug, Serialize)]

@@ -3,10 +3,10 @@
 //! A scenario without a run is not among this work, because a short sweep is only asked for a sample of its scenarios.
 
 use crate::outcome::missed::{MissCause, exceeds_chance};
-use crate::plain::{self, counted};
 use crate::report::index::Index;
 use crate::report::index::json::Additions;
 use crate::report::schema::warnings::MissedStepLine;
+use crate::text::plain::{self, counted};
 
 /// A line for each kept file without its runs, and for each step that was in vain in all runs of its scenario, beyond chance.
 pub(crate) fn lines(index: &Index, additions: &Additions) -> Vec<String> {

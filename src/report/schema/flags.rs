@@ -8,8 +8,8 @@ use std::fmt::Display;
 
 use serde::{Deserialize, Serialize};
 
-use crate::plain;
 use crate::report::schema::Hexadecimal;
+use crate::text::plain;
 use crate::time::Instant;
 
 /// Each field is named after its flag. The JSON lacks the options that were not given.

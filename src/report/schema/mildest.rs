@@ -6,10 +6,10 @@
 use serde::{Deserialize, Serialize};
 
 use crate::outcome::Outcome;
-use crate::plain::counted;
 use crate::report::schema::seeds;
 use crate::scenario::fault::{Fault, Severity};
 use crate::sort::Sort;
+use crate::text::plain::counted;
 
 /// The mildest runs of each group of unexpected failures.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]

@@ -6,9 +6,9 @@ use std::collections::BTreeMap;
 use serde::{Deserialize, Serialize};
 
 use crate::outcome::missed::{MissCause, exceeds_chance};
-use crate::plain::counted;
 use crate::report::schema::seeds;
 use crate::sort::Sort;
+use crate::text::plain::counted;
 
 /// The findings of runs that are no violations.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]

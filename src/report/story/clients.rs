@@ -2,7 +2,6 @@
 
 use crate::check::Details;
 use crate::history::operation::{Completion, Invocation, Outcome};
-use crate::plain::rounded;
 use crate::raft::note::Note;
 use crate::raft::view::RoleKind;
 use crate::report::story::past::Past;
@@ -10,6 +9,7 @@ use crate::report::story::records::{cut, record};
 use crate::report::story::{Moment, Weight, voters};
 use crate::report::tracks::{Field, STATES};
 use crate::scenario::FaultKind;
+use crate::text::plain::rounded;
 use crate::trace::typed::{Correlation, Fault, Kind, TypedEvent};
 use crate::trace::{Place, words};
 

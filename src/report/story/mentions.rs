@@ -8,9 +8,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde::Serialize;
 
-use crate::plain;
 use crate::report::appearance::Subkind;
 use crate::report::story::excerpt::is_in_name;
+use crate::text::plain;
 use crate::time::Instant;
 use crate::trace::brokers::{About, BrokerEventKind as Of, PlacedBrokerEvent};
 use crate::trace::core_log::LogLine;

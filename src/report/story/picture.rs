@@ -13,9 +13,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
 use crate::ids::Offset;
-use crate::plain::{self, COLUMNS};
 use crate::report::story::logs::NodeLog;
 use crate::sort::Sort;
+use crate::text::plain::{self, COLUMNS};
 
 /// The picture with its heading and its legend; empty if no log has a record.
 pub(super) fn lines(logs: &BTreeMap<u32, NodeLog>, contested: Option<Offset>) -> String {

@@ -1,11 +1,11 @@
 //! A story as text, for terminals, `summary.txt` and build servers.
 
 use crate::check::Details;
-use crate::plain;
 use crate::report::story::beliefs::Belief;
 use crate::report::story::brokers::Focus;
 use crate::report::story::past::Past;
 use crate::report::story::{Story, causes, logs, picture, voters, waits};
+use crate::text::plain;
 use crate::trace::core_log::LogLine;
 use crate::trace::typed::{Kind, TypedEvent};
 use crate::trace::{Event, Place, words};

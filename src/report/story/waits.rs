@@ -1,7 +1,6 @@
 //! The account of a run that makes no progress: the state of each node, and the requests that it repeats.
 
 use crate::check::Details;
-use crate::plain::rounded;
 use crate::raft::note::Note;
 use crate::raft::view::RoleKind;
 use crate::report::story::beliefs::{self, Belief};
@@ -9,6 +8,7 @@ use crate::report::story::logs::{self, NodeLog};
 use crate::report::story::past::Past;
 use crate::report::story::{loops, threads};
 use crate::sort::Sort;
+use crate::text::plain::rounded;
 use crate::trace::states::{Purpose, Wait};
 use crate::trace::{Place, words};
 

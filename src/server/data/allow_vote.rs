@@ -40,7 +40,6 @@ use crate::log::{Advice, DiskOp, DiskSeq, FileName, FileOp, FileRange, Layout, M
 use crate::node::start::{
     Repaired, SKIPPED_EPOCHS, StartSettings, after_unknown_epochs, check_owner, keep_only_voter, owner, recover,
 };
-use crate::plain;
 use crate::server::clock::wall;
 use crate::server::console::{Console, Level, Log};
 use crate::server::data::files::DataDirectory;
@@ -49,6 +48,7 @@ use crate::server::data::start::{RealMachine, StartError, recorded_voters, repai
 use crate::server::data::storage::proof_of_use;
 use crate::server::data::stray;
 use crate::server::run::{ServeError, read_properties};
+use crate::text::plain;
 
 /// The arguments of the command.
 #[derive(Clone, Debug)]

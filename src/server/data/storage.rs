@@ -17,7 +17,6 @@ use crate::node::Config;
 use crate::node::settings::properties::Properties;
 use crate::node::settings::{ServerConfig, ServerSettings, VoterSource};
 use crate::node::start::{meta_of, trace_of_use};
-use crate::plain;
 use crate::raft;
 use crate::server::admin;
 use crate::server::console::{Console, Level, Log};
@@ -27,6 +26,7 @@ use crate::server::data::release::Bootstrap;
 use crate::server::data::start::{self, RealMachine, StartError, recorded_voters};
 use crate::server::run::{ServeError, read_properties};
 use crate::sort::Sort;
+use crate::text::plain;
 
 /// Why a directory is not formatted.
 #[derive(Debug)]
@@ -395,7 +395,7 @@ pub fn random_uuid() -> Result<String, StorageError> {
 
 fn read_meta(root: &Path) -> Result<Option<Properties>, StorageError> {
     let file = root.join(META);
-    let read = match crate::limited::read(&file, crate::server::config_file::FILE_MEBIBYTES_MAX) {
+    let read = match crate::os::limited_read::read(&file, crate::server::config_file::FILE_MEBIBYTES_MAX) {
         Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(None),
         read => read.map_err(|error| error.to_string()),
     };

@@ -1,7 +1,7 @@
 //! Leaves a run undecided before its data fills the memory of the machine.
 //!
 //! The data is the files of kraftbed's own nodes, the messages under way, and the history. Its amount does not depend on the machine,
-//! so a replay stops at the same event. The files of other cores have [their own limits](crate::sim::foreign).
+//! so a replay stops at the same event. The files of other cores have [their own limits](crate::sim::adapter_protocol).
 //!
 //! Measuring all data after each event would be slow. So it is measured whenever the run has produced a further part of the limit.
 

@@ -13,12 +13,12 @@ use crate::raft::RoleKind;
 use crate::scenario::drawn::Plan;
 use crate::scenario::script::moment::Operation;
 use crate::sim::HostId;
+use crate::sim::adapter_protocol::gateway::Done;
+use crate::sim::adapter_protocol::own_requests::OwnRequest;
+use crate::sim::adapter_protocol::server_calls::Reply;
 use crate::sim::cluster::Cluster;
-use crate::sim::cluster::foreign::client_machines::WorkloadRequest;
-use crate::sim::cluster::foreign::server_calls::Caller;
-use crate::sim::foreign::gateway::Done;
-use crate::sim::foreign::own_requests::OwnRequest;
-use crate::sim::foreign::server_calls::Reply;
+use crate::sim::cluster::adapter_nodes::client_machines::WorkloadRequest;
+use crate::sim::cluster::adapter_nodes::server_calls::Caller;
 use crate::sim::net::Arrival;
 
 /// All that the cluster tells its drivers, or asks them.

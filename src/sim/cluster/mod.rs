@@ -21,12 +21,12 @@
 //! | [`faults`] | the effects of faults |
 //! | [`foreign`] | the inputs and outputs of nodes that another program plays |
 
+pub(crate) mod adapter_nodes;
 mod boot;
 mod cluster;
 mod data_limit;
 mod events;
 pub(crate) mod faults;
-pub(crate) mod foreign;
 mod frames;
 mod hooks;
 mod processes;

@@ -15,9 +15,9 @@ use crate::scenario::Fault;
 use crate::scenario::drawn::Plan;
 use crate::scenario::script::moment::Task;
 use crate::sim::HostId;
+use crate::sim::adapter_protocol::ForeignNodes;
 use crate::sim::cluster::Cluster;
 use crate::sim::cluster::cluster::view_of;
-use crate::sim::foreign::ForeignNodes;
 use crate::sim::monitor::coverage::Situation;
 use crate::trace::phrase::SnapshotEvent;
 

@@ -5,7 +5,6 @@ use std::time::Duration;
 use crate::check::{Damage, IdleReason};
 use crate::log::{DiskSeq, FileName, FileOp, FileRange, LoadId, QueuedOp};
 use crate::node::Input;
-use crate::plain::rounded;
 use crate::plant::Plant;
 use crate::scenario::Fault;
 use crate::sim::HostId;
@@ -17,6 +16,7 @@ use crate::sim::limits::{SLOW_READ, delay_max};
 use crate::sim::monitor::audit::{TRUNCATIONS_BETWEEN_AUDITS, audited_once_in};
 use crate::sim::monitor::coverage::Situation;
 use crate::sim::scheduled::ClusterEvent;
+use crate::text::plain::rounded;
 use crate::trace::phrase;
 
 impl Cluster<'_> {

@@ -9,10 +9,10 @@ use crate::check::Evidence;
 use crate::ids::{Epoch, Offset};
 use crate::scenario::drawn::Plan;
 use crate::sim::HostId;
+use crate::sim::adapter_protocol::ForeignNodes;
+use crate::sim::adapter_protocol::declared::Promise;
+use crate::sim::adapter_protocol::own_requests::OwnRequest;
 use crate::sim::cluster::Cluster;
-use crate::sim::foreign::ForeignNodes;
-use crate::sim::foreign::declared::Promise;
-use crate::sim::foreign::own_requests::OwnRequest;
 
 /// The acknowledged appends, which every such read must find.
 #[derive(Debug, Default)]

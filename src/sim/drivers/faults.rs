@@ -2,9 +2,9 @@
 //!
 //! A fault may call the hooks of any driver, also of the one that has chosen it. So the choice is over before the fault begins.
 
+use crate::interpreter::orders::Timing;
 use crate::outcome::missed::MissedStep;
 use crate::scenario::Fault;
-use crate::script::orders::Timing;
 use crate::sim::HostId;
 use crate::sim::cluster::Cluster;
 use crate::sim::cluster::faults::{Effect, Source};

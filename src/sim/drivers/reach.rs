@@ -3,9 +3,9 @@
 use crate::check::event::ObservedEvent;
 use crate::check::reach::{Bounds, Nodes, Reach};
 use crate::sim::HostId;
+use crate::sim::adapter_protocol::declared::Promise;
 use crate::sim::cluster::Cluster;
 use crate::sim::drivers::operator::Operator;
-use crate::sim::foreign::declared::Promise;
 use crate::sim::limits::{delay_max, fetch_timeout_max, prompt};
 
 /// Shows the judge the present faults, unless slow links or disks could cause timeouts by themselves.

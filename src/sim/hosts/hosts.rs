@@ -3,9 +3,9 @@
 use std::ops::{Deref, DerefMut, Index, IndexMut};
 
 use crate::ids::ReplicaKey;
+use crate::interpreter::words::named;
 use crate::raft::RoleKind;
 use crate::scenario::drawn::Plan;
-use crate::script::words::named;
 use crate::sim::HostId;
 use crate::sim::decide::Decider;
 use crate::sim::hosts::{Host, State, mixed_settings};

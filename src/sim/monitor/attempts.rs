@@ -10,8 +10,8 @@ use crate::history::availability::load::{Invoked, Origin};
 use crate::history::availability::{Availability, Ending, Pace};
 use crate::history::operation::{Invocation, Outcome};
 use crate::history::topics::{self, TopicEvent};
+use crate::interpreter::measurement::{MeasuredClients, course_of};
 use crate::scenario::drawn::Plan;
-use crate::script::measurement::{MeasuredClients, course_of};
 use crate::sim::monitor::Monitor;
 use crate::time::Instant;
 

@@ -173,7 +173,7 @@ mod tests {
             "faults": { "torn": "strong", "lost_sectors": "strong" }
         }"#;
         let plan = Scenario::parse("audits.json", text, &[]).expect("a scenario").plan(1, "audits");
-        let mut world = World::of(&plan, Trace::Digest, crate::sim::foreign::ForeignNodes::none());
+        let mut world = World::of(&plan, Trace::Digest, crate::sim::adapter_protocol::ForeignNodes::none());
         world.begin();
         while world.step(Some(Instant(60_000_000_000))) {}
         let mut draws = world.cluster.decider().stream("audit");

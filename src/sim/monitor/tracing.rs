@@ -3,11 +3,11 @@
 //! A closure gives the text of an event, and is called only if the run is recorded.
 
 use crate::history::topics::TopicEvent;
-use crate::plain;
 use crate::raft::note::Note;
 use crate::scenario::Fault;
 use crate::sim::HostId;
 use crate::sim::monitor::{ClusterView, Monitor};
+use crate::text::plain;
 use crate::time::Instant;
 use crate::trace::brokers::{BrokerEvent, BrokerEventKind, PlacedBrokerEvent};
 use crate::trace::packed::PackedEvents;

@@ -3,8 +3,8 @@
 use crate::log::SnapshotSettings;
 use crate::scenario::drawn::Plan;
 use crate::sim::HostId;
+use crate::sim::adapter_protocol::ForeignNodes;
 use crate::sim::client_hosts::ClientHosts;
-use crate::sim::foreign::ForeignNodes;
 use crate::sim::hosts::Hosts;
 use crate::sim::membership::Membership;
 use crate::sim::net::Network;

@@ -12,11 +12,11 @@ use crate::check::kinds::{ViolationKind, process, servers};
 use crate::check::{self, CORE, NEVER_PANICS, NO_BUSY_LOOP, before_numbers};
 use crate::history::operation::{Operation, Outcome};
 use crate::ids::Epoch;
-use crate::script::demands::{outage_over, outage_unjudged};
+use crate::interpreter::demands::{outage_over, outage_unjudged};
 use crate::sim::HostId;
-use crate::sim::foreign::CoreError;
-use crate::sim::foreign::declared::Promise;
-use crate::sim::foreign::host::CRASH_CHARS_MAX;
+use crate::sim::adapter_protocol::CoreError;
+use crate::sim::adapter_protocol::declared::Promise;
+use crate::sim::adapter_protocol::host::CRASH_CHARS_MAX;
 use crate::sim::monitor::{ClusterView, Monitor};
 use crate::time::Instant;
 

@@ -2,12 +2,12 @@
 
 use std::time::Duration;
 
-use crate::plain::rounded;
 use crate::scenario::Fault;
 use crate::sim::HostId;
 use crate::sim::context::Context;
 use crate::sim::net::{Arrival, HostState, Network, Packet, link_name, nanos};
 use crate::sim::scheduled::ClusterEvent;
+use crate::text::plain::rounded;
 use crate::time::Instant;
 
 impl Network {

@@ -7,7 +7,7 @@ use crate::history::Operation;
 use crate::outcome::missed::MissedStep;
 use crate::outcome::{NOTHING_JUDGED, Outcome, Verdict};
 use crate::scenario::drawn::Decisions;
-use crate::sim::foreign::ForeignNodes;
+use crate::sim::adapter_protocol::ForeignNodes;
 use crate::sim::hosts::Host;
 use crate::sim::monitor::{Demand, Results};
 use crate::sim::world::World;

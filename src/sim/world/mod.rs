@@ -12,5 +12,4 @@ pub(crate) mod finish;
 pub(crate) mod size;
 pub(crate) mod world;
 
-pub use size::WorldSize;
 pub use world::World;

@@ -4,8 +4,8 @@ use std::fmt::Display;
 use std::time::Duration;
 
 use crate::history::format::nemesis;
-use crate::plain::rounded;
 use crate::scenario::fault::FaultKind;
+use crate::text::plain::rounded;
 use crate::trace::typed::{Fault, NodeFault, Text};
 use crate::trace::{Place, words};
 

@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 
 use crate::ids::{Epoch, Offset};
-use crate::plain;
 use crate::raft::view::RoleKind;
+use crate::text::plain;
 use crate::time::Instant;
 use crate::trace::phrase::{entries, offset, topics, voters};
 use crate::trace::typed::{DownCause, SnapshotEvent, State};

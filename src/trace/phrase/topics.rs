@@ -1,7 +1,7 @@
 //! The sentences of the `State` events in which clients report records, transactions and offsets.
 
 use crate::history::topics::{Cleanup, Ending, Isolation, Sending, TopicEvent};
-use crate::plain;
+use crate::text::plain;
 use crate::trace::typed::{State, Text};
 
 /// The text of the event with this number: `topic event 7: value 3 is acknowledged at offset 12`.

@@ -29,7 +29,7 @@ fn the_tutorials_bisection_finds_a_kept_bug_and_skips_broken_commits() {
         unset GOFLAGS # The other tests build with -trimpath, which a user does not set.
         export TMPDIR="$PWD/.."
     "#;
-    let page = fs::read_to_string(format!("{ROOT}/src/foreign/README.md")).expect("the tutorial");
+    let page = fs::read_to_string(format!("{ROOT}/src/adapters/README.md")).expect("the tutorial");
     let mut blocks = page.split("```").filter_map(|block| block.strip_prefix("sh"));
     let script = history.to_owned() + blocks.find(|block| block.contains("git bisect")).expect("the commands");
     let arguments = ["-ec", &script, "sh", tested::program(), ROOT];

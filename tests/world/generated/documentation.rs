@@ -8,7 +8,7 @@ use crate::repository;
 /// A block is called `documentation of PATH`, `documentation of PATH, from HEADING`, or `warned allowances`.
 #[test]
 fn the_exact_rules_are_the_documentation_of_their_modules() {
-    for path in ["src/RULES.md", "src/foreign/PROTOCOL.md"] {
+    for path in ["src/RULES.md", "src/adapters/PROTOCOL.md"] {
         let mut page = Page::read(path);
         for block in page.blocks() {
             if block == "warned allowances" {

@@ -3,13 +3,13 @@
 use std::error::Error;
 use std::ffi::OsString;
 
-use crate::bundle::TOPICS;
 use crate::cli::shared::help::page::Page;
 use crate::cli::shared::help::search;
 use crate::cli::shared::stdout::say_lines;
+use crate::embedded::TOPICS;
 use crate::outcome::Exit;
-use crate::plain;
 use crate::scenario::nearest;
+use crate::text::plain;
 
 /// A call of `help` that is about the manual.
 pub(crate) enum Request {

@@ -1,6 +1,6 @@
 //! A page of the manual, prepared for a terminal: split into sections, and with commands in place of links to other pages.
 
-use crate::bundle::{self, TOPICS};
+use crate::embedded::{self, TOPICS};
 
 /// A page with its sections in their order. The first section has the page's title.
 pub(super) struct Page {
@@ -23,7 +23,7 @@ impl Page {
     /// `None` if there is no such topic.
     pub fn of_topic(asked: &str) -> Option<Result<Page, String>> {
         let (topic, path) = TOPICS.iter().find(|(topic, _)| *topic == asked)?;
-        Some(bundle::page(path).map(|markdown| Page::parse(topic, path, &markdown)))
+        Some(embedded::page(path).map(|markdown| Page::parse(topic, path, &markdown)))
     }
 
     fn parse(topic: &'static str, path: &str, markdown: &str) -> Page {

@@ -5,12 +5,12 @@
 use std::cmp::Reverse;
 use std::error::Error;
 
-use crate::bundle::TOPICS;
 use crate::cli::shared::help::page::Page;
 use crate::cli::shared::stdout::{complain, say, say_lines};
+use crate::embedded::TOPICS;
 use crate::outcome::Exit;
-use crate::plain::{self, COLUMNS};
 use crate::sort::Sort;
+use crate::text::plain::{self, COLUMNS};
 
 /// A section of a page, or the help of a command.
 struct Document {

@@ -4,10 +4,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
 use std::time::Duration;
 
-use crate::plain::rounded;
 use crate::report::story::brokers::focus::{Focus, Row, producer};
 use crate::report::story::past::Past;
 use crate::report::story::{Moment, Weight};
+use crate::text::plain::rounded;
 use crate::trace::brokers::{About, BrokerEventKind as Of, MessageKind};
 use crate::trace::typed::Kind;
 use crate::trace::{Place, words};

@@ -5,10 +5,10 @@
 
 use std::collections::BTreeSet;
 
-use crate::plain;
 use crate::report::story::threads::{Clock, FILE, words};
 use crate::report::story::waits::Waiter;
 use crate::sort::Sort;
+use crate::text::plain;
 use crate::trace::Place;
 use crate::trace::threads::{Awaited, Frame, PlacedDump, Thread, ThreadDump};
 use crate::trace::words::place;

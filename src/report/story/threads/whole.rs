@@ -1,7 +1,7 @@
 //! All threads of the dumps, each with its whole stack.
 
-use crate::plain;
 use crate::report::story::threads::{Clock, words};
+use crate::text::plain;
 use crate::trace::threads::{Frame, PlacedDump, ThreadDump};
 use crate::trace::words::place;
 

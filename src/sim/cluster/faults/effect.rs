@@ -7,15 +7,16 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use crate::interpreter::words::{cut_in_words, groups_in_words, impairment_in_words};
 use crate::node::Input;
-use crate::plain::rounded;
 use crate::scenario::Fault;
 use crate::scenario::drawn::Plan;
 use crate::scenario::script::impairment::Impairment;
 use crate::scenario::script::moment::{FileMoment, Operation};
 use crate::scenario::script::{Action, Advertised, Format, Moment, Target};
-use crate::script::words::{cut_in_words, groups_in_words, impairment_in_words};
 use crate::sim::HostId;
+use crate::sim::adapter_protocol::disk_errors::WriteError;
+use crate::sim::adapter_protocol::notices::Notice;
 use crate::sim::cluster::faults::cuts::list_links;
 use crate::sim::cluster::faults::enacted::{
     dies_in_recovery, nodes, nodes_or_clients, of_clock, of_crash, of_cuts, timed,
@@ -24,11 +25,10 @@ use crate::sim::cluster::faults::held::Link;
 use crate::sim::cluster::faults::rot::damage_in_words;
 use crate::sim::cluster::{Cluster, Hooks};
 use crate::sim::context::context;
-use crate::sim::foreign::disk_errors::WriteError;
-use crate::sim::foreign::notices::Notice;
 use crate::sim::hosts::hidden_damage::Harm;
 use crate::sim::hosts::{Hosts, PauseCause, PlannedRestart};
 use crate::sim::monitor::coverage::Situation;
+use crate::text::plain::rounded;
 use crate::time::Instant;
 use crate::trace::phrase::NodeFault;
 

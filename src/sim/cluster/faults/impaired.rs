@@ -9,7 +9,6 @@
 use std::time::Duration;
 
 use crate::log::FileOp;
-use crate::plain::rounded;
 use crate::scenario::Fault;
 use crate::scenario::drawn::Plan;
 use crate::scenario::script::impairment::Impairment;
@@ -21,6 +20,7 @@ use crate::sim::hosts::{Host, State};
 use crate::sim::net::Network;
 use crate::sim::queue::Queue;
 use crate::sim::scheduled::{ClusterEvent, Scheduled};
+use crate::text::plain::rounded;
 use crate::time::Instant;
 
 pub use crate::sim::cluster::faults::held::{Held, Link};
@@ -219,7 +219,7 @@ mod tests {
     #[test]
     fn only_the_clocks_that_a_step_names_are_wrong_and_only_as_long_as_it_says() {
         let plan = Scenario::parse("clocks.json", TEXT, &[]).expect("the text above is a scenario").plan(1, "clocks");
-        let mut world = World::of(&plan, Trace::Digest, crate::sim::foreign::ForeignNodes::none());
+        let mut world = World::of(&plan, Trace::Digest, crate::sim::adapter_protocol::ForeignNodes::none());
         world.begin();
         let mut wrong_at = |seconds| {
             let at = Instant::ZERO + Duration::from_secs(seconds);

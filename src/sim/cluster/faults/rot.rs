@@ -4,7 +4,7 @@
 //! recovery point, and all that it synced a second ago. Damage of newer records looks like a torn write.
 //!
 //! `corruption` draws the damage. It stays [hidden](crate::sim::hosts::hidden_damage) from the judge until a start sees it, and
-//! `advice` has the operator who deals with it. `foreign/file_damage.rs` has the damage of whole servers.
+//! `advice` has the operator who deals with it. `adapter_nodes/file_damage.rs` has the damage of whole servers.
 
 use bytes::Bytes;
 

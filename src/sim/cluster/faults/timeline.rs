@@ -5,9 +5,9 @@
 
 use std::collections::BTreeSet;
 
+use crate::interpreter::words::{groups_in_words, size};
 use crate::scenario::Fault;
 use crate::scenario::keys::{ADVERTISED, word_for};
-use crate::script::words::{groups_in_words, size};
 use crate::sim::HostId;
 use crate::sim::cluster::Cluster;
 use crate::sim::cluster::faults::held::Link;

@@ -8,11 +8,11 @@ use crate::check::Evidence;
 use crate::check::event::ObservedEvent;
 use crate::check::own_request::OwnRequestEnd;
 use crate::sim::HostId;
+use crate::sim::adapter_protocol::declared::Promise;
+use crate::sim::adapter_protocol::own_requests::OwnRequest;
 use crate::sim::cluster::Cluster;
 use crate::sim::drivers::ending::Ending;
 use crate::sim::drivers::ending::settle::Settle;
-use crate::sim::foreign::declared::Promise;
-use crate::sim::foreign::own_requests::OwnRequest;
 use crate::sim::limits::{Clocks, by_any_clock, prompt};
 
 impl Settle {

@@ -7,9 +7,9 @@ use crate::check::Evidence;
 use crate::history::operation::{Invocation, Outcome};
 use crate::history::{ClientId, value};
 use crate::sim::HostId;
+use crate::sim::adapter_protocol::own_requests::OwnRequest;
 use crate::sim::cluster::Cluster;
 use crate::sim::drivers::ending::Ending;
-use crate::sim::foreign::own_requests::OwnRequest;
 use crate::sim::hosts::Host;
 
 impl Ending {

@@ -13,12 +13,12 @@ use crate::ids::{Epoch, Offset};
 use crate::raft::{RoleKind, View};
 use crate::scenario::Fault;
 use crate::sim::HostId;
+use crate::sim::adapter_protocol::declared::Promise;
 use crate::sim::cluster::Cluster;
 use crate::sim::cluster::faults::Effect;
 use crate::sim::drivers::budget::Budget;
 use crate::sim::drivers::ending::Ending;
 use crate::sim::drivers::operator::Operator;
-use crate::sim::foreign::declared::Promise;
 use crate::sim::hosts::PlannedRestart;
 use crate::time::Instant;
 

@@ -237,7 +237,7 @@ mod tests {
     fn run(keys: &str) -> (Vec<TimedAction>, Vec<String>) {
         let text = format!(r#"{{ "about": "Changes.", "version": 1, "quorum": "dynamic", "duration": "8s", {keys} }}"#);
         let plan = Scenario::parse("changes.json", &text, &[]).unwrap_or_else(|error| panic!("{error}")).plan(1, "");
-        let mut world = World::of(&plan, Trace::Recorded, crate::sim::foreign::ForeignNodes::none());
+        let mut world = World::of(&plan, Trace::Recorded, crate::sim::adapter_protocol::ForeignNodes::none());
         world.begin();
         while world.step(None) {}
         let (actions, finished) = (world.cluster.faults().enacted.actions().to_vec(), world.finish());

@@ -9,9 +9,9 @@ use std::fmt;
 
 use crate::check::event::ObservedEvent;
 use crate::sim::HostId;
+use crate::sim::adapter_protocol::own_requests::MemberChange;
 use crate::sim::cluster::Cluster;
 use crate::sim::drivers::operator::{Goal, Operator};
-use crate::sim::foreign::own_requests::MemberChange;
 
 /// The operator's knowledge of the members.
 #[derive(Debug, Default)]

@@ -7,11 +7,11 @@ use crate::check::event::ObservedEvent;
 use crate::check::kinds::voters::nodes;
 use crate::outcome::missed::MissCause;
 use crate::sim::HostId;
+use crate::sim::adapter_protocol::features::Feature;
+use crate::sim::adapter_protocol::own_requests::{DEFINITE, MemberChange, OwnRequest};
 use crate::sim::cluster::Cluster;
 use crate::sim::drivers::operator::calls::pause_between_calls;
 use crate::sim::drivers::operator::{Goal, Operator};
-use crate::sim::foreign::features::Feature;
-use crate::sim::foreign::own_requests::{DEFINITE, MemberChange, OwnRequest};
 
 impl Operator {
     /// Ends the first goal, or sends a request.

@@ -30,10 +30,10 @@ use std::rc::Rc;
 
 use crate::client::quorum_info::QuorumInfo;
 use crate::client::voter_changes::ChangeRequest;
+pub(crate) use crate::interpreter::orders::Goal;
 use crate::outcome::missed::MissedStep;
 use crate::prng::Prng;
 use crate::protocol::ConnectionId;
-pub(crate) use crate::script::orders::Goal;
 use crate::sim::HostId;
 use crate::sim::decide::Stream;
 use crate::time::Instant;

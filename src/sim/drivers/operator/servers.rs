@@ -5,10 +5,10 @@
 
 use crate::outcome::missed::MissCause;
 use crate::sim::HostId;
+use crate::sim::adapter_protocol::server_calls::{Reply, Request};
 use crate::sim::cluster::Cluster;
-use crate::sim::cluster::foreign::server_calls::Caller;
+use crate::sim::cluster::adapter_nodes::server_calls::Caller;
 use crate::sim::drivers::operator::{Goal, Operator};
-use crate::sim::foreign::server_calls::{Reply, Request};
 
 impl Operator {
     /// A random goal. At least two members stay.

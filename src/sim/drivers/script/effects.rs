@@ -1,8 +1,8 @@
 //! The effects that the actions of a step have on single nodes.
 
+use crate::interpreter::orders::Timing;
 use crate::scenario::Fault;
 use crate::scenario::script::{Action, Moment, Target};
-use crate::script::orders::Timing;
 use crate::sim::HostId;
 use crate::sim::cluster::Cluster;
 use crate::sim::cluster::faults::Effect;

@@ -1,4 +1,4 @@
-//! The simulator as a driver of [`crate::script`], which interprets the steps of a scenario.
+//! The simulator as a driver of [`crate::interpreter`], which interprets the steps of a scenario.
 //!
 //! | file | job |
 //! |---|---|

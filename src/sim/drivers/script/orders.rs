@@ -2,13 +2,13 @@
 
 use std::rc::Rc;
 
+use crate::interpreter::cluster::{ClusterState, Driver};
+use crate::interpreter::orders::{Between, Goal, Order, Timing};
+use crate::interpreter::progress::{Progress, SCRIPT_POLL};
+use crate::interpreter::steps::{Turn, play_next};
 use crate::outcome::missed::MissCause;
 use crate::scenario::script::moment::FileMoment;
 use crate::scenario::script::{Action, Moment};
-use crate::script::cluster::{ClusterState, Driver};
-use crate::script::orders::{Between, Goal, Order, Timing};
-use crate::script::progress::{Progress, SCRIPT_POLL};
-use crate::script::steps::{Turn, play_next};
 use crate::sim::HostId;
 use crate::sim::cluster::Cluster;
 use crate::sim::cluster::faults::{Effect, Source};

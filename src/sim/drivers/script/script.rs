@@ -4,8 +4,8 @@ use std::time::Duration;
 
 use crate::check::kinds::driver::Kind;
 use crate::ids::{Epoch, Offset};
+use crate::interpreter::progress::Progress;
 use crate::scenario::drawn::Plan;
-use crate::script::progress::Progress;
 use crate::sim::HostId;
 use crate::sim::cluster::Cluster;
 use crate::sim::decide::{Decider, Stream};

@@ -1,8 +1,8 @@
 //! A simulated cluster, as the steps of a scenario see it.
 
 use crate::ids::Offset;
-use crate::script::cluster::{ClusterState, Process};
-use crate::script::orders::Link;
+use crate::interpreter::cluster::{ClusterState, Process};
+use crate::interpreter::orders::Link;
 use crate::sim::HostId;
 use crate::sim::cluster::Cluster;
 use crate::sim::hosts::{Downtime, State};

@@ -15,7 +15,7 @@ import java.util.Map;
 
 /**
  * Runs nodes of Apache Kafka's Raft core for kraftbed's simulator: each line of standard input is an array of messages, each line of
- * standard output the array of their answers. src/foreign/PROTOCOL.md describes the protocol.
+ * standard output the array of their answers. src/adapters/PROTOCOL.md describes the protocol.
  */
 public final class Main {
     private final Outputs outputs = new Outputs(new FileOutputStream(FileDescriptor.out));

@@ -11,16 +11,16 @@ use crate::check::server_event::ServerEvent;
 use crate::history::key::Command;
 use crate::history::{ClientId, value};
 use crate::sim::HostId;
+use crate::sim::adapter_protocol::features::Feature;
+use crate::sim::adapter_protocol::server_calls::{Reply, Request};
 use crate::sim::cluster::Cluster;
-use crate::sim::cluster::foreign::server_calls::Caller;
-use crate::sim::cluster::foreign::servers::ServerNode;
+use crate::sim::cluster::adapter_nodes::server_calls::Caller;
+use crate::sim::cluster::adapter_nodes::servers::ServerNode;
 use crate::sim::drivers::operator::Operator;
 use crate::sim::drivers::operator::goals::last_progress;
 use crate::sim::drivers::workload::Check;
 use crate::sim::drivers::workload::servers::clients::{SERIAL, outcome};
 use crate::sim::drivers::workload::servers::set_up::SetUp;
-use crate::sim::foreign::features::Feature;
-use crate::sim::foreign::server_calls::{Reply, Request};
 use crate::time::Instant;
 
 #[derive(Debug, Default)]

@@ -9,12 +9,12 @@ use crate::check::server_event::ServerEvent;
 use crate::digest::Digest;
 use crate::history::availability::Pace;
 use crate::prng::Prng;
+use crate::sim::adapter_protocol::server_calls::Reply;
+use crate::sim::adapter_protocol::workload::DrawnWorkload;
 use crate::sim::cluster::Cluster;
-use crate::sim::cluster::foreign::client_machines::WorkloadRequest;
+use crate::sim::cluster::adapter_nodes::client_machines::WorkloadRequest;
 use crate::sim::drivers::workload::Check;
 use crate::sim::drivers::workload::servers::patience_with_servers;
-use crate::sim::foreign::server_calls::Reply;
-use crate::sim::foreign::workload::DrawnWorkload;
 use crate::sim::scheduled::Timer;
 use crate::time::Instant;
 

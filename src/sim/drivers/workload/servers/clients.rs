@@ -16,13 +16,13 @@ use crate::history::value;
 use crate::prng::Prng;
 use crate::scenario::drawn::Plan;
 use crate::sim::HostId;
-use crate::sim::cluster::foreign::server_calls::Caller;
+use crate::sim::adapter_protocol::features::Feature;
+use crate::sim::adapter_protocol::server_calls::Reply;
+use crate::sim::cluster::adapter_nodes::server_calls::Caller;
 use crate::sim::cluster::{Answer, Cluster, NodeEvent};
 use crate::sim::drivers::operator::Operator;
 use crate::sim::drivers::workload::servers::audit::Audit;
 use crate::sim::drivers::workload::{Check, Workload};
-use crate::sim::foreign::features::Feature;
-use crate::sim::foreign::server_calls::Reply;
 use crate::sim::scheduled::Timer;
 use crate::time::Instant;
 

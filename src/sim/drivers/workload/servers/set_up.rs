@@ -4,9 +4,9 @@
 //! result fails.
 
 use crate::prng::Prng;
+use crate::sim::adapter_protocol::server_calls::{Reply, Request};
 use crate::sim::cluster::Cluster;
-use crate::sim::cluster::foreign::server_calls::Caller;
-use crate::sim::foreign::server_calls::{Reply, Request};
+use crate::sim::cluster::adapter_nodes::server_calls::Caller;
 use crate::time::Instant;
 
 #[derive(Debug, Default)]

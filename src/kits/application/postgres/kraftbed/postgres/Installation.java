@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The PostgreSQL of this machine, as kraftbed's {@code src/foreign/junit_build/postgres.rs} has prepared it.
+ * The PostgreSQL of this machine, as kraftbed's {@code src/adapters/build/junit/postgres.rs} has prepared it.
  *
  * @param build the server's version and the hash of its program, in words
  * @param prepared the folder with the shim and an empty cluster

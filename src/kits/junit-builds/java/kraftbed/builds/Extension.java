@@ -26,7 +26,7 @@ import org.apache.maven.project.MavenProject;
 
 /**
  * Lets {@code mvn test} describe the tests in place of running them. The format of the description is in
- * {@code src/foreign/junit_build/description.rs}.
+ * {@code src/adapters/build/junit/description.rs}.
  */
 @Named
 @Singleton

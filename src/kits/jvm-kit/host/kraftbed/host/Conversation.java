@@ -13,7 +13,7 @@ import kraftbed.kit.Core;
 import kraftbed.protocol.Message;
 import kraftbed.protocol.MessageReader;
 
-/** A line of messages in, a line of answers out. kraftbed's src/foreign/PROTOCOL.md describes them. */
+/** A line of messages in, a line of answers out. kraftbed's src/adapters/PROTOCOL.md describes them. */
 final class Conversation {
     private static final Set<String> TYPES = Set.of("start", "start_client", "tick", "frame", "opened", "closed",
         "synced", "sync_failed", "disk_full", "fail_write", "disk_ok", "stall_tasks", "resume_tasks", "end_pauses",

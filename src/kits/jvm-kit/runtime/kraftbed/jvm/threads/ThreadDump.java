@@ -12,7 +12,7 @@ import kraftbed.jvm.threads.Wait.Kind;
 
 /**
  * The threads of a process at one moment, each with its stack and with the thing that it awaits. kraftbed's
- * src/foreign/PROTOCOL.md describes the fields.
+ * src/adapters/PROTOCOL.md describes the fields.
  */
 public final class ThreadDump {
     private static final long RUNNER = Memory.field(FutureTask.class, "runner");

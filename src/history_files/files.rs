@@ -1,0 +1,110 @@
+//! Checks a file or folder of any kind that `check` and `report` take.
+
+use std::path::{Path, PathBuf};
+use std::sync::atomic::AtomicBool;
+
+use crate::history::format::kafka::KafkaFile;
+use crate::history::format::{ParseError, ParseErrorKind, Subject, Unchecked};
+use crate::history::objects::Clock;
+use crate::history_files::check::{Checked, Options, Purpose, Unreadable, decide_loaded};
+use crate::history_files::keys::KeyVerdicts;
+use crate::history_files::reading::{Loaded, Watch, load};
+use crate::history_files::{folders, initial_value, kafka, unread};
+use crate::os::usage::cpu_time;
+
+/// A file with its verdict. It has operations either in `subject` or in `kafka`.
+#[derive(Debug)]
+pub(crate) struct CheckedFile {
+    pub checked: Checked,
+    pub subject: Subject,
+    /// The memory of the operations.
+    pub kept_bytes: u64,
+    pub unchecked: Unchecked,
+    pub kafka: Option<KafkaFile>,
+    pub keys: KeyVerdicts,
+}
+
+impl From<Checked> for CheckedFile {
+    /// A file without operations.
+    fn from(checked: Checked) -> CheckedFile {
+        CheckedFile {
+            checked,
+            subject: Subject::default(),
+            kept_bytes: 0,
+            unchecked: Unchecked::default(),
+            kafka: None,
+            keys: KeyVerdicts::default(),
+        }
+    }
+}
+
+impl CheckedFile {
+    /// The model, in a word.
+    pub fn model(&self) -> String {
+        if self.kafka.is_some() { kafka::MODEL.to_owned() } else { self.checked.model() }
+    }
+
+    /// The notes, except for the anomalies of a Kafka workload that are listed with their keys.
+    pub fn notes(&self) -> impl Iterator<Item = &ParseError> {
+        self.checked.notes.iter().filter(|note| match &note.wrong {
+            ParseErrorKind::Note { text } => self.keys.further().all(|conflict| conflict.message != *text),
+            _ => true,
+        })
+    }
+
+    /// The unit of a core's stamps: always time for a log.
+    pub fn clock(&self) -> Clock {
+        match (&self.kafka, &self.subject.objects) {
+            (Some(file), _) => file.clock,
+            (_, Some(history)) if self.subject.log_model.is_none() => history.clock,
+            _ => Clock::Nanoseconds,
+        }
+    }
+}
+
+/// Reads and checks a file, or the history in a folder, until a signal comes. Also returns the file that was read. `refusals` are
+/// further errors by which a failed compare-and-set says that it found another value.
+pub(crate) fn check(
+    path: &Path,
+    options: &Options,
+    refusals: &[String],
+    interrupted: &AtomicBool,
+    hear: &(dyn Fn(usize, usize) + Sync),
+) -> (PathBuf, Result<CheckedFile, Unreadable>) {
+    let checked = |file: PathBuf| {
+        let read = check_file(&file, options, refusals, interrupted, hear);
+        (file, read)
+    };
+    if path.as_os_str() == "-" || !path.is_dir() {
+        return checked(path.to_owned());
+    }
+    let Some(file) = folders::history_in(path) else {
+        return (path.to_owned(), Err(Unreadable::Load(folders::no_history(path))));
+    };
+    let (file, read) = checked(file);
+    let lacks_polls = read.iter().flat_map(|read| &read.kafka).any(|kafka| kafka.history.first_blank_poll().is_some());
+    folders::text_in(path).filter(|text| lacks_polls && *text != file).map_or((file, read), checked)
+}
+
+fn check_file(
+    file: &Path,
+    options: &Options,
+    refusals: &[String],
+    interrupted: &AtomicBool,
+    hear: &(dyn Fn(usize, usize) + Sync),
+) -> Result<CheckedFile, Unreadable> {
+    let (watch, cpu) = (Watch::new(options.time_max, Some(interrupted)), cpu_time());
+    let loaded = load(file, options.bytes_max, &watch).map_err(Unreadable::Load)?;
+    if let Loaded::Whole(bytes) = &loaded
+        && let Some(decided) = kafka::read_and_decide(bytes, options, &watch)
+    {
+        let read = decided.map_err(Unreadable::Parse)?;
+        return Ok(CheckedFile { checked: read.checked.measured(&watch, cpu), ..read });
+    }
+    let read = decide_loaded(loaded, Purpose::EveryKey, options, refusals, &watch, hear)?;
+    let mut checked = read.checked.measured(&watch, cpu);
+    let hint = initial_value::hint(&read.subject, &checked, &options.hints);
+    checked.notes.extend(hint);
+    checked.notes.extend(unread::note(&read.subject, &checked));
+    Ok(CheckedFile { checked, ..read })
+}

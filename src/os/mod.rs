@@ -1,0 +1,4 @@
+//! Services of the operating system that several drivers and jobs need.
+
+pub(crate) mod limited_read;
+pub(crate) mod usage;

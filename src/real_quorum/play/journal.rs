@@ -1,0 +1,245 @@
+//! The record of a real run: its trace, its history, and the last status of each node.
+//!
+//! **Invariant.** A thread reads the clock while it holds the journal, so the events stand in the order of their times.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+
+use crate::check::final_state::Findings;
+use crate::check::kinds::{clients, election};
+use crate::client::Event;
+use crate::history::ClientId;
+use crate::history::availability::course::Course;
+use crate::history::availability::load::{Invoked, Origin};
+use crate::history::availability::{Availability, Ending};
+use crate::history::operation::{Completion, Invocation, Outcome};
+use crate::history::recorder::RunHistory;
+use crate::ids::{Epoch, Offset, ReplicaId};
+use crate::interpreter::HostId;
+use crate::interpreter::demands::Leaders;
+use crate::interpreter::measurement::{MeasuredClients, course_of};
+use crate::outcome::missed::{MissCause, MissedStep};
+use crate::protocol::errors;
+use crate::raft::note::Note;
+use crate::raft::view::RoleKind;
+use crate::real_quorum::play::timeline::Timeline;
+use crate::real_quorum::status::Status;
+use crate::scenario::Fault;
+use crate::scenario::drawn::Plan;
+use crate::server::clock::Clock;
+use crate::time::Instant;
+use crate::trace::phrase::{self, DownCause};
+use crate::trace::recorder::{Recorder, Trace};
+use crate::trace::run_timeline::EntryKind;
+use crate::trace::{EventId, EventKind, Place};
+
+/// Clones share one journal.
+#[derive(Clone, Debug)]
+pub(super) struct SharedJournal(Arc<Mutex<Journal>>);
+
+#[derive(Debug)]
+pub(super) struct Journal {
+    pub clock: Clock,
+    pub recorder: Recorder,
+    pub timeline: Timeline,
+    pub history: RunHistory,
+    pub findings: Findings,
+    pub missed_steps: Vec<MissedStep>,
+    pub seen: Seen,
+    pub leaders: Leaders,
+    /// The epoch in which a node first knew a committed record.
+    pub first_commit: Option<Epoch>,
+    /// When an operation last ended with success.
+    pub answered_at: Instant,
+    /// The same for a write.
+    pub written_at: Instant,
+    pub course: Course,
+    pub measured: MeasuredClients,
+    /// The nodes that have lost their disks, and do not vote again yet.
+    wiped: BTreeSet<HostId>,
+    leader_by_epoch: BTreeMap<Epoch, HostId>,
+    /// The highest high watermark of a leader. `seen.voters` is the set in force there.
+    committed: Offset,
+    /// By node: the number of its processes that have sent a status.
+    starts: Vec<u32>,
+}
+
+/// The facts that the nodes and the clients have reported.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Seen {
+    /// By node; `None` while it is down, and until its first status.
+    pub statuses: Vec<Option<Status>>,
+    /// The last committed set, ascending.
+    pub voters: Vec<HostId>,
+    pub acknowledged_writes: u64,
+    /// The highest offset that an acknowledgement has named.
+    pub acknowledged_offset: Option<Offset>,
+}
+
+impl SharedJournal {
+    /// An empty journal, whose time begins now.
+    pub fn new(plan: &Plan) -> SharedJournal {
+        let nodes = plan.node_count() as usize;
+        let voters = (0..plan.voters).map(HostId).collect();
+        SharedJournal(Arc::new(Mutex::new(Journal {
+            clock: Clock::start(),
+            recorder: Recorder::new(Trace::Recorded),
+            timeline: Timeline::default(),
+            history: RunHistory::default(),
+            findings: Findings { waive: plan.waive.clone(), ..Findings::default() },
+            missed_steps: Vec::new(),
+            seen: Seen { statuses: vec![None; nodes], voters, ..Seen::default() },
+            leaders: Leaders::default(),
+            first_commit: None,
+            answered_at: Instant::ZERO,
+            written_at: Instant::ZERO,
+            wiped: BTreeSet::new(),
+            course: course_of(plan),
+            measured: MeasuredClients::of_plan(plan),
+            leader_by_epoch: BTreeMap::new(),
+            committed: Offset::ZERO,
+            starts: vec![0; nodes],
+        })))
+    }
+
+    /// Waits until no other thread holds the journal.
+    pub fn lock(&self) -> MutexGuard<'_, Journal> {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
+
+impl Journal {
+    /// Records a fault, or with no kind another act of the player.
+    pub fn add_fault(&mut self, kind: Option<Fault>, what: String) -> EventId {
+        self.record(Place::World, EventKind::Fault { kind: kind.and_then(Fault::released), what })
+    }
+
+    /// A step has not done all that the scenario asked for.
+    pub fn add_miss(&mut self, step: usize, cause: MissCause, why: String) {
+        self.add_fault(None, why.clone());
+        MissedStep { step, cause, why }.add_to(&mut self.missed_steps);
+    }
+
+    /// Leaves the run undecided, unless it has a violation.
+    pub fn give_up(&mut self, why: String) {
+        self.findings.undecided.get_or_insert(why);
+    }
+
+    /// A node has sent its status.
+    pub fn on_status(&mut self, node: HostId, status: Status) {
+        let (place, Status { role, epoch, leader, high_watermark, .. }) = (Place::Node(node.0), status);
+        let before = self.seen.statuses[node.index()].replace(status);
+        if before.is_none() {
+            let incarnation = self.starts[node.index()];
+            self.starts[node.index()] += 1;
+            self.record(place, EventKind::Started { incarnation, what: phrase::start(status.log_end) });
+        }
+        if before.is_none_or(|before| (before.role, before.epoch, before.leader) != (role, epoch, leader)) {
+            self.record(place, EventKind::Note(Note::Became { role, epoch, leader }));
+            self.record(place, EventKind::State { what: phrase::state(role, epoch, Some(status.log_end)) });
+            if role == RoleKind::Leader {
+                self.on_elected(node, epoch);
+            }
+        }
+        let Some(to) = high_watermark else { return };
+        if before.is_none_or(|before| before.high_watermark < high_watermark) {
+            self.record(place, EventKind::Note(Note::HighWatermark { to }));
+        }
+        if role == RoleKind::Leader && to > self.committed {
+            self.first_commit.get_or_insert(epoch);
+            (self.committed, self.seen.voters) = (to, status.voters.nodes().map(HostId).collect());
+        }
+        if status.may_vote {
+            self.wiped.remove(&node);
+        }
+    }
+
+    /// A process has ended, and its last status has arrived.
+    pub fn on_down(&mut self, node: HostId) {
+        self.seen.statuses[node.index()] = None;
+        self.record(Place::Node(node.0), EventKind::Down { what: DownCause::ProcessEnded.text().to_owned() });
+    }
+
+    /// A node that is down has lost its disk.
+    pub fn on_wiped(&mut self, node: HostId) {
+        self.wiped.insert(node);
+    }
+
+    /// Enters an event of a client into the history.
+    pub fn on_client(&mut self, client: ClientId, event: Event) {
+        let now = self.now();
+        let index = match event {
+            Event::Invoked { serial, ask, pace } => {
+                let ask = Invocation::from(ask);
+                let invoked = Invoked { origin: Origin::Client(client.0), is_write: ask.is_write(), pace };
+                let index = self.history.invoked(now, client, serial, ask);
+                if pace.is_some() {
+                    self.measured.load.on_invoked(now, index as u64, invoked);
+                }
+                index
+            }
+            Event::Returned { serial, outcome } => self.on_returned(now, (client, serial), outcome.into()),
+            // The history has the values of these batches.
+            Event::Consumed { .. } => return,
+            Event::RefusedUnfairly { error } => {
+                let kind = clients::Kind::RefusedUnfairly { client: client.0 as usize, error: errors::describe(error) };
+                return self.findings.note(CLIENTS_ARE_SERVED, now, Some((None, &kind)));
+            }
+        };
+        self.recorder.operation(now, index, &self.history.operations()[index]);
+    }
+
+    /// The time since the start of the run.
+    pub fn now(&self) -> Instant {
+        self.clock.monotonic()
+    }
+
+    /// Whether the run has a violation, or cannot be judged.
+    pub fn is_decided(&self) -> bool {
+        self.findings.violation.is_some() || self.findings.undecided.is_some()
+    }
+
+    /// A voter that has lost its disk, and does not vote again yet.
+    pub fn wiped_voter(&self) -> Option<HostId> {
+        self.seen.voters.iter().copied().find(|voter| self.wiped.contains(voter))
+    }
+
+    /// The service that the clients have seen until then; `None` if they have had no operation.
+    pub fn availability(&self, until: Instant) -> Option<Availability> {
+        self.measured.measure(&self.course, &self.leaders, until)
+    }
+
+    fn on_returned(&mut self, now: Instant, (client, serial): (ClientId, u64), outcome: Outcome) -> usize {
+        if let Outcome::Ok(answer) = &outcome {
+            if answer.is_of_write() {
+                self.seen.acknowledged_writes += 1;
+                self.written_at = now;
+                let offset =
+                    if let Completion::Appended { offset } = answer { Some(*offset) } else { answer.key_offset() };
+                self.seen.acknowledged_offset = self.seen.acknowledged_offset.max(offset.map(Offset));
+            }
+            self.answered_at = now;
+            self.findings.note(CLIENTS_ARE_SERVED, now, None);
+        }
+        let ending = Ending::of(&outcome);
+        let index = self.history.returned(now, client, serial, outcome);
+        self.measured.load.on_returned(now, index as u64, ending);
+        index
+    }
+
+    fn on_elected(&mut self, node: HostId, epoch: Epoch) {
+        let now = self.now();
+        self.leaders.elected(now, epoch, node);
+        self.timeline.add(now, EntryKind::Election { node: node.0, epoch: Some(epoch) });
+        let first = *self.leader_by_epoch.entry(epoch).or_insert(node);
+        let (nodes, named_by_nodes) = ([first, node].map(|it| ReplicaId(it.0)), [first, node].map(HostId::index));
+        let kind = election::Kind::TwoLeaders { epoch, nodes, named_by_nodes };
+        self.findings.note("one_leader_per_epoch", now, (first != node).then_some((Some(node.index()), &kind)));
+    }
+
+    fn record(&mut self, place: Place, kind: EventKind) -> EventId {
+        self.recorder.record(self.now(), place, || kind).expect("invariant: a real run is recorded")
+    }
+}
+
+const CLIENTS_ARE_SERVED: &str = "honest_clients_are_served";
