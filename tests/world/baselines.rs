@@ -124,11 +124,11 @@ fn merge_compares_the_shards_of_our_own_core() {
         desk.call(&["sweep", FAILS, "--seeds", "4", "--partition", &format!("slice:{share}/2"), "--index", share])
     };
     assert!([shard("1").code, shard("2").code].contains(&1));
-    assert_eq!(desk.call(&["merge", "1", "2", "--output", "before"]).code, 1);
+    assert_eq!(desk.call(&["merge", "1", "2", "--out", "before"]).code, 1);
     let merged = desk.call(&["merge", "1", "2", "--baseline", "before"]);
     assert_eq!(merged.code, 0, "{}", merged.stdout);
     assert!(merged.stdout.contains("\n0 runs with a new failure, "), "{}", merged.stdout);
-    assert_eq!(desk.call(&["merge", "sim-results", "--output", "again"]).code, 1, "the file keeps its failures");
+    assert_eq!(desk.call(&["merge", "sim-results", "--out", "again"]).code, 1, "the file keeps its failures");
 }
 
 #[test]

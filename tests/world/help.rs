@@ -68,7 +68,7 @@ fn shells_offer_the_values_of_options_and_nothing_hidden() {
 }
 
 #[test]
-fn help_names_each_released_spelling_as_an_alias() {
+fn help_names_each_alias() {
     let desk = Desk::new("aliases");
     for (command, flag, alias) in [
         ("run", "output-format", "output"),
@@ -79,7 +79,6 @@ fn help_names_each_released_spelling_as_an_alias() {
         ("sweep", "out", "index"),
         ("keep", "out", "to"),
         ("shrink", "out", "file"),
-        ("report", "out", "output"),
     ] {
         let help = Vec::from_iter(desk.call(&[command, "--help"]).stdout.split_whitespace()).join(" ");
         assert!(help.contains(&format!("--{flag} <")) && help.contains(&format!(": --{alias}]")), "{help}");

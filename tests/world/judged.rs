@@ -77,7 +77,7 @@ fn a_sweep_and_its_merged_shards_end_with_4_too() {
         assert_eq!((told.code, counts(&told)[0]), (4, 0), "{}", told.stdout);
         assert!(!told.stdout.contains("UNDECIDED") && !told.stdout.contains("not checked without"), "{}", told.stdout);
     }
-    let told = desk.call(&["merge", "one", "two", "--output", "both", "--junit", "junit.xml"]);
+    let told = desk.call(&["merge", "one", "two", "--out", "both", "--junit", "junit.xml"]);
     assert_eq!((told.code, counts(&told)[0]), (4, 0), "{}", told.stdout);
     assert!(told.stdout.contains(NOTHING_JUDGED) && told.stdout.contains("0 passed, 0 failed, 4 undecided"));
     assert!(desk.read("junit.xml").contains("tests=\"4\" failures=\"0\" errors=\"4\""));
@@ -136,7 +136,7 @@ fn a_sweep_that_passes_names_the_guarantees_that_went_unchecked() {
     let body = "def say(self, word, /, **fields): word == 'applied' or super().say(word, **fields)";
     let line = "\nwent unchecked: election safety (needs the fact `role`), agreement of logs (needs the feature `entries`), \
                 progress (needs the fact `role`)\n";
-    for told in [sweep_with_facts(&desk, "epoch", body), desk.call(&["merge", "sim-results", "--output", "again"])] {
+    for told in [sweep_with_facts(&desk, "epoch", body), desk.call(&["merge", "sim-results", "--out", "again"])] {
         assert!(told.code == 0 && told.stdout.contains(line), "{}{}", told.stdout, told.stderr);
     }
 }

@@ -4,7 +4,7 @@ use std::path::Path;
 
 use crate::cli::shared::stdout::complain;
 
-/// Warns if the path of `--out`, whose alias is `--output`, is a word that other commands take as the format of their output.
+/// Warns if the path of `--out` is a word that other commands take as the format of their output.
 pub(crate) fn warn_of_format(path: Option<&Path>) {
     if let Some(word @ ("json" | "text")) = path.and_then(Path::to_str) {
         complain(format_args!(

@@ -21,7 +21,7 @@ pub struct Arguments {
     #[arg(long = "output-format", visible_alias = "to", value_name = "FORMAT", value_parser = parse_target)]
     to: Target,
     /// Where the file goes. [default: into RUN]
-    #[arg(long = "out", short = 'o', visible_alias = "output", value_name = "FILE")]
+    #[arg(long = "out", short = 'o', value_name = "FILE")]
     output: Option<PathBuf>,
 }
 

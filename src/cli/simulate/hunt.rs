@@ -35,7 +35,7 @@ pub struct Arguments {
     #[arg(value_parser = ["text", "json"], default_value = "text")]
     output: String,
     /// Use the scenarios in this folder, not those in `scenarios` or in the program.
-    #[arg(long, alias = "scenarios", value_name = "FOLDER")]
+    #[arg(long, value_name = "FOLDER")]
     library: Option<PathBuf>,
     #[command(flatten)]
     consent: consent::Arguments,

@@ -38,13 +38,7 @@ pub struct Arguments {
     #[arg(required = true, value_name = "DIR")]
     shards: Vec<PathBuf>,
     /// Where the joined sweep.json and index.html go, with copies of the runs to which the page links.
-    #[arg(
-        long = "out",
-        short = 'o',
-        visible_alias = "output",
-        value_name = "FOLDER",
-        default_value = "sim-results/sweep"
-    )]
+    #[arg(long = "out", short = 'o', value_name = "FOLDER", default_value = "sim-results/sweep")]
     output: PathBuf,
     /// Exit with 7, not with 0, if a time limit cut a shard short.
     #[arg(long)]

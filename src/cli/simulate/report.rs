@@ -29,7 +29,7 @@ pub struct Arguments {
     #[arg(value_name = "RESULT|HISTORY")]
     result: PathBuf,
     /// Where the page goes. [default: RESULT/report.html, or HISTORY.html]
-    #[arg(long = "out", short = 'o', visible_alias = "output", value_name = "FILE")]
+    #[arg(long = "out", short = 'o', value_name = "FILE")]
     output: Option<PathBuf>,
     /// Make no page, and print all events and log lines of one subject of a run, in their order: a partition, a group, a client, a
     /// key, a node such as n3, or any other words.

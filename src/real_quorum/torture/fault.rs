@@ -71,9 +71,8 @@ impl Fault {
         }
     }
 
-    /// The fault of that name. `wipe` was once for followers only, and named after them.
+    /// The fault of that name.
     pub fn parse(name: &str) -> Option<Fault> {
-        let name = if name == "wipe_follower" { "wipe" } else { name };
         Fault::ALL.into_iter().find(|fault| fault.name() == name)
     }
 
