@@ -79,7 +79,7 @@ impl Package {
 }
 
 fn pages() -> Vec<String> {
-    let listed = call(Path::new(ROOT), "git", &["ls-files", "*.md", ":!*/defects/tickets/*", ":!tests/released"]);
+    let listed = call(Path::new(ROOT), "git", &["ls-files", "*.md", ":!*/defects/tickets/*"]);
     listed.stdout.lines().map(str::to_owned).collect()
 }
 

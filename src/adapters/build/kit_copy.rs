@@ -12,7 +12,6 @@ use std::path::{Component, Path};
 use crate::adapters::build::built_in;
 use crate::adapters::build::cache::sha256;
 use crate::adapters::shipped::Adapter;
-use crate::embedded;
 
 /// The part of a project that its author need not change. All paths begin at the project's folder.
 pub(crate) struct KitCopy {
@@ -85,12 +84,11 @@ impl KitCopy {
         Ok(steps)
     }
 
-    /// The checksum of each file when it was copied. Paths outside the kit are ignored.
+    /// The checksum of each file when it was copied. Paths outside the kit are ignored. Without a list, each file counts as the author's.
     fn checksums(&self, project: &Path) -> Result<BTreeMap<String, String>, String> {
         let (file, mut checksums) = (project.join(self.list), BTreeMap::new());
-        let list = read(&file)?;
-        let unlisted = || embedded::text(UNLISTED).expect("invariant: a test refreshes such a copy").into();
-        for (line, number) in list.as_deref().map_or_else(unlisted, String::from_utf8_lossy).lines().zip(1..) {
+        let list = read(&file)?.unwrap_or_default();
+        for (line, number) in String::from_utf8_lossy(&list).lines().zip(1..) {
             let Some((checksum, path)) = line.split_once("  ").filter(|(checksum, _)| checksum.len() == 64) else {
                 return Err(format!("{}:{number}: found {line:?}, expected a SHA-256 and a path", file.display()));
             };
@@ -110,6 +108,3 @@ fn read(file: &Path) -> Result<Option<Vec<u8>>, String> {
         read => read.map(Some).map_err(|error| format!("{}: {error}", file.display())),
     }
 }
-
-/// The checksums of the only release that copied kits without a list.
-const UNLISTED: &str = "src/kits/72ca10b.sum";

@@ -53,13 +53,13 @@ fn a_file_that_both_have_changed_stops_the_update_until_it_is_moved() {
 }
 
 #[test]
-fn a_kit_without_a_list_is_compared_with_the_release() {
-    let (project, config) = (Project::new("released", "--kit=tokio"), "tokio-kit/.cargo/config.toml");
-    let today = project.read(config);
+fn a_kit_without_a_list_loses_no_file_that_differs() {
+    let project = Project::new("unlisted", "--kit=tokio");
     fs::remove_file(project.0.join(LIST)).expect("a list");
-    project.write(config, include_str!("../../released/kits/tokio-example/cargo-config.toml"));
+    project.write(LIB, "old");
+    assert_eq!((project.update().0, project.read(LIB).as_str()), (2, "old"));
+    fs::remove_file(project.0.join(LIB)).expect("a file");
     assert_eq!(project.update(), (0, "updated ./tokio-kit: wrote 1 file, and removed 0\n".to_owned()));
-    assert_eq!(project.read(config), today);
 }
 
 struct Project(PathBuf);

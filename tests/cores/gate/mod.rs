@@ -5,4 +5,3 @@ mod jvm_kit;
 mod kit_updates;
 mod pages;
 mod refusals;
-mod released_kits;

@@ -86,46 +86,6 @@ fn a_debugger_steps_over_a_send_that_waits_for_the_brokers() {
     assert!(told.contains("eachOrderGetsAnInvoice passes"), "{told}");
 }
 
-/// That jar reads kraftbed's sentences. If this test fails, do not edit the project: restore the sentence.
-#[test]
-fn a_released_project_passes_and_fails_with_its_own_jar() {
-    let (project, test) = (folder("application-released"), "ShopTest#eachOrderGetsAnInvoice");
-    shell(&project, &format!("cp -R '{ROOT}/tests/released/kits/application-example/.' ."));
-    let told = maven(&project, test, &[ONE_JVM, "-Dkraftbed.seeds=2"]).unwrap();
-    assert!(told.contains("eachOrderGetsAnInvoice passes 2 runs") && !told.contains("as its core"), "{told}");
-
-    shell(&project, FORGETS_ITS_SEND);
-    let words = ["has no result", "\n\nthe events that led to it", "calls send with", "Kafka runs on n0"];
-    let told = fails_with(&project, test, &[ONE_JVM], &words);
-    let replay = format!("\nreplay: mvn test -Dtest='{test}' ");
-    let seed = told.split_once(&replay).and_then(|(_, rest)| rest.lines().next()).expect("a replay");
-    let log = told.lines().find_map(|line| line.strip_prefix("log: ")).expect("a log");
-    assert!(project.join(log).is_file() && !told.contains("replay: kraftbed"), "{told}");
-
-    let options = [seed, ONE_JVM, SHRINK, LONG_TIME];
-    let smaller = format!("{replay}-Dkraftbed.scenario='{}'", log.replace("core.log", "smaller.json"));
-    let told = fails_with(&project, test, &options, &["has no result", &smaller]);
-    assert!(!told.contains("\"voters\""), "the jar cuts off the scenario that `shrink` prints");
-}
-
-/// That jar reads kraftbed's JSON. If this test fails, do not edit the project: restore the field.
-#[test]
-fn the_jar_of_7589956e_reads_a_pass_a_failure_and_a_smaller_run() {
-    let (project, test) = (folder("application-7589956e"), "ShopTest#eachOrderGetsAnInvoice");
-    for part in ["application-example", "application-7589956e"] {
-        shell(&project, &format!("cp -R '{ROOT}/tests/released/kits/{part}/.' ."));
-    }
-    shell(&project, "sed -i 's/1-824b978a1cfe/1-6eccca1e93eb/' pom.xml");
-    let told = maven(&project, test, &[ONE_JVM, "-Dkraftbed.seeds=2"]).unwrap();
-    assert!(told.contains("eachOrderGetsAnInvoice passes 2 runs"), "{told}");
-
-    shell(&project, FORGETS_ITS_SEND);
-    let told = fails_with(&project, test, &[ONE_JVM], &["has no result", "calls send with"]);
-    let seed = told.split_whitespace().find(|word| word.starts_with("-Dkraftbed.seed=")).expect("a replay");
-    let options = [seed, ONE_JVM, SHRINK, LONG_TIME];
-    fails_with(&project, test, &options, &["has no result", "left after", "smaller.json"]);
-}
-
 #[test]
 fn a_defect_of_an_old_streams_is_named_as_kafkas() {
     let options = [ONE_JVM, "-Dkafka.version=3.4.0", "-Dkraftbed.seeds=30"];

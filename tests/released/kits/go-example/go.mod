@@ -1,7 +1,0 @@
-module raft
-
-go 1.25.0
-
-require kraftbed/kit v0.0.0
-
-replace kraftbed/kit => ../go-kit
