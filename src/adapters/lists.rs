@@ -84,12 +84,6 @@ pub(crate) fn of_all_versions(name: &str) -> impl Iterator<Item = &'static Shipp
     SHIPPED.iter().filter(move |list| list.path.starts_with(&folder))
 }
 
-/// The text of a shipped core's file of old symptoms.
-pub(crate) fn old_symptoms(name: &str) -> Option<&'static str> {
-    let wanted = format!("{name}/{OLD_SYMPTOMS}");
-    all_sources().find(|(path, _)| *path == wanted).map(|(_, text)| text)
-}
-
 /// The version of a core, as far as it is known.
 pub(crate) fn version(core: &str) -> Option<Version> {
     Version::parse(&name_and_version(core).1)
@@ -153,12 +147,9 @@ fn version_of(path: &str) -> &str {
     path.rsplit('/').next().unwrap_or(path).trim_end_matches(".json")
 }
 
-const OLD_SYMPTOMS: &str = "known/old_symptoms.json";
-
 /// The lists of all cores.
 pub(crate) static SHIPPED: LazyLock<Vec<ShippedList>> = LazyLock::new(|| {
-    let is_list =
-        |path: &str| path.split_once('/').is_some_and(|(_, below)| below.starts_with(KNOWN) && below != OLD_SYMPTOMS);
+    let is_list = |path: &str| path.split_once('/').is_some_and(|(_, below)| below.starts_with(KNOWN));
     all_sources().filter(|(path, _)| is_list(path)).flat_map(|(path, text)| lists_in(path, text)).collect()
 });
 

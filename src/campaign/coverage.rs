@@ -63,7 +63,7 @@ pub fn expected(scenarios: &[Named], seed_base: u64) -> BTreeSet<String> {
                 {
                     expected.extend(names.iter().map(|name| counter.mark(name)));
                 }
-                // This released table has its counters as words.
+                // This table has its counters as words.
                 for (word, names) in DEMANDED {
                     expected.extend(names.iter().map(|name| format!("{word}:{name}")));
                 }

@@ -15,7 +15,6 @@ pub(crate) mod catalog;
 pub(crate) mod cures;
 pub(crate) mod entry;
 pub(crate) mod met;
-mod old_symptoms;
 mod reading;
 pub(crate) mod spelling;
 pub(crate) mod versions;
@@ -26,6 +25,7 @@ use std::convert::Infallible;
 use std::path::{Path, PathBuf};
 
 use serde::Deserialize;
+use serde::de::IgnoredAny;
 use serde_json::Value;
 
 use crate::adapters::lists::{self, Version};
@@ -58,8 +58,9 @@ pub struct FindingList {
     pub cores: Vec<String>,
     /// A core whose shipped findings follow those of the file. They hold for all cores, as the file's own do.
     pub include: Option<String>,
-    /// A shipped core whose `known/old_symptoms.json` has further violations of these findings.
-    pub old_symptoms_of: Option<String>,
+    /// Stored lists can have this key, which has no effect.
+    #[serde(default, rename = "old_symptoms_of")]
+    pub(crate) _old_symptoms_of: IgnoredAny,
     /// The releases that the assessments are about, the oldest first; empty if these are the versions of the cores.
     #[serde(default)]
     pub releases: Vec<String>,
@@ -92,8 +93,9 @@ pub struct ListedFinding {
     pub cure: Option<String>,
     /// `None` if the list does not say it.
     pub cure_effect: Option<cures::CureEffect>,
-    /// Its cure for an adapter that declares `cure` neither as reporting nor as unfit, such as a copy from an earlier release.
-    pub older_adapters: Option<cures::OlderCure>,
+    /// Stored lists can have this key, which has no effect.
+    #[serde(default, rename = "older_adapters")]
+    pub(crate) _older_adapters: IgnoredAny,
     /// Whether the adapter says that the cure cannot work with this build of the core.
     #[serde(skip)]
     pub is_cure_unfit: bool,
@@ -118,7 +120,7 @@ pub struct ListedFinding {
     /// The runs that show other ways to its cause, which a fix of the first can leave open.
     #[serde(default)]
     pub variants: Vec<ShownBy>,
-    /// The violations by which it shows. A finding whose cure reports needs none.
+    /// The violations by which it shows. A finding whose cure reports needs them only where that cure can be unfit.
     #[serde(default)]
     pub violations: Vec<ListedViolation>,
     /// `None` if another list has the assessment, or if a user's list has none.
@@ -158,17 +160,6 @@ pub struct ListedViolation {
     pub versions: Versions,
 }
 
-/// A known finding in a run.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Found {
-    /// The finding's name.
-    pub name: String,
-    /// The finding's cure.
-    pub cure: Option<String>,
-    /// The violation in words.
-    pub message: String,
-}
-
 /// The known findings of a sweep.
 #[derive(Clone, Debug, Default)]
 pub struct Tally {
@@ -191,7 +182,7 @@ pub struct Seen {
 
 impl Tally {
     /// Counts the findings of a run. `named` is the scenario as its last run played it.
-    pub fn note(&mut self, named: &Named, seed: u64, found: &[Found]) {
+    pub fn note(&mut self, named: &Named, seed: u64, found: &[MetFinding]) {
         // A cure that did not help is not among the findings, but the last run had it, as a switch of every core.
         let switches: Vec<Vec<&str>> = named.scenario.cores_of_cluster().map(|core| split_settings(core).1).collect();
         let common = switches.first().into_iter().flatten().filter(|one| switches.iter().all(|of| of.contains(one)));
@@ -201,7 +192,7 @@ impl Tally {
         if !cures.is_empty() {
             self.cures.insert((named.path.clone(), seed), cures);
         }
-        for Found { name, message, .. } in found {
+        for MetFinding { name, message, .. } in found {
             let this = (seed, named.path.clone());
             let new = || Seen { runs: 0, smallest: this.clone(), message: message.clone() };
             let seen = self.seen.entry(name.clone()).or_insert_with(new);
@@ -225,19 +216,16 @@ impl Tally {
 impl FindingList {
     /// The findings for these cores: those of a file, none for `none`, or else those that come with kraftbed.
     pub fn choose<'a>(asked: Option<&Path>, cores: impl IntoIterator<Item = &'a str>) -> Result<FindingList, String> {
-        let cores = Vec::from_iter(cores);
-        let list = match asked {
-            Some(file) => read(file)?.of_versions(&Vec::from_iter(cores.iter().copied().map(lists::version))),
-            None => {
-                let lists = cores.iter().filter_map(|core| Some((lists::of_core(core)?, lists::version(core))));
-                BTreeSet::from_iter(lists).into_iter().try_fold(FindingList::default(), |all, (list, version)| {
-                    let mut own = parse(&list.path, list.text)?.of_versions(&[version]);
-                    own.core = list.core.clone().or(own.core);
-                    Ok::<_, String>(all.with(&list.path, own))
-                })?
-            }
-        };
-        Ok(list.for_older_adapters(&cores))
+        let cores = cores.into_iter();
+        if let Some(file) = asked {
+            return Ok(read(file)?.of_versions(&Vec::from_iter(cores.map(lists::version))));
+        }
+        let lists = cores.filter_map(|core| Some((lists::of_core(core)?, lists::version(core))));
+        BTreeSet::from_iter(lists).into_iter().try_fold(FindingList::default(), |all, (list, version)| {
+            let mut own = parse(&list.path, list.text)?.of_versions(&[version]);
+            own.core = list.core.clone().or(own.core);
+            Ok(all.with(&list.path, own))
+        })
     }
 
     /// The list of each version: of a file, or else of a core that comes with kraftbed.
@@ -249,9 +237,8 @@ impl FindingList {
         }
     }
 
-    /// The list with its old symptoms, and with the findings that it includes.
+    /// The list with the findings that it includes.
     pub fn resolved(mut self) -> Result<FindingList, String> {
-        self.add_old_symptoms()?;
         let Some(core) = self.include.take() else { return Ok(self) };
         let wrong = || format!("\"include\" is {core:?}, expected a core with a shipped list, such as \"kafka:4.3.1\"");
         let list = lists::of_core(&core).ok_or_else(wrong)?;
@@ -365,13 +352,13 @@ impl FindingList {
     }
 
     /// The findings of a run, for its results.
-    pub fn violations(&self, found: Vec<impl Into<Found>>) -> Vec<KnownViolation> {
-        let violation = |Found { name, message, .. }| {
+    pub fn violations(&self, found: Vec<MetFinding>) -> Vec<KnownViolation> {
+        let violation = |MetFinding { name, message, .. }| {
             let listed = self.findings.iter().find(|known| known.name == name);
             let message = message + listed.map_or("", ListedFinding::effect_note);
             KnownViolation { ticket: listed.and_then(|known| known.ticket.clone()), message, name }
         };
-        found.into_iter().map(Into::into).map(violation).collect()
+        found.into_iter().map(violation).collect()
     }
 
     /// The findings that have not occurred, although the scenarios of all their variants had enough runs. `runs_of` has the number of

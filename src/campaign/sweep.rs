@@ -331,7 +331,7 @@ impl Sweeper<'_> {
                 sweep.partial = true;
                 return (self.report)(Update::Unfinished(named, seed));
             };
-            sweep.known.note(&cured.named, seed, &Vec::from_iter(cured.found.iter().cloned().map(Into::into)));
+            sweep.known.note(&cured.named, seed, &cured.found);
             note_failure(failures, &cured.named, &cured.made.outcome);
             self.count(sweep, scenario, cured, &violations, wall_ms);
             let (done, failed, virtual_time) = (sweep.runs, sweep.failed, sweep.virtual_time);

@@ -257,11 +257,11 @@ fn a_finding_whose_workaround_reports_excuses_no_violation() {
 }
 
 #[test]
-fn an_adapter_that_lacks_a_reporting_workaround_gets_the_older_one() {
-    let desk = desk("older cure", Some("new_switch"), &[]);
+fn an_adapter_that_lacks_the_workaround_of_a_finding_fails() {
+    let desk = desk("missing cure", Some("new_switch"), &[]);
     assert_eq!(run(&desk, FAILS_AT_ONCE).code, 1);
-    let list = std::fs::read_to_string(desk.folder.join("list.json")).expect("the list");
+    let list = desk.read("list.json").replace(r#""findings""#, r#""old_symptoms_of": "kafka", "findings""#);
     desk.write("list.json", list.replace(r#""cure""#, r#""older_adapters": {"cure": "mended"}, "cure""#));
-    let known = run(&desk, FAILS_AT_ONCE);
-    assert!(known.code == 0 && known.stdout.contains("its workaround is +mended"), "{}", known.stdout);
+    let failed = run(&desk, FAILS_AT_ONCE);
+    assert!(failed.code == 1 && failed.stdout.contains("with its workaround, +new_switch"), "{}", failed.printed);
 }

@@ -11,7 +11,7 @@
 //!   `"cured":[{"cure":"rest","finding":"spins","text":"node 3 would spin"}]`. If the sweep's list lacks that finding,
 //!   the run is repeated without the cure.
 //! - `"unfit": {"rest": "it has no field timer"}`. kraftbed names these cures before the first run. A run that ends at
-//!   such a finding counts as passed.
+//!   such a finding counts as passed. The list must name its violations.
 
 use std::borrow::{Borrow, Cow};
 use std::collections::BTreeSet;
@@ -20,21 +20,12 @@ use std::convert::Infallible;
 use serde::{Deserialize, Serialize};
 
 use crate::adapters::builds;
-use crate::adapters::name::is_command;
 use crate::campaign::Named;
 use crate::campaign::known::met::{LastRun, MetFinding, Recognised};
 use crate::campaign::known::{FindingList, ListedFinding};
 use crate::outcome::{Exit, Outcome, Verdict};
 use crate::sim::adapter_protocol::answer::Prevented;
 use crate::sim::adapter_protocol::core::with_setting;
-
-/// The cure that a finding had before it got one that reports.
-#[derive(Clone, Debug, Deserialize)]
-#[serde(deny_unknown_fields)]
-pub struct OlderCure {
-    /// `None` if it had none.
-    cure: Option<String>,
-}
 
 /// The effect of a cure when the cause of its finding occurs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize)]
@@ -132,17 +123,6 @@ impl FindingList {
         named
     }
 
-    /// The list with the older cure of each finding whose present one a user's adapter lacks.
-    pub(super) fn for_older_adapters(mut self, cores: &[&str]) -> FindingList {
-        for declared in cores.iter().filter(|core| is_command(core)).map(|core| builds::declared(core).cures) {
-            let is_declared = |cure: &String| declared.reporting.contains(cure) || declared.unfit.contains_key(cure);
-            for finding in self.findings.iter_mut().filter(|finding| !finding.cure.iter().any(is_declared)) {
-                finding.cure = finding.older_adapters.take().map_or(finding.cure.take(), |older| older.cure);
-            }
-        }
-        self
-    }
-
     /// Notes the cures that do not fit these cores, which have been opened. Returns a line for the user about each.
     pub fn note_unfit_cures<'a>(&mut self, cores: impl IntoIterator<Item = &'a str>) -> BTreeSet<String> {
         let mut lines = BTreeSet::new();
@@ -210,7 +190,7 @@ impl<T> LastRun<'_, T> {
 mod tests {
     use super::*;
     use crate::adapters::lists;
-    use crate::campaign::known::{Found, parse};
+    use crate::campaign::known::parse;
     use crate::scenario::Scenario;
 
     #[test]
@@ -232,7 +212,12 @@ mod tests {
         let list = lists::of_core("kafka-server:4.3.1").expect("a shipped list");
         let known = parse(&list.path, list.text).expect("a valid list");
         assert!(known.findings.iter().all(|finding| finding.cure_effect.is_some()));
-        let found = |name: &str| Found { name: name.to_owned(), cure: None, message: "harm".to_owned() };
+        let found = |name: &str| MetFinding {
+            name: name.to_owned(),
+            cure: None,
+            message: "harm".to_owned(),
+            recognised: Recognised::ByCause,
+        };
         let told = known.violations(vec![found("commit_overtakes_send"), found("removal_from_empty_group_throws")]);
         assert_eq!([&told[0].message, &told[1].message], ["harm (repaired)", "harm (only excused)"]);
     }

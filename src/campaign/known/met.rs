@@ -3,7 +3,6 @@
 use std::borrow::Cow;
 
 use crate::campaign::Named;
-use crate::campaign::known::Found;
 
 /// The run that gives the result of a seed.
 #[derive(Debug)]
@@ -31,10 +30,4 @@ pub enum Recognised {
     BySymptom { property: &'static str },
     /// Its cure has prevented the violation, and reported that.
     ByCause,
-}
-
-impl From<MetFinding> for Found {
-    fn from(MetFinding { name, cure, message, .. }: MetFinding) -> Found {
-        Found { name, cure, message }
-    }
 }

@@ -97,6 +97,15 @@ mod tests {
         "shown_by": {"scenario": "light", "seeds": 10}, "violations": [{"property": "until", "kind": "k"}]}]}"#;
 
     #[test]
+    fn a_stored_list_opens_with_the_keys_that_have_no_effect() {
+        let list = LIST.replace(r#""A.","#, r#""A.", "old_symptoms_of": "kafka","#);
+        let list = list.replace(r#""cure""#, r#""older_adapters": {"cure": null}, "cure""#);
+        let known = parse("list", &list).expect("a list");
+        assert_eq!(known.findings[0].cure.as_deref(), Some("a_1"));
+        assert_eq!(known.findings[0].violations.len(), 1);
+    }
+
+    #[test]
     fn what_could_never_fit_is_refused() {
         assert!(parse("list", LIST).is_ok());
         for (of, by, told) in [
@@ -105,7 +114,6 @@ mod tests {
             (r#""a_1""#, r#""a", "cure_effect": "hides""#, "expected `repairs` or `excuses`"),
             (": 10", ": 0", r#""seeds" is 0, expected"#),
             ("until", "untill", r#"no property is called "untill"; did you mean "until"?"#),
-            (r#""A.","#, r#""A.", "old_symptoms_of": "toy","#, r#"list: "old_symptoms_of" is "toy", expected"#),
             ("]}]}", "]}, {}]}", "list: missing field `name` at line 2"),
         ] {
             let error = parse("list", &LIST.replace(of, by)).expect_err(by);

@@ -126,7 +126,6 @@ A finding:
   cure_effect    Optional, and shown in the output. repairs: the workaround changes the core, so that the harm does not
                  occur; in an upgrade, a repair that reports is on only in the version with the bug. excuses: the harm
                  occurs, and the checks accept it.
-  older_adapters Optional: {\"cure\": ...} replaces cure for an adapter that does not declare it as reporting.
   power_loss     Optional. posix if the finding shows only under that model of a power loss. A run with ordered that
                  fails like it is then a new failure.
   shown_by       A scenario, and in seeds the number of runs after which the finding counts as gone if none showed it.

@@ -26,7 +26,7 @@ var (
 		"would queue an answered read again, behind reads that old heartbeats must not confirm"}
 	strandedRead = finding{"repeat_waiting_reads", "lone_voter_keeps_waiting_reads",
 		"would keep a read waiting for voters that are gone"}
-	// Released adapters and their users know the workaround by this name. It lets the candidate learn the commit.
+	// Stored results and kept files have this name. The workaround lets the candidate learn the commit.
 	demotedVoter = finding{"resign_before_removal", "demoted_leader_blocks_election",
 		"has lost an election for a vote that it counts only because it has missed a commit"}
 	outdatedVoter = finding{"pre_vote_when_outdated", "outdated_voter_ignores_leader",

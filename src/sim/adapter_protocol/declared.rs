@@ -329,9 +329,8 @@ fn constant_timeout(ends: &Value) -> Result<u64, String> {
 }
 
 fn range(name: &str, ends: &Value) -> Result<[CoreSetting; 2], String> {
-    // A released adapter may have a setting with the name of a later feature.
-    let mut reserved = Feature::ALL.iter().take_while(|feature| **feature != Feature::KeyValues);
-    if !is_switch(name) || TIMES.contains(&name) || reserved.any(|feature| feature.name() == name) {
+    let is_reserved = TIMES.contains(&name) || Feature::SWITCHES.iter().any(|feature| feature.name() == name);
+    if !is_switch(name) || is_reserved {
         return Err(format!(
             "a setting is called {name:?}, expected small letters, digits and _, and no name of the protocol"
         ));
@@ -419,6 +418,7 @@ mod tests {
             (r#""promises":{}"#, "`settings` is null, expected an object"),
             (r#""settings":{"bytes":[9,1]},"promises":{}"#, "the setting `bytes` is [9,1]"),
             (r#""settings":{"fetch_timeout_ms":[1,2]},"promises":{}"#, "no name of the protocol"),
+            (r#""settings":{"joins":[false,true]},"promises":{}"#, "no name of the protocol"),
             (r#""settings":{"election_timeout_ms":[150,300]},"promises":{}"#, "expected [N,N]"),
             (r#""settings":{},"promises":{"calm_answers":true}"#, "the promise `calm_answers` has true"),
         ] {

@@ -195,6 +195,17 @@ impl Feature {
         Feature::NoOps,
     ];
 
+    /// The features that `start` switches on in its `settings`. An adapter's own setting cannot have their names.
+    pub(crate) const SWITCHES: [Feature; 7] = [
+        Feature::Log,
+        Feature::Snapshots,
+        Feature::Voters,
+        Feature::AutoJoin,
+        Feature::Members,
+        Feature::Joins,
+        Feature::ThreadSteps,
+    ];
+
     /// Its name in `features`.
     pub(crate) fn name(self) -> &'static str {
         match self {

@@ -47,7 +47,7 @@ final class TcpSocket extends Descriptor {
     final SocketOptions options = new SocketOptions();
     private final Network network;
     private final ArrayDeque<ByteBuffer> received = new ArrayDeque<>(2);
-    /** Whether both ends send windows. A core of an earlier kit does not. */
+    /** Whether both ends send windows. A core without the feature {@code flow_control} does not. */
     private boolean hasFlowControl;
     /** These five count from the first byte of their direction. */
     private long writtenBytes;
