@@ -2,7 +2,9 @@
 //!
 //! | folder | written by |
 //! |---|---|
-//! | `71d7556f` | `run kafka_duplicates --seed 1 --core kafka-server --known none` |
+//! | `e58c79c9` | `run restarts_as_leader --seed 1`; its trace has version 2 |
+//! | `35ae5ae9` | the scenario of `tests/world/servers.rs`, with `shared_store.py deletes get_forgets_deletes`; version 3 |
+//! | `71d7556f` | `run kafka_duplicates --seed 1 --core kafka-server --known none`; its trace has version 4 |
 //! | `fb8a05ca/kafka` | `sweep kafka_duplicates --seeds 1` with the same core; its trace has version 5 |
 //! | `fb8a05ca/junit` | two shares of `junit FlakyTest#losesAnUpdate --seeds 8 --shrink` in `tests/cores/junit_project` |
 //! | `7589956e` | the command of `71d7556f`; its trace has version 6 |
@@ -12,7 +14,7 @@
 //!
 //! The nodes' files, Kafka's log, and the files that follow from the others are left out. The `+` behind the commit 71d7556f
 //! stands for a change of kraftbed's own node, which takes no part in that run. A replay needs a JVM, so the stages
-//! `kafka-server` and `junit` test it.
+//! `kafka-server` and `junit` test it. The traces in `tests/golden/stories` have version 1.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -39,6 +41,37 @@ fn a_result_of_whole_kafka_gives_its_page_and_its_exports() {
             assert!(written(&format!("export --to {format}"), format).contains("numbers-0"), "{format} of {result}");
         }
     }
+}
+
+#[test]
+fn each_version_of_a_trace_is_stored() {
+    let mut traces = vec!["../golden/stories/acks_when_flushed.kbed".to_owned()];
+    for result in ["e58c79c9", "35ae5ae9"].into_iter().chain(KAFKA_RUNS) {
+        traces.push(format!("{result}/trace.kbed"));
+    }
+    for (version, trace) in (1..).zip(traces) {
+        let bytes = fs::read(format!("{RESULTS}/{trace}")).expect(&trace);
+        assert_eq!(bytes[4], version, "{trace}");
+    }
+}
+
+#[test]
+fn a_trace_of_version_2_gives_its_story_and_its_exports() {
+    let page = written("e58c79c9", "report");
+    for words in ["node 4 leads epoch 1 again", "starts again (process ended): log ends at 26"] {
+        assert!(page.contains(words), "the page lacks: {words}");
+    }
+    assert!(written("e58c79c9", "export --to perfetto").contains("leader of epoch 1"));
+    assert!(written("e58c79c9", "export --to shiviz").contains("VIOLATED leaders_are_elected"));
+    assert!(written("e58c79c9", "export --to jepsen").contains(":process :nemesis"));
+}
+
+/// Such a trace has the operations from the first delete on beside its events.
+#[test]
+fn a_trace_of_version_3_gives_its_deletes() {
+    assert!(written("35ae5ae9", "report").contains("delete key 19 ⇒ ok"));
+    assert!(written("35ae5ae9", "export --to porcupine").contains(r#"{"f":"delete","key":19"#));
+    assert!(written("35ae5ae9", "export --to jepsen").contains(":value [19 nil]"));
 }
 
 #[test]
@@ -105,6 +138,14 @@ fn a_kept_file_fails_with_its_bug_and_passes_without() {
     let told = call(&folder("kept-bug"), "sweep --plant restarts_as_leader", &["f4dfce89/kept"], "sweep", 1);
     assert!(told.contains("leaders_are_elected"), "{told}");
     call(&folder("kept"), "sweep", &["f4dfce89/kept"], "sweep", 0);
+}
+
+/// The file that a command makes from one result.
+#[track_caller]
+fn written(result: &str, command: &str) -> String {
+    let folder = folder(&format!("{result} {command}"));
+    call(&folder, command, &[result], "written", 0);
+    fs::read_to_string(folder.join("written")).expect("the command has written it")
 }
 
 fn folder(name: &str) -> PathBuf {
