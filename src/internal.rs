@@ -64,12 +64,13 @@ pub mod history {
     pub use crate::history::format::lines::{HEADER as LINES_HEADER, write as write_lines};
     pub use crate::history::format::times::Order;
     pub use crate::history::format::{FailedCas, Format, Hints, NilRead, Subject};
+    pub use crate::history::key::{Command, KeyOperation};
     pub use crate::history::model::register::PRESENT;
     pub use crate::history::model::{Model, Start};
     pub use crate::history::name::{NIL, Name};
     pub use crate::history::objects::{Action, Clock, Entry, OPEN, ObjectHistory};
+    pub use crate::history::operation::{Completion, Invocation, Operation, Outcome};
     pub use crate::history::recorder::Recorder;
-    pub use crate::history::released::{Completion, Invocation, Operation, Outcome};
     pub use crate::history::value::{foreign as foreign_value, name as value_name, number as value_number};
 }
 

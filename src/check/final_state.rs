@@ -11,7 +11,7 @@ use crate::check::facts::Checksum;
 use crate::check::kinds::{Value, ViolationKind, clients, replication, storage};
 use crate::check::{DEMANDS, Detailed, End, Judge, Options, Subject, descriptions};
 use crate::history::operation::{Completion, Invocation, Operation, Outcome};
-use crate::history::{self, ClientId, value};
+use crate::history::{ClientId, value};
 use crate::ids::Offset;
 use crate::record::RecordBatch;
 use crate::sort::Sort;
@@ -59,8 +59,8 @@ impl Findings {
         }
     }
 
-    /// Judges the answers to the clients. `released` is the same history in its other form.
-    pub fn judge_history(&mut self, at: Instant, history: &[Operation], released: &[history::Operation]) {
+    /// Judges the answers to the clients.
+    pub fn judge_history(&mut self, at: Instant, history: &[Operation]) {
         let others = descriptions().filter(|it| it.judges != Subject::History).map(|it| it.name.to_owned());
         let waive = others.chain(self.waive.iter().cloned()).collect();
         let mut judge = Judge::new(&Options { waive, ..Options::default() });
@@ -73,8 +73,7 @@ impl Findings {
         let observation = |(at, what)| Observation { at, node: Observation::NO_NODE, incarnation: 0, disks: &[], what };
         let found = events.into_iter().find_map(|event| judge.observe(&observation(event)));
         let (settle, unanswered) = (None, None);
-        let end =
-            End { at, views: &[], disks: &[], history: released, settle, unfinished: 0, efforts: &[], unanswered };
+        let end = End { at, views: &[], disks: &[], history, settle, unfinished: 0, efforts: &[], unanswered };
         let found = found.or_else(|| judge.finish_in_detail(&end));
         self.violation = self.violation.take().or(found);
         self.undecided = self.undecided.take().or(judge.undecided());

@@ -237,9 +237,8 @@ impl Client {
             }
             history::Invocation::Read { from } => Invocation::Fetch { from: Offset(*from) },
             history::Invocation::Tail => Invocation::Tail,
-            history::Invocation::Get { .. } | history::Invocation::Put { .. } | history::Invocation::Cas { .. } => {
-                unreachable!("the table starts all operations on keys")
-            }
+            history::Invocation::Key(_) => unreachable!("the table starts all operations on keys"),
+            history::Invocation::Authored { .. } => unreachable!("only a whole server has a workload of its own"),
         }
     }
 }

@@ -9,6 +9,7 @@ use std::ops::Range;
 use std::time::Duration;
 
 use crate::client::work::{ClientWork, Kind, Reads};
+use crate::history::key::{Command, KeyOperation};
 use crate::history::{ClientId, Completion, Invocation, value};
 use crate::prng::Prng;
 
@@ -44,11 +45,11 @@ impl Objects {
         let (gets, puts) = self.gets_and_puts();
         let drawn = prng.below(OPERATIONS_OF_MIX);
         let ask = if drawn < gets {
-            Invocation::Get { key }
+            Invocation::get(key)
         } else if drawn < gets + puts {
-            Invocation::Put { key, value: self.new_value(prng) }
+            Invocation::put(key, self.new_value(prng))
         } else {
-            Invocation::Cas { key, from: self.expected(key, prng), to: self.new_value(prng) }
+            Invocation::cas(key, self.expected(key, prng), self.new_value(prng))
         };
         self.asked = Some(ask.clone());
         ask
@@ -56,12 +57,12 @@ impl Objects {
 
     /// Takes the result of the operation that was drawn last.
     pub fn on_told(&mut self, told: &Completion) {
-        let (key, holds) = match (&self.asked, told) {
-            (Some(Invocation::Get { key }), Completion::Got { value }) => (*key, *value),
-            (Some(Invocation::Put { key, value }), Completion::Put { .. }) => (*key, Some(*value)),
-            (Some(Invocation::Cas { key, from, to }), Completion::Compared { found, .. }) => {
-                (*key, if found == from { Some(*to) } else { *found })
-            }
+        let Some(KeyOperation { key, command }) = self.asked.as_ref().and_then(Invocation::on_key) else { return };
+        let holds = match (command, told) {
+            (Command::Get, Completion::Got { value }) => *value,
+            (Command::Put { value }, Completion::Written { .. }) => Some(value),
+            (Command::Cas { from, to }, Completion::Compared { found, .. }) if *found == from => Some(to),
+            (Command::Cas { .. }, Completion::Compared { found, .. }) => *found,
             _ => return,
         };
         match holds {

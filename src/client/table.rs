@@ -22,6 +22,7 @@ use crate::client::Completion;
 use crate::client::invocation::{Invocation, NextStep};
 use crate::client::snapshots::LogStart;
 use crate::history;
+use crate::history::key::{self, KeyOperation};
 use crate::history::{ClientId, Outcome, value};
 use crate::ids::Offset;
 use crate::log::SnapshotId;
@@ -74,20 +75,19 @@ impl Table {
 
     /// The first request of an operation on a key; `None` for other operations.
     pub(crate) fn on_invocation(&mut self, ask: &history::Invocation) -> Option<Invocation> {
-        let command = match *ask {
-            history::Invocation::Get { key } if self.plants.contains(Plant::GetsSkipTail) => {
+        let KeyOperation { key, command } = ask.on_key()?;
+        let command = match command {
+            key::Command::Get if self.plants.contains(Plant::GetsSkipTail) => {
                 self.start(Task::Look { key, end: self.position });
                 return Some(Invocation::Fetch { from: self.position });
             }
-            history::Invocation::Get { key } => {
+            key::Command::Get => {
                 self.start(Task::Get { key });
                 return Some(Invocation::Tail);
             }
-            history::Invocation::Put { key, value } => Command::Put { key, value },
-            history::Invocation::Cas { key, from, to } => Command::Cas { key, from, to },
-            history::Invocation::Append { .. } | history::Invocation::Tail | history::Invocation::Read { .. } => {
-                return None;
-            }
+            key::Command::Put { value } => Command::Put { key, value },
+            key::Command::Cas { from, to } => Command::Cas { key, from, to },
+            key::Command::Delete => unreachable!("only the clients of a whole server delete keys"),
         };
         let number = value::number(self.client, self.commands);
         self.commands = self.commands.checked_add(1).expect("invariant: a client writes fewer than 2³² commands");
@@ -105,14 +105,14 @@ impl Table {
         let task = self.task.take()?;
         Some(match (task, told) {
             (Task::Put, Completion::Produced { base }) => {
-                NextStep::End(Outcome::Ok(history::Completion::Put { offset: base.0 }))
+                NextStep::End(Outcome::Ok(history::Completion::Written { offset: Some(base.0) }))
             }
             (Task::Cas { .. }, Completion::Produced { base }) if *base < self.position => {
                 unreadable(format!("acknowledged at offset {base}, which the client had read before its write"))
             }
             (Task::Cas { key, .. }, Completion::Produced { base }) if self.plants.contains(Plant::CasJudgedEarly) => {
                 let (offset, found) = (base.0, self.machine.get(key));
-                NextStep::End(Outcome::Ok(history::Completion::Compared { offset, found }))
+                NextStep::End(Outcome::Ok(history::Completion::Compared { offset: Some(offset), found }))
             }
             (Task::Cas { number, .. }, Completion::Produced { base }) => {
                 self.read_on(Task::Compare { number, at: *base, found: None })
@@ -170,7 +170,7 @@ impl Table {
             }
             Task::Compare { number, at, found } if at < self.position => match found {
                 Some(found) if found.number == number => {
-                    NextStep::End(Outcome::Ok(history::Completion::Compared { offset: at.0, found: found.value }))
+                    NextStep::End(Outcome::Ok(history::Completion::Compared { offset: Some(at.0), found: found.value }))
                 }
                 _ => unreadable(format!("acknowledged at offset {at}, but another record is there")),
             },
@@ -227,9 +227,9 @@ mod tests {
     use crate::record::BatchBuilder;
     use crate::time::Timestamp;
 
-    const PUT: history::Invocation = history::Invocation::Put { key: 1, value: 5 };
-    const CAS: history::Invocation = history::Invocation::Cas { key: 1, from: Some(5), to: 6 };
-    const GET: history::Invocation = history::Invocation::Get { key: 1 };
+    const PUT: history::Invocation = history::Invocation::put(1, 5);
+    const CAS: history::Invocation = history::Invocation::cas(1, Some(5), 6);
+    const GET: history::Invocation = history::Invocation::get(1);
 
     /// A put by another client.
     fn put(value: u64) -> bytes::Bytes {
@@ -270,7 +270,7 @@ mod tests {
         // Nothing was committed in time, so the client fetches again.
         fetches(&mut table, &Completion::Fetched { from: Offset(1), batches: vec![], high_watermark: None }, 1);
         let outcome = ends(&mut table, &fetched(1, &[put(7), command, put(8)]));
-        assert_eq!(outcome, Outcome::Ok(history::Completion::Compared { offset: 2, found: Some(7) }));
+        assert_eq!(outcome, Outcome::Ok(history::Completion::Compared { offset: Some(2), found: Some(7) }));
         // The records after the command were applied, too.
         table.on_invocation(&GET).unwrap();
         assert_eq!(
@@ -309,7 +309,7 @@ mod tests {
         assert_eq!(ends(&mut table, &nothing), Outcome::Ok(history::Completion::Got { value: None }));
         let mut table = Table::new(ClientId(0), 0, Plants::NONE.and(Plant::CasJudgedEarly));
         table.on_invocation(&CAS).unwrap();
-        let told = history::Completion::Compared { offset: 7, found: None };
+        let told = history::Completion::Compared { offset: Some(7), found: None };
         assert_eq!(ends(&mut table, &Completion::Produced { base: Offset(7) }), Outcome::Ok(told));
     }
 

@@ -166,7 +166,7 @@ impl Workload {
             Phase::Paced | Phase::Finishing => self.next_operation(now)?,
             Phase::AuditEnd if self.running.is_empty() => (Purpose::Audit, Invocation::Tail),
             Phase::AuditRead { at, .. } if self.running.is_empty() => (Purpose::Audit, Invocation::Read { from: at }),
-            Phase::AuditKeys { key } if self.running.is_empty() => (Purpose::Audit, Invocation::Get { key }),
+            Phase::AuditKeys { key } if self.running.is_empty() => (Purpose::Audit, Invocation::get(key)),
             Phase::AuditEnd
             | Phase::AuditRead { .. }
             | Phase::AuditWait { .. }

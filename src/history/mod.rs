@@ -10,8 +10,6 @@
 //! alarms; to call a failed one open hides bugs. A client that records a history has this mapping in one table
 //! (`client::outcome`).
 //!
-//! **Two forms.** [`Operation`] is released and closed. It has the six operations of Kafka's sessions, which invoke them, and the
-//! checkers of one log read it. The history of a run, its trace and its reports have the successor in `operation`, which can grow.
 //! `key` describes each operation on a key, and is the only file here that a new one needs.
 
 pub(crate) mod availability;
@@ -24,13 +22,12 @@ pub(crate) mod name;
 pub(crate) mod objects;
 pub(crate) mod operation;
 pub(crate) mod recorder;
-pub(crate) mod released;
 pub(crate) mod topics;
 pub(crate) mod value;
 
 pub use model::Model;
+pub use operation::{Completion, Invocation, Operation, Outcome};
 pub use recorder::Recorder;
-pub use released::{Completion, Invocation, Operation, Outcome};
 
 use std::fmt;
 

@@ -1,12 +1,11 @@
-//! The operations of a run, as the judge, the trace and reports have them.
+//! The operations of clients, as the checkers, the trace and reports have them.
 //!
-//! These types are private, so they can grow. A new operation on one key is a [`Command`](crate::history::key::Command). Any other
-//! is a variant of [`Invocation`], and the compiler then names the formats that must write it.
+//! A new operation on one key is a [`Command`]. Any other is a variant of [`Invocation`], and the compiler then names the formats that must write it.
 
 use std::mem::discriminant;
 
 use crate::history::ClientId;
-use crate::history::key::{Held, KeyOperation};
+use crate::history::key::{Command, Held, KeyOperation};
 use crate::time::Instant;
 
 /// One operation.
@@ -75,6 +74,26 @@ pub enum Completion {
 }
 
 impl Invocation {
+    /// A read of a key.
+    pub const fn get(key: u32) -> Invocation {
+        Invocation::Key(KeyOperation { key, command: Command::Get })
+    }
+
+    /// A write to a key.
+    pub const fn put(key: u32, value: u64) -> Invocation {
+        Invocation::Key(KeyOperation { key, command: Command::Put { value } })
+    }
+
+    /// A write that takes effect only if the key has the value `from`.
+    pub const fn cas(key: u32, from: Held, to: u64) -> Invocation {
+        Invocation::Key(KeyOperation { key, command: Command::Cas { from, to } })
+    }
+
+    /// Whether it appends to the log or reads it.
+    pub fn is_on_log(&self) -> bool {
+        matches!(self, Invocation::Append { .. } | Invocation::Tail | Invocation::Read { .. })
+    }
+
     /// `None` for any other operation.
     pub fn on_key(&self) -> Option<KeyOperation> {
         if let Invocation::Key(operation) = self { Some(*operation) } else { None }
@@ -128,6 +147,16 @@ impl Completion {
     pub fn is_of_write(&self) -> bool {
         matches!(self, Completion::Appended { .. } | Completion::Written { .. } | Completion::Compared { .. })
     }
+}
+
+/// The offset of a write to a key, as files have it. No write is at 0, because a log begins with a record of its own.
+pub(crate) fn offset_in_file(offset: Option<u64>) -> u64 {
+    offset.unwrap_or(0)
+}
+
+/// The inverse of [`offset_in_file`].
+pub(crate) fn offset_from_file(offset: u64) -> Option<u64> {
+    (offset != 0).then_some(offset)
 }
 
 impl Operation {

@@ -9,7 +9,7 @@ use crate::history::format::kafka::KafkaFile;
 use crate::history::format::nemesis::{self, FaultSpan};
 use crate::history::objects::{Action, Clock, Entry, OPEN, ObjectHistory};
 use crate::history::topics::recorded::{KafkaOperation, Step};
-use crate::history::{Invocation, Operation, Outcome, topics};
+use crate::history::{Operation, Outcome, topics};
 use crate::history_files::files::CheckedFile;
 use crate::report;
 use crate::report::availability::measured::Measured;
@@ -54,7 +54,7 @@ impl Timed<'_> {
 
 fn of_subject(CheckedFile { subject, unchecked, .. }: &CheckedFile) -> Option<Vec<Attempt>> {
     // The log of a run's history also has the operations by key.
-    let has_keys = subject.log.iter().any(|operation| operation.ask.key().is_some());
+    let has_keys = subject.log.iter().any(|operation| operation.ask.on_key().is_some());
     let objects = subject.objects.as_deref().filter(|_| !has_keys);
     if unchecked.is_log_untimed || objects.is_some_and(|history| history.clock != Clock::Nanoseconds) {
         return None;
@@ -71,7 +71,7 @@ fn of_subject(CheckedFile { subject, unchecked, .. }: &CheckedFile) -> Option<Ve
 }
 
 fn of_log(operation: &Operation) -> Attempt {
-    let is_write = matches!(operation.ask, Invocation::Append { .. } | Invocation::Put { .. } | Invocation::Cas { .. });
+    let is_write = operation.ask.is_write();
     let ending = match operation.outcome {
         Outcome::Ok(_) => Ending::Succeeded,
         Outcome::Failed => Ending::Failed,

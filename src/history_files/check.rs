@@ -13,7 +13,7 @@ use crate::history::explain::told;
 use crate::history::format::meanings::Reading;
 use crate::history::format::{Allowance, Dialect, Format, Hints, ParseError, Subject, format_of, import_with_refusals};
 use crate::history::objects::ObjectHistory;
-use crate::history::{Completion, Invocation, Model, Operation, Outcome, operation as live};
+use crate::history::{Completion, Invocation, Model, Operation, Outcome};
 use crate::history_files::conflict::{CoreOperation, of_log};
 use crate::history_files::decisions::Goal;
 use crate::history_files::files::CheckedFile;
@@ -183,7 +183,7 @@ pub fn check(bytes: &[u8], options: &Options, hear: &(dyn Fn(usize, usize) + Syn
 
 /// Checks the history of a simulated run. Its clients know that what failed did not happen, so no failed operation is offered as an
 /// explanation. The bytes were written from `run`. A conflict has the indexes in `run`, also if the subject's log lacks them.
-pub(crate) fn check_run(bytes: &[u8], run: &[live::Operation], options: &Options) -> Result<Checked, Unreadable> {
+pub(crate) fn check_run(bytes: &[u8], run: &[Operation], options: &Options) -> Result<Checked, Unreadable> {
     let (watch, cpu) = (Watch::new(options.time_max, None), cpu_time());
     let read =
         read_and_decide(bytes, Purpose::Run(run), options, &[], &watch, &|_, _| ()).map_err(Unreadable::Parse)?;
@@ -209,7 +209,7 @@ pub(super) enum Purpose<'r> {
     /// One violated key is enough.
     Verdict,
     /// The same for the history of a simulated run, which has these operations.
-    Run(&'r [live::Operation]),
+    Run(&'r [Operation]),
     /// The user also learns the verdict on each key.
     EveryKey,
 }
@@ -409,9 +409,9 @@ pub(super) struct Places(Option<Vec<usize>>);
 
 impl Places {
     /// `run` is empty unless a simulated run has written the history.
-    pub(super) fn new(subject: &Subject, run: &[live::Operation]) -> Places {
+    pub(super) fn new(subject: &Subject, run: &[Operation]) -> Places {
         Places(subject.objects.as_ref().filter(|_| !(run.is_empty() && subject.log.is_empty())).map(|history| {
-            let log = if run.is_empty() { &live::Operation::all_stored(&subject.log) } else { run };
+            let log = if run.is_empty() { &subject.log } else { run };
             places_in_log(log, history)
         }))
     }
@@ -423,14 +423,14 @@ impl Places {
 
 /// The index in the log of each entry of the history by key. Both come from the same lines, but the history is sorted by the
 /// time of the call, and lacks some operations. Empty if the history has operations from other lines, too.
-fn places_in_log(log: &[live::Operation], history: &ObjectHistory) -> Vec<usize> {
+fn places_in_log(log: &[Operation], history: &ObjectHistory) -> Vec<usize> {
     let of = |are_failed_compared: bool| {
         let of_keys = |&place: &usize| {
             log[place].ask.on_key().is_some_and(|asked| match log[place].outcome {
-                live::Outcome::Ok(_) => true,
+                Outcome::Ok(_) => true,
                 // A compare-and-set that failed may count as one that was refused.
-                live::Outcome::Failed => are_failed_compared && asked.command.expects().is_some(),
-                live::Outcome::Open => asked.command.writes().is_some(),
+                Outcome::Failed => are_failed_compared && asked.command.expects().is_some(),
+                Outcome::Open => asked.command.writes().is_some(),
             })
         };
         let mut places: Vec<usize> = (0..log.len()).filter(of_keys).collect();

@@ -5,8 +5,10 @@ use serde_json::Value;
 
 use crate::history::explain::claim::{Claim, Field};
 use crate::history::explain::reason::{Evidence, Reason};
+use crate::history::key::KeyOperation;
 use crate::history::name::{NIL, Name};
 use crate::history::objects::{Action, Entry, Failed, OPEN, ObjectHistory};
+use crate::history::operation::offset_in_file;
 use crate::history::{Completion, Invocation, Model, Operation, Outcome, value};
 use crate::report::schema::history as written;
 
@@ -86,9 +88,8 @@ pub fn of_log(history: &[Operation], index: usize, told: String) -> CoreOperatio
         Invocation::Append { values } => ("append", Asked::Values(values.iter().copied().map(value::name).collect())),
         Invocation::Tail => ("tail", Asked::Nothing),
         Invocation::Read { from } => ("read", Asked::Number(*from)),
-        Invocation::Get { key } => ("get", Asked::Number(u64::from(*key))),
-        Invocation::Put { key, value } => ("put", Asked::Put(*key, value::word(*value))),
-        Invocation::Cas { key, from, to } => ("cas", Asked::Cas(*key, (from.map(value::word), value::word(*to)))),
+        Invocation::Key(operation) => (operation.command.name(), asked_of_key(*operation)),
+        Invocation::Authored { .. } => ("workload", Asked::Nothing),
     };
     let answered = match outcome {
         Outcome::Ok(Completion::Appended { offset }) => Answered::Appended { offset: *offset, values: asked },
@@ -99,16 +100,25 @@ pub fn of_log(history: &[Operation], index: usize, told: String) -> CoreOperatio
         }
         Outcome::Ok(Completion::Unreadable { reason }) => Answered::Unreadable { asked, unreadable: reason },
         Outcome::Ok(Completion::Got { value }) => Answered::Got { key: asked, value: value.map(value::word) },
-        Outcome::Ok(Completion::Put { offset }) => Answered::Put { asked, offset: *offset },
+        Outcome::Ok(Completion::Written { offset }) => Answered::Put { asked, offset: offset_in_file(*offset) },
         Outcome::Ok(Completion::Compared { offset, found }) => {
-            Answered::Compared { asked, found: found.map(value::word), offset: *offset }
+            Answered::Compared { asked, found: found.map(value::word), offset: offset_in_file(*offset) }
         }
+        Outcome::Ok(Completion::Done) => Answered::Done { done: true },
         Outcome::Failed => Answered::Failed { asked, failed: true },
         Outcome::Open => Answered::Open { asked, open: true },
     };
     let value = serde_json::to_value(answered).expect("invariant: names are keys");
     let (client, invoked, returned) = (u64::from(client.0), invoked.0, returned.map(|at| at.0));
     CoreOperation { index: Some(index), client, f, value, told, invoked, returned }
+}
+
+fn asked_of_key(KeyOperation { key, command }: KeyOperation) -> Asked {
+    match (command.expects(), command.writes().flatten()) {
+        (_, None) => Asked::Number(key.into()),
+        (None, Some(value)) => Asked::Put(key, value::word(value)),
+        (Some(from), Some(to)) => Asked::Cas(key, (from.map(value::word), value::word(to))),
+    }
 }
 
 /// An operation on a log.
@@ -145,6 +155,8 @@ enum Answered<'a> {
     Put { asked: Asked, offset: u64 },
     /// The compare-and-set is in the log, at this offset, and found this value.
     Compared { asked: Asked, found: Option<String>, offset: u64 },
+    /// The end of an author's operation.
+    Done { done: bool },
     /// It did not happen.
     Failed { asked: Asked, failed: bool },
     /// Its outcome is unknown.

@@ -42,7 +42,7 @@ use crate::trace::{Event, Place, words};
 pub(crate) fn json(report: &Report<'_>, extras: &Extras<'_>) -> String {
     let spans = vec![(None, None); report.operations.len()];
     let mut table = Table { spans, ..Table::default() };
-    let events = TypedEvent::all_with(report.events, &extras.states.operations);
+    let events = TypedEvent::all(report.events);
     table.name_places(&events, &report.operations);
     match events.is_empty() {
         true => table.enter_operations(&report.operations, extras),

@@ -9,7 +9,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::check::kinds;
 use crate::history;
 use crate::history::explain::labels;
-use crate::history::operation::{self as live, Invocation, Outcome};
+use crate::history::operation::{Invocation, Outcome};
 use crate::history::value;
 use crate::raft::note::Note;
 use crate::raft::view::RoleKind;
@@ -24,7 +24,6 @@ use crate::trace::{Event, Place, timeline, words};
 
 /// The finding of a run, from its results. `history` has the operations of its clients.
 pub fn of_run(summary: &Summary, core: Option<&Core>, events: &[Event], history: &[history::Operation]) -> Finding {
-    let history = &live::Operation::all_stored(history);
     with_story(summary, core, events, history, summary.details.as_ref().and_then(|details| Story::of(details, events)))
 }
 
@@ -33,7 +32,7 @@ pub(crate) fn with_story(
     summary: &Summary,
     core: Option<&Core>,
     events: &[Event],
-    history: &[live::Operation],
+    history: &[history::Operation],
     story: Option<Story>,
 ) -> Finding {
     let mut finding = Finding {
@@ -74,12 +73,12 @@ pub(crate) fn with_story(
 }
 
 /// The same for any operations of a run.
-pub(crate) fn shown(history: &[live::Operation]) -> Vec<Operation> {
+pub(crate) fn shown(history: &[history::Operation]) -> Vec<Operation> {
     history.iter().map(shown_one).collect()
 }
 
 /// The same for one operation.
-pub(super) fn shown_one(operation: &live::Operation) -> Operation {
+pub(super) fn shown_one(operation: &history::Operation) -> Operation {
     Operation {
         client: words::place(Place::Client(operation.client.0)),
         what: labels::of_key(operation).unwrap_or_else(|| words::of_operation(operation)),
@@ -144,7 +143,7 @@ fn causes(events: &[TypedEvent<'_>]) -> Vec<usize> {
 /// that a repeated fault does not hide the others.
 fn events_during(
     events: &[TypedEvent<'_>],
-    history: &[live::Operation],
+    history: &[history::Operation],
     conflict: &[(usize, String)],
 ) -> Vec<(usize, usize)> {
     let operations = || conflict.iter().map(|(index, _)| &history[*index]);
@@ -234,9 +233,9 @@ fn faults_before(finding: &Finding, events: &[TypedEvent<'_>]) -> Option<(String
 }
 
 /// The operations that conflict, and the number of answers before the last of them.
-fn conflict(summary: &Summary, core: &Core, history: &[live::Operation]) -> (Vec<(usize, String)>, Option<Prefix>) {
+fn conflict(summary: &Summary, core: &Core, history: &[history::Operation]) -> (Vec<(usize, String)>, Option<Prefix>) {
     // The page shows only the length of a long read. The core has the part that conflicts.
-    let why = |of: &live::Operation, told: &str| match of.ask {
+    let why = |of: &history::Operation, told: &str| match of.ask {
         Invocation::Read { .. } => told.to_owned(),
         _ => String::new(),
     };
@@ -253,7 +252,7 @@ fn conflict(summary: &Summary, core: &Core, history: &[live::Operation]) -> (Vec
 }
 
 /// The operations that the violation is about, and the appends of its values.
-fn operations_named(summary: &Summary, history: &[live::Operation]) -> Vec<(usize, String)> {
+fn operations_named(summary: &Summary, history: &[history::Operation]) -> Vec<(usize, String)> {
     let (spoken, operations) = match &summary.details {
         Some(details) => (details.facts.texts("value"), details.facts.numbers("operation")),
         None => (older::values(summary.message.as_deref().unwrap_or_default()), Vec::new()),
@@ -269,7 +268,7 @@ fn operations_named(summary: &Summary, history: &[live::Operation]) -> Vec<(usiz
     appends.into_iter().collect()
 }
 
-fn before_violation(events: &[TypedEvent<'_>], history: &[live::Operation]) -> Prefix {
+fn before_violation(events: &[TypedEvent<'_>], history: &[history::Operation]) -> Prefix {
     let told = history.iter().filter(|operation| operation.returned.is_some()).count();
     let allowed = events.len() - 1;
     let answers = if told == 1 { "answer" } else { "answers" };

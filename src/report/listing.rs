@@ -10,7 +10,7 @@ use crate::history::format::Subject;
 use crate::history::format::kafka::KafkaFile;
 use crate::history::name::NIL;
 use crate::history::objects::{Clock, Failed, OPEN, ObjectHistory};
-use crate::history::{self, operation as live, topics};
+use crate::history::{self, topics};
 use crate::report::{Ending, Operation, finding};
 use crate::time::Instant;
 
@@ -92,7 +92,7 @@ impl<'a> Listing<'a> {
     /// The operation with this index in its history.
     pub fn operation(&self, index: usize) -> Operation {
         let (client, what, ending, places) = match self.source {
-            Source::Log(log) => return finding::shown_one(&live::Operation::of_stored(&log[index])),
+            Source::Log(log) => return finding::shown_one(&log[index]),
             Source::Objects(history) => {
                 let entry = &history.entries[index];
                 let ending = if entry.ret == OPEN { Ending::Open } else { Ending::Done };
@@ -135,7 +135,7 @@ impl<'a> Listing<'a> {
     pub fn long_answer(&self, index: usize) -> Option<String> {
         match self.source {
             Source::Objects(history) => labels::long_answer(history, &history.entries[index]),
-            Source::Log(log) => labels::long_answer_of_log(&live::Operation::of_stored(&log[index])),
+            Source::Log(log) => labels::long_answer_of_log(&log[index]),
             Source::Kafka(_) => None,
         }
     }
@@ -152,9 +152,11 @@ impl<'a> Listing<'a> {
     /// The keys that have operations on the page.
     pub fn keys(&self, number: Numbering<'_>) -> Keys {
         let mut keys = match self.source {
-            Source::Log(log) => {
-                keys_of_run(log.iter().enumerate().filter_map(|(index, it)| Some((number(index)?, it.ask.key()))))
-            }
+            Source::Log(log) => keys_of_run(
+                log.iter()
+                    .enumerate()
+                    .filter_map(|(index, it)| Some((number(index)?, it.ask.on_key().map(|asked| asked.key)))),
+            ),
             Source::Objects(history) => Vec::from_iter(parts(history).iter().map(|part| {
                 let key = (part.key.0 != NIL).then(|| history.keys.text(part.key.0));
                 let names =

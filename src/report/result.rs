@@ -175,7 +175,7 @@ pub(crate) fn page_of_run(
     let mut summary = Summary::parse(verdict)?;
     summary.replay.get_or_insert_with(|| replay.to_owned());
     check_order(events)?;
-    let trace = TypedEvent::all_with(events, &states.operations);
+    let trace = TypedEvent::all(events);
     let history = operations(&trace)?;
     let past = Past::with_states(events, states).zip(summary.details.as_ref());
     let story = past.as_ref().map(|(past, details)| Story::of_past(past, details));

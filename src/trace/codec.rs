@@ -23,6 +23,7 @@ use std::collections::BTreeSet;
 use std::fmt;
 use std::io::Write;
 
+use crate::history::operation::{offset_from_file, offset_in_file};
 use crate::history::{ClientId, Completion, Invocation, Operation, Outcome};
 use crate::ids::{DirectoryId, Epoch, Offset, ReplicaId, ReplicaKey};
 use crate::raft::note::Note;
@@ -82,7 +83,6 @@ pub(crate) fn write(
         None => VERSION,
         Some(states) if !states.dumps.is_empty() || !states.brokers.is_empty() => VERSION_WITH_THREADS,
         Some(states) if !states.courses.is_empty() => VERSION_WITH_COURSES,
-        Some(states) if !states.operations.0.is_empty() => VERSION_WITH_OPERATIONS,
         Some(_) => VERSION_WITH_STATES,
     };
     writer.bytes.push(version);
@@ -100,7 +100,7 @@ pub(crate) fn write(
     }
     let since = |first| states.into_iter().filter(move |_| version >= first);
     since(VERSION_WITH_STATES).for_each(|states| writer.states(states));
-    since(VERSION_WITH_OPERATIONS).for_each(|states| writer.later_operations(&states.operations));
+    since(VERSION_WITH_OPERATIONS).for_each(|_| writer.number(0));
     since(VERSION_WITH_COURSES).for_each(|states| writer.courses(&states.courses));
     since(VERSION_WITH_BROKERS).for_each(|states| writer.broker_events(&states.brokers));
     since(VERSION_WITH_THREADS).for_each(|states| writer.thread_dumps(&states.dumps));
@@ -138,7 +138,7 @@ pub(crate) fn decode_with_states(bytes: &[u8]) -> Result<(Vec<Event>, NodeStates
     }
     let mut states = if version >= VERSION_WITH_STATES { reader.states()? } else { NodeStates::default() };
     if version >= VERSION_WITH_OPERATIONS {
-        states.operations = reader.later_operations()?;
+        reader.later_operations(&mut events)?;
     }
     if version >= VERSION_WITH_COURSES {
         states.courses = reader.courses()?;
@@ -244,9 +244,8 @@ impl Writer {
             }
             EventKind::Down { what } => self.tagged_text(8, what),
             EventKind::Operation { index, operation } => {
-                self.number(9);
-                self.number(*index as u64);
-                self.operation(operation);
+                self.numbers(&[12, *index as u64]);
+                self.any_operation(operation);
             }
             EventKind::State { what } => self.tagged_text(10, what),
             EventKind::Violated { property, message } => {
@@ -304,12 +303,7 @@ impl Writer {
             }
             Invocation::Tail => self.number(1),
             Invocation::Read { from } => self.numbers(&[2, *from]),
-            Invocation::Get { key } => self.numbers(&[3, (*key).into()]),
-            Invocation::Put { key, value } => self.numbers(&[4, (*key).into(), *value]),
-            Invocation::Cas { key, from, to } => {
-                self.numbers(&[5, (*key).into(), *to]);
-                self.optional(*from, Self::number);
-            }
+            Invocation::Key(_) | Invocation::Authored { .. } => unreachable!("they have forms of their own"),
         }
         self.times(operation.invoked, operation.returned);
         self.outcome(&operation.outcome);
@@ -335,9 +329,10 @@ impl Writer {
                 self.number(6);
                 self.optional(*value, Self::number);
             }
-            Outcome::Ok(Completion::Put { offset }) => self.numbers(&[7, *offset]),
+            Outcome::Ok(Completion::Written { offset }) => self.numbers(&[7, offset_in_file(*offset)]),
+            Outcome::Ok(Completion::Done) => unreachable!("an author's operation has a form of its own"),
             Outcome::Ok(Completion::Compared { offset, found }) => {
-                self.numbers(&[8, *offset]);
+                self.numbers(&[8, offset_in_file(*offset)]);
                 self.optional(*found, Self::number);
             }
         }
@@ -453,6 +448,10 @@ impl<'a> Reader<'a> {
             }
             7 => EventKind::Started { incarnation: self.small("incarnation")?, what: self.text("start")? },
             8 => EventKind::Down { what: self.text("end of a node")? },
+            12 => EventKind::Operation {
+                index: self.small("operation number")? as usize,
+                operation: self.any_operation()?,
+            },
             9 => {
                 let index = self.number("operation number")?;
                 let index = usize::try_from(index).map_err(|_| self.error("operation number", index.to_string()))?;
@@ -528,11 +527,11 @@ impl<'a> Reader<'a> {
             }
             1 => Invocation::Tail,
             2 => Invocation::Read { from: self.number("offset")? },
-            3 => Invocation::Get { key: self.small("key")? },
-            4 => Invocation::Put { key: self.small("key")?, value: self.number("value")? },
+            3 => Invocation::get(self.small("key")?),
+            4 => Invocation::put(self.small("key")?, self.number("value")?),
             5 => {
                 let (key, to) = (self.small("key")?, self.number("value")?);
-                Invocation::Cas { key, from: self.optional("value", |reader| reader.number("value"))?, to }
+                Invocation::cas(key, self.optional("value", |reader| reader.number("value"))?, to)
             }
             other => return Err(self.error("question", format!("tag {other}"))),
         };
@@ -559,9 +558,9 @@ impl<'a> Reader<'a> {
             }
             5 => Outcome::Ok(Completion::Unreadable { reason: self.text("reason")? }),
             6 => Outcome::Ok(Completion::Got { value: self.optional("value", |reader| reader.number("value"))? }),
-            7 => Outcome::Ok(Completion::Put { offset: self.number("offset")? }),
+            7 => Outcome::Ok(Completion::Written { offset: offset_from_file(self.number("offset")?) }),
             8 => {
-                let offset = self.number("offset")?;
+                let offset = offset_from_file(self.number("offset")?);
                 Outcome::Ok(Completion::Compared {
                     offset,
                     found: self.optional("value", |reader| reader.number("value"))?,

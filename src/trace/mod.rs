@@ -8,7 +8,6 @@
 pub(crate) mod brokers;
 pub(crate) mod codec;
 pub(crate) mod core_log;
-pub(crate) mod operations;
 pub(crate) mod packed;
 pub(crate) mod phrase;
 pub(crate) mod recorder;
@@ -75,8 +74,7 @@ pub enum EventKind {
     Started { incarnation: u32, what: String },
     /// A node went down.
     Down { what: String },
-    /// An operation was invoked, or ended. `index` is its number in the history. From the first operation that
-    /// [`Operation`] cannot say, a run has a `State` with the words of each instead.
+    /// An operation was invoked, or ended. `index` is its number in the history.
     Operation { index: usize, operation: Operation },
     /// Role, epoch and the end of the log, after a change of role: `leader@4 end=7`. A node of another core also has
     /// such an event for each change of the end. If that core does not report the end, it is left out. The steps of a

@@ -6,10 +6,9 @@ use crate::history::operation::Operation;
 use crate::scenario::fault::Fault;
 use crate::time::Instant;
 use crate::trace::core_log::{CoreLog, LogLine};
-use crate::trace::operations::OperationEvent;
 use crate::trace::packed::PackedEvents;
 use crate::trace::states::{Change, NodeChange, NodeStates};
-use crate::trace::{Event, EventId, EventKind, Place, words};
+use crate::trace::{Event, EventId, EventKind, Place};
 
 /// The recorded events, if the run is recorded.
 #[derive(Debug, Default)]
@@ -68,17 +67,10 @@ impl Recorder {
         self.cause = id.or(self.cause);
     }
 
-    /// Records the invocation or the return of the operation with this index. Behind the end of the released history, it is kept
-    /// also if the run is not recorded.
+    /// Records the invocation or the return of the operation with this index.
     pub(crate) fn operation(&mut self, at: Instant, index: usize, operation: &Operation) {
-        let place = Place::Client(operation.client.0);
-        if self.states.operations.0.is_empty() && operation.ask.has_released_form() {
-            let released = || operation.clone().released().expect("invariant: it has that form");
-            self.record(at, place, || EventKind::Operation { index, operation: released() });
-        } else {
-            let event = self.record(at, place, || EventKind::State { what: words::numbered(index, operation) });
-            self.states.operations.0.push(OperationEvent { event, index, operation: operation.clone() });
-        }
+        let kind = || EventKind::Operation { index, operation: operation.clone() };
+        self.record(at, Place::Client(operation.client.0), kind);
     }
 
     /// `None` if the run is not recorded.

@@ -11,7 +11,6 @@ use crate::ids::{Epoch, Offset};
 use crate::time::Instant;
 use crate::trace::brokers::PlacedBrokerEvent;
 use crate::trace::codec::states::PackedChanges;
-use crate::trace::operations::LaterOperations;
 use crate::trace::threads::PlacedDump;
 use crate::trace::{EventId, Place};
 
@@ -21,7 +20,6 @@ pub struct NodeStates {
     pub changes: PackedChanges,
     /// Empty unless the run ends in a violation.
     pub waits: Vec<Wait>,
-    pub operations: LaterOperations,
     pub courses: Vec<Course>,
     pub brokers: Vec<PlacedBrokerEvent>,
     /// Empty unless the run ends in a hang, an overrun or a deadlock.
@@ -146,7 +144,6 @@ impl NodeStates {
         availability: None,
         changes: PackedChanges::EMPTY,
         waits: Vec::new(),
-        operations: LaterOperations(Vec::new()),
         courses: Vec::new(),
         brokers: Vec::new(),
         dumps: Vec::new(),

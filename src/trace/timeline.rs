@@ -6,7 +6,6 @@ use std::fmt::Write;
 use serde::Serialize;
 
 use crate::text::plain;
-use crate::trace::operations::LaterOperations;
 use crate::trace::typed::{DiskChange, Kind, TypedEvent};
 use crate::trace::{Event, EventKind, Place, words};
 
@@ -72,11 +71,6 @@ struct EventLine {
 
 /// One event as one line of JSON.
 pub fn json_line(event: &Event) -> String {
-    json_line_with(event, &LaterOperations::default())
-}
-
-/// The same for a run with later operations.
-pub(crate) fn json_line_with(event: &Event, later: &LaterOperations) -> String {
     let mut line = EventLine {
         at_ns: event.at.0,
         cause: event.cause.map(|cause| cause.0),
@@ -95,9 +89,6 @@ pub(crate) fn json_line_with(event: &Event, later: &LaterOperations) -> String {
         EventKind::Operation { index, .. } => line.operation = Some(*index),
         EventKind::Violated { property, .. } => line.property = Some((*property).to_owned()),
         _ => {}
-    }
-    if let Some(later) = later.of_event(event.id) {
-        (line.kind, line.operation) = ("operation", Some(later.index));
     }
     serde_json::to_string(&line).expect("invariant: names are keys, and the line is written to a string")
 }

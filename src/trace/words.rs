@@ -46,7 +46,7 @@ pub fn event(event: &Event) -> String {
         EventKind::Started { incarnation: 0, what } => format!("starts: {what}"),
         EventKind::Started { incarnation, what } => format!("starts again (restart {incarnation}): {what}"),
         EventKind::Down { what } => format!("down: {what}"),
-        EventKind::Operation { index, operation } => numbered(*index, &Operation::of_stored(operation)),
+        EventKind::Operation { index, operation } => numbered(*index, operation),
         EventKind::State { what } => what.clone(),
         EventKind::Violated { property, message } => format!("VIOLATED {property}: {message}"),
     }

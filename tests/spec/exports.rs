@@ -29,7 +29,7 @@ fn an_export_is_judged_as_our_own_lines_are() {
             let checked = checked.unwrap_or_else(|error| panic!("seed {seed}: {error}\n{text}"));
             checked.verdict == Verdict::Linearizable
         };
-        let producer = history.iter().all(|operation| operation.ask.key().is_none()).then_some(Model::Producer);
+        let producer = history.iter().all(|operation| operation.ask.is_on_log()).then_some(Model::Producer);
         for model in [None, producer] {
             let (told, own) = (verdict(&exported, model), verdict(&text, model));
             assert_eq!(told, own, "seed {seed}, {model:?}:\n{text}\n{exported}");
@@ -58,10 +58,10 @@ fn random_history(prng: &mut Prng) -> Vec<Operation> {
         );
         let kind = if keys && (!log || prng.chance(1, 2)) { prng.range(0..3) } else { 3 + prng.range(0..3) };
         let (ask, mut answer) = match kind {
-            0 => (Invocation::Get { key }, Completion::Got { value: held[key as usize] }),
+            0 => (Invocation::get(key), Completion::Got { value: held[key as usize] }),
             1 => {
                 held[key as usize] = Some(to);
-                (Invocation::Put { key, value: to }, Completion::Put { offset: place as u64 })
+                (Invocation::put(key, to), Completion::Written { offset: Some(place as u64) })
             }
             2 => {
                 let found = held[key as usize];
@@ -69,7 +69,7 @@ fn random_history(prng: &mut Prng) -> Vec<Operation> {
                 if from == found {
                     held[key as usize] = Some(to);
                 }
-                (Invocation::Cas { key, from, to }, Completion::Compared { offset: place as u64, found })
+                (Invocation::cas(key, from, to), Completion::Compared { offset: Some(place as u64), found })
             }
             3 => {
                 let values: Vec<u64> = (0..1 + prng.range(0..2))
@@ -86,7 +86,7 @@ fn random_history(prng: &mut Prng) -> Vec<Operation> {
         match prng.range(0..24) {
             0 => answer = Completion::Unreadable { reason: "a \"reason\"".to_owned() },
             1 if kind < 3 => answer = Completion::Got { value: Some(7) },
-            2 if kind == 2 => answer = Completion::Compared { offset: place as u64, found: Some(5) },
+            2 if kind == 2 => answer = Completion::Compared { offset: Some(place as u64), found: Some(5) },
             3 if kind == 3 => answer = Completion::Appended { offset: 0 },
             _ => {}
         }
@@ -100,10 +100,8 @@ fn random_history(prng: &mut Prng) -> Vec<Operation> {
     };
     // An answer of another kind has no line of its own.
     let fits = |operation: &Operation| {
-        !matches!(
-            (&operation.ask, &operation.outcome),
-            (Invocation::Put { .. } | Invocation::Cas { .. }, Outcome::Ok(Completion::Got { .. }))
-        )
+        let writes = operation.ask.on_key().is_some_and(|asked| asked.command.writes().is_some());
+        !(writes && matches!(operation.outcome, Outcome::Ok(Completion::Got { .. })))
     };
     spans.into_iter().enumerate().map(operation).filter(fits).collect()
 }

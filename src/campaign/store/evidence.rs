@@ -49,7 +49,7 @@ pub(crate) fn of_failure(plan: &Plan, finished: &Finished, states: &NodeStates) 
     });
     let told = details.and_then(panics::line).unwrap_or_default()
         + &at_stake
-        + &match (of_clients(plan, finished, states, violation), story) {
+        + &match (of_clients(plan, finished, violation), story) {
             (Some(conflict), Some(story)) => format!("{conflict}\n{story}"),
             (Some(told), None) | (None, Some(told)) => told,
             (None, None) => {
@@ -102,13 +102,13 @@ fn stack(finished: &Finished, states: &NodeStates) -> String {
 }
 
 /// The operations that conflict; `None` unless the violation is that conflict, or one of a whole server.
-fn of_clients(plan: &Plan, finished: &Finished, states: &NodeStates, violation: &Violation) -> Option<String> {
+fn of_clients(plan: &Plan, finished: &Finished, violation: &Violation) -> Option<String> {
     let details = finished.outcome.details.as_ref()?;
     let is_of_server = check::kinds::servers::has(&details.kind);
     if !is_of_server && !check::judging(Subject::History).any(|property| property == violation.property) {
         return None;
     }
-    let checked = check_history(plan, &states.operations.history(&finished.history)).ok()?;
+    let checked = check_history(plan, &finished.history).ok()?;
     let Checked::NotLinearizable { message, core, orders } = &checked.verdict else { return None };
     let conflict = format!("the operations that conflict:\n\n{}\n", of_core(core, orders, Clock::Nanoseconds));
     if is_of_server {

@@ -6,7 +6,6 @@ use crate::campaign::store::files::{self, WriteError};
 use crate::campaign::store::outputs;
 use crate::campaign::store::purpose::Purpose;
 use crate::client::Kind;
-use crate::history;
 use crate::history::format::{Format, Hints, lines};
 use crate::history::operation::Operation;
 use crate::history_files::check;
@@ -15,7 +14,7 @@ use crate::report::schema::history::{HistoryVerdict, UnreadableHistory};
 use crate::scenario::drawn::Plan;
 
 /// Writes a history into a file, a line for each operation.
-pub fn write_history(file: &Path, history: &[history::Operation]) -> Result<(), WriteError> {
+pub fn write_history(file: &Path, history: &[Operation]) -> Result<(), WriteError> {
     let mut text = lines::HEADER.to_owned();
     history.iter().enumerate().for_each(|(index, operation)| lines::write(index, operation, &mut text));
     outputs::write(file, Purpose::History, text.as_bytes())
@@ -32,7 +31,7 @@ pub(crate) fn reserve_history(file: &Path, inputs: &[PathBuf]) -> Result<(), Wri
 pub(super) fn text_of_run(plan: &Plan, history: &[Operation]) -> String {
     let has_producers = plan.workload.iter().any(|work| work.kind == Kind::Producer);
     let mut text = if has_producers { lines::HEADER_OF_PRODUCERS } else { lines::HEADER }.to_owned();
-    history.iter().enumerate().for_each(|(index, operation)| lines::write_operation(index, operation, &mut text));
+    history.iter().enumerate().for_each(|(index, operation)| lines::write(index, operation, &mut text));
     text
 }
 

@@ -126,9 +126,8 @@ pub(crate) fn fill(
         false => plan.write_decided(&finished.decisions, file),
     })?;
     write_events(&folder, earlier.unwrap_or(&PackedEvents::default()), &outcome.trace, states)?;
-    let history = states.operations.history(&finished.history);
-    put(&folder.join(HISTORY), text_of_run(plan, &history).as_bytes())?;
-    let linearizability = linearizability(plan, &history);
+    put(&folder.join(HISTORY), text_of_run(plan, &finished.history).as_bytes())?;
+    let linearizability = linearizability(plan, &finished.history);
     put(&folder.join(LINEARIZABILITY), linearizability.as_bytes())?;
     put(&folder.join(SUMMARY), summary(plan, finished, states, &real).as_bytes())?;
     if !finished.core_log.is_empty() {
@@ -162,7 +161,7 @@ fn write_events(
     let (count, events) = (earlier.count() + later.len(), || earlier.followed_by(later));
     put_in_parts(&folder.join(TRACE), &|file| trace::codec::write(count, events(), Some(states), file))?;
     put_in_parts(&folder.join(EVENTS), &|file| {
-        events().try_for_each(|event| writeln!(file, "{}", timeline::json_line_with(&event, &states.operations)))
+        events().try_for_each(|event| writeln!(file, "{}", timeline::json_line(&event)))
     })
 }
 

@@ -319,7 +319,7 @@ mod tests {
     }
 
     fn told(stage: &mut Stage, values: &[u64], outcome: Outcome) -> Result<(), Violation> {
-        let operation = append(values, outcome.released()).into();
+        let operation = append(values, outcome);
         stage.see(Observation::NO_NODE, ObservedEvent::Returned { index: 0, operation: &operation })
     }
 

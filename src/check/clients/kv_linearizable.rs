@@ -312,7 +312,7 @@ mod tests {
     use crate::check::Violation;
     use crate::check::event::Observation;
     use crate::check::fixture::{Stage, mark, tail};
-    use crate::history::{ClientId, Completion, Invocation, Operation, Outcome};
+    use crate::history::{ClientId, Completion, key};
     use crate::ids::Epoch;
     use crate::raft::note::Note;
     use crate::record::BatchBuilder;
@@ -337,14 +337,14 @@ mod tests {
         fn asks_as(&mut self, client: ClientId, ask: Invocation) -> usize {
             let index = self.operations.len();
             self.operations.push(Operation { client, ask, ..tail(Outcome::Open) });
-            let operation = &self.operations[index].clone().into();
+            let operation = &self.operations[index];
             self.stage.see(Observation::NO_NODE, ObservedEvent::Invoked { index, operation }).unwrap();
             index
         }
 
         fn is_told(&mut self, index: usize, outcome: Outcome) {
             self.operations[index].outcome = outcome;
-            let operation = &self.operations[index].clone().into();
+            let operation = &self.operations[index];
             self.stage.see(Observation::NO_NODE, ObservedEvent::Returned { index, operation }).unwrap();
         }
 
@@ -357,15 +357,14 @@ mod tests {
         fn are_committed(&mut self, base: u64, order: &[usize]) {
             let mut builder = BatchBuilder::new(Timestamp(0));
             for &index in order {
-                let command = match self.operations[index].ask {
-                    Invocation::Put { key, value } => Command::Put { key, value },
-                    Invocation::Cas { key, from, to } => Command::Cas { key, from, to },
+                let KeyOperation { key, command } = self.operations[index].ask.on_key().expect("a key");
+                let command = match command {
+                    key::Command::Put { value } => Command::Put { key, value },
+                    key::Command::Cas { from, to } => Command::Cas { key, from, to },
                     _ => unreachable!("a command"),
                 };
                 let client = self.operations[index].client;
-                let is_command = |operation: &&Operation| {
-                    operation.client == client && !matches!(operation.ask, Invocation::Get { .. })
-                };
+                let is_command = |operation: &&Operation| operation.client == client && operation.ask.is_write();
                 let sent = self.operations[..index].iter().filter(is_command).count() as u32;
                 builder.push(None, Some(&command.encode(value::number(client, sent), 0)));
             }
@@ -380,15 +379,15 @@ mod tests {
         }
 
         fn put(&mut self, value: u64) {
-            self.does(Invocation::Put { key: 1, value }, Completion::Put { offset: 0 });
+            self.does(Invocation::put(1, value), Completion::Written { offset: Some(0) });
         }
 
         fn get(&mut self, value: Option<u64>) {
-            self.does(Invocation::Get { key: 1 }, Completion::Got { value });
+            self.does(Invocation::get(1), Completion::Got { value });
         }
 
         fn cas(&mut self, from: Option<u64>, to: u64, found: Option<u64>) {
-            self.does(Invocation::Cas { key: 1, from, to }, Completion::Compared { offset: 0, found });
+            self.does(Invocation::cas(1, from, to), Completion::Compared { offset: Some(0), found });
         }
 
         fn end(mut self) -> Result<u64, Violation> {
@@ -407,25 +406,25 @@ mod tests {
         keys.cas(Some(4), 5, Some(3));
         keys.cas(Some(3), 5, Some(3));
         keys.get(Some(5));
-        keys.does(Invocation::Get { key: 2 }, Completion::Got { value: None });
+        keys.does(Invocation::get(2), Completion::Got { value: None });
         assert_eq!(keys.end().unwrap(), 8);
     }
 
     #[test]
     fn what_timed_out_may_have_happened_late_or_never_and_what_was_refused_never() {
         let mut keys = Keys::new();
-        let put = keys.asks(Invocation::Put { key: 1, value: 7 });
+        let put = keys.asks(Invocation::put(1, 7));
         keys.is_told(put, Outcome::Open);
-        let get = keys.asks(Invocation::Get { key: 1 });
+        let get = keys.asks(Invocation::get(1));
         keys.is_told(get, Outcome::Failed);
-        keys.asks(Invocation::Get { key: 1 });
-        keys.asks(Invocation::Cas { key: 1, from: Some(9), to: 8 });
+        keys.asks(Invocation::get(1));
+        keys.asks(Invocation::cas(1, Some(9), 8));
         keys.put(9);
         keys.get(Some(9));
         keys.get(Some(7));
         keys.end().unwrap();
         let mut keys = Keys::new();
-        let put = keys.asks(Invocation::Put { key: 1, value: 7 });
+        let put = keys.asks(Invocation::put(1, 7));
         keys.is_told(put, Outcome::Failed);
         keys.get(Some(7));
         assert!(keys.end().unwrap_err().message.ends_with("Nothing ever wrote 7"));
@@ -454,14 +453,14 @@ mod tests {
     #[test]
     fn the_order_of_commits_explains_what_overlaps() {
         let mut keys = Keys::new();
-        let [first, second] = [3, 4].map(|value| keys.asks(Invocation::Put { key: 1, value }));
-        let swap = keys.asks(Invocation::Cas { key: 1, from: Some(4), to: 5 });
-        let refused = keys.asks(Invocation::Cas { key: 1, from: Some(4), to: 6 });
+        let [first, second] = [3, 4].map(|value| keys.asks(Invocation::put(1, value)));
+        let swap = keys.asks(Invocation::cas(1, Some(4), 5));
+        let refused = keys.asks(Invocation::cas(1, Some(4), 6));
         keys.are_committed(0, &[second, swap, refused, first]);
         for put in [first, second] {
-            keys.is_told(put, Outcome::Ok(Completion::Put { offset: 0 }));
+            keys.is_told(put, Outcome::Ok(Completion::Written { offset: Some(0) }));
         }
-        keys.is_told(refused, Outcome::Ok(Completion::Compared { offset: 2, found: Some(5) }));
+        keys.is_told(refused, Outcome::Ok(Completion::Compared { offset: Some(2), found: Some(5) }));
         keys.get(Some(3));
         keys.end().unwrap();
     }
@@ -512,12 +511,12 @@ mod tests {
     #[test]
     fn of_equal_puts_of_a_client_the_first_is_committed_first() {
         let mut keys = Keys::new();
-        let again = Invocation::Put { key: 1, value: 3 };
+        let again = Invocation::put(1, 3);
         let first = keys.asks_as(ClientId(7), again.clone());
         keys.is_told(first, Outcome::Open);
         keys.put(4);
         let second = keys.asks_as(ClientId(7), again);
-        keys.is_told(second, Outcome::Ok(Completion::Put { offset: 2 }));
+        keys.is_told(second, Outcome::Ok(Completion::Written { offset: Some(2) }));
         keys.are_committed(0, &[first, 1, second]);
         keys.get(Some(3));
         keys.end().unwrap();
@@ -527,12 +526,12 @@ mod tests {
     fn a_put_that_was_given_up_is_not_taken_for_an_equal_one() {
         for given_up in [Outcome::Failed, Outcome::Open] {
             let mut keys = Keys::new();
-            let again = Invocation::Put { key: 1, value: 3 };
+            let again = Invocation::put(1, 3);
             let first = keys.asks_as(ClientId(7), again.clone());
             keys.is_told(first, given_up);
             let second = keys.asks_as(ClientId(7), again);
             keys.are_committed(0, &[second]);
-            keys.is_told(second, Outcome::Ok(Completion::Put { offset: 0 }));
+            keys.is_told(second, Outcome::Ok(Completion::Written { offset: Some(0) }));
             keys.get(Some(3));
             keys.end().unwrap();
         }

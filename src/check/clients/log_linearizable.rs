@@ -30,7 +30,7 @@ impl BuiltIn for LogLinearizable {
 
     fn finish(&mut self, end: &End<'_>, _ledger: &Ledger) -> Result<(), Detailed> {
         let is_answered = |outcome: &Outcome| matches!(outcome, Outcome::Ok(_));
-        let answered = end.history.iter().filter(|operation| operation.ask.key().is_none());
+        let answered = end.history.iter().filter(|operation| operation.ask.is_on_log());
         self.answers += answered.filter(|operation| is_answered(&operation.outcome)).count() as u64;
         finished::check(end.history, Model::Log)
             .map_err(|found| Contradiction::from(found).violation(Self::DESCRIPTION.name, end.at))
@@ -82,7 +82,7 @@ mod tests {
 
     #[test]
     fn answers_of_keys_are_not_counted() {
-        let got = Operation { ask: Invocation::Get { key: 1 }, ..tail(Outcome::Ok(Completion::Got { value: None })) };
+        let got = Operation { ask: Invocation::get(1), ..tail(Outcome::Ok(Completion::Got { value: None })) };
         let history = [at(got, 0), at(tail(Outcome::Ok(Completion::Tail { end: 3 })), 10)];
         assert_eq!(judged(&history).unwrap(), 1);
     }

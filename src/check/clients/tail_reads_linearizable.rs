@@ -129,12 +129,12 @@ mod tests {
     }
 
     fn invoke(stage: &mut Stage, index: usize) {
-        let operation = tail(Outcome::Open).into();
+        let operation = tail(Outcome::Open);
         stage.see(Observation::NO_NODE, ObservedEvent::Invoked { index, operation: &operation }).unwrap();
     }
 
     fn returns(stage: &mut Stage, index: usize, operation: &Operation) -> Result<(), Violation> {
-        stage.see(Observation::NO_NODE, ObservedEvent::Returned { index, operation: &operation.clone().into() })
+        stage.see(Observation::NO_NODE, ObservedEvent::Returned { index, operation: &operation })
     }
 
     fn told_tail(end: u64) -> Operation {

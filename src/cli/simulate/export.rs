@@ -33,9 +33,8 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     let trace = arguments.run.join(files::TRACE);
     let bytes = std::fs::read(&trace)
         .map_err(|error| format!("{}: {error}: expected a file that `run` left", trace.display()))?;
-    let (events, states) =
-        codec::decode_with_states(&bytes).map_err(|error| format!("{}: {error}", trace.display()))?;
-    let text = arguments.to.export_run((&events, &states), &results::log_of(&arguments.run));
+    let events = codec::decode(&bytes).map_err(|error| format!("{}: {error}", trace.display()))?;
+    let text = arguments.to.export_run(&events, &results::log_of(&arguments.run));
     outputs::write(&output, Purpose::Export, text.as_bytes())?;
     say(output.display())?;
     Ok(Exit::Passed)

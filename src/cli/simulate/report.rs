@@ -93,7 +93,7 @@ fn of_subject(folder: &Path, name: &str) -> Result<Vec<String>, String> {
         return Err(wrong(folder, what_it_is(folder)));
     }
     let (events, states) = codec::decode_with_states(&read(&trace_file)?).map_err(|error| wrong(&trace_file, error))?;
-    let (trace, log) = (TypedEvent::all_with(&events, &states.operations), results::log_of(folder));
+    let (trace, log) = (TypedEvent::all(&events), results::log_of(folder));
     let lines = Mentions::of(mentions::without_kind(name, &states), &trace, &states, &log).in_words(&trace, &log);
     if lines.is_empty() {
         let names = String::from_iter(mentions::listed(&states).iter().take(NAMES_SHOWN).map(|it| format!(", {it}")));

@@ -74,10 +74,8 @@ impl LogHistory {
                     cells.extend_from_slice(values);
                     OperationKind::Read { first, count, from: *from, next: *next }
                 }
-                (_, Outcome::Failed | Outcome::Open)
-                | (Invocation::Get { .. }, Outcome::Ok(Completion::Got { .. }))
-                | (Invocation::Put { .. }, Outcome::Ok(Completion::Put { .. }))
-                | (Invocation::Cas { .. }, Outcome::Ok(Completion::Compared { .. })) => continue,
+                (_, Outcome::Failed | Outcome::Open) => continue,
+                (_, Outcome::Ok(told)) if !ask.is_on_log() && ask.is_answered_by(told) => continue,
                 (_, Outcome::Ok(_)) => return None,
             };
             let (call, ret) = places[index as usize];

@@ -242,7 +242,7 @@ impl LogMonitor {
             }
             Invocation::Tail => LogEffect::Tail { end: None },
             Invocation::Read { from } => LogEffect::Read { from: *from, next: None },
-            Invocation::Get { .. } | Invocation::Put { .. } | Invocation::Cas { .. } => LogEffect::OfKey,
+            Invocation::Key(_) | Invocation::Authored { .. } => LogEffect::OfKey,
         };
         let (client, invoked) = (operation.client, operation.invoked);
         let floor = self.known.filter(|_| self.judges == Judges::All);
@@ -262,12 +262,9 @@ impl LogMonitor {
                 Err(self.unreadable(index, &format!("offset {}", largest_offset(told))))
             }
             (Invocation::Append { .. }, Outcome::Failed) => self.on_failed(index),
-            (Invocation::Tail | Invocation::Read { .. }, Outcome::Failed) => Ok(()),
-            (Invocation::Get { .. } | Invocation::Put { .. } | Invocation::Cas { .. }, Outcome::Failed) => Ok(()),
+            (_, Outcome::Failed) => Ok(()),
             // This monitor does not judge the values of keys.
-            (Invocation::Get { .. }, Outcome::Ok(Completion::Got { .. })) => Ok(()),
-            (Invocation::Put { .. }, Outcome::Ok(Completion::Put { .. })) => Ok(()),
-            (Invocation::Cas { .. }, Outcome::Ok(Completion::Compared { .. })) => Ok(()),
+            (ask, Outcome::Ok(told)) if !ask.is_on_log() && ask.is_answered_by(told) => Ok(()),
             (Invocation::Append { values }, Outcome::Ok(Completion::Appended { offset })) => {
                 self.place(index, *offset, index)?;
                 self.prove(offset + values.len() as u64, index);
@@ -580,7 +577,8 @@ fn largest_offset(told: &Completion) -> u64 {
         Completion::Tail { end } => *end,
         Completion::Read { next, .. } => *next,
         Completion::Got { .. }
-        | Completion::Put { .. }
+        | Completion::Written { .. }
+        | Completion::Done
         | Completion::Compared { .. }
         | Completion::Unreadable { .. } => 0,
     }

@@ -14,7 +14,7 @@ use crate::history::model::Model;
 use crate::history::model::state::State;
 use crate::history::name::NIL;
 use crate::history::objects::{Action, Clock, Entry, ObjectHistory};
-use crate::history::{ClientId, Invocation, Operation, Outcome, operation as live};
+use crate::history::{ClientId, Invocation, Operation, Outcome};
 use crate::text::plain::counted;
 use crate::time::Instant;
 
@@ -52,7 +52,7 @@ pub(crate) type Numbering<'n> = &'n dyn Fn(usize) -> Option<usize>;
 
 impl Steps {
     /// The orders of a simulated run, whose operations have these indexes in a conflict.
-    pub fn of_run(run: &[live::Operation], conflict: &[usize]) -> Steps {
+    pub fn of_run(run: &[Operation], conflict: &[usize]) -> Steps {
         let mut history = ObjectHistory::new(Model::Kv, Clock::Nanoseconds);
         let on_keys = run.iter().enumerate().filter_map(|(index, it)| Some((index, interval(&mut history, it)?)));
         let (indexes, intervals): (Vec<usize>, Vec<Interval>) = on_keys.unzip();
@@ -62,10 +62,7 @@ impl Steps {
         }
         let mut steps = Steps::default();
         steps.add_objects(&history, &|index| Some(numbers[index]), conflict, &BUDGET_OF_RUN);
-        let on_log = |operation: &live::Operation| {
-            operation.clone().released().unwrap_or_else(|| without_effect(operation.client, operation.invoked))
-        };
-        steps.add_log(&Vec::from_iter(run.iter().map(on_log)), &Some, conflict);
+        steps.add_log(run, &Some, conflict);
         steps
     }
 
@@ -131,7 +128,7 @@ impl Steps {
         let words = |end: u64| format!("the log ends at {end}");
         if let Some(operation) = wrong.and_then(number) {
             let state = words(order.last().map_or(0, |&(_, end)| end));
-            let all = counted(log.iter().filter(|operation| operation.ask.key().is_none()).count(), "operation");
+            let all = counted(log.iter().filter(|operation| operation.ask.is_on_log()).count(), "operation");
             let sentence = format!(
                 "A valid order has {} of the {all} on the log. After it, {state}, and the next answer is wrong.",
                 order.len()
@@ -187,7 +184,7 @@ fn state_in_words(history: &ObjectHistory, entry: &Entry, state: &State) -> Stri
 
 /// Of these operations, the one on the log that was answered last.
 fn last_answer(log: &[Operation], indexes: &[usize]) -> Option<usize> {
-    let is_answer = |index: &usize| log[*index].ask.key().is_none() && matches!(log[*index].outcome, Outcome::Ok(_));
+    let is_answer = |index: &usize| log[*index].ask.is_on_log() && matches!(log[*index].outcome, Outcome::Ok(_));
     indexes.iter().copied().filter(is_answer).max_by_key(|&index| log[index].returned)
 }
 
@@ -213,11 +210,11 @@ fn without_effect(client: ClientId, invoked: Instant) -> Operation {
 }
 
 /// `None` unless the operation is on a key, and tells or may change its value.
-fn interval(history: &mut ObjectHistory, operation: &live::Operation) -> Option<Interval> {
+fn interval(history: &mut ObjectHistory, operation: &Operation) -> Option<Interval> {
     let KeyOperation { key, command } = operation.ask.on_key()?;
     let (found, returned) = match &operation.outcome {
-        live::Outcome::Ok(told) if operation.ask.is_answered_by(told) => (told.found(), operation.returned),
-        live::Outcome::Open => (None, None),
+        Outcome::Ok(told) if operation.ask.is_answered_by(told) => (told.found(), operation.returned),
+        Outcome::Open => (None, None),
         _ => return None,
     };
     let (action, a, b) = match (command.expects(), command.writes()) {

@@ -7,11 +7,11 @@ use std::collections::BTreeSet;
 
 use crate::history::key::{KeyOperation, word};
 use crate::history::operation::{Completion, Invocation, Operation, Outcome};
-use crate::history::{self, value};
+use crate::history::value;
 
 /// The request and answer of each operation of a conflict, without the operation's name.
-pub fn of_log(conflict: &[&history::Operation]) -> Vec<String> {
-    let conflict = Vec::from_iter(conflict.iter().copied().map(Operation::of_stored));
+pub fn of_log(conflict: &[&Operation]) -> Vec<String> {
+    let conflict = Vec::from_iter(conflict.iter().copied().cloned());
     let offsets = offsets(&conflict);
     conflict.iter().map(|operation| words(operation, &offsets)).collect()
 }

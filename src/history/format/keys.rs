@@ -4,8 +4,9 @@ use std::fmt::{Result, Write};
 
 use crate::history::format::line::{End, Line};
 use crate::history::format::names::{Form, Values};
-use crate::history::key::{Held, KeyOperation};
+use crate::history::key::{Command, Held, KeyOperation};
 use crate::history::name::NIL;
+use crate::history::operation::offset_from_file;
 use crate::history::{ClientId, Completion, Invocation, Operation, Outcome, value};
 use crate::time::Instant;
 
@@ -30,8 +31,8 @@ pub(super) fn write_value(name: &str, value: Held, line: &mut String) -> Result 
     }
 }
 
-/// The operation of a line that one of our runs may have written, if it has a released form. The others are read as operations on
-/// objects only, as those of other programs are.
+/// The operation of a line that one of our runs may have written, if it is a get, a put or a compare-and-set. The others
+/// are read as operations on objects only, as those of other programs are.
 pub(in crate::history::format) fn operation(line: &Line<'_>, values: &Values) -> Option<Operation> {
     let value = |form: Form| match form {
         Form::One(NIL) => Some(None),
@@ -42,21 +43,23 @@ pub(in crate::history::format) fn operation(line: &Line<'_>, values: &Values) ->
         Form::Row(..) | Form::Set(..) => None,
     };
     let key = u32::try_from(value(line.key?)??).ok()?;
-    let ask = match line.f.as_deref()? {
-        "get" => Invocation::Get { key },
-        "put" => Invocation::Put { key, value: value(line.value?)?? },
-        "cas" => Invocation::Cas { key, from: value(line.from?)?, to: value(line.to?)?? },
+    let command = match line.f.as_deref()? {
+        "get" => Command::Get,
+        "put" => Command::Put { value: value(line.value?)?? },
+        "cas" => Command::Cas { from: value(line.from?)?, to: value(line.to?)?? },
         _ => return None,
     };
-    let outcome = match (line.end_of?, &ask) {
+    let offset = line.offset.map(offset_from_file);
+    let outcome = match (line.end_of?, command) {
         (End::Failed, _) => Outcome::Failed,
         (End::Open, _) => Outcome::Open,
         (End::Unreadable, _) => Outcome::Ok(Completion::Unreadable { reason: line.reason.as_deref()?.to_owned() }),
-        (End::Ok, Invocation::Get { .. }) => Outcome::Ok(Completion::Got { value: value(line.value?)? }),
-        (End::Ok, Invocation::Put { .. }) => Outcome::Ok(Completion::Put { offset: line.offset? }),
-        (End::Ok, _) => Outcome::Ok(Completion::Compared { offset: line.offset?, found: value(line.found?)? }),
+        (End::Ok, Command::Get) => Outcome::Ok(Completion::Got { value: value(line.value?)? }),
+        (End::Ok, Command::Put { .. }) => Outcome::Ok(Completion::Written { offset: offset? }),
+        (End::Ok, _) => Outcome::Ok(Completion::Compared { offset: offset?, found: value(line.found?)? }),
         (End::Refused, _) => return None,
     };
+    let ask = Invocation::Key(command.on(key));
     let (client, invoked) = (ClientId(line.client?), Instant(line.invoked?));
     Some(Operation { client, ask, invoked, returned: line.returned.map(Instant), outcome })
 }

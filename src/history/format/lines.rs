@@ -53,8 +53,8 @@ use crate::history::format::parse_error::{Bad, ParseErrorKind};
 use crate::history::format::skipped::Skipped;
 use crate::history::format::{Dialect, Subject, attempts, deletes, elsewhere, locks};
 use crate::history::objects::{Action, Clock, Failed, ObjectHistory};
-use crate::history::released::stored_offset;
-use crate::history::{ClientId, Completion, Invocation, Model, Operation, Outcome, operation as live, value};
+use crate::history::operation::offset_in_file;
+use crate::history::{ClientId, Completion, Invocation, Model, Operation, Outcome, value};
 use crate::time::Instant;
 
 /// The first line of a file.
@@ -65,18 +65,12 @@ pub const HEADER_OF_PRODUCERS: &str = "{\"kraftbed_history\":1,\"clock\":\"nanos
 
 /// Writes the line of an operation.
 pub fn write(index: usize, operation: &Operation, line: &mut String) {
-    write_operation(index, &operation.clone().into(), line);
-}
-
-/// The same for any operation of a run.
-pub(crate) fn write_operation(index: usize, operation: &live::Operation, line: &mut String) {
     // A string takes everything.
     let _ = write_line(index, operation, line);
 }
 
-fn write_line(index: usize, operation: &live::Operation, line: &mut String) -> std::fmt::Result {
-    use live::{Invocation, Outcome};
-    let live::Operation { client, ask, invoked, returned, outcome } = operation;
+fn write_line(index: usize, operation: &Operation, line: &mut String) -> std::fmt::Result {
+    let Operation { client, ask, invoked, returned, outcome } = operation;
     write!(line, "{{\"index\":{index},\"client\":{client},\"invoked\":{},\"returned\":", invoked.0)?;
     match returned {
         Some(at) => write!(line, "{}", at.0)?,
@@ -111,8 +105,7 @@ fn write_line(index: usize, operation: &live::Operation, line: &mut String) -> s
     Ok(())
 }
 
-fn write_told(told: &live::Completion, line: &mut String) -> std::fmt::Result {
-    use live::Completion;
+fn write_told(told: &Completion, line: &mut String) -> std::fmt::Result {
     let word = if let Completion::Unreadable { .. } = told { "unreadable" } else { "ok" };
     write!(line, ",\"outcome\":\"{word}\"")?;
     match told {
@@ -129,10 +122,10 @@ fn write_told(told: &live::Completion, line: &mut String) -> std::fmt::Result {
             write!(line, "],\"next\":{next}")
         }
         Completion::Got { value } => keys::write_value("value", *value, line),
-        Completion::Written { offset } => write!(line, ",\"offset\":{}", stored_offset(*offset)),
+        Completion::Written { offset } => write!(line, ",\"offset\":{}", offset_in_file(*offset)),
         Completion::Compared { offset, found } => {
             keys::write_value("found", *found, line)?;
-            write!(line, ",\"offset\":{}", stored_offset(*offset))
+            write!(line, ",\"offset\":{}", offset_in_file(*offset))
         }
         Completion::Unreadable { reason } => {
             line.push_str(",\"reason\":");
@@ -280,7 +273,7 @@ impl Lines {
         subject.log = log.operations;
         // Pages show the log in the place of the objects, so it has all operations by key or none.
         if has_others {
-            subject.log.retain(|operation| operation.ask.key().is_none());
+            subject.log.retain(|operation| operation.ask.is_on_log());
         }
         if wants_objects && !objects.is_empty() {
             let model = match model {

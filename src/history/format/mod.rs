@@ -206,7 +206,7 @@ impl Imported {
     pub fn answers(&self) -> u64 {
         let Subject { objects, log, .. } = &self.subject;
         // In the history of a run, the log also has the operations by key.
-        let is_alone = |operation: &&Operation| objects.is_none() || operation.ask.key().is_none();
+        let is_alone = |operation: &&Operation| objects.is_none() || operation.ask.is_on_log();
         let is_told = |operation: &&Operation| matches!(operation.outcome, Outcome::Ok(_));
         let of_log = log.iter().filter(is_alone).filter(is_told).count();
         let is_answered = |entry: &&Entry| entry.ret != OPEN && entry.action.is_observation();

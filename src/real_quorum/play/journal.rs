@@ -8,12 +8,11 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use crate::check::final_state::Findings;
 use crate::check::kinds::{clients, election};
 use crate::client::Event;
-use crate::history::ClientId;
 use crate::history::availability::course::Course;
 use crate::history::availability::load::{Invoked, Origin};
 use crate::history::availability::{Availability, Ending};
-use crate::history::operation::{Completion, Invocation, Outcome};
-use crate::history::recorder::RunHistory;
+use crate::history::operation::{Completion, Outcome};
+use crate::history::{self, ClientId};
 use crate::ids::{Epoch, Offset, ReplicaId};
 use crate::interpreter::HostId;
 use crate::interpreter::demands::Leaders;
@@ -42,7 +41,7 @@ pub(super) struct Journal {
     pub clock: Clock,
     pub recorder: Recorder,
     pub timeline: Timeline,
-    pub history: RunHistory,
+    pub history: history::Recorder,
     pub findings: Findings,
     pub missed_steps: Vec<MissedStep>,
     pub seen: Seen,
@@ -85,7 +84,7 @@ impl SharedJournal {
             clock: Clock::start(),
             recorder: Recorder::new(Trace::Recorded),
             timeline: Timeline::default(),
-            history: RunHistory::default(),
+            history: history::Recorder::default(),
             findings: Findings { waive: plan.waive.clone(), ..Findings::default() },
             missed_steps: Vec::new(),
             seen: Seen { statuses: vec![None; nodes], voters, ..Seen::default() },
@@ -170,7 +169,6 @@ impl Journal {
         let now = self.now();
         let index = match event {
             Event::Invoked { serial, ask, pace } => {
-                let ask = Invocation::from(ask);
                 let invoked = Invoked { origin: Origin::Client(client.0), is_write: ask.is_write(), pace };
                 let index = self.history.invoked(now, client, serial, ask);
                 if pace.is_some() {
@@ -178,7 +176,7 @@ impl Journal {
                 }
                 index
             }
-            Event::Returned { serial, outcome } => self.on_returned(now, (client, serial), outcome.into()),
+            Event::Returned { serial, outcome } => self.on_returned(now, (client, serial), outcome),
             // The history has the values of these batches.
             Event::Consumed { .. } => return,
             Event::RefusedUnfairly { error } => {

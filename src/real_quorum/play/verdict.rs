@@ -82,10 +82,9 @@ impl Player<'_> {
         let files = self.nodes.all().map(|node| self.files_of(node)).collect::<io::Result<Vec<_>>>();
         let mut journal = self.journal.lock();
         journal.findings.note(NEVER_PANICS, at, None);
-        let operations: Vec<Operation> = journal.history.operations().to_vec();
-        let history = journal.history.take_released();
+        let history = journal.history.take_operations();
         if let Ending::Quiet { end } = ending {
-            self.judge_quiet_cluster(&mut journal, &operations, end);
+            self.judge_quiet_cluster(&mut journal, &history, end);
         }
         // A wrong answer says more than the lack of progress that it may have caused.
         let mut of_progress = journal.findings.violation.take_if(|found| depends_on_timing(found.violation.property));
@@ -95,7 +94,7 @@ impl Player<'_> {
             journal.give_up(stall_words(stall));
         }
         let judged_at = journal.now();
-        journal.findings.judge_history(judged_at, &operations, &history);
+        journal.findings.judge_history(judged_at, &history);
         journal.findings.violation = journal.findings.violation.take().or(of_progress);
         match (&files, ending) {
             (Err(error), _) => journal.give_up(format!("cannot read the files of the nodes: {error}")),

@@ -18,8 +18,8 @@
 use std::fmt::Write;
 
 use crate::history::key::{Held, KeyOperation};
+use crate::history::operation::offset_in_file;
 use crate::history::operation::{Completion, Invocation, Operation, Outcome};
-use crate::history::released::stored_offset;
 use crate::history::value;
 use crate::report::export::processes::{OperationEvent, OperationStep, Processes, has_model, is_write_in_doubt};
 use crate::trace::typed::{Fault, Kind, TypedEvent};
@@ -123,7 +123,7 @@ fn answered(operation: &Operation, told: &Completion, asked: String) -> (&'stati
             ("fail", asked, format!(", :error [:found {}]", held(*found)))
         }
         Completion::Written { offset } | Completion::Compared { offset, .. } => {
-            ("ok", asked, format!(", :offset {}", stored_offset(*offset)))
+            ("ok", asked, format!(", :offset {}", offset_in_file(*offset)))
         }
     }
 }

@@ -17,7 +17,6 @@ pub(crate) mod shiviz;
 
 use crate::trace::Event;
 use crate::trace::core_log::LogLine;
-use crate::trace::states::NodeStates;
 use crate::trace::typed::TypedEvent;
 
 /// A format of another tool.
@@ -59,12 +58,12 @@ impl Target {
 
     /// A trace in this format.
     pub fn export(self, events: &[Event]) -> String {
-        self.export_run((events, NodeStates::NONE), &[])
+        self.export_run(events, &[])
     }
 
-    /// The same for a whole trace, and the log lines of its cores.
-    pub(crate) fn export_run(self, (events, states): (&[Event], &NodeStates), log: &[LogLine]) -> String {
-        let events = &TypedEvent::all_with(events, &states.operations);
+    /// The same with the log lines of its cores.
+    pub(crate) fn export_run(self, events: &[Event], log: &[LogLine]) -> String {
+        let events = &TypedEvent::all(events);
         match self {
             Target::Perfetto => perfetto::write(events, log),
             Target::Shiviz => shiviz::write(events),

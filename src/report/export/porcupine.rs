@@ -17,8 +17,8 @@ use serde::Serialize;
 use serde_json::Value;
 
 use crate::history::key::KeyOperation;
+use crate::history::operation::offset_in_file;
 use crate::history::operation::{Completion, Invocation, Outcome};
-use crate::history::released::stored_offset;
 use crate::history::value;
 use crate::raft::note::Note;
 use crate::raft::view::RoleKind;
@@ -156,7 +156,7 @@ fn asked(ask: &Invocation) -> Asked {
 fn answered(told: &Completion) -> Answered<'_> {
     match told {
         Completion::Appended { offset } => Answered::Written { offset: *offset },
-        Completion::Written { offset } => Answered::Written { offset: stored_offset(*offset) },
+        Completion::Written { offset } => Answered::Written { offset: offset_in_file(*offset) },
         Completion::Done => unreachable!("an export leaves out an author's operations"),
         Completion::Tail { end } => Answered::Tail { end: *end },
         Completion::Read { values, next } => {
@@ -165,7 +165,7 @@ fn answered(told: &Completion) -> Answered<'_> {
         }
         Completion::Got { value } => Answered::Got { value: value.map(value::word) },
         Completion::Compared { offset, found } => {
-            Answered::Compared { found: found.map(value::word), offset: stored_offset(*offset) }
+            Answered::Compared { found: found.map(value::word), offset: offset_in_file(*offset) }
         }
         Completion::Unreadable { reason } => Answered::Unreadable { unreadable: reason },
     }

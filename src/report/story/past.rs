@@ -26,7 +26,7 @@ impl<'e> Past<'e> {
 
     /// The same for a whole trace.
     pub(crate) fn with_states(events: &'e [Event], states: &'e NodeStates) -> Option<Past<'e>> {
-        let mut trace = TypedEvent::all_with(events, &states.operations);
+        let mut trace = TypedEvent::all(events);
         let last = trace.iter().rposition(|event| matches!(event.kind, Kind::Violated(_)))?;
         trace.truncate(last + 1);
         Some(Past { tracks: tracks::of(&trace), trace, states })

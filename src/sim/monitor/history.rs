@@ -2,8 +2,7 @@
 
 use crate::check::event::ObservedEvent;
 use crate::history::operation::{Completion, Invocation, Operation, Outcome};
-use crate::history::recorder::RunHistory;
-use crate::history::{self, ClientId};
+use crate::history::{ClientId, Recorder};
 use crate::sim::monitor::run_digest::EventClass;
 use crate::sim::monitor::{ClusterView, Monitor};
 use crate::time::Instant;
@@ -11,7 +10,7 @@ use crate::time::Instant;
 /// The history of a run so far.
 #[derive(Debug, Default)]
 pub(crate) struct History {
-    recorded: RunHistory,
+    recorded: Recorder,
     /// When an operation last ended with success. Refusals do not count, because a client may repeat a refused operation forever.
     pub answered_at: Instant,
     pub acknowledged_writes: u64,
@@ -76,9 +75,9 @@ impl Monitor {
         self.recorder.operation(cluster.now, index, operation);
     }
 
-    /// Takes all operations out at the end of a run, and returns the released history.
-    pub(crate) fn take_history(&mut self) -> Vec<history::Operation> {
-        self.history.recorded.take_released()
+    /// Takes all operations out at the end of a run.
+    pub(crate) fn take_history(&mut self) -> Vec<Operation> {
+        self.history.recorded.take_operations()
     }
 
     /// The timer of a client fires.

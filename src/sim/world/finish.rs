@@ -19,7 +19,7 @@ use crate::trace::states::NodeStates;
 pub struct Finished {
     /// The result.
     pub outcome: Outcome,
-    /// The operations of clients with their answers, until the first one that [`Operation`] cannot say.
+    /// The operations of clients with their answers.
     pub history: Vec<Operation>,
     /// Every node's files as a process would find them: path below `log.dirs`, and bytes.
     pub disks: Vec<Vec<(String, Vec<u8>)>>,

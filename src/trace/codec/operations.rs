@@ -9,66 +9,62 @@
 use crate::history::ClientId;
 use crate::history::key::{Command, Held, KeyOperation};
 use crate::history::operation::{Completion, Invocation, Operation, Outcome};
-use crate::trace::EventId;
 use crate::trace::codec::{DecodeError, Reader, Writer};
-use crate::trace::operations::{LaterOperations, OperationEvent};
+use crate::trace::{Event, EventId, EventKind};
 
 impl Writer {
-    pub(super) fn later_operations(&mut self, LaterOperations(events): &LaterOperations) {
-        self.number(events.len() as u64);
-        for OperationEvent { event, index, operation } in events {
-            self.optional(event.map(|event| event.0), Writer::number);
-            self.number(*index as u64);
-            match &operation.ask {
-                Invocation::Append { .. } | Invocation::Tail | Invocation::Read { .. } => {
-                    self.number(0);
-                    self.operation(
-                        &operation.clone().released().expect("invariant: the log's operations are released"),
-                    );
+    pub(super) fn any_operation(&mut self, operation: &Operation) {
+        match &operation.ask {
+            Invocation::Append { .. } | Invocation::Tail | Invocation::Read { .. } => {
+                self.number(0);
+                self.operation(operation);
+            }
+            &Invocation::Key(KeyOperation { key, command }) => {
+                self.numbers(&[1, operation.client.0.into()]);
+                self.text(command.name());
+                self.number(key.into());
+                for value in [command.expects(), command.writes()] {
+                    self.optional(value, |writer, value| writer.optional(value, Writer::number));
                 }
-                &Invocation::Key(KeyOperation { key, command }) => {
-                    self.numbers(&[1, operation.client.0.into()]);
-                    self.text(command.name());
-                    self.number(key.into());
-                    for value in [command.expects(), command.writes()] {
-                        self.optional(value, |writer, value| writer.optional(value, Writer::number));
-                    }
-                    self.times(operation.invoked, operation.returned);
-                    self.outcome(&operation.outcome.clone().released());
-                }
-                Invocation::Authored { name, text } => {
-                    self.numbers(&[2, operation.client.0.into()]);
-                    self.text(name);
-                    self.text(text);
-                    self.times(operation.invoked, operation.returned);
-                    let outcome = AUTHORED_OUTCOMES.iter().position(|outcome| *outcome == operation.outcome);
-                    self.number(outcome.expect("invariant: an author's operation has no other outcome") as u64);
-                }
+                self.times(operation.invoked, operation.returned);
+                self.outcome(&operation.outcome);
+            }
+            Invocation::Authored { name, text } => {
+                self.numbers(&[2, operation.client.0.into()]);
+                self.text(name);
+                self.text(text);
+                self.times(operation.invoked, operation.returned);
+                let outcome = AUTHORED_OUTCOMES.iter().position(|outcome| *outcome == operation.outcome);
+                self.number(outcome.expect("invariant: an author's operation has no other outcome") as u64);
             }
         }
     }
 }
 
 impl Reader<'_> {
-    pub(super) fn later_operations(&mut self) -> Result<LaterOperations, DecodeError> {
-        let count = self.number("count of operations")?;
-        (0..count).map(|_| self.operation_event()).collect::<Result<_, _>>().map(LaterOperations)
+    /// Puts each operation into its event, which has only its words.
+    pub(super) fn later_operations(&mut self, events: &mut [Event]) -> Result<(), DecodeError> {
+        for _ in 0..self.number("count of operations")? {
+            let id = self.optional("event id", |reader| reader.number("event id").map(EventId))?;
+            let (index, operation) = (self.small("operation number")? as usize, self.any_operation()?);
+            if let Ok(row) = events.binary_search_by_key(&id, |event| Some(event.id)) {
+                events[row].kind = EventKind::Operation { index, operation };
+            }
+        }
+        Ok(())
     }
 
-    fn operation_event(&mut self) -> Result<OperationEvent, DecodeError> {
-        let event = self.optional("event id", |reader| reader.number("event id").map(EventId))?;
-        let index = self.small("operation number")? as usize;
-        let operation = match self.number("form of an operation")? {
-            0 => Operation::of_stored(&self.operation()?),
+    pub(super) fn any_operation(&mut self) -> Result<Operation, DecodeError> {
+        Ok(match self.number("form of an operation")? {
+            0 => self.operation()?,
             1 => {
                 let (client, ask) = (ClientId(self.small("client")?), self.key_operation()?.into());
                 let (invoked, returned) = self.times()?;
-                Operation { client, ask, invoked, returned, outcome: Outcome::of_stored(self.outcome()?) }
+                Operation { client, ask, invoked, returned, outcome: self.outcome()? }
             }
             2 => self.authored_operation()?,
             other => return Err(self.error("form of an operation", format!("tag {other}"))),
-        };
-        Ok(OperationEvent { event, index, operation })
+        })
     }
 
     fn authored_operation(&mut self) -> Result<Operation, DecodeError> {
@@ -97,11 +93,10 @@ const AUTHORED_OUTCOMES: &[Outcome] = &[Outcome::Open, Outcome::Failed, Outcome:
 mod tests {
     use super::*;
     use crate::time::Instant;
-    use crate::trace::states::NodeStates;
-    use crate::trace::{Event, codec};
+    use crate::trace::{Place, codec};
 
     #[test]
-    fn later_operations_are_read_as_written_and_damage_is_no_panic() {
+    fn operations_are_read_as_written_and_damage_is_no_panic() {
         let commands = [Command::Delete, Command::Get, Command::Put { value: 7 }, Command::Cas { from: None, to: 8 }];
         let of_keys = commands.map(|command| (command.on(3).into(), Outcome::Ok(command.completion(Some(5)))));
         let authored = Invocation::Authored { name: "transfer".to_owned(), text: "5 to b".to_owned() };
@@ -109,12 +104,12 @@ mod tests {
         let events = (0..).zip(of_keys.into_iter().chain(others)).map(|(index, (ask, outcome))| {
             let operation =
                 Operation { client: ClientId(2), ask, invoked: Instant(1), returned: Some(Instant(9)), outcome };
-            OperationEvent { event: Some(EventId(index as u64)), index, operation }
+            let kind = EventKind::Operation { index, operation };
+            Event { id: EventId(index as u64), cause: None, at: Instant(9), place: Place::Client(2), kind }
         });
-        let (states, mut bytes) =
-            (NodeStates { operations: LaterOperations(events.collect()), ..NodeStates::default() }, Vec::new());
-        codec::write(0, std::iter::empty::<&Event>(), Some(&states), &mut bytes).unwrap();
-        assert_eq!(codec::decode_with_states(&bytes), Ok((Vec::new(), states)));
+        let events = Vec::from_iter(events);
+        let bytes = codec::encode(&events);
+        assert_eq!(codec::decode(&bytes), Ok(events));
         for at in 0..bytes.len() {
             assert!(codec::decode_with_states(&bytes[..at]).is_err(), "cut at {at}");
             let mut damaged = bytes.clone();

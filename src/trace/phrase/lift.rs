@@ -1,7 +1,5 @@
 //! Turns stored events into typed ones. A sentence that no parser knows gives `Other` or `None`, never an error.
 
-use crate::history::operation::Operation;
-use crate::trace::operations::{LaterOperations, OperationEvent};
 use crate::trace::phrase::{faults, files, messages, states};
 use crate::trace::typed::{Kind, Text, TypedEvent, Violation};
 use crate::trace::{Event, EventKind};
@@ -15,17 +13,6 @@ impl<'e> TypedEvent<'e> {
     /// The same for a trace. Each event keeps its index.
     pub fn all(events: &'e [Event]) -> Vec<TypedEvent<'e>> {
         events.iter().map(TypedEvent::of).collect()
-    }
-
-    /// The same with the operations that stand beside the events.
-    pub fn all_with(events: &'e [Event], later: &LaterOperations) -> Vec<TypedEvent<'e>> {
-        let typed = |stored: &'e Event| match later.of_event(stored.id) {
-            Some(OperationEvent { index, operation, .. }) => {
-                TypedEvent { kind: Kind::Operation { index: *index, operation: Box::new(operation.clone()) }, stored }
-            }
-            None => TypedEvent::of(stored),
-        };
-        events.iter().map(typed).collect()
     }
 }
 
@@ -43,7 +30,7 @@ impl<'e> Kind<'e> {
             EventKind::Started { what, .. } => Kind::Started { log_end: states::parse_start(what), text: Text(what) },
             EventKind::Down { what } => Kind::Down { cause: states::parse_down(what), text: Text(what) },
             EventKind::Operation { index, operation } => {
-                Kind::Operation { index: *index, operation: Box::new(Operation::of_stored(operation)) }
+                Kind::Operation { index: *index, operation: Box::new(operation.clone()) }
             }
             EventKind::State { what } => Kind::State { state: states::parse(what), text: Text(what) },
             EventKind::Violated { property, message } => Kind::Violated(violation(property, message)),

@@ -78,15 +78,12 @@ fn everything() -> Vec<Event> {
         Outcome::Ok(Completion::Read { values: vec![(6, 1), (7, 2)], next: 8 }),
     ));
     add(operation(Invocation::Read { from: 6 }, Outcome::Ok(Completion::Unreadable { reason: "torn".into() })));
-    add(operation(Invocation::Get { key: 3 }, Outcome::Ok(Completion::Got { value: None })));
-    add(operation(Invocation::Get { key: 3 }, Outcome::Ok(Completion::Got { value: Some(u64::MAX) })));
-    add(operation(Invocation::Put { key: 3, value: 1 << 40 }, Outcome::Ok(Completion::Put { offset: 8 })));
+    add(operation(Invocation::get(3), Outcome::Ok(Completion::Got { value: None })));
+    add(operation(Invocation::get(3), Outcome::Ok(Completion::Got { value: Some(u64::MAX) })));
+    add(operation(Invocation::put(3, 1 << 40), Outcome::Ok(Completion::Written { offset: Some(8) })));
     let (found, from) = (Some(5), None);
-    add(operation(Invocation::Cas { key: 3, from, to: 7 }, Outcome::Ok(Completion::Compared { offset: 9, found })));
-    add(operation(
-        Invocation::Cas { key: 3, from: found, to: 7 },
-        Outcome::Ok(Completion::Compared { offset: 9, found: None }),
-    ));
+    add(operation(Invocation::cas(3, from, 7), Outcome::Ok(Completion::Compared { offset: Some(9), found })));
+    add(operation(Invocation::cas(3, found, 7), Outcome::Ok(Completion::Compared { offset: Some(9), found: None })));
     add(operation(Invocation::Tail, Outcome::Failed));
     add(operation(Invocation::Tail, Outcome::Open));
     events

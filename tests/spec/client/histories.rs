@@ -227,16 +227,16 @@ fn what_is_written_in_json_lines_is_read_back() {
         // Those by key too, whatever is between them.
         let mut by_key =
             |ask: Invocation, told: Completion| history.push(operation(ask, Outcome::Ok(told), case, case + 1));
-        by_key(Invocation::Get { key: 3 }, Completion::Got { value: None });
-        by_key(Invocation::Get { key: 4 }, Completion::Got { value: Some(foreign_value(case)) });
-        by_key(Invocation::Put { key: 3, value: value_number(ClientId(2), 7) }, Completion::Put { offset: case });
+        by_key(Invocation::get(3), Completion::Got { value: None });
+        by_key(Invocation::get(4), Completion::Got { value: Some(foreign_value(case)) });
+        by_key(Invocation::put(3, value_number(ClientId(2), 7)), Completion::Written { offset: Some(case) });
         by_key(
-            Invocation::Cas { key: 3, from: None, to: 5 },
-            Completion::Compared { offset: 9, found: Some(value_number(ClientId(2), 7)) },
+            Invocation::cas(3, None, 5),
+            Completion::Compared { offset: Some(9), found: Some(value_number(ClientId(2), 7)) },
         );
-        by_key(Invocation::Cas { key: 3, from: Some(6), to: 5 }, Completion::Compared { offset: 9, found: None });
-        history.push(operation(Invocation::Put { key: u32::MAX, value: 1 }, Outcome::Open, 1, 0));
-        history.push(operation(Invocation::Cas { key: 9, from: Some(1), to: 2 }, Outcome::Failed, 1, 2));
+        by_key(Invocation::cas(3, Some(6), 5), Completion::Compared { offset: Some(9), found: None });
+        history.push(operation(Invocation::put(u32::MAX, 1), Outcome::Open, 1, 0));
+        history.push(operation(Invocation::cas(9, Some(1), 2), Outcome::Failed, 1, 2));
         let reason = "a \"quoted\" \\ reason\n\u{1}, é".to_owned();
         history.push(operation(Invocation::Read { from: 3 }, Outcome::Ok(Completion::Unreadable { reason }), 92, 93));
         let mut text = LINES_HEADER.to_owned();

@@ -1,6 +1,6 @@
 //! Histories bent a little: one lie, or one change that may be none.
 
-use kraftbed::internal::history::{Completion, Invocation, Operation, Outcome};
+use kraftbed::internal::history::{Command, Completion, Invocation, KeyOperation, Operation, Outcome};
 use kraftbed::prng::Prng;
 use kraftbed::time::Instant;
 
@@ -94,7 +94,8 @@ pub fn bend(prng: &mut Prng, history: &[Operation], bend: Bend) -> Option<Vec<Op
 }
 
 fn alike(left: &Invocation, right: &Invocation) -> bool {
-    std::mem::discriminant(left) == std::mem::discriminant(right) && left.key() == right.key()
+    let on_key = |ask: &Invocation| ask.on_key().map(|asked| (asked.command.name(), asked.key));
+    std::mem::discriminant(left) == std::mem::discriminant(right) && on_key(left) == on_key(right)
 }
 
 /// All values in use.
@@ -103,7 +104,7 @@ fn values(history: &[Operation]) -> Vec<u64> {
     for operation in history {
         match &operation.ask {
             Invocation::Append { values: appended } => values.extend(appended),
-            Invocation::Put { value, .. } | Invocation::Cas { to: value, .. } => values.push(*value),
+            Invocation::Key(operation) => values.extend(operation.command.writes().flatten()),
             _ => {}
         }
     }
@@ -129,7 +130,7 @@ fn change(prng: &mut Prng, operation: &mut Operation, values: &[u64]) -> Option<
         Completion::Got { value } | Completion::Compared { found: value, .. } => {
             *value = if prng.chance(1, 8) || values.is_empty() { None } else { Some(*prng.pick(values)) };
         }
-        Completion::Put { .. } | Completion::Unreadable { .. } => return None,
+        Completion::Written { .. } | Completion::Done | Completion::Unreadable { .. } => return None,
     }
     Some(())
 }
@@ -152,14 +153,15 @@ fn answer(prng: &mut Prng, ask: &Invocation, history: &[Operation]) -> Option<Co
         Invocation::Append { .. } => Completion::Appended { offset: prng.below(end + 1) },
         Invocation::Tail => Completion::Tail { end: prng.below(end + 1) },
         Invocation::Read { from } => Completion::Read { values: vec![], next: from + prng.below(2) },
-        Invocation::Put { .. } => Completion::Put { offset: end },
-        Invocation::Get { .. } | Invocation::Cas { .. } => {
+        Invocation::Key(KeyOperation { command, .. }) if command.finds_value() => {
             let values = values(history);
             let value = if values.is_empty() { None } else { Some(*prng.pick(&values)) };
-            match ask {
-                Invocation::Get { .. } => Completion::Got { value },
-                _ => Completion::Compared { offset: end, found: value },
+            match command {
+                Command::Get => Completion::Got { value },
+                _ => Completion::Compared { offset: Some(end), found: value },
             }
         }
+        Invocation::Key(_) => Completion::Written { offset: Some(end) },
+        Invocation::Authored { .. } => Completion::Done,
     })
 }

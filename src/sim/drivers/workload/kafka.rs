@@ -129,10 +129,10 @@ pub(in crate::sim::drivers) fn input_of(Arrival { connection, parcel, .. }: Arri
 fn report(cluster: &mut Cluster<'_>, client: usize, event: Event) {
     match event {
         Event::Invoked { serial, ask, pace } => {
-            cluster.operation_invoked(client, serial, ask.into());
+            cluster.operation_invoked(client, serial, ask);
             pace.into_iter().for_each(|pace| cluster.monitor_mut().measure_last_operation(pace));
         }
-        Event::Returned { serial, outcome } => cluster.operation_returned(client, serial, outcome.into()),
+        Event::Returned { serial, outcome } => cluster.operation_returned(client, serial, outcome),
         Event::Consumed { from, batches, high_watermark } => {
             cluster.show(None, ObservedEvent::Consumed { from, batches: &batches, high_watermark });
         }
