@@ -166,7 +166,7 @@ pub mod report {
 }
 
 pub mod scenario {
-    pub use crate::scenario::FaultKind;
+    pub use crate::scenario::Fault;
     pub use crate::scenario::core_settings::with_setting;
     pub use crate::scenario::drawn::{Decisions, DefaultDraw, Plan};
     pub use crate::scenario::keys::{

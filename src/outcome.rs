@@ -9,10 +9,9 @@ use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
-use crate::check::counter::Counter;
 use crate::check::{Details, Violation, is_liveness};
+use crate::scenario::Fault;
 use crate::scenario::drawn::Expect;
-use crate::scenario::{Fault, FaultKind};
 use crate::trace::Event;
 
 /// How a run was judged.
@@ -59,7 +58,7 @@ pub struct Outcome {
     /// Virtual time, settle included.
     pub virtual_time: Duration,
     /// The number of injected faults, by kind.
-    pub doses: BTreeMap<FaultKind, u64>,
+    pub doses: BTreeMap<Fault, u64>,
     /// How often each mark was reached, such as `property:NAME`, `note:NAME` or `left:ROLE`.
     pub exercised: BTreeMap<String, u64>,
     /// Changes of leadership after the first election.
@@ -72,21 +71,10 @@ pub struct Outcome {
     pub trace: Vec<Event>,
 }
 
-/// The kinds of fault that took effect, with their numbers. `exercised` counts those that `doses` cannot name.
-pub(crate) fn fault_counts(
-    doses: &BTreeMap<FaultKind, u64>,
-    exercised: &BTreeMap<String, u64>,
-) -> impl Iterator<Item = (&'static str, u64)> {
-    Fault::ALL.iter().filter_map(|kind| match kind.released() {
-        Some(released) => Some((kind.name(), *doses.get(&released)?)),
-        None => Some((kind.name(), Counter::Fault.count(exercised, kind.name())?)),
-    })
-}
-
 impl Outcome {
     /// The kinds of fault that took effect, with their numbers.
     pub(crate) fn faults(&self) -> impl Iterator<Item = (&'static str, u64)> {
-        fault_counts(&self.doses, &self.exercised)
+        self.doses.iter().map(|(kind, count)| (kind.name(), *count))
     }
 
     /// The exit code of a command that made only this run.

@@ -7,7 +7,7 @@ use crate::adapters::runner;
 use crate::campaign::sweep::{Failure, SweepSettings, plan_for};
 use crate::outcome::{Outcome, Verdict};
 use crate::report::schema::disks::OrderedRun;
-use crate::scenario::FaultKind;
+use crate::scenario::Fault;
 use crate::scenario::drawn::Plan;
 use crate::scenario::power_loss::PowerLoss;
 use crate::sim::RunOptions;
@@ -48,4 +48,4 @@ pub(crate) fn after(evidence: String, ordered: Option<&OrderedRun>) -> String {
 }
 
 /// The faults in which a node may lose power.
-const CUT_POWER: [FaultKind; 4] = [FaultKind::Power, FaultKind::FailedSync, FaultKind::Rot, FaultKind::KillInRecovery];
+const CUT_POWER: [Fault; 4] = [Fault::Power, Fault::FailedSync, Fault::Rot, Fault::KillInRecovery];

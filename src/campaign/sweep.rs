@@ -39,7 +39,7 @@ use crate::report::index::baseline::{Baseline, LaterScenario};
 use crate::report::index::{Run, RunFailure, count_pairs, digest_of};
 use crate::report::schema::flags::RunFlags;
 use crate::report::schema::sweep::KnownViolation;
-use crate::scenario::FaultKind;
+use crate::scenario::Fault;
 use crate::scenario::drawn::Plan;
 use crate::scenario::fault::Severity;
 use crate::sim::adapter_protocol::turns::in_turn;
@@ -190,7 +190,7 @@ pub struct Sweep {
     /// How often each mark was reached: `property:NAME`, `note:NAME`, `left:ROLE`, `fault:KIND`.
     pub exercised: BTreeMap<String, u64>,
     /// The number of injected faults, by kind.
-    pub doses: BTreeMap<FaultKind, u64>,
+    pub doses: BTreeMap<Fault, u64>,
     /// Runs of each scenario, by its path.
     pub runs_of: BTreeMap<String, u64>,
     /// The time from the end of the faults until the cluster was quiet, of every run that came so far.

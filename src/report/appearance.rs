@@ -1,6 +1,6 @@
 //! The facts by which the page draws an event, besides its kind and its words. So its scripts parse no text.
 
-use crate::scenario::fault::FaultKind;
+use crate::scenario::fault::Fault;
 use crate::trace::typed::{Api, DiskChange, Kind, TypedEvent};
 use crate::trace::words;
 
@@ -62,15 +62,8 @@ pub(super) fn short_label(kind: &Kind<'_>) -> Option<String> {
     }
 }
 
-const FREQUENT: [FaultKind; 7] = [
-    FaultKind::Jitter,
-    FaultKind::Drop,
-    FaultKind::Duplicate,
-    FaultKind::Reorder,
-    FaultKind::Reset,
-    FaultKind::Stall,
-    FaultKind::SlowSync,
-];
+const FREQUENT: [Fault; 7] =
+    [Fault::Jitter, Fault::Drop, Fault::Duplicate, Fault::Reorder, Fault::Reset, Fault::Stall, Fault::SlowSync];
 
 #[cfg(test)]
 mod tests {
@@ -93,8 +86,8 @@ mod tests {
             ((node, sent("EndQuorumEpoch@4")), "epoch"),
             ((node, sent("answer to Produce #48: NotLeaderOrFollower")), "other"),
             ((node, EventKind::Disk { what: "truncate 0.log 91".into() }), "logShortened"),
-            (fault(FaultKind::Reset, "a connection is reset"), "frequentFault"),
-            (fault(FaultKind::Pause, "n1 is paused for 1s"), "other"),
+            (fault(Fault::Reset, "a connection is reset"), "frequentFault"),
+            (fault(Fault::Pause, "n1 is paused for 1s"), "other"),
             ((node, EventKind::Violated { property: "a_rule", message: "it is broken".into() }), "other"),
         ];
         let (kinds, subkinds): (Vec<_>, Vec<_>) = rows.into_iter().unzip();

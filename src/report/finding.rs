@@ -17,7 +17,7 @@ use crate::report::older;
 use crate::report::result::{Core, Summary};
 use crate::report::story::{self, Moment, Story};
 use crate::report::{Ending, Finding, Operation, Prefix};
-use crate::scenario::fault::FaultKind;
+use crate::scenario::fault::Fault;
 use crate::text::plain::counted;
 use crate::trace::typed::{Kind, TypedEvent};
 use crate::trace::{Event, Place, timeline, words};
@@ -222,12 +222,12 @@ fn faults_before(finding: &Finding, events: &[TypedEvent<'_>]) -> Option<(String
         return None;
     }
     let kind = |event: &TypedEvent<'_>| if let Kind::Fault(fault) = &event.kind { fault.kind } else { None };
-    let is_fault = |event: &TypedEvent<'_>| kind(event).is_some_and(|kind| kind != FaultKind::Jitter);
+    let is_fault = |event: &TypedEvent<'_>| kind(event).is_some_and(|kind| kind != Fault::Jitter);
     let row = events[..end].iter().rposition(is_fault)?;
     let count = events[..end].iter().filter(|event| is_fault(event)).count();
     let (what, at) = (words::what(&events[row]), events[row].at);
     let which = if count == 1 { "a fault".to_owned() } else { format!("the last of {count} faults") };
-    let has_jitter = events[..end].iter().any(|event| kind(event) == Some(FaultKind::Jitter));
+    let has_jitter = events[..end].iter().any(|event| kind(event) == Some(Fault::Jitter));
     let besides = if has_jitter { ", not counting jitter" } else { "" };
     Some((format!("{which} before {what_follows}{besides}: {what}, at {at}"), Some(row)))
 }
@@ -405,7 +405,7 @@ mod tests {
     #[test]
     fn the_last_fault_may_lie_between_the_events_of_a_story() {
         let event = |id, kind| Event { id: EventId(id), cause: None, at: Instant(id), place: Place::World, kind };
-        let fault = || EventKind::Fault { kind: Some(FaultKind::Isolate), what: "n1 is cut off".into() };
+        let fault = || EventKind::Fault { kind: Some(Fault::Isolate), what: "n1 is cut off".into() };
         let events = [event(0, fault()), event(1, EventKind::Tick), event(2, fault()), event(3, EventKind::Tick)];
         let told = |words: &[&str]| {
             let words = words.iter().copied().map(str::to_owned).collect();

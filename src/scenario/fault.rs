@@ -1,9 +1,8 @@
 //! The kinds of fault, their families, and their names.
 //!
-//! One table describes all kinds. Plans and the simulator use `Fault`. [`FaultKind`] has the released kinds and never
-//! grows; results, traces and the greetings of other cores name those. To add a kind:
-//! 1. Add a row under `unreleased`, and its `severity`. No family has it, so users' scenarios stay as they are. Name it in the
-//!    shipped swarms.
+//! One table describes all kinds. To add a kind:
+//! 1. Add a row at the end of the table, and its `severity`. No family has it, so users' scenarios stay as they are. Name it in
+//!    the shipped swarms.
 //! 2. Give it an `Effect` in `sim/cluster/faults/effect.rs`, which counts it, records it and carries it out.
 //! 3. Let the nemesis choose that effect, in `sim/drivers/nemesis/choices.rs`. (A fault of single frames or syncs needs neither
 //!    step: `sim/net.rs` or `sim/cluster/storage.rs` draws it, and calls `FaultCounts::add_described`.)
@@ -11,9 +10,6 @@
 //!
 //! The nemesis then injects it into kraftbed's node. Other cores get it only if `sim/adapter_protocol/fitting.rs` keeps it in their
 //! plans. For scenarios and `shrink` to name it, it also needs a step: follow `Action::Advertise` from `script/action.rs`.
-//!
-//! Such a kind is traced as `EventKind::Fault` without a kind, and its count is the entry `fault:NAME` of
-//! `Outcome::exercised`.
 
 /// A family of faults, as scenarios name them under `"faults": {"swarm": […]}`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -40,11 +36,6 @@ impl Family {
             Family::Process => "process",
             Family::Clock => "clock",
         }
-    }
-
-    /// The kinds that belong to it.
-    pub fn kinds(self) -> impl Iterator<Item = FaultKind> {
-        FaultKind::ALL.into_iter().filter(move |kind| kind.family() == self)
     }
 }
 
@@ -81,35 +72,19 @@ pub(crate) struct Row {
     pub(crate) about: &'static str,
 }
 
-/// Makes `FaultKind` from the released rows, and `Fault` from all rows.
+/// Makes [`Fault`] and its rows from one table.
 macro_rules! faults {
-    (released { $($released:tt)* } unreleased { $($unreleased:tt)* }) => {
-        faults!(@released $($released)*);
-        faults!(@all $($released)* $($unreleased)*);
-    };
-    (@released $($kind:ident: $name:literal, $family:ident, $source:ident, $needs:ident, $about:literal;)*) => {
+    ($($kind:ident: $name:literal, $family:ident, $source:ident, $needs:ident, $about:literal;)*) => {
         /// A kind of fault.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-        #[repr(u8)]
-        pub enum FaultKind {
-            $(#[doc = concat!("`", $name, "`: ", $about, ".")] $kind,)*
-        }
-
-        impl FaultKind {
-            /// All kinds, in the order of declaration.
-            pub const ALL: [FaultKind; 26] = [$(FaultKind::$kind),*];
-        }
-    };
-    (@all $($kind:ident: $name:literal, $family:ident, $source:ident, $needs:ident, $about:literal;)*) => {
-        /// A kind of fault. A released kind has the same number as in [`FaultKind`].
-        #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+        #[non_exhaustive]
         pub enum Fault {
-            $($kind,)*
+            $(#[doc = concat!("`", $name, "`: ", $about, ".")] $kind,)*
         }
 
         impl Fault {
             /// All kinds, in the order of the table.
-            pub(crate) const ALL: &[Fault] = &[$(Fault::$kind),*];
+            pub const ALL: &[Fault] = &[$(Fault::$kind),*];
         }
 
         const ROWS: &[Row] = &[$(
@@ -119,45 +94,40 @@ macro_rules! faults {
 }
 
 faults! {
-    // Traces store the number of a released kind, so these rows keep their order.
-    released {
-        Cut: "cut", Network, Nemesis, Nothing, "links between groups of nodes are cut";
-        CutOneWay: "cut_one_way", Network, Nemesis, Nothing, "links are cut in one direction";
-        Isolate: "isolate", Network, Nemesis, Nothing, "one node is cut off from all others";
-        Reset: "reset", Network, Nemesis, Nothing, "a connection is reset, and messages on their way are lost";
-        Stall: "stall", Network, Ambient, Nothing, "a connection delivers nothing for a while";
-        Jitter: "jitter", Network, Ambient, Nothing, "messages take longer, each by another time";
-        Drop: "drop", Network, Ambient, Datagrams, "a frame is lost (datagram transport)";
-        Duplicate: "duplicate", Network, Ambient, Datagrams, "a frame arrives twice (datagram transport)";
-        Reorder: "reorder", Network, Ambient, Datagrams,
-            "a later frame arrives before an earlier one (datagram transport)";
-        Torn: "torn", Disk, PowerLoss, Nothing, "a power loss keeps part of an unsynced write";
-        LostSectors: "lost_sectors", Disk, PowerLoss, Nothing,
-            "a power loss keeps an arbitrary subset of unsynced sectors";
-        LostEntries: "lost_entries", Disk, Ambient, Nothing, "a power loss undoes a create, rename or removal";
-        SlowSync: "slow_sync", Disk, Ambient, Nothing, "syncs take long";
-        FailedSync: "failed_sync", Disk, Ambient, Nothing, "a sync fails and the node must stop";
-        Rot: "rot", Disk, Nemesis, ThreeVoters, "synced bytes of a file are damaged, gone or unreadable";
-        Kill: "kill", Process, Nemesis, Nothing, "the process dies; its files keep everything that it wrote";
-        Power: "power", Process, Nemesis, Nothing, "the power fails: the disk may lose data that was not synced";
-        KillInRecovery: "kill_in_recovery", Process, Nemesis, Nothing, "the process dies during recovery";
-        Pause: "pause", Process, Nemesis, Nothing, "the process does nothing for a while";
-        Wipe: "wipe", Process, Nemesis, ThreeVoters, "the disk is replaced by an empty one";
-        Shutdown: "shutdown", Process, Nemesis, Nothing, "a graceful stop and a restart";
-        Resign: "resign", Process, Nemesis, Nothing, "the leader is asked to resign";
-        Drift: "drift", Clock, Ambient, Nothing, "a node's clocks run fast or slow";
-        Offset: "offset", Clock, Ambient, Nothing, "a node's wall clock is wrong from the start";
-        Jump: "jump", Clock, Nemesis, Nothing, "a node's wall clock jumps";
-        DiskFull: "disk_full", Disk, Nemesis, Nothing,
-            "a disk has no space left and the node must stop (in no family)";
-    }
-    unreleased {
-        Move: "move", Network, Nemesis, Nothing, "one node or all restart at other addresses (in no family)";
-        Advertise: "advertise", Network, Nemesis, Nothing,
-            "a node restarts, and advertises a wrong address (in no family)";
-        TaskStall: "task_stall", Process, Nemesis, Nothing,
-            "single goroutines or tasks stall (for a core with tasks, on wherever pause is)";
-    }
+    Cut: "cut", Network, Nemesis, Nothing, "links between groups of nodes are cut";
+    CutOneWay: "cut_one_way", Network, Nemesis, Nothing, "links are cut in one direction";
+    Isolate: "isolate", Network, Nemesis, Nothing, "one node is cut off from all others";
+    Reset: "reset", Network, Nemesis, Nothing, "a connection is reset, and messages on their way are lost";
+    Stall: "stall", Network, Ambient, Nothing, "a connection delivers nothing for a while";
+    Jitter: "jitter", Network, Ambient, Nothing, "messages take longer, each by another time";
+    Drop: "drop", Network, Ambient, Datagrams, "a frame is lost (datagram transport)";
+    Duplicate: "duplicate", Network, Ambient, Datagrams, "a frame arrives twice (datagram transport)";
+    Reorder: "reorder", Network, Ambient, Datagrams,
+        "a later frame arrives before an earlier one (datagram transport)";
+    Torn: "torn", Disk, PowerLoss, Nothing, "a power loss keeps part of an unsynced write";
+    LostSectors: "lost_sectors", Disk, PowerLoss, Nothing,
+        "a power loss keeps an arbitrary subset of unsynced sectors";
+    LostEntries: "lost_entries", Disk, Ambient, Nothing, "a power loss undoes a create, rename or removal";
+    SlowSync: "slow_sync", Disk, Ambient, Nothing, "syncs take long";
+    FailedSync: "failed_sync", Disk, Ambient, Nothing, "a sync fails and the node must stop";
+    Rot: "rot", Disk, Nemesis, ThreeVoters, "synced bytes of a file are damaged, gone or unreadable";
+    Kill: "kill", Process, Nemesis, Nothing, "the process dies; its files keep everything that it wrote";
+    Power: "power", Process, Nemesis, Nothing, "the power fails: the disk may lose data that was not synced";
+    KillInRecovery: "kill_in_recovery", Process, Nemesis, Nothing, "the process dies during recovery";
+    Pause: "pause", Process, Nemesis, Nothing, "the process does nothing for a while";
+    Wipe: "wipe", Process, Nemesis, ThreeVoters, "the disk is replaced by an empty one";
+    Shutdown: "shutdown", Process, Nemesis, Nothing, "a graceful stop and a restart";
+    Resign: "resign", Process, Nemesis, Nothing, "the leader is asked to resign";
+    Drift: "drift", Clock, Ambient, Nothing, "a node's clocks run fast or slow";
+    Offset: "offset", Clock, Ambient, Nothing, "a node's wall clock is wrong from the start";
+    Jump: "jump", Clock, Nemesis, Nothing, "a node's wall clock jumps";
+    DiskFull: "disk_full", Disk, Nemesis, Nothing,
+        "a disk has no space left and the node must stop (in no family)";
+    Move: "move", Network, Nemesis, Nothing, "one node or all restart at other addresses (in no family)";
+    Advertise: "advertise", Network, Nemesis, Nothing,
+        "a node restarts, and advertises a wrong address (in no family)";
+    TaskStall: "task_stall", Process, Nemesis, Nothing,
+        "single goroutines or tasks stall (for a core with tasks, on wherever pause is)";
 }
 
 /// The harm that a fault can do, the mildest first.
@@ -195,7 +165,7 @@ impl Fault {
     }
 
     /// The name used in scenarios, counts and reports.
-    pub(crate) fn name(self) -> &'static str {
+    pub fn name(self) -> &'static str {
         self.row().name
     }
 
@@ -214,57 +184,14 @@ impl Fault {
         matches!(self, Fault::Move | Fault::Advertise)
     }
 
-    /// The same kind for public types; `None` for an unreleased kind.
-    pub(crate) fn released(self) -> Option<FaultKind> {
-        FaultKind::ALL.get(self as usize).copied()
+    /// Whether another core gets it only if its greeting lists it. The other kinds depend on the core's features.
+    pub(crate) fn is_in_greetings(self) -> bool {
+        !self.is_about_addresses() && self != Fault::TaskStall
     }
 
     /// Whether a swarm of its family may turn it on. A swarm must name a later kind.
     pub(crate) fn is_in_swarms(self) -> bool {
         self < Fault::DiskFull
-    }
-}
-
-impl From<FaultKind> for Fault {
-    fn from(kind: FaultKind) -> Fault {
-        Fault::ALL[kind as usize]
-    }
-}
-
-impl FaultKind {
-    /// The kind of that name.
-    pub fn parse(name: &str) -> Option<FaultKind> {
-        FaultKind::ALL.into_iter().find(|kind| kind.name() == name)
-    }
-
-    /// The name used in scenarios, counts and reports.
-    pub fn name(self) -> &'static str {
-        Fault::from(self).row().name
-    }
-
-    /// One line for `kraftbed list faults`.
-    pub fn about(self) -> &'static str {
-        Fault::from(self).row().about
-    }
-
-    /// The family that it is drawn with.
-    pub fn family(self) -> Family {
-        Fault::from(self).row().family
-    }
-
-    /// Whether a swarm may turn it on.
-    pub fn is_in_swarms(self) -> bool {
-        Fault::from(self).is_in_swarms()
-    }
-
-    /// Whether it needs datagram mode, in which frames are lost one by one.
-    pub fn needs_datagrams(self) -> bool {
-        Fault::from(self).needs_datagrams()
-    }
-
-    /// Whether it destroys synced data, which a quorum of fewer than three voters cannot survive.
-    pub fn is_durable(self) -> bool {
-        Fault::from(self).is_durable()
     }
 }
 

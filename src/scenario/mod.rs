@@ -53,6 +53,5 @@ pub(crate) mod workload;
 pub(crate) mod write;
 
 pub use error::{ScenarioError, nearest};
-pub(crate) use fault::Fault;
-pub use fault::{Family, FaultKind};
+pub use fault::{Family, Fault};
 pub use scenario::Scenario;

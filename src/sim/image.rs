@@ -29,7 +29,7 @@ use litemap::LiteMap;
 use crate::ids::Offset;
 use crate::log::FileName;
 use crate::prng::Prng;
-use crate::scenario::FaultKind;
+use crate::scenario::Fault;
 use crate::sim::decide::{Stream, pick};
 use crate::sim::disk::journal::{Change, Journal};
 use crate::sim::disk::{Disk, File, FileNumber};
@@ -52,7 +52,7 @@ pub struct CrashModel {
 #[derive(Clone, Debug, Default)]
 pub struct Loss {
     /// The kinds of fault that took effect.
-    pub kinds: Vec<FaultKind>,
+    pub kinds: Vec<Fault>,
 }
 
 /// The content that the copy of a disk gives to files without unsynced bytes.
@@ -132,7 +132,7 @@ fn lose_in_order(disk: &mut Disk, journal: Journal, crash_model: CrashModel, str
     let images = images.map(|&end| OrderedImage::new(disk, changes.split_at(end), &drawn));
     let nearest = images.min_by_key(|image| image.distance(&drawn));
     let mut image = nearest.expect("invariant: a list has a prefix");
-    loss.kinds.retain(|kind| if *kind == FaultKind::LostEntries { image.lacks_entries } else { image.is_mixed });
+    loss.kinds.retain(|kind| if *kind == Fault::LostEntries { image.lacks_entries } else { image.is_mixed });
     for (number, file) in disk.files.iter_mut() {
         match image.contents.remove(&number) {
             Some(bytes) => file.settle(bytes),
@@ -225,7 +225,7 @@ fn lose_entries(disk: &mut Disk, crash_model: CrashModel, stream: &mut Stream, l
         }
     }
     if lost > 0 && crash_model.entries {
-        loss.kinds.push(FaultKind::LostEntries);
+        loss.kinds.push(Fault::LostEntries);
     }
     disk.names.clone_from(&disk.durable_names);
 }
@@ -238,12 +238,12 @@ fn counted_files(names: &LiteMap<FileName, FileNumber>) -> impl Iterator<Item = 
 
 /// Leaves the file as the power loss has left it. Returns the kind of fault if the result is neither the old nor the
 /// new content.
-fn lose_sectors(file: &mut File, crash_model: CrashModel, stream: &mut Stream) -> Option<FaultKind> {
+fn lose_sectors(file: &mut File, crash_model: CrashModel, stream: &mut Stream) -> Option<Fault> {
     let old = file.durable().into_owned();
     let new = std::mem::take(&mut file.cache);
     let (kind, image) = match () {
-        () if crash_model.sectors && stream.chance(1, 2) => (FaultKind::LostSectors, any_sectors(&old, &new, stream)),
-        () if crash_model.torn => (FaultKind::Torn, first_sectors(&old, &new, stream)),
+        () if crash_model.sectors && stream.chance(1, 2) => (Fault::LostSectors, any_sectors(&old, &new, stream)),
+        () if crash_model.torn => (Fault::Torn, first_sectors(&old, &new, stream)),
         () => {
             file.settle(old);
             return None;
@@ -372,7 +372,7 @@ mod tests {
     }
 
     /// The remaining content of the file, run by run, and its faults.
-    fn left(reserved: u64, crash_model: CrashModel, decided: &[u64]) -> (String, Vec<FaultKind>) {
+    fn left(reserved: u64, crash_model: CrashModel, decided: &[u64]) -> (String, Vec<Fault>) {
         let mut disk = disk(reserved);
         let loss = lose_power(&mut disk, crash_model, &mut stream(decided));
         let cache = &disk.files[disk.names[&LOG]].cache;
@@ -392,14 +392,14 @@ mod tests {
     #[test]
     fn a_tear_keeps_the_first_sectors() {
         assert_eq!(left(0, TORN, &[0]), ("o256".into(), vec![]));
-        assert_eq!(left(0, TORN, &[2]), ("o256 n768".into(), vec![FaultKind::Torn]));
+        assert_eq!(left(0, TORN, &[2]), ("o256 n768".into(), vec![Fault::Torn]));
         assert_eq!(left(0, TORN, &[4]), ("o256 n1792".into(), vec![]));
-        assert_eq!(left(4096, TORN, &[3]), ("o256 n1280 -2560".into(), vec![FaultKind::Torn]));
+        assert_eq!(left(4096, TORN, &[3]), ("o256 n1280 -2560".into(), vec![Fault::Torn]));
     }
 
     #[test]
     fn any_sectors_may_be_lost() {
-        assert_eq!(left(0, SECTORS, &[1, 1, 0b1001]), ("o256 n256 -1024 n512".into(), vec![FaultKind::LostSectors]));
+        assert_eq!(left(0, SECTORS, &[1, 1, 0b1001]), ("o256 n256 -1024 n512".into(), vec![Fault::LostSectors]));
         assert_eq!(left(0, SECTORS, &[1, 1, 0b1111]), ("o256 n1792".into(), vec![]));
         assert_eq!(left(4096, SECTORS, &[1, 0, 0b0010]).0, "o256 -256 n512 -3072");
         assert_eq!(left(4096, SECTORS, &[0]), ("o256 -3840".into(), vec![]));

@@ -28,7 +28,7 @@ use crate::history::{ClientId, Completion, Invocation, Operation, Outcome};
 use crate::ids::{DirectoryId, Epoch, Offset, ReplicaId, ReplicaKey};
 use crate::raft::note::Note;
 use crate::raft::view::RoleKind;
-use crate::scenario::fault::FaultKind;
+use crate::scenario::fault::Fault;
 use crate::time::Instant;
 use crate::trace::states::NodeStates;
 use crate::trace::{Event, EventId, EventKind, Place};
@@ -441,7 +441,7 @@ impl<'a> Reader<'a> {
             6 => {
                 let kind = self.optional("fault kind", |reader| {
                     let index = reader.number("fault kind")?;
-                    let kind = usize::try_from(index).ok().and_then(|index| FaultKind::ALL.get(index));
+                    let kind = usize::try_from(index).ok().and_then(|index| Fault::ALL.get(index));
                     kind.copied().ok_or_else(|| reader.error("fault kind", format!("number {index}")))
                 })?;
                 EventKind::Fault { kind, what: self.text("fault")? }

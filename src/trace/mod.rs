@@ -20,7 +20,7 @@ pub(crate) mod words;
 
 use crate::history::Operation;
 use crate::raft::note::Note;
-use crate::scenario::fault::FaultKind;
+use crate::scenario::fault::Fault;
 use crate::time::Instant;
 
 /// The number of an event within its run; causes are smaller than their effects.
@@ -69,7 +69,7 @@ pub enum EventKind {
     /// A timer was due.
     Tick,
     /// A fault took effect, or ended.
-    Fault { kind: Option<FaultKind>, what: String },
+    Fault { kind: Option<Fault>, what: String },
     /// A node started. `incarnation` counts its earlier starts, so it is 0 at the first one.
     Started { incarnation: u32, what: String },
     /// A node went down.

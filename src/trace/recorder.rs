@@ -114,7 +114,10 @@ impl Recorder {
 
     /// Records a fault, or with no kind another act of the simulator, as the cause of the next events.
     pub(crate) fn fault(&mut self, now: Instant, kind: Option<Fault>, what: impl FnOnce() -> String) {
-        self.begin(now, Place::World, || EventKind::Fault { kind: kind.and_then(Fault::released), what: what() });
+        self.begin(now, Place::World, || EventKind::Fault {
+            kind: kind.filter(|kind| kind.is_in_greetings()),
+            what: what(),
+        });
     }
 }
 

@@ -9,7 +9,7 @@ use std::ops::Deref;
 use crate::history::operation::Operation;
 use crate::ids::Offset;
 use crate::raft::note::Note;
-use crate::scenario::fault::FaultKind;
+use crate::scenario::fault;
 use crate::trace::{Event, Place, timeline};
 
 /// An event with its typed kind. Its number, cause, time and place are those of the stored event.
@@ -95,7 +95,7 @@ pub(crate) enum DiskChange {
 /// A fault, its end, or another act of the simulator.
 #[derive(Debug, PartialEq)]
 pub(crate) struct Fault<'e> {
-    pub kind: Option<FaultKind>,
+    pub kind: Option<fault::Fault>,
     /// The node that it hits, if it hits one alone.
     pub node: Option<u32>,
     /// Its effect on that node, if reports tell it from other faults.

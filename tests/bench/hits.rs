@@ -8,7 +8,7 @@
 use std::fs;
 use std::path::Path;
 
-use kraftbed::internal::scenario::FaultKind;
+use kraftbed::internal::scenario::Fault;
 use kraftbed::raft::RoleKind;
 
 fn main() {
@@ -18,13 +18,13 @@ fn main() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR"));
     let text = fs::read_to_string(root.join(&path)).unwrap_or_else(|error| panic!("{path}: {error}"));
     let sweep: serde_json::Value = serde_json::from_str(&text).unwrap_or_else(|error| panic!("{path}: {error}"));
-    let hits = |kind: FaultKind, role: RoleKind| {
+    let hits = |kind: Fault, role: RoleKind| {
         sweep["exercised"][format!("hit:{}_{}", kind.name(), role.name())].as_u64().unwrap_or(0)
     };
-    let rows = FaultKind::ALL.iter().map(|&kind| (kind, RoleKind::ALL.map(|role| hits(kind, role))));
+    let rows = Fault::ALL.iter().map(|&kind| (kind, RoleKind::ALL.map(|role| hits(kind, role))));
     let rows: String = rows
         .filter(|(_, hits)| hits.iter().any(|&count| count > 0))
-        .map(|(kind, hits)| format!("    (FaultKind::{kind:?}, {hits:?}),\n"))
+        .map(|(kind, hits)| format!("    (Fault::{kind:?}, {hits:?}),\n"))
         .collect();
     assert!(!rows.is_empty(), "{path}: no fault has hit a node; expected the sweep.json of a sweep with faults");
     let table = root.join("src/sim/drivers/nemesis/hits.rs");

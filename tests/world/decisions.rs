@@ -5,7 +5,7 @@ use std::path::Path;
 use kraftbed::campaign::Named;
 use kraftbed::check;
 use kraftbed::internal::adapters::run;
-use kraftbed::internal::scenario::{Decisions, DefaultDraw, FaultKind, Plan};
+use kraftbed::internal::scenario::{Decisions, DefaultDraw, Fault, Plan};
 use kraftbed::internal::sim::{Finished, RunOptions};
 use kraftbed::internal::trace::Trace;
 use kraftbed::outcome::Verdict;
@@ -102,8 +102,8 @@ fn without_decisions_a_neutral_run_knows_no_jitter() {
 
 #[test]
 fn what_is_taken_out_of_a_resolved_scenario_becomes_harmless() {
-    let dealt = |kind: &FaultKind| {
-        use FaultKind as F;
+    let dealt = |kind: &Fault| {
+        use Fault as F;
         let follows_failed_sync = matches!(kind, F::Torn | F::LostSectors | F::LostEntries);
         let is_ambient =
             matches!(kind, F::Jitter | F::Stall | F::Reset | F::SlowSync | F::FailedSync | F::Drift | F::Offset);

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use kraftbed::internal::adapters::run;
-use kraftbed::internal::scenario::FaultKind;
+use kraftbed::internal::scenario::Fault;
 use kraftbed::internal::sim::{Finished, RunOptions};
 use kraftbed::internal::trace::{Event, EventKind, Place, Trace};
 use kraftbed::outcome::Verdict;
@@ -136,7 +136,7 @@ fn a_lossy_link_loses_frames_of_its_two_nodes_alone() {
     };
     assert_eq!(during((0, 1)), 0);
     assert!(during((0, 2)) + during((1, 2)) > 20);
-    assert!(finished.outcome.doses[&FaultKind::Drop] > 0);
+    assert!(finished.outcome.doses[&Fault::Drop] > 0);
 }
 
 /// A leader that was replaced meanwhile may so hear old fetches before it notices how late it is.
@@ -188,7 +188,7 @@ fn any_draws_no_node_that_is_the_other_end_of_its_pair() {
 fn a_fault_hits_the_links_between_all_voters_and_some_of_them() {
     let stall = r#"{ "stall": [["voters", [0, 1]]], "by": "50ms", "odds": "1/1" }"#;
     let finished = run_steps("", &format!(r#"{{ "at": "4s", "do": {stall} }}"#));
-    assert!(finished.outcome.doses.contains_key(&FaultKind::Stall));
+    assert!(finished.outcome.doses.contains_key(&Fault::Stall));
 }
 
 #[test]
@@ -200,7 +200,7 @@ fn a_full_disk_stops_its_node_again_and_again_until_it_has_space() {
     assert!(downs.len() >= 2, "{downs:?}");
     let is_due = |&(place, at): &(Place, Instant)| place == Place::Node(2) && (second(4)..second(8)).contains(&at);
     assert!(downs.iter().all(is_due), "{downs:?}");
-    assert_eq!(finished.outcome.doses[&FaultKind::DiskFull], downs.len() as u64);
+    assert_eq!(finished.outcome.doses[&Fault::DiskFull], downs.len() as u64);
 }
 
 /// Otherwise the node would be accused, because its log is still behind at the end of the run.
@@ -270,7 +270,7 @@ fn any_draws_nodes_that_earlier_steps_have_named() {
         )
     };
     let finished = run_steps("", &[2, 4, 6, 8].map(step).join(", "));
-    assert_eq!(finished.outcome.doses[&FaultKind::Kill], 4);
+    assert_eq!(finished.outcome.doses[&Fault::Kill], 4);
 }
 
 /// The leader gets its name after the drawn node. It must still be another one.
@@ -281,7 +281,7 @@ fn any_draws_no_node_that_has_another_name_in_the_same_step() {
         format!(r#"{{ "at": "{at}s", {names}, "do": {{ "kill": "killed{at}", "lasting": "300ms" }} }}"#)
     };
     let finished = run_steps("", &[2, 3, 4, 5, 6, 7, 8, 9].map(step).join(", "));
-    assert_eq!(finished.outcome.doses[&FaultKind::Kill], 8);
+    assert_eq!(finished.outcome.doses[&Fault::Kill], 8);
     assert_eq!(finished.outcome.leader_changes, 0);
 }
 
@@ -290,7 +290,7 @@ fn any_draws_no_node_that_has_another_name_in_the_same_step() {
 fn a_node_may_have_two_names_in_the_same_step() {
     let names = r#""let": { "victim": { "any": "followers" }, "lost": "victim" }"#;
     let finished = run_steps("", &format!(r#"{{ "at": "3s", {names}, "do": {{ "kill": "lost", "lasting": "1s" }} }}"#));
-    assert_eq!(finished.outcome.doses.get(&FaultKind::Kill), Some(&1));
+    assert_eq!(finished.outcome.doses.get(&Fault::Kill), Some(&1));
 }
 
 /// Before the first election, the step would find no leader, do nothing, and be over.
@@ -298,7 +298,7 @@ fn a_node_may_have_two_names_in_the_same_step() {
 fn a_condition_on_the_leader_waits_until_a_node_leads() {
     let over = r#""when": { "high_watermark_over": 10, "on": "leader" }"#;
     let finished = run_steps("", &format!(r#"{{ {over}, "do": {{ "kill": "leader", "lasting": "1s" }} }}"#));
-    assert_eq!(finished.outcome.doses.get(&FaultKind::Kill), Some(&1));
+    assert_eq!(finished.outcome.doses.get(&Fault::Kill), Some(&1));
 }
 
 /// A run that counts such a cut seems to have survived it.
@@ -312,7 +312,7 @@ fn a_step_on_the_leader_before_the_first_election_is_no_fault() {
         let is_told = |event: &Event| matches!(&event.kind, EventKind::Fault { what, .. } if what.starts_with(why));
         assert!(under_faults(&finished).any(is_told), "{why}");
     }
-    assert_eq!(finished.outcome.doses.get(&FaultKind::Cut), None);
+    assert_eq!(finished.outcome.doses.get(&Fault::Cut), None);
 }
 
 /// No record was synced a second before, and the step would pass without a trace.
@@ -359,7 +359,7 @@ fn a_node_that_is_down_stays_down_after_a_shutdown() {
     let finished = run_steps("", &format!(r#"{kill}, {{ "at": "4s", "do": {{ "shutdown": 1 }} }}"#));
     let is_start = |event: &&Event| event.place == Place::Node(1) && matches!(event.kind, EventKind::Started { .. });
     assert_eq!(under_faults(&finished).filter(|event| event.at > second(3)).find(is_start), None);
-    assert_eq!(finished.outcome.doses.get(&FaultKind::Shutdown), None);
+    assert_eq!(finished.outcome.doses.get(&Fault::Shutdown), None);
 }
 
 /// The step that killed it would otherwise keep it down after its next fault.
@@ -399,7 +399,7 @@ fn the_end_of_a_cut_that_was_healed_heals_no_later_cut() {
 fn a_node_can_die_in_its_recovery() {
     let steps = r#"{ "at": "3s", "do": [{ "kill": 1, "during": "recovery" }, { "crash": 1, "lasting": "100ms" }] }"#;
     let finished = run_steps("", steps);
-    assert_eq!(finished.outcome.doses[&FaultKind::KillInRecovery], 1);
+    assert_eq!(finished.outcome.doses[&Fault::KillInRecovery], 1);
 }
 
 #[test]
@@ -409,7 +409,7 @@ fn most_random_deaths_in_recovery_happen() {
     let is_announced =
         |event: &&Event| matches!(&event.kind, EventKind::Fault { what, .. } if what.contains("again while"));
     let announced = under_faults(&finished).filter(is_announced).count() as u64;
-    let happened = finished.outcome.doses.get(&FaultKind::KillInRecovery).copied().unwrap_or_default();
+    let happened = finished.outcome.doses.get(&Fault::KillInRecovery).copied().unwrap_or_default();
     assert!(announced > 0 && happened * 2 >= announced, "{happened} of {announced}");
 }
 

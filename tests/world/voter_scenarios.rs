@@ -3,7 +3,7 @@
 use kraftbed::campaign::Library;
 use kraftbed::check;
 use kraftbed::internal::adapters::run;
-use kraftbed::internal::scenario::{FaultKind, Plan};
+use kraftbed::internal::scenario::{Fault, Plan};
 use kraftbed::internal::trace::Trace;
 use kraftbed::outcome::{Outcome, Verdict};
 use kraftbed::scenario::Scenario;
@@ -73,7 +73,7 @@ fn targets_follow_the_voters() {
 fn the_budget_counts_dead_keys_and_open_requests() {
     let wipes = |steps: &str| {
         let steps = format!(r#""steps": [{{"when": {{"leader": "agreed", "high_watermark_over": 0}}, {steps}}}]"#);
-        passed(&format!(r#""quorum": "dynamic", {steps}"#)).doses.get(&FaultKind::Wipe).copied().unwrap_or(0)
+        passed(&format!(r#""quorum": "dynamic", {steps}"#)).doses.get(&Fault::Wipe).copied().unwrap_or(0)
     };
     assert_eq!(wipes(r#""do": {"wipe": 0}}, {"after": "5s", "do": {"wipe": 1}"#), 1);
     assert_eq!(wipes(r#""do": [{"wipe": 0}, {"add_voter": 0}]}, {"after": "20s", "do": {"wipe": 1}"#), 2);

@@ -9,8 +9,8 @@ use crate::campaign::store::stored::{self, Stored};
 use crate::campaign::store::{build, evidence, files};
 use crate::campaign::sweep::{Sweep, SweepSettings, plan_for};
 use crate::campaign::{Failure, Named, coverage, flags};
+use crate::outcome::Exit;
 use crate::outcome::core_build::CoreBuild;
-use crate::outcome::{Exit, fault_counts};
 use crate::report::index::baseline::Comparison;
 use crate::report::index::join::join_with_flags;
 use crate::report::index::json::Additions;
@@ -69,7 +69,7 @@ pub(crate) fn of(
         // Unexpected failures are the first ones, and replace expected ones with the same signature.
         failures: result.failures.iter().enumerate().rev().map(told).collect(),
         totals: Totals { messages: result.messages, operations: result.operations, virtual_time: result.virtual_time },
-        faults: fault_counts(&result.doses, &result.exercised).map(|(name, count)| (name.to_owned(), count)).collect(),
+        faults: result.doses.iter().map(|(kind, count)| (kind.name().to_owned(), *count)).collect(),
         pairs: result.pairs.clone(),
         exercised: result.exercised.clone(),
         expected: coverage::expected_in_parallel(&played, options.seed_base, options.jobs),

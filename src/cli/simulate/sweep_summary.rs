@@ -16,8 +16,8 @@ use crate::cli::shared::stdout::{Unwritten, say, say_folded, say_lines};
 use crate::cli::simulate::shown_failures::ShownFailure;
 use crate::cli::simulate::sweep_log::{Caller, SweepLog};
 use crate::cli::simulate::{assertions, baseline, code_coverage, few_lines, headlines, known, show, shrink, warnings};
+use crate::outcome::Exit;
 use crate::outcome::coverage::CoverageKey;
-use crate::outcome::{Exit, fault_counts};
 use crate::report::availability::table::Table;
 use crate::report::index::baseline::Comparison;
 use crate::report::index::scenarios_run::ScenariosRun;
@@ -227,8 +227,7 @@ fn say_details(result: &Sweep, options: &SweepSettings, cpu: Duration) -> Result
     for (what, why) in coverage::silent_marks(result, options) {
         say_folded(format_args!("never exercised, as in most sweeps: {what}: {why}"))?;
     }
-    let doses: Vec<String> =
-        fault_counts(&result.doses, &result.exercised).map(|(name, count)| format!("{name} {count}")).collect();
+    let doses: Vec<String> = result.doses.iter().map(|(kind, count)| format!("{} {count}", kind.name())).collect();
     say_folded(format_args!("faults: {}", if doses.is_empty() { "none".to_owned() } else { doses.join(", ") }))?;
     if options.scenarios.iter().any(|named| named.scenario.main_fault().is_some()) {
         main_faults::lines(&result.exercised).into_iter().try_for_each(say_folded)?;

@@ -110,7 +110,7 @@ impl SharedJournal {
 impl Journal {
     /// Records a fault, or with no kind another act of the player.
     pub fn add_fault(&mut self, kind: Option<Fault>, what: String) -> EventId {
-        self.record(Place::World, EventKind::Fault { kind: kind.and_then(Fault::released), what })
+        self.record(Place::World, EventKind::Fault { kind, what })
     }
 
     /// A step has not done all that the scenario asked for.

@@ -105,8 +105,7 @@ impl Player<'_> {
         run.states.availability.take_if(|_| is_distorted);
         let hits = self.links.hits().into_iter().map(|((_, kind), count)| (kind, count));
         for (kind, count) in hits.chain(self.fault_counts.clone()) {
-            *run.outcome.doses.entry(kind.released().expect("invariant: real faults are released")).or_default() +=
-                count;
+            *run.outcome.doses.entry(kind).or_default() += count;
         }
         run.outcome.is_stopped = ending == Ending::Unwanted;
         run.outcome.doubt_expectations(self.plan, &run.missed_steps);

@@ -8,7 +8,7 @@ use crate::report::story::past::Past;
 use crate::report::story::records::{cut, record};
 use crate::report::story::{Moment, Weight, voters};
 use crate::report::tracks::{Field, STATES};
-use crate::scenario::FaultKind;
+use crate::scenario;
 use crate::text::plain::rounded;
 use crate::trace::typed::{Correlation, Fault, Kind, TypedEvent};
 use crate::trace::{Place, words};
@@ -115,7 +115,8 @@ pub(super) fn acknowledged_twice(past: &Past<'_>, details: &Details) -> Vec<Mome
             told.extend(cut(past, node.into()).into_iter().chain(voters::in_force(past, node, sent)));
         }
     }
-    let is_cut = |row: &usize| matches!(past.trace[*row].kind, Kind::Fault(Fault { kind: Some(FaultKind::Cut), .. }));
+    let is_cut =
+        |row: &usize| matches!(past.trace[*row].kind, Kind::Fault(Fault { kind: Some(scenario::Fault::Cut), .. }));
     let cuts = (0..past.last()).rev().filter(is_cut).take(2);
     told.extend(cuts.map(|row| Moment::new(Weight::Helpful, row, words::what(&past.trace[row]))));
     told

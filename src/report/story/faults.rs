@@ -4,7 +4,7 @@ use std::cmp::Reverse;
 
 use crate::report::story::past::Past;
 use crate::report::story::{Moment, Weight};
-use crate::scenario::fault::{Fault, FaultKind, Severity};
+use crate::scenario::fault::{Fault, Severity};
 use crate::sort::Sort;
 use crate::time::Instant;
 use crate::trace::states::Course;
@@ -38,7 +38,7 @@ fn stop_before(past: &Past<'_>, start: usize) -> Option<usize> {
     };
     let is_start =
         |row: &usize| past.trace[*row].place == place && matches!(past.trace[*row].kind, Kind::Started { .. });
-    let ends_process = |kind: FaultKind| Fault::from(kind).severity() >= Severity::Kills;
+    let ends_process = |kind: Fault| kind.severity() >= Severity::Kills;
     let is_stop = |row: &usize| matches!(&past.trace[*row].kind, Kind::Fault(it) if it.node == Some(node) && it.kind.is_some_and(ends_process));
     (0..start).rev().take_while(|row| !is_start(row)).filter(is_stop).last()
 }

@@ -8,7 +8,7 @@ use std::task::Poll;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 
-use crate::scenario::FaultKind;
+use crate::scenario::Fault;
 use crate::sim::adapter_protocol::answer::{Answer, Output, Prevented};
 use crate::sim::adapter_protocol::declared::Declared;
 use crate::sim::adapter_protocol::features::Feature;
@@ -150,8 +150,8 @@ impl Core {
                     return broken("`features` has `disk_errors`; expected `directories` with it".to_owned());
                 }
                 hello.faults.retain(|kind| match kind {
-                    FaultKind::DiskFull => has_errors,
-                    FaultKind::Offset | FaultKind::Jump => declared.features.contains(&Feature::WallClock),
+                    Fault::DiskFull => has_errors,
+                    Fault::Offset | Fault::Jump => declared.features.contains(&Feature::WallClock),
                     _ => true,
                 });
                 Ok(Core { pipe, hello, declared, line, prevented: Vec::new(), label_kinds: BTreeSet::new() })

@@ -14,7 +14,7 @@ use crate::sim::roster::Roster;
 impl Hello {
     /// Whether the core lists this kind of fault.
     pub(super) fn lists(&self, kind: Fault) -> bool {
-        kind.released().is_some_and(|kind| self.faults.contains(&kind))
+        self.faults.contains(&kind)
     }
 }
 

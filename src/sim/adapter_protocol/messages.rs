@@ -11,7 +11,7 @@ use serde::{Deserialize, Deserializer, Serialize};
 
 use crate::log::SnapshotId;
 use crate::raft::RoleKind;
-use crate::scenario::FaultKind;
+use crate::scenario::Fault;
 use crate::scenario::drawn::Plan;
 use crate::sim::adapter_protocol::blob::Blob;
 use crate::sim::adapter_protocol::features::Feature;
@@ -252,7 +252,7 @@ pub struct Hello {
     pub observers: bool,
     /// The faults that it can take.
     #[serde(deserialize_with = "fault_kinds")]
-    pub faults: Vec<FaultKind>,
+    pub faults: Vec<Fault>,
 }
 
 fn yes() -> bool {
@@ -397,10 +397,10 @@ fn role<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<RoleKind>, 
     found.map(Some).ok_or_else(|| D::Error::custom(format!("no role {name:?}, expected one of {}", names())))
 }
 
-fn fault_kinds<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Vec<FaultKind>, D::Error> {
+fn fault_kinds<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Vec<Fault>, D::Error> {
     let names = Vec::<String>::deserialize(deserializer)?;
     let kind = |name: &String| {
-        let found = FaultKind::ALL.into_iter().find(|kind| kind.name() == name);
+        let found = Fault::ALL.iter().copied().find(|kind| kind.name() == name && kind.is_in_greetings());
         found.ok_or_else(|| D::Error::custom(format!("no fault {name:?}; `kraftbed list faults` shows them")))
     };
     names.iter().map(kind).collect()

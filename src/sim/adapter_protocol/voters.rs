@@ -31,11 +31,11 @@
 use crate::check::Evidence;
 use crate::ids::{DirectoryId, ReplicaId, ReplicaKey};
 use crate::raft::{Voter, VoterSet};
+use crate::scenario::Fault;
 use crate::scenario::drawn::Plan;
 use crate::scenario::quorum_keys::QuorumKeys;
 use crate::scenario::script::Action;
 use crate::scenario::script::Format::InitialControllers;
-use crate::scenario::{Fault, FaultKind};
 use crate::sim::HostId;
 use crate::sim::adapter_protocol::answer::ToldKeys;
 use crate::sim::adapter_protocol::assignment::Cores;
@@ -119,7 +119,7 @@ impl Cores {
     /// The description of a core, with the fault `wipe` if it takes that in this quorum.
     pub(super) fn with_wipes(&self, hello: &Hello, plan: &Plan) -> Hello {
         let mut hello = hello.clone();
-        hello.faults.extend(self.replaces_disks(plan).then_some(FaultKind::Wipe));
+        hello.faults.extend(self.replaces_disks(plan).then_some(Fault::Wipe));
         hello
     }
 

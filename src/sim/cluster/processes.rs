@@ -57,7 +57,7 @@ impl Cluster<'_> {
         state.marks.shown.iter_mut().for_each(|shown| shown.lose_power());
         state.marks.reread(&state.disk, self.monitor.ledger().committed());
         for kind in loss.kinds {
-            self.faults.counts.add_described(kind.into(), || NodeFault::UnorderedLoss.on(host.0));
+            self.faults.counts.add_described(kind, || NodeFault::UnorderedLoss.on(host.0));
         }
         self.went_down(hooks, host, HostState::Dark);
         let trees = self.hosts[host].disk.files.tree.as_ref().zip(before);

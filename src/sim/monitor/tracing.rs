@@ -108,7 +108,7 @@ impl Monitor {
 
     /// Records a fault that a link or a disk has drawn by itself.
     pub(crate) fn record_drawn_fault(&mut self, now: Instant, kind: Fault, what: String) {
-        self.recorder.record(now, Place::World, || EventKind::Fault { kind: kind.released(), what });
+        self.recorder.record(now, Place::World, || EventKind::Fault { kind: Some(kind), what });
     }
 
     /// A lasting fault begins at a node. Returns the number of its course.

@@ -72,7 +72,6 @@ impl World<'_> {
     fn outcome(&self) -> Outcome {
         let (cluster, monitor) = (&self.cluster, self.cluster.monitor());
         let Results { mut verdict, details, digest, mut exercised } = monitor.results();
-        exercised.extend(cluster.faults().counts.unreleased());
         if verdict == Verdict::Passed && cluster.cores().has_unjudged_core() {
             verdict = Verdict::Undecided(NOTHING_JUDGED.to_owned());
             exercised.retain(|mark, _| Counter::Checks.name_in(mark).is_none());

@@ -4,7 +4,7 @@ use std::fmt::Display;
 use std::time::Duration;
 
 use crate::history::format::nemesis;
-use crate::scenario::fault::FaultKind;
+use crate::scenario::fault;
 use crate::text::plain::rounded;
 use crate::trace::typed::{Fault, NodeFault, Text};
 use crate::trace::{Place, words};
@@ -40,7 +40,7 @@ pub(crate) fn is_drill(text: &str) -> bool {
     parse(None, text).is_drill()
 }
 
-pub(super) fn parse(kind: Option<FaultKind>, text: &str) -> Fault<'_> {
+pub(super) fn parse(kind: Option<fault::Fault>, text: &str) -> Fault<'_> {
     let (node, said) = split_node(text).unzip();
     let is_suffix = |rest: &str| rest.is_empty() || rest.starts_with(" for ") || rest.starts_with(": ");
     let row =

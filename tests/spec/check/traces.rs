@@ -2,7 +2,7 @@
 
 use kraftbed::ids::{DirectoryId, Epoch, Offset, ReplicaId, ReplicaKey};
 use kraftbed::internal::history::{ClientId, Completion, Invocation, Operation, Outcome};
-use kraftbed::internal::scenario::FaultKind;
+use kraftbed::internal::scenario::Fault;
 use kraftbed::internal::trace;
 use kraftbed::internal::trace::{Event, EventId, EventKind, Place, timeline_line};
 use kraftbed::prng::Prng;
@@ -29,7 +29,7 @@ fn received(from: Place, what: &str) -> EventKind {
 fn failure() -> Vec<Event> {
     let message = "node 0 commits offset 5 of epoch 3, durable on 1 of 3 voters [0]".to_owned();
     vec![
-        event(1, 0, Place::World, EventKind::Fault { kind: Some(FaultKind::Kill), what: "node 2".into() }),
+        event(1, 0, Place::World, EventKind::Fault { kind: Some(Fault::Kill), what: "node 2".into() }),
         event(2, 0, N1, EventKind::Tick),
         event(3, 2, N1, sent(N0, "Fetch#7 6@3")),
         event(4, 0, Place::Client(0), sent(N0, "Produce#1")),

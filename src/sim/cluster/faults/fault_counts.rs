@@ -2,8 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use crate::check::counter::Counter;
-use crate::scenario::{Fault, FaultKind};
+use crate::scenario::Fault;
 
 /// How many faults of each kind happened in one run.
 #[derive(Clone, Debug)]
@@ -51,14 +50,7 @@ impl FaultCounts {
     }
 
     /// All kinds that took effect, with their numbers.
-    pub fn to_map(&self) -> BTreeMap<FaultKind, u64> {
-        FaultKind::ALL.into_iter().zip(self.counts).filter(|&(_, count)| count > 0).collect()
-    }
-
-    /// The kinds that took effect and that [`Self::to_map`] cannot name, as `fault:NAME`, with their numbers.
-    pub(crate) fn unreleased(&self) -> impl Iterator<Item = (String, u64)> {
-        let counts = Fault::ALL.iter().zip(self.counts);
-        let others = counts.filter(|(kind, count)| kind.released().is_none() && *count > 0);
-        others.map(|(kind, count)| (Counter::Fault.mark(kind.name()), count))
+    pub fn to_map(&self) -> BTreeMap<Fault, u64> {
+        Fault::ALL.iter().copied().zip(self.counts).filter(|&(_, count)| count > 0).collect()
     }
 }

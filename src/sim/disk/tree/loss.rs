@@ -6,7 +6,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::prng::Prng;
-use crate::scenario::FaultKind;
+use crate::scenario::Fault;
 use crate::scenario::power_loss::PowerLoss;
 use crate::sim::decide::Stream;
 use crate::sim::disk::tree::{Change, ChangeKind, Content, InodeId, ROOT, Tree};
@@ -19,7 +19,7 @@ struct Survivors {
     written: Content,
     has_resizes: bool,
     /// The fault, if only some of the sectors survive.
-    fault: Option<FaultKind>,
+    fault: Option<Fault>,
 }
 
 impl Tree {
@@ -44,7 +44,7 @@ impl Tree {
         }
         changes.iter().zip(&kept).filter(|(_, is_kept)| **is_kept).for_each(|(change, _)| self.keep(change));
         let lacks_names = changes.iter().zip(&kept).any(|(change, is_kept)| change.is_name() && !is_kept);
-        let mut kinds = Vec::from_iter((lacks_names && crash_model.entries).then_some(FaultKind::LostEntries));
+        let mut kinds = Vec::from_iter((lacks_names && crash_model.entries).then_some(Fault::LostEntries));
         self.restore_names();
         for (id, file) in &mut self.inodes {
             let Survivors { written, fault, .. } = files.remove(id).unwrap_or_default();
@@ -171,12 +171,12 @@ impl Survivors {
                 seen += 1;
                 mask & 1 == 1
             });
-            (FaultKind::LostSectors, has_length, 0)
+            (Fault::LostSectors, has_length, 0)
         } else if crash_model.torn {
             let steps = all + usize::from(resize.is_some());
             let count = surviving_prefix(steps, stream);
             written.sectors = written.sectors.into_iter().take(count).collect();
-            (FaultKind::Torn, count == steps, written.written_end())
+            (Fault::Torn, count == steps, written.written_end())
         } else {
             return Survivors::default();
         };

@@ -4,7 +4,7 @@
 
 use crate::check::Evidence;
 use crate::check::kinds::driver::Kind;
-use crate::scenario::{Fault, FaultKind};
+use crate::scenario::Fault;
 use crate::sim::HostId;
 use crate::sim::cluster::Cluster;
 use crate::sim::drivers::ending::Ending;
@@ -37,7 +37,7 @@ impl Ending {
 
     /// Lets the monitor compare the number of leader changes with the limits of the scenario.
     pub(crate) fn judge_leader_changes(&self, cluster: &mut Cluster<'_>, script: &Script) {
-        let had_slow_disk = cluster.faults().counts.to_map().contains_key(&FaultKind::SlowSync);
+        let had_slow_disk = cluster.faults().counts.to_map().contains_key(&Fault::SlowSync);
         cluster.judge_demand(Demand::LeaderChanges { first_commit: script.first_commit(), had_slow_disk });
     }
 }

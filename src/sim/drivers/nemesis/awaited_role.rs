@@ -32,7 +32,7 @@ pub struct WaitingFault {
 impl WaitingFault {
     /// Decides whether the fault of this turn waits, and for which role: one decision, 0 for a fault that hits at once.
     pub(crate) fn for_role(turn: u64, kind: Fault, stream: &mut Stream) -> Option<WaitingFault> {
-        let (_, hits) = HITS.iter().find(|(known, _)| Fault::from(*known) == kind)?;
+        let (_, hits) = HITS.iter().find(|(known, _)| *known == kind)?;
         let weights = hits.map(|hits| HITS_MAX / (hits + 1) + 1);
         let total: u64 = weights.iter().sum();
         stream.turn_to(|| format!("role {turn}"));
@@ -57,7 +57,7 @@ impl WaitingFault {
 impl Nemesis {
     /// Decides whether the fault of this turn waits for a moment: one decision, 0 if it does not. Returns whether it does.
     pub(super) fn try_aim(&mut self, plan: &Plan, turn: u64, kind: Fault) -> bool {
-        let hits_one_node = kind == Fault::Wipe || HITS.iter().any(|(known, _)| Fault::from(*known) == kind);
+        let hits_one_node = kind == Fault::Wipe || HITS.iter().any(|(known, _)| *known == kind);
         let Some(odds) = plan.dense.aimed.filter(|_| hits_one_node) else { return false };
         let stream = &mut self.stream;
         stream.turn_to(|| format!("role {turn}"));
