@@ -12,11 +12,11 @@ use kafka_protocol::messages as kafka;
 use kafka_protocol::protocol::{Decodable, StrBytes};
 
 use crate::client::message::{Request, Response, endpoint, hint, millis};
+use crate::client::snapshots::Chunk;
 use crate::client::usual_frames;
 use crate::ids::Offset;
 use crate::log::SnapshotId;
 use crate::protocol::codec::encode_request;
-use crate::protocol::maintenance::MaintenanceApi;
 use crate::protocol::schema::{Shape, answers};
 use crate::protocol::special::{EARLIEST, LATEST, READ_COMMITTED};
 use crate::protocol::{Api, Frame, Software, codec, schema};
@@ -100,7 +100,7 @@ pub(in crate::client) fn encode_general(
         }
         Request::FetchSnapshot { topic, leader_epoch, id, position, bytes_max } => {
             let body = fetch_snapshot(topic, *leader_epoch, *id, *position, *bytes_max);
-            MaintenanceApi::FetchSnapshot.encode_request(version, correlation, client_id, &body)
+            encode_request(Api::FetchSnapshot, version, correlation, client_id, &body)
         }
     }
 }
@@ -145,6 +145,11 @@ pub(in crate::client) fn decode_general(api: Api, version: i16, frame: &Bytes) -
             let partition = only(api, "partition", topic.partitions)?;
             expect_ours(api, partition.partition_index)?;
             Ok((id, Response::Tail { error: partition.error_code, end: partition.offset }))
+        }
+        Api::FetchSnapshot => {
+            let missing = || Malformed { api, what: "expected a chunk of a snapshot".to_owned() };
+            let (id, chunk) = Chunk::parse(frame).ok_or_else(missing)?;
+            Ok((id, Response::FetchSnapshot(chunk)))
         }
         _ => Err(Malformed { api, what: "no session sends such a request".to_owned() }),
     }

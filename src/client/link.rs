@@ -11,7 +11,7 @@ use kafka_protocol::protocol::StrBytes;
 
 use crate::client::codec::Malformed;
 use crate::client::message::{Request, Response};
-use crate::client::snapshots::{Chunk, LogStart};
+use crate::client::snapshots::LogStart;
 use crate::client::{OperationId, Output};
 use crate::ids::Endpoint;
 use crate::protocol::versions::highest_common;
@@ -84,8 +84,7 @@ enum Stage {
 struct Outstanding {
     correlation: i32,
     call: RequestPurpose,
-    /// `None` for FetchSnapshot.
-    api: Option<Api>,
+    api: Api,
     version: i16,
     deadline: Instant,
 }
@@ -151,11 +150,14 @@ impl Link {
         deadline: Instant,
         out: &mut Vec<Output>,
     ) {
-        let version = request.api().map_or(FETCH_SNAPSHOT_VERSION, |api| self.version_of(api));
+        let version = self.version_of(request.api());
         self.transmit(call, request, version, identity, deadline, out);
     }
 
     fn version_of(&self, api: Api) -> i16 {
+        if api == Api::FetchSnapshot {
+            return api.spoken().1;
+        }
         let Stage::Ready { versions, .. } = self.stage else { panic!("requests wait until versions are agreed") };
         let index = Api::OF_SESSIONS.iter().position(|&known| known == api);
         versions[index.expect("invariant: sessions send requests of these APIs")]
@@ -171,14 +173,8 @@ impl Link {
     ) -> Result<Option<Answer>, Malformed> {
         let unasked = || Malformed { api: Api::ApiVersions, what: "no request is unanswered".to_owned() };
         let asked = self.outstanding.pop_front().ok_or_else(unasked)?;
-        // `Malformed` is released with an `Api`, and has no other name for a FetchSnapshot.
-        let malformed = |what| Malformed { api: asked.api.unwrap_or(Api::Fetch), what };
-        let decoded = match asked.api {
-            Some(api) => Response::parse(api, asked.version, frame),
-            None => Chunk::parse(frame)
-                .map(|(correlation, chunk)| (correlation, Response::FetchSnapshot(chunk)))
-                .ok_or_else(|| malformed("expected a chunk of a snapshot".to_owned())),
-        };
+        let malformed = |what| Malformed { api: asked.api, what };
+        let decoded = Response::parse(asked.api, asked.version, frame);
         let answer = decoded.and_then(|(found, response)| {
             let expected = asked.correlation;
             let what = || format!("expected correlation id {expected}, found {found}");
@@ -266,6 +262,3 @@ fn common_version(api: Api, theirs: &[(i16, i16, i16)]) -> Result<i16, Malformed
         Malformed { api, what }
     })
 }
-
-/// Every node that offers a snapshot serves this version.
-const FETCH_SNAPSHOT_VERSION: i16 = 0;

@@ -37,17 +37,17 @@ impl Request {
         !matches!(self, Request::Produce { acks: 0, .. })
     }
 
-    /// The API that the request uses; `None` for FetchSnapshot, whose version a session does not negotiate.
-    pub fn api(&self) -> Option<Api> {
-        Some(match self {
+    /// The API that the request uses.
+    pub fn api(&self) -> Api {
+        match self {
             Request::ApiVersions => Api::ApiVersions,
             Request::Metadata { .. } => Api::Metadata,
             Request::InitProducerId => Api::InitProducerId,
             Request::Produce { .. } => Api::Produce,
             Request::Fetch { .. } => Api::Fetch,
             Request::Tail { .. } | Request::Earliest { .. } => Api::ListOffsets,
-            Request::FetchSnapshot { .. } => return None,
-        })
+            Request::FetchSnapshot { .. } => Api::FetchSnapshot,
+        }
     }
 }
 

@@ -18,7 +18,7 @@ use crate::protocol::{Api, Frame};
 
 /// Encodes a request.
 pub fn write(request: &Request, version: i16, correlation: i32, client: &str) -> Option<Frame> {
-    let api = request.api()?;
+    let api = request.api();
     if !is_usual(api, version) {
         return None;
     }

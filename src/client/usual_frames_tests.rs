@@ -30,7 +30,7 @@ fn requests_are_written_as_by_the_general_way() {
             2 => Request::Tail { topic, leader_epoch },
             _ => Request::Metadata { topic },
         };
-        let (least, most) = request.api().expect("an API").spoken();
+        let (least, most) = request.api().spoken();
         let version = least + prng.below((most - least + 1) as u64) as i16;
         if let Some(frame) = write(&request, version, 9, &client) {
             let general = encode_general(&request, version, 9, &client);

@@ -12,10 +12,9 @@ use uuid::Uuid;
 use crate::client::message::millis;
 use crate::client::quorum_info::AdminError;
 use crate::ids::{Listener, ReplicaKey};
-use crate::protocol::Frame;
 use crate::protocol::errors::NONE;
-use crate::protocol::maintenance::{self, MaintenanceApi};
 use crate::protocol::schema::{Shape, voters};
+use crate::protocol::{Api, Frame, codec};
 
 /// AddRaftVoter, RemoveRaftVoter, or UpdateFeatures for `kraft.version`.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -33,12 +32,11 @@ pub(crate) struct ChangeResponse {
 }
 
 impl ChangeRequest {
-    /// The API of the request, and its version.
-    pub(crate) fn api(&self) -> (MaintenanceApi, i16) {
+    pub(crate) fn api(&self) -> Api {
         match self {
-            ChangeRequest::Add { .. } => (MaintenanceApi::AddRaftVoter, 0),
-            ChangeRequest::Remove { .. } => (MaintenanceApi::RemoveRaftVoter, 0),
-            ChangeRequest::Upgrade { .. } => (MaintenanceApi::UpdateFeatures, 1),
+            ChangeRequest::Add { .. } => Api::AddRaftVoter,
+            ChangeRequest::Remove { .. } => Api::RemoveRaftVoter,
+            ChangeRequest::Upgrade { .. } => Api::UpdateFeatures,
         }
     }
 
@@ -46,7 +44,8 @@ impl ChangeRequest {
     pub(crate) fn encode(&self, cluster_id: Option<&str>, timeout: Duration) -> Frame {
         let text = |text: &str| StrBytes::from_string(text.to_owned());
         let directory = |key: &ReplicaKey| Uuid::from_bytes(key.directory.map_or([0; 16], |directory| directory.0));
-        let (api, version) = self.api();
+        let (api, client) = (self.api(), StrBytes::from_static_str(CLIENT_ID));
+        let version = api.spoken().1;
         match self {
             ChangeRequest::Add { key, listeners } => {
                 let listener = |Listener { name, endpoint }: &Listener| {
@@ -59,14 +58,14 @@ impl ChangeRequest {
                     .with_voter_id(key.id.as_i32())
                     .with_voter_directory_id(directory(key))
                     .with_listeners(listeners.iter().map(listener).collect());
-                api.encode_request(version, 0, CLIENT_ID, &body)
+                codec::encode_request(api, version, 0, &client, &body)
             }
             ChangeRequest::Remove { key } => {
                 let body = kafka::RemoveRaftVoterRequest::default()
                     .with_cluster_id(cluster_id.map(text))
                     .with_voter_id(key.id.as_i32())
                     .with_voter_directory_id(directory(key));
-                api.encode_request(version, 0, CLIENT_ID, &body)
+                codec::encode_request(api, version, 0, &client, &body)
             }
             &ChangeRequest::Upgrade { level, is_dry_run } => {
                 let update = kafka::update_features_request::FeatureUpdateKey::default()
@@ -76,7 +75,7 @@ impl ChangeRequest {
                     .with_timeout_ms(millis(timeout))
                     .with_feature_updates(vec![update])
                     .with_validate_only(is_dry_run);
-                api.encode_request(version, 0, CLIENT_ID, &body)
+                codec::encode_request(api, version, 0, &client, &body)
             }
         }
     }
@@ -101,7 +100,7 @@ impl ChangeRequest {
 
     fn decode<T: Decodable>(&self, shape: &Shape, frame: &Bytes) -> Result<T, AdminError> {
         let after_correlation = frame.slice(frame.len().min(4)..);
-        maintenance::decode_response(shape, self.api().1, after_correlation)
+        codec::decode_response(self.api(), shape, self.api().spoken().1, after_correlation)
             .map_err(|error| AdminError::Malformed(error.to_string().trim_end().to_owned()))
     }
 }

@@ -5,13 +5,11 @@ use std::time::Duration;
 use litemap::LiteMap;
 
 use crate::protocol::Api;
-use crate::protocol::maintenance::MaintenanceApi;
 
 /// Counts since the node started.
 #[derive(Clone, Debug, Default)]
 pub struct Metrics {
     requests: LiteMap<(Api, i16), u64>,
-    maintenance_requests: LiteMap<(MaintenanceApi, i16), u64>,
     limits: LiteMap<&'static str, u64>,
     commits: Histogram,
 }
@@ -20,10 +18,6 @@ impl Metrics {
     /// Counts an answered request with its error code.
     pub fn count_request(&mut self, api: Api, error: i16) {
         *self.requests.entry((api, error)).or_default() += 1;
-    }
-
-    pub(crate) fn count_maintenance_request(&mut self, api: MaintenanceApi, error: i16) {
-        *self.maintenance_requests.entry((api, error)).or_default() += 1;
     }
 
     /// Counts that this limit was reached.
@@ -39,11 +33,6 @@ impl Metrics {
     /// The answered requests, by API and error code.
     pub fn requests(&self) -> impl Iterator<Item = (Api, i16, u64)> {
         self.requests.iter().map(|(&(api, error), &count)| (api, error, count))
-    }
-
-    /// As [`Metrics::requests`], for the APIs that maintain a quorum.
-    pub(crate) fn maintenance_requests(&self) -> impl Iterator<Item = (MaintenanceApi, i16, u64)> {
-        self.maintenance_requests.iter().map(|(&(api, error), &count)| (api, error, count))
     }
 
     /// How often each limit was reached, by name.

@@ -28,7 +28,6 @@ use crate::node::inbound::InboundConnections;
 use crate::node::metrics::Metrics;
 use crate::node::node::kafka::KafkaGuard;
 use crate::node::node::loads::Loads;
-use crate::node::node::maintenance::MaintenanceCaller;
 use crate::node::node::plants::plant_bugs;
 use crate::node::node::voters::SentChanges;
 use crate::node::output::{Output, note_snapshot};
@@ -44,7 +43,6 @@ use crate::node::{Config, Input};
 use crate::plant::Plant;
 use crate::prng::Prng;
 use crate::protocol::codec::{RequestStart, client_id};
-use crate::protocol::maintenance::MaintenanceApi;
 use crate::protocol::{Api, ConnectionId};
 use crate::raft::step::{self, Effect};
 use crate::raft::{self, Destination, Features, Note, Replica, Ticket, TicketResponse};
@@ -99,7 +97,7 @@ enum Awaited {
     /// That to an UpdateRaftVoter.
     VoterUpdate(Caller),
     /// That to a FetchSnapshot or a change of voters.
-    Maintenance(MaintenanceCaller),
+    Maintenance(Caller),
 }
 
 impl Node {
@@ -211,11 +209,12 @@ impl Node {
         self.inbound.is_serving() && self.listeners.are_complete(&self.config, &self.replica.published())
     }
 
-    /// The arrival time and the API key of each unanswered request.
-    pub(crate) fn unanswered(&self) -> impl Iterator<Item = (Instant, i16)> {
+    /// The arrival time and the API of each unanswered request.
+    pub(crate) fn unanswered(&self) -> impl Iterator<Item = (Instant, Api)> {
         self.waiting.iter().map(|(_, request)| match &request.awaited {
-            Awaited::Response(caller, _) | Awaited::VoterUpdate(caller) => (request.since, caller.api.key()),
-            Awaited::Maintenance(caller) => (request.since, caller.api.key()),
+            Awaited::Response(caller, _) | Awaited::VoterUpdate(caller) | Awaited::Maintenance(caller) => {
+                (request.since, caller.api)
+            }
         })
     }
 
@@ -272,11 +271,6 @@ impl Node {
         if !self.inbound.accepts_frame(connection, out) {
             return;
         }
-        if let Ok(start) = RequestStart::parse(frame)
-            && let Some(api) = MaintenanceApi::find(start.key)
-        {
-            return self.on_maintenance(now, connection, frame, api, start, out);
-        }
         let (api, RequestStart { version, correlation, .. }) = match supported(frame) {
             Ok(supported) => supported,
             Err(why) => return self.hang_up(connection, frame, &why, out),
@@ -286,6 +280,9 @@ impl Node {
         if !api.offer().serves(version) {
             let frame = api::unknown_api_versions(correlation);
             return self.reply(caller, OutgoingResponse::Frame(frame, errors::UNSUPPORTED_VERSION), out);
+        }
+        if api.is_maintenance() {
+            return self.on_maintenance(now, caller, frame, out);
         }
         let ticket = self.next_ticket;
         let Node { config, names, replica, listeners, applied, prng, .. } = self;

@@ -66,7 +66,19 @@ pub(crate) fn client_id_bytes(frame: &[u8]) -> &[u8] {
 
 /// Decodes the body of a request frame with this API and a supported version.
 pub fn decode_request<T: Decodable>(api: Api, shape: &Shape, version: i16, frame: &Bytes) -> Result<T, DecodeError> {
-    Header::of_request(api, version).decode_request(shape, version, frame)
+    let mut fields = Fields { rest: frame };
+    if skip_client_id(&mut fields).is_none() {
+        return Err(DecodeError::new(0, "request header", "a client id", "other bytes"));
+    }
+    let mut rest = frame.slice(frame.len() - fields.rest.len()..);
+    if Header::of_request(api, version) == Header::Tagged {
+        skip_tagged_fields(&mut rest)?;
+    }
+    // Like Kafka, the node ignores bytes after the request. librdkafka adds three when it asks for all topics,
+    // from its version 2.1 on (its issue 5049).
+    let start = frame.len() - rest.len();
+    shape.check_start(version, &rest).map_err(|error| DecodeError { at: start + error.at, ..error })?;
+    decode_checked(version, rest, start)
 }
 
 /// Skips the header of a request up to its tagged fields. The client id is null, or text in any encoding.
@@ -94,11 +106,17 @@ pub fn decode_response_frame<T: Decodable>(
 }
 
 /// Decodes the body of a response frame. `rest` begins after the correlation id.
-pub fn decode_response<T: Decodable>(api: Api, shape: &Shape, version: i16, rest: Bytes) -> Result<T, DecodeError> {
+pub fn decode_response<T: Decodable>(api: Api, shape: &Shape, version: i16, mut rest: Bytes) -> Result<T, DecodeError> {
     // A broker that does not know the version of an ApiVersions request answers in the format of version 0. (KIP-511.)
     let is_refused = api == Api::ApiVersions && rest.starts_with(&UNSUPPORTED_VERSION.to_be_bytes());
     let version = if is_refused { 0 } else { version };
-    Header::of_response(api, version).decode_response(shape, version, rest)
+    let length = rest.len();
+    if Header::of_response(api, version) == Header::Tagged {
+        skip_tagged_fields(&mut rest)?;
+    }
+    let start = length - rest.len();
+    shape.check(version, &rest).map_err(|error| DecodeError { at: start + error.at, ..error })?;
+    decode_checked(version, rest, start)
 }
 
 /// Encodes a request.
@@ -113,7 +131,7 @@ pub fn begin_request(api: Api, version: i16, correlation: i32, client: &str) -> 
     begin_request_with_records(api, version, correlation, client, 0)
 }
 
-/// The same with room for `record_bytes` more.
+/// The header of a request, with room for a small body and `record_bytes` more.
 pub(crate) fn begin_request_with_records(
     api: Api,
     version: i16,
@@ -121,13 +139,24 @@ pub(crate) fn begin_request_with_records(
     client: &str,
     record_bytes: usize,
 ) -> BytesMut {
-    let start = RequestStart { key: api.key(), version, correlation };
-    Header::of_request(api, version).begin_request(start, client, record_bytes)
+    let mut buffer = BytesMut::with_capacity(SMALL_FRAME_BYTES + record_bytes);
+    buffer.put_i32(0); // The length, which `sealed` writes.
+    buffer.put_i16(api.key());
+    buffer.put_i16(version);
+    buffer.put_i32(correlation);
+    buffer.put_i16(i16::try_from(client.len()).expect("invariant: a client id is below 32 KiB"));
+    buffer.put_slice(client.as_bytes());
+    if Header::of_request(api, version) == Header::Tagged {
+        buffer.put_u8(0);
+    }
+    buffer
 }
 
 /// Encodes a response.
 pub fn encode_response<T: Encodable>(api: Api, version: i16, correlation: i32, body: &T) -> Frame {
-    Header::of_response(api, version).encode_response(version, correlation, body)
+    let mut buffer = Header::of_response(api, version).begin_response(correlation, SMALL_FRAME_BYTES);
+    body.encode(&mut buffer, version).expect("invariant: a response is built for its version");
+    Frame::of(sealed(buffer, 0))
 }
 
 /// The header of a response with tagged fields, in a buffer for a frame of `frame_bytes`.
@@ -150,56 +179,6 @@ impl Header {
     /// The header of a response of this API and version.
     pub fn of_response(api: Api, version: i16) -> Header {
         if api == Api::ApiVersions { Header::Plain } else { Header::of_request(api, version) }
-    }
-
-    /// As [`decode_request`].
-    pub fn decode_request<T: Decodable>(self, shape: &Shape, version: i16, frame: &Bytes) -> Result<T, DecodeError> {
-        let mut fields = Fields { rest: frame };
-        if skip_client_id(&mut fields).is_none() {
-            return Err(DecodeError::new(0, "request header", "a client id", "other bytes"));
-        }
-        let mut rest = frame.slice(frame.len() - fields.rest.len()..);
-        if self == Header::Tagged {
-            skip_tagged_fields(&mut rest)?;
-        }
-        // Like Kafka, the node ignores bytes after the request. librdkafka adds three when it asks for all topics,
-        // from its version 2.1 on (its issue 5049).
-        let start = frame.len() - rest.len();
-        shape.check_start(version, &rest).map_err(|error| DecodeError { at: start + error.at, ..error })?;
-        decode_checked(version, rest, start)
-    }
-
-    /// As [`decode_response`].
-    pub fn decode_response<T: Decodable>(self, shape: &Shape, version: i16, mut rest: Bytes) -> Result<T, DecodeError> {
-        let length = rest.len();
-        if self == Header::Tagged {
-            skip_tagged_fields(&mut rest)?;
-        }
-        let start = length - rest.len();
-        shape.check(version, &rest).map_err(|error| DecodeError { at: start + error.at, ..error })?;
-        decode_checked(version, rest, start)
-    }
-
-    /// As [`begin_request_with_records`].
-    pub fn begin_request(self, start: RequestStart, client: &str, record_bytes: usize) -> BytesMut {
-        let mut buffer = BytesMut::with_capacity(SMALL_FRAME_BYTES + record_bytes);
-        buffer.put_i32(0); // The length, which `sealed` writes.
-        buffer.put_i16(start.key);
-        buffer.put_i16(start.version);
-        buffer.put_i32(start.correlation);
-        buffer.put_i16(i16::try_from(client.len()).expect("invariant: a client id is below 32 KiB"));
-        buffer.put_slice(client.as_bytes());
-        if self == Header::Tagged {
-            buffer.put_u8(0);
-        }
-        buffer
-    }
-
-    /// As [`encode_response`].
-    pub fn encode_response<T: Encodable>(self, version: i16, correlation: i32, body: &T) -> Frame {
-        let mut buffer = self.begin_response(correlation, SMALL_FRAME_BYTES);
-        body.encode(&mut buffer, version).expect("invariant: a response is built for its version");
-        Frame::of(sealed(buffer, 0))
     }
 
     /// The header of a response, in a buffer for a frame of `frame_bytes`.

@@ -14,8 +14,7 @@ use std::collections::VecDeque;
 use kafka_protocol::messages::ApiVersionsResponse;
 
 use crate::protocol::Frame;
-use crate::protocol::maintenance::{KRAFT_VERSION, MaintenanceApi};
-use crate::protocol::versions::{Api, highest_common};
+use crate::protocol::versions::{Api, KRAFT_VERSION, highest_common};
 
 /// A connection that another host has opened.
 #[derive(Debug)]
@@ -128,7 +127,10 @@ pub struct Common {
     fetch: Option<i16>,
     update_raft_voter: Option<i16>,
     describe_quorum: Option<i16>,
-    maintenance: [Option<i16>; MaintenanceApi::ALL.len()],
+    update_features: Option<i16>,
+    fetch_snapshot: Option<i16>,
+    add_raft_voter: Option<i16>,
+    remove_raft_voter: Option<i16>,
     /// The range of `kraft.version` that the other node supports.
     pub(crate) kraft_versions: (i16, i16),
 }
@@ -136,11 +138,10 @@ pub struct Common {
 impl Common {
     /// The common versions with the sender of this response.
     pub fn of(theirs: &ApiVersionsResponse) -> Common {
-        let by_key = |key: i16, ours: (i16, i16)| {
-            let range = theirs.api_keys.iter().find(|range| range.api_key == key)?;
-            highest_common(ours, (range.min_version, range.max_version))
+        let common = |api: Api, served_from: i16| {
+            let range = theirs.api_keys.iter().find(|range| range.api_key == api.key())?;
+            highest_common((served_from, api.offer().max), (range.min_version, range.max_version))
         };
-        let common = |api: Api, served_from: i16| by_key(api.key(), (served_from, api.offer().max));
         let feature = theirs.supported_features.iter().find(|feature| &*feature.name == KRAFT_VERSION);
         Common {
             vote: common(Api::Vote, 0),
@@ -149,14 +150,12 @@ impl Common {
             fetch: common(Api::Fetch, REPLICA_FETCH_VERSION_MIN),
             update_raft_voter: common(Api::UpdateRaftVoter, 0),
             describe_quorum: common(Api::DescribeQuorum, LISTENERS_VERSION_MIN),
-            maintenance: MaintenanceApi::ALL.map(|api| by_key(api.key(), api.versions())),
+            update_features: common(Api::UpdateFeatures, 0),
+            fetch_snapshot: common(Api::FetchSnapshot, 0),
+            add_raft_voter: common(Api::AddRaftVoter, 0),
+            remove_raft_voter: common(Api::RemoveRaftVoter, 0),
             kraft_versions: feature.map_or((0, 0), |feature| (feature.min_version, feature.max_version)),
         }
-    }
-
-    /// As [`Common::version`].
-    pub(crate) fn maintenance_version(&self, api: MaintenanceApi) -> Option<i16> {
-        self.maintenance[MaintenanceApi::ALL.iter().position(|known| *known == api)?]
     }
 
     /// The common version of an API, if there is one.
@@ -168,6 +167,10 @@ impl Common {
             Api::Fetch => self.fetch,
             Api::UpdateRaftVoter => self.update_raft_voter,
             Api::DescribeQuorum => self.describe_quorum,
+            Api::UpdateFeatures => self.update_features,
+            Api::FetchSnapshot => self.fetch_snapshot,
+            Api::AddRaftVoter => self.add_raft_voter,
+            Api::RemoveRaftVoter => self.remove_raft_voter,
             _ => None,
         }
     }

@@ -14,7 +14,6 @@ pub(crate) mod errors;
 pub(crate) mod fetch_writer;
 pub(crate) mod fields;
 pub(crate) mod frame;
-pub(crate) mod maintenance;
 pub(crate) mod old_voters;
 pub(crate) mod schema;
 pub(crate) mod software;

@@ -15,7 +15,6 @@ use kafka_protocol::messages::api_versions_response::ApiVersion;
 
 use crate::protocol::codec::{self, RequestStart};
 use crate::protocol::errors::UNSUPPORTED_VERSION;
-use crate::protocol::maintenance::with_maintenance_apis;
 use crate::protocol::versions::OFFERS;
 use crate::protocol::{Api, Frame};
 
@@ -26,7 +25,7 @@ pub fn api_versions(request: &[u8], fetch_version: i16) -> Option<Frame> {
         let range = ApiVersion::default().with_api_key(offer.api.key()).with_min_version(offer.min);
         range.with_max_version(newest(offer.api, fetch_version))
     });
-    let response = ApiVersionsResponse::default().with_api_keys(with_maintenance_apis(ranges));
+    let response = ApiVersionsResponse::default().with_api_keys(ranges.collect());
     // KIP-511: the response to an unknown version has the format of version 0.
     let (version, response) = match asked.version <= newest(Api::ApiVersions, fetch_version) {
         true => (asked.version, response),

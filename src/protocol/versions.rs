@@ -38,8 +38,16 @@ pub enum Api {
     EndQuorumEpoch = 54,
     /// Tools ask for the progress of the replicas.
     DescribeQuorum = 55,
+    /// Tools raise `kraft.version` from 0 to 1.
+    UpdateFeatures = 57,
+    /// Replicas and clients read a snapshot (KIP-630).
+    FetchSnapshot = 59,
     /// Tools ask for the members of the cluster.
     DescribeCluster = 60,
+    /// An observer becomes a voter (KIP-853).
+    AddRaftVoter = 80,
+    /// A voter becomes an observer (KIP-853).
+    RemoveRaftVoter = 81,
     /// Voters report their listeners to the leader (KIP-853).
     UpdateRaftVoter = 82,
 }
@@ -77,7 +85,7 @@ impl Offer {
 }
 
 impl Api {
-    /// The APIs that a producer or a consumer uses.
+    /// The APIs whose versions a producer or a consumer negotiates.
     pub const OF_SESSIONS: [Api; 6] =
         [Api::Produce, Api::Fetch, Api::ListOffsets, Api::Metadata, Api::ApiVersions, Api::InitProducerId];
 
@@ -89,6 +97,16 @@ impl Api {
     /// The API with this key, if it is supported.
     pub fn find(key: i16) -> Option<Api> {
         OFFERS.iter().map(|offer| offer.api).find(|api| api.key() == key)
+    }
+
+    /// Whether the API adds or removes a voter, or upgrades `kraft.version`.
+    pub fn changes_voters(self) -> bool {
+        matches!(self, Api::AddRaftVoter | Api::RemoveRaftVoter | Api::UpdateFeatures)
+    }
+
+    /// Whether the API maintains the quorum: it copies a snapshot, or changes the voters.
+    pub fn is_maintenance(self) -> bool {
+        self == Api::FetchSnapshot || self.changes_voters()
     }
 
     /// The supported versions of the API.
@@ -124,6 +142,9 @@ pub fn highest_common(ours: (i16, i16), theirs: (i16, i16)) -> Option<i16> {
     let highest = ours.1.min(theirs.1);
     (highest >= ours.0.max(theirs.0)).then_some(highest)
 }
+
+/// The feature that says whether voters can change.
+pub(crate) const KRAFT_VERSION: &str = "kraft.version";
 
 /// The supported APIs, in the order of their keys. The APIs for joining groups, committing their offsets, transactions
 /// and telemetry are missing on purpose, because clients use these features if the APIs are listed.
@@ -279,6 +300,30 @@ pub const OFFERS: &[Offer] = &[
         spoken: Some((0, 2)),
     },
     Offer {
+        api: Api::UpdateFeatures,
+        name: "UpdateFeatures",
+        min: 0,
+        max: 2,
+        served_from: 0,
+        flexible_from: 0,
+        min_reason: "the first version",
+        max_reason: "2 has no result for each feature, the newest there is",
+        // 1 has the dry run.
+        spoken: Some((1, 1)),
+    },
+    Offer {
+        api: Api::FetchSnapshot,
+        name: "FetchSnapshot",
+        min: 0,
+        max: 1,
+        served_from: 0,
+        flexible_from: 0,
+        min_reason: "the first version",
+        max_reason: "1 carries directory ids and endpoints (KIP-853), the newest there is",
+        // Every node that offers a snapshot serves 0, so a session does not negotiate this API.
+        spoken: Some((0, 0)),
+    },
+    Offer {
         api: Api::DescribeCluster,
         name: "DescribeCluster",
         min: 0,
@@ -289,6 +334,28 @@ pub const OFFERS: &[Offer] = &[
         max_reason: "2 asks for fenced brokers, of which there are none; the newest there is",
         // 1 has the endpoint type. 2 is about fenced brokers, which no tool shows.
         spoken: Some((0, 1)),
+    },
+    Offer {
+        api: Api::AddRaftVoter,
+        name: "AddRaftVoter",
+        min: 0,
+        max: 1,
+        served_from: 0,
+        flexible_from: 0,
+        min_reason: "the first version",
+        max_reason: "1 can be answered before the commit, the newest there is",
+        spoken: Some((0, 0)),
+    },
+    Offer {
+        api: Api::RemoveRaftVoter,
+        name: "RemoveRaftVoter",
+        min: 0,
+        max: 0,
+        served_from: 0,
+        flexible_from: 0,
+        min_reason: "the first version",
+        max_reason: "the newest there is",
+        spoken: Some((0, 0)),
     },
     Offer {
         api: Api::UpdateRaftVoter,

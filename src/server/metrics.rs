@@ -200,9 +200,7 @@ impl Watched<'_> {
         self.histograms(&mut page);
         let metrics = self.node.metrics();
         page.family("kraftbed_requests_total", "counter", "Answered requests by API and Kafka's error code");
-        let requests = metrics.requests().map(|(api, error, count)| (api.offer().name, error, count));
-        let maintenance = metrics.maintenance_requests().map(|(api, error, count)| (api.name(), error, count));
-        for (api, error, count) in requests.chain(maintenance) {
+        for (api, error, count) in metrics.requests() {
             page.sample("kraftbed_requests_total", &[("api", &api), ("error", &error)], count);
         }
         page.family("kraftbed_limit_hits_total", "counter", "How often a limit was hit");

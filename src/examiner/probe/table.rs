@@ -11,7 +11,6 @@ use kafka_protocol::protocol::{Decodable, Encodable, HeaderVersion, StrBytes};
 use crate::client::voter_changes::ChangeRequest;
 use crate::examiner::probe::{Ending, Probe};
 use crate::examiner::truth::Truth;
-use crate::protocol::maintenance::MaintenanceApi;
 use crate::protocol::{Api, Frame, codec};
 
 /// Collects the probes.
@@ -53,7 +52,7 @@ impl Table<'_> {
         body: &FetchSnapshotRequest,
         is_right: impl Fn(&FetchSnapshotResponse) -> bool + 'static,
     ) {
-        let frame = MaintenanceApi::FetchSnapshot.encode_request(version, self.correlation, "prober", body);
+        let frame = codec::encode_request(Api::FetchSnapshot, version, self.correlation, &"prober".into(), body);
         self.add((node, question, Duration::ZERO), frame, version, is_right);
     }
 

@@ -24,10 +24,8 @@ use crate::examiner::probe::table::{Table, all, one_is};
 use crate::examiner::truth::Truth;
 use crate::protocol::Api;
 use crate::protocol::errors::*;
-use crate::protocol::maintenance::MaintenanceApi;
 use crate::protocol::special::{EARLIEST_LOCAL, LATEST, LATEST_TIERED, NEWEST};
 use crate::protocol::versions::OFFERS;
-use crate::sort::Sort;
 
 /// Adds the probes for one node.
 pub(super) fn ask(table: &mut Table<'_>, node: usize) {
@@ -191,11 +189,7 @@ fn offers(table: &mut Table<'_>, node: usize) {
 
 /// The key and the range of versions of every API, in the order of the keys.
 fn all_offers() -> Vec<(i16, i16, i16)> {
-    let maintenance = MaintenanceApi::ALL.map(|api| (api.key(), api.versions().0, api.versions().1));
-    let mut all: Vec<_> =
-        OFFERS.iter().map(|offer| (offer.api.key(), offer.min, offer.max)).chain(maintenance).collect();
-    all.sort_stable();
-    all
+    OFFERS.iter().map(|offer| (offer.api.key(), offer.min, offer.max)).collect()
 }
 
 /// The error of a follower, with the leader and its epoch if the version is one of those that have them.

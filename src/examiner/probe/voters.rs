@@ -13,7 +13,7 @@ use crate::examiner::truth::Truth;
 use crate::ids::{DirectoryId, Endpoint, Listener, ReplicaId, ReplicaKey};
 use crate::protocol::Api;
 use crate::protocol::errors::*;
-use crate::protocol::maintenance::KRAFT_VERSION;
+use crate::protocol::versions::KRAFT_VERSION;
 
 /// Adds the probes for one node. Only one node besides the leader gets a change, because each forwards it on a further connection.
 pub(super) fn ask(table: &mut Table<'_>, node: usize) {

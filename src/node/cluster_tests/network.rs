@@ -14,7 +14,6 @@ use crate::node::cluster_tests::Stage;
 use crate::node::cluster_tests::voters::{outcome_words, update_words};
 use crate::node::output::{Output, Purpose};
 use crate::protocol::codec::encode_request;
-use crate::protocol::maintenance::MaintenanceApi;
 use crate::protocol::{Api, ConnectionId};
 use crate::raft::message::VoterChange;
 use crate::raft::{Conflict, Note, SnapshotNote, VoterNote};
@@ -27,7 +26,7 @@ pub(super) struct Network {
     /// Groups of nodes that reach no other node.
     pub isolated: Vec<BTreeSet<u32>>,
     /// The connections with a request to change the voters.
-    pub changes: BTreeMap<ConnectionId, MaintenanceApi>,
+    pub changes: BTreeMap<ConnectionId, Api>,
     /// A connection on which a request arrives later.
     pub kept: Option<ConnectionId>,
     /// The connection of the last UpdateRaftVoter of a script.

@@ -9,7 +9,6 @@ use crate::node::cluster_tests::{Outcome, Stage, listener};
 use crate::node::peer::listener_calls::ListenerRequest;
 use crate::node::wire::names::Names;
 use crate::node::wire::voter_changes::{api_of, read_response, write_request};
-use crate::protocol::maintenance::MaintenanceApi;
 use crate::protocol::{Api, ConnectionId, codec, schema};
 use crate::raft::message::VoterChange;
 use crate::raft::{VoterNote, VoterSet};
@@ -110,7 +109,7 @@ pub(super) fn update_words(frame: &Bytes) -> String {
 }
 
 /// The line of a response to a change.
-pub(super) fn outcome_words(api: MaintenanceApi, frame: &Bytes) -> String {
+pub(super) fn outcome_words(api: Api, frame: &Bytes) -> String {
     match read_response(api, 0, frame.slice(4..)).expect("a response") {
         outcome if outcome.error == 0 => format!("answers {api}: done"),
         outcome => format!("answers {api} with error {}: {}", outcome.error, outcome.message),

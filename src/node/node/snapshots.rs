@@ -5,10 +5,9 @@ use bytes::Bytes;
 use crate::log::SnapshotId;
 use crate::log::snapshot::Snapshot;
 use crate::node::connection_limiter::RequestSource;
-use crate::node::node::maintenance::MaintenanceCaller;
 use crate::node::node::{Awaited, Node};
 use crate::node::output::{Output, note_snapshot};
-use crate::node::serve::exchange::quorum_endpoint;
+use crate::node::serve::exchange::{Caller, quorum_endpoint};
 use crate::node::wire::fetch_snapshot;
 use crate::plant::Plant;
 use crate::raft::message::FetchSnapshotResponse;
@@ -21,7 +20,7 @@ impl Node {
     pub(super) fn on_fetch_snapshot(
         &mut self,
         now: Now,
-        caller: MaintenanceCaller,
+        caller: Caller,
         frame: &Bytes,
         out: &mut Vec<Output>,
     ) -> Result<(), DecodeError> {

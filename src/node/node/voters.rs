@@ -7,7 +7,6 @@ use bytes::Bytes;
 
 use crate::ids::ReplicaKey;
 use crate::node::connection_limiter::RequestSource;
-use crate::node::node::maintenance::MaintenanceCaller;
 use crate::node::node::{Awaited, Node};
 use crate::node::output::{Output, note_voters};
 use crate::node::peer::listeners::PAUSE_MIN;
@@ -46,7 +45,7 @@ impl Node {
     pub(super) fn on_voter_change(
         &mut self,
         now: Now,
-        caller: MaintenanceCaller,
+        caller: Caller,
         frame: &Bytes,
         out: &mut Vec<Output>,
     ) -> Result<(), DecodeError> {

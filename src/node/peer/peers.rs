@@ -33,7 +33,6 @@ use crate::node::wire::translate;
 use crate::node::wire::{answers, fetch_snapshot, log_tag, voter_changes};
 use crate::protocol::connection::{Common, Outbound};
 use crate::protocol::errors::UNSUPPORTED_VERSION;
-use crate::protocol::maintenance::MaintenanceApi;
 use crate::protocol::{Api, ConnectionId, Frame, codec, schema};
 use crate::raft::message::{
     ChangeOutcome, FetchSnapshotRequest, FetchSnapshotResponse, ProbeAnswer, ResponseBody, VoterChange,
@@ -453,11 +452,11 @@ impl Body {
                 Some((version, call.encode_for(version, correlation, offered, names)))
             }
             Body::Change(change) => {
-                let version = common.maintenance_version(voter_changes::api_of(change)?)?;
+                let version = common.version(voter_changes::api_of(change)?)?;
                 Some((version, voter_changes::write_request(change, version, correlation, names)?))
             }
             Body::Snapshot(_, request) => {
-                let version = common.maintenance_version(MaintenanceApi::FetchSnapshot)?;
+                let version = common.version(Api::FetchSnapshot)?;
                 Some((version, fetch_snapshot::write_request(request, version, correlation, names)))
             }
         }

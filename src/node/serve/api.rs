@@ -27,8 +27,7 @@ use crate::node::wire::translate;
 use crate::node::wire::translate::{Fetcher, Refused};
 use crate::plant::Plant;
 use crate::prng::Prng;
-use crate::protocol::maintenance::{KRAFT_VERSION, with_maintenance_apis};
-use crate::protocol::versions::OFFERS;
+use crate::protocol::versions::{KRAFT_VERSION, OFFERS};
 use crate::protocol::{Api, Frame, Software, codec, schema};
 use crate::raft::step::Input;
 use crate::raft::{LinkId, Request, Response, Ticket, TicketResponse};
@@ -85,6 +84,9 @@ pub(crate) fn serve(
         Api::DescribeQuorum => Ok(describe::quorum(cx, &cx.decode(&schema::DESCRIBE_QUORUM_REQUEST, frame)?)),
         Api::DescribeCluster => Ok(describe::cluster(cx, &cx.decode(&schema::DESCRIBE_CLUSTER_REQUEST, frame)?)),
         Api::UpdateRaftVoter => Ok(describe::update_voter(cx, &cx.decode(&schema::UPDATE_RAFT_VOTER_REQUEST, frame)?)),
+        Api::UpdateFeatures | Api::FetchSnapshot | Api::AddRaftVoter | Api::RemoveRaftVoter => {
+            unreachable!("`Node::on_maintenance` handles {}", cx.caller.api)
+        }
     }
 }
 
@@ -119,7 +121,7 @@ fn offered(cx: &Context<'_>) -> ApiVersionsResponse {
         let range = ApiVersion::default().with_api_key(offer.api.key());
         range.with_min_version(offer.min).with_max_version(offer.max)
     });
-    let mut response = ApiVersionsResponse::default().with_api_keys(with_maintenance_apis(ranges));
+    let mut response = ApiVersionsResponse::default().with_api_keys(ranges.collect());
     let name = || translate::text(KRAFT_VERSION);
     // KAFKA-17011: clients of version 3 fail on a range that begins at 0.
     let from = if cx.config.raft.plants.contains(Plant::FeatureRangeInV3) { 3 } else { 4 };

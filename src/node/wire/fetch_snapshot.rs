@@ -11,9 +11,8 @@ use crate::node::wire::answers::{check_place, only};
 use crate::node::wire::names::Names;
 use crate::node::wire::translate::{directory_or_nil, id_or_none, replica, text};
 use crate::protocol::errors::{POSITION_OUT_OF_RANGE, SNAPSHOT_NOT_FOUND};
-use crate::protocol::maintenance::{self, MaintenanceApi};
 use crate::protocol::schema::snapshots::{FETCH_SNAPSHOT_REQUEST, FETCH_SNAPSHOT_RESPONSE};
-use crate::protocol::{Frame, errors};
+use crate::protocol::{Api, Frame, codec, errors};
 use crate::raft::ErrorCode;
 use crate::raft::message::{FetchSnapshotRequest, FetchSnapshotResponse, SnapshotChunk};
 use crate::record::DecodeError;
@@ -29,7 +28,7 @@ pub(crate) struct Refused {
 impl Refused {
     /// The response that refuses the request.
     pub fn encode(&self, version: i16, correlation: i32) -> Frame {
-        maintenance::encode_response(version, correlation, &self.response)
+        codec::encode_response(Api::FetchSnapshot, version, correlation, &self.response)
     }
 }
 
@@ -48,7 +47,7 @@ pub(crate) fn write_request(request: &FetchSnapshotRequest, version: i16, correl
         .with_replica_id(id_or_none(request.replica))
         .with_max_bytes(i32::try_from(request.max_bytes).unwrap_or(i32::MAX))
         .with_topics(vec![topic]);
-    MaintenanceApi::FetchSnapshot.encode_request(version, correlation, &names.client, &body)
+    codec::encode_request(Api::FetchSnapshot, version, correlation, &names.client, &body)
 }
 
 /// Decodes a request, and checks its cluster and its partition.
@@ -57,7 +56,8 @@ pub(crate) fn read_request(
     version: i16,
     names: &Names,
 ) -> Result<Result<FetchSnapshotRequest, Refused>, DecodeError> {
-    let body: wire::FetchSnapshotRequest = maintenance::decode_request(&FETCH_SNAPSHOT_REQUEST, version, frame)?;
+    let body: wire::FetchSnapshotRequest =
+        codec::decode_request(Api::FetchSnapshot, &FETCH_SNAPSHOT_REQUEST, version, frame)?;
     let refuse =
         |error| Ok(Err(Refused { error, response: wire::FetchSnapshotResponse::default().with_error_code(error) }));
     if body.cluster_id.is_some_and(|named| named != names.cluster) {
@@ -106,7 +106,7 @@ pub(crate) fn write_response(response: &FetchSnapshotResponse, version: i16, cor
     let mut body = wire::FetchSnapshotResponse::default().with_topics(vec![topic]).with_node_endpoints(endpoints);
     let log = response.log.map(|id| (OWN_TAG.into(), Bytes::copy_from_slice(&id.0.to_be_bytes())));
     body.unknown_tagged_fields.extend(log);
-    maintenance::encode_response(version, correlation, &body)
+    codec::encode_response(Api::FetchSnapshot, version, correlation, &body)
 }
 
 /// Decodes the response to a request that was sent in epoch `asked_in`. `rest` begins after the correlation id.
@@ -116,7 +116,8 @@ pub(crate) fn read_response(
     asked_in: Epoch,
     names: &Names,
 ) -> Result<FetchSnapshotResponse, DecodeError> {
-    let body: wire::FetchSnapshotResponse = maintenance::decode_response(&FETCH_SNAPSHOT_RESPONSE, version, rest)?;
+    let body: wire::FetchSnapshotResponse =
+        codec::decode_response(Api::FetchSnapshot, &FETCH_SNAPSHOT_RESPONSE, version, rest)?;
     if body.error_code != errors::NONE {
         let (error, chunk) = (ErrorCode::from_code(body.error_code), SnapshotChunk::None);
         return Ok(FetchSnapshotResponse { error, epoch: asked_in, leader: None, endpoint: None, chunk, log: None });

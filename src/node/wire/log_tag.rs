@@ -47,12 +47,13 @@ pub(super) fn take(fields: &mut Fields<'_>) -> Option<Option<LogIdentity>> {
     Some(Some(if is_final { LogIdentity::Final(id) } else { LogIdentity::Tentative(id) }))
 }
 
-/// A request from the tagged fields of its header on; `None` if its version has none.
+/// A request from the tagged fields of its header on; `None` if its version has none, or its API carries no identity.
 fn header_tags(frame: &[u8]) -> Option<Fields<'_>> {
     let start = RequestStart::parse(frame).ok()?;
     let mut fields = Fields { rest: frame };
     codec::skip_client_id(&mut fields)?;
-    Api::find(start.key)?.offer().is_flexible(start.version).then_some(fields)
+    let api = Api::find(start.key).filter(|api| !api.is_maintenance())?;
+    api.offer().is_flexible(start.version).then_some(fields)
 }
 
 const ONE_FIELD: u8 = 1;

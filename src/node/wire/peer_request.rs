@@ -12,7 +12,6 @@ use crate::node::wire::replica_fetch;
 use crate::node::wire::translate::{self, Fetcher};
 use crate::protocol::codec::RequestStart;
 use crate::protocol::fields::Fields;
-use crate::protocol::maintenance::api_name;
 use crate::protocol::{Api, codec, schema};
 use crate::raft::{Request, Response};
 
@@ -84,6 +83,6 @@ pub(crate) fn answer(known: Option<&Endpoint>, frame: &Bytes, asked: &PeerReques
 /// The API, version and correlation id of a request frame, in the form `Fetch v17#5`.
 pub fn describe(frame: &[u8]) -> Option<String> {
     let start = RequestStart::parse(frame).ok()?;
-    let api = api_name(start.key)?;
+    let api = Api::find(start.key)?;
     Some(format!("{api} v{}#{}", start.version, start.correlation))
 }

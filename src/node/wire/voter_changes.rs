@@ -16,9 +16,9 @@ use uuid::Uuid;
 use crate::ids::{Listener, ReplicaKey};
 use crate::node::wire::names::Names;
 use crate::node::wire::translate::{directory_or_nil, listener, replica, text};
-use crate::protocol::maintenance::{self, KRAFT_VERSION, MaintenanceApi};
 use crate::protocol::schema::voters as shapes;
-use crate::protocol::{Frame, codec, errors};
+use crate::protocol::versions::KRAFT_VERSION;
+use crate::protocol::{Api, Frame, codec, errors};
 use crate::raft::message::{ChangeError, ChangeOutcome, VoterChange};
 use crate::record::DecodeError;
 
@@ -26,24 +26,24 @@ use crate::record::DecodeError;
 pub(crate) const LISTENERS_MAX: usize = 100;
 
 /// The API of a change; `None` for an update, which is a request about listeners.
-pub(crate) fn api_of(change: &VoterChange) -> Option<MaintenanceApi> {
+pub(crate) fn api_of(change: &VoterChange) -> Option<Api> {
     match change {
-        VoterChange::Add { .. } => Some(MaintenanceApi::AddRaftVoter),
-        VoterChange::Remove { .. } => Some(MaintenanceApi::RemoveRaftVoter),
-        VoterChange::Upgrade { .. } => Some(MaintenanceApi::UpdateFeatures),
+        VoterChange::Add { .. } => Some(Api::AddRaftVoter),
+        VoterChange::Remove { .. } => Some(Api::RemoveRaftVoter),
+        VoterChange::Upgrade { .. } => Some(Api::UpdateFeatures),
         VoterChange::Update { .. } => None,
     }
 }
 
 /// Decodes a request, and makes the checks that need no replica.
 pub(crate) fn read_request(
-    api: MaintenanceApi,
+    api: Api,
     version: i16,
     frame: &Bytes,
     names: &Names,
 ) -> Result<Result<VoterChange, ChangeOutcome>, DecodeError> {
     Ok(match api {
-        MaintenanceApi::AddRaftVoter => {
+        Api::AddRaftVoter => {
             let (frame, waits_for_commit) = match (version, &frame[..]) {
                 (0, _) => (frame.clone(), true),
                 (_, [start @ .., waits @ (0 | 1), 0]) => ([start, &[0]].concat().into(), *waits == 1),
@@ -56,21 +56,19 @@ pub(crate) fn read_request(
                     ));
                 }
             };
-            let asked: AddRaftVoterRequest = maintenance::decode_request(&shapes::ADD_RAFT_VOTER_REQUEST, 0, &frame)?;
+            let asked: AddRaftVoterRequest = codec::decode_request(api, &shapes::ADD_RAFT_VOTER_REQUEST, 0, &frame)?;
             let listeners = Vec::from_iter(asked.listeners.iter().map(|at| listener(&at.name, &at.host, at.port)));
             voter(asked.cluster_id, asked.voter_id, asked.voter_directory_id, names)
                 .and_then(|key| add(key, listeners, waits_for_commit))
         }
-        MaintenanceApi::RemoveRaftVoter => {
+        Api::RemoveRaftVoter => {
             let asked: RemoveRaftVoterRequest =
-                maintenance::decode_request(&shapes::REMOVE_RAFT_VOTER_REQUEST, 0, frame)?;
+                codec::decode_request(api, &shapes::REMOVE_RAFT_VOTER_REQUEST, 0, frame)?;
             voter(asked.cluster_id, asked.voter_id, asked.voter_directory_id, names)
                 .map(|key| VoterChange::Remove { key })
         }
-        MaintenanceApi::UpdateFeatures => {
-            upgrade(&maintenance::decode_request(&shapes::UPDATE_FEATURES_REQUEST, version, frame)?)
-        }
-        MaintenanceApi::FetchSnapshot => unreachable!("{api} changes no voter"),
+        Api::UpdateFeatures => upgrade(&codec::decode_request(api, &shapes::UPDATE_FEATURES_REQUEST, version, frame)?),
+        _ => unreachable!("{api} changes no voter"),
     })
 }
 
@@ -95,7 +93,7 @@ pub(crate) fn write_request(change: &VoterChange, version: i16, correlation: i32
             });
             let body = AddRaftVoterRequest::default().with_cluster_id(cluster).with_timeout_ms(TIMEOUT_MS);
             let body = body.with_voter_id(key.id.as_i32()).with_voter_directory_id(directory_or_nil(Some(key)));
-            let mut buffer = api.begin_request(version, correlation, &names.client);
+            let mut buffer = codec::begin_request(api, version, correlation, &names.client);
             body.with_listeners(listeners.collect()).encode(&mut buffer, 0).ok()?;
             if version >= 1 {
                 buffer.truncate(buffer.len() - 1);
@@ -106,47 +104,53 @@ pub(crate) fn write_request(change: &VoterChange, version: i16, correlation: i32
         VoterChange::Remove { key } => {
             let body = RemoveRaftVoterRequest::default().with_cluster_id(cluster).with_voter_id(key.id.as_i32());
             let body = body.with_voter_directory_id(directory_or_nil(Some(key)));
-            Some(api.encode_request(version, correlation, &names.client, &body))
+            Some(codec::encode_request(api, version, correlation, &names.client, &body))
         }
         VoterChange::Upgrade { level, is_dry_run } if version >= 1 || !is_dry_run => {
             let update = FeatureUpdateKey::default().with_feature(text(KRAFT_VERSION)).with_max_version_level(level);
             let body = UpdateFeaturesRequest::default().with_timeout_ms(TIMEOUT_MS).with_validate_only(is_dry_run);
-            Some(api.encode_request(version, correlation, &names.client, &body.with_feature_updates(vec![update])))
+            Some(codec::encode_request(
+                api,
+                version,
+                correlation,
+                &names.client,
+                &body.with_feature_updates(vec![update]),
+            ))
         }
         VoterChange::Upgrade { .. } | VoterChange::Update { .. } => None,
     }
 }
 
 /// The error code of an outcome in the response of this API.
-pub(crate) fn error_of(api: MaintenanceApi, outcome: &ChangeOutcome) -> i16 {
+pub(crate) fn error_of(api: Api, outcome: &ChangeOutcome) -> i16 {
     match (api, outcome.error) {
-        (MaintenanceApi::UpdateFeatures, errors::NOT_LEADER_OR_FOLLOWER) => errors::NOT_CONTROLLER,
+        (Api::UpdateFeatures, errors::NOT_LEADER_OR_FOLLOWER) => errors::NOT_CONTROLLER,
         (_, error) => error,
     }
 }
 
-pub(crate) fn write_response(api: MaintenanceApi, version: i16, correlation: i32, outcome: &ChangeOutcome) -> Frame {
+pub(crate) fn write_response(api: Api, version: i16, correlation: i32, outcome: &ChangeOutcome) -> Frame {
     let (error, message) = (error_of(api, outcome), (outcome.error != errors::NONE).then(|| text(&outcome.message)));
-    if api != MaintenanceApi::UpdateFeatures {
+    if api != Api::UpdateFeatures {
         let body = AddRaftVoterResponse::default().with_error_code(error).with_error_message(message);
-        return maintenance::encode_response(0, correlation, &body);
+        return codec::encode_response(api, 0, correlation, &body);
     }
     let mut body = UpdateFeaturesResponse::default().with_error_code(error).with_error_message(message);
     if version <= 1 && error == errors::NONE {
         body.results.push(UpdatableFeatureResult::default().with_feature(text(KRAFT_VERSION)).with_error_message(None));
     }
-    maintenance::encode_response(version, correlation, &body)
+    codec::encode_response(api, version, correlation, &body)
 }
 
 /// Decodes a response. `rest` begins after the correlation id.
-pub(crate) fn read_response(api: MaintenanceApi, version: i16, rest: Bytes) -> Result<ChangeOutcome, DecodeError> {
-    let (error, message) = if api == MaintenanceApi::UpdateFeatures {
+pub(crate) fn read_response(api: Api, version: i16, rest: Bytes) -> Result<ChangeOutcome, DecodeError> {
+    let (error, message) = if api == Api::UpdateFeatures {
         let body: UpdateFeaturesResponse =
-            maintenance::decode_response(&shapes::UPDATE_FEATURES_RESPONSE, version, rest)?;
+            codec::decode_response(api, &shapes::UPDATE_FEATURES_RESPONSE, version, rest)?;
         let result = body.results.into_iter().find(|result| result.error_code != errors::NONE);
         result.map_or((body.error_code, body.error_message), |result| (result.error_code, result.error_message))
     } else {
-        let body: AddRaftVoterResponse = maintenance::decode_response(&shapes::VOTER_CHANGE_RESPONSE, 0, rest)?;
+        let body: AddRaftVoterResponse = codec::decode_response(api, &shapes::VOTER_CHANGE_RESPONSE, 0, rest)?;
         (body.error_code, body.error_message)
     };
     Ok(ChangeOutcome { error, message: message.unwrap_or_default().to_string() })

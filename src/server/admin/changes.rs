@@ -93,7 +93,7 @@ impl Admin {
     fn ask(&self, leader: &Endpoint, request: &ChangeRequest) -> Result<ChangeResponse, Undescribed> {
         let mut connection = Connection::open(leader, self.patience.answer)?;
         // A node that lacks the API would close the connection, which leaves the outcome unknown.
-        let ((api, _), versions) = (request.api(), connection.ask(&quorum_info::ask_versions())?);
+        let (api, versions) = (request.api(), connection.ask(&quorum_info::ask_versions())?);
         if !connection.judge(quorum_info::read_support(api.key(), &versions))? {
             return Err(
                 connection.failure(&format!("this node is too old: it does not serve {api}"), RetryReason::None)

@@ -30,7 +30,6 @@ use crate::node::serve::{api, errors};
 use crate::node::wire::translate;
 use crate::protocol::codec::RequestStart;
 use crate::protocol::connection::{Inbound, Slot};
-use crate::protocol::maintenance::MaintenanceApi;
 use crate::protocol::special::EARLIEST;
 use crate::protocol::{Api, ConnectionId, Frame, Software, codec, schema};
 use crate::record::{BatchBuilder, ControlRecord, RecordBatch};
@@ -320,10 +319,9 @@ fn serves(api: Api, version: i16) -> bool {
 
 /// The requests of the operator, in the versions that Kafka has had since 3.9.
 fn passed_versions() -> impl Iterator<Item = ApiVersion> {
-    let changes =
-        [(MaintenanceApi::UpdateFeatures, 1), (MaintenanceApi::AddRaftVoter, 0), (MaintenanceApi::RemoveRaftVoter, 0)];
-    let all = changes.into_iter().map(|(api, most)| (api.key(), most)).chain([(Api::DescribeQuorum.key(), 2)]);
-    all.map(|(key, most)| ApiVersion::default().with_api_key(key).with_max_version(most))
+    let newest =
+        [(Api::UpdateFeatures, 1), (Api::AddRaftVoter, 0), (Api::RemoveRaftVoter, 0), (Api::DescribeQuorum, 2)];
+    newest.into_iter().map(|(api, most)| ApiVersion::default().with_api_key(api.key()).with_max_version(most))
 }
 
 fn versions(passed: impl Iterator<Item = ApiVersion>) -> ApiVersionsResponse {

@@ -7,8 +7,7 @@ use crate::ids::Epoch;
 use crate::node::wire::names::Names;
 use crate::node::wire::voter_changes;
 use crate::protocol::codec::RequestStart;
-use crate::protocol::maintenance::MaintenanceApi;
-use crate::protocol::{ConnectionId, errors};
+use crate::protocol::{Api, ConnectionId, errors};
 use crate::raft::RoleKind;
 use crate::raft::message::VoterChange;
 use crate::sim::HostId;
@@ -22,7 +21,7 @@ pub(crate) struct ArrivedChange {
     /// The node, and the number of its starts.
     process: (HostId, u32),
     connection: ConnectionId,
-    api: MaintenanceApi,
+    api: Api,
     start: RequestStart,
     change: VoterChange,
     at: Instant,
@@ -94,7 +93,7 @@ impl Monitor {
         node: HostId,
         connection: ConnectionId,
         frame: &Bytes,
-    ) -> Option<(MaintenanceApi, i16)> {
+    ) -> Option<(Api, i16)> {
         let is_answered = |arrived: &ArrivedChange| {
             (arrived.process, arrived.connection) == ((node, cluster.hosts[node].starts), connection)
                 && frame.starts_with(&arrived.start.correlation.to_be_bytes())
@@ -120,12 +119,12 @@ impl PeerRequests {
 }
 
 /// For the trace: `AddRaftVoter done`, or `AddRaftVoter DuplicateVoter`.
-pub(crate) fn describe_outcome(api: MaintenanceApi, error: i16) -> String {
+pub(crate) fn describe_outcome(api: Api, error: i16) -> String {
     format!("{api} {}", if error == errors::NONE { "done".to_owned() } else { errors::name(error) })
 }
 
-fn read(frame: &Bytes, names: &Names) -> Option<(MaintenanceApi, RequestStart, VoterChange)> {
+fn read(frame: &Bytes, names: &Names) -> Option<(Api, RequestStart, VoterChange)> {
     let start = RequestStart::parse(frame).ok()?;
-    let api = MaintenanceApi::find(start.key).filter(|api| *api != MaintenanceApi::FetchSnapshot)?;
+    let api = Api::find(start.key).filter(|api| api.changes_voters())?;
     Some((api, start, voter_changes::read_request(api, start.version, frame, names).ok()?.ok()?))
 }

@@ -23,9 +23,10 @@ use crate::time::Timestamp;
 /// The request in a frame; `None` if no client of a workload sends such a frame.
 pub fn request(frame: &[u8]) -> Option<ClientRequest> {
     let RequestStart { key, version, .. } = RequestStart::parse(frame).ok()?;
-    let Some(api) = Api::find(key) else {
+    let api = Api::find(key)?;
+    if api == Api::FetchSnapshot {
         return ChunkRequest::parse(frame).map(|asked| ClientRequest::FetchSnapshot { epoch: Some(asked.epoch) });
-    };
+    }
     let mut fields = Fields { rest: frame };
     skip_client_id(&mut fields)?;
     fields.expect(NO_TAGS)?;
@@ -148,7 +149,7 @@ mod tests {
     use crate::record::BatchBuilder;
 
     fn read(asked: &Request) -> Option<ClientRequest> {
-        request(&asked.encode(asked.api()?.spoken().1, 9, &"a client".into()).into_payload())
+        request(&asked.encode(asked.api().spoken().1, 9, &"a client".into()).into_payload())
     }
 
     #[test]

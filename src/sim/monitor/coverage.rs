@@ -102,7 +102,8 @@ impl Coverage {
 
     /// Counts the answers of a node whose process has ended, and the limits that it reached.
     pub fn ended(&mut self, node: &Node) {
-        for (api, error, count) in node.metrics().requests() {
+        // Snapshots and changes of voters have marks of their own.
+        for (api, error, count) in node.metrics().requests().filter(|(api, ..)| !api.is_maintenance()) {
             *self.answers.entry((api, error)).or_default() += count;
         }
         for (limit, count) in node.metrics().limits() {

@@ -12,7 +12,6 @@ use crate::check::Evidence;
 use crate::check::step::{ClientRequest, ResponseFrame};
 use crate::ids::{Epoch, Offset};
 use crate::protocol::codec::RequestStart;
-use crate::protocol::maintenance::api_name;
 use crate::protocol::{Api, errors};
 use crate::raft::RoleKind;
 use crate::raft::message::{ErrorCode, Request, ResponseBody};
@@ -257,8 +256,9 @@ impl Monitor {
 
     /// The clients of a core with its own protocol speak Kafka's only with the simulator, so its user must not see these names.
     fn request_name(&self, cluster: &ClusterView<'_>, key: i16) -> &'static str {
-        match Api::find(key) {
-            _ if self.speaks_kafka(cluster) => api_name(key).unwrap_or("an unknown request"),
+        let api = Api::find(key);
+        match api {
+            _ if self.speaks_kafka(cluster) => api.map_or("an unknown request", |api| api.offer().name),
             Some(Api::Produce) => "append",
             Some(Api::Fetch) => "read",
             Some(Api::ListOffsets) => "read of the log's end",

@@ -11,8 +11,7 @@ use crate::ids::{DirectoryId, Epoch, Offset, ReplicaId, ReplicaKey};
 use crate::log::SnapshotId;
 use crate::protocol::codec::{RequestStart, skip_client_id};
 use crate::protocol::fields::{Fields, NO_TAGS};
-use crate::protocol::maintenance::MaintenanceApi;
-use crate::protocol::{ConnectionId, errors};
+use crate::protocol::{Api, ConnectionId, errors};
 use crate::trace::phrase;
 
 /// A FetchSnapshot request or its response.
@@ -70,7 +69,7 @@ impl SnapshotFrame {
 impl ChunkRequest {
     /// Reads a request for one partition; `None` for any other frame.
     pub fn parse(frame: &[u8]) -> Option<ChunkRequest> {
-        let start = RequestStart::parse(frame).ok().filter(|start| start.key == MaintenanceApi::FetchSnapshot.key())?;
+        let start = RequestStart::parse(frame).ok().filter(|start| start.key == Api::FetchSnapshot.key())?;
         let mut fields = Fields { rest: frame };
         skip_client_id(&mut fields)?;
         fields.expect(NO_TAGS)?;

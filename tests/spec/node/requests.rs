@@ -90,6 +90,10 @@ pub fn request(args: &mut Args, correlation: i32) -> Outcome<(Bytes, (i16, i16))
         "Vote" => (52, encode(&vote(args, version)?, version)?),
         "BeginQuorumEpoch" => (53, encode(&begin_quorum_epoch(args, version)?, version)?),
         "EndQuorumEpoch" => (54, encode(&EndQuorumEpochRequest::default(), version)?),
+        "UpdateFeatures" => (57, encode(&UpdateFeaturesRequest::default(), version)?),
+        "FetchSnapshot" => (59, encode(&FetchSnapshotRequest::default(), version)?),
+        "AddRaftVoter" => (80, add_raft_voter(version)?),
+        "RemoveRaftVoter" => (81, encode(&RemoveRaftVoterRequest::default(), version)?),
         "UpdateRaftVoter" => (82, encode(&update_raft_voter(args)?, version)?),
         other => return Err(format!("unknown API {other}").into()),
     };
@@ -100,6 +104,14 @@ pub fn request(args: &mut Args, correlation: i32) -> Outcome<(Bytes, (i16, i16))
     header.encode(&mut frame, flexible)?;
     frame.put_slice(&body);
     Ok((frame.freeze(), (key, version)))
+}
+
+/// The message structs end with version 0. Version 1 has a boolean before the tagged fields.
+fn add_raft_voter(version: i16) -> Outcome<Bytes> {
+    let body = encode(&AddRaftVoterRequest::default(), 0)?;
+    let (fields, tags) = body.split_at(body.len() - 1);
+    let waits_for_commit: &[u8] = if version >= 1 { &[1] } else { &[] };
+    Ok([fields, waits_for_commit, tags].concat().into())
 }
 
 /// What a peer answers to `call`: to ApiVersions, the highest versions of `fetch=` and `vote=`, and with `listeners=true`

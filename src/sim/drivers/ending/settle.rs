@@ -10,7 +10,6 @@ use crate::examiner::{Examiner, ProbeSet};
 use crate::ids::ReplicaKey;
 use crate::node::Node;
 use crate::node::peer::listeners::PAUSE_MAX;
-use crate::protocol::maintenance::api_name;
 use crate::raft::RoleKind;
 use crate::scenario::drawn::Plan;
 use crate::sim::HostId;
@@ -209,10 +208,10 @@ impl Settle {
     /// after the cluster became quiet.
     pub(crate) fn forgotten_request(&self, host: &Host, now: Instant, plan: &Plan) -> Option<(&'static str, Duration)> {
         let (quiet_at, _) = self.calm?;
-        let ((since, key), began) = (host.node()?.unanswered().min()?, host.clock.read(self.began?).monotonic);
+        let ((since, api), began) = (host.node()?.unanswered().min()?, host.clock.read(self.began?).monotonic);
         let waited = host.clock.read(now).monotonic.since(since);
         let is_overdue = now.since(quiet_at) > plan.settings.fetch_max_wait * 2 + ANSWER_WITHIN;
-        (since < began && is_overdue).then_some((api_name(key)?, waited))
+        (since < began && is_overdue).then_some((api.offer().name, waited))
     }
 
     /// Whether all nodes know where the others listen, or have had enough time to learn it. A node that still does not
