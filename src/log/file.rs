@@ -35,9 +35,12 @@ pub enum FileName {
     Snapshot(SnapshotId),
     /// The `.tmp` file beside a file that is replaced atomically.
     Temporary(Replaced),
-    /// A file that another core than ours keeps, by its number; the simulator knows its name. The two highest numbers are the
-    /// unfinished snapshots of our own node.
+    /// A file that another core than ours keeps, by its number; the simulator knows its name.
     Numbered(u32),
+    /// The snapshot that the node is fetching.
+    FetchedSnapshot,
+    /// The snapshot that the node is writing.
+    TakenSnapshot,
 }
 
 /// The files that are replaced as a whole: a new file is written beside the old one, synced and renamed, and the
@@ -92,12 +95,6 @@ pub struct FileRange {
 }
 
 impl FileName {
-    // The two highest numbers stand for these files, because `FileName` is released and cannot get a variant.
-    /// The snapshot that the node is writing.
-    pub(crate) const TAKEN_SNAPSHOT: FileName = FileName::Numbered(u32::MAX);
-    /// The snapshot that the node is fetching.
-    pub(crate) const FETCHED_SNAPSHOT: FileName = FileName::Numbered(u32::MAX - 1);
-
     /// Parses a path below `log.dirs`; `None` for files of other programs.
     pub fn parse(path: &str) -> Option<FileName> {
         if let Some(name) = Replaced::ALL.into_iter().find(|name| path == name.path()) {
@@ -107,8 +104,10 @@ impl FileName {
             return Replaced::ALL.into_iter().find(|name| replaced == name.path()).map(FileName::Temporary);
         }
         let name = path.strip_prefix(PARTITION_DIRECTORY)?.strip_prefix('/')?;
-        if let Some(&(file, _)) = UNFINISHED.iter().find(|(_, known)| *known == name) {
-            return Some(file);
+        match name {
+            FETCHED_SNAPSHOT_NAME => return Some(FileName::FetchedSnapshot),
+            TAKEN_SNAPSHOT_NAME => return Some(FileName::TakenSnapshot),
+            _ => {}
         }
         let (digits, kind) = name.split_once('.')?;
         let (offset, epoch) = digits.split_once('-').map_or((digits, None), |(offset, epoch)| (offset, Some(epoch)));
@@ -127,7 +126,7 @@ impl FileName {
 
     /// Whether the file is written beside its place, and then renamed.
     pub(crate) fn is_temporary(self) -> bool {
-        matches!(self, FileName::Temporary(_) | FileName::TAKEN_SNAPSHOT | FileName::FETCHED_SNAPSHOT)
+        matches!(self, FileName::Temporary(_) | FileName::TakenSnapshot | FileName::FetchedSnapshot)
     }
 
     /// The directory that contains the file.
@@ -154,10 +153,9 @@ impl fmt::Display for FileName {
             FileName::TimeIndex(base) => write!(f, "{PARTITION_DIRECTORY}/{:020}.timeindex", base.0),
             FileName::Snapshot(id) => write!(f, "{PARTITION_DIRECTORY}/{:020}-{:010}.checkpoint", id.end.0, id.epoch.0),
             FileName::Temporary(replaced) => write!(f, "{}{TEMPORARY_SUFFIX}", replaced.path()),
-            FileName::Numbered(number) => match UNFINISHED.iter().find(|(file, _)| file == self) {
-                Some((_, name)) => write!(f, "{PARTITION_DIRECTORY}/{name}"),
-                None => write!(f, "{PARTITION_DIRECTORY}/file {number}"),
-            },
+            FileName::Numbered(number) => write!(f, "{PARTITION_DIRECTORY}/file {number}"),
+            FileName::FetchedSnapshot => write!(f, "{PARTITION_DIRECTORY}/{FETCHED_SNAPSHOT_NAME}"),
+            FileName::TakenSnapshot => write!(f, "{PARTITION_DIRECTORY}/{TAKEN_SNAPSHOT_NAME}"),
         }
     }
 }
@@ -219,11 +217,9 @@ pub const PARTITION_DIRECTORY: &str = "__cluster_metadata-0";
 /// The suffix of a file that will be renamed over another one.
 const TEMPORARY_SUFFIX: &str = ".tmp";
 
-/// The names of unfinished snapshots. Kafka reads an id from the first 31 characters, and removes such files at its start.
-const UNFINISHED: [(FileName, &str); 2] = [
-    (FileName::TAKEN_SNAPSHOT, "00000000000000000000-0000000000-taken.checkpoint.part"),
-    (FileName::FETCHED_SNAPSHOT, "00000000000000000000-0000000000-fetched.checkpoint.part"),
-];
+// Kafka reads an id from the first 31 characters of an unfinished snapshot, and removes such files at its start.
+const FETCHED_SNAPSHOT_NAME: &str = "00000000000000000000-0000000000-fetched.checkpoint.part";
+const TAKEN_SNAPSHOT_NAME: &str = "00000000000000000000-0000000000-taken.checkpoint.part";
 
 /// The largest base offset of a segment, so that the offsets in it stay below 2^63.
 const BASE_OFFSET_MAX: u64 = 1 << 62;

@@ -130,7 +130,7 @@ impl Layout {
 
     /// The operations that write the bootstrap checkpoint of a dynamic quorum. They come before those of [`Layout::format`].
     pub(crate) fn bootstrap(voters: &[VoterRecord]) -> Vec<FileOp> {
-        let (file, bytes) = (FileName::TAKEN_SNAPSHOT, vec![Snapshot::bootstrap(voters).encode(PIECE_BYTES)]);
+        let (file, bytes) = (FileName::TakenSnapshot, vec![Snapshot::bootstrap(voters).encode(PIECE_BYTES)]);
         vec![
             FileOp::Remove { file },
             FileOp::Write { file, at: 0, bytes },

@@ -89,7 +89,7 @@ fn before_rename(files: &dyn Files, to: FileName) -> Option<FileName> {
             let read_from = bases.filter(|base| *base < id.end).max().unwrap_or_default();
             let is_skipped =
                 |file| matches!(file, FileName::Index(base) | FileName::TimeIndex(base) if base < read_from);
-            let is_fetched = files.exists(FileName::FETCHED_SNAPSHOT);
+            let is_fetched = files.exists(FileName::FetchedSnapshot);
             unsynced(files, &is_segment).or_else(|| files.unsynced_bytes(&is_skipped).filter(|_| !is_fetched))
         }
         _ => None,

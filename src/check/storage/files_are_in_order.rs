@@ -255,8 +255,8 @@ fn names_are_known(disk: &FilesAtRest<'_>, segments: &[Segment], is_downloading:
     for (file, _) in disk.files {
         let is_known = match *file {
             FileName::Index(base) | FileName::TimeIndex(base) => has_segment(base),
-            FileName::FETCHED_SNAPSHOT => is_downloading,
-            FileName::Temporary(_) | FileName::Recovering | FileName::TAKEN_SNAPSHOT => false,
+            FileName::FetchedSnapshot => is_downloading,
+            FileName::Temporary(_) | FileName::Recovering | FileName::TakenSnapshot => false,
             _ => true,
         };
         if !is_known {

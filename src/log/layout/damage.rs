@@ -58,7 +58,7 @@ impl Layout {
 /// Writes an index file that a later recovery may trust without a sync, so the file gets its name only when it is durable.
 /// The temporary file is that of a snapshot, which every recovery removes. So no snapshot may be under way.
 pub(in crate::log) fn replace_index(file: FileName, content: Bytes, out: &mut Vec<FileOp>) {
-    let from = FileName::TAKEN_SNAPSHOT;
+    let from = FileName::TakenSnapshot;
     out.push(FileOp::Write { file: from, at: 0, bytes: vec![content] });
     out.extend([FileOp::Sync { file: from }, FileOp::Rename { from, to: file }, SYNC_NAMES]);
 }

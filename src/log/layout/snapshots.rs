@@ -50,7 +50,7 @@ impl Layout {
                 if plants.contains(Plant::SnapshotBeforeIndexes) {
                     out.retain(|op| !matches!(op, FileOp::Sync { file: FileName::TimeIndex(_) }));
                 }
-                self.name(FileName::TAKEN_SNAPSHOT, id, file, out);
+                self.name(FileName::TakenSnapshot, id, file, out);
                 self.rolls_next = self.segments.last().is_some_and(|active| active.bytes() >= roll_bytes);
             }
             SnapshotOp::Install { id, file } => self.install(id, file, out),
@@ -133,7 +133,7 @@ impl Layout {
     fn install(&mut self, id: SnapshotId, file: SnapshotFile, out: &mut Vec<FileOp>) {
         // Otherwise a crash among the removals would look like a loss of synced records.
         self.move_recovery_point(Offset::ZERO, out);
-        self.name(FileName::FETCHED_SNAPSHOT, id, file, out);
+        self.name(FileName::FetchedSnapshot, id, file, out);
         for segment in std::mem::replace(&mut self.segments, vec![Segment::new(id.end)]) {
             remove_segment(segment.base(), out);
         }

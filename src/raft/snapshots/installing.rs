@@ -69,7 +69,7 @@ pub(in crate::raft) fn on_chunk(ctx: &mut Context, chunk: SnapshotChunk, log: Op
         // The leader's disk was too slow.
         return false;
     }
-    let written = ctx.snapshot_disk(SnapshotOp::Write { file: FileName::FETCHED_SNAPSHOT, at, bytes: bytes.clone() });
+    let written = ctx.snapshot_disk(SnapshotOp::Write { file: FileName::FetchedSnapshot, at, bytes: bytes.clone() });
     let is_whole = end == size || ctx.plants().contains(Plant::DownloadEndsEarly);
     let download = ctx.snapshots.download.as_mut().expect("invariant: a chunk belongs to a download");
     download.bytes.extend_from_slice(&bytes);
@@ -89,7 +89,7 @@ pub(in crate::raft) fn on_chunk(ctx: &mut Context, chunk: SnapshotChunk, log: Op
 pub(in crate::raft) fn abandon(ctx: &mut Context, why: &str) -> bool {
     if let Some(Download { id, bytes, .. }) = ctx.snapshots.download.take() {
         if !bytes.is_empty() {
-            ctx.snapshot_disk(SnapshotOp::Discard(FileName::FETCHED_SNAPSHOT));
+            ctx.snapshot_disk(SnapshotOp::Discard(FileName::FetchedSnapshot));
         }
         ctx.note_snapshot(SnapshotNote::Abandoned { id, why: why.to_owned() });
     }

@@ -90,7 +90,7 @@ fn write_next(ctx: &mut Context) {
     if at < bytes.len() {
         let end = bytes.len().min(at.saturating_add(ctx.snapshots.settings().chunk_bytes));
         let done = ctx.snapshot_disk(SnapshotOp::Write {
-            file: FileName::TAKEN_SNAPSHOT,
+            file: FileName::TakenSnapshot,
             at: at as u64,
             bytes: bytes.slice(at..end),
         });
@@ -110,7 +110,7 @@ fn write_next(ctx: &mut Context) {
 pub(super) fn abandon(ctx: &mut Context) {
     (ctx.snapshots.save_at, ctx.snapshots.clean_at) = (None, None);
     if let Some(Saving::Writing { at: 1.., .. }) = ctx.snapshots.saving.take() {
-        ctx.snapshot_disk(SnapshotOp::Discard(FileName::TAKEN_SNAPSHOT));
+        ctx.snapshot_disk(SnapshotOp::Discard(FileName::TakenSnapshot));
     }
 }
 

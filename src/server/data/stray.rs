@@ -73,7 +73,7 @@ fn link(files: &[FileName], root: &Path, folder: &Path) -> Result<(), FileError>
 /// Cuts a segment that has a link in the stray folder. A truncation would cut the linked file too.
 fn replace_by_beginning(file: FileName, length: u64, directory: &mut DataDirectory) -> Result<(), FileError> {
     // Each recovery removes a file of this name.
-    let temporary = FileName::TAKEN_SNAPSHOT;
+    let temporary = FileName::TakenSnapshot;
     let [from, to] = [file, temporary].map(|name| directory.root().join(name.to_string()));
     copy_part(&from, 0, length, &to).map_err(|source| failed("copy", &from, source))?;
     directory.perform_all(&[FileOp::Rename { from: temporary, to: file }, FileOp::SyncDirectory(file.directory())])

@@ -392,7 +392,7 @@ impl<'c> ForeignNodes<'c> {
     /// Where a file lies, for people and for results.
     pub fn path(&self, host: HostId, file: FileName) -> String {
         match file {
-            FileName::Numbered(_) if !file.is_temporary() => self.name(host, file),
+            FileName::Numbered(_) => self.name(host, file),
             known => known.to_string(),
         }
     }

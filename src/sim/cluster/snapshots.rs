@@ -63,8 +63,9 @@ impl Cluster<'_> {
                 None
             }
             FileOp::Write { file: FileName::Temporary(Replaced::QuorumState), .. } => None,
-            FileOp::Write { file: file @ FileName::Numbered(_), .. }
-            | FileOp::Sync { file: file @ FileName::Numbered(_) } => {
+            FileOp::Write { file, .. } | FileOp::Sync { file }
+                if matches!(file, FileName::Numbered(_) | FileName::FetchedSnapshot | FileName::TakenSnapshot) =>
+            {
                 self.task_of_file(host, file).filter(|_| !is_install || state.node().is_some()).or(before)
             }
             FileOp::Rename { from, to: FileName::Snapshot(_) } => match self.task_of_file(host, from) {
@@ -83,7 +84,7 @@ impl Cluster<'_> {
     /// The task that writes this temporary file.
     fn task_of_file(&self, host: HostId, file: FileName) -> Option<Task> {
         if self.foreign_nodes.hello(host).is_none() {
-            let tasks = [(FileName::TAKEN_SNAPSHOT, Task::Snapshot), (FileName::FETCHED_SNAPSHOT, Task::Download)];
+            let tasks = [(FileName::TakenSnapshot, Task::Snapshot), (FileName::FetchedSnapshot, Task::Download)];
             return tasks.into_iter().find(|(known, _)| *known == file).map(|(_, task)| task);
         }
         // Kafka has one kind of name for both. A node can take a snapshot only of records that it has.

@@ -113,6 +113,7 @@ fn op_digest(op: &FileOp) -> u64 {
     digest.value()
 }
 
+/// These words enter the digest of a run, so another word changes every stored digest.
 fn file_word(file: FileName) -> u64 {
     match file {
         FileName::Segment(base) => base.0 << 4 | 1,
@@ -127,5 +128,7 @@ fn file_word(file: FileName) -> u64 {
         FileName::LeaderEpochCheckpoint => 10,
         FileName::Snapshot(id) => id.end.0 << 4 | 11,
         FileName::Numbered(number) => u64::from(number) << 4 | 12,
+        FileName::FetchedSnapshot => 0xffff_fffe << 4 | 12,
+        FileName::TakenSnapshot => 0xffff_ffff << 4 | 12,
     }
 }

@@ -309,7 +309,7 @@ impl Monitor {
     fn show_download(&mut self, cluster: &ClusterView<'_>, host: HostId, asked: &ChunkRequest) {
         let state = &cluster.hosts[host];
         if state.node().is_some() {
-            let file = state.disk.listing().into_iter().find(|(file, _)| *file == FileName::FETCHED_SNAPSHOT);
+            let file = state.disk.listing().into_iter().find(|(file, _)| *file == FileName::FetchedSnapshot);
             let (position, written_bytes) = (asked.place().1.unsigned_abs(), file.map_or(0, |(_, length)| length));
             let what = ObservedEvent::ChunkRequested { position, written_bytes };
             self.show(cluster, Some(host), what);

@@ -287,7 +287,7 @@ impl Marks {
             (None, _) => None,
         };
         let is_dirty = |file: &FileName| disk.names.get(file).is_some_and(|&number| disk.files[number].is_dirty());
-        let unfinished = [FileName::TAKEN_SNAPSHOT, FileName::FETCHED_SNAPSHOT].into_iter().find(is_dirty);
+        let unfinished = [FileName::TakenSnapshot, FileName::FetchedSnapshot].into_iter().find(is_dirty);
         self.lapse = self.lapse.or(unfinished.map(DurabilityGap::Bytes));
         if self.lapse.is_none() && self.durable < self.marks.len() {
             let place = self.places.get(self.durable).expect("invariant: every batch has a place");

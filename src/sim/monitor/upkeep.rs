@@ -34,7 +34,7 @@ impl Monitor {
     pub(crate) fn follow_segment_syncs(&mut self, cluster: &ClusterView<'_>, host: HostId, op: &FileOp) {
         let is_upkeep = match op {
             FileOp::Sync { file: FileName::Index(_) | FileName::TimeIndex(_) } => {
-                cluster.hosts[host].disk.names.contains_key(&FileName::TAKEN_SNAPSHOT)
+                cluster.hosts[host].disk.names.contains_key(&FileName::TakenSnapshot)
             }
             FileOp::Remove { file: FileName::Segment(_) } => cluster.hosts[host].task == Some(Task::Cleaning),
             _ => false,
