@@ -24,7 +24,7 @@ use crate::progress::Task;
 use crate::scenario::Scenario;
 use crate::sim::RunOptions;
 use crate::sim::adapter_protocol::answer::Prevented;
-use crate::sim::adapter_protocol::core::{is_end, split_settings};
+use crate::sim::adapter_protocol::core::split_settings;
 use crate::sim::adapter_protocol::features::Feature;
 use crate::sim::adapter_protocol::messages::{Fields, Message, PROTOCOL};
 use crate::sim::adapter_protocol::turns::wait;
@@ -41,6 +41,8 @@ pub enum RuleResult {
     Known { what: String, scenario: &'static str },
     /// It was broken. The message begins with the rule.
     Broken(String),
+    /// The core's process has ended.
+    Crashed(String),
     /// A run failed, but not by a broken rule. `scenario` is in the library; with [`SEED`] and this core it gives the
     /// same run.
     Failed { why: String, scenario: &'static str, core: String },
@@ -53,6 +55,7 @@ impl RuleResult {
         match error {
             CoreError::Silent(why) => RuleResult::Silent(why.clone()),
             CoreError::Broken(..) => RuleResult::Broken(error.to_string()),
+            CoreError::Ended(_) => RuleResult::Crashed(error.to_string()),
         }
     }
 }
@@ -62,7 +65,7 @@ impl fmt::Display for RuleResult {
         match self {
             RuleResult::Kept(rule, how) => write!(f, "kept    {rule} ({how})"),
             RuleResult::Known { what, scenario } => write!(f, "known   {scenario}, seed {SEED}: {}", plain::line(what)),
-            RuleResult::Broken(what) if is_end(what) => write!(f, "CRASHED {}", plain::line(what)),
+            RuleResult::Crashed(what) => write!(f, "CRASHED {}", plain::line(what)),
             RuleResult::Broken(what) => {
                 write!(f, "BROKEN  {}\nfix     {}", plain::with_stacks(what), rule_of(what).map_or("", advice))
             }
@@ -179,10 +182,12 @@ fn play(
     known.into_iter().for_each(|what| report(&RuleResult::Known { what, scenario: name }));
     let failed = |why: String| Some(RuleResult::Failed { why, scenario: name, core });
     let is_spinning = outcome.details.as_ref().is_some_and(|details| SPINS.contains(&details.kind.as_str()));
+    let has_ended = outcome.details.as_ref().is_some_and(|details| details.kind == "core_ended");
     let result = match outcome.verdict {
         Verdict::Passed if outcome.operations == 0 => failed(NOT_SERVED.to_owned()),
         Verdict::Undecided(why) if why == NOTHING_JUDGED => failed(NOT_SERVED.to_owned()),
         Verdict::Passed => None,
+        Verdict::Violated(violation) if has_ended => Some(RuleResult::Crashed(violation.message)),
         Verdict::Violated(violation) if violation.property == CORE => Some(RuleResult::Broken(violation.message)),
         Verdict::Violated(violation) if is_spinning => Some(RuleResult::of(&Rule::TicksWork.broken(violation.message))),
         Verdict::Violated(violation) => failed(format!("{}: {}", violation.property, violation.message)),

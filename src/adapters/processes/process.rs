@@ -277,8 +277,8 @@ impl Process {
             true => String::new(),
             false => format!(" after the beginning of an answer, {}", shown(&self.buffer)),
         };
-        let last = self.last_words().map_or(String::new(), |line| format!(" with {line}"));
-        CoreError::ended(format_args!("{last} ({end}){beginning}; it was asked {}", shown(asked)))
+        let last = self.last_words().map_or(String::new(), |line| format!("with {line} "));
+        CoreError::Ended(format!("{last}({end}){beginning}; it was asked {}", shown(asked)))
     }
 
     /// The reason for its end, from its standard error.

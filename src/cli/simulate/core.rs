@@ -154,7 +154,7 @@ fn run_source(core: &str, class: &str, folder: &Path) -> Result<Exit, Box<dyn Er
 fn run_check(core: &str, known: &known::Arguments, detail: Detail) -> Result<Exit, Box<dyn Error>> {
     match adapters::open(core, &|line| remark(line)) {
         // The check finds a greeting that breaks a rule again, and says how to fix it.
-        Ok(()) | Err(CoreError::Broken(..)) => {}
+        Ok(()) | Err(CoreError::Broken(..) | CoreError::Ended(_)) => {}
         Err(silent) => return Err(silent.into()),
     }
     core_name::warn_of_undeclared(core);
@@ -170,11 +170,11 @@ fn run_check(core: &str, known: &known::Arguments, detail: Detail) -> Result<Exi
     check(core, &play_cured, &mut |result| {
         exit = match result {
             RuleResult::Silent(why) if is_misfit(why) => Exit::Usage,
-            RuleResult::Broken(..) | RuleResult::Failed { .. } => Exit::Violated,
+            RuleResult::Broken(_) | RuleResult::Crashed(_) | RuleResult::Failed { .. } => Exit::Violated,
             RuleResult::Silent(_) if exit == Exit::Passed => Exit::Undecided,
             RuleResult::Silent(_) | RuleResult::Kept(..) | RuleResult::Known { .. } => exit,
         };
-        if let RuleResult::Broken(message) = result {
+        if let RuleResult::Broken(message) | RuleResult::Crashed(message) = result {
             // Two trials can break one rule.
             broken.insert(rule_of(message));
         }

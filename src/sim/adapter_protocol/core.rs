@@ -83,27 +83,17 @@ impl fmt::Display for Rule {
 pub enum CoreError {
     /// It took too long. Whether an answer would have come is not known.
     Silent(String),
-    /// It broke a rule of the protocol. A core that has ended breaks the first.
+    /// It broke a rule of the protocol.
     Broken(Rule, String),
-}
-
-impl CoreError {
-    /// The error of a core whose process has ended. The type is released, so this is no variant of its own.
-    pub(crate) fn ended(how: impl fmt::Display) -> CoreError {
-        Rule::SpeakWhenAsked.broken(format!("{ENDED}{how}"))
-    }
-
-    /// Whether this is such an error.
-    pub(crate) fn is_end(&self) -> bool {
-        matches!(self, CoreError::Broken(_, what) if is_end(what))
-    }
+    /// Its process has ended in this way, which breaks [`Rule::SpeakWhenAsked`].
+    Ended(String),
 }
 
 impl fmt::Display for CoreError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             CoreError::Silent(why) => f.write_str(why),
-            CoreError::Broken(_, what) if self.is_end() => f.write_str(what),
+            CoreError::Ended(how) => write!(f, "the core has ended {how}"),
             CoreError::Broken(rule, what) => write!(f, "{rule}: {what}"),
         }
     }
@@ -210,11 +200,6 @@ pub(crate) fn is_misfit(why: &str) -> bool {
     why.starts_with("the adapter does not fit ")
 }
 
-/// Whether this is the message of [`CoreError::ended`].
-pub(crate) fn is_end(message: &str) -> bool {
-    message.starts_with(ENDED)
-}
-
 /// A misfit is no fault of the core, so it leaves the run undecided.
 fn misfit(line: &[u8]) -> Option<CoreError> {
     let [answer]: [Value; 1] = serde_json::from_slice(line).ok()?;
@@ -281,8 +266,6 @@ pub fn shown(line: &[u8]) -> String {
     let tail: String = text.chars().skip(count - SHOWN_CHARS / 4).collect();
     format!("{head} … {tail}")
 }
-
-const ENDED: &str = "the core has ended";
 
 /// The longest quotation of a line.
 const SHOWN_CHARS: usize = 400;

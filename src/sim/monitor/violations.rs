@@ -14,9 +14,9 @@ use crate::history::operation::{Operation, Outcome};
 use crate::ids::Epoch;
 use crate::interpreter::demands::{outage_over, outage_unjudged};
 use crate::sim::HostId;
-use crate::sim::adapter_protocol::CoreError;
 use crate::sim::adapter_protocol::declared::Promise;
 use crate::sim::adapter_protocol::host::CRASH_CHARS_MAX;
+use crate::sim::adapter_protocol::{CoreError, Rule};
 use crate::sim::monitor::{ClusterView, Monitor};
 use crate::time::Instant;
 
@@ -63,15 +63,13 @@ impl Monitor {
 
     /// Ends the run because of a core.
     pub(crate) fn on_core_error(&mut self, now: Instant, host: Option<HostId>, error: CoreError) {
-        match &error {
-            CoreError::Silent(why) => self.run_judge.give_up(why.clone()),
-            CoreError::Broken(rule, _) => {
-                let (rule, trouble) = (rule.demand(), error.to_string());
-                let kind =
-                    if error.is_end() { Kind::CoreEnded { rule, trouble } } else { Kind::CoreBroken { rule, trouble } };
-                self.run_judge.accuse(kind.violation(CORE, now, host.map(HostId::index)));
-            }
-        }
+        let trouble = error.to_string();
+        let kind = match error {
+            CoreError::Silent(why) => return self.run_judge.give_up(why),
+            CoreError::Broken(rule, _) => Kind::CoreBroken { rule: rule.demand(), trouble },
+            CoreError::Ended(_) => Kind::CoreEnded { rule: Rule::SpeakWhenAsked.demand(), trouble },
+        };
+        self.run_judge.accuse(kind.violation(CORE, now, host.map(HostId::index)));
     }
 
     /// A node works without progress. Returns whether the run fails.
