@@ -31,6 +31,8 @@ pub enum Packet {
     /// A frame without its length field; the event that sent it; and its content, if it is a message between replicas.
     /// The judge has decoded it already when the frame was sent.
     Frame { bytes: Bytes, sent: Option<EventId>, decoded: Option<DecodedFrame> },
+    /// Only on a stream: the sender has room for the other direction's bytes up to `end`.
+    Window { end: u64, sent: Option<EventId> },
     /// The other side has closed the connection.
     Closed,
 }

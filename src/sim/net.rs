@@ -31,7 +31,7 @@ use crate::text::plain::rounded;
 use crate::time::Instant;
 
 pub(crate) use crate::sim::connections::Packet;
-pub(crate) use ports::{Segment, StreamState};
+pub(crate) use ports::StreamState;
 
 /// A packet that is delivered to a host.
 #[derive(Debug)]
@@ -393,14 +393,16 @@ impl Network {
                 self.tables[to.index()].remove(&self.connections[number].ends[1 - lane].id);
             }
             (Packet::Accepted, _) if connection.ends[1 - lane].is_open => connection.is_accepted = true,
-            (Packet::Frame { .. } | Packet::Accepted, _) if !connection.ends[1 - lane].is_open => {
+            (Packet::Frame { .. } | Packet::Window { .. } | Packet::Accepted, _)
+                if !connection.ends[1 - lane].is_open =>
+            {
                 // The receiving process has ended or closed: its kernel answers with a reset.
                 self.put(world, number, 1 - lane, Packet::Closed);
                 return None;
             }
-            (Packet::Frame { .. } | Packet::Syn | Packet::Accepted, _) => {}
+            (Packet::Frame { .. } | Packet::Window { .. } | Packet::Syn | Packet::Accepted, _) => {}
         }
-        self.delivered += u64::from(matches!(parcel, Packet::Frame { .. }));
+        self.delivered += u64::from(matches!(parcel, Packet::Frame { .. } | Packet::Window { .. }));
         let id = self.connections[number].ends[1 - lane].id;
         Some(Arrival { host: to, from, connection: id, parcel })
     }

@@ -60,6 +60,7 @@ impl Cluster<'_> {
                 Input::PeerFrame { connection, frame: bytes, decoded }
             }
             Packet::Frame { bytes, .. } => Input::Frame { connection, frame: bytes },
+            Packet::Window { .. } => unreachable!("only a stream has a window"),
             Packet::Closed => Input::Closed { connection },
         };
         match is_for_outsider {

@@ -36,7 +36,7 @@ impl Monitor {
                 self.frame_arrives(cluster, arrival, bytes, *sent, decoded.as_ref())
             }
             _ if host.index() >= cluster.hosts.len() => {}
-            Packet::Syn => {}
+            Packet::Syn | Packet::Window { .. } => {}
             Packet::Accepted => self.exchanges.on_connected(host, from),
             Packet::Closed => self.on_closed(cluster, host, connection),
         }
@@ -45,7 +45,7 @@ impl Monitor {
     /// The same for a packet of a stream, whose bytes only its core understands.
     pub(crate) fn on_stream_arrival(&mut self, cluster: &ClusterView<'_>, arrival: &Arrival) {
         self.mark_arrival(cluster, arrival);
-        if let Packet::Frame { sent, .. } = arrival.parcel {
+        if let Packet::Frame { sent, .. } | Packet::Window { sent, .. } = arrival.parcel {
             let (to, from) = (cluster.hosts.place(arrival.host), cluster.hosts.place(arrival.from));
             self.recorder.caused_by(sent);
             let what = sent.and_then(|sent| self.recorder.sent_text(sent)).unwrap_or_default();

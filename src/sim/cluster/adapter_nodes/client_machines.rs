@@ -182,7 +182,7 @@ impl Cluster<'_> {
 
     pub(in crate::sim::cluster) fn deliver_to_machine(&mut self, Arrival { host, from, connection, parcel }: Arrival) {
         match parcel {
-            Packet::Syn => {}
+            Packet::Syn | Packet::Window { .. } => {}
             Packet::Accepted => self.peer_opened(host, connection),
             Packet::Frame { bytes, .. } => {
                 self.send_to_client(host, "message", Fields::Message { src: from.0, bytes: Blob(bytes) });

@@ -16,7 +16,7 @@ use crate::sim::cluster::Cluster;
 use crate::sim::cluster::cluster::view_of;
 use crate::sim::context::context;
 use crate::sim::monitor::peer_requests::describe_opaque;
-use crate::sim::net::{Acceptor, HostState, Packet, Segment};
+use crate::sim::net::{Acceptor, HostState, Packet};
 use crate::text::plain;
 use crate::trace::brokers::{BrokerEvent, BrokerEventKind};
 
@@ -75,10 +75,8 @@ impl Cluster<'_> {
         let notice = match arrival.parcel {
             Packet::Syn => Notice::Accepted { connection, peer: arrival.from, port, has_flow_control },
             Packet::Accepted => Notice::Connected { connection, has_flow_control },
-            Packet::Frame { bytes, .. } => match self.network.take_segment(number, lane) {
-                Segment::Bytes => Notice::Received { connection, bytes },
-                Segment::Window { end } => Notice::Window { connection, end },
-            },
+            Packet::Frame { bytes, .. } => Notice::Received { connection, bytes },
+            Packet::Window { end, .. } => Notice::Window { connection, end },
             Packet::Closed => Notice::Closed { connection, is_reset },
         };
         self.notify(host, notice);
@@ -117,8 +115,7 @@ impl Cluster<'_> {
         };
         let sent = self.monitor.record_sent(view_of!(self), (host, peer), what);
         contents.into_iter().for_each(|event| self.monitor.record_broker_event(view_of!(self), host, None, event));
-        let frame = Packet::Frame { bytes, sent, decoded: None };
-        self.network.send_segment(context!(self), host, connection, (Segment::Bytes, frame));
+        self.network.send(context!(self), host, connection, Packet::Frame { bytes, sent, decoded: None });
     }
 
     fn send_window(&mut self, host: HostId, number: i64, end: u64) -> Result<(), Breach> {
@@ -128,8 +125,7 @@ impl Cluster<'_> {
             return Err((Rule::ValidJson, "the output `window`, but `features` lacks `flow_control`".to_owned()));
         }
         let sent = self.monitor.record_sent(view_of!(self), (host, peer), || format!("a TCP window up to byte {end}"));
-        let frame = Packet::Frame { bytes: Bytes::new(), sent, decoded: None };
-        self.network.send_segment(context!(self), host, connection, (Segment::Window { end }, frame));
+        self.network.send(context!(self), host, connection, Packet::Window { end, sent });
         Ok(())
     }
 

@@ -66,7 +66,7 @@ impl Operator {
         let Arrival { host, connection, parcel, .. } = arrival;
         let Some(call) = self.call.as_mut().filter(|call| call.connection == connection) else { return };
         match parcel {
-            Packet::Syn => {}
+            Packet::Syn | Packet::Window { .. } => {}
             Packet::Accepted => {
                 call.is_sent = true;
                 let frame = match &call.change {

@@ -118,7 +118,7 @@ pub(crate) fn planned_clients(plan: &Plan, decider: &Decider, nodes: usize) -> V
 /// A packet as the input of a session, which accepts no connections.
 pub(in crate::sim::drivers) fn input_of(Arrival { connection, parcel, .. }: Arrival) -> Option<client::Input> {
     match parcel {
-        Packet::Syn => None,
+        Packet::Syn | Packet::Window { .. } => None,
         Packet::Accepted => Some(client::Input::Opened { connection }),
         Packet::Frame { bytes, .. } => Some(client::Input::Frame { connection, frame: bytes }),
         Packet::Closed => Some(client::Input::Closed { connection }),
