@@ -80,6 +80,10 @@ pub struct Disk {
     pub current: Option<QueuedOp>,
     /// While the run is recorded, the event that asked for each disk operation that is not complete.
     pub causes: VecDeque<(DiskSeq, EventId)>,
+    /// Only if metadata is kept in order.
+    pub(super) journal: Option<Box<Journal>>,
+    /// The files of a core with the feature `directories`, which has no others.
+    pub(crate) tree: Option<Box<Tree>>,
 }
 
 impl File {
@@ -166,15 +170,11 @@ impl File {
 
 /// Files by number, oldest first. A file that is replaced leaves its old versions behind, which are removed from time
 /// to time.
-#[derive(Clone, Debug, Default)]
+#[derive(Debug, Default)]
 pub struct Files {
     held: Vec<(FileNumber, File)>,
     created: FileNumber,
     many: usize,
-    /// Only if metadata is kept in order. It stands here because `Disk` is released and gets no further field.
-    pub(super) journal: Option<Box<Journal>>,
-    /// The files of a core with the feature `directories`, which has no others. It stands here for the same reason.
-    pub(crate) tree: Option<Box<Tree>>,
 }
 
 impl Files {
@@ -199,8 +199,7 @@ impl Files {
             true => (*number, file.clone()),
             false => (*number, File::default()),
         };
-        let journal = self.journal.as_ref().map(|journal| Box::new(journal.copy(is_wanted)));
-        Files { held: self.held.iter().map(copy).collect(), journal, tree: self.tree.clone(), ..*self }
+        Files { held: self.held.iter().map(copy).collect(), ..*self }
     }
 
     fn create(&mut self) -> FileNumber {
@@ -259,15 +258,15 @@ impl Disk {
 
     /// Keeps metadata in order from here on. Everything on the disk must be durable.
     pub(crate) fn begin_journal(&mut self) {
-        self.files.journal = None;
+        self.journal = None;
         let named = self.named_files();
         let twin = self.copy(&|number, _| named.binary_search(&number).is_ok());
-        self.files.journal = Some(Box::new(Journal { changes: Vec::new(), twin }));
+        self.journal = Some(Box::new(Journal { changes: Vec::new(), twin }));
     }
 
     /// Whether metadata is kept in order.
     pub(crate) fn is_ordered(&self) -> bool {
-        self.files.journal.is_some()
+        self.journal.is_some()
     }
 
     /// A copy without the operations of the process, in which files that are not wanted are empty.
@@ -278,15 +277,17 @@ impl Disk {
             names,
             durable_names,
             pending: self.pending.clone(),
+            journal: self.journal.as_ref().map(|journal| Box::new(journal.copy(is_wanted))),
+            tree: self.tree.clone(),
             ..Disk::default()
         }
     }
 
     /// Carries out one operation on the cache, or moves cache to platter.
     pub fn carry_out(&mut self, op: &FileOp) {
-        if let Some(mut journal) = self.files.journal.take() {
+        if let Some(mut journal) = self.journal.take() {
             journal.carry_out(self, op);
-            self.files.journal = Some(journal);
+            self.journal = Some(journal);
             return;
         }
         match op {
@@ -331,7 +332,7 @@ impl Disk {
         };
         self.carry_out(&FileOp::Sync { file });
         self.files[number].platter_length = bytes;
-        self.files.journal.iter_mut().for_each(|journal| journal.twin.files[number].platter_length = bytes);
+        self.journal.iter_mut().for_each(|journal| journal.twin.files[number].platter_length = bytes);
     }
 
     /// Whether an operation makes a file, or makes one longer.
@@ -447,7 +448,7 @@ impl Disk {
         self.queue = FileQueue::default();
         self.current = None;
         self.causes.clear();
-        self.files.tree.iter_mut().for_each(|tree| tree.forget_syncs());
+        self.tree.iter_mut().for_each(|tree| tree.forget_syncs());
     }
 
     fn create(&mut self, name: FileName) -> FileNumber {

@@ -65,7 +65,7 @@ pub(crate) enum SyncedFiles {
 
 /// Changes the disk as a power loss would: reads then return the surviving bytes, and these are durable.
 pub fn lose_power(disk: &mut Disk, crash_model: CrashModel, stream: &mut Stream) -> Loss {
-    let is_ordered = disk.is_ordered() && disk.files.tree.is_none();
+    let is_ordered = disk.is_ordered() && disk.tree.is_none();
     let loss = lose_unsynced(disk, crash_model, stream);
     if is_ordered {
         disk.begin_journal();
@@ -76,10 +76,10 @@ pub fn lose_power(disk: &mut Disk, crash_model: CrashModel, stream: &mut Stream)
 /// The same, but an ordered disk is left without a journal.
 fn lose_unsynced(disk: &mut Disk, crash_model: CrashModel, stream: &mut Stream) -> Loss {
     disk.forget_queue();
-    if let Some(tree) = &mut disk.files.tree {
+    if let Some(tree) = &mut disk.tree {
         return tree.lose_power(crash_model, stream);
     }
-    if let Some(journal) = disk.files.journal.take() {
+    if let Some(journal) = disk.journal.take() {
         return lose_in_order(disk, *journal, crash_model, stream);
     }
     let mut loss = Loss::default();
@@ -113,7 +113,7 @@ pub(crate) fn copy_after_loss(
     // The losses of an unsynced file are drawn even if the file is not wanted: later draws depend on them.
     let mut copy = disk.copy(&|number, file| file.is_dirty() || synced.binary_search(&number).is_ok());
     lose_unsynced(&mut copy, crash_model, stream);
-    copy.files.journal = None;
+    copy.journal = None;
     for names in [&mut copy.names, &mut copy.durable_names] {
         names.retain(|name, _| !is_below(name));
     }
@@ -276,11 +276,11 @@ pub(super) fn surviving_prefix(changed: usize, stream: &mut Stream) -> usize {
 
 /// The largest number of sectors in one file that a power loss might change.
 pub fn unsynced_sectors(disk: &Disk) -> usize {
-    if let Some(tree) = &disk.files.tree {
+    if let Some(tree) = &disk.tree {
         return tree.unsynced_sectors();
     }
     // A planned power loss comes at the same time under both models.
-    let disk = disk.files.journal.as_ref().map_or(disk, |journal| &journal.twin);
+    let disk = disk.journal.as_ref().map_or(disk, |journal| &journal.twin);
     let of = |file: &File| if file.is_dirty() { changed_sectors(&file.durable(), &file.cache).len() } else { 0 };
     counted_files(&disk.names).map(|number| of(&disk.files[number])).max().unwrap_or(0)
 }

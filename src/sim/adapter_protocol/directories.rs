@@ -53,6 +53,6 @@ impl ForeignNodes<'_> {
 impl Host {
     /// The tree on its disk. A new disk gets an empty one.
     pub(crate) fn tree(&mut self, plan: &Plan) -> &mut Tree {
-        self.disk.files.tree.get_or_insert_with(|| Box::new(Tree::new(plan.power_loss)))
+        self.disk.tree.get_or_insert_with(|| Box::new(Tree::new(plan.power_loss)))
     }
 }

@@ -79,7 +79,7 @@ impl Host {
     /// Before a start, the cache drops what failed syncs have not written, unless a setting keeps it.
     pub(crate) fn evict_failed_pages(&mut self, start: &Start<'_>) {
         if !start.settings.contains_key(KEEP_FAILED_PAGES) {
-            self.disk.files.tree.iter_mut().for_each(|tree| tree.evict_failed_sectors());
+            self.disk.tree.iter_mut().for_each(|tree| tree.evict_failed_sectors());
         }
     }
 

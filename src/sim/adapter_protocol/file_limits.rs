@@ -24,7 +24,7 @@ pub(super) struct Usage {
 impl Usage {
     /// Frees the memory that a disk does not need, and measures the rest. It includes what a power loss could bring back.
     fn measure(disk: &mut Disk) -> Usage {
-        if let Some((files, bytes)) = disk.files.tree.as_ref().map(|tree| tree.usage()) {
+        if let Some((files, bytes)) = disk.tree.as_ref().map(|tree| tree.usage()) {
             return Usage { files, bytes };
         }
         disk.forget_files();
@@ -33,7 +33,7 @@ impl Usage {
             file.cache.shrink_to_fit();
             own.bytes += file.cache.len().max(file.platter_length) as u64;
         }
-        let twin = disk.files.journal.as_mut().map_or(own, |journal| Usage::measure(&mut journal.twin));
+        let twin = disk.journal.as_mut().map_or(own, |journal| Usage::measure(&mut journal.twin));
         Usage { files: own.files.max(twin.files), bytes: own.bytes.max(twin.bytes) }
     }
 

@@ -39,7 +39,7 @@ impl ForeignNodes<'_> {
     /// The file that a `stored` names. In a tree it has the number of its inode, which no rename changes.
     pub(crate) fn stored_file(&mut self, host: &Host, path: Option<&str>) -> Result<FileName, Breach> {
         let path = path.ok_or_else(|| (Rule::ValidJson, "`stored` lacks its `file`".to_owned()))?;
-        match &host.disk.files.tree {
+        match &host.disk.tree {
             Some(tree) => tree.find(path).map(FileName::Numbered).map_err(|what| (Rule::ReferencesExist, what)),
             None => self.file_named(host.id, path),
         }

@@ -52,7 +52,7 @@ impl Cluster<'_> {
         let crash_model = crash_model(&self.plan);
         let state = &mut self.hosts[host];
         state.state = State::Dark;
-        let before = state.disk.files.tree.as_ref().filter(|_| self.monitor.is_recording()).cloned();
+        let before = state.disk.tree.as_ref().filter(|_| self.monitor.is_recording()).cloned();
         let loss = lose_power(&mut state.disk, crash_model, &mut state.stream);
         state.marks.shown.iter_mut().for_each(|shown| shown.lose_power());
         state.marks.reread(&state.disk, self.monitor.ledger().committed());
@@ -60,7 +60,7 @@ impl Cluster<'_> {
             self.faults.counts.add_described(kind, || NodeFault::UnorderedLoss.on(host.0));
         }
         self.went_down(hooks, host, HostState::Dark);
-        let trees = self.hosts[host].disk.files.tree.as_ref().zip(before);
+        let trees = self.hosts[host].disk.tree.as_ref().zip(before);
         if let Some(losses) = trees.map(|(tree, before)| tree.losses_since(&before)).filter(|it| !it.is_empty()) {
             let what = format!("{AFTER_POWER_LOSS}{}", losses.join("; "));
             self.monitor.record_losses(view_of!(self), host, what);

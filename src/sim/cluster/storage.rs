@@ -84,7 +84,7 @@ impl Cluster<'_> {
             return state.waiting.push_back(Deferred::Disk);
         }
         let Some(QueuedOp { op, completes }) = state.disk.current.take() else { return };
-        if let (Some(_), Some(seq)) = (&state.disk.files.tree, completes) {
+        if let (Some(_), Some(seq)) = (&state.disk.tree, completes) {
             return self.tree_sync_done(hooks, host, &op, seq);
         }
         if !self.admits_file_op(host, &op) {

@@ -84,12 +84,6 @@ impl Journal {
     }
 }
 
-impl Clone for Journal {
-    fn clone(&self) -> Journal {
-        self.copy(&|_, _| true)
-    }
-}
-
 impl Change {
     /// The new length, if it is a resize of this file.
     pub fn resize_of(&self, number: FileNumber) -> Option<usize> {

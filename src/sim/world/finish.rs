@@ -98,7 +98,7 @@ impl World<'_> {
 
 /// The files of a host as a process would find them.
 fn files_of(Host { id, disk, .. }: Host, cores: &ForeignNodes<'_>, zeros_max: u64) -> Vec<(String, Vec<u8>)> {
-    if let Some(tree) = &disk.files.tree {
+    if let Some(tree) = &disk.tree {
         return tree
             .listing()
             .into_iter()

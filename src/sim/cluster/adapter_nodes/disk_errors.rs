@@ -81,7 +81,7 @@ impl Cluster<'_> {
             return true;
         };
         state.disk.complete(seq);
-        if let Some(tree) = &mut state.disk.files.tree
+        if let Some(tree) = &mut state.disk.tree
             && let Some(file) = tree.fail_sync(crash_model(&self.plan), &mut state.stream)
         {
             state.marks.shown.iter_mut().for_each(|shown| shown.fail_sync(file, tree));

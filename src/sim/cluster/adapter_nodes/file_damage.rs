@@ -24,7 +24,7 @@ impl Cluster<'_> {
         let kinds = Vec::from_iter(KINDS.into_iter().filter(is_on));
         let state = &mut self.hosts[host];
         let (_, kind) = kinds[state.stream.index(kinds.len())];
-        if let Some(what) = state.disk.files.tree.as_mut().and_then(|tree| tree.damage(kind, &mut state.stream)) {
+        if let Some(what) = state.disk.tree.as_mut().and_then(|tree| tree.damage(kind, &mut state.stream)) {
             self.inject(hooks, Source::Machine, Effect::DamageFile { host, what });
         }
     }

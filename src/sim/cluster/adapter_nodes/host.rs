@@ -109,7 +109,7 @@ impl Cluster<'_> {
             directory_id: uuid_to_text(state.identity.directory.0),
         };
         start.settings.extend(explanations);
-        let count = state.disk.files.tree.as_ref().map_or(start.files.len(), |tree| tree.listing().len());
+        let count = state.disk.tree.as_ref().map_or(start.files.len(), |tree| tree.listing().len());
         let (what, incarnation) = (format!("{core_words}{count} files"), state.starts - 1);
         self.hosts[host].evict_failed_pages(&start);
         self.monitor.on_started(view_of!(self), host, u64::from(incarnation), || what);
@@ -465,7 +465,7 @@ impl Cluster<'_> {
                 "the output `begin_sync`, but `features` lacks `background_syncs`".to_owned(),
             ));
         }
-        if self.hosts[host].disk.files.tree.is_some() {
+        if self.hosts[host].disk.tree.is_some() {
             return self.tree_output(hooks, host, &output);
         }
         let op = match output {

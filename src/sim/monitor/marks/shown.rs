@@ -150,7 +150,7 @@ impl ShownLog {
         let last = self.pending.iter().rfind(|pending| pending.change.is_like(&change));
         match (file, last) {
             (Some(file), _) => {
-                let reach = match (&disk.files.tree, file) {
+                let reach = match (&disk.tree, file) {
                     (Some(tree), FileName::Numbered(inode)) => tree.last_change(inode),
                     _ => disk.names.get(&file).map_or(0, |&number| disk.files[number].cache.len()),
                 };
@@ -194,7 +194,7 @@ impl ShownLog {
 impl Pending {
     /// Notes a sync of its file, and returns whether the bytes and the name are durable.
     fn follow(&mut self, disk: &Disk) -> bool {
-        if let (Some(tree), FileName::Numbered(inode)) = (&disk.files.tree, self.file) {
+        if let (Some(tree), FileName::Numbered(inode)) = (&disk.tree, self.file) {
             return tree.is_synced(inode, self.reach) && tree.has_durable_path(inode);
         }
         let number = disk.names.get(&self.file);
@@ -269,13 +269,13 @@ mod tests {
             tree.make_directory("wal").and(tree.write("wal/0", 0, &Bytes::from_static(b"entry"))).unwrap();
             let inode = tree.find("wal/0").unwrap();
             let file = FileName::Numbered(inode);
-            disk.files.tree = Some(Box::new(tree.clone()));
+            disk.tree = Some(Box::new(tree.clone()));
             log.write(Offset::ZERO, &marks(0, &[1]), Holder { file: Some(file), disk: &disk });
             if has_failed {
                 log.fail_sync(inode, &tree);
             }
             let durable = ["wal/0", "wal", "."].map(|path| {
-                let tree = disk.files.tree.as_mut().unwrap();
+                let tree = disk.tree.as_mut().unwrap();
                 tree.begin_sync(Some(path), crate::sim::disk::tree::SyncCall::Fdatasync).unwrap();
                 tree.finish_sync();
                 log.follow(&FileOp::Sync { file }, &disk);
