@@ -12,7 +12,6 @@ use crate::junit::run::{CALM, Category, Outcome};
 use crate::outcome::Exit;
 use crate::report::index::baseline::{Baseline, Comparison, LaterScenario};
 use crate::report::index::join::{Unjoinable, join};
-use crate::report::index::json::Additions;
 use crate::report::index::{Index, Run, RunFailure, Shard, SweepOrigin, Swept};
 
 /// A sweep that has ended.
@@ -42,7 +41,7 @@ impl Judged {
     /// Old failures count as passed.
     pub fn new(results: Results, baseline: Option<&Baseline>) -> Judged {
         let index = results.index();
-        let comparison = baseline.map(|baseline| baseline.compare(&index, &Additions::default()));
+        let comparison = baseline.map(|baseline| baseline.compare(&index));
         let (mut old, mut changes) = (BTreeSet::new(), BTreeMap::new());
         let (mut runs, mut gravest) = (index.runs.iter(), Verdict::Skipped);
         for (name, test) in &results.tests {

@@ -13,7 +13,6 @@ use crate::outcome::Exit;
 use crate::report::html::{escaped_text, filled, hash};
 use crate::report::index::baseline::Comparison;
 use crate::report::index::html::STYLE;
-use crate::report::index::json::Additions;
 use crate::report::junit::Problem;
 use crate::report::schema;
 use crate::report::schema::baseline::BaselineKey;
@@ -139,7 +138,7 @@ pub(crate) fn xml(judged: &Judged) -> String {
         let properties = test.dying_threads().iter().map(|thread| ("dying_thread", thread.sentence())).collect();
         classes.entry(class).or_default().push(TestCase { properties, ..case(method, wall_ms(test), ending) });
     }
-    if let Some(gaps) = Problem::of_gaps(&judged.index, &Additions::default(), judged.exit) {
+    if let Some(gaps) = Problem::of_gaps(&judged.index, judged.exit) {
         classes.entry("kraftbed").or_default().push(case("finishes", 0, gaps.into()));
     }
     let suite = |(name, cases): (&str, _)| TestSuite { name: name.to_owned(), properties: Vec::new(), cases };

@@ -12,7 +12,6 @@ use std::time::Duration;
 use crate::check::{Details, kinds};
 use crate::outcome::{Exit, Outcome, Verdict};
 use crate::report::index::baseline::Comparison;
-use crate::report::index::json::Additions;
 use crate::report::index::{Index, Nondeterminism, Run, Swept, not_caught, untested};
 use crate::report::schema;
 use crate::report::schema::baseline::RisenFinding;
@@ -129,7 +128,7 @@ impl Problem {
 
     /// Missing runs, and marks that no run reached, if the command ends with [`Exit::Missed`] because of them. Runs are
     /// missing after a panic or a signal, too.
-    pub(crate) fn of_gaps(index: &Index, additions: &Additions, exit: Exit) -> Option<Problem> {
+    pub(crate) fn of_gaps(index: &Index, exit: Exit) -> Option<Problem> {
         let is_lacking = matches!(exit, Exit::Missed | Exit::Panicked | Exit::Interrupted | Exit::Terminated);
         if !is_lacking || !index.escaped().is_empty() {
             return None;
@@ -137,7 +136,7 @@ impl Problem {
         let missing = index.missing_words().map(|missing| format!("missing: {missing}"));
         let interrupted = index.interrupted_shares().into_iter().map(|share| format!("interrupted: {share}"));
         let marks = index.never_exercised().into_iter().map(|what| format!("never exercised: {what}"));
-        let untested = untested::lines(index, additions);
+        let untested = untested::lines(index);
         let lines: Vec<String> = missing.into_iter().chain(interrupted).chain(marks).chain(untested).collect();
         let message = lines.first().map_or("missing: runs of a sweep that was cut short", String::as_str).to_owned();
         Some(Problem { is_error: true, kind: "missed".to_owned(), message, text: lines.join("\n") })
@@ -146,8 +145,8 @@ impl Problem {
 
 /// The runs of an index as suites, without those of scenarios that had no run. The command that made them ends with `exit`.
 /// A run with an old failure is skipped.
-fn suites(index: &Index, additions: &Additions, exit: Exit, comparison: Option<&Comparison>) -> Vec<Suite> {
-    let flags = &additions.flags;
+fn suites(index: &Index, exit: Exit, comparison: Option<&Comparison>) -> Vec<Suite> {
+    let flags = &index.flags;
     let of = |swept: &Swept| {
         let core = index.maker.core.iter().map(|core| ("core", core.clone()));
         let options = flags.of_scenario(index, swept).properties();
@@ -194,11 +193,11 @@ fn suites(index: &Index, additions: &Additions, exit: Exit, comparison: Option<&
         last.into_iter().for_each(|case| case.problem = Some(Problem::of_escape(property, runs, *within)));
     }
     comparison.into_iter().for_each(|comparison| report_risen(&mut suites, index, &comparison.report.more_frequent));
-    report_risen(&mut suites, index, &index.risen_since_release(flags));
+    report_risen(&mut suites, index, &index.risen_since_release());
     suites.retain(|suite| !suite.cases.is_empty());
     // Missing runs and marks concern the whole sweep: its last passed case reports them.
     let last = suites.iter_mut().flat_map(|suite| &mut suite.cases).rfind(|case| case.problem.is_none());
-    last.into_iter().for_each(|case| case.problem = Problem::of_gaps(index, additions, exit));
+    last.into_iter().for_each(|case| case.problem = Problem::of_gaps(index, exit));
     suites
 }
 
@@ -241,11 +240,11 @@ fn nondeterminism(index: &Index, run: &Run) -> Option<Problem> {
 }
 
 /// The document of a sweep, whose command ends with `exit`.
-pub(crate) fn of_sweep(index: &Index, additions: &Additions, exit: Exit, comparison: Option<&Comparison>) -> String {
+pub(crate) fn of_sweep(index: &Index, exit: Exit, comparison: Option<&Comparison>) -> String {
     if index.runs.is_empty() && index.is_partial() {
         xml::unfinished()
     } else {
-        document(&suites(index, additions, exit, comparison))
+        document(&suites(index, exit, comparison))
     }
 }
 

@@ -12,9 +12,7 @@ use crate::campaign::{Failure, Named, coverage, flags};
 use crate::outcome::Exit;
 use crate::outcome::core_build::CoreBuild;
 use crate::report::index::baseline::Comparison;
-use crate::report::index::join::join_with_flags;
-use crate::report::index::json::Additions;
-use crate::report::index::{self, Index, Nondeterminism, Shard, SweepOrigin, Swept, Totals, html, json};
+use crate::report::index::{self, Index, Nondeterminism, Shard, SweepOrigin, Swept, Totals, html, join, json};
 use crate::report::schema::mildest::MildestKey;
 use crate::report::schema::shards::Stop;
 use crate::trace::states::NodeStates;
@@ -74,6 +72,7 @@ pub(crate) fn of(
         exercised: result.exercised.clone(),
         expected: coverage::expected_in_parallel(&played, options.seed_base, options.jobs),
         nondeterminism: result.nondeterminism.iter().map(differs).collect(),
+        ..Index::default()
     };
     index.sort();
     index
@@ -146,31 +145,26 @@ pub fn name_folders(index: &mut Index, folders: &BTreeMap<String, PathBuf>, from
 /// Writes both files into a folder. `merge` may read them at any time, and a job may be killed at any time.
 pub(crate) fn write(
     index: &Index,
-    additions: &Additions,
     comparison: Option<&Comparison>,
     exit: Exit,
     folder: &Path,
 ) -> Result<(), WriteError> {
-    let json = json::file_text(index, additions, comparison, exit);
-    let page = html::render(index, additions, comparison, exit);
+    let json = json::file_text(index, comparison, exit);
+    let page = html::render(index, comparison, exit);
     Stored::SCENARIOS.write(folder, [&json, &page], comparison)
 }
 
 /// Reads and joins these files of shards. Errors use the shards' `names`. Folders are named as seen from `seen_from`.
-pub(crate) fn join(names: Vec<String>, shards: &[PathBuf], seen_from: &Path) -> Result<(Index, Additions), String> {
+pub(crate) fn join(names: Vec<String>, shards: &[PathBuf], seen_from: &Path) -> Result<Index, String> {
     let mut parts = Vec::new();
     for (name, file) in names.into_iter().zip(shards) {
-        parts.push((name, read(file, seen_from)?, files::keys_in(file)));
+        parts.push((name, Index { flags: files::keys_in(file), ..read(file, seen_from)? }));
     }
-    let (joined, flags) = join_with_flags(parts).map_err(|error| error.to_string())?;
-    Ok((joined, Additions { flags, ..additions_of(shards, seen_from)? }))
-}
-
-fn additions_of(shards: &[PathBuf], seen_from: &Path) -> Result<Additions, String> {
-    let kept = shards.first().map(|file| files::keys_in(file)).unwrap_or_default();
-    let mut all = Additions { builds: builds_of(shards)?, kept, ..Additions::default() };
+    let mut all = join::join(parts).map_err(|error| error.to_string())?;
+    all.builds = builds_of(shards)?;
+    all.kept = shards.first().map(|file| files::keys_in(file)).unwrap_or_default();
     for file in shards {
-        all.shards.join(files::keys_in(file));
+        all.for_merge.join(files::keys_in(file));
         all.warnings.join(files::keys_in(file));
         all.availability.join(files::keys_in(file));
         let MildestKey { mut mildest } = files::keys_in(file);

@@ -10,7 +10,6 @@ use crate::campaign::store::files::{self, PAGE, WriteError, is_same};
 use crate::campaign::store::index::parts_of;
 use crate::campaign::store::place::{self, RunIdentity};
 use crate::report::index::Index;
-use crate::report::schema::mildest::MildestKey;
 
 /// The results that lie outside the folder of a page.
 #[derive(Debug, Default)]
@@ -22,10 +21,10 @@ pub(crate) struct LinkedRuns {
 
 impl LinkedRuns {
     /// Turns the links that leave this folder into links to copies, and removes those that lead to no result.
-    pub fn relink(index: &mut Index, mildest: &mut MildestKey, folder: &Path) -> LinkedRuns {
+    pub fn relink(index: &mut Index, folder: &Path) -> LinkedRuns {
         let mut runs = LinkedRuns { folder: folder.to_owned(), links: BTreeMap::new() };
         let smallest = index.failures.values_mut().map(|failure| &mut failure.folder);
-        for link in smallest.chain(mildest.mildest.iter_mut().map(|line| &mut line.folder)) {
+        for link in smallest.chain(index.mildest.mildest.iter_mut().map(|line| &mut line.folder)) {
             *link = link.take().and_then(|link| runs.inside(link));
         }
         runs

@@ -12,7 +12,6 @@ use crate::campaign::store::purpose::Purpose;
 use crate::report::index::Index;
 use crate::report::index::absence::Absences;
 use crate::report::index::baseline::{Baseline, Comparison, Origin, hash_of_copy};
-use crate::report::index::json::Additions;
 use crate::report::schema::baseline::{StoredBaseline, StoredComparison};
 use crate::report::schema::flags::RunFlags;
 
@@ -181,8 +180,8 @@ impl<'a> StoredResult<'a> {
 
     fn as_baseline(&self, later: &RunFlags) -> Baseline {
         let (kept, flags) = (files::keys_in(self.file), files::keys_in(self.file));
-        let additions = Additions { kept, flags, ..Additions::default() };
-        let mut baseline = Baseline::new(self.file.display().to_string(), &self.index, &additions, later);
+        let index = Index { kept, flags, ..self.index.clone() };
+        let mut baseline = Baseline::new(self.file.display().to_string(), &index, later);
         baseline.forget_unaccepted(&self.comparison);
         baseline.absences = Absences::new(Vec::new(), &self.index);
         baseline.text = Some(self.text.clone());

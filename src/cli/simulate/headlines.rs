@@ -24,12 +24,12 @@ struct Headline {
 
 /// Says the failures that are neither expected nor old, the mildest first, and the known findings that have become more frequent.
 pub(super) fn say_all(judged: &JudgedSweep) -> Result<(), Unwritten> {
-    let JudgedSweep { index, additions, comparison, .. } = judged;
+    let JudgedSweep { index, comparison, .. } = judged;
     let mut groups = Vec::from_iter(index.ways().into_iter().filter(|group| !group.is_as_expected));
-    groups.sort_stable_by_key(|group| additions.mildest.of(signature(group)).map(|mildest| mildest.severity));
+    groups.sort_stable_by_key(|group| index.mildest.of(signature(group)).map(|mildest| mildest.severity));
     let mut headlines = Vec::from_iter(groups.iter().flat_map(|group| of_group(group, judged)));
     let since_baseline = comparison.iter().flat_map(|comparison| &comparison.report.more_frequent);
-    for risen in index.risen_since_release(&additions.flags).iter().chain(since_baseline) {
+    for risen in index.risen_since_release().iter().chain(since_baseline) {
         let what = format!("FAILED: {}", risen.words());
         headlines.push(Headline { what, place: String::new(), replay: risen.replay.clone() });
     }
@@ -44,7 +44,7 @@ pub(super) fn say_all(judged: &JudgedSweep) -> Result<(), Unwritten> {
 fn of_group(group: &FailureGroup<'_>, judged: &JudgedSweep) -> Vec<Headline> {
     let property = group.trouble.property.as_deref().unwrap_or_default();
     let what = |message: &str| format!("FAILED {property}: {}", plain::without_stacks(&show::headline(message)));
-    let (message, replay, scenario, seed) = match judged.additions.mildest.of(signature(group)) {
+    let (message, replay, scenario, seed) = match judged.index.mildest.of(signature(group)) {
         Some(mildest) => (&mildest.message, &mildest.replay, &mildest.scenario, mildest.seed),
         None => {
             let scenario = &judged.index.scenarios[group.smallest.scenario].path;

@@ -59,17 +59,17 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
         return merge_tests(arguments);
     }
     let (names, files) = find_shards(arguments, Stored::SCENARIOS)?;
-    let (mut joined, mut additions) = index::join(names, &files, &arguments.output)?;
+    let mut joined = index::join(names, &files, &arguments.output)?;
     note_absent_shards(arguments, Stored::SCENARIOS, &joined)?;
-    let linked = LinkedRuns::relink(&mut joined, &mut additions.mildest, &arguments.output);
-    let baseline = arguments.baseline.read(&arguments.output, &additions.flags.of_command(&joined))?;
+    let linked = LinkedRuns::relink(&mut joined, &arguments.output);
+    let baseline = arguments.baseline.read(&arguments.output, &joined.flags.of_command(&joined))?;
     // As in an undivided sweep, a baseline replaces the comparison with the release, and a failed sweep needs none.
     if baseline.as_ref().is_some_and(Baseline::replaces_release) || joined.failed() > 0 {
         joined.forget_release();
-    } else if let Some(repeated) = &additions.shards.with_release {
-        release::compare_joined(&mut joined, repeated).unwrap_or_else(|why| baseline::say_uncompared(&why));
+    } else if let Some(repeated) = joined.for_merge.with_release.clone() {
+        release::compare_joined(&mut joined, &repeated).unwrap_or_else(|why| baseline::say_uncompared(&why));
     }
-    let mut judged = JudgedSweep::new(joined, additions, baseline.as_ref());
+    let mut judged = JudgedSweep::new(joined, baseline.as_ref());
     if arguments.complete {
         judged.demand_all_runs();
     }
@@ -141,20 +141,20 @@ fn note_absent_shards(arguments: &Arguments, stored: Stored, joined: &Index) -> 
 
 /// Prints the result, and where its page is.
 fn print(judged: &JudgedSweep, page: Option<&Path>) -> Result<(), Unwritten> {
-    let JudgedSweep { index: ref joined, ref additions, ref comparison, exit } = *judged;
-    let (comparison, flags) = (comparison.as_ref(), additions.flags.of_command(joined));
-    say_failures(joined, &additions.mildest, comparison)?;
+    let JudgedSweep { index: ref joined, ref comparison, exit } = *judged;
+    let (comparison, flags) = (comparison.as_ref(), joined.flags.of_command(joined));
+    say_failures(joined, &joined.mildest, comparison)?;
     baseline::say_gone(comparison)?;
-    warnings::say_all(&additions.warnings, &joined.runs_by_path(), Detail::Brief)?;
+    warnings::say_all(&joined.warnings, &joined.runs_by_path(), Detail::Brief)?;
     say_undecided(joined)?;
     say_gaps(joined)?;
-    for share in additions.shards.stopped_by(Stop::MaxFail).iter().filter(|_| exit == Exit::Missed) {
+    for share in joined.for_merge.stopped_by(Stop::MaxFail).iter().filter(|_| exit == Exit::Missed) {
         say(format_args!("{share} has stopped at --max-fail for old failures; give --baseline to the shards, too"))?;
     }
     flags.waive.iter().try_for_each(|name| say(format_args!("{name} is waived, so no run was checked for it")))?;
-    additions.kept.lines(joined, &additions.builds, &flags).into_iter().try_for_each(say_folded)?;
+    joined.kept.lines(joined, &joined.builds, &flags).into_iter().try_for_each(say_folded)?;
     if exit == Exit::Passed {
-        Table::of(joined, additions).lines(joined).into_iter().try_for_each(say)?;
+        Table::of(joined).lines(joined).into_iter().try_for_each(say)?;
     }
     let failed = joined.failed();
     let (runs, passed, undecided) = (counted(joined.runs.len(), "run"), joined.count(Exit::Passed), joined.undecided());

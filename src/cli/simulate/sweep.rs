@@ -38,10 +38,8 @@ use crate::outcome::coverage::CoverageKey;
 use crate::plant::Plant;
 use crate::report::index::Index;
 use crate::report::index::baseline::Comparison;
-use crate::report::index::json::Additions;
 use crate::report::index::kept::KeptKey;
 use crate::report::schema::flags::RunFlags;
-use crate::report::schema::mildest::MildestKey;
 use crate::report::schema::shards::ShardKeys;
 use crate::text::plain;
 use crate::text::plain::counted;
@@ -178,10 +176,10 @@ pub(super) fn run_for(
     let milder = keep(&options, mildest.iter().map(|it| (&it.failure, &it.states)), &mut unkept);
     let shown = shown_failures::all(&kept, &mildest, &milder);
     let mut index = index_of(&index_folder, &options, (&result, &states), &kept, &log);
-    let mut mildest = shown_failures::key(&shown, &index, &options, &index_folder);
-    let linked = linked_runs(arguments, &mut index, &mut mildest);
-    let additions = Additions { builds: builds_of(&options), kept: tests, mildest, shards, ..log.additions() };
-    let mut judged = JudgedSweep::new(index, additions, options.baseline.as_ref());
+    index.mildest = shown_failures::key(&shown, &index, &options, &index_folder);
+    let linked = linked_runs(arguments, &mut index);
+    let index = log.add_to(Index { builds: builds_of(&options), kept: tests, for_merge: shards, ..index });
+    let mut judged = JudgedSweep::new(index, options.baseline.as_ref());
     // A folder that cannot be written ends the sweep early, which no limit asked for.
     if arguments.complete || result.unwritten.is_some() {
         judged.demand_all_runs();
@@ -370,10 +368,10 @@ fn index_of(
 }
 
 /// The page of a whole sweep in its usual folder needs no copies, because the runs lie beside that folder.
-fn linked_runs(arguments: &Arguments, index: &mut Index, mildest: &mut MildestKey) -> LinkedRuns {
+fn linked_runs(arguments: &Arguments, index: &mut Index) -> LinkedRuns {
     let Share { share: (_, shares), is_chosen } = arguments.partition;
     match arguments.index.is_some() || is_chosen || shares > 1 {
-        true => LinkedRuns::relink(index, mildest, &index_folder(arguments)),
+        true => LinkedRuns::relink(index, &index_folder(arguments)),
         false => LinkedRuns::default(),
     }
 }

@@ -18,8 +18,8 @@ use crate::outcome::{Exit, Verdict};
 use crate::progress::Task;
 use crate::report::availability::conditions::Conditions;
 use crate::report::availability::distribution::Distributions;
+use crate::report::index::Index;
 use crate::report::index::commands::FlagsOfSweep;
-use crate::report::index::json::Additions;
 use crate::report::schema::warnings::WarningsKey;
 use crate::sim::Finished;
 use crate::text::plain::{self, counted};
@@ -179,10 +179,10 @@ impl SweepLog<'_> {
         complain_lines(format_args!("{headline}\nreplay: {}", replay_of(named, seed, self.options)));
     }
 
-    /// The parts of the sweep's result that its updates have brought.
-    pub fn additions(&self) -> Additions {
+    /// Adds the parts of the sweep's result that its updates have brought.
+    pub fn add_to(&self, index: Index) -> Index {
         let (warnings, flags) = (self.warnings.clone(), self.flags.clone());
-        Additions { warnings, flags, availability: self.availability.clone(), ..Additions::default() }
+        Index { warnings, flags, availability: self.availability.clone(), ..index }
     }
 
     /// A sentence with the runs that a signal has stopped.

@@ -71,30 +71,30 @@ impl KeptFailure<'_> {
 impl Summary<'_> {
     /// The output for programs.
     pub fn json(&self) -> String {
-        let JudgedSweep { index, additions, comparison, exit } = self.judged;
+        let JudgedSweep { index, comparison, exit } = self.judged;
         let keys = BaselineKey { baseline: comparison.as_ref().map(|comparison| &comparison.report) };
-        let keys = Joined { file: keys, keys: Joined { file: &additions.warnings, keys: &additions.kept } };
-        let keys = Joined { file: keys, keys: Joined { file: self.coverage, keys: &additions.mildest } };
-        let keys = Joined { file: keys, keys: Joined { file: ScenariosRun::of(index), keys: &additions.flags } };
-        let keys = Joined { file: keys, keys: Table::of(index, additions) };
+        let keys = Joined { file: keys, keys: Joined { file: &index.warnings, keys: &index.kept } };
+        let keys = Joined { file: keys, keys: Joined { file: self.coverage, keys: &index.mildest } };
+        let keys = Joined { file: keys, keys: Joined { file: ScenariosRun::of(index), keys: &index.flags } };
+        let keys = Joined { file: keys, keys: Table::of(index) };
         let keys = Joined { file: keys, keys: RealKey::of(&self.options.flags, &self.result.exercised) };
         schema::pretty(&Joined { file: output(self.result, self.options, *exit, self.cpu), keys })
     }
 
     /// Prints the output for people. The notes, and the counts of what was judged, stand before the verdict.
     pub fn say(&self, page: Option<&Path>, notes: &[String], counts: Option<String>) -> Result<(), Unwritten> {
-        let JudgedSweep { index, additions, comparison, exit } = self.judged;
+        let JudgedSweep { index, comparison, exit } = self.judged;
         self.say_failures()?;
-        warnings::say_all(&additions.warnings, &index.runs_by_path(), self.detail)?;
+        warnings::say_all(&index.warnings, &index.runs_by_path(), self.detail)?;
         say_unsettled(self.result, self.options, self.log)?;
         self.say_known_and_coverage()?;
         for what in coverage::missing_marks(self.result, self.options) {
             say(format_args!("never exercised: {what}"))?;
         }
         if self.log.caller == Caller::User && *exit == Exit::Passed {
-            Table::of(index, additions).lines(index).into_iter().try_for_each(say)?;
+            Table::of(index).lines(index).into_iter().try_for_each(say)?;
         }
-        additions.kept.lines(index, &additions.builds, &self.options.flags).into_iter().try_for_each(say_folded)?;
+        index.kept.lines(index, &index.builds, &self.options.flags).into_iter().try_for_each(say_folded)?;
         self.coverage.coverage.iter().flat_map(code_coverage::brief).try_for_each(say_folded)?;
         say_totals(self.result, index)?;
         let real = RealKey::of(&self.options.flags, &self.result.exercised);

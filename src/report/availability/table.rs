@@ -10,7 +10,6 @@ use crate::report::availability::distribution::{Distribution, Distributions, Fig
 use crate::report::availability::figure::Figure;
 use crate::report::html::escaped_text;
 use crate::report::index::Index;
-use crate::report::index::json::Additions;
 use crate::text::plain;
 
 /// The keys `availability` and `measurement` of a sweep.
@@ -43,7 +42,7 @@ struct Percentiles<'a> {
 
 impl<'a> Table<'a> {
     /// The table of a sweep.
-    pub fn of(index: &Index, additions: &'a Additions) -> Table<'a> {
+    pub fn of(index: &'a Index) -> Table<'a> {
         let rows = |(scenario, figures): (&'a String, &'a Figures)| {
             let number = index.scenarios.iter().position(|swept| swept.path == *scenario);
             let number = number.or_else(|| index.scenarios.iter().position(|swept| swept.name == *scenario));
@@ -51,12 +50,12 @@ impl<'a> Table<'a> {
             let row = |distribution: &'a Distribution| {
                 let [median, p90, p99] = [50, 90, 99].map(|percent| distribution.percentile(percent));
                 let worst = runs.iter().find(|run| run.seed == distribution.worst.seed);
-                let replay = worst.map(|run| additions.flags.replay_without_doubt(index, run));
+                let replay = worst.map(|run| index.flags.replay_without_doubt(index, run));
                 Percentiles { runs: distribution.runs(), median, p90, p99, replay, distribution }
             };
             (scenario.as_str(), figures.iter().map(|(figure, distribution)| (*figure, row(distribution))).collect())
         };
-        let Distributions { availability, measurement } = &additions.availability;
+        let Distributions { availability, measurement } = &index.availability;
         Table {
             availability: availability.as_ref().map(|all| all.iter().map(rows).collect()),
             measurement: measurement.iter().map(|(scenario, conditions)| (scenario.as_str(), conditions)).collect(),

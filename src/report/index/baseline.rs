@@ -23,7 +23,6 @@ use crate::check::{Details, kinds};
 use crate::digest::Digest;
 use crate::outcome::Exit;
 use crate::report::index::absence::{Absences, Evidence};
-use crate::report::index::json::Additions;
 use crate::report::index::rate::{ONE_IN, Rate};
 use crate::report::index::tally::{Alike, ByScenario, Pairing, Tally, unexpected_failure};
 use crate::report::index::{Index, Run, RunFailure};
@@ -89,13 +88,13 @@ pub struct LaterScenario<'a> {
 
 impl Baseline {
     /// `file` is where the index was read from, and `later` has the options of the sweep that is compared with it.
-    pub fn new(file: String, index: &Index, additions: &Additions, later: &RunFlags) -> Baseline {
+    pub fn new(file: String, index: &Index, later: &RunFlags) -> Baseline {
         let mut failures = index.runs.iter().filter_map(|run| unexpected_failure(index, run));
         let mut baseline = Baseline {
             file,
             has_details: failures.all(|failure| failure.details.is_some()),
-            has_options: additions.flags.options.is_some(),
-            conditions: additions.flags.of_command(index).conditions(),
+            has_options: index.flags.options.is_some(),
+            conditions: index.flags.of_command(index).conditions(),
             later_conditions: later.conditions(),
             tally: Tally::default(),
             origin: Origin::Named,
@@ -103,13 +102,13 @@ impl Baseline {
             text: None,
             replaced: None,
         };
-        baseline.tally = Tally::of(index, &additions.kept, |failure| baseline.likeness(failure));
+        baseline.tally = Tally::of(index, |failure| baseline.likeness(failure));
         baseline
     }
 
     /// A baseline without runs, in the place of this file.
     pub fn empty(file: String, origin: Origin, later: &RunFlags) -> Baseline {
-        Baseline { origin, ..Baseline::new(file, &Index::default(), &Additions::default(), later) }
+        Baseline { origin, ..Baseline::new(file, &Index::default(), later) }
     }
 
     /// Forgets the failures that were new against the baseline's own baseline, and the known findings that had risen.
@@ -132,22 +131,22 @@ impl Baseline {
     }
 
     /// Sorts the failures of a later sweep into old and new.
-    pub fn compare(&self, index: &Index, additions: &Additions) -> Comparison {
+    pub fn compare(&self, index: &Index) -> Comparison {
         if self.origin != Origin::Accepted {
-            return self.compare_runs(index, additions);
+            return self.compare_runs(index);
         }
-        let own = Baseline::new(self.file.clone(), index, additions, &self.later_conditions);
-        let accepted = Baseline { origin: Origin::Accepted, ..own }.compare_runs(index, additions);
+        let own = Baseline::new(self.file.clone(), index, &self.later_conditions);
+        let accepted = Baseline { origin: Origin::Accepted, ..own }.compare_runs(index);
         let is_whole =
             accepted.report.verdict == Exit::Passed && index.shards.iter().all(|shard| !shard.is_interrupted);
         match &self.replaced {
-            Some(replaced) if !is_whole => replaced.compare_runs(index, additions),
+            Some(replaced) if !is_whole => replaced.compare_runs(index),
             _ => accepted,
         }
     }
 
-    fn compare_runs(&self, index: &Index, additions: &Additions) -> Comparison {
-        let now = Tally::of(index, &additions.kept, |failure| self.likeness(failure));
+    fn compare_runs(&self, index: &Index) -> Comparison {
+        let now = Tally::of(index, |failure| self.likeness(failure));
         let pairings = self.tally.pairings(&now);
         let present = now.failures.iter().map(|(likeness, alike)| (likeness, self.judge(alike, &now, &pairings)));
         let present: BTreeMap<&String, ComparedFailure> = present.collect();
@@ -168,7 +167,7 @@ impl Baseline {
         let matched = BTreeSet::from_iter(now.failures.values().filter_map(|it| Some(self.like(it.example())?.0)));
         let absent = self.tally.failures.keys().filter(|likeness| !matched.contains(likeness));
         let gone = absent.filter_map(|likeness| self.gone(likeness, &now, &absences));
-        let more_frequent = self.risen_findings(index.known_findings(&additions.flags), &now, &pairings);
+        let more_frequent = self.risen_findings(index.known_findings(), &now, &pairings);
         let is_risen = !more_frequent.is_empty() && !matches!(rest.exit(), Exit::Nondeterminism);
         let has_other_options = self.has_options && self.conditions != self.later_conditions;
         let report = BaselineReport {

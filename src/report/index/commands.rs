@@ -9,7 +9,7 @@ use crate::report::schema::flags::{FlagsOfRun, KnownFlag, RunFlags};
 use crate::text::plain;
 
 /// The keys of `sweep.json` about options. The results of commit 7589956e and earlier lack all of them.
-#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 pub struct FlagsOfSweep {
     /// The program as the user has called it, as a word of a shell.

@@ -4,12 +4,11 @@ use std::fmt::Write;
 
 use crate::outcome::Exit;
 use crate::report::html::escaped_text;
-use crate::report::index::commands::FlagsOfSweep;
 use crate::report::index::run_text::{class, sign};
 use crate::report::index::{Index, Run};
 
 /// The rows of the map.
-pub fn map(index: &Index, flags: &FlagsOfSweep) -> String {
+pub fn map(index: &Index) -> String {
     let mut rows: Vec<Vec<&Run>> = vec![Vec::new(); index.scenarios.len()];
     index.runs.iter().for_each(|run| rows[run.scenario].push(run));
     let longest = rows.iter().map(Vec::len).max().unwrap_or_default();
@@ -28,14 +27,14 @@ pub fn map(index: &Index, flags: &FlagsOfSweep) -> String {
         )
         .expect(WRITES);
         for runs in runs.chunks(block) {
-            text.push_str(&cell(index, flags, runs, range, &signatures));
+            text.push_str(&cell(index, runs, range, &signatures));
         }
         text.push_str("</tr>\n");
     }
     text
 }
 
-fn cell(index: &Index, flags: &FlagsOfSweep, runs: &[&Run], range: (u64, u64), signatures: &[&str]) -> String {
+fn cell(index: &Index, runs: &[&Run], range: (u64, u64), signatures: &[&str]) -> String {
     let worst = runs
         .iter()
         .min_by_key(|run| {
@@ -56,7 +55,7 @@ fn cell(index: &Index, flags: &FlagsOfSweep, runs: &[&Run], range: (u64, u64), s
     format!(
         "<td class=\"w{}{verdict}\" tabindex=\"-1\" title=\"{told}\" data-replay=\"{}\"{way}>{shown}</td>",
         shade(wall, range),
-        escaped_text(&flags.replay(index, worst))
+        escaped_text(&index.flags.replay(index, worst))
     )
 }
 

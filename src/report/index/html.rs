@@ -12,8 +12,6 @@ use crate::outcome::core_build::CoreBuild;
 use crate::report::availability::table::Table;
 use crate::report::html::{escaped_text, filled, hash};
 use crate::report::index::baseline::Comparison;
-use crate::report::index::commands::FlagsOfSweep;
-use crate::report::index::json::Additions;
 use crate::report::index::numbers::{digits, grouped};
 use crate::report::index::run_text::{class, sign};
 use crate::report::index::scenarios_run::ScenariosRun;
@@ -24,19 +22,19 @@ use crate::report::schema::real::RealKey;
 use crate::report::schema::sweep::KnownFinding;
 use crate::sort::Sort;
 
-/// The page as the text of an HTML file.
+/// The page of an index that is judged alone.
 pub fn page(index: &Index) -> String {
-    render(index, &Additions::default(), None, index.exit())
+    render(index, None, index.exit())
 }
 
-/// The same, with the additions, the comparison with a baseline, and the exit code of the command.
-pub(crate) fn render(index: &Index, additions: &Additions, comparison: Option<&Comparison>, exit: Exit) -> String {
+/// The text of the page, with the comparison with a baseline and the exit code of the command.
+pub(crate) fn render(index: &Index, comparison: Option<&Comparison>, exit: Exit) -> String {
     let policy = format!(
         "default-src 'none'; script-src '{}'; style-src '{}'; base-uri 'none'; form-action 'none'",
         hash(SCRIPT),
         hash(STYLE)
     );
-    let risen = index.risen_since_release(&additions.flags).into_iter().map(|risen| risen.words());
+    let risen = index.risen_since_release().into_iter().map(|risen| risen.words());
     let compared = risen.chain(comparison.map(Comparison::words)).map(|words| format!("; {}", escaped_text(&words)));
     let parts = [
         ("policy", policy),
@@ -44,15 +42,15 @@ pub(crate) fn render(index: &Index, additions: &Additions, comparison: Option<&C
         ("script", SCRIPT.to_owned()),
         ("badge", badge(exit)),
         ("sentence", sentence(index) + &String::from_iter(compared)),
-        ("facts", facts(index, additions)),
+        ("facts", facts(index)),
         ("properties", property_tables::section(index)),
-        ("ways", failures(index, additions, comparison)),
-        ("availability", Table::of(index, additions).section(index)),
+        ("ways", failures(index, comparison)),
+        ("availability", Table::of(index).section(index)),
         ("unrun", not_run(index)),
-        ("heat", heat::map(index, &additions.flags)),
+        ("heat", heat::map(index)),
         ("pairs", table::pairs(index)),
         ("marks", table::marks(index)),
-        ("slowest", slowest(index, &additions.flags)),
+        ("slowest", slowest(index)),
     ];
     filled(PAGE, &parts)
 }
@@ -97,8 +95,8 @@ fn made_by(maker: &SweepOrigin) -> String {
     format!("{}{commit}, program 0x{:016x}", maker.version, maker.program)
 }
 
-fn facts(index: &Index, additions: &Additions) -> String {
-    let real = RealKey::of(&additions.flags.of_command(index), &index.exercised);
+fn facts(index: &Index) -> String {
+    let real = RealKey::of(&index.flags.of_command(index), &index.exercised);
     let mut facts = vec![
         ("digest", format!("0x{:016x}", index.digest())),
         ("events", digits(index.runs.iter().map(|run| run.events).sum())),
@@ -112,14 +110,14 @@ fn facts(index: &Index, additions: &Additions) -> String {
     let shards: Vec<String> = index.shards.iter().map(shard).collect();
     facts.push(("swept", shards.join("; ")));
     facts.extend(index.maker.core.iter().map(|core| ("core", core.clone())));
-    facts.extend(additions.builds.iter().map(CoreBuild::fact));
+    facts.extend(index.builds.iter().map(CoreBuild::fact));
     facts.extend((!index.maker.plants.is_empty()).then(|| ("injected", index.maker.plants.join(", "))));
-    let conditions = additions.flags.of_command(index).conditions().words();
+    let conditions = index.flags.of_command(index).conditions().words();
     facts.extend((!conditions.is_empty()).then(|| ("options", conditions.trim_start().to_owned())));
     facts.extend(index.never_exercised().into_iter().map(|mark| ("never exercised", mark.to_owned())));
     facts.extend(index.escapes().into_iter().map(|told| ("not caught", told)));
-    facts.extend(additions.warnings.step_warnings(&index.runs_by_path()).into_iter().map(|step| ("missed step", step)));
-    facts.extend(untested::lines(index, additions).into_iter().map(|line| ("gap", line)));
+    facts.extend(index.warnings.step_warnings(&index.runs_by_path()).into_iter().map(|step| ("missed step", step)));
+    facts.extend(untested::lines(index).into_iter().map(|line| ("gap", line)));
     facts.extend(index.missing_words().map(|missing| ("missing", missing)));
     for found in &index.nondeterminism {
         let (first, second) = found.digests;
@@ -152,14 +150,14 @@ fn shard(shard: &crate::report::index::Shard) -> String {
 }
 
 /// The section with the groups of failures and the known findings; empty if there are none.
-fn failures(index: &Index, additions: &Additions, comparison: Option<&Comparison>) -> String {
+fn failures(index: &Index, comparison: Option<&Comparison>) -> String {
     let groups: String = index
         .ways()
         .iter()
         .enumerate()
-        .map(|(number, way)| way_to_fail(index, number, way, &additions.mildest, comparison))
+        .map(|(number, way)| way_to_fail(index, number, way, &index.mildest, comparison))
         .collect();
-    match groups + &known(index, &additions.flags) + &comparison.map_or(String::new(), gone) {
+    match groups + &known(index) + &comparison.map_or(String::new(), gone) {
         articles if articles.is_empty() => articles,
         articles => {
             format!("<section id=\"failures\">\n<h2>Failures, by what they have in common</h2>\n{articles}</section>")
@@ -168,7 +166,7 @@ fn failures(index: &Index, additions: &Additions, comparison: Option<&Comparison
 }
 
 /// The known findings, which fail no run.
-fn known(index: &Index, flags: &FlagsOfSweep) -> String {
+fn known(index: &Index) -> String {
     let article = |(number, found): (usize, KnownFinding)| {
         let KnownFinding { message, name, replay, runs, seed, ticket, scenario } = found;
         let [message, name, replay, scenario] = [message, name, replay, scenario].map(|text| escaped_text(&text));
@@ -181,7 +179,7 @@ fn known(index: &Index, flags: &FlagsOfSweep) -> String {
              <dt>replay</dt><dd><code>{replay}</code></dd>\n</dl>\n</article>\n"
         )
     };
-    index.known_findings(flags).into_iter().enumerate().map(article).collect()
+    index.known_findings().into_iter().enumerate().map(article).collect()
 }
 
 /// The failures that only the baseline has.
@@ -296,7 +294,7 @@ fn link(folder: &str) -> String {
     format!(": <a href=\"./{address}/report.html\">the page of this run</a>, in {}", escaped_text(folder))
 }
 
-fn slowest(index: &Index, flags: &FlagsOfSweep) -> String {
+fn slowest(index: &Index) -> String {
     let mut runs: Vec<&Run> = index.runs.iter().collect();
     runs.sort_stable_by_key(|run| (std::cmp::Reverse(run.wall_ms), run.scenario, run.seed));
     let row = |run: &&Run| {
@@ -309,7 +307,7 @@ fn slowest(index: &Index, flags: &FlagsOfSweep) -> String {
             run.exit.word(),
             escaped_text(&index.scenarios[run.scenario].name),
             run.seed,
-            escaped_text(&flags.replay(index, run))
+            escaped_text(&index.flags.replay(index, run))
         )
     };
     runs.iter().take(SLOWEST_SHOWN).map(row).collect()

@@ -7,7 +7,6 @@ use crate::check::{self, Evidence};
 use crate::digest::Digest;
 use crate::outcome::Exit;
 use crate::outcome::missed::{exceeds_chance, is_of_step_in_vain};
-use crate::report::index::commands::FlagsOfSweep;
 use crate::report::index::{FailureGroup, Index, Run, Swept};
 use crate::report::schema::sweep::{KnownFinding, KnownViolation};
 use crate::sort::Sort;
@@ -204,12 +203,7 @@ impl Index {
     }
 
     /// The known findings in which runs ended, by name.
-    pub fn known(&self) -> Vec<KnownFinding> {
-        self.known_findings(&FlagsOfSweep::default())
-    }
-
-    /// The same, with all options of the sweep in the commands.
-    pub(crate) fn known_findings(&self, flags: &FlagsOfSweep) -> Vec<KnownFinding> {
+    pub(crate) fn known_findings(&self) -> Vec<KnownFinding> {
         let mut findings: BTreeMap<&str, (u64, &Run, &KnownViolation)> = BTreeMap::new();
         for run in &self.runs {
             for known in &run.known {
@@ -224,7 +218,7 @@ impl Index {
         let line = |(runs, run, violation): (u64, &Run, &KnownViolation)| KnownFinding {
             message: violation.message.clone(),
             name: violation.name.clone(),
-            replay: flags.replay_without_workarounds(self, run),
+            replay: self.flags.replay_without_workarounds(self, run),
             runs,
             scenario: self.scenarios[run.scenario].path.clone(),
             seed: run.seed,

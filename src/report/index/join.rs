@@ -3,7 +3,6 @@
 use std::collections::BTreeMap;
 use std::fmt;
 
-use crate::report::index::commands::FlagsOfSweep;
 use crate::report::index::{Index, Run, RunFailure, Shard};
 
 /// Why two indexes cannot be joined. Each variant has the paths that both were read from.
@@ -55,22 +54,16 @@ impl std::error::Error for Unjoinable {}
 /// Joins indexes, each with the path that it was read from. The folders of failures must already be relative to the
 /// place of the joined index.
 pub fn join(parts: Vec<(String, Index)>) -> Result<Index, Unjoinable> {
-    let parts = parts.into_iter().map(|(from, index)| (from, index, FlagsOfSweep::default()));
-    join_with_flags(parts.collect()).map(|(whole, _)| whole)
-}
-
-/// The same, with the options of each shard.
-pub(crate) fn join_with_flags(parts: Vec<(String, Index, FlagsOfSweep)>) -> Result<(Index, FlagsOfSweep), Unjoinable> {
     let mut parts = parts.into_iter();
-    let Some((first, mut whole, mut all_flags)) = parts.next() else { return Ok(Default::default()) };
+    let Some((first, mut whole)) = parts.next() else { return Ok(Index::default()) };
     whole.is_joined = true;
     // The shard that ran each seed of each scenario, and the shard with each share.
     let mut ran: BTreeMap<(usize, u64), String> =
         whole.runs.iter().map(|run| ((run.scenario, run.seed), first.clone())).collect();
     let mut brought: BTreeMap<(u64, u64), String> =
         whole.shards.iter().map(|shard| (shard.partition, first.clone())).collect();
-    for (from, part, flags) in parts {
-        let mut facts = shared_facts(&whole, &all_flags).into_iter().zip(shared_facts(&part, &flags));
+    for (from, mut part) in parts {
+        let mut facts = shared_facts(&whole).into_iter().zip(shared_facts(&part));
         if let Some(((what, one), (_, other))) = facts.find(|(one, other)| one != other) {
             return Err(Unjoinable::Maker { what, one: (first, one), other: (from, other) });
         }
@@ -91,21 +84,21 @@ pub(crate) fn join_with_flags(parts: Vec<(String, Index, FlagsOfSweep)>) -> Resu
         }
         ran.extend(part.runs.iter().map(|run| ((run.scenario, run.seed), from.clone())));
         brought.extend(part.shards.iter().map(|shard| (shard.partition, from.clone())));
+        whole.flags.join(std::mem::take(&mut part.flags));
         add(&mut whole, part);
-        all_flags.join(flags);
     }
     whole.sort();
-    Ok((whole, all_flags))
+    Ok(whole)
 }
 
 /// The program and the options, which all shards must share.
-fn shared_facts(index: &Index, flags: &FlagsOfSweep) -> Vec<(&'static str, String)> {
+fn shared_facts(index: &Index) -> Vec<(&'static str, String)> {
     let program = vec![
         ("the version of kraftbed", index.maker.version.clone()),
         ("the commit of kraftbed", index.maker.commit.clone()),
         ("the program's digest", format!("0x{:016x}", index.maker.program)),
     ];
-    [program, flags.of_command(index).shared_by_shards()].concat()
+    [program, index.flags.of_command(index).shared_by_shards()].concat()
 }
 
 /// Runs are dealt in turn over the scenarios, so their order counts, too.

@@ -14,68 +14,49 @@ use serde_json::ser::{Formatter, Serializer};
 
 use crate::check::{self, is_liveness};
 use crate::outcome::Exit;
-use crate::outcome::core_build::{CoreBuild, StoredBuilds};
-use crate::report::availability::distribution::Distributions;
+use crate::outcome::core_build::StoredBuilds;
 use crate::report::availability::table::Table;
 use crate::report::index::baseline::Comparison;
-use crate::report::index::commands::FlagsOfSweep;
-use crate::report::index::kept::KeptKey;
 use crate::report::index::scenarios_run::ScenariosRun;
 use crate::report::index::{
     Failure, FailureGroup, Index, Nondeterminism, Run, RunFailure, Shard, SweepOrigin, Swept, Totals,
 };
 use crate::report::older::signature_of;
 use crate::report::schema::baseline::BaselineKey;
-use crate::report::schema::mildest::MildestKey;
 use crate::report::schema::read::{Misfit, read as read_as};
-use crate::report::schema::shards::ShardKeys;
 use crate::report::schema::sweep::{FailureLine, NondeterminismLine, RunLine, ScenarioLine, ShardLine, SweepFile};
-use crate::report::schema::warnings::WarningsKey;
 use crate::report::schema::{Hexadecimal, Joined, details_of, facts_of, kind_of};
 
 /// The version of the schema.
 pub const VERSION: u64 = 1;
 
-/// The index as the text of a file.
+/// The text of the file of an index that is judged alone.
 pub fn write(index: &Index) -> String {
-    file_text(index, &Additions::default(), None, index.exit())
+    file_text(index, None, index.exit())
 }
 
-/// The parts of a sweep's result that the released [`Index`] cannot hold.
-#[derive(Debug, Default)]
-pub struct Additions {
-    /// Of the cores that have played.
-    pub builds: Vec<CoreBuild>,
-    pub warnings: WarningsKey,
-    pub kept: KeptKey,
-    pub mildest: MildestKey,
-    pub flags: FlagsOfSweep,
-    pub shards: ShardKeys,
-    pub availability: Distributions,
-}
-
-/// The same, with the additions, the comparison with a baseline, and the exit code of the command.
-pub(crate) fn file_text(index: &Index, additions: &Additions, comparison: Option<&Comparison>, exit: Exit) -> String {
+/// The text of the file, with the comparison with a baseline and the exit code of the command.
+pub(crate) fn file_text(index: &Index, comparison: Option<&Comparison>, exit: Exit) -> String {
     let mut out = Vec::new();
     let mut serializer = Serializer::with_formatter(&mut out, Lines::default());
     let cannot_apply = check::inapplicable(&index.maker.unjudged, index.evidence());
-    let mut file = file_of(index, &additions.flags);
+    let mut file = file_of(index);
     // A signal or `--complete` can fail a command all of whose runs have passed.
     if index.exit() == Exit::Passed {
         file.verdict = exit.word().to_owned();
     }
-    let file = Joined { file, keys: Joined { file: &additions.flags, keys: &additions.shards } };
-    let file = Joined { file, keys: StoredBuilds { core_builds: additions.builds.clone(), cannot_apply } };
-    let file = Joined { file, keys: Joined { file: &additions.warnings, keys: &additions.kept } };
-    let file = Joined { file, keys: Joined { file: &additions.mildest, keys: ScenariosRun::of(index) } };
-    let file = Joined { file, keys: Table::of(index, additions) };
+    let file = Joined { file, keys: Joined { file: &index.flags, keys: &index.for_merge } };
+    let file = Joined { file, keys: StoredBuilds { core_builds: index.builds.clone(), cannot_apply } };
+    let file = Joined { file, keys: Joined { file: &index.warnings, keys: &index.kept } };
+    let file = Joined { file, keys: Joined { file: &index.mildest, keys: ScenariosRun::of(index) } };
+    let file = Joined { file, keys: Table::of(index) };
     let file = Joined { file, keys: BaselineKey { baseline: comparison.map(|comparison| &comparison.report) } };
     file.serialize(&mut serializer).expect("invariant: names are keys, and a vector takes all bytes");
     out.push(b'\n');
     String::from_utf8(out).expect("invariant: JSON is written in UTF-8")
 }
 
-fn file_of(index: &Index, flags: &FlagsOfSweep) -> SweepFile {
+fn file_of(index: &Index) -> SweepFile {
     let maker = &index.maker;
     SweepFile {
         version: VERSION,
@@ -111,7 +92,7 @@ fn file_of(index: &Index, flags: &FlagsOfSweep) -> SweepFile {
         runs: index.runs.iter().map(|made| run(index, made)).collect(),
         core: maker.core.clone(),
         unjudged: maker.unjudged.clone(),
-        known: index.known_findings(flags),
+        known: index.known_findings(),
     }
 }
 
@@ -187,7 +168,8 @@ fn run(index: &Index, run: &Run) -> RunLine {
     }
 }
 
-/// An index from the text of a file; the error says what is wrong with it.
+/// An index from the text of a file; the error says what is wrong with it. The fields from [`Index::builds`] on stay empty:
+/// a command reads those that it needs, and forgives their errors.
 pub fn read(text: &str) -> Result<Index, String> {
     let value: Value = serde_json::from_str(text).map_err(|error| format!("is no JSON: {error}"))?;
     let top = value.as_object().ok_or("is no JSON object")?;
@@ -235,6 +217,7 @@ fn index_of(told: &SweepFile) -> Result<Index, Misfit> {
         exercised: told.exercised.clone(),
         expected: told.expected.iter().cloned().collect(),
         nondeterminism: told.nondeterminism.iter().map(read_nondeterminism).collect(),
+        ..Index::default()
     };
     index.sort();
     Ok(index)
@@ -242,7 +225,7 @@ fn index_of(told: &SweepFile) -> Result<Index, Misfit> {
 
 /// Refuses a file whose sums differ from those of its runs.
 fn check_counts(told: &SweepFile, index: &Index) -> Result<(), String> {
-    let mut counted = file_of(index, &FlagsOfSweep::default());
+    let mut counted = file_of(index);
     // The runs do not show why a command without a failed run has not passed.
     if index.exit() == Exit::Passed && told.failed == 0 {
         counted.verdict.clone_from(&told.verdict);
@@ -465,7 +448,7 @@ mod tests {
         (index.maker.known_file, index.maker.events_max) = (Some("my known.json".to_owned()), Some(7));
         index.runs[0].trouble = None;
         index.runs[0].exit = Exit::Passed;
-        let command = FlagsOfSweep::default().replay(&index, &index.runs[0]);
+        let command = index.flags.replay(&index, &index.runs[0]);
         assert!(command.contains(" --known 'my known.json' ") && command.contains(" --events-max 7"), "{command}");
         assert_eq!(read(&write(&index)).map(|read| read.maker), Ok(index.maker));
     }

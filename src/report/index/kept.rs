@@ -12,7 +12,7 @@ use crate::scenario::kept::{Kept, RUNS_WITHOUT_PROMISE};
 use crate::text::plain::{self, counted};
 
 /// The kept failures that a sweep was asked for, also those that its core cannot run.
-#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct KeptKey {
     /// By the paths of their files.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
@@ -20,7 +20,7 @@ pub struct KeptKey {
 }
 
 /// The fields of the key `kept` of a scenario.
-#[derive(Clone, Debug, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Measurement {
     /// The number of measured runs that had the failure.
     failed: u64,

@@ -38,7 +38,14 @@ use std::time::Duration;
 
 use crate::check::Details;
 use crate::outcome::Exit;
+use crate::outcome::core_build::CoreBuild;
+use crate::report::availability::distribution::Distributions;
+use crate::report::index::commands::FlagsOfSweep;
+use crate::report::index::kept::KeptKey;
+use crate::report::schema::mildest::MildestKey;
+use crate::report::schema::shards::ShardKeys;
 use crate::report::schema::sweep::KnownViolation;
+use crate::report::schema::warnings::WarningsKey;
 
 /// A sweep, or several joined.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -68,6 +75,20 @@ pub struct Index {
     pub expected: BTreeSet<String>,
     /// Seeds that came out differently the second time.
     pub nondeterminism: Vec<Nondeterminism>,
+    /// The builds of the cores that have played.
+    pub builds: Vec<CoreBuild>,
+    /// The warnings of the runs, and the steps that have missed.
+    pub warnings: WarningsKey,
+    /// The measurements of the kept files among the scenarios.
+    pub kept: KeptKey,
+    /// The mildest run of each failure group.
+    pub mildest: MildestKey,
+    /// The options of the command.
+    pub flags: FlagsOfSweep,
+    /// The facts that a shard stores for `merge`.
+    pub for_merge: ShardKeys,
+    /// The outages and latencies of the runs.
+    pub availability: Distributions,
 }
 
 /// The program that ran a sweep, and its options.

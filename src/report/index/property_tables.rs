@@ -19,7 +19,7 @@ pub(super) fn section(index: &Index) -> String {
 
 /// The properties that were violated or stayed undecided. Unexpected violations come first, the most frequent at the top.
 fn violated(index: &Index, results: &[PropertyResult<'_>]) -> String {
-    let findings: Vec<String> = index.known().into_iter().map(|finding| finding.name).collect();
+    let findings: Vec<String> = index.known_findings().into_iter().map(|finding| finding.name).collect();
     let mut rows = Vec::new();
     for result in results {
         let (rank, heading, runs) = match &result.status {

@@ -6,7 +6,6 @@ use std::collections::BTreeMap;
 
 use crate::check::counter::Counter;
 use crate::report::index::Index;
-use crate::report::index::commands::FlagsOfSweep;
 use crate::report::index::rate::{Rate, has_risen};
 use crate::report::schema::baseline::RisenFinding;
 use crate::report::schema::sweep::KnownFinding;
@@ -48,13 +47,13 @@ impl Index {
         Counter::RisenTo.counts(&self.exercised).next().is_some()
     }
 
-    pub(crate) fn risen_since_release(&self, flags: &FlagsOfSweep) -> Vec<RisenFinding> {
+    pub(crate) fn risen_since_release(&self) -> Vec<RisenFinding> {
         let risen = |KnownFinding { name, replay, .. }| {
             let [runs, changed, released] = marks_of(&name).map(|mark| self.exercised.get(&mark).copied());
             let rates = format!("{} of {}, and {} with the release", changed?, counted(runs?, "run"), released?);
             Some(RisenFinding { name, rates, replay })
         };
-        self.known_findings(flags).into_iter().filter_map(risen).collect()
+        self.known_findings().into_iter().filter_map(risen).collect()
     }
 }
 

@@ -3,7 +3,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::outcome::Exit;
-use crate::report::index::kept::KeptKey;
 use crate::report::index::rate::{Rate, has_risen};
 use crate::report::index::{Index, Run, RunFailure};
 
@@ -55,12 +54,12 @@ type Paths<'a> = BTreeSet<&'a String>;
 
 impl Tally {
     /// `likeness` gives the key of a failure.
-    pub fn of(index: &Index, kept: &KeptKey, likeness: impl Fn(&RunFailure) -> String) -> Tally {
+    pub fn of(index: &Index, likeness: impl Fn(&RunFailure) -> String) -> Tally {
         let mut tally = Tally::default();
         for run in &index.runs {
             let swept = &index.scenarios[run.scenario];
             let path = || swept.path.clone();
-            let first = || Counted { hash: swept.hash, is_kept: kept.kept.contains_key(&swept.path), runs: 0 };
+            let first = || Counted { hash: swept.hash, is_kept: index.kept.kept.contains_key(&swept.path), runs: 0 };
             tally.scenarios.entry(path()).or_insert_with(first).runs += 1;
             tally.paths.entry(swept.hash).or_insert_with(path);
             for name in BTreeSet::from_iter(run.known.iter().map(|found| &found.name)) {

@@ -12,7 +12,7 @@ use crate::sort::Sort;
 use crate::text::plain::counted;
 
 /// The mildest runs of each group of unexpected failures.
-#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct MildestKey {
     /// The mildest first, and then by signature.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
@@ -20,7 +20,7 @@ pub struct MildestKey {
 }
 
 /// The runs of a group that have its lowest severity, as the smallest seed among them shows them.
-#[derive(Clone, Debug, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct MildestLine {
     /// The events that led to the failure, as text; empty if the run was not recorded.
     pub causes: String,

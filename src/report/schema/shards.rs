@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde::{Deserialize, Serialize};
 
 /// Keys of `sweep.json`. Most sweeps lack both.
-#[derive(Debug, Default, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 pub struct ShardKeys {
     /// The shares that ended early, but not for a time limit or a signal; by their names, such as `slice:2/4`.
@@ -26,7 +26,7 @@ pub enum Stop {
 }
 
 /// The runs of the shards of a checkout or patch, repeated with its release.
-#[derive(Debug, Default, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ReleaseRuns {
     /// The number of findings in the core's list.
     pub listed_findings: u64,

@@ -11,7 +11,7 @@ use crate::sort::Sort;
 use crate::text::plain::counted;
 
 /// The findings of runs that are no violations.
-#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct WarningsKey {
     /// The harmless violations of a user's core, by their kinds.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
@@ -22,7 +22,7 @@ pub struct WarningsKey {
 }
 
 /// One such step, as the run with the gravest cause and then the smallest seed shows it.
-#[derive(Clone, Debug, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct MissedStepLine {
     /// The reason of the miss, in words.
     pub why: String,
@@ -46,7 +46,7 @@ pub struct MissedStepLine {
 }
 
 /// One kind of warning, as the run with the smallest seed shows it.
-#[derive(Clone, Debug, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Warning {
     /// The warning in a sentence.
     pub message: String,

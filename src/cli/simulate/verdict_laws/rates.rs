@@ -6,7 +6,6 @@ use crate::cli::simulate::verdict_laws::code::{Bug, Code};
 use crate::outcome::Exit;
 use crate::prng::Prng;
 use crate::report::index::baseline::Baseline;
-use crate::report::index::json::Additions;
 use crate::report::index::{Index, Swept};
 use crate::report::schema::baseline::BaselineReport;
 use crate::report::schema::flags::RunFlags;
@@ -31,8 +30,7 @@ fn weighted_sweep(code: &Code, runs: [u64; SCENARIOS as usize], prng: &mut Prng)
 }
 
 fn compare(before: &Index, after: &Index) -> BaselineReport {
-    let additions = Additions::default();
-    Baseline::new(String::new(), before, &additions, &RunFlags::default()).compare(after, &additions).report
+    Baseline::new(String::new(), before, &RunFlags::default()).compare(after).report
 }
 
 /// Code with up to so many bugs, each with one of these rates.
