@@ -15,7 +15,7 @@ use crate::report::index::baseline::Comparison;
 use crate::report::index::html::STYLE;
 use crate::report::junit::Problem;
 use crate::report::schema;
-use crate::report::schema::baseline::BaselineKey;
+use crate::report::schema::baseline::BaselineReport;
 use crate::report::xml::{self, Cause, Ending, TestCase, TestSuite};
 use crate::sort::Sort;
 
@@ -28,8 +28,9 @@ struct TestsFile<'a> {
     counts: BTreeMap<Verdict, usize>,
     /// The digest of all runs.
     digest: String,
-    #[serde(flatten)]
-    baseline: BaselineKey<'a>,
+    /// The comparison with `--baseline`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    baseline: Option<&'a BaselineReport>,
     /// The tests that fail, or are undecided, only as in the baseline.
     old_tests: &'a BTreeSet<String>,
     /// The tests with a new failure or timeout, by the `Category` of their gravest one.
@@ -47,7 +48,7 @@ pub(crate) fn json(judged: &Judged) -> String {
     let categories = categories.map(|category| (category, judged.tests_with(category).collect())).collect();
     let dying_threads = results.tests.iter().map(|(name, test)| (name, test.dying_threads()));
     let dying_threads = dying_threads.filter(|(_, threads)| !threads.is_empty()).collect();
-    let (baseline, digest) = (BaselineKey { baseline: comparison.as_ref().map(|it| &it.report) }, index.digest());
+    let (baseline, digest) = (comparison.as_ref().map(|it| &it.report), index.digest());
     let digest = format!("{digest:#018x}");
     schema::pretty(&TestsFile {
         verdict: *exit,

@@ -39,8 +39,8 @@ use crate::report::result::Core;
 use crate::report::schema::disks::{Disks, OrderedRun};
 use crate::report::schema::flags::{FlagsOfRun, RunFlags};
 use crate::report::schema::real::RealKey;
-use crate::report::schema::run::{CuredRun, RunVerdict};
-use crate::report::schema::{self, Hexadecimal, Joined};
+use crate::report::schema::run::{CuredRun, RunVerdict, VerdictFile};
+use crate::report::schema::{self, Hexadecimal};
 use crate::report::story::threads;
 use crate::scenario::core_settings::{CoreSetting, settings_of};
 use crate::scenario::drawn::Plan;
@@ -113,12 +113,16 @@ pub(crate) fn fill(
     let replay = replay.map_or_else(of_folder, str::to_owned);
     let scenario_file = named.map(|named| named.path.as_str());
     let real = RealKey::of(&flags.options, &outcome.exercised);
-    let verdict = as_real(RunVerdict { known, ..verdict(plan, finished, scenario_file, &replay) }, &real);
-    let verdict = Joined { file: verdict, keys: &real };
-    let verdict = Joined { file: verdict, keys: Joined { file: Disks::of(plan, ordered), keys: flags } };
-    let verdict = Joined { file: verdict, keys: MeasuredKey::of(states.availability.as_ref()) };
     let cannot_apply = check::inapplicable(&plan.waive, evidence_of(plan));
-    let verdict = schema::pretty(&Joined { file: verdict, keys: StoredBuilds { core_builds, cannot_apply } }) + "\n";
+    let file = VerdictFile {
+        verdict: as_real(RunVerdict { known, ..verdict(plan, finished, scenario_file, &replay) }, &real),
+        real: &real,
+        disks: Disks::of(plan, ordered),
+        flags,
+        measured: MeasuredKey::of(states.availability.as_ref()),
+        builds: StoredBuilds { core_builds, cannot_apply },
+    };
+    let verdict = schema::pretty(&file) + "\n";
     put_at_once(&folder.join(VERDICT), verdict.as_bytes())?;
     put_in_parts(&folder.join(SCENARIO), &|file| match finished.decisions.is_empty() {
         // The run was not recorded, so its seed must make the draws again.

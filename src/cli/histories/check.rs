@@ -19,8 +19,8 @@ use crate::os::usage::peak_rss_bytes;
 use crate::outcome::Exit;
 use crate::progress::Task;
 use crate::report::availability::measured::MeasuredKey;
+use crate::report::schema;
 use crate::report::schema::history::{CheckOutput, CheckTotal, CheckedHistory, HistoryVerdict, UnreadableFile};
-use crate::report::schema::{self, Joined};
 use crate::text::plain;
 
 /// Arguments of `check`.
@@ -234,7 +234,7 @@ fn text_of(name: &str, file: &CheckedFile) -> String {
 
 fn history_output(file: String, read: &CheckedFile) -> CheckedHistory {
     let checked = &read.checked;
-    let file = HistoryVerdict {
+    let verdict = HistoryVerdict {
         cpu_seconds: Some(checked.cpu.as_secs_f64()),
         file: Some(file),
         model: read.model(),
@@ -243,7 +243,7 @@ fn history_output(file: String, read: &CheckedFile) -> CheckedHistory {
         ..verdict_of(checked)
     };
     let availability = Timed::of(read).map(|timed| timed.measure());
-    Joined { file: Joined { file, keys: read.keys.written() }, keys: MeasuredKey { availability } }
+    CheckedHistory { verdict, keys: read.keys.written(), measured: MeasuredKey { availability } }
 }
 
 const AFTER_HELP: &str = "\

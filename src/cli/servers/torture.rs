@@ -15,8 +15,8 @@ use crate::cli::simulate::show;
 use crate::outcome::Exit;
 use crate::real_quorum::members::QuorumKind;
 use crate::real_quorum::torture::{Fault, Options, Round, RoundError, Torture};
-use crate::report::schema::torture::{FailedRound, InstallsKey, TortureOutput, TortureRound, WaitAfterFault};
-use crate::report::schema::{self, Joined};
+use crate::report::schema;
+use crate::report::schema::torture::{FailedRound, TortureOutput, TortureRound, WaitAfterFault};
 use crate::server::load::ledger::DeliveryGuarantee;
 use crate::text::plain;
 use crate::text::plain::counted;
@@ -165,10 +165,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     if !has_failed {
         remove_data(&directory)?;
     }
-    let output = schema::pretty(&Joined {
-        file: tally.output(exit),
-        keys: InstallsKey { snapshots_installed: tally.installed },
-    });
+    let output = schema::pretty(&tally.output(exit));
     // The data of the quorum may have filled the disk. The results are shown all the same.
     let unwritten = files::put(&directory.join(RESULT), format!("{output}\n").as_bytes()).err();
     let said = match arguments.output.as_str() {
@@ -395,6 +392,7 @@ impl TortureResult<'_> {
             seed: self.arguments.seed,
             verdict: exit.word().to_owned(),
             wall_seconds: self.took.as_secs_f64(),
+            snapshots_installed: self.installed,
         }
     }
 }

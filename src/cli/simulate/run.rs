@@ -24,12 +24,12 @@ use crate::cli::simulate::{debug, environment, junit_report, known, origin, real
 use crate::outcome::{Exit, Outcome, Verdict};
 use crate::report::availability::measured::{Measured, MeasuredKey};
 use crate::report::junit::{self, Case, Suite};
+use crate::report::schema;
 use crate::report::schema::disks::{Disks, OrderedRun};
 use crate::report::schema::flags::RunFlags;
 use crate::report::schema::real::RealKey;
-use crate::report::schema::run::{CuredRun, RunEvidence, RunOutput, TimelineKey, TimelineLine};
+use crate::report::schema::run::{CuredRun, RunFigures, RunOutput, TimelineLine};
 use crate::report::schema::warnings::WarningsKey;
-use crate::report::schema::{self, Joined};
 use crate::scenario::drawn::{Expect, Plan};
 use crate::sim::RunOptions;
 use crate::sim::runner::Played;
@@ -225,18 +225,21 @@ impl JudgedRun<'_> {
         let judged = results::judged_words(self.plan, self.last_outcome());
         let judged = judged.filter(|_| arguments.flags.core.consent.notices.are_wanted());
         judged.iter().for_each(|judged| complain(format_args!("kraftbed: {judged}")));
-        let output = show::run_output(&self.played.finished.outcome, &self.plan.expect, &self.replay);
-        let file = Joined { file: RunOutput { known: self.cured(), ..output }, keys: &self.warnings };
-        let file = Joined { file, keys: Disks::of(self.plan, self.ordered.clone()) };
-        let file = Joined { file, keys: self.flags.of_run(&self.named.scenario) };
+        let figures = show::run_figures(&self.played.finished.outcome, &self.plan.expect, &self.replay);
         let numbers = self.named.scenario.numbers_of_steps(self.plan.seed);
         let timeline =
             self.played.timeline.iter().map(|it| TimelineLine { at_nanoseconds: it.at.0, what: it.text(&numbers) });
-        let file = Joined { file, keys: TimelineKey { timeline: timeline.collect() } };
-        let file = Joined { file, keys: MeasuredKey::of(self.played.states.availability.as_ref()) };
-        let file = Joined { file, keys: self.real() };
-        let keys = RunEvidence { causes: &self.evidence, folder: folder.map(Path::to_string_lossy) };
-        say_lines(schema::pretty(&Joined { file, keys }))
+        say_lines(schema::pretty(&RunOutput {
+            figures: RunFigures { known: self.cured(), ..figures },
+            warnings: &self.warnings,
+            disks: Disks::of(self.plan, self.ordered.clone()),
+            flags: self.flags.of_run(&self.named.scenario),
+            timeline: timeline.collect(),
+            measured: MeasuredKey::of(self.played.states.availability.as_ref()),
+            real: self.real(),
+            causes: &self.evidence,
+            folder: folder.map(Path::to_string_lossy),
+        }))
     }
 
     fn say_text(&self, arguments: &Arguments, folder: Option<&Path>) -> Result<(), Unwritten> {

@@ -20,7 +20,7 @@ use crate::report::index::commands::run_words;
 use crate::report::schema::disks::OrderedRun;
 use crate::report::schema::flags::RunFlags;
 use crate::report::schema::real::RealKey;
-use crate::report::schema::run::RunOutput;
+use crate::report::schema::run::RunFigures;
 use crate::report::schema::{self, Hexadecimal};
 use crate::scenario::drawn::{Expect, Plan};
 use crate::sim::Finished;
@@ -233,12 +233,12 @@ pub(super) fn evidence(
 }
 
 /// The outcome of one run for programs.
-pub fn run_output(outcome: &Outcome, expect: &Expect, replay: &str) -> RunOutput {
+pub fn run_figures(outcome: &Outcome, expect: &Expect, replay: &str) -> RunFigures {
     let violation = match &outcome.verdict {
         Verdict::Violated(violation) => Some(violation),
         Verdict::Passed | Verdict::Undecided(_) => None,
     };
-    RunOutput {
+    RunFigures {
         as_expected: outcome.as_expected(expect),
         at_seconds: violation.map(|violation| seconds(Duration::from_nanos(violation.at.0))),
         digest: Hexadecimal(outcome.digest),

@@ -22,12 +22,11 @@ use crate::report::availability::table::Table;
 use crate::report::index::baseline::Comparison;
 use crate::report::index::scenarios_run::ScenariosRun;
 use crate::report::index::{Index, Run};
-use crate::report::schema::baseline::BaselineKey;
 use crate::report::schema::disks::OrderedRun;
 use crate::report::schema::flags::RunFlags;
 use crate::report::schema::real::RealKey;
-use crate::report::schema::sweep::{FailureOutput, NondeterminismLine, SweepOutput, UndecidedRun};
-use crate::report::schema::{self, Hexadecimal, Joined};
+use crate::report::schema::sweep::{FailureOutput, NondeterminismLine, SweepFigures, SweepOutput, UndecidedRun};
+use crate::report::schema::{self, Hexadecimal};
 use crate::sim::RunOptions;
 use crate::sim::adapter_protocol::features::Feature;
 use crate::text::plain;
@@ -72,13 +71,18 @@ impl Summary<'_> {
     /// The output for programs.
     pub fn json(&self) -> String {
         let JudgedSweep { index, comparison, exit } = self.judged;
-        let keys = BaselineKey { baseline: comparison.as_ref().map(|comparison| &comparison.report) };
-        let keys = Joined { file: keys, keys: Joined { file: &index.warnings, keys: &index.kept } };
-        let keys = Joined { file: keys, keys: Joined { file: self.coverage, keys: &index.mildest } };
-        let keys = Joined { file: keys, keys: Joined { file: ScenariosRun::of(index), keys: &index.flags } };
-        let keys = Joined { file: keys, keys: Table::of(index) };
-        let keys = Joined { file: keys, keys: RealKey::of(&self.options.flags, &self.result.exercised) };
-        schema::pretty(&Joined { file: output(self.result, self.options, *exit, self.cpu), keys })
+        schema::pretty(&SweepOutput {
+            figures: figures(self.result, self.options, *exit, self.cpu),
+            baseline: comparison.as_ref().map(|comparison| &comparison.report),
+            warnings: &index.warnings,
+            kept: &index.kept,
+            coverage: self.coverage,
+            mildest: &index.mildest,
+            scenarios_run: ScenariosRun::of(index),
+            flags: &index.flags,
+            availability: Table::of(index),
+            real: RealKey::of(&self.options.flags, &self.result.exercised),
+        })
     }
 
     /// Prints the output for people. The notes, and the counts of what was judged, stand before the verdict.
@@ -307,7 +311,7 @@ fn settle_times(result: &Sweep) -> Option<[f64; 3]> {
     (!times.is_empty()).then(|| [at(50), at(99), at(100)])
 }
 
-fn output(result: &Sweep, options: &SweepSettings, exit: Exit, cpu: Duration) -> SweepOutput {
+fn figures(result: &Sweep, options: &SweepSettings, exit: Exit, cpu: Duration) -> SweepFigures {
     let (_, peak) = show::resources();
     let failure = |failure: &Failure| FailureOutput {
         as_expected: failure.is_as_expected,
@@ -332,7 +336,7 @@ fn output(result: &Sweep, options: &SweepSettings, exit: Exit, cpu: Duration) ->
         seed: *seed,
     };
     let cpu_seconds = cpu.as_secs_f64().max(1e-9);
-    SweepOutput {
+    SweepFigures {
         as_expected: result.caught,
         cpu_seconds: show::seconds(cpu),
         digest: Hexadecimal(result.digest),

@@ -22,10 +22,11 @@ use crate::report::index::{
     Failure, FailureGroup, Index, Nondeterminism, Run, RunFailure, Shard, SweepOrigin, Swept, Totals,
 };
 use crate::report::older::signature_of;
-use crate::report::schema::baseline::BaselineKey;
 use crate::report::schema::read::{Misfit, read as read_as};
-use crate::report::schema::sweep::{FailureLine, NondeterminismLine, RunLine, ScenarioLine, ShardLine, SweepFile};
-use crate::report::schema::{Hexadecimal, Joined, details_of, facts_of, kind_of};
+use crate::report::schema::sweep::{
+    FailureLine, NondeterminismLine, RunLine, ScenarioLine, ShardLine, SweepFile, SweepIndex,
+};
+use crate::report::schema::{Hexadecimal, details_of, facts_of, kind_of};
 
 /// The version of the schema.
 pub const VERSION: u64 = 1;
@@ -40,25 +41,31 @@ pub(crate) fn file_text(index: &Index, comparison: Option<&Comparison>, exit: Ex
     let mut out = Vec::new();
     let mut serializer = Serializer::with_formatter(&mut out, Lines::default());
     let cannot_apply = check::inapplicable(&index.maker.unjudged, index.evidence());
-    let mut file = file_of(index);
+    let mut runs_and_sums = written(index);
     // A signal or `--complete` can fail a command all of whose runs have passed.
     if index.exit() == Exit::Passed {
-        file.verdict = exit.word().to_owned();
+        runs_and_sums.verdict = exit.word().to_owned();
     }
-    let file = Joined { file, keys: Joined { file: &index.flags, keys: &index.for_merge } };
-    let file = Joined { file, keys: StoredBuilds { core_builds: index.builds.clone(), cannot_apply } };
-    let file = Joined { file, keys: Joined { file: &index.warnings, keys: &index.kept } };
-    let file = Joined { file, keys: Joined { file: &index.mildest, keys: ScenariosRun::of(index) } };
-    let file = Joined { file, keys: Table::of(index) };
-    let file = Joined { file, keys: BaselineKey { baseline: comparison.map(|comparison| &comparison.report) } };
+    let file = SweepFile {
+        index: runs_and_sums,
+        flags: &index.flags,
+        for_merge: &index.for_merge,
+        builds: StoredBuilds { core_builds: index.builds.clone(), cannot_apply },
+        warnings: &index.warnings,
+        kept: &index.kept,
+        mildest: &index.mildest,
+        scenarios_run: ScenariosRun::of(index),
+        availability: Table::of(index),
+        baseline: comparison.map(|comparison| &comparison.report),
+    };
     file.serialize(&mut serializer).expect("invariant: names are keys, and a vector takes all bytes");
     out.push(b'\n');
     String::from_utf8(out).expect("invariant: JSON is written in UTF-8")
 }
 
-fn file_of(index: &Index) -> SweepFile {
+fn written(index: &Index) -> SweepIndex {
     let maker = &index.maker;
-    SweepFile {
+    SweepIndex {
         version: VERSION,
         kraftbed: maker.version.clone(),
         commit: maker.commit.clone(),
@@ -176,7 +183,7 @@ pub fn read(text: &str) -> Result<Index, String> {
     if let Some(other) = top.get("version").and_then(Value::as_u64).filter(|&version| version != VERSION) {
         return Err(format!("has schema version {other}; this program reads version {VERSION}"));
     }
-    let told: SweepFile = read_as(&value).map_err(|misfit| misfit.to_string())?;
+    let told: SweepIndex = read_as(&value).map_err(|misfit| misfit.to_string())?;
     let index = index_of(&told).map_err(|misfit| misfit.to_string())?;
     let counted = index.digest();
     match told.digest.0 == counted {
@@ -185,7 +192,7 @@ pub fn read(text: &str) -> Result<Index, String> {
     }
 }
 
-fn index_of(told: &SweepFile) -> Result<Index, Misfit> {
+fn index_of(told: &SweepIndex) -> Result<Index, Misfit> {
     let numbered = |(number, run)| read_run(number, run, &told.scenarios);
     let failure = |failure: &FailureLine| {
         let FailureLine { causes, folder, signature, .. } = failure;
@@ -224,8 +231,8 @@ fn index_of(told: &SweepFile) -> Result<Index, Misfit> {
 }
 
 /// Refuses a file whose sums differ from those of its runs.
-fn check_counts(told: &SweepFile, index: &Index) -> Result<(), String> {
-    let mut counted = file_of(index);
+fn check_counts(told: &SweepIndex, index: &Index) -> Result<(), String> {
+    let mut counted = written(index);
     // The runs do not show why a command without a failed run has not passed.
     if index.exit() == Exit::Passed && told.failed == 0 {
         counted.verdict.clone_from(&told.verdict);

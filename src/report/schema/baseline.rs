@@ -6,14 +6,6 @@ use crate::outcome::Exit;
 use crate::report::schema::Hexadecimal;
 use crate::report::schema::flags::RunFlags;
 
-/// A key of `sweep.json`. A sweep without a baseline lacks it.
-#[derive(Serialize)]
-pub(crate) struct BaselineKey<'a> {
-    /// The comparison with `--baseline`.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub baseline: Option<&'a BaselineReport>,
-}
-
 /// A sweep compared with an earlier one.
 #[derive(Debug, Serialize)]
 pub struct BaselineReport {

@@ -5,7 +5,6 @@ use serde_json::Value;
 
 use crate::check::Facts;
 use crate::report::availability::measured::MeasuredKey;
-use crate::report::schema::Joined;
 
 /// `linearizability.json`, and one history of `check --output-format json`. A reader takes absent fields for empty ones: the results of
 /// commit 50809fa lack `facts`, `kind` and `notes`, and an [`UnreadableHistory`] lacks more.
@@ -90,7 +89,7 @@ pub struct CoreOperation {
     pub value: Value,
 }
 
-/// The further keys of a history in `check --output-format json`. A key that is in neither list has no violation.
+/// The verdicts on the keys of a history in `check --output-format json`. A key that is in neither list has no violation.
 #[derive(Debug, Serialize)]
 pub(crate) struct KeyVerdicts {
     /// The number of all keys; 0 for a log, and if the check did not get to them.
@@ -149,12 +148,20 @@ pub(crate) struct UndecidedKey {
 }
 
 /// One history of `check`, with the verdicts on its keys and its availability.
-pub(crate) type CheckedHistory = Joined<Joined<HistoryVerdict, KeyVerdicts>, MeasuredKey>;
+#[derive(Serialize)]
+pub(crate) struct CheckedHistory {
+    #[serde(flatten)]
+    pub verdict: HistoryVerdict,
+    #[serde(flatten)]
+    pub keys: KeyVerdicts,
+    #[serde(flatten)]
+    pub measured: MeasuredKey,
+}
 
 /// `check --output-format json`.
 #[derive(Serialize)]
 pub(crate) struct CheckOutput {
-    /// Each has the keys of `HistoryVerdict`, `KeyVerdicts` and `MeasuredKey`.
+    /// The verdict on each history.
     pub histories: Vec<CheckedHistory>,
     /// The counts of all histories.
     pub total: CheckTotal,

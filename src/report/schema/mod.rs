@@ -2,35 +2,26 @@
 //!
 //! | type | is |
 //! |---|---|
-//! | [`run::RunVerdict`] | `verdict.json` |
+//! | [`run::VerdictFile`] | `verdict.json` |
 //! | [`run::RunOutput`] | `run --output-format json` |
 //! | [`sweep::SweepFile`] | `sweep.json` |
 //! | [`sweep::SweepOutput`] | `sweep --output-format json` |
-//! | [`history::HistoryVerdict`] | `linearizability.json`, and a history of `check --output-format json` |
+//! | [`history::HistoryVerdict`] | `linearizability.json` |
 //! | [`history::CheckOutput`] | `check --output-format json` |
 //! | [`hunt::HuntOutput`] | `hunt --output-format json` |
 //! | [`torture::TortureOutput`] | `torture --output-format json` |
 //! | [`bench::BenchResult`] | `bench --output-format json`, and the file that `bench --baseline` reads |
 //! | [`perf::PerfOutput`] | `producer-perf-test --output-format json` |
 //!
-//! Results with another core have two further keys. `core_builds` has the name, version, runtime and libraries of each
-//! core. `cannot_apply` lists the unchecked properties that are about other kinds of core.
-//! The key `warnings` has each kind of warning, with its `message`, `property`, `replay`, `runs` and `seed`.
-//! `src/report/schema/flags.rs` and `src/report/index/commands.rs` describe the key `options`, and the keys with waivers.
-//! `src/report/schema/shards.rs` describes the keys that shards store for `merge`.
-//! `src/report/schema/mildest.rs` describes the key `mildest` of a sweep that has failed.
-//! `src/report/index/scenarios_run.rs` describes the keys `scenarios_run`, `scenarios_selected` and `scenarios_not_run` of a sweep.
-//! `src/report/schema/run.rs` describes the keys `causes` and `folder` of `run`.
-//! `src/report/schema/searches.rs` describes the output of `shrink` and `keep`.
-//! `src/report/schema/compare.rs` describes the output of `compare`.
-//! `src/outcome/coverage.rs` describes the key `coverage` of `sweep --coverage`.
+//! Several files share groups of keys. Such a group is a struct, too, which the struct of each file flattens. A reader takes only
+//! the groups that it needs. `sim-results/KEYS.md` is generated from these types.
 //!
 //! Each `seed` and `seed_base` also stands as a text, in `seed_text` and `seed_base_text`: JavaScript rounds large numbers.
 //! A scenario takes that text as its `seed`.
 //!
-//! A reader and a writer share the type. Fields are declared in the order in which they are written: alphabetical, but for the
-//! top level of `sweep.json`. A new field does not raise the version of a file; readers give it a default, because the results
-//! of earlier versions lack it. The version rises only when a key is removed or changes its meaning.
+//! A reader and a writer share the type. Fields are declared in the order in which they are written. A new field does not
+//! raise the version of a file; readers give it a default, because the results of earlier versions lack it. The version rises
+//! only when a key is removed or changes its meaning.
 
 pub(crate) mod baseline;
 pub(crate) mod bench;
@@ -57,15 +48,6 @@ use std::fmt;
 use serde::{Deserialize, Serialize};
 
 use crate::check::{Details, Facts};
-
-/// One JSON object with the keys of a file and then further ones: the released type of the file cannot get a field.
-#[derive(Serialize)]
-pub(crate) struct Joined<File, Keys> {
-    #[serde(flatten)]
-    pub file: File,
-    #[serde(flatten)]
-    pub keys: Keys,
-}
 
 /// 64 bits as a text, `0x` and 16 digits: many readers of JSON keep only 53 bits of a number.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -133,10 +115,10 @@ mod tests {
 
     #[test]
     fn fields_are_written_in_alphabetical_order() {
-        assert!(is_alphabetical::<run::RunVerdict>() && is_alphabetical::<run::RunOutput>());
+        assert!(is_alphabetical::<run::RunVerdict>() && is_alphabetical::<run::RunFigures>());
         assert!(is_alphabetical::<history::HistoryVerdict>() && is_alphabetical::<history::CoreOperation>());
         assert!(is_alphabetical::<history::UnreadableFile>());
-        assert!(is_alphabetical::<sweep::SweepOutput>() && is_alphabetical::<sweep::FailureOutput>());
+        assert!(is_alphabetical::<sweep::SweepFigures>() && is_alphabetical::<sweep::FailureOutput>());
         assert!(is_alphabetical::<sweep::FailureLine>());
         assert!(is_alphabetical::<sweep::ShardLine>() && is_alphabetical::<sweep::ScenarioLine>());
         assert!(is_alphabetical::<hunt::HuntOutput>() && is_alphabetical::<hunt::HuntedPlant>());

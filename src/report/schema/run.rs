@@ -6,10 +6,33 @@ use std::collections::BTreeMap;
 use serde::{Deserialize, Serialize};
 
 use crate::check::Facts;
+use crate::outcome::core_build::StoredBuilds;
+use crate::report::availability::measured::MeasuredKey;
 use crate::report::schema::Hexadecimal;
+use crate::report::schema::disks::Disks;
+use crate::report::schema::flags::FlagsOfRun;
+use crate::report::schema::real::RealKey;
 use crate::report::schema::sweep::KnownViolation;
+use crate::report::schema::warnings::WarningsKey;
 
-/// `verdict.json`, in the folder of a run. Results of commit 50809fa lack `as_expected`, `commit`, `facts` and `kind`.
+/// `verdict.json`, in the folder of a run.
+#[derive(Serialize)]
+pub(crate) struct VerdictFile<'a> {
+    #[serde(flatten)]
+    pub verdict: RunVerdict,
+    #[serde(flatten)]
+    pub real: &'a RealKey,
+    #[serde(flatten)]
+    pub disks: Disks,
+    #[serde(flatten)]
+    pub flags: FlagsOfRun,
+    #[serde(flatten)]
+    pub measured: MeasuredKey,
+    #[serde(flatten)]
+    pub builds: StoredBuilds,
+}
+
+/// The verdict and the counts of a run. Results of commit 50809fa lack `as_expected`, `commit`, `facts` and `kind`.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct RunVerdict {
     /// Whether the violated property is the one by which the scenario's planted bug must be caught; null if the scenario
@@ -108,8 +131,31 @@ pub struct FolderOwner {
 }
 
 /// `run --output-format json`.
+#[derive(Serialize)]
+pub(crate) struct RunOutput<'a> {
+    #[serde(flatten)]
+    pub figures: RunFigures,
+    #[serde(flatten)]
+    pub warnings: &'a WarningsKey,
+    #[serde(flatten)]
+    pub disks: Disks,
+    #[serde(flatten)]
+    pub flags: FlagsOfRun,
+    /// All steps, random faults and elections, in the order of time.
+    pub timeline: Vec<TimelineLine>,
+    #[serde(flatten)]
+    pub measured: MeasuredKey,
+    #[serde(flatten)]
+    pub real: RealKey,
+    /// The events that led to the violation, as text; empty without a violation.
+    pub causes: &'a str,
+    /// The folder of the run's files; null if it cannot be written.
+    pub folder: Option<Cow<'a, str>>,
+}
+
+/// The verdict and the counts in the output of `run`.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-pub struct RunOutput {
+pub struct RunFigures {
     /// As in [`RunVerdict`].
     pub as_expected: Option<bool>,
     /// The virtual time of the violation, in seconds.
@@ -156,23 +202,7 @@ pub struct RunOutput {
     pub virtual_seconds: f64,
 }
 
-/// Further keys of `run --output-format json`.
-#[derive(Debug, Serialize)]
-pub(crate) struct RunEvidence<'a> {
-    /// The events that led to the violation, as text; empty without a violation.
-    pub causes: &'a str,
-    /// The folder of the run's files; null if it cannot be written.
-    pub folder: Option<Cow<'a, str>>,
-}
-
-/// The key `timeline` in the output of `run`: all steps, random faults and elections.
-#[derive(Debug, Serialize)]
-pub(crate) struct TimelineKey {
-    /// The lines, in the order of time.
-    pub timeline: Vec<TimelineLine>,
-}
-
-/// One line of that timeline.
+/// One line of the timeline of a run.
 #[derive(Debug, Serialize)]
 pub(crate) struct TimelineLine {
     /// The virtual time.

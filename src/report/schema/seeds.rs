@@ -1,6 +1,6 @@
 //! A seed in JSON: as a number, and in the next key as a text, because JavaScript rounds numbers above 2^53.
 //!
-//! A released type cannot get a field, so its one field is flattened into both keys.
+//! A struct has one field for the seed, which is flattened into both keys. So the two cannot differ.
 
 /// Defines a module for serde's `flatten, with` that writes the keys `NAME` and `NAME_text`, and reads the first.
 macro_rules! keys {

@@ -6,12 +6,49 @@ use serde::{Deserialize, Deserializer, Serialize};
 
 use crate::check::Facts;
 use crate::outcome::Exit;
+use crate::outcome::core_build::StoredBuilds;
+use crate::outcome::coverage::CoverageKey;
+use crate::report::availability::table::Table;
+use crate::report::index::commands::FlagsOfSweep;
+use crate::report::index::kept::KeptKey;
+use crate::report::index::scenarios_run::ScenariosRun;
 use crate::report::schema::Hexadecimal;
+use crate::report::schema::baseline::BaselineReport;
+use crate::report::schema::mildest::MildestKey;
+use crate::report::schema::real::RealKey;
+use crate::report::schema::shards::ShardKeys;
+use crate::report::schema::warnings::WarningsKey;
 
-/// `sweep.json`. Sums are there for readers that only need them; kraftbed counts them again from the runs when it reads the
-/// file.
+/// `sweep.json`.
+#[derive(Serialize)]
+pub(crate) struct SweepFile<'a> {
+    #[serde(flatten)]
+    pub index: SweepIndex,
+    #[serde(flatten)]
+    pub flags: &'a FlagsOfSweep,
+    #[serde(flatten)]
+    pub for_merge: &'a ShardKeys,
+    #[serde(flatten)]
+    pub builds: StoredBuilds,
+    #[serde(flatten)]
+    pub warnings: &'a WarningsKey,
+    #[serde(flatten)]
+    pub kept: &'a KeptKey,
+    #[serde(flatten)]
+    pub mildest: &'a MildestKey,
+    #[serde(flatten)]
+    pub scenarios_run: ScenariosRun<'a>,
+    #[serde(flatten)]
+    pub availability: Table<'a>,
+    /// The comparison with `--baseline`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub baseline: Option<&'a BaselineReport>,
+}
+
+/// The runs of a sweep, and their sums. Sums are there for readers that only need them; kraftbed counts them again from the runs
+/// when it reads the file.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub struct SweepFile {
+pub struct SweepIndex {
     /// The version of this schema.
     pub version: u64,
     /// The version of kraftbed.
@@ -257,19 +294,45 @@ fn even_null<'de, D: Deserializer<'de>>(field: D) -> Result<Option<Option<String
 }
 
 /// `sweep --output-format json`.
+#[derive(Serialize)]
+pub(crate) struct SweepOutput<'a> {
+    #[serde(flatten)]
+    pub figures: SweepFigures,
+    /// The comparison with `--baseline`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub baseline: Option<&'a BaselineReport>,
+    #[serde(flatten)]
+    pub warnings: &'a WarningsKey,
+    #[serde(flatten)]
+    pub kept: &'a KeptKey,
+    #[serde(flatten)]
+    pub coverage: &'a CoverageKey,
+    #[serde(flatten)]
+    pub mildest: &'a MildestKey,
+    #[serde(flatten)]
+    pub scenarios_run: ScenariosRun<'a>,
+    #[serde(flatten)]
+    pub flags: &'a FlagsOfSweep,
+    #[serde(flatten)]
+    pub availability: Table<'a>,
+    #[serde(flatten)]
+    pub real: RealKey,
+}
+
+/// The verdict and the counts in the output of `sweep`.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-pub struct SweepOutput {
+pub struct SweepFigures {
     /// Runs that violated a property as their scenario says.
     pub as_expected: u64,
     /// CPU time of all threads.
     pub cpu_seconds: f64,
-    /// As in [`SweepFile`].
+    /// As in [`SweepIndex`].
     pub digest: Hexadecimal,
     /// Simulated events of all runs.
     pub events: u64,
     /// Simulated events in a second of CPU time.
     pub events_per_cpu_second: f64,
-    /// As in [`SweepFile`].
+    /// As in [`SweepIndex`].
     pub exercised: BTreeMap<String, u64>,
     /// Runs with a violation that no scenario expects of its planted bug.
     pub failed: u64,
@@ -280,14 +343,14 @@ pub struct SweepOutput {
     /// The known findings that did not show in as many runs as their list names.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub gone: Vec<String>,
-    /// As in [`SweepFile`].
+    /// As in [`SweepIndex`].
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub known: Vec<KnownFinding>,
     /// Frames that were delivered.
     pub messages: u64,
-    /// As in [`SweepFile`].
+    /// As in [`SweepIndex`].
     pub never_exercised: Vec<String>,
-    /// As in [`SweepFile`], but only the first one.
+    /// As in [`SweepIndex`], but only the first one.
     #[serde(default)]
     pub nondeterminism: Vec<NondeterminismLine>,
     /// Client operations that ended.
@@ -312,7 +375,7 @@ pub struct SweepOutput {
     pub wall_seconds: f64,
 }
 
-/// A group of similar failures in [`SweepOutput`].
+/// A group of similar failures in [`SweepFigures`].
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct FailureOutput {
     /// Whether the scenarios expect it of their planted bugs.

@@ -30,11 +30,6 @@ pub struct TortureOutput {
     pub verdict: String,
     /// Real time.
     pub wall_seconds: f64,
-}
-
-/// The key that follows those of [`TortureOutput`].
-#[derive(Serialize)]
-pub(crate) struct InstallsKey {
     /// How often a node has replaced its log by the leader's snapshot. Missing if the nodes keep all records.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub snapshots_installed: Option<usize>,

@@ -170,7 +170,7 @@ fn json_type(rust_type: &str) -> String {
         None => match rust_type {
             "String" | "str" | "char" | "Date" | "PathBuf" | "Exit" | "Hexadecimal" | "Severity" => "text".to_owned(),
             "u8" | "u16" | "u32" | "u64" | "usize" | "i32" | "i64" | "f64" => "number".to_owned(),
-            "Facts" | "CheckedHistory" => "object".to_owned(),
+            "Facts" => "object".to_owned(),
             "Value" => "any JSON".to_owned(),
             "bool" => "true or false".to_owned(),
             tuple if tuple.starts_with('(') => "list".to_owned(),
