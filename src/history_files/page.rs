@@ -18,7 +18,7 @@ use crate::history_files::conflict::CoreOperation;
 use crate::history_files::files::CheckedFile;
 use crate::history_files::keys::KeyConflict;
 use crate::history_files::order;
-use crate::report::extras::{Extras, KeyMarks};
+use crate::report::content::{KeyMarks, Report};
 use crate::report::history_page::{self, Judged, Listed};
 use crate::report::listing::{self, Listing};
 use crate::text::plain::counted;
@@ -75,19 +75,19 @@ pub(crate) fn of(file: &CheckedFile, heading: Heading, options: &Options, interr
     let (facts, orders) = (facts(file, interrupted), orders.to_vec());
     let judged = Judged { name, subject, verdict, message, orders, prefix, facts, notes, replay };
     let long_answer = |(number, &index): (usize, &usize)| Some((number, listing.long_answer(index)?));
-    let extras = Extras {
+    let rest = Report {
         faults: excerpt.faults(&listing, faults),
         availability,
         plots: plots.map(|plots| plots.listing_only(excerpt.times(&listing))),
         leads: keys.sentences().iter().map(|sentence| (capitalized(sentence), None)).collect(),
         keys: excerpt.marks(&listing),
         answers: excerpt.indexes.iter().enumerate().filter_map(long_answer).collect(),
-        ..Extras::NONE
+        ..Report::default()
     };
     let failed = excerpt.failed.iter().filter_map(|(failed, times)| listing.failed(failed, times.returned));
     let operations = excerpt.indexes.iter().map(|&index| listing.operation(index)).chain(failed).collect();
     let listed = Listed { operations, conflict, failed: excerpt.failed.len() };
-    history_page::page(judged, &listing, listed, extras.with_steps(steps))
+    history_page::page(judged, &listing, listed, rest.with_steps(steps))
 }
 
 fn facts(file: &CheckedFile, interrupted: &AtomicBool) -> Vec<(String, String)> {

@@ -70,7 +70,7 @@ mod tests {
     use serde_json::{Value, json};
 
     use super::*;
-    use crate::history::objects::Clock;
+
     use crate::report::{Finding, Report, columns};
     use crate::time::Instant;
     use crate::trace::{Event, EventId, EventKind, Place};
@@ -95,10 +95,8 @@ mod tests {
         let events = &Vec::from_iter((0..).zip(kinds).map(event));
         let notes = vec![("correct behaviour: n1 waits".to_owned(), None), ("a note".to_owned(), None)];
         let finding = Finding { causes: vec![6, 7, 8], notes, ..Finding::default() };
-        let (title, facts, operations) = Default::default();
-        let report = Report { title, finding, facts, clock: Clock::Nanoseconds, events, operations };
-        let data: Value =
-            serde_json::from_str(&columns::json(&report, &crate::report::extras::Extras::NONE)).expect("JSON");
+        let report = Report { finding, events, ..Report::default() };
+        let data: Value = serde_json::from_str(&columns::json(&report)).expect("JSON");
         for (row, name) in subkinds.into_iter().enumerate() {
             assert_eq!(data["subkinds"][data["subkind"][row].as_u64().expect("an index") as usize], name);
         }

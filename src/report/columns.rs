@@ -21,7 +21,7 @@ use crate::history::format::nemesis;
 use crate::history::objects::Clock;
 use crate::report::appearance::{self, Subkind};
 use crate::report::availability::measured::Measured;
-use crate::report::extras::{Extras, KeyMarks};
+use crate::report::content::KeyMarks;
 use crate::report::plots::Plots;
 use crate::report::story::brokers::Focus;
 use crate::report::story::mentions::Mentions;
@@ -39,16 +39,16 @@ use crate::trace::typed::{Fault, Kind, TypedEvent};
 use crate::trace::{Event, Place, words};
 
 /// All data of a page, as the text of a JSON object.
-pub(crate) fn json(report: &Report<'_>, extras: &Extras<'_>) -> String {
+pub(crate) fn json(report: &Report<'_>) -> String {
     let spans = vec![(None, None); report.operations.len()];
     let mut table = Table { spans, ..Table::default() };
     let events = TypedEvent::all(report.events);
     table.name_places(&events, &report.operations);
     match events.is_empty() {
-        true => table.enter_operations(&report.operations, extras),
+        true => table.enter_operations(report),
         false => table.enter(&events),
     }
-    table.write(report, &events, extras)
+    table.write(report, &events)
 }
 
 /// The data as the page reads it: `run.js` says what it makes of them.
@@ -98,7 +98,7 @@ struct PageData<'a> {
     /// All threads of the run's dumps, as text.
     #[serde(skip_serializing_if = "String::is_empty")]
     threads: String,
-    /// The remaining fields are those of [`Extras`].
+    /// The remaining fields are those of [`Report`].
     leads: &'a [(String, Option<usize>)],
     names: Option<&'a str>,
     logged: &'a [(usize, String)],
@@ -312,7 +312,8 @@ impl Table {
 
     /// A history alone: each operation is two rows, in the order of time. Events of one time have the order of their places,
     /// after the faults of that time.
-    fn enter_operations(&mut self, operations: &[Operation], extras: &Extras<'_>) {
+    fn enter_operations(&mut self, report: &Report<'_>) {
+        let operations = &report.operations;
         let mut moments: Vec<(Instant, u32, usize, bool)> = Vec::with_capacity(operations.len() * 2);
         for (index, operation) in operations.iter().enumerate() {
             let (call, end) = operation.places;
@@ -320,7 +321,7 @@ impl Table {
             moments.extend(operation.returned.map(|at| (at, end, index, true)));
         }
         moments.sort_stable();
-        let mut faults: Vec<&nemesis::Fault> = extras.faults.iter().collect();
+        let mut faults: Vec<&nemesis::Fault> = report.faults.iter().collect();
         faults.sort_stable_by_key(|fault| fault.stamp);
         let mut faults = faults.into_iter().peekable();
         for (at, position, index, is_return) in moments {
@@ -328,7 +329,7 @@ impl Table {
                 self.enter_fault(fault);
             }
             let row = self.rows.len();
-            let stamp = extras.stamps.get(position as usize).filter(|&&stamp| stamp < at.0);
+            let stamp = report.stamps.get(position as usize).filter(|&&stamp| stamp < at.0);
             self.early.extend(stamp.map(|&stamp| (row, Exact(stamp.into()))));
             let operation = &operations[index];
             let cause = self.spans[index].0.filter(|_| is_return);
@@ -358,7 +359,7 @@ impl Table {
         self.rows.push(Row { at, place, kind, subkind: Subkind::Other, text, cause: None, peer: None });
     }
 
-    fn write(mut self, report: &Report<'_>, events: &[TypedEvent<'_>], extras: &Extras<'_>) -> String {
+    fn write(mut self, report: &Report<'_>, events: &[TypedEvent<'_>]) -> String {
         let operations = self.operations(report);
         let mut before = 0;
         let since = self.rows.iter().map(|row| row.at.0 - std::mem::replace(&mut before, row.at.0));
@@ -394,31 +395,31 @@ impl Table {
             text: self.rows.iter().map(|row| row.text).collect(),
             cause: self.rows.iter().enumerate().map(back).collect(),
             peer: self.rows.iter().map(|row| row.peer.map_or(0, |peer| peer + 1)).collect(),
-            log: extras.log.iter().enumerate().filter_map(|line| self.log_line(report.events, line)).collect(),
+            log: report.log.iter().enumerate().filter_map(|line| self.log_line(report.events, line)).collect(),
             logs: LogsData {
-                contested: extras.contested.map(|offset| offset.0),
-                changes: extras.states.changes.iter().filter_map(|change| self.change(report.events, change)).collect(),
+                contested: report.contested.map(|offset| offset.0),
+                changes: report.states.changes.iter().filter_map(|change| self.change(report.events, change)).collect(),
             },
-            brokers: self.brokers(report.events, extras),
-            waits: &extras.waits,
-            threads: threads::whole_of_run(&extras.states.dumps),
-            leads: &extras.leads,
-            names: extras.names.as_deref(),
-            logged: &extras.logged,
-            subjects: &extras.subjects,
-            keys: &extras.keys,
-            order: &extras.order,
-            stops: &extras.stops,
-            answers: &extras.answers,
-            is_about_conflict: extras.is_about_conflict,
-            availability: extras.availability.as_ref(),
-            measured: extras.availability.as_ref().map(|measured| measured.lines().join("; ")),
-            plots: extras.plots.as_ref(),
+            brokers: self.brokers(report),
+            waits: &report.waits,
+            threads: threads::whole_of_run(&report.states.dumps),
+            leads: &report.leads,
+            names: report.names.as_deref(),
+            logged: &report.logged,
+            subjects: &report.subjects,
+            keys: &report.keys,
+            order: &report.order,
+            stops: &report.stops,
+            answers: &report.answers,
+            is_about_conflict: report.is_about_conflict,
+            availability: report.availability.as_ref(),
+            measured: report.availability.as_ref().map(|measured| measured.lines().join("; ")),
+            plots: report.plots.as_ref(),
         })
     }
 
     /// `None` unless the run is one of whole Kafka.
-    fn brokers<'a>(&self, trace: &[Event], Extras { states, focus, .. }: &'a Extras<'_>) -> Option<BrokersData<'a>> {
+    fn brokers<'a>(&self, Report { events: trace, states, focus, .. }: &'a Report<'_>) -> Option<BrokersData<'a>> {
         let all = states.brokers.iter().filter_map(|placed| {
             let row = trace.binary_search_by_key(&placed.event, |event| event.id).ok()?;
             Some((row, *self.place_numbers.get(&words::place(placed.place))?, &placed.what))

@@ -3,10 +3,8 @@
 use crate::history::explain::headline::capitalized;
 use crate::history::format::Subject;
 use crate::history::objects::{Dropped, ObjectHistory};
-use crate::report::extras::Extras;
-use crate::report::html::page_with;
 use crate::report::listing::Listing;
-use crate::report::{Finding, Operation, Prefix, Report};
+use crate::report::{Finding, Operation, Prefix, Report, html};
 use crate::text::plain::counted;
 
 /// The verdict on a history.
@@ -41,8 +39,8 @@ pub(crate) struct Listed {
     pub failed: usize,
 }
 
-/// The page of a history.
-pub(crate) fn page(judged: Judged<'_>, listing: &Listing<'_>, listed: Listed, extras: Extras<'_>) -> String {
+/// The page of a history. `rest` has the parts that the other arguments do not give.
+pub(crate) fn page(judged: Judged<'_>, listing: &Listing<'_>, listed: Listed, rest: Report<'_>) -> String {
     let Listed { operations, conflict, failed } = listed;
     let Subject { objects, log, .. } = judged.subject;
     let others = objects.iter().filter(|_| log.is_empty()).filter_map(|history| left_out(history, failed));
@@ -58,8 +56,7 @@ pub(crate) fn page(judged: Judged<'_>, listing: &Listing<'_>, listed: Listed, ex
         ..Finding::default()
     };
     let (title, clock) = (judged.name, listing.clock());
-    let report = Report { title, finding, facts: judged.facts, clock, events: &[], operations };
-    page_with(&report, &Extras { stamps: listing.stamps(), ..extras })
+    html::page(&Report { title, finding, facts: judged.facts, clock, operations, stamps: listing.stamps(), ..rest })
 }
 
 fn sentence(judged: &Judged<'_>, listing: &Listing<'_>) -> String {
@@ -117,7 +114,7 @@ mod tests {
         let listing = Listing::of(&imported.subject);
         let operations = (0..listing.len()).map(|index| listing.operation(index)).collect();
         let conflict = core.into_iter().map(|index| (index, String::new())).collect();
-        let page = page(judged, &listing, Listed { operations, conflict, failed: 0 }, Extras::NONE);
+        let page = page(judged, &listing, Listed { operations, conflict, failed: 0 }, Report::default());
         let (_, rest) = page.split_once("id=\"data\">").expect("data");
         serde_json::from_str(rest.split("</script>").next().expect("an end")).expect("JSON")
     }

@@ -7,16 +7,10 @@ use std::fmt::Write;
 
 use sha2::{Digest, Sha256};
 
-use crate::report::extras::Extras;
 use crate::report::{Report, columns};
 
 /// The page as the text of an HTML file.
 pub fn page(report: &Report<'_>) -> String {
-    page_with(report, &Extras::NONE)
-}
-
-/// The same with further parts.
-pub(crate) fn page_with(report: &Report<'_>, extras: &Extras<'_>) -> String {
     let mut scripts = String::new();
     let mut hashes = String::new();
     for script in SCRIPTS {
@@ -32,7 +26,7 @@ pub(crate) fn page_with(report: &Report<'_>, extras: &Extras<'_>) -> String {
         ("style", STYLE.to_owned()),
         ("title", escaped_text(&report.title)),
         ("sentence", escaped_text(&report.finding.sentence)),
-        ("data", escaped_json(&columns::json(report, extras))),
+        ("data", escaped_json(&columns::json(report))),
         ("scripts", scripts),
     ];
     filled(PAGE, &parts)
@@ -141,7 +135,7 @@ const SCRIPTS: [&str; 23] = [
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::history::objects::Clock;
+
     use crate::report::{Finding, Operation};
     use crate::time::Instant;
     use crate::trace::{Event, EventId, EventKind, Place};
@@ -185,9 +179,9 @@ mod tests {
             title: text.into(),
             finding,
             facts,
-            clock: Clock::Nanoseconds,
             events: &events,
             operations: vec![operation],
+            ..Report::default()
         })
     }
 

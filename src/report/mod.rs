@@ -29,8 +29,8 @@ mod appearance;
 pub(crate) mod availability;
 pub(crate) mod columns;
 pub(crate) mod comparison;
+pub(crate) mod content;
 pub(crate) mod export;
-pub(crate) mod extras;
 pub(crate) mod finding;
 pub(crate) mod history_page;
 pub(crate) mod html;
@@ -45,25 +45,9 @@ pub(crate) mod story;
 pub(crate) mod tracks;
 pub(crate) mod xml;
 
-use crate::history::objects::Clock;
-use crate::time::Instant;
-use crate::trace::Event;
+pub use content::Report;
 
-/// The content of a page.
-#[derive(Clone, Debug)]
-pub struct Report<'a> {
-    /// The title: `restarts_as_leader, seed 1`.
-    pub title: String,
-    pub finding: Finding,
-    /// Further facts, as pairs of name and value.
-    pub facts: Vec<(String, String)>,
-    /// The unit of times.
-    pub clock: Clock,
-    /// Everything that happened; empty for a history that was recorded elsewhere.
-    pub events: &'a [Event],
-    /// The operations of clients, with their answers.
-    pub operations: Vec<Operation>,
-}
+use crate::time::Instant;
 
 /// The finding, the most important part first.
 #[derive(Clone, Debug, Default)]

@@ -9,11 +9,10 @@ use crate::check::Details;
 use crate::history::explain::headline::capitalized;
 use crate::history::explain::labels;
 use crate::history::explain::steps::Steps;
-use crate::history::objects::Clock;
 use crate::history::operation::{Invocation, Operation};
 use crate::outcome::core_build::{CoreBuild, StoredBuilds};
 use crate::report::availability::measured::MeasuredKey;
-use crate::report::extras::{Extras, KeyMarks};
+use crate::report::content::KeyMarks;
 use crate::report::plots::Plots;
 use crate::report::schema::disks::Disks;
 use crate::report::schema::history::{CoreOperation, HistoryVerdict};
@@ -195,7 +194,14 @@ pub(crate) fn page_of_run(
     let of_history = of_history(&history, core, &mut finding);
     let is_about_conflict = core.is_some_and(|core| finding::is_about(&summary, core));
     let operations = finding::shown(&history);
-    let extras = Extras {
+    let plots = Plots::of_run(&operations, &trace, &states.courses);
+    let Summary { title, facts, .. } = summary;
+    Ok(html::page(&Report {
+        title,
+        finding,
+        facts,
+        events,
+        operations,
         log,
         states,
         contested,
@@ -207,15 +213,13 @@ pub(crate) fn page_of_run(
         subjects,
         is_about_conflict,
         availability: serde_json::from_str::<MeasuredKey>(verdict).unwrap_or_default().availability,
-        plots: Plots::of_run(&operations, &trace, &states.courses),
+        plots,
         ..of_history
-    };
-    let Summary { title, facts, .. } = summary;
-    Ok(html::page_with(&Report { title, finding, facts, clock: Clock::Nanoseconds, events, operations }, &extras))
+    }))
 }
 
 /// The keys and the long answers of a run's operations. If they conflict, also their longest valid order, which ends the finding.
-fn of_history(history: &[Operation], core: Option<&Core>, finding: &mut Finding) -> Extras<'static> {
+fn of_history(history: &[Operation], core: Option<&Core>, finding: &mut Finding) -> Report<'static> {
     let conflict = core.iter().flat_map(|core| &core.operations).map(|(index, _)| *index);
     let conflict = Vec::from_iter(conflict.filter(|&index| index < history.len()));
     let steps = if conflict.is_empty() { Steps::default() } else { Steps::of_run(history, &conflict) };
@@ -225,7 +229,7 @@ fn of_history(history: &[Operation], core: Option<&Core>, finding: &mut Finding)
     let checked = history.iter().enumerate().filter(|(_, it)| !matches!(it.ask, Invocation::Authored { .. }));
     let all = listing::keys_of_run(checked.clone().map(|(index, it)| (index, it.ask.on_key().map(|asked| asked.key))));
     let answers = checked.filter_map(|(index, it)| Some((index, labels::long_answer_of_log(it)?))).collect();
-    Extras { keys: KeyMarks { all, ..KeyMarks::NONE }, answers, ..Extras::NONE }.with_steps(steps)
+    Report { keys: KeyMarks { all, ..KeyMarks::default() }, answers, ..Report::default() }.with_steps(steps)
 }
 
 /// Refuses a trace whose events are out of order.

@@ -4,7 +4,6 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use kraftbed::internal::history::Clock;
 use kraftbed::internal::report::{Ending, Finding, Operation, Prefix, Report, page};
 use kraftbed::time::Instant;
 use libtest_mimic::Failed;
@@ -72,14 +71,10 @@ fn shows_a_conflict() -> Result<(), Failed> {
         prefix: Some(Prefix { sentence: "The first 2 of 4 operations can be put in order.".into(), order: vec![0] }),
         ..Finding::default()
     };
-    let report = Report {
-        title: "register".into(),
-        finding,
-        facts: Vec::new(),
-        clock: Clock::Nanoseconds,
-        events: &[],
-        operations,
-    };
+    let mut report = Report::default();
+    report.title = "register".into();
+    report.finding = finding;
+    report.operations = operations;
     let file = desk.join("report.html");
     fs::write(&file, page(&report))?;
     drive("conflict", &file, &desk)
@@ -259,15 +254,11 @@ fn shows_hostile_text() -> Result<(), Failed> {
         replay: Some(hostile.into()),
         ..Finding::default()
     };
-    let facts = vec![(hostile.to_owned(), hostile.to_owned())];
-    let report = Report {
-        title: hostile.into(),
-        finding,
-        facts,
-        clock: Clock::Nanoseconds,
-        events: &[],
-        operations: vec![operation],
-    };
+    let mut report = Report::default();
+    report.title = hostile.into();
+    report.finding = finding;
+    report.facts = vec![(hostile.to_owned(), hostile.to_owned())];
+    report.operations = vec![operation];
     let file = desk.join("report.html");
     fs::write(&file, page(&report))?;
     drive("hostile", &file, &desk)
