@@ -26,15 +26,17 @@ use std::str::FromStr;
 use std::time::Duration;
 
 use crate::ids::{Endpoint, Listener, ReplicaId, uuid_from_text};
+use crate::log::SnapshotSettings;
 use crate::node::Config;
 use crate::node::config::MachineKind;
+use crate::node::node::kafka::KafkaWrites;
 use crate::node::settings::properties::{Origin, Properties, Property};
 use crate::raft::{self, VoterSet};
 
 pub(crate) use controller::Controller;
 pub(crate) use keys::{has_effect, is_provider_key};
 pub(crate) use misread::misreading;
-pub(crate) use server::{Membership, ServerSettings, VoterSource};
+pub(crate) use server::{Membership, VoterSource};
 
 /// The configuration of a server and its node.
 #[derive(Clone, Debug)]
@@ -54,6 +56,11 @@ pub struct ServerConfig {
     pub segment_bytes: u64,
     /// How long a connection may be idle before it is closed. (`connections.max.idle.ms`, 10 min.)
     pub connection_idle_max: Duration,
+    /// When the node takes snapshots, and which records it keeps.
+    pub(crate) snapshots: SnapshotSettings,
+    pub(crate) membership: Membership,
+    /// Whether clients may write to a log that Kafka has written.
+    pub(crate) kafka_writes: KafkaWrites,
     /// Warnings for the operator, one sentence each.
     pub warnings: Vec<String>,
     /// Keys of Kafka that have no effect here, one sentence each. They are shown on request.
@@ -83,10 +90,6 @@ impl std::error::Error for SettingsError {}
 impl ServerConfig {
     /// Converts properties to a configuration.
     pub fn of(properties: &Properties) -> Result<ServerConfig, SettingsError> {
-        ServerConfig::with_membership(properties).map(|(config, _)| config)
-    }
-
-    fn with_membership(properties: &Properties) -> Result<(ServerConfig, Membership), SettingsError> {
         let settings = Settings { properties };
         settings.check_spelling()?;
         let mut warnings = settings.unknown_keys();
@@ -106,7 +109,7 @@ impl ServerConfig {
         settings.names_and_limits(&mut node)?;
         settings.limit_connections(&mut node, &membership)?;
         let (log_dir, other_log_dirs) = settings.log_dirs()?;
-        let config = ServerConfig {
+        Ok(ServerConfig {
             node,
             log_dir,
             other_log_dirs,
@@ -114,10 +117,12 @@ impl ServerConfig {
             names_cluster: settings.given("cluster.id").is_some(),
             segment_bytes: settings.number("metadata.log.segment.bytes")?.unwrap_or(1 << 30),
             connection_idle_max: settings.idle_max()?,
+            snapshots: settings.snapshots(&mut warnings)?,
+            membership,
+            kafka_writes: settings.kafka_writes()?,
             warnings,
             ignored: settings.ignored_keys(),
-        };
-        Ok((config, membership))
+        })
     }
 
     /// Whether a listener must be advertised under the host name of this machine.

@@ -203,7 +203,7 @@ impl Plan {
     pub(crate) fn warnings(&self, kind: QuorumKind) -> Vec<String> {
         let generated = Plan { overrides: Vec::new(), ..self.clone() }.properties(1, kind);
         let Ok(generated) = Properties::parse(generated.as_bytes()) else { return Vec::new() };
-        config_file::settings_of(generated, &self.overrides).map_or(Vec::new(), |settings| settings.config.warnings)
+        config_file::settings_of(generated, &self.overrides).map_or(Vec::new(), |settings| settings.warnings)
     }
 
     fn write_properties(&self, kind: QuorumKind) -> Result<(), SystemError> {

@@ -65,7 +65,7 @@ pub(crate) fn watch(options: &Options, mut tell: impl FnMut(Event)) -> Result<()
     let interrupt = Interrupt::on_signals().map_err(|source| system("catch signals", source))?;
     let folder = Folder::open(&options.directory)?;
     let files = setup::node_files(options, &folder)?;
-    let configs = files.iter().map(|file| Ok(file.settings()?.config)).collect::<Result<Vec<_>, QuorumError>>()?;
+    let configs = files.iter().map(|file| file.settings()).collect::<Result<Vec<_>, QuorumError>>()?;
     warnings(&configs).for_each(|warning| tell(Event::Warning(warning)));
     let mut members = start(&folder, &files, &configs, &interrupt)?;
     for NodeFile { node, path, .. } in files {

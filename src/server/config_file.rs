@@ -4,32 +4,28 @@ use std::path::Path;
 
 use crate::log::FileName;
 use crate::node::settings::properties::{Properties, Property};
-use crate::node::settings::{Controller, ServerSettings, has_effect, misreading};
+use crate::node::settings::{Controller, ServerConfig, has_effect, misreading};
 use crate::os::limited_read;
 use crate::server::providers::{Providers, Variable};
 
 /// The configuration in a file, which is read only once, because it may be a pipe. An error does not name the file.
-pub(in crate::server) fn read(file: &Path, overrides: &[(String, String)]) -> Result<ServerSettings, String> {
+pub(in crate::server) fn read(file: &Path, overrides: &[(String, String)]) -> Result<ServerConfig, String> {
     settings_of(read_properties(file)?, overrides)
 }
 
 /// The configuration that these properties and overrides give.
-pub(crate) fn settings_of(
-    mut properties: Properties,
-    overrides: &[(String, String)],
-) -> Result<ServerSettings, String> {
+pub(crate) fn settings_of(mut properties: Properties, overrides: &[(String, String)]) -> Result<ServerConfig, String> {
     for (key, value) in overrides {
         properties.set_override(key, value);
     }
     let literal = literal_directory(&properties);
     let providers = replace_variables(&mut properties)?;
     check_new_directories(&properties).map_err(|why| providers.hide(&why))?;
-    let mut settings = ServerSettings::of(&properties).map_err(|error| providers.hide(&error.to_string()))?;
-    let config = &mut settings.config;
+    let mut config = ServerConfig::of(&properties).map_err(|error| providers.hide(&error.to_string()))?;
     config.warnings.iter_mut().for_each(|warning| *warning = providers.hide(warning));
     config.warnings.extend(providers.unsupported());
     config.warnings.extend(literal);
-    Ok(settings)
+    Ok(config)
 }
 
 /// The properties in a user's file. An error does not name the file.

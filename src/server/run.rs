@@ -15,7 +15,7 @@ use std::time::Duration;
 use crate::ids::{DirectoryId, Endpoint, Listener};
 use crate::log::{DiskSeq, Gone};
 use crate::node::output::Output;
-use crate::node::settings::ServerSettings;
+use crate::node::settings::ServerConfig;
 use crate::node::{Input, Node};
 use crate::protocol::ConnectionId;
 use crate::raft::note::Note;
@@ -125,10 +125,10 @@ pub(crate) fn serve(
 ) -> Result<(), ServeError> {
     let (log, file) = (Log(options.log_level), options.file.display());
     let outcome = read_properties(&options.file, &options.overrides).and_then(|settings| {
-        for warning in &settings.config.warnings {
+        for warning in &settings.warnings {
             log.line(Level::Warn, "KafkaConfig", format_args!("{file}: {warning}"));
         }
-        for ignored in &settings.config.ignored {
+        for ignored in &settings.ignored {
             log.line(Level::Debug, "KafkaConfig", format_args!("{file}: {ignored}"));
         }
         let mut server = Server::start(settings, options)?;
@@ -141,20 +141,19 @@ pub(crate) fn serve(
     outcome
 }
 
-pub(crate) fn read_properties(file: &Path, overrides: &[(String, String)]) -> Result<ServerSettings, ServeError> {
+pub(crate) fn read_properties(file: &Path, overrides: &[(String, String)]) -> Result<ServerConfig, ServeError> {
     config_file::read(file, overrides).map_err(|why| ServeError::Configuration(format!("{}: {why}", file.display())))
 }
 
 impl Server {
     /// Locks the directory, recovers the node and listens.
-    fn start(mut settings: ServerSettings, options: &Options) -> Result<Server, ServeError> {
-        let config = &mut settings.config;
+    fn start(mut config: ServerConfig, options: &Options) -> Result<Server, ServeError> {
         let clock = Clock::start();
         let console = Console::new(config.node.raft.id, Log(options.log_level));
         limits::leave_descriptors_for_files(&mut config.node, &console);
         let node = &config.node;
         let mut directory = DataDirectory::open(Path::new(&config.log_dir)).map_err(StartError::File)?;
-        let mut network = Network::new(limits::of_network(config))?;
+        let mut network = Network::new(limits::of_network(&config))?;
         let mut signals = Signals::catch()?;
         network.watch_signals(signals.source())?;
         // A start may take minutes, because it looks up names and may read the whole log. It can be interrupted anywhere.
@@ -177,9 +176,9 @@ impl Server {
         let watchers = watchers.transpose()?;
         // Before recovery, because a second server on the same ports must not touch the files. After the metrics, because these may
         // have taken one of the ports.
-        let (listeners, source) = (config.listeners.clone(), settings.membership.source);
+        let (listeners, source) = (config.listeners.clone(), config.membership.source);
         listeners.iter().try_for_each(check_free)?;
-        let node = start(settings, options.directory_id, &mut directory, &console, &clock, &mut outputs)?;
+        let node = start(config, options.directory_id, &mut directory, &console, &clock, &mut outputs)?;
         is_starting.store(false, Ordering::SeqCst);
         let reader = Reader::start(directory.root().to_owned(), network.waker())?;
         let disk = Disk::start(directory, network.waker())?;

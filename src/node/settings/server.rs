@@ -1,23 +1,13 @@
-//! All settings of a server: a [`ServerConfig`], and those for which that released type has no fields.
+//! The node's place in the quorum, and the part of a [`ServerConfig`] with which the node starts.
 
 use std::sync::Arc;
 
-use crate::log::SnapshotSettings;
 use crate::node::node::kafka::{KafkaWrites, PROTECT_KEY};
 use crate::node::settings::listeners::Listening;
-use crate::node::settings::properties::Properties;
 use crate::node::settings::roles::Roles;
 use crate::node::settings::{ServerConfig, Settings, SettingsError};
 use crate::node::start::StartSettings;
 use crate::raft::VoterSettings;
-
-#[derive(Clone, Debug)]
-pub(crate) struct ServerSettings {
-    pub config: ServerConfig,
-    pub snapshots: SnapshotSettings,
-    pub membership: Membership,
-    pub kafka_writes: KafkaWrites,
-}
 
 /// The settings for the node's place in the quorum.
 #[derive(Clone, Debug)]
@@ -41,29 +31,19 @@ pub(crate) enum VoterSource {
     Log,
 }
 
-impl ServerSettings {
-    /// Converts properties.
-    pub fn of(properties: &Properties) -> Result<ServerSettings, SettingsError> {
-        let (mut config, membership) = ServerConfig::with_membership(properties)?;
-        let snapshots = Settings { properties }.snapshots(&mut config.warnings)?;
-        let settings = Settings { properties };
-        let refuses = settings.given(PROTECT_KEY).is_none() || settings.is_on(PROTECT_KEY)?;
-        let kafka_writes = if refuses { KafkaWrites::Refuse } else { KafkaWrites::Accept };
-        Ok(ServerSettings { config, snapshots, membership, kafka_writes })
-    }
-
+impl ServerConfig {
     /// The settings for the start of this node.
-    pub fn for_start(&self) -> StartSettings {
+    pub(crate) fn for_start(&self) -> StartSettings {
         StartSettings {
-            config: self.config.node.clone(),
+            config: self.node.clone(),
             snapshots: self.snapshots,
             voters: self.membership.voters,
             source: self.membership.source,
             kafka_writes: self.kafka_writes,
-            root: self.config.log_dir.clone(),
-            segment_bytes: self.config.segment_bytes,
+            root: self.log_dir.clone(),
+            segment_bytes: self.segment_bytes,
             preallocate_bytes: PREALLOCATE_BYTES,
-            names_cluster: self.config.names_cluster,
+            names_cluster: self.names_cluster,
             directory_id: None,
             is_staggered: true,
             is_loss_accepted: false,
@@ -71,20 +51,12 @@ impl ServerSettings {
     }
 }
 
-impl From<ServerConfig> for ServerSettings {
-    /// With the defaults, which keep every record. A node without a list of voters is a broker.
-    fn from(config: ServerConfig) -> ServerSettings {
-        let is_listed = !config.node.raft.voters.is_empty();
-        let membership = Membership {
-            voters: VoterSettings { can_vote: is_listed, ..VoterSettings::default() },
-            source: if is_listed { VoterSource::List } else { VoterSource::Log },
-            name_for_peers: config.listeners.first().map(|at| at.name.clone()).unwrap_or_default(),
-        };
-        ServerSettings { config, snapshots: SnapshotSettings::default(), membership, kafka_writes: KafkaWrites::Refuse }
-    }
-}
-
 impl Settings<'_> {
+    pub(super) fn kafka_writes(&self) -> Result<KafkaWrites, SettingsError> {
+        let refuses = self.given(PROTECT_KEY).is_none() || self.is_on(PROTECT_KEY)?;
+        Ok(if refuses { KafkaWrites::Refuse } else { KafkaWrites::Accept })
+    }
+
     pub(super) fn membership(
         &self,
         roles: Roles,

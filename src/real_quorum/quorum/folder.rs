@@ -115,7 +115,7 @@ impl Folder {
             let log = self.names.said_file(file.node);
             File::options().append(true).create(true).open(&log).map_err(at(&log))?;
             let data = self.names.log_directory(file.node);
-            if Path::new(&file.settings()?.config.log_dir) == data {
+            if Path::new(&file.settings()?.log_dir) == data {
                 fs::create_dir_all(&data).map_err(at(&data))?;
             }
             for path in [&file.path, &log, &data] {

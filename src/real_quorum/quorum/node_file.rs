@@ -4,7 +4,7 @@
 use std::path::PathBuf;
 
 use crate::node::Properties;
-use crate::node::settings::ServerSettings;
+use crate::node::settings::ServerConfig;
 use crate::node::settings::properties::without_key;
 use crate::real_quorum::members::property_line;
 use crate::real_quorum::quorum::QuorumError;
@@ -61,7 +61,7 @@ impl NodeFile {
     }
 
     /// The settings that the node would read.
-    pub fn settings(&self) -> Result<ServerSettings, QuorumError> {
+    pub fn settings(&self) -> Result<ServerConfig, QuorumError> {
         config_file::settings_of(self.properties.clone(), &[]).map_err(|why| self.error(why))
     }
 

@@ -9,7 +9,7 @@ use std::path::Path;
 
 use crate::ids::Endpoint;
 use crate::node::Properties;
-use crate::node::settings::{ServerConfig, ServerSettings, VoterSource};
+use crate::node::settings::{ServerConfig, VoterSource};
 use crate::raft::VoterSet;
 use crate::real_quorum::members::{Plan, QuorumKind, directory_key, system};
 use crate::real_quorum::quorum::folder::{Earlier, Folder};
@@ -41,13 +41,13 @@ pub(super) fn node_files(options: &Options, folder: &Folder) -> Result<Vec<NodeF
     }
     let after = files.iter().map(NodeFile::settings).collect::<Result<Vec<_>, _>>()?;
     for (index, file) in files.iter().enumerate() {
-        check_identity(file, &after[index].config, &after[..index])?;
+        check_identity(file, &after[index], &after[..index])?;
         if let Some(Some(before)) = before.get(index) {
             check_continuity(file, before, &after[index])?;
         }
     }
     if has_begun && !after.iter().any(has_data) {
-        let (directory, data) = (folder.directory().to_owned(), after[0].config.log_dir.clone().into());
+        let (directory, data) = (folder.directory().to_owned(), after[0].log_dir.clone().into());
         return Err(QuorumError::DataGone { directory, data });
     }
     Ok(files)
@@ -100,7 +100,7 @@ fn kind_of(
     options: &Options,
     folder: &Folder,
     files: &[NodeFile],
-    with_data: &[Option<ServerSettings>],
+    with_data: &[Option<ServerConfig>],
     nodes: u16,
 ) -> Result<QuorumKind, QuorumError> {
     let directory = folder.directory().to_owned();
@@ -214,46 +214,47 @@ fn with_absolute_paths(key: &str, value: &str) -> String {
 }
 
 /// Refuses a node that has the id or the directory of another one.
-fn check_identity(file: &NodeFile, config: &ServerConfig, others: &[ServerSettings]) -> Result<(), QuorumError> {
+fn check_identity(file: &NodeFile, config: &ServerConfig, others: &[ServerConfig]) -> Result<(), QuorumError> {
     let id = config.node.raft.id;
     if id.0 != u32::from(file.node) {
         return Err(file.error(format!("node.id: expected {}, found {id}", file.node)));
     }
-    match others.iter().find(|other| other.config.log_dir == config.log_dir) {
+    match others.iter().find(|other| other.log_dir == config.log_dir) {
         None => Ok(()),
         Some(other) => Err(file.error(format!(
             "nodes {} and {id} would both have their data in {}. Name a folder with --dir, or edit the file of each node",
-            other.config.node.raft.id, config.log_dir
+            other.node.raft.id, config.log_dir
         ))),
     }
 }
 
 /// Refuses options after which a node would run without its records, or in another quorum.
-fn check_continuity(file: &NodeFile, before: &ServerSettings, after: &ServerSettings) -> Result<(), QuorumError> {
+fn check_continuity(file: &NodeFile, before: &ServerConfig, after: &ServerConfig) -> Result<(), QuorumError> {
     // A node that was started by hand may still run.
-    DataDirectory::open(Path::new(&before.config.log_dir)).map_err(QuorumError::File)?;
+    DataDirectory::open(Path::new(&before.log_dir)).map_err(QuorumError::File)?;
     let contradiction = |what: &'static str, stored: String, asked: String| {
         Err(QuorumError::Contradiction { file: file.path.clone(), what, stored, asked })
     };
-    let (old, new) = (&before.config, &after.config);
     if !has_data(after) {
-        return contradiction("the data directory", old.log_dir.clone(), new.log_dir.clone());
+        return contradiction("the data directory", before.log_dir.clone(), after.log_dir.clone());
     }
-    if old.names_cluster && old.node.cluster_id != new.node.cluster_id {
-        return contradiction(CLUSTER_ID, old.node.cluster_id.to_string(), new.node.cluster_id.to_string());
+    if before.names_cluster && before.node.cluster_id != after.node.cluster_id {
+        return contradiction(CLUSTER_ID, before.node.cluster_id.to_string(), after.node.cluster_id.to_string());
     }
     let voters = |config: &ServerConfig| {
         Vec::from_iter(config.node.raft.voters.iter().map(|voter| voter.key.id.to_string())).join(",")
     };
-    if before.membership.source == VoterSource::List && recorded_voters(before).is_none() && voters(old) != voters(new)
+    if before.membership.source == VoterSource::List
+        && recorded_voters(before).is_none()
+        && voters(before) != voters(after)
     {
-        return contradiction("the list of voters", voters(old), voters(new));
+        return contradiction("the list of voters", voters(before), voters(after));
     }
     Ok(())
 }
 
-fn has_data(node: &ServerSettings) -> bool {
-    list_files(Path::new(&node.config.log_dir)).is_ok_and(|files| !files.is_empty())
+fn has_data(node: &ServerConfig) -> bool {
+    list_files(Path::new(&node.log_dir)).is_ok_and(|files| !files.is_empty())
 }
 
 const NODES_DEFAULT: u16 = 3;

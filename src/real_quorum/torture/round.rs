@@ -105,8 +105,8 @@ impl Torture {
         // The nodes themselves report errors in their properties.
         let settings = read_properties(&members.plan().properties_file(1), &[]).ok();
         let cleaning = settings.filter(|read| read.snapshots.cleanup == Cleanup::Delete).map(|read| Cleaning {
-            replay: Replay::new(&read.config.node),
-            node: read.config.node,
+            replay: Replay::new(&read.node),
+            node: read.node,
             retention_bytes: read.snapshots.retention_bytes.unwrap_or(u64::MAX),
         });
         Ok(Torture { options, members, relays, cleaning })

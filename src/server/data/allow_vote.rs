@@ -103,7 +103,7 @@ enum Need {
 /// Lets a node go on, if the user accepts that records may be lost.
 pub(crate) fn allow(permission: &Permission) -> Result<Allowed, ServeError> {
     let read = read_properties(&permission.file, &permission.overrides)?;
-    let (node, root) = (read.config.node.raft.id, PathBuf::from(&read.config.log_dir));
+    let (node, root) = (read.node.raft.id, PathBuf::from(&read.log_dir));
     // A directory that this user may not read is reported when it is opened.
     if !root.join(FileName::MetaProperties.to_string()).try_exists().unwrap_or(true) {
         let why =

@@ -6,7 +6,7 @@
 
 use crate::ids::{DirectoryId, Endpoint, Listener, ReplicaId};
 use crate::node::Config;
-use crate::node::settings::{ServerSettings, VoterSource};
+use crate::node::settings::{ServerConfig, VoterSource};
 use crate::raft::{KRAFT_VERSIONS, VoterSet};
 use crate::record::VoterRecord;
 use crate::server::data::start::random_directory_id;
@@ -38,8 +38,8 @@ pub(super) struct Founding {
 
 impl InitialVoters {
     /// Checks the flag against the properties and the other flags.
-    pub(super) fn founding(&self, read: &ServerSettings, wishes: &FormatOptions) -> Result<Founding, StorageError> {
-        let (node, random) = (&read.config.node, random_directory_id().map_err(StorageError::Start)?);
+    pub(super) fn founding(&self, read: &ServerConfig, wishes: &FormatOptions) -> Result<Founding, StorageError> {
+        let (node, random) = (&read.node, random_directory_id().map_err(StorageError::Start)?);
         self.check(read, wishes.bootstrap.kraft_version()).map_err(StorageError::Unsupported)?;
         let voters = match self {
             InitialVoters::Unsaid | InitialVoters::None => Vec::new(),
@@ -68,7 +68,7 @@ impl InitialVoters {
     }
 
     /// Unlike Kafka, a controller that names no voter and no bootstrap server needs no flag: it is the only voter of a static quorum.
-    fn check(&self, ServerSettings { membership, .. }: &ServerSettings, level: Option<i16>) -> Result<(), String> {
+    fn check(&self, ServerConfig { membership, .. }: &ServerConfig, level: Option<i16>) -> Result<(), String> {
         let has_voters = matches!(self, InitialVoters::Standalone | InitialVoters::Listed(_));
         let has_servers = matches!(membership.source, VoterSource::Log | VoterSource::Itself);
         let joins = has_servers && membership.voters.can_vote;
@@ -105,7 +105,7 @@ pub(super) fn voter_record(node: &Config, directory: DirectoryId) -> VoterRecord
 }
 
 /// Parses `id@host:port:directory,…`, and sorts the voters by id.
-fn parse(list: &str, read: &ServerSettings) -> Result<Vec<VoterRecord>, String> {
+fn parse(list: &str, read: &ServerConfig) -> Result<Vec<VoterRecord>, String> {
     let voter = |item: &str| {
         let (id, rest) = item.split_once('@')?;
         let (at, directory) = rest.rsplit_once(':')?;

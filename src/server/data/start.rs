@@ -11,7 +11,7 @@ use crate::ids::{DirectoryId, Endpoint, Offset, ReplicaId};
 use crate::log::{FileName, FileRange, Layout, RecoveryError, Refused};
 use crate::node::Node;
 use crate::node::output::Output;
-use crate::node::settings::{ServerConfig, ServerSettings, VoterSource};
+use crate::node::settings::{ServerConfig, VoterSource};
 use crate::node::start::{self, Decision, Line, Machine, Refusal, Repairs, Severity, StartSettings, meta_of};
 use crate::plant::Plant;
 use crate::raft::VoterSet;
@@ -53,17 +53,16 @@ pub enum StartError {
 /// Starts a node on a directory. An empty directory is formatted first, with this directory id or with a random one.
 /// The node's first outputs go to `out`.
 pub(crate) fn start(
-    mut read: ServerSettings,
+    mut config: ServerConfig,
     directory_id: Option<DirectoryId>,
     directory: &mut DataDirectory,
     console: &Console,
     clock: &Clock,
     out: &mut Vec<Output>,
 ) -> Result<Node, StartError> {
-    let config = &mut read.config;
-    read.membership.voters.is_host_guessed =
+    config.membership.voters.is_host_guessed =
         config.node.advertised.first().is_some_and(|own| own.endpoint.host.is_empty());
-    name_host(config, console);
+    name_host(&mut config, console);
     if let Some(plant) = config.node.raft.plants.each().next() {
         return Err(StartError::Planted(plant));
     }
@@ -73,7 +72,7 @@ pub(crate) fn start(
         return Err(StartError::OtherLog { found: found.clone(), configured: config.log_dir.clone() });
     }
     let root = directory.root().to_owned();
-    let settings = StartSettings { directory_id, root: root.display().to_string(), ..read.for_start() };
+    let settings = StartSettings { directory_id, root: root.display().to_string(), ..config.for_start() };
     let machine = &mut RealMachine(&root);
     let (formatting, lines) = start::prepare(&settings, random_directory_id()?, &directory.list()?, machine);
     directory.perform_all(&formatting)?;
@@ -123,8 +122,8 @@ fn log(lines: &[Line], console: &Console) {
 }
 
 /// The voters that the files of a directory name; `None` for a static quorum, and if the files cannot be read. Changes nothing.
-pub(crate) fn recorded_voters(read: &ServerSettings) -> Option<VoterSet> {
-    let root = Path::new(&read.config.log_dir);
+pub(crate) fn recorded_voters(read: &ServerConfig) -> Option<VoterSet> {
+    let root = Path::new(&read.log_dir);
     start::recorded_voters(&read.for_start(), &list_files(root).ok()?, &mut RealMachine(root))
 }
 
@@ -163,21 +162,21 @@ pub(crate) fn trace_of_use(directory: &DataDirectory) -> Result<Option<FileName>
 
 /// Formats the directories of a quorum that begins. If none of them was ever used, its voters are new, and need not hear
 /// all others before they vote; otherwise nothing is touched. Nodes without a static list begin a dynamic quorum.
-pub(crate) fn begin_quorum(configs: &[ServerSettings]) -> Result<(), StartError> {
-    let directories = configs.iter().map(|read| DataDirectory::open(Path::new(&read.config.log_dir)));
+pub(crate) fn begin_quorum(configs: &[ServerConfig]) -> Result<(), StartError> {
+    let directories = configs.iter().map(|read| DataDirectory::open(Path::new(&read.log_dir)));
     let mut directories = directories.collect::<Result<Vec<_>, _>>()?;
     for directory in &directories {
         if trace_of_use(directory)?.is_some() {
             return Ok(());
         }
     }
-    let voter = |read: &ServerSettings| Ok(voter_record(&read.config.node, random_directory_id()?));
+    let voter = |read: &ServerConfig| Ok(voter_record(&read.node, random_directory_id()?));
     let voters = configs.iter().map(voter).collect::<Result<Vec<VoterRecord>, StartError>>()?;
     for ((directory, read), voter) in directories.iter_mut().zip(configs).zip(&voters) {
         if read.membership.source != VoterSource::List {
             directory.perform_all(&Layout::bootstrap(&voters))?;
         }
-        let node = &read.config.node;
+        let node = &read.node;
         directory.perform_all(&Layout::format_new_voter(&meta_of(node, voter.directory), node.topic_id))?;
     }
     Ok(())

@@ -15,7 +15,7 @@ use crate::log::file::Directory;
 use crate::log::{FileName, FileOp, Layout, SnapshotId};
 use crate::node::Config;
 use crate::node::settings::properties::Properties;
-use crate::node::settings::{ServerConfig, ServerSettings, VoterSource};
+use crate::node::settings::{ServerConfig, VoterSource};
 use crate::node::start::{meta_of, trace_of_use};
 use crate::raft;
 use crate::server::admin;
@@ -125,9 +125,9 @@ fn configuration(
     file: &Path,
     overrides: &[(String, String)],
     warn: &dyn Fn(&str),
-) -> Result<ServerSettings, StorageError> {
+) -> Result<ServerConfig, StorageError> {
     let read = read_properties(file, overrides).map_err(StorageError::Configuration)?;
-    read.config.warnings.iter().for_each(|warning| warn(warning));
+    read.warnings.iter().for_each(|warning| warn(warning));
     Ok(read)
 }
 
@@ -143,12 +143,12 @@ pub(crate) fn format_directories(
         return Err(StorageError::BlankClusterId);
     }
     let overrides = [("cluster.id".to_owned(), cluster_id.to_owned())];
-    let mut read = configuration(file, &overrides, warn)?;
+    let mut config = configuration(file, &overrides, warn)?;
     if *initial == InitialVoters::Standalone {
-        let console = Console::new(read.config.node.raft.id, Log(Level::Warn));
-        start::name_host(&mut read.config, &console);
+        let console = Console::new(config.node.raft.id, Log(Level::Warn));
+        start::name_host(&mut config, &console);
     }
-    let (founding, config) = (initial.founding(&read, wishes)?, read.config);
+    let founding = initial.founding(&config, wishes)?;
     let (root, node) = (Path::new(&config.log_dir), &config.node);
     // Every directory is checked before the first one is written.
     let (mut lines, mut empty, mut formatted) = (Vec::new(), Vec::new(), Vec::new());
@@ -309,7 +309,7 @@ pub struct Info {
 pub(crate) fn info(file: &Path, warn: &dyn Fn(&str)) -> Result<(Info, Option<String>), StorageError> {
     let read = configuration(file, &[], warn)?;
     let (mut info, mut first) = (Info::default(), None);
-    for root in directories(&read.config) {
+    for root in directories(&read) {
         if root.is_dir() {
             info.found.push(root.display().to_string());
         }
