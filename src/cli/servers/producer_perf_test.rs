@@ -17,8 +17,9 @@ use crate::server::load::histogram::Percentiles;
 use crate::server::load::ledger::Report;
 use crate::server::load::pace::Pace;
 use crate::server::load::payload::{self, Keys, Source};
-use crate::server::load::perf::{self, FollowUp, Further, Line, Plan, Summary};
+use crate::server::load::perf::{self, FollowUp, Line, Plan, Summary};
 use crate::server::load::reading::Consumed;
+use crate::server::signals::Interrupt;
 
 /// The arguments. As in Kafka's tool, a later option replaces an earlier one of the same name.
 #[derive(Debug, clap::Args)]
@@ -164,18 +165,18 @@ pub fn run(arguments: &Arguments) -> ExitCode {
         Ok(interrupted) => interrupted,
         Err(error) => return thread_died(&error),
     };
-    let exit = measure(arguments, &plan, &Further { interrupt: interrupted.interrupt(), ..Further::default() });
+    let exit = measure(arguments, &Plan { interrupt: interrupted.interrupt(), ..plan });
     interrupted.exit().map_or(exit, ExitCode::from)
 }
 
 /// Makes the test, and prints and writes its results.
-fn measure(arguments: &Arguments, plan: &Plan, further: &Further) -> ExitCode {
+fn measure(arguments: &Arguments, plan: &Plan) -> ExitCode {
     let output = arguments.ours.output;
     let reserve = |file| reserve_history(file, arguments.payload_file.as_slice());
     if let Some(Err(error)) = arguments.ours.history.as_deref().map(reserve) {
         return thread_died(&error);
     }
-    let summary = perf::run(plan, further, Prng::new(plan.seed, 0), &mut |line| match line {
+    let summary = perf::run(plan, Prng::new(plan.seed, 0), &mut |line| match line {
         Line::Progress(text) if output == Output::Text => say(&text),
         Line::Progress(text) | Line::Trouble(text) => complain(text),
         Line::Begins | Line::Ends => {}
@@ -266,8 +267,10 @@ fn plan(arguments: &Arguments) -> Result<Plan, Box<dyn std::error::Error>> {
         warmup: arguments.warmup_records.max(0) as u64,
         pace: Pace::of(arguments.throughput),
         in_flight_records_max: arguments.ours.in_flight,
+        clients_with_one_more: 0,
         connects_first: false,
         time_limit: None,
+        interrupt: Interrupt::default(),
         source,
         keys: match arguments.key_distribution {
             KeyDistribution::None => Keys::None,

@@ -16,7 +16,7 @@ use crate::real_quorum::bench::{BenchError, Checked, Load, Options, Row};
 use crate::real_quorum::members::{ExitedNode, Members, Plan, QuorumKind, system};
 use crate::server::load::pace::Pace;
 use crate::server::load::payload::{Keys, Source};
-use crate::server::load::perf::{self, FollowUp, Further, Line};
+use crate::server::load::perf::{self, FollowUp, Line};
 use crate::server::signals::Interrupt;
 
 /// A quorum that is measured.
@@ -111,6 +111,7 @@ impl MeasuredQuorum {
             warmup: 0,
             pace: Pace::Unlimited,
             in_flight_records_max: Some((load.in_flight / u64::from(load.clients)).max(1)),
+            clients_with_one_more: (load.in_flight % u64::from(load.clients)) as u32,
             connects_first: true,
             time_limit: Some(seconds),
             // A history must tell values apart. Otherwise the client copies one value, as that of the floor does.
@@ -119,11 +120,10 @@ impl MeasuredQuorum {
             seed: self.serial,
             interval_ms: 5000,
             after,
+            interrupt: self.members.interrupt().clone(),
         };
-        let clients_with_one_more = (load.in_flight % u64::from(load.clients)) as u32;
-        let further = Further { interrupt: self.members.interrupt().clone(), clients_with_one_more };
         let (mut trouble, mut begin, mut end) = (None, Ok(Cost::default()), Ok(Cost::default()));
-        let summary = perf::run(&plan, &further, Prng::new(self.serial, 0), &mut |line| match line {
+        let summary = perf::run(&plan, Prng::new(self.serial, 0), &mut |line| match line {
             Line::Begins => begin = self.cost(),
             Line::Ends if begin.is_ok() => end = self.cost(),
             Line::Trouble(what) => {

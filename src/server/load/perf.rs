@@ -43,6 +43,8 @@ pub struct Plan {
     pub pace: Pace,
     /// Records of one client that may be under way at a time, for a load that waits for its answers.
     pub in_flight_records_max: Option<u64>,
+    /// So many clients may have one more record under way.
+    pub clients_with_one_more: u32,
     /// Whether every client first sends a record that does not count. Otherwise the latencies of the first records
     /// contain the time to connect. Not for loads with `linger.ms`: the record is flushed, and from then on its client sends
     /// every record at once.
@@ -59,15 +61,8 @@ pub struct Plan {
     pub interval_ms: u64,
     /// The phases after producing.
     pub after: FollowUp,
-}
-
-/// The settings for which the released [`Plan`] has no field.
-#[derive(Clone, Debug, Default)]
-pub(crate) struct Further {
     /// Ends the sending. The test then has a result for the records so far.
-    pub interrupt: Interrupt,
-    /// So many clients may have one more record under way than [`Plan::in_flight_records_max`].
-    pub clients_with_one_more: u32,
+    pub(crate) interrupt: Interrupt,
 }
 
 /// The phases of a test besides producing.
@@ -124,8 +119,8 @@ pub struct Summary {
 }
 
 /// Runs the test. `say` gets the messages of the running test.
-pub(crate) fn run(plan: &Plan, further: &Further, prng: Prng, say: &mut dyn FnMut(Line)) -> Result<Summary, ReadError> {
-    let mut test = Test::new(plan, further, prng)?;
+pub(crate) fn run(plan: &Plan, prng: Prng, say: &mut dyn FnMut(Line)) -> Result<Summary, ReadError> {
+    let mut test = Test::new(plan, prng)?;
     let from = match plan.after.is_reading() {
         true => Some(test.reader()?.end()?),
         false => None,
@@ -201,7 +196,7 @@ impl FollowUp {
 }
 
 impl<'a> Test<'a> {
-    fn new(plan: &'a Plan, further: &'a Further, mut prng: Prng) -> io::Result<Test<'a>> {
+    fn new(plan: &'a Plan, mut prng: Prng) -> io::Result<Test<'a>> {
         let drive = Drive::new(&settings_of_each(plan), plan.clients, Prng::new(prng.word(), 0))?;
         let now = drive.now();
         let clients = u64::from(plan.clients);
@@ -209,7 +204,7 @@ impl<'a> Test<'a> {
             payloads: Payloads::new(plan.source.clone(), plan.keys, plan.seed, client, plan.clients),
             schedule: plan.pace.of_client(client, plan.clients),
             in_flight_max: match plan.in_flight_records_max {
-                Some(most) => most + u64::from(client < further.clients_with_one_more),
+                Some(most) => most + u64::from(client < plan.clients_with_one_more),
                 None => u64::MAX,
             },
             share: plan.records / clients + u64::from(u64::from(client) < plan.records % clients),
@@ -219,8 +214,8 @@ impl<'a> Test<'a> {
         };
         Ok(Test {
             plan,
-            interrupt: &further.interrupt,
-            grace: further.interrupt.grace(),
+            interrupt: &plan.interrupt,
+            grace: plan.interrupt.grace(),
             prng,
             producers: (0..plan.clients).map(producer).collect(),
             start: now,
