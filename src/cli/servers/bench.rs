@@ -23,11 +23,11 @@ use crate::real_quorum::bench::appender::Writes;
 use crate::real_quorum::bench::compare::{self, Threshold};
 use crate::real_quorum::bench::disk::DiskRate;
 use crate::real_quorum::bench::limits::Limits;
-use crate::real_quorum::bench::run::{EarlierFloor, Further, bench};
+use crate::real_quorum::bench::run::{EarlierFloor, bench};
 use crate::real_quorum::bench::{Checked, Load, Measured, Options, Row, floor, measured_quorum};
 use crate::real_quorum::members::QuorumKind;
 use crate::report::schema;
-use crate::report::schema::bench::{BenchResult, BenchRow, CheckedLoad, MachineLimits};
+use crate::report::schema::bench::{BenchResult, BenchRow, CheckedLoad, DiskSpeed, MachineLimits};
 use crate::server::clock::wall;
 
 /// Arguments of `bench`.
@@ -145,8 +145,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
         task.note(format!("now {what}"));
         if interrupted.exit().is_some() { ControlFlow::Break(()) } else { ControlFlow::Continue(()) }
     };
-    let mut further = Further::default();
-    let measured = bench(&options, go_on, &floors.unwrap_or_default(), &interrupted.interrupt(), &mut further);
+    let measured = bench(&options, go_on, &floors.unwrap_or_default(), &interrupted.interrupt());
     drop(task);
     // After an error, the logs of the nodes may say more.
     if measured.as_ref().is_ok_and(|measured| measured.error.is_none()) {
@@ -157,7 +156,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     let measured = measured?;
     let is_violated = measured.rows.iter().any(Row::is_violated);
     let result = written(&measured);
-    let text = json_of(&result, &further);
+    let text = schema::pretty(&result);
     let file = files::put_new(&folder, &wall().0.to_string(), format!("{text}\n").as_bytes());
 
     let misses = misses_of(&result, old.as_ref(), arguments);
@@ -165,7 +164,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
         "json" => say_lines(text),
         _ => {
             let place = file.as_ref().ok().map(|file| format!("result: {}", file.display()));
-            bench_tables::lines(&result, &further).into_iter().chain(place).try_for_each(say)
+            bench_tables::lines(&result).into_iter().chain(place).try_for_each(say)
         }
     };
     misses.iter().for_each(|miss| complain(format_args!("missed: {miss}")));
@@ -204,12 +203,12 @@ fn read_result(path: &Path) -> Result<(BenchResult, Vec<EarlierFloor>), String> 
     let text = fs::read_to_string(path).map_err(|error| wrong(&error))?;
     let value = serde_json::from_str(&text).map_err(|error| wrong(&error))?;
     let result: BenchResult = schema::read::read(&value).map_err(|misfit| wrong(&misfit))?;
-    let floor = |(index, row): (usize, &BenchRow)| {
-        // Earlier releases had only plain writes.
-        let writes = value["floor"][index]["writes"].as_str().map_or(Ok(Writes::Plain), Writes::parse);
+    let floor = |row: &BenchRow| {
+        // A result without this key was measured with plain writes.
+        let writes = row.writes.as_deref().map_or(Ok(Writes::Plain), Writes::parse);
         writes.map(|writes| EarlierFloor { row: row.clone(), writes }).map_err(|error| wrong(&error))
     };
-    let floors = result.floor.iter().enumerate().map(floor).collect::<Result<_, _>>()?;
+    let floors = result.floor.iter().map(floor).collect::<Result<_, _>>()?;
     Ok((result, floors))
 }
 
@@ -217,6 +216,7 @@ fn written(measured: &Measured) -> BenchResult {
     let &Limits { fdatasync_p50_us, fdatasync_per_second, loopback_round_trip_p50_us, sequential_write_mb_per_second } =
         &measured.limits;
     BenchResult {
+        disk: measured.disk.iter().map(disk_speed).collect(),
         floor: measured.floor.iter().map(row).collect(),
         limits: MachineLimits {
             fdatasync_p50_us,
@@ -230,21 +230,14 @@ fn written(measured: &Measured) -> BenchResult {
     }
 }
 
-/// The result, with the measurements for which its released types have no field.
-fn json_of(result: &BenchResult, further: &Further) -> String {
-    let mut value = serde_json::json!(result);
-    let rate = |it: &DiskRate| serde_json::json!({"writers": it.writers, "writes": it.writes.name(), "mb_per_second": it.mb_per_second});
-    value["disk"] = further.disk.iter().map(rate).collect();
-    for (row, &(seconds, writes)) in further.rows.iter().enumerate() {
-        value["floor"][row]["writes"] = writes.name().into();
-        value["rows"][row]["client_cpu_seconds"] = seconds.into();
-    }
-    schema::pretty(&value)
+fn disk_speed(&DiskRate { writers, writes, mb_per_second }: &DiskRate) -> DiskSpeed {
+    DiskSpeed { mb_per_second, writers, writes: writes.name().to_owned() }
 }
 
 fn row(row: &Row) -> BenchRow {
     BenchRow {
         check: row.checked.as_ref().map(checked),
+        client_cpu_seconds: row.client_cpu_seconds,
         clients: row.load.clients,
         cpu_seconds: row.cpu_seconds,
         in_flight: row.load.in_flight,
@@ -261,6 +254,7 @@ fn row(row: &Row) -> BenchRow {
         records_per_second: Some(row.records_per_second()),
         seconds: row.seconds,
         syncs: row.syncs,
+        writes: row.writes.map(|writes| writes.name().to_owned()),
     }
 }
 

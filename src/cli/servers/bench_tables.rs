@@ -4,18 +4,17 @@
 
 use crate::real_quorum::bench::compare::load_of;
 use crate::real_quorum::bench::disk::APPEND_BYTES;
-use crate::real_quorum::bench::run::Further;
 use crate::report::schema::bench::{BenchResult, BenchRow, CheckedLoad, MachineLimits};
 use crate::text::plain::counted;
 
 /// All lines.
-pub(super) fn lines(result: &BenchResult, further: &Further) -> Vec<String> {
+pub(super) fn lines(result: &BenchResult) -> Vec<String> {
     let checks = result.rows.iter().filter_map(|row| {
         let CheckedLoad { message, operations, seconds, verdict } = row.check.as_ref()?;
         let message = message.as_ref().map_or(String::new(), |message| format!(": {message}"));
         Some(format!("{}: {verdict}, {operations} operations checked in {seconds:.3} s{message}", load_of(row)))
     });
-    let parts = [speed(result), beside_floor(result, further), cost(result, further), limits(&result.limits, further)];
+    let parts = [speed(result), beside_floor(result), cost(result), limits(result)];
     parts.join(&String::new()).into_iter().chain(checks).collect()
 }
 
@@ -30,13 +29,13 @@ fn speed(result: &BenchResult) -> Vec<String> {
     table(title, head, &result.rows, result.rows.iter().map(cells))
 }
 
-fn beside_floor(result: &BenchResult, further: &Further) -> Vec<String> {
-    let rows = result.rows.iter().zip(&result.floor).zip(&further.rows).map(|((row, floor), (_, writes))| {
+fn beside_floor(result: &BenchResult) -> Vec<String> {
+    let rows = result.rows.iter().zip(&result.floor).map(|(row, floor)| {
         let (p50, floor_p50) = (row.p50_us.unwrap_or(0), floor.p50_us.unwrap_or(0));
         [
             format!("{:.0}", rate(floor)),
             floor_p50.to_string(),
-            writes.name().to_owned(),
+            floor.writes.clone().unwrap_or_default(),
             format!("{:.2}", rate(row) / rate(floor)),
             format!("{:.2}", p50 as f64 / floor_p50.max(1) as f64),
         ]
@@ -47,8 +46,9 @@ fn beside_floor(result: &BenchResult, further: &Further) -> Vec<String> {
 }
 
 /// Shows whether the nodes or the client are the limit.
-fn cost(result: &BenchResult, further: &Further) -> Vec<String> {
-    let rows = result.rows.iter().zip(&result.floor).zip(&further.rows).map(|((row, floor), &(client, _))| {
+fn cost(result: &BenchResult) -> Vec<String> {
+    let rows = result.rows.iter().zip(&result.floor).map(|(row, floor)| {
+        let client = row.client_cpu_seconds.unwrap_or_default();
         let each = |seconds: f64, row: &BenchRow| format!("{:.2}", seconds * 1e6 / row.records.max(1) as f64);
         [
             format!("{:.1}", row.records_per_request),
@@ -64,7 +64,7 @@ fn cost(result: &BenchResult, further: &Further) -> Vec<String> {
     table(title, head, &result.rows, rows)
 }
 
-fn limits(limits: &MachineLimits, further: &Further) -> Vec<String> {
+fn limits(BenchResult { limits, disk, .. }: &BenchResult) -> Vec<String> {
     let MachineLimits { fdatasync_p50_us, fdatasync_per_second, .. } = limits;
     let (round_trip, write) = (limits.loopback_round_trip_p50_us, limits.sequential_write_mb_per_second);
     let mut lines = vec![
@@ -73,8 +73,8 @@ fn limits(limits: &MachineLimits, further: &Further) -> Vec<String> {
             "disk: fdatasync p50 {fdatasync_p50_us} us, {fdatasync_per_second:.0}/s; sequential write {write:.0} MB/s"
         ),
     ];
-    lines.extend(further.disk.chunk_by(|one, other| one.writers == other.writers).map(|rates| {
-        let ways = Vec::from_iter(rates.iter().map(|it| format!("{} {:.0}", it.writes.name(), it.mb_per_second)));
+    lines.extend(disk.chunk_by(|one, other| one.writers == other.writers).map(|rates| {
+        let ways = Vec::from_iter(rates.iter().map(|it| format!("{} {:.0}", it.writes, it.mb_per_second)));
         let (writers, size) = (counted(rates[0].writers, "writer"), APPEND_BYTES >> 10);
         format!("disk, {writers} syncing each {size} KiB, MB/s each: {}", ways.join(", "))
     }));

@@ -133,6 +133,8 @@ impl Floor<'_> {
             requests: client.writes,
             syncs: 0,
             cpu_seconds: cpu(&processes) - before,
+            client_cpu_seconds: None,
+            writes: Some(writes),
             checked: None,
         })
     }

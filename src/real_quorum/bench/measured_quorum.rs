@@ -57,17 +57,12 @@ impl MeasuredQuorum {
         Ok(MeasuredQuorum { members, serial: 0 })
     }
 
-    /// Loads the quorum. Returns its row, and the client's part of the row's CPU-seconds.
-    pub(crate) fn measure(
-        &mut self,
-        options: &Options,
-        record_bytes: usize,
-        load: Load,
-    ) -> Result<(Row, f64), BenchError> {
+    /// Loads the quorum.
+    pub(crate) fn measure(&mut self, options: &Options, record_bytes: usize, load: Load) -> Result<Row, BenchError> {
         self.run(options, record_bytes, load, options.seconds / 4, FollowUp::default())?;
         let after = FollowUp { history: options.check, ..FollowUp::default() };
         let (summary, cost) = self.run(options, record_bytes, load, options.seconds, after)?;
-        let row = Row {
+        Ok(Row {
             nodes: self.members.plan().nodes,
             record_bytes,
             load,
@@ -77,9 +72,10 @@ impl MeasuredQuorum {
             requests: summary.counters.requests,
             syncs: cost.syncs,
             cpu_seconds: cost.cpu_seconds + cost.client_cpu_seconds,
+            client_cpu_seconds: Some(cost.client_cpu_seconds),
+            writes: None,
             checked: summary.history.map(|history| checked(history.operations(), options)).transpose()?,
-        };
-        Ok((row, cost.client_cpu_seconds))
+        })
     }
 
     fn run(
@@ -133,7 +129,7 @@ impl MeasuredQuorum {
         });
         // The others may go on, but the figures would be those of a smaller quorum.
         all_alive(&mut self.members)?;
-        further.interrupt.check().map_err(|source| system("measure the quorum", source))?;
+        plan.interrupt.check().map_err(|source| system("measure the quorum", source))?;
         let (begin, end, mut summary) = (begin?, end?, summary?);
         if let Some(error) = summary.unread.take() {
             return Err(error.into());

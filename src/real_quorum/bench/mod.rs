@@ -28,6 +28,8 @@ use std::time::Duration;
 
 use crate::campaign::store::files::WriteError;
 use crate::history_files::check::Verdict;
+use crate::real_quorum::bench::appender::Writes;
+use crate::real_quorum::bench::disk::DiskRate;
 use crate::real_quorum::bench::limits::Limits;
 use crate::real_quorum::members::SystemError;
 use crate::server::load::histogram::Percentiles;
@@ -86,6 +88,10 @@ pub struct Row {
     pub syncs: u64,
     /// CPU time of all processes, the client's included.
     pub cpu_seconds: f64,
+    /// The client's part of it; `None` for the floor.
+    pub client_cpu_seconds: Option<f64>,
+    /// The floor's way to write; `None` for a quorum.
+    pub(crate) writes: Option<Writes>,
     /// The verdict on its history, if one was written.
     pub checked: Option<Checked>,
 }
@@ -104,6 +110,8 @@ pub struct Checked {
 pub struct Measured {
     /// The limits of the machine.
     pub limits: Limits,
+    /// The speed of the disk, for each number of writers and each way to write.
+    pub(crate) disk: Vec<DiskRate>,
     /// The nodes.
     pub rows: Vec<Row>,
     /// The floor under each of them.

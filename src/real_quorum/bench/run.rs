@@ -4,22 +4,13 @@ use std::fs;
 use std::ops::ControlFlow;
 
 use crate::real_quorum::bench::appender::Writes;
-use crate::real_quorum::bench::disk::{self, DiskRate};
 use crate::real_quorum::bench::floor::Floor;
 use crate::real_quorum::bench::measured_quorum::{self, MeasuredQuorum};
-use crate::real_quorum::bench::{BenchError, Load, Measured, Options, Row, limits};
+use crate::real_quorum::bench::{BenchError, Load, Measured, Options, Row, disk, limits};
 use crate::real_quorum::members::system;
 use crate::report::schema::bench::BenchRow;
 use crate::server::signals::Interrupt;
 use crate::sort::Sort;
-
-/// The measurements for which the released [`Measured`] has no field.
-#[derive(Default)]
-pub(crate) struct Further {
-    pub disk: Vec<DiskRate>,
-    /// For each row: the client's part of the CPU-seconds, and the floor's way to write.
-    pub rows: Vec<(f64, Writes)>,
-}
 
 /// A row of the floor in an earlier result.
 pub(crate) struct EarlierFloor {
@@ -43,7 +34,6 @@ pub(crate) fn bench(
     mut say: impl FnMut(&str, usize, usize) -> ControlFlow<()>,
     earlier: &[EarlierFloor],
     interrupt: &Interrupt,
-    further: &mut Further,
 ) -> Result<Measured, BenchError> {
     // The limits take seconds, so a used port is reported first.
     let largest = measured_quorum::plan(options, options.nodes.iter().copied().max().unwrap_or(0));
@@ -52,12 +42,13 @@ pub(crate) fn bench(
     fs::create_dir_all(&options.directory).map_err(|source| system(options.directory.display().to_string(), source))?;
     let mut measured = Measured {
         limits: limits::measure(&options.directory)?,
+        disk: Vec::new(),
         rows: Vec::new(),
         floor: Vec::new(),
         is_partial: false,
         error: None,
     };
-    match measure_all(options, &mut say, &mut measured, earlier, interrupt, further) {
+    match measure_all(options, &mut say, &mut measured, earlier, interrupt) {
         Err(_) if interrupt.is_set() => Ok(Measured { is_partial: true, ..measured }),
         // The measurements so far took minutes, so they are kept.
         Err(error) if !measured.rows.is_empty() => {
@@ -73,12 +64,11 @@ fn measure_all(
     measured: &mut Measured,
     earlier: &[EarlierFloor],
     interrupt: &Interrupt,
-    further: &mut Further,
 ) -> Result<(), BenchError> {
     let total = options.nodes.len() * options.record_bytes.len() * options.loads.len();
     for &nodes in &options.nodes {
         let rates = disk::rates(&options.directory, nodes, options.seconds / 2, interrupt);
-        further.disk.extend(&rates);
+        measured.disk.extend(&rates);
         let mut quorum = MeasuredQuorum::start(options, nodes, interrupt)?;
         for &record_bytes in &options.record_bytes {
             for &load in &options.loads {
@@ -97,15 +87,13 @@ fn measure_all(
                 let ended = (0..options.rounds).try_for_each(|_| -> Result<(), BenchError> {
                     let of_floor = floor.measure(writes, interrupt)?;
                     rows.push(quorum.measure(options, record_bytes, load)?);
-                    floors.push((of_floor, ()));
+                    floors.push(of_floor);
                     Ok(())
                 });
                 // After an interrupt, the finished rounds make the row.
                 if ended.is_ok() || interrupt.is_set() && !rows.is_empty() {
-                    measured.floor.push(median(floors).0);
-                    let (row, client) = median(rows);
-                    measured.rows.push(row);
-                    further.rows.push((client, writes));
+                    measured.floor.push(median(floors));
+                    measured.rows.push(median(rows));
                 }
                 ended?;
             }
@@ -115,9 +103,9 @@ fn measure_all(
 }
 
 /// The row with the median rate. If any history was not linearizable, the row says so.
-fn median<T>(mut rows: Vec<(Row, T)>) -> (Row, T) {
-    let violated = rows.iter().find(|(row, _)| row.is_violated()).and_then(|(row, _)| row.checked.clone());
-    rows.sort_stable_by(|one, other| one.0.records_per_second().total_cmp(&other.0.records_per_second()));
-    let (row, beside) = rows.swap_remove(rows.len() / 2);
-    (Row { checked: violated.or(row.checked), ..row }, beside)
+fn median(mut rows: Vec<Row>) -> Row {
+    let violated = rows.iter().find(|row| row.is_violated()).and_then(|row| row.checked.clone());
+    rows.sort_stable_by(|one, other| one.records_per_second().total_cmp(&other.records_per_second()));
+    let row = rows.swap_remove(rows.len() / 2);
+    Row { checked: violated.or(row.checked), ..row }
 }

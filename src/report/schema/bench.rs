@@ -3,10 +3,11 @@
 use serde::{Deserialize, Serialize};
 
 /// `bench --output-format json`, and the file that `bench` writes and `bench --baseline` reads.
-///
-/// The JSON also has the list `disk`, with `writers`, `writes` and `mb_per_second`, and `writes` in each row of the floor.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct BenchResult {
+    /// The speed of the disk, for each number of writers and each way to write.
+    #[serde(default)]
+    pub disk: Vec<DiskSpeed>,
     /// The floor under each row: bare processes that append, send and sync the same bytes.
     #[serde(default)]
     pub floor: Vec<BenchRow>,
@@ -21,6 +22,18 @@ pub struct BenchResult {
     /// The version of this schema, 1.
     #[serde(default)]
     pub version: u64,
+}
+
+/// The speed of writers that append to their own files, and sync each append.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[serde(default)]
+pub struct DiskSpeed {
+    /// Bytes of each writer in a second, in units of 2²⁰.
+    pub mb_per_second: f64,
+    /// Writers at a time.
+    pub writers: u16,
+    /// The name of the way to write.
+    pub writes: String,
 }
 
 /// The limits of the machine, measured without Kafka's protocol.
@@ -43,10 +56,13 @@ pub struct MachineLimits {
 pub struct BenchRow {
     /// The verdict on the history of the load; null without `--check`.
     pub check: Option<CheckedLoad>,
+    /// The client's part of `cpu_seconds`, in the row of a quorum.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub client_cpu_seconds: Option<f64>,
     /// Clients.
     #[serde(default = "one")]
     pub clients: u32,
-    /// CPU time of all processes. In the JSON of a quorum's row, `client_cpu_seconds` is the client's part of it.
+    /// CPU time of all processes.
     pub cpu_seconds: f64,
     /// Records that are under way at a time, of all clients together.
     pub in_flight: u64,
@@ -76,6 +92,9 @@ pub struct BenchRow {
     pub seconds: f64,
     /// Syncs of files by all nodes.
     pub syncs: u64,
+    /// The name of the way to write, in a row of the floor.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub writes: Option<String>,
 }
 
 /// The results of commit 50809fa may lack the number of clients.
