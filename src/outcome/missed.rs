@@ -38,7 +38,7 @@ impl Outcome {
         let Some(step) = missed.iter().find(|step| step.is_in_vain()) else { return };
         let is_judged = |property: &str| plan.waive.iter().all(|waived| waived != property);
         let expected_changes = plan.expect.leader_changes.filter(|_| is_judged(LEADER_CHANGES));
-        let limits_outages = plan.outages.longest.is_some() && is_judged(LONGEST_OUTAGE);
+        let limits_outages = plan.expect.longest_outage.is_some() && is_judged(LONGEST_OUTAGE);
         let is_doubtful = match &self.verdict {
             Verdict::Passed => !self.is_stopped && (expected_changes.is_some() || limits_outages),
             Verdict::Violated(violation) => {

@@ -9,7 +9,6 @@ use crate::plant::Plants;
 use crate::scenario::Fault;
 use crate::scenario::dense_keys::DenseKeys;
 use crate::scenario::node_settings::NodeSettings;
-use crate::scenario::outages::OutageKeys;
 use crate::scenario::power_loss::PowerLoss;
 use crate::scenario::quorum_keys::{OperatorKeys, QuorumKeys};
 use crate::scenario::roles::Role;
@@ -76,7 +75,8 @@ pub struct Plan {
     pub covers_within: u64,
     /// The amount of data at which a run is undecided, if it is not the default.
     pub data_bytes_max: Option<u64>,
-    pub outages: OutageKeys,
+    /// The key `outage_threshold`. [`Plan::outage_threshold`] also knows the default.
+    pub given_outage_threshold: Option<Duration>,
 }
 
 impl Plan {
@@ -210,6 +210,8 @@ pub struct Work {
 pub struct Expect {
     /// Changes of leadership after the first election: least and most.
     pub leader_changes: Option<(u64, u64)>,
+    /// The longest time without a successful write.
+    pub longest_outage: Option<Duration>,
     /// The property that must be violated (planted scenarios).
     pub violates: Option<String>,
     pub within_seeds: Option<u64>,

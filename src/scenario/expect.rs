@@ -1,16 +1,28 @@
 //! Reads the key `expect` of a scenario.
 
+use std::time::Duration;
+
+use crate::history::availability::THRESHOLD;
 use crate::scenario::draw::Draws;
 use crate::scenario::drawn::Expect;
 use crate::scenario::json::Shape;
-use crate::scenario::reader::{Node, Reader, optional};
+use crate::scenario::reader::{DAY, Node, Reader, optional};
 use crate::scenario::{ScenarioError, keys};
 
-/// The keys other than `longest_outage`.
-pub(super) fn read_expect(reader: &Reader<'_>, node: &Node<'_>) -> Result<Expect, ScenarioError> {
+/// A `longest_outage` below the scenario's threshold of outages is refused, because it could not be judged.
+pub(super) fn read_expect(
+    reader: &Reader<'_>,
+    node: &Node<'_>,
+    outage_threshold: Option<Duration>,
+) -> Result<Expect, ScenarioError> {
+    let outage_least = outage_threshold.unwrap_or(THRESHOLD).as_nanos() as u64;
     let object = reader.object(node, keys::EXPECT)?;
     let expect = Expect {
         leader_changes: object.get("leader_changes").map(|node| read_bounds(reader, &node)).transpose()?,
+        longest_outage: object
+            .get("longest_outage")
+            .map(|node| reader.duration(&node, outage_least, DAY))
+            .transpose()?,
         violates: object.get("violates").map(|node| reader.property(&node)).transpose()?,
         within_seeds: object.get("within_seeds").map(|node| reader.number(&node, 1, u64::MAX)).transpose()?,
     };

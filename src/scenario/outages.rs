@@ -1,4 +1,4 @@
-//! The keys `outage_threshold` and `expect.longest_outage`, and the times that a healthy cluster of a plan needs.
+//! The key `outage_threshold`, and the times that a healthy cluster of a plan needs.
 
 use std::time::Duration;
 
@@ -7,33 +7,18 @@ use crate::scenario::drawn::Plan;
 use crate::scenario::reader::{DAY, Object, Reader};
 use crate::scenario::script::impairment::Impairment;
 use crate::scenario::script::{Action, Step};
-use crate::scenario::{Fault, ScenarioError, keys};
+use crate::scenario::{Fault, ScenarioError};
 
-/// Both keys.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct OutageKeys {
-    pub threshold: Option<Duration>,
-    pub longest: Option<Duration>,
-}
-
-impl OutageKeys {
-    /// Reads them from the whole scenario. A shorter limit than any outage could not be judged.
-    pub(super) fn read(reader: &Reader<'_>, scenario: &Object<'_>) -> Result<OutageKeys, ScenarioError> {
-        let threshold = scenario.get("outage_threshold").map(|node| reader.duration(&node, THRESHOLD_NANOS_MIN, DAY));
-        let threshold = threshold.transpose()?;
-        let least = threshold.unwrap_or(THRESHOLD).as_nanos() as u64;
-        let expect = scenario.get("expect").map(|node| reader.object(&node, keys::EXPECT)).transpose()?;
-        let longest = expect.and_then(|expect| expect.get("longest_outage"));
-        let longest = longest.map(|node| reader.duration(&node, least, DAY)).transpose()?;
-        Ok(OutageKeys { threshold, longest })
-    }
+/// Reads `outage_threshold` from the whole scenario.
+pub(super) fn read_threshold(reader: &Reader<'_>, scenario: &Object<'_>) -> Result<Option<Duration>, ScenarioError> {
+    scenario.get("outage_threshold").map(|node| reader.duration(&node, THRESHOLD_NANOS_MIN, DAY)).transpose()
 }
 
 impl Plan {
     /// A longer time without a successful write is an outage. A default never hides an outage that the scenario forbids.
     pub fn outage_threshold(&self) -> Duration {
-        let default = self.healthy_operation_max().min(self.outages.longest.unwrap_or(Duration::MAX));
-        self.outages.threshold.unwrap_or(default)
+        let default = self.healthy_operation_max().min(self.expect.longest_outage.unwrap_or(Duration::MAX));
+        self.given_outage_threshold.unwrap_or(default)
     }
 
     /// The time within which a healthy cluster serves any operation, at the distances of this plan. It is a round number.

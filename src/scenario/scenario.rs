@@ -16,7 +16,7 @@ use crate::scenario::expect::read_expect;
 use crate::scenario::json::{Shape, Value};
 use crate::scenario::kept::Kept;
 use crate::scenario::node_settings::NodeSettings;
-use crate::scenario::outages::OutageKeys;
+use crate::scenario::outages::read_threshold;
 use crate::scenario::power_loss::PowerLoss;
 use crate::scenario::quorum_keys::{OperatorKeys, QuorumKeys};
 use crate::scenario::reader::{DAY, Node, Object, Reader, optional};
@@ -363,6 +363,7 @@ pub(super) fn read(reader: &Reader<'_>, root: &Value) -> Result<Plan, ScenarioEr
     let mut script = ScriptReader::new(reader, cluster, voters + observers).with_roles(&roles);
     let settings = optional(&object, "settings", Settings::default(), |node| read_settings(reader, node))?;
     let own_settings = |node: Node<'_>| NodeSettings::read(reader, &node, &settings, voters + observers);
+    let given_outage_threshold = read_threshold(reader, &object)?;
     let mut plan = Plan {
         name: String::new(),
         about,
@@ -387,7 +388,9 @@ pub(super) fn read(reader: &Reader<'_>, root: &Value) -> Result<Plan, ScenarioEr
         until: object.get("until").map(|node| script.read_condition(&node)).transpose()?,
         waive: optional(&object, "waive", Vec::new(), |node| read_waive(reader, node))?,
         strict: optional(&object, "strict", false, |node| reader.truth(node))?,
-        expect: optional(&object, "expect", Expect::default(), |node| read_expect(reader, node))?,
+        expect: optional(&object, "expect", Expect::default(), |node| {
+            read_expect(reader, node, given_outage_threshold)
+        })?,
         plants: optional(&object, "plant", Plants::NONE, |node| read_plant(reader, node))?,
         beyond_budget,
         datagram,
@@ -396,7 +399,7 @@ pub(super) fn read(reader: &Reader<'_>, root: &Value) -> Result<Plan, ScenarioEr
         otherwise: optional(&object, "otherwise", DefaultDraw::Seed, |node| reader.word(node, OTHERWISE))?,
         covers_within: optional(&object, "covers_within", COVERS_WITHIN, |node| reader.number(node, 1, u64::MAX))?,
         data_bytes_max: object.get("data_bytes_max").map(|node| reader.number(&node, 1, u64::MAX)).transpose()?,
-        outages: OutageKeys::read(reader, &object)?,
+        given_outage_threshold,
     };
     check_whole(reader, &object, &plan)?;
     voter_rules::check(reader, &object, &mut plan)?;

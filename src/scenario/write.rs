@@ -100,10 +100,10 @@ impl Plan {
         members.extend([
             ("beyond_budget", truth(self.beyond_budget)),
             ("waive", Value::list(self.waive.iter().map(|name| Value::text(&**name)))),
-            ("expect", expect(&self.expect, self.outages.longest)),
+            ("expect", expect(&self.expect)),
             ("covers_within", Value::number(self.covers_within)),
         ]);
-        members.extend(self.outages.threshold.map(|threshold| ("outage_threshold", duration(threshold))));
+        members.extend(self.given_outage_threshold.map(|threshold| ("outage_threshold", duration(threshold))));
         members.extend(self.data_bytes_max.map(|most| ("data_bytes_max", Value::number(most))));
         members.extend(self.strict.then(|| ("strict", truth(true))));
         if self.power_loss != PowerLoss::default() {
@@ -281,14 +281,14 @@ pub(crate) fn action(of: &Action) -> Value {
     }
 }
 
-fn expect(expect: &Expect, outage_max: Option<Duration>) -> Value {
+fn expect(expect: &Expect) -> Value {
     let mut members = Vec::new();
     members.extend(expect.leader_changes.map(|(least, most)| {
         let most = (most != u64::MAX).then(|| ("at_most", Value::number(most)));
         let bounds = std::iter::once(("at_least", Value::number(least))).chain(most);
         ("leader_changes", Value::object(bounds))
     }));
-    members.extend(outage_max.map(|limit| ("longest_outage", duration(limit))));
+    members.extend(expect.longest_outage.map(|limit| ("longest_outage", duration(limit))));
     members.extend(expect.violates.as_ref().map(|property| ("violates", Value::text(&**property))));
     members.extend(expect.within_seeds.map(|seeds| ("within_seeds", Value::number(seeds))));
     Value::object(members)

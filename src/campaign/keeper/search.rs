@@ -181,7 +181,7 @@ impl Search<'_> {
     /// A changed scenario does not demand that its conditions come true.
     fn candidate(&self, mut plan: Plan) -> Option<Candidate> {
         if !self.is_demand_of_scenario() {
-            (plan.until, plan.expect.leader_changes, plan.outages.longest) = (None, None, None);
+            (plan.until, plan.expect.leader_changes, plan.expect.longest_outage) = (None, None, None);
             waive_demands(&mut plan);
         }
         Some(Candidate { named: self.sampler.open(&file::of_plan(&plan))?, plan: Some(plan), rate: Rate::default() })

@@ -32,7 +32,7 @@ pub(crate) fn waive_demands(plan: &mut Plan) {
     plan.waive.retain(|name| !is_demand(name));
     plan.waive.extend(waits.then(|| check::UNTIL.to_owned()));
     plan.waive.extend(counts_changes.then(|| check::LEADER_CHANGES.to_owned()));
-    plan.waive.extend(plan.outages.longest.map(|_| check::LONGEST_OUTAGE.to_owned()));
+    plan.waive.extend(plan.expect.longest_outage.map(|_| check::LONGEST_OUTAGE.to_owned()));
 }
 
 /// Removes the waivers that only the plan's cores have brought. Correct code may need each of the others.

@@ -127,7 +127,7 @@ fn file_of(mut plan: Plan, original: &Finished) -> String {
     plan.about = format!("The violation of {} by {scenario} with seed {seed}, made smaller.", violation.property);
     let is_planted = plan.plants.each().any(|plant| !plant.is_harmless());
     let violates = (is_planted || plan.expect.violates.is_some()).then(|| violation.property.to_owned());
-    plan.expect = Expect { violates, within_seeds: None, leader_changes: plan.expect.leader_changes };
+    plan.expect = Expect { violates, within_seeds: None, ..plan.expect };
     plan.covers_within = COVERS_WITHIN;
     plan.to_short_text()
 }

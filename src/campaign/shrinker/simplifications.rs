@@ -161,7 +161,7 @@ fn shorter(plan: &Plan, failed: &Failed) -> Vec<Plan> {
         changed(plan, |plan| plan.duration = plan.duration.min(seconds(plan.duration / 2))),
         changed(plan, |plan| plan.until = None),
         changed(plan, |plan| plan.expect.leader_changes = None),
-        changed(plan, |plan| plan.outages.longest = None),
+        changed(plan, |plan| plan.expect.longest_outage = None),
         changed(plan, |plan| (plan.datagram, plan.shuffle_ties, plan.beyond_budget) = (false, false, false)),
     ];
     changes.into_iter().flatten().filter(|plan| !plan.duration.is_zero()).collect()

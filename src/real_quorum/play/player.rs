@@ -205,7 +205,7 @@ impl<'p> Player<'p> {
     fn judge_current_outage(&self) {
         let (now, mut journal) = (self.now(), self.journal.lock());
         let may_exceed = |limit: &Duration| journal.measured.may_have_outage(&journal.course, now, *limit);
-        let Some(limit) = self.plan.outages.longest.filter(may_exceed) else { return };
+        let Some(limit) = self.plan.expect.longest_outage.filter(may_exceed) else { return };
         if let Some(kind) = journal.availability(now).and_then(|measured| outage_over(limit, &measured)) {
             journal.findings.note(LONGEST_OUTAGE, now, Some((None, &kind)));
         }

@@ -164,7 +164,7 @@ impl Player<'_> {
             }
             Err(error) => journal.give_up(error.to_string()),
         }
-        let Some(limit) = self.plan.outages.longest else { return };
+        let Some(limit) = self.plan.expect.longest_outage else { return };
         let measured = journal.availability(now);
         let found = measured.as_ref().and_then(|measured| outage_over(limit, measured));
         match outage_unjudged(limit, measured.as_ref()).filter(|_| found.is_none()) {

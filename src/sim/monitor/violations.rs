@@ -44,11 +44,11 @@ impl Monitor {
             }
             Demand::CurrentOutage => {
                 let may_exceed = |limit: &Duration| self.attempts.may_have_outage(cluster.now, *limit);
-                let limit = cluster.plan.outages.longest.filter(may_exceed);
+                let limit = cluster.plan.expect.longest_outage.filter(may_exceed);
                 limit.is_some_and(|limit| self.judge_outages(cluster.now, limit))
             }
             Demand::LongestOutage => {
-                let limit = cluster.plan.outages.longest;
+                let limit = cluster.plan.expect.longest_outage;
                 limit.is_some_and(|limit| self.judge_outages_of_whole_run(cluster.now, limit))
             }
         }
