@@ -59,13 +59,9 @@ pub fn expected(scenarios: &[Named], seed_base: u64) -> BTreeSet<String> {
             if has_all && is_examined && drawn.iter().any(fills_files_and_memory) {
                 let of_cleaning = if drawn.iter().any(cleans_often) { DEMANDED_WITH_CLEANING } else { &[] };
                 let has_operator = drawn.iter().any(|plan| plan.operator.is_some());
-                for (counter, names) in of_cleaning.iter().chain(DEMANDED_WITH_OPERATOR.iter().filter(|_| has_operator))
-                {
+                let of_operator = if has_operator { DEMANDED_WITH_OPERATOR } else { &[] };
+                for (counter, names) in DEMANDED.iter().chain(of_cleaning).chain(of_operator) {
                     expected.extend(names.iter().map(|name| counter.mark(name)));
-                }
-                // This table has its counters as words.
-                for (word, names) in DEMANDED {
-                    expected.extend(names.iter().map(|name| format!("{word}:{name}")));
                 }
             }
         }

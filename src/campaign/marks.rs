@@ -6,10 +6,10 @@
 use crate::check::counter::Counter;
 
 /// Marks that every sweep with all faults must reach, by group.
-pub const DEMANDED: &[(&str, &[&str])] = &[
+pub(crate) const DEMANDED: &[(Counter, &[&str])] = &[
     // Changes of roles.
     (
-        "changed",
+        Counter::Changed,
         &[
             "candidate_to_follower",
             "candidate_to_leader",
@@ -32,7 +32,7 @@ pub const DEMANDED: &[(&str, &[&str])] = &[
     ),
     // Error codes that nodes answer with, by API.
     (
-        "answered",
+        Counter::Answered,
         &[
             "ApiVersions_UnsupportedVersion",
             "BeginQuorumEpoch_BrokerNotAvailable",
@@ -98,11 +98,11 @@ pub const DEMANDED: &[(&str, &[&str])] = &[
         ],
     ),
     // Shapes of truncations.
-    ("truncated", &["all_of_segment", "synced_records", "unsynced_records", "whole_segment"]),
+    (Counter::Truncated, &["all_of_segment", "synced_records", "unsynced_records", "whole_segment"]),
     // Files that recovery cuts.
-    ("recovery_cut", &["recovery_point", "segment", "segment_below_recovery_point"]),
+    (Counter::RecoveryCut, &["recovery_point", "segment", "segment_below_recovery_point"]),
     // Limits of a node.
-    ("limit", &["requests in flight", "unflushed bytes"]),
+    (Counter::Limit, &["requests in flight", "unflushed bytes"]),
 ];
 
 /// Marks that such a sweep must also reach if its nodes take small snapshots and clean their logs.

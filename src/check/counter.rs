@@ -1,6 +1,6 @@
 //! The counters of runs and sweeps.
 //!
-//! A *mark* is a [`Counter`] with a name, such as the checks of one property. Released types and stored files have marks as text,
+//! A *mark* is a [`Counter`] with a name, such as the checks of one property. Results have marks as text,
 //! `property:until`, in their maps `exercised`. This file writes and reads that text.
 
 use std::collections::BTreeMap;
