@@ -113,7 +113,7 @@ impl InboundConnections {
         self.in_slots.request_bytes += request_bytes;
         let inbound = self.opened(connection);
         inbound.client.get_or_insert_with(|| client_id(request));
-        (inbound.open_counted_slot(request_bytes), inbound.listener)
+        (inbound.open_slot(request_bytes), inbound.listener)
     }
 
     /// Whether the request with the last slot is served now. If not, the slot is free again, and the request comes back

@@ -50,13 +50,9 @@ impl Inbound {
         Inbound { listener, is_held: false, client: None, first: Slot(0), slots: VecDeque::new() }
     }
 
-    /// Registers a new request. Returns its position in the order of responses.
-    pub fn open_slot(&mut self) -> Slot {
-        self.open_counted_slot(0)
-    }
-
-    /// The same for a request whose bytes count in [`Inbound::waiting_bytes`].
-    pub(crate) fn open_counted_slot(&mut self, request_bytes: usize) -> Slot {
+    /// Registers a new request, of which so many bytes count in [`Inbound::waiting_bytes`]. Returns its position in the order
+    /// of responses.
+    pub(crate) fn open_slot(&mut self, request_bytes: usize) -> Slot {
         self.slots.push_back(Answered::NotYet(request_bytes));
         Slot(self.first.0 + self.slots.len() as u64 - 1)
     }
@@ -196,7 +192,7 @@ mod tests {
     #[test]
     fn answers_leave_in_the_order_of_requests() {
         let mut connection = Inbound::new(0);
-        let slots = [connection.open_slot(), connection.open_slot(), connection.open_slot()];
+        let slots = [connection.open_slot(0), connection.open_slot(0), connection.open_slot(0)];
         connection.answer(slots[2], Some(frame("third")));
         assert_eq!(connection.next_frame(), None, "the first is still parked");
         connection.answer(slots[0], Some(frame("first")));
@@ -211,7 +207,7 @@ mod tests {
     #[should_panic(expected = "answered once")]
     fn a_slot_that_left_is_not_answered_again() {
         let mut connection = Inbound::new(0);
-        let slot = connection.open_slot();
+        let slot = connection.open_slot(0);
         connection.answer(slot, None);
         connection.next_frame();
         connection.answer(slot, None);

@@ -55,7 +55,7 @@ impl Stage {
         let epoch = host.node.as_ref().ok_or("the node is down")?.replica().view().epoch;
         let report =
             ListenerRequest::Tell { epoch, voter: self.hosts[&voter].keys[0], listeners: vec![listener(voter)] };
-        let frame = report.encode_for(0, 1, versions, &Names::of(&host.config)).into_payload();
+        let frame = report.encode(0, 1, versions, &Names::of(&host.config)).into_payload();
         self.network.inputs.push_back((to, Input::Frame { connection, frame }));
         Ok(())
     }

@@ -44,13 +44,8 @@ impl ListenerRequest {
         }
     }
 
-    /// Encodes the request.
-    pub fn encode(&self, version: i16, correlation: i32, names: &Names) -> Frame {
-        self.encode_for(version, correlation, (0, 0), names)
-    }
-
-    /// The same for a voter that supports this range of `kraft.version`.
-    pub(crate) fn encode_for(&self, version: i16, correlation: i32, (least, most): (i16, i16), names: &Names) -> Frame {
+    /// Encodes the request of a voter that supports this range of `kraft.version`.
+    pub(crate) fn encode(&self, version: i16, correlation: i32, (least, most): (i16, i16), names: &Names) -> Frame {
         match self {
             ListenerRequest::Tell { epoch, voter, listeners } => {
                 let listeners = listeners.iter().map(|at| {

@@ -449,7 +449,7 @@ impl Body {
             }
             Body::Listeners(call) => {
                 let version = common.version(call.api())?;
-                Some((version, call.encode_for(version, correlation, offered, names)))
+                Some((version, call.encode(version, correlation, offered, names)))
             }
             Body::Change(change) => {
                 let version = common.version(voter_changes::api_of(change)?)?;

@@ -12,6 +12,7 @@ use crate::log::SnapshotId;
 use crate::node::wire::fetched::batches;
 use crate::node::wire::names::Names;
 use crate::node::wire::replica_fetch;
+use crate::protocol::fields::Fields;
 use crate::protocol::{Api, codec, schema};
 use crate::raft::Response;
 use crate::raft::message::{ErrorCode, FetchResponse as Answered, Fetched, ResponseBody};
@@ -67,7 +68,7 @@ pub fn answer(api: Api, version: i16, rest: Bytes, asked_in: Epoch, names: &Name
             read_election_response!(answer, asked_in, names, |partition| body, body)
         }
         Api::Fetch => {
-            let read = replica_fetch::read_response(&rest, version, asked_in, names);
+            let read = replica_fetch::read_response(&rest, Fields { rest: &rest }, version, asked_in, names, None);
             read.map_or_else(|| fetch(version, rest, asked_in, names), Ok)
         }
         other => unreachable!("{other:?} is no RPC of the quorum"),

@@ -73,7 +73,7 @@ pub(crate) fn answer(known: Option<&Endpoint>, frame: &Bytes, asked: &PeerReques
     }
     let (version, epoch) = (asked.version, translate::epoch_of(&asked.request));
     if asked.api == Api::Fetch
-        && let Some(response) = replica_fetch::read_response_in(frame, fields, version, epoch, names, known)
+        && let Some(response) = replica_fetch::read_response(frame, fields, version, epoch, names, known)
     {
         return Some(response);
     }

@@ -103,13 +103,9 @@ fn read_high_watermark(fields: &mut Fields<'_>) -> Option<SaidHighWatermark> {
     })
 }
 
-/// Reads the response to a request that was sent in epoch `asked_in`. `rest` begins after the correlation id.
-pub fn read_response(rest: &Bytes, version: i16, asked_in: Epoch, names: &Names) -> Option<Response> {
-    read_response_in(rest, Fields { rest }, version, asked_in, names, None)
-}
-
-/// The same for these fields of a frame. If the response names the `known` endpoint, it shares its host name.
-pub(crate) fn read_response_in(
+/// Reads the response to a request that was sent in epoch `asked_in`. `fields` is the rest of `frame` after the correlation id.
+/// If the response names the `known` endpoint, it shares its host name.
+pub(crate) fn read_response(
     frame: &Bytes,
     mut fields: Fields<'_>,
     version: i16,

@@ -4,6 +4,7 @@ use super::*;
 use crate::node::Config;
 use crate::node::wire::{answers, translate};
 use crate::prng::Prng;
+use crate::protocol::fields::Fields;
 use crate::protocol::schema;
 use crate::raft::{self, Request, Voter, VoterSet};
 use crate::record::BatchBuilder;
@@ -128,7 +129,7 @@ fn responses_are_written_and_read_as_by_the_general_way() {
             written += 1;
         }
         let rest = damaged(&general.payload().slice(4..), &mut prng);
-        if let Some(response) = read_response(&rest, version, Epoch(3), &names) {
+        if let Some(response) = read_response(&rest, Fields { rest: &rest }, version, Epoch(3), &names, None) {
             let general = answers::fetch(version, rest, Epoch(3), &names).expect("a whole response");
             assert_eq!(response, general, "version {version}");
             read += 1;

@@ -117,7 +117,7 @@ impl Gateway {
     /// Registers such a request. Returns false instead if the core must first be told of the connection.
     pub(crate) fn pass(&mut self, connection: ConnectionId) -> bool {
         let is_known = self.has_passed(connection);
-        let slot = self.inbound.get_mut(&connection).filter(|_| is_known).map(Inbound::open_slot);
+        let slot = self.inbound.get_mut(&connection).filter(|_| is_known).map(|inbound| inbound.open_slot(0));
         self.passed.entry(connection).or_default().extend(slot);
         is_known
     }
@@ -183,7 +183,7 @@ impl Gateway {
             out.push(Output::Close { connection });
             return None;
         };
-        let slot = inbound.open_slot();
+        let slot = inbound.open_slot(0);
         let produce = (api == Api::Produce).then(|| produce_of(&start, frame)).flatten();
         let is_silent = produce.as_ref().is_some_and(|asked| asked.acks == 0);
         let core_request = match api {

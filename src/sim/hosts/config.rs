@@ -25,13 +25,8 @@ pub(crate) fn meta_of(plan: &Plan, id: HostId, wipes: u64) -> MetaProperties {
     }
 }
 
-/// The configuration of a node of this plan.
-pub(crate) fn node_config(plan: &Plan, id: HostId) -> node::Config {
-    node_config_with(plan, &plan.settings, id)
-}
-
-/// The same for a node with settings of its own.
-pub(crate) fn node_config_with(plan: &Plan, settings: &Settings, id: HostId) -> node::Config {
+/// The configuration of a node of this plan. A node may have other settings than the plan.
+pub(crate) fn node_config(plan: &Plan, settings: &Settings, id: HostId) -> node::Config {
     let roster = Roster::initial(plan);
     let voter = |&host: &HostId| Voter { key: ReplicaKey::of(ReplicaId(host.0)), endpoints: vec![listener(host)] };
     let mut raft = raft::Config::new(ReplicaId(id.0), VoterSet::new(roster.voters().iter().map(voter).collect()));

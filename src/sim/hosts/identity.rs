@@ -17,7 +17,7 @@ use crate::scenario::drawn::Plan;
 use crate::scenario::script::{Advertised, Format};
 use crate::sim::HostId;
 use crate::sim::hosts::Host;
-use crate::sim::hosts::config::{client_listener, listener, meta_of, node_config_with};
+use crate::sim::hosts::config::{client_listener, listener, meta_of, node_config};
 use crate::sim::roster::Roster;
 
 /// A node as a member of the quorum.
@@ -79,7 +79,7 @@ impl Host {
 
     /// The configuration with which the node starts.
     pub fn config(&self, plan: &Plan) -> node::Config {
-        let (mut config, roster) = (node_config_with(plan, &self.settings, self.id), Roster::initial(plan));
+        let (mut config, roster) = (node_config(plan, &self.settings, self.id), Roster::initial(plan));
         if plan.dense.mixed_settings {
             // Limits that no setting has. A node that replaces its disk takes the place of its former key.
             config.raft.replicas_max = roster.node_count() + 1;

@@ -74,7 +74,7 @@ impl Monitor {
             attempts: Attempts::new(plan),
             upkeep: Upkeep::default(),
             varies_addresses: plan.varies_addresses(),
-            peer_requests: PeerRequests::new(Names::of(&node_config(plan, HostId(0)))),
+            peer_requests: PeerRequests::new(Names::of(&node_config(plan, &plan.settings, HostId(0)))),
             arrived_changes: Vec::new(),
             claims: Claims::new(),
             frame_times: FrameTimes::default(),
