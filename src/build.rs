@@ -22,6 +22,7 @@ mod digest;
 mod topics;
 
 use digest::Digest;
+use walkdir::{DirEntry, WalkDir};
 
 fn main() {
     let root = PathBuf::from(env::var_os("CARGO_MANIFEST_DIR").expect("cargo names the package's folder"));
@@ -65,10 +66,11 @@ fn watched(path: PathBuf, ignored: &[PathBuf]) -> Vec<PathBuf> {
     if ignored.contains(&path) {
         return Vec::new();
     }
-    let entries = checkout::entries(&path).unwrap_or_default();
+    let entries =
+        Vec::from_iter(WalkDir::new(&path).min_depth(1).max_depth(1).sort_by_file_name().into_iter().flatten());
     let own = entries.iter().filter(|entry| !checkout::is_left_out(entry));
-    let below = Vec::from_iter(own.flat_map(|entry| watched(entry.path(), ignored)));
-    if below.iter().cloned().eq(entries.iter().map(fs::DirEntry::path)) { vec![path] } else { below }
+    let below = Vec::from_iter(own.flat_map(|entry| watched(entry.path().to_owned(), ignored)));
+    if below.iter().eq(entries.iter().map(DirEntry::path)) { vec![path] } else { below }
 }
 
 /// A digest of the program without its bundle: the other sources, the libraries, the compiler and the target.

@@ -17,11 +17,11 @@ use crate::check;
 use crate::digest::Digest;
 use crate::embedded;
 use crate::os::limited_read;
+use crate::os::walk::{self, Links, WalkError};
 use crate::scenario::drawn::Plan;
 use crate::scenario::{Fault, Scenario, ScenarioError};
 use crate::sim::adapter_protocol::CoreError;
 use crate::sim::adapter_protocol::faults::without_effect;
-use crate::sort::Sort;
 use crate::text::encoding;
 
 /// A scenario and the file it came from.
@@ -378,7 +378,9 @@ fn is_scenario(path: &Path) -> bool {
         // Such a file is more likely the data of another program.
         Err(error) => return error.kind() != io::ErrorKind::FileTooLarge,
     };
-    let text = encoding::decode(&bytes).unwrap_or_default();
+    // A scenario in garbled UTF-16 must get its error, and not be left out in silence.
+    let without_zeros = |_| bytes.iter().copied().filter(|byte| *byte != 0).collect();
+    let text = encoding::decode(&bytes).unwrap_or_else(without_zeros);
     match serde_json::from_slice::<Value>(&text) {
         Ok(value) => value.get(ABOUT).is_some(),
         Err(_) => String::from_utf8_lossy(&text).contains(&format!("\"{ABOUT}\"")),
@@ -402,8 +404,7 @@ fn read_at_most(path: &Path, mebibytes_max: u64) -> Result<String, LoadError> {
     let fail = |error| LoadError::Io { path: path.to_owned(), error };
     let bytes = limited_read::read(path, mebibytes_max).map_err(fail)?;
     let text = encoding::decode(&bytes).map_err(|garbled| {
-        let line = garbled.before.matches('\n').count() + 1;
-        fail(io::Error::new(io::ErrorKind::InvalidData, format!("line {line}: {garbled}")))
+        fail(io::Error::new(io::ErrorKind::InvalidData, format!("line {}: {garbled}", garbled.line())))
     })?;
     String::from_utf8(text.into_owned()).map_err(|error| LoadError::NotText {
         path: path.to_owned(),
@@ -415,22 +416,11 @@ fn read_at_most(path: &Path, mebibytes_max: u64) -> Result<String, LoadError> {
 /// Every `*.json` below a folder except `schema.json`; sorted, because directory listings are not. Links to folders are
 /// not followed, because they may form a cycle.
 fn files_below(folder: &Path) -> Result<Vec<File>, LoadError> {
-    let mut files = Vec::new();
-    let mut folders = vec![folder.to_owned()];
-    while let Some(folder) = folders.pop() {
-        let fail = |error| LoadError::Io { path: folder.clone(), error };
-        for entry in std::fs::read_dir(&folder).map_err(fail)? {
-            let entry = entry.map_err(fail)?;
-            let path = entry.path();
-            if entry.file_type().map_err(fail)?.is_dir() {
-                folders.extend((!is_passed_over(&entry.file_name())).then_some(path));
-            } else if is_json(&path) && !path.ends_with("schema.json") && path.is_file() {
-                files.push(File { path, text: None });
-            }
-        }
-    }
-    files.sort_stable_by(|one, other| one.path.cmp(&other.path));
-    Ok(files)
+    let is_wanted = |path: &Path| !(path.file_name().is_some_and(is_passed_over) && path.is_dir());
+    let mut paths = walk::files_below(folder, Links::Kept, &is_wanted)
+        .map_err(|WalkError { path, error }| LoadError::Io { path, error })?;
+    paths.retain(|path| is_json(path) && !path.ends_with("schema.json") && path.is_file());
+    Ok(paths.into_iter().map(|path| File { path, text: None }).collect())
 }
 
 /// Whether a folder with this name has no scenarios to run. Results hold those of runs that were made. A volume has a folder

@@ -2,8 +2,10 @@
 //!
 //! The build script and the program share this code, so an unchanged checkout has exactly the embedded files.
 
+use std::fs;
 use std::path::{Path, PathBuf};
-use std::{fs, io};
+
+use walkdir::{DirEntry, WalkDir};
 
 /// Path and text of the bundle's files in this checkout, in the order of [`FOLDERS`] and then of the paths.
 pub fn bundle(root: &Path) -> Result<Vec<(String, String)>, String> {
@@ -25,34 +27,30 @@ pub fn read(file: &Path) -> Result<String, String> {
 
 /// The program's files below a folder, sorted by path.
 pub fn files_below(folder: &Path) -> Result<Vec<PathBuf>, String> {
-    let entries = entries(folder).map_err(|error| format!("{}: {error}", folder.display()))?;
+    let walk = WalkDir::new(folder).min_depth(1).sort_by_file_name();
     let mut files = Vec::new();
-    for entry in entries.iter().filter(|entry| !is_left_out(entry)) {
-        match entry.file_type().is_ok_and(|kind| kind.is_dir()) {
-            true => files.extend(files_below(&entry.path())?),
-            false => files.push(entry.path()),
-        }
+    for entry in walk.into_iter().filter_entry(|entry| !is_left_out(entry)) {
+        let entry = entry.map_err(|error| describe(&error))?;
+        files.extend((!entry.file_type().is_dir()).then(|| entry.into_path()));
     }
     Ok(files)
 }
 
-/// All entries of a folder, sorted by name.
-pub fn entries(folder: &Path) -> io::Result<Vec<fs::DirEntry>> {
-    let mut entries = fs::read_dir(folder)?.collect::<io::Result<Vec<_>>>()?;
-    entries.sort_by_cached_key(fs::DirEntry::file_name);
-    Ok(entries)
+fn describe(error: &walkdir::Error) -> String {
+    let cause = error.path().zip(error.io_error());
+    cause.map_or(error.to_string(), |(path, cause)| format!("{}: {cause}", path.display()))
 }
 
 /// Whether this is a page, a hidden file, the output of a build or a link to a folder. The program writes the texts of
 /// tickets, so they are no pages.
-pub fn is_left_out(entry: &fs::DirEntry) -> bool {
+pub fn is_left_out(entry: &DirEntry) -> bool {
     let (name, path) = (entry.file_name(), entry.path());
     let name = name.to_string_lossy();
     let is_ticket = || path.parent().is_some_and(|folder| folder.ends_with("defects/tickets"));
     (name.ends_with(".md") && !is_ticket())
         || name.starts_with('.')
         || ["target", "__pycache__"].contains(&&*name)
-        || (entry.file_type().is_ok_and(|kind| kind.is_symlink()) && path.is_dir())
+        || (entry.path_is_symlink() && path.is_dir())
 }
 
 /// The folders of a checkout that hold the bundle.

@@ -2,3 +2,4 @@
 
 pub(crate) mod limited_read;
 pub(crate) mod usage;
+pub(crate) mod walk;

@@ -11,6 +11,11 @@ pub fn cpu_time() -> Duration {
     Duration::new(time.tv_sec.unsigned_abs(), u32::try_from(time.tv_nsec).unwrap_or(0))
 }
 
+/// The CPU time of a process, without its children. Zero without `/proc`.
+pub(crate) fn cpu_time_of(process: u32) -> Duration {
+    Stat::read("/proc", process.into()).map_or(Duration::ZERO, |stat| stat.cpu)
+}
+
 /// The CPU time of all processes that this one has started, and of theirs, whether they still run or not. Zero without `/proc`.
 pub fn descendants_cpu_time() -> Duration {
     let (all, own_id) = (Stat::all_in("/proc"), u64::from(std::process::id()));
@@ -49,7 +54,7 @@ impl GroupMeter {
         self.outsiders = ids;
         GroupUsage {
             cpu: members.iter().map(|stat| stat.cpu + stat.cpu_of_ended).sum(),
-            resident_bytes: members.iter().map(|stat| kilobytes_in_status(&stat.id.to_string(), "VmRSS:") * 1024).sum(),
+            resident_bytes: members.iter().map(|stat| resident_bytes(stat.id)).sum(),
             members: members.iter().map(|stat| stat.id).collect(),
         }
     }
@@ -102,6 +107,11 @@ fn ids_in(folder: &str) -> Vec<u64> {
     let mut ids: Vec<u64> = names.filter_map(|name| name.to_str()?.parse().ok()).collect();
     ids.sort();
     ids
+}
+
+/// The memory that a process holds now. Zero without `/proc`.
+pub(crate) fn resident_bytes(process: u64) -> u64 {
+    kilobytes_in_status(&process.to_string(), "VmRSS:") * 1024
 }
 
 /// The most memory that this process has had.

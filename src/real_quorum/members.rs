@@ -42,6 +42,7 @@ pub use rustix::process::Signal;
 use crate::ids::Endpoint;
 use crate::log::checkpoint::escape;
 use crate::node::Properties;
+use crate::os::usage;
 use crate::server::data::start::begin_quorum;
 use crate::server::run::{ServeError, read_properties};
 use crate::server::signals::Interrupt;
@@ -331,10 +332,7 @@ impl Members {
     /// Memory that a node which runs holds at this moment; 0 where the system has no `/proc`.
     pub fn resident_bytes(&self, node: u16) -> u64 {
         let id = self.process_id(node).expect("invariant: the node runs");
-        let status = fs::read_to_string(format!("/proc/{id}/status")).unwrap_or_default();
-        let line = status.lines().find_map(|line| line.strip_prefix("VmRSS:"));
-        let kibibytes = line.and_then(|rest| rest.trim().strip_suffix(" kB")?.parse::<u64>().ok());
-        kibibytes.unwrap_or(0) << 10
+        usage::resident_bytes(id.into())
     }
 
     /// Sends a signal to a node that runs.

@@ -209,17 +209,5 @@ fn work_words(work: &Work) -> String {
 
 /// A text in lines of at most 100 columns, broken after spaces.
 fn fold(text: &str) -> Vec<String> {
-    let mut lines = vec![String::new()];
-    for word in text.split(' ') {
-        let line = lines.last_mut().expect("invariant: there is always a last line");
-        if !line.is_empty() && line.chars().count() + 1 + word.chars().count() > 100 {
-            lines.push(word.into());
-            continue;
-        }
-        if !line.is_empty() {
-            line.push(' ');
-        }
-        line.push_str(word);
-    }
-    lines
+    textwrap::wrap(text, plain::wrapping(100).break_words(false)).into_iter().map(String::from).collect()
 }

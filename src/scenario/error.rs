@@ -38,7 +38,7 @@ pub fn nearest<'a>(word: &str, known: &[&'a str]) -> Option<&'a str> {
     if word.len() > WORD_BYTES_MAX {
         return None;
     }
-    let near = known.iter().map(|&candidate| (edits(word, candidate), candidate));
+    let near = known.iter().map(|&candidate| (strsim::osa_distance(word, candidate), candidate));
     let (distance, candidate) = near.min_by_key(|&(distance, _)| distance)?;
     (distance * 3 <= candidate.chars().count().max(3)).then_some(candidate)
 }
@@ -51,29 +51,6 @@ pub fn either(words: &[&str]) -> String {
         Some((last, [])) => last.clone(),
         Some((last, rest)) => format!("{} or {last}", rest.join(", ")),
     }
-}
-
-/// How many letters must be put in, taken out, replaced or swapped with their neighbour to turn one word into the other.
-pub(crate) fn edits(from: &str, to: &str) -> usize {
-    let (from, to): (Vec<char>, Vec<char>) = (from.chars().collect(), to.chars().collect());
-    let mut table = vec![vec![0; to.len() + 1]; from.len() + 1];
-    for row in 0..=from.len() {
-        for column in 0..=to.len() {
-            if row == 0 || column == 0 {
-                table[row][column] = row + column;
-                continue;
-            }
-            let wrong = usize::from(from[row - 1] != to[column - 1]);
-            let mut least = (table[row - 1][column] + 1).min(table[row][column - 1] + 1);
-            least = least.min(table[row - 1][column - 1] + wrong);
-            let is_swap = row > 1 && column > 1 && from[row - 1] == to[column - 2] && from[row - 2] == to[column - 1];
-            if is_swap {
-                least = least.min(table[row - 2][column - 2] + 1);
-            }
-            table[row][column] = least;
-        }
-    }
-    table[from.len()][to.len()]
 }
 
 /// No longer word is a misspelt name.

@@ -144,7 +144,14 @@ fn ask(about: About, asker: &Sender<Question>, waker: &Waker) -> Answer {
 /// The method and the path of a request, once the whole head is there; `None` when it is something else.
 fn read_request(stream: &mut TcpStream, clock: &Clock) -> io::Result<Option<(Method, String)>> {
     let (deadline, mut head) = (clock.monotonic() + PATIENCE, Vec::new());
-    while !head.windows(4).any(|end| end == b"\r\n\r\n") {
+    loop {
+        let mut headers = [httparse::EMPTY_HEADER; HEADERS_MAX];
+        let mut request = httparse::Request::new(&mut headers);
+        match request.parse(&head) {
+            Ok(httparse::Status::Complete(_)) => return Ok(method_and_path(&request)),
+            Ok(httparse::Status::Partial) => {}
+            Err(_) => return Ok(None),
+        }
         let left = clock.until(deadline);
         if left.is_zero() || head.len() >= HEAD_BYTES_MAX {
             return Ok(None);
@@ -156,14 +163,16 @@ fn read_request(stream: &mut TcpStream, clock: &Clock) -> io::Result<Option<(Met
             count => head.extend_from_slice(&bytes[..count]),
         }
     }
-    let line = String::from_utf8_lossy(&head);
-    let mut words = line.lines().next().unwrap_or_default().split(' ');
-    let method = match words.next() {
-        Some("GET") => Method::Get,
-        Some("HEAD") => Method::Head,
-        _ => return Ok(None),
+}
+
+fn method_and_path(request: &httparse::Request<'_, '_>) -> Option<(Method, String)> {
+    let method = match request.method? {
+        "GET" => Method::Get,
+        "HEAD" => Method::Head,
+        _ => return None,
     };
-    Ok(words.next().map(|path| (method, path.split('?').next().unwrap_or_default().to_owned())))
+    let path = request.path?.split('?').next()?;
+    Some((method, path.to_owned()))
 }
 
 impl Watched<'_> {
@@ -350,6 +359,8 @@ const PATIENCE: Duration = Duration::from_secs(1);
 
 /// Bytes of a request's head at most, 8 KiB.
 const HEAD_BYTES_MAX: usize = 8 << 10;
+
+const HEADERS_MAX: usize = 128;
 
 /// How long nothing is accepted after the system refused, 100 ms.
 const ACCEPT_BACKOFF: Duration = Duration::from_millis(100);

@@ -9,6 +9,9 @@ use std::fmt::{self, Display, Write};
 use std::ops::RangeInclusive;
 use std::time::Duration;
 
+use textwrap::core::{Word, display_width};
+use textwrap::{Options, WordSeparator, WordSplitter};
+
 /// A text in one line: line feeds and tabs are escaped, too.
 pub fn line(text: impl Display) -> String {
     escaped(text, Breaks::Escaped)
@@ -73,21 +76,32 @@ pub(crate) fn folded(text: &str) -> String {
 
 /// Breaks one line at spaces, and indents its further parts. Only a word that is wider than a line is broken inside.
 pub(crate) fn folded_at(line: &str, indent: usize) -> String {
-    let indent = indent.min(COLUMNS / 2);
-    let (mut text, mut rest, mut room) = (String::new(), line, COLUMNS);
-    while let Some((limit, letter)) = rest.char_indices().nth(room) {
-        let words = &rest[..limit + letter.len_utf8()];
-        let fits_below =
-            |space: &usize| rest[space + 1..].chars().take_while(|it| *it != ' ').count() <= COLUMNS - indent;
-        // The first word in brackets stays with the next one, as in `(at 5s)`.
-        let opens =
-            |space: usize| words[..space].rsplit(' ').next().is_some_and(|it| it.starts_with('(') && !it.contains(')'));
-        let space = words.rmatch_indices(' ').map(|(space, _)| space).find(|space| !opens(*space));
-        let end = space.filter(|space| !words[..*space].trim().is_empty()).filter(fits_below).unwrap_or(limit);
-        text += &format!("{}\n{:indent$}", rest[..end].trim_end(), "");
-        (rest, room) = (rest[end..].trim_start(), COLUMNS - indent);
+    if display_width(line) <= COLUMNS {
+        return line.to_owned();
     }
-    text + rest
+    let indent = " ".repeat(indent.min(COLUMNS / 2));
+    textwrap::fill(line, wrapping(COLUMNS).subsequent_indent(&indent).word_separator(WordSeparator::Custom(words)))
+}
+
+/// The options for lines of this width, which break at spaces and not at hyphens.
+pub(crate) fn wrapping(columns: usize) -> Options<'static> {
+    Options::new(columns).word_splitter(WordSplitter::NoHyphenation)
+}
+
+/// The parts between which a line may break. The indentation stays with the first word, and the first word in brackets with
+/// the next one, as in `(at 5s)`. A word that fits no line may break after each letter.
+fn words(line: &str) -> Box<dyn Iterator<Item = Word<'_>> + '_> {
+    let (mut parts, mut start, mut end) = (Vec::new(), 0, 0);
+    for word in WordSeparator::AsciiSpace.find_words(line) {
+        end += word.len() + word.whitespace.len();
+        let stays_with_next = word.is_empty() || (word.starts_with('(') && !word.contains(')'));
+        if !stays_with_next || end == line.len() {
+            let part = Word::from(&line[start..end]);
+            parts.extend(part.break_apart(if part.width > COLUMNS - HANGING { 1 } else { COLUMNS }));
+            start = end;
+        }
+    }
+    Box::new(parts.into_iter())
 }
 
 /// The widest line that the simulator's commands print, except for a command to paste.
@@ -204,6 +218,13 @@ mod tests {
         }
         assert_eq!(word(b"a\xff"), r#""$(printf 'a\377')""#);
         assert_eq!(["-", "-x", "x-"].map(path_word), ["-", "./-x", "x-"]);
+    }
+
+    #[test]
+    fn a_long_line_breaks_before_a_bracket_and_inside_a_word_that_fits_no_line() {
+        let (wide, too_wide) = ("w".repeat(112), "w".repeat(130));
+        assert_eq!(folded(&format!("  {wide} (at 5s) a-b")), format!("  {wide}\n      (at 5s) a-b"));
+        assert_eq!(folded(&format!("a {too_wide} b")), format!("a {}\n    {} b", &too_wide[..118], &too_wide[118..]));
     }
 
     #[test]

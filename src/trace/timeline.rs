@@ -175,27 +175,7 @@ fn end_line(text: &mut String) {
 
 /// The text in lines of at most `width` characters, broken at blanks where there are any.
 fn wrapped(text: &str, width: usize) -> Vec<String> {
-    let mut lines = vec![String::new()];
-    for word in text.split(' ') {
-        let line = lines.last_mut().expect("invariant: there is always a line");
-        let used = line.chars().count();
-        if used > 0 && used + 1 + word.chars().count() <= width {
-            line.push(' ');
-            line.push_str(word);
-            continue;
-        }
-        let mut rest: Vec<char> = word.chars().collect();
-        if used > 0 {
-            lines.push(String::new());
-        }
-        while rest.len() > width {
-            let tail = rest.split_off(width);
-            lines.last_mut().expect("invariant: there is always a line").extend(rest);
-            lines.push(String::new());
-            rest = tail;
-        }
-        lines.last_mut().expect("invariant: there is always a line").extend(rest);
-    }
+    let mut lines = Vec::from_iter(textwrap::wrap(text, plain::wrapping(width)).into_iter().map(String::from));
     if lines.len() > LINES_MAX {
         lines.truncate(LINES_MAX);
         let line = lines.last_mut().expect("invariant: there is always a line");

@@ -466,10 +466,7 @@ fn shipped() -> BTreeMap<String, Scenario> {
 }
 
 fn json_files(folder: &Path) -> Vec<PathBuf> {
-    let entries = std::fs::read_dir(folder).expect("is a folder").map(|entry| entry.expect("is readable").path());
-    let mut paths: Vec<PathBuf> = entries.collect();
-    paths.sort();
-    let (folders, files): (Vec<PathBuf>, Vec<PathBuf>) = paths.into_iter().partition(|path| path.is_dir());
-    let json = files.into_iter().filter(|path| path.extension().is_some_and(|extension| extension == "json"));
-    json.chain(folders.iter().flat_map(|folder| json_files(folder))).collect()
+    let entries = walkdir::WalkDir::new(folder).sort_by_file_name().into_iter();
+    let paths = entries.map(|entry| entry.expect("is readable").into_path());
+    paths.filter(|path| path.extension().is_some_and(|extension| extension == "json")).collect()
 }

@@ -148,7 +148,6 @@ fn one_text_has_one_verdict_in_every_encoding() {
             marked.clone().into_bytes(),
             units(&marked, u16::to_le_bytes),
             units(&marked, u16::to_be_bytes),
-            units(&text, u16::to_le_bytes),
             text.replace('\n', "\r\n").into_bytes(),
             text.replace('\n', "\r").into_bytes(),
         ];

@@ -104,7 +104,7 @@ pub fn order(sources: &[Source]) -> Vec<Breach> {
             if line.contains("sort_unstable") {
                 breaches.push(source.breach(number, LAW, "`sort_unstable` may differ between releases"));
             }
-            if line.contains("read_dir(") && !sorts {
+            if (line.contains("read_dir(") || line.contains("WalkDir::new(")) && !sorts {
                 breaches.push(source.breach(number, LAW, "the listing of a directory must be sorted"));
             }
         }

@@ -60,7 +60,7 @@ pub const MODULES: &[(&str, &str)] = &[
     (
         "real_quorum",
         "time prng plant record log protocol raft machine node history client check scenario trace outcome interpreter report \
-         server history_files campaign::store",
+         server os history_files campaign::store",
     ),
     (
         "cli",
@@ -105,8 +105,8 @@ pub const CRATES: &[(&str, &str)] = &[
          trace/threads junit adapters/build/junit",
     ),
     ("serde_path_to_error", "report/schema/read"),
-    // The bytes in those messages.
-    ("base64", "sim/adapter_protocol"),
+    // The bytes in those messages, and the hashes in a page's policy.
+    ("base64", "sim/adapter_protocol report/html"),
     // Where a text in those messages ends.
     ("memchr", "sim/adapter_protocol adapters"),
     // A page's policy names its code by hash, and browsers compute SHA-2. A built core is named by its content.
@@ -125,9 +125,22 @@ pub const CRATES: &[(&str, &str)] = &[
     // The name of an address, which std does not look up.
     ("dns_lookup", "server/net/addresses"),
     // JaCoCo's report and POMs, the changed lines of a patch, and temporary files.
-    ("roxmltree", "adapters/coverage/jacoco adapters/build/junit/reactor"),
+    ("roxmltree", "adapters/coverage/jacoco adapters/build/junit/reactor adapters/build/kafka/maven"),
     ("similar", "adapters/coverage/changes"),
-    ("tempfile", "adapters/coverage/session adapters/build/junit real_quorum/play/site real_quorum/quorum/folder"),
+    (
+        "tempfile",
+        "adapters/coverage/session adapters/build/junit real_quorum/play/site real_quorum/quorum/folder campaign/store/files",
+    ),
+    ("walkdir", "os/walk adapters/build/junit/last_build embedded/checkout build"),
+    // Users' files, the names that they misspell, and the lines that they read.
+    ("encoding_rs", "text/encoding"),
+    ("strsim", "scenario/error node/settings/keys sim/adapter_protocol/spelling"),
+    ("textwrap", "text/plain trace/timeline scenario/describe"),
+    ("pulldown_cmark", "cli/shared/help/page"),
+    // Only the calendar: without its feature `std`, it has no clock and no time zones.
+    ("jiff", "history/format/times server/console"),
+    // The requests for metrics.
+    ("httparse", "server/metrics"),
     ("clap", "cli"),
     // Completions and manual pages, from what clap knows.
     ("clap_complete", "cli"),

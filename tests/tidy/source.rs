@@ -117,17 +117,14 @@ pub fn sources(folder: &str) -> Vec<Source> {
 pub fn files(folder: &str, extension: &str) -> Vec<(String, String)> {
     let root = Path::new(env!("CARGO_MANIFEST_DIR"));
     let mut found = Vec::new();
-    let mut folders = vec![root.join(folder)];
-    while let Some(folder) = folders.pop() {
-        for entry in folder.read_dir().unwrap_or_else(|error| panic!("{}: {error}", folder.display())) {
-            let path = entry.expect("an entry").path();
-            if path.is_dir() && !path.is_symlink() {
-                folders.push(path);
-            } else if path.extension().map_or("", |own| own.to_str().expect("a name in UTF-8")) == extension {
-                let text = std::fs::read_to_string(&path).unwrap_or_else(|error| panic!("{}: {error}", path.display()));
-                let path = path.strip_prefix(root).expect("invariant: below the root").to_str().expect("UTF-8");
-                found.push((path.replace('\\', "/"), text));
-            }
+    for entry in walkdir::WalkDir::new(root.join(folder)) {
+        let entry = entry.expect("an entry");
+        let path = entry.path();
+        let is_meant = path.extension().map_or("", |own| own.to_str().expect("a name in UTF-8")) == extension;
+        if is_meant && !entry.file_type().is_dir() {
+            let text = std::fs::read_to_string(path).unwrap_or_else(|error| panic!("{}: {error}", path.display()));
+            let path = path.strip_prefix(root).expect("invariant: below the root").to_str().expect("UTF-8");
+            found.push((path.replace('\\', "/"), text));
         }
     }
     found.sort();

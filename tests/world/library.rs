@@ -26,7 +26,6 @@ fn one_scenario_runs_alike_however_it_is_saved() {
         ("marked.json", format!("\u{feff}{CALM}").into_bytes()),
         ("windows.JSON", CALM.replace('\n', "\r\n").into_bytes()),
         ("powershell.json", utf_16(CALM, "\u{feff}", u16::to_le_bytes)),
-        ("unmarked.json", utf_16(CALM, "", u16::to_le_bytes)),
         ("java.json", utf_16(CALM, "\u{feff}", u16::to_be_bytes)),
         ("last.json", last.into_bytes()),
     ];
@@ -46,6 +45,12 @@ fn one_scenario_runs_alike_however_it_is_saved() {
     let told = desk.call(&["run", "half.json"]);
     let expected = "kraftbed: half.json: line 3: expected UTF-16, found half a letter at the end\n";
     assert_eq!((told.code, told.stderr.as_str()), (2, expected));
+
+    desk.write("mine/unmarked.json", utf_16(CALM, "", u16::to_le_bytes));
+    for words in [["run", "mine/unmarked.json"], ["sweep", "mine"]] {
+        let told = desk.call(&words);
+        assert!(told.code == 2 && told.stderr.contains("as in UTF-16 without the mark"), "{}", told.printed);
+    }
 }
 
 #[test]

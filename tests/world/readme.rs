@@ -184,15 +184,10 @@ fn read(page: impl AsRef<Path>) -> String {
 pub fn pages() -> Vec<PathBuf> {
     let of_results = ["sim-results/README.md", "sim-results/REFERENCE.md", "sim-results/KEYS.md"];
     let starts = ["README.md", "scenarios", "src", "tests"].into_iter().chain(of_results);
-    let (mut open, mut pages) = (Vec::from_iter(starts.map(|name| Path::new(ROOT).join(name))), Vec::new());
-    while let Some(path) = open.pop() {
-        if path.extension().is_some_and(|extension| extension == "md") {
-            pages.push(path);
-        } else if path.is_dir() && !path.ends_with("target") && !path.ends_with("node_modules") {
-            open.extend(std::fs::read_dir(path).expect("a folder").map(|entry| entry.expect("an entry").path()));
-        }
-    }
-    pages
+    let is_own = |entry: &walkdir::DirEntry| entry.file_name() != "target" && entry.file_name() != "node_modules";
+    let below = |name| walkdir::WalkDir::new(Path::new(ROOT).join(name)).into_iter().filter_entry(is_own);
+    let paths = starts.flat_map(below).map(|entry| entry.expect("an entry").into_path());
+    paths.filter(|path| path.extension().is_some_and(|extension| extension == "md")).collect()
 }
 
 /// A page without its blocks of code.

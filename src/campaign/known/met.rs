@@ -24,6 +24,7 @@ pub struct MetFinding {
     pub recognised: Recognised,
 }
 
+/// The evidence that a run has met a finding.
 #[derive(Clone, Copy, Debug)]
 pub enum Recognised {
     /// A run has ended in one of its listed violations.

@@ -112,11 +112,14 @@ pub(super) fn put_sparse(path: &Path, bytes: &[u8]) -> Result<(), WriteError> {
 
 /// Writes a file atomically: a reader sees all of the old text or all of the new one.
 pub fn put_at_once(path: &Path, bytes: &[u8]) -> Result<(), WriteError> {
-    // Another process may write the same file.
-    let unfinished = path.with_extension(format!("unfinished-{}", std::process::id()));
-    // If the disk is full, the unfinished file must not keep its space.
-    put(&unfinished, bytes).inspect_err(|_| drop(std::fs::remove_file(&unfinished)))?;
-    std::fs::rename(&unfinished, path).map_err(|error| WriteError::new(path, error))
+    let fail = |error| WriteError::new(path, error);
+    let folder = path.parent().unwrap_or(path);
+    std::fs::create_dir_all(folder).map_err(fail)?;
+    // A plain temporary file could be read only by its owner.
+    let created = tempfile::Builder::new().prefix(".unfinished-").make_in(folder, |name| File::create_new(name));
+    let mut unfinished = created.map_err(fail)?;
+    unfinished.as_file_mut().write_all(bytes).map_err(fail)?;
+    unfinished.persist(path).map(drop).map_err(|unmoved| fail(unmoved.error))
 }
 
 /// Whether a file is none of these, by whatever names and links.

@@ -471,14 +471,12 @@ mod tests {
 
     #[test]
     fn the_folder_of_a_failed_round_stays() {
-        let root = std::env::temp_dir().join(format!("kraftbed-torture-{}", std::process::id()));
-        // A run that failed here may have left the folder, and in a container process ids repeat.
-        let _ = fs::remove_dir_all(&root);
+        let folder = tempfile::TempDir::new().expect("a folder");
+        let root = folder.path().join("torture");
         assert_eq!(own_folder(&root, 7), root.join("7"));
         fs::create_dir_all(root.join("7").join("node-1")).expect("the folder can be made");
         assert_eq!(own_folder(&root, 7), root.join("7"), "that run was killed");
         fs::write(root.join("7").join(RESULT), "{}").expect("the folder can be written");
         assert_eq!(own_folder(&root, 7), root.join("7-2"));
-        fs::remove_dir_all(&root).expect("the folder can be removed");
     }
 }

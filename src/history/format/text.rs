@@ -15,7 +15,7 @@ pub fn decode<'b>(bytes: &'b [u8], allowance: &Allowance<'_>) -> Result<Cow<'b, 
     }
     let text = encoding::decode(bytes).map_err(|garbled| {
         let before = garbled.before.as_bytes();
-        Bad::expected(before.len(), "UTF-16", garbled.found).located(before)
+        Bad::expected(before.len(), garbled.expected, garbled.found.to_owned()).located(before)
     })?;
     match text.contains(&b'\r') && !text.contains(&b'\n') {
         true => Ok(text.iter().map(|&byte| if byte == b'\r' { b'\n' } else { byte }).collect::<Vec<u8>>().into()),
@@ -46,6 +46,6 @@ mod tests {
             Err("2:1: expected UTF-16, found half a letter at the end".to_owned())
         );
         let lone = decoded(b"\xff\xfea\0\x00\xd8b\0");
-        assert_eq!(lone, Err("1:2: expected UTF-16, found a lone surrogate, d800".to_owned()));
+        assert_eq!(lone, Err("1:2: expected UTF-16, found a lone surrogate".to_owned()));
     }
 }

@@ -4,6 +4,9 @@
 //! lines. Clients read the clock before they write the line, so lines may be slightly out of order. A history that was joined
 //! from the logs of its clients is completely out of order, and the two orders give two verdicts: the caller chooses one.
 
+use jiff::fmt::temporal::Pieces;
+use jiff::tz::Offset;
+
 use crate::history::format::edn::Cursor;
 use crate::history::format::logs::LogEvent;
 use crate::history::format::number::{integer, natural, spelled};
@@ -101,33 +104,13 @@ fn unify(recording: &mut Recording) {
 /// Nanoseconds since 1970 of `2024-05-01T10:00:00.25Z`, with a space for the `T` and with an offset for the `Z` as well.
 fn date(text: &str) -> Option<u64> {
     let (day, rest) = text.split_once(['T', 't', ' '])?;
-    let mut day = day.splitn(3, '-').map(|part| part.parse::<i64>().ok());
-    let (year, month, day) = (day.next()??, day.next()??, day.next()??);
-    let zone = rest.find(['Z', 'z', '+', '-']).unwrap_or(rest.len());
-    let (clock, zone) = rest.split_at(zone);
-    let (clock, fraction) = clock.trim().split_once(['.', ',']).unwrap_or((clock.trim(), ""));
-    let mut clock = clock.splitn(3, ':').map(|part| part.parse::<i64>().ok());
-    let (hour, minute, second) = (clock.next()??, clock.next()??, clock.next().unwrap_or(Some(0))?);
-    let offset = match zone.strip_prefix(['+', '-']) {
-        None => 0,
-        Some(offset) => {
-            let digits: String = offset.chars().filter(char::is_ascii_digit).collect();
-            let minutes =
-                digits.get(..2)?.parse::<i64>().ok()? * 60 + digits.get(2..4).map_or(Some(0), |m| m.parse().ok())?;
-            if zone.starts_with('-') { -minutes } else { minutes }
-        }
-    };
-    let is_date = (1970..2500).contains(&year) && (1..=12).contains(&month) && (1..=31).contains(&day);
-    let is_clock = (0..24).contains(&hour) && (0..60).contains(&minute) && (0..=60).contains(&second);
-    if !is_date || !is_clock || !fraction.bytes().all(|digit| digit.is_ascii_digit()) {
-        return None;
-    }
-    let nanoseconds: i64 = format!("{fraction:0<9}")[..9].parse().ok()?;
-    // Days from March on, so that a leap day is the last of its year. (Howard Hinnant, "chrono-Compatible Low-Level Date Algorithms".)
-    let (year, month) = if month > 2 { (year, month - 3) } else { (year - 1, month + 9) };
-    let days = year * 365 + year / 4 - year / 100 + year / 400 + (month * 153 + 2) / 5 + day - 1 - 719_468;
-    let seconds = days * 86_400 + hour * 3_600 + (minute - offset) * 60 + second;
-    u64::try_from(i128::from(seconds) * 1_000_000_000 + i128::from(nanoseconds)).ok()
+    // Ruby and Go write a space before the offset, and Go adds the zone's name.
+    let clock = String::from_iter(rest.split_whitespace().take(2));
+    let text = format!("{day}T{clock}");
+    let pieces = Pieces::parse(&text).ok()?;
+    let offset = pieces.to_numeric_offset().unwrap_or(Offset::UTC);
+    let moment = offset.to_timestamp(pieces.date().to_datetime(pieces.time()?)).ok()?;
+    u64::try_from(moment.as_nanosecond()).ok()
 }
 
 /// Brings events into the order that is meant, and leaves times where they are nanoseconds.
@@ -264,6 +247,8 @@ mod tests {
             "2024-05-01 10:00:00.250000",
             "2024-05-01T12:00:00.25+02:00",
             "2024-05-01T05:30:00,25-0430",
+            "2024-05-01 12:00:00.25 +0200 CEST",
+            "2024-05-01T12:00:00.25+02:00[Europe/Berlin]",
         ];
         alike.iter().for_each(|text| assert_eq!(date(text), moment, "{text}"));
         assert_eq!(date("1970-01-01T00:00:00Z"), Some(0));

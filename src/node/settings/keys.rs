@@ -1,5 +1,7 @@
 //! The known keys of properties files, and the warnings about all others.
 
+use strsim::levenshtein;
+
 use crate::node::settings::{Settings, SettingsError};
 
 /// Whether a node uses the value of this key.
@@ -19,7 +21,7 @@ impl Settings<'_> {
         for meant in unset.copied().flatten() {
             let is_near = |key: &str| {
                 let key = key.to_ascii_lowercase();
-                key.len().abs_diff(meant.len()) <= TYPOS_MAX && distance(meant, &key) <= TYPOS_MAX
+                key.len().abs_diff(meant.len()) <= TYPOS_MAX && levenshtein(meant, &key) <= TYPOS_MAX
             };
             if let Some(found) = self.properties.iter().find(|found| !has_effect(&found.key) && is_near(&found.key)) {
                 let reason = format!("expected the key {meant}, found {}", found.key);
@@ -40,8 +42,9 @@ impl Settings<'_> {
             let distance_max = property.key.len() / 3;
             // The lengths alone exclude most keys. Without this, a file with a very long line would take minutes.
             let is_near = |known: &&&str| known.len().abs_diff(property.key.len()) <= distance_max;
-            let nearest = KEYS.iter().chain(IGNORED).filter(is_near).min_by_key(|known| distance(known, &property.key));
-            let nearest = nearest.filter(|known| distance(known, &property.key) <= distance_max);
+            let nearest =
+                KEYS.iter().chain(IGNORED).filter(is_near).min_by_key(|known| levenshtein(known, &property.key));
+            let nearest = nearest.filter(|known| levenshtein(known, &property.key) <= distance_max);
             let hint = nearest.map_or(String::new(), |known| format!("; the nearest known key is {known}"));
             format!("{}: {} is no known key{hint}", property.origin, property.key)
         });
@@ -53,21 +56,6 @@ impl Settings<'_> {
         let ignored = self.properties.iter().filter(|property| IGNORED.contains(&&property.key[..]));
         ignored.map(|property| format!("{}: {} has no effect", property.origin, property.key)).collect()
     }
-}
-
-/// The Levenshtein distance: how many characters must be inserted, removed or changed to turn one text into the other.
-fn distance(left: &str, right: &str) -> usize {
-    let mut row: Vec<usize> = (0..=right.len()).collect();
-    for (index, from) in left.bytes().enumerate() {
-        let mut diagonal = row[0];
-        row[0] = index + 1;
-        for (column, to) in right.bytes().enumerate() {
-            let changed = diagonal + usize::from(from != to);
-            diagonal = row[column + 1];
-            row[column + 1] = changed.min(row[column] + 1).min(diagonal + 1);
-        }
-    }
-    row[right.len()]
 }
 
 /// The settings whose default puts a node into another quorum or directory, each with all its names.

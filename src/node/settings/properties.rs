@@ -5,8 +5,8 @@
 //! escaped character stands for itself. If a key is set twice, the last value counts, and there is a warning. This
 //! module opens no file.
 //!
-//! Some editors write encodings that Java cannot read. This parser skips a byte-order mark, and recognises UTF-16 with
-//! or without one.
+//! Some editors write encodings that Java cannot read. This parser skips a byte-order mark, and reads UTF-16 that has
+//! one.
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -50,22 +50,21 @@ impl fmt::Display for Origin {
     }
 }
 
-/// An escape `\u` without four hexadecimal digits, which is the only possible error in a file.
+/// An escape `\u` without four hexadecimal digits, or garbled UTF-16.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct MalformedEscape {
+pub struct MalformedLine {
     /// The line number.
     pub line: usize,
-    /// The text after the `\u`, up to four characters.
-    pub found: String,
+    why: String,
 }
 
-impl fmt::Display for MalformedEscape {
+impl fmt::Display for MalformedLine {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "line {}: \\u: expected four hexadecimal digits, found {:?}", self.line, self.found)
+        write!(f, "line {}: {}", self.line, self.why)
     }
 }
 
-impl std::error::Error for MalformedEscape {}
+impl std::error::Error for MalformedLine {}
 
 /// The properties of a file, in the order in which they were first set.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -78,9 +77,9 @@ pub struct Properties {
 
 impl Properties {
     /// Parses the bytes of a file.
-    pub fn parse(bytes: &[u8]) -> Result<Properties, MalformedEscape> {
+    pub fn parse(bytes: &[u8]) -> Result<Properties, MalformedLine> {
         let mut properties = Properties::default();
-        for (line, text) in logical_lines(&latin_1(bytes)) {
+        for (line, text) in logical_lines(&latin_1(bytes)?) {
             let (key, rest) = split_key(&text);
             let (key, value) = (unescape(key, line)?, unescape(rest, line)?);
             properties.set(key, value, Origin::Line(line));
@@ -130,9 +129,9 @@ impl Properties {
     }
 }
 
-/// The bytes of a file without the lines of one key. Further lines can be appended to the result.
+/// The bytes of a well-formed file without the lines of one key. Further lines can be appended to the result.
 pub(crate) fn without_key(bytes: &[u8], key: &str) -> Vec<u8> {
-    let bytes = latin_1(bytes);
+    let bytes = latin_1(bytes).expect("invariant: the file has been parsed");
     let has_key = |(number, text): &(usize, Vec<u8>)| unescape(split_key(text).0, *number).is_ok_and(|it| it == key);
     let logical = logical_lines(&bytes);
     let mut starts = logical.iter().peekable();
@@ -161,15 +160,18 @@ fn continues(line: &[u8]) -> bool {
 }
 
 /// The bytes as Java expects them: without a byte-order mark, and UTF-16 converted to ISO-8859-1 with escapes.
-fn latin_1(bytes: &[u8]) -> Cow<'_, [u8]> {
-    let Some(units) = encoding::units(bytes) else {
-        return Cow::Borrowed(bytes.strip_prefix("\u{feff}".as_bytes()).unwrap_or(bytes));
-    };
-    let bytes = units.flat_map(|unit| match u8::try_from(unit) {
+pub(crate) fn latin_1(bytes: &[u8]) -> Result<Cow<'_, [u8]>, MalformedLine> {
+    let text =
+        encoding::decode(bytes).map_err(|garbled| MalformedLine { line: garbled.line(), why: garbled.to_string() })?;
+    if !encoding::is_utf_16(bytes) {
+        return Ok(text);
+    }
+    let text = String::from_utf8_lossy(&text);
+    let bytes = text.encode_utf16().flat_map(|unit| match u8::try_from(unit) {
         Ok(byte) => vec![byte],
         Err(_) => format!("\\u{unit:04x}").into_bytes(),
     });
-    Cow::Owned(bytes.collect())
+    Ok(Cow::Owned(bytes.collect()))
 }
 
 /// The lines joined at their backslashes, without comments, blank lines and leading blanks; each with its line number.
@@ -221,7 +223,7 @@ fn split_key(line: &[u8]) -> (&[u8], &[u8]) {
     (&line[..end], &line[rest..])
 }
 
-fn unescape(text: &[u8], line: usize) -> Result<String, MalformedEscape> {
+fn unescape(text: &[u8], line: usize) -> Result<String, MalformedLine> {
     let mut units: Vec<u16> = Vec::with_capacity(text.len());
     let mut bytes = text.iter().copied();
     while let Some(byte) = bytes.next() {
@@ -240,8 +242,9 @@ fn unescape(text: &[u8], line: usize) -> Result<String, MalformedEscape> {
                     .iter()
                     .try_fold(0, |value, &digit| Some(value << 4 | char::from(digit).to_digit(16)? as u16));
                 let value = value.filter(|_| digits.len() == 4);
-                let found = || digits.iter().map(|&byte| char::from(byte)).collect();
-                units.push(value.ok_or_else(|| MalformedEscape { line, found: found() })?);
+                let found = || String::from_iter(digits.iter().map(|&byte| char::from(byte)));
+                let why = || format!("\\u: expected four hexadecimal digits, found {:?}", found());
+                units.push(value.ok_or_else(|| MalformedLine { line, why: why() })?);
             }
             Some(other) => units.push(u16::from(other)),
             None => {}
@@ -301,20 +304,23 @@ mod tests {
 
     /// A file has the same meaning in every encoding in which an editor may save it.
     #[test]
-    fn encodings_that_are_marked_or_evident_are_read() {
+    fn encodings_that_are_marked_are_read() {
         let text = "# Größe\r\nnode.id=1\r\nlog.dirs=/data/€\r\n";
         let units: Vec<u16> = text.encode_utf16().collect();
         let little: Vec<u8> = units.iter().flat_map(|unit| unit.to_le_bytes()).collect();
         let big: Vec<u8> = units.iter().flat_map(|unit| unit.to_be_bytes()).collect();
         let marked = [[&[0xff, 0xfe], &little[..]].concat(), [&[0xfe, 0xff], &big[..]].concat()];
-        for bytes in marked.into_iter().chain([little, big]) {
+        for bytes in marked {
             let read = pairs(&bytes);
             assert_eq!(read[0], ("node.id".into(), "1".into(), Origin::Line(2)));
             assert_eq!(read[1].1, "/data/€");
         }
         assert_eq!(one(b"\xef\xbb\xbfnode.id=1"), ("node.id".into(), "1".into()));
         assert_eq!(pairs(b"\xff\xfe"), []);
-        assert_eq!(pairs(b"\0"), []);
+        for unmarked in [little, big] {
+            let error = Properties::parse(&unmarked).expect_err("no mark").to_string();
+            assert!(error.starts_with("line 1: ") && error.ends_with("UTF-16 without the mark"), "{error}");
+        }
     }
 
     #[test]

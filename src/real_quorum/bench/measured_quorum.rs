@@ -2,7 +2,6 @@
 
 #![expect(clippy::disallowed_types, clippy::disallowed_methods, reason = "processes are measured in real time")]
 
-use std::fs;
 use std::io::{Read, Write};
 use std::net::TcpStream;
 use std::time::{Duration, Instant};
@@ -11,6 +10,7 @@ use crate::campaign::store::history::write_history;
 use crate::client::producer::Settings;
 use crate::history::{Model, Operation};
 use crate::history_files::check::{self, Verdict};
+use crate::os::usage;
 use crate::prng::Prng;
 use crate::real_quorum::bench::{BenchError, Checked, Load, Options, Row};
 use crate::real_quorum::members::{ExitedNode, Members, Plan, QuorumKind, system};
@@ -209,13 +209,9 @@ fn checked(history: &[Operation], options: &Options) -> Result<Checked, BenchErr
     Ok(Checked { operations: history.len() as u64, seconds, verdict })
 }
 
-/// CPU time that a process has used, user and system. (proc(5): `/proc/PID/stat`, fields 14 and 15, in ticks of 10 ms.)
+/// The CPU time that a process has used, user and system.
 pub fn cpu_seconds(process: u32) -> f64 {
-    let stat = fs::read_to_string(format!("/proc/{process}/stat")).unwrap_or_default();
-    // The second field is the program's name in parentheses, and may hold anything.
-    let rest = stat.rsplit_once(')').map_or("", |(_, rest)| rest);
-    let ticks = rest.split_whitespace().skip(11).take(2).filter_map(|field| field.parse::<u64>().ok());
-    ticks.sum::<u64>() as f64 / 100.0
+    usage::cpu_time_of(process).as_secs_f64()
 }
 
 fn syncs_of(host: &str, port: u16) -> Option<u64> {

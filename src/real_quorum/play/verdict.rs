@@ -18,6 +18,7 @@ use crate::interpreter::HostId;
 use crate::interpreter::cluster::{ClusterState, Process};
 use crate::interpreter::demands::{outage_over, outage_unjudged};
 use crate::log::FileName;
+use crate::os::walk::{self, Links};
 use crate::outcome::{Outcome, Verdict};
 use crate::real_quorum::logs;
 use crate::real_quorum::members::SystemError;
@@ -28,7 +29,6 @@ use crate::real_quorum::play::stalls::Stall;
 use crate::real_quorum::status::Status;
 use crate::record::Batches;
 use crate::scenario::drawn::Plan;
-use crate::sort::Sort;
 use crate::text::plain::rounded;
 use crate::time::Instant;
 use crate::trace::run_timeline::add_outages;
@@ -182,7 +182,7 @@ impl Player<'_> {
         ];
         // A wiped node may not have started again.
         if plan.log_directory(node).exists() {
-            read_folder(&plan.log_directory(node), "", &mut files)?;
+            read_folder(&plan.log_directory(node), &mut files)?;
         }
         Ok(files)
     }
@@ -245,17 +245,11 @@ fn result(plan: &Plan, journal: &mut Journal, at: Instant) -> RealRun {
     RealRun { outcome, history: Vec::new(), files: Vec::new(), states, timeline: timeline.entries, missed_steps }
 }
 
-/// Adds all files below a folder, whose own path in the result is `prefix`.
-fn read_folder(folder: &Path, prefix: &str, files: &mut Vec<(String, Vec<u8>)>) -> io::Result<()> {
-    let mut entries = fs::read_dir(folder)?.collect::<io::Result<Vec<_>>>()?;
-    entries.sort_stable_by_key(fs::DirEntry::file_name);
-    for entry in entries {
-        let name = format!("{prefix}{}", entry.file_name().to_string_lossy());
-        if entry.file_type()?.is_dir() {
-            read_folder(&entry.path(), &format!("{name}/"), files)?;
-            continue;
-        }
-        let bytes = fs::read(entry.path())?;
+/// Adds all files below a folder, with their paths in it.
+fn read_folder(folder: &Path, files: &mut Vec<(String, Vec<u8>)>) -> io::Result<()> {
+    for file in walk::files_below(folder, Links::Kept, &|_| true).map_err(|unread| unread.error)? {
+        let name = file.strip_prefix(folder).expect("invariant: it is below the folder").to_string_lossy().into_owned();
+        let bytes = fs::read(&file)?;
         let is_segment = matches!(FileName::parse(&name), Some(FileName::Segment(_)));
         files.push((name, if is_segment { without_reserved_space(bytes.into()) } else { bytes }));
     }

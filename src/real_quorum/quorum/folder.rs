@@ -24,6 +24,7 @@ use rustix::process::geteuid;
 use tempfile::NamedTempFile;
 
 use crate::node::Properties;
+use crate::node::settings::properties::latin_1;
 use crate::real_quorum::members::{HEADER, Plan, property_line, system};
 use crate::real_quorum::quorum::QuorumError;
 use crate::real_quorum::quorum::node_file::NodeFile;
@@ -176,6 +177,7 @@ impl Drop for Folder {
 
 /// The number of nodes and the folder's path, from the properties of node 1. The generated lines precede the overrides.
 fn as_generated(bytes: &[u8]) -> (u16, Option<PathBuf>) {
+    let bytes = latin_1(bytes).unwrap_or_default();
     let lines = bytes.split(|&byte| byte == b'\n').filter_map(|line| Properties::parse(line).ok());
     let properties = Vec::from_iter(lines.filter_map(|line| line.iter().next().cloned()));
     let first = |keys: [&str; 2]| properties.iter().find(|property| keys.contains(&&*property.key));

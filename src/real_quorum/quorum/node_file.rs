@@ -20,7 +20,7 @@ pub(super) struct NodeFile {
 }
 
 impl NodeFile {
-    /// Fails only on a malformed escape. [`NodeFile::settings`] checks the values.
+    /// Fails only on a malformed escape or encoding. [`NodeFile::settings`] checks the values.
     pub fn parse(node: u16, path: PathBuf, bytes: Vec<u8>) -> Result<NodeFile, QuorumError> {
         match Properties::parse(&bytes) {
             Ok(properties) => Ok(NodeFile { node, path, bytes, properties }),

@@ -100,7 +100,7 @@ const PAUSE: Duration = Duration::from_millis(100);
 #[cfg(test)]
 #[expect(clippy::disallowed_methods, reason = "a real directory is looked at")]
 mod tests {
-    use std::{env, fs, process, thread};
+    use std::{fs, thread};
 
     use mio::{Poll, Token};
 
@@ -117,9 +117,9 @@ mod tests {
     }
 
     /// Runs a test beside the thread. Returns the file of the recovery point after the thread has ended.
-    fn beside_thread(name: &str, test: impl FnOnce(&Background, &mut DataDirectory)) -> String {
-        let root = env::temp_dir().join(format!("kraftbed-{name}-{}", process::id()));
-        let (mut directory, background) = (DataDirectory::open(&root).unwrap(), Background::default());
+    fn beside_thread(test: impl FnOnce(&Background, &mut DataDirectory)) -> String {
+        let root = tempfile::tempdir().unwrap();
+        let (mut directory, background) = (DataDirectory::open(root.path()).unwrap(), Background::default());
         let (poll, twin) = (Poll::new().unwrap(), directory.twin());
         let waker = Waker::new(poll.registry(), Token(0)).unwrap();
         thread::scope(|scope| {
@@ -127,14 +127,12 @@ mod tests {
             test(&background, &mut directory);
             background.close();
         });
-        let point = fs::read_to_string(root.join(FileName::RecoveryPoint.to_string())).unwrap_or_default();
-        fs::remove_dir_all(root).unwrap();
-        point
+        fs::read_to_string(root.path().join(FileName::RecoveryPoint.to_string())).unwrap_or_default()
     }
 
     #[test]
     fn no_raise_overtakes_a_lowering() {
-        let last = beside_thread("lowering", |background, directory| {
+        let last = beside_thread(|background, directory| {
             background.push(write("20"));
             background.await_turn(&write("10")[0]).unwrap();
             // The thread pauses after a raise, so this one still waits when the lowering comes.
@@ -148,7 +146,7 @@ mod tests {
 
     #[test]
     fn nothing_follows_a_failed_operation() {
-        let last = beside_thread("failed-raise", |background, _| {
+        let last = beside_thread(|background, _| {
             background.push([&write("20")[1..2], &write("20")].concat());
             assert_eq!(background.await_turn(&write("10")[0]).unwrap_err().operation, "rename");
         });

@@ -195,12 +195,11 @@ fn serve_jobs(jobs: &Receiver<Job>, background: &Background, reports: &Sender<Re
 #[expect(clippy::disallowed_methods, reason = "a real directory is looked at")]
 mod tests {
     use std::fs;
-    use std::path::PathBuf;
-    use std::sync::atomic::{AtomicU32, Ordering};
     use std::time::Duration;
 
     use bytes::Bytes;
     use mio::{Events, Poll, Token};
+    use tempfile::TempDir;
 
     use super::*;
     use crate::ids::{DirectoryId, Offset, ReplicaId};
@@ -209,25 +208,6 @@ mod tests {
     use crate::log::{CLUSTER_METADATA_ID, Demand, FileName, Layout, MetaProperties, Recovery};
     use crate::prng::Prng;
     use crate::server::data::files::read_range;
-
-    /// A directory of its own for each test, removed at the end.
-    struct Scratch(PathBuf);
-
-    impl Scratch {
-        fn new() -> Scratch {
-            static NEXT: AtomicU32 = AtomicU32::new(0);
-            let name = format!("kraftbed-{}-{}", std::process::id(), NEXT.fetch_add(1, Ordering::Relaxed));
-            let path = std::env::temp_dir().join(name);
-            let _ = fs::remove_dir_all(&path);
-            Scratch(path)
-        }
-    }
-
-    impl Drop for Scratch {
-        fn drop(&mut self) {
-            let _ = fs::remove_dir_all(&self.0);
-        }
-    }
 
     const SEGMENT: FileName = FileName::Segment(Offset::ZERO);
 
@@ -240,19 +220,19 @@ mod tests {
         QueuedOp { op: FileOp::Sync { file: SEGMENT }, completes: Some(DiskSeq(completes)) }
     }
 
-    fn disk(scratch: &Scratch) -> (Disk, Poll) {
+    fn disk(scratch: &TempDir) -> (Disk, Poll) {
         let poll = Poll::new().unwrap();
         let waker = Arc::new(Waker::new(poll.registry(), Token(0)).unwrap());
-        (Disk::start(DataDirectory::open(&scratch.0).unwrap(), waker).unwrap(), poll)
+        (Disk::start(DataDirectory::open(scratch.path()).unwrap(), waker).unwrap(), poll)
     }
 
-    fn content(scratch: &Scratch) -> Option<Bytes> {
-        read_range(&scratch.0, FileRange { file: SEGMENT, at: 0, length: 1 << 40 }).unwrap()
+    fn content(scratch: &TempDir) -> Option<Bytes> {
+        read_range(scratch.path(), FileRange { file: SEGMENT, at: 0, length: 1 << 40 }).unwrap()
     }
 
     #[test]
     fn a_lone_operation_is_durable_when_work_returns() {
-        let scratch = Scratch::new();
+        let scratch = TempDir::new().unwrap();
         let (mut disk, _poll) = disk(&scratch);
         assert_eq!(content(&scratch), None);
         let mut done = Vec::new();
@@ -266,7 +246,7 @@ mod tests {
 
     #[test]
     fn two_operations_go_to_the_disk_thread_and_come_back_in_order() {
-        let scratch = Scratch::new();
+        let scratch = TempDir::new().unwrap();
         let (mut disk, mut poll) = disk(&scratch);
         for operation in [write(0, &[b"one"]), sync(1), write(3, &[b"two"]), sync(2)] {
             disk.push(operation);
@@ -294,7 +274,7 @@ mod tests {
 
     #[test]
     fn a_lone_operation_can_be_handed_over() {
-        let scratch = Scratch::new();
+        let scratch = TempDir::new().unwrap();
         let (mut disk, mut poll) = disk(&scratch);
         let mut done = Vec::new();
         disk.hand_over();
@@ -308,7 +288,7 @@ mod tests {
 
     #[test]
     fn nothing_is_done_after_the_first_failure() {
-        let scratch = Scratch::new();
+        let scratch = TempDir::new().unwrap();
         let (mut disk, _poll) = disk(&scratch);
         let missing = FileOp::Rename { from: FileName::QuorumState, to: FileName::Recovering };
         disk.push(QueuedOp { op: missing, completes: Some(DiskSeq(1)) });
@@ -326,8 +306,8 @@ mod tests {
     /// The directory writes zeros into reserved space on its own.
     #[test]
     fn a_file_has_the_bytes_of_its_operations_and_no_others() {
-        let scratch = Scratch::new();
-        let (mut directory, mut prng) = (DataDirectory::open(&scratch.0).unwrap(), Prng::new(1, 0));
+        let scratch = TempDir::new().unwrap();
+        let (mut directory, mut prng) = (DataDirectory::open(scratch.path()).unwrap(), Prng::new(1, 0));
         let mut expected: Vec<u8> = Vec::new();
         for step in 1..=200 {
             let at = prng.below(expected.len() as u64 + 1);
@@ -349,26 +329,26 @@ mod tests {
             if prng.chance(1, 2) {
                 directory.perform(&FileOp::Sync { file: SEGMENT }).unwrap();
             }
-            assert!(fs::read(scratch.0.join(SEGMENT.to_string())).unwrap() == expected, "after operation {step}");
+            assert!(fs::read(scratch.path().join(SEGMENT.to_string())).unwrap() == expected, "after operation {step}");
         }
     }
 
     /// Recovery cuts a segment to its listed length.
     #[test]
     fn a_linked_segment_has_the_length_of_its_file() {
-        let scratch = Scratch::new();
-        let directory = DataDirectory::open(&scratch.0).unwrap();
-        let elsewhere = scratch.0.join("elsewhere");
+        let scratch = TempDir::new().unwrap();
+        let directory = DataDirectory::open(scratch.path()).unwrap();
+        let elsewhere = scratch.path().join("elsewhere");
         fs::write(&elsewhere, [7; 1000]).unwrap();
-        std::os::unix::fs::symlink(&elsewhere, scratch.0.join(SEGMENT.to_string())).unwrap();
+        std::os::unix::fs::symlink(&elsewhere, scratch.path().join(SEGMENT.to_string())).unwrap();
         assert_eq!(directory.list().unwrap(), [(SEGMENT, 1000)]);
     }
 
     #[test]
     fn a_formatted_directory_is_recovered_and_locked() {
-        let scratch = Scratch::new();
-        let mut directory = DataDirectory::open(&scratch.0).unwrap();
-        let refused = DataDirectory::open(&scratch.0).unwrap_err();
+        let scratch = TempDir::new().unwrap();
+        let mut directory = DataDirectory::open(scratch.path()).unwrap();
+        let refused = DataDirectory::open(scratch.path()).unwrap_err();
         assert!(refused.to_string().contains("another process is using this log directory"), "{refused}");
         let meta = MetaProperties {
             cluster_id: "AAAAAAAAAAAAAAAAAAAAAA".into(),
@@ -378,7 +358,7 @@ mod tests {
         for operation in Layout::format(&meta, CLUSTER_METADATA_ID) {
             directory.perform(&operation).unwrap();
         }
-        fs::write(scratch.0.join("lost+found"), b"not ours").unwrap();
+        fs::write(scratch.path().join("lost+found"), b"not ours").unwrap();
         let names: Vec<FileName> = directory.list().unwrap().into_iter().map(|(name, _)| name).collect();
         assert!(names.contains(&FileName::MetaProperties) && names.contains(&FileName::PartitionMetadata), "{names:?}");
         let options = RecoveryOptions {
@@ -399,6 +379,6 @@ mod tests {
         };
         assert_eq!((recovered.meta, recovered.end), (meta, Offset::ZERO));
         drop(directory);
-        DataDirectory::open(&scratch.0).expect("the lock ends with its holder");
+        DataDirectory::open(scratch.path()).expect("the lock ends with its holder");
     }
 }

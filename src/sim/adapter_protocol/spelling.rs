@@ -3,7 +3,7 @@
 //! The protocol ignores an unknown feature or promise, and allows any kind of label. So a typing error would switch checks off in
 //! silence.
 
-use crate::scenario::error::edits;
+use strsim::osa_distance;
 
 /// The warning for a name that is not known, but nearly so. `what` is the sort of name, such as `promise`.
 pub(super) fn misspelt(what: &str, name: &str, known: &[&str]) -> Option<String> {
@@ -11,7 +11,7 @@ pub(super) fn misspelt(what: &str, name: &str, known: &[&str]) -> Option<String>
         return None;
     }
     let letters = |name: &str| name.to_lowercase().replace(['_', '-'], "");
-    let (distance, near) = known.iter().map(|it| (edits(&letters(name), &letters(it)), it)).min()?;
+    let (distance, near) = known.iter().map(|it| (osa_distance(&letters(name), &letters(it)), it)).min()?;
     (distance <= EDITS_MAX)
         .then(|| format!("the core's {what} {name:?} is unknown, so it is not checked; did you mean {near:?}?"))
 }

@@ -13,12 +13,13 @@ use std::path::{Path, PathBuf};
 
 use serde::{Deserialize, Serialize};
 
+use walkdir::{DirEntry, WalkDir};
+
 use crate::adapters::build::junit::build_tool::BuildTool;
 use crate::adapters::build::junit::description::Description;
 use crate::adapters::build::junit::scripts;
 use crate::adapters::build::kafka::layout::file_name;
 use crate::adapters::build::{cache, tool};
-use crate::sort::Sort;
 
 /// Describes at least the modules in these relative folders, and builds them if necessary.
 pub(super) fn describe(
@@ -63,7 +64,7 @@ struct Note {
 #[derive(Default)]
 struct Files {
     found: BTreeMap<PathBuf, Metadata>,
-    /// Device and inode of each visited folder, because links can form a circle.
+    /// Device and inode of each visited folder, because several links and inputs can lead to it.
     folders: BTreeSet<(u64, u64)>,
 }
 
@@ -84,13 +85,14 @@ impl Files {
     }
 
     fn add(&mut self, path: &Path, is_ignored: &dyn Fn(&Path) -> bool) {
-        let Ok(found) = fs::metadata(path) else { return };
-        if found.is_file() {
-            self.found.insert(path.to_owned(), found);
-        } else if self.folders.insert((found.dev(), found.ino())) {
-            let mut entries = Vec::from_iter(fs::read_dir(path).into_iter().flatten().flatten().map(|it| it.path()));
-            entries.sort_stable();
-            entries.iter().filter(|entry| !is_ignored(entry)).for_each(|entry| self.add(entry, is_ignored));
+        let mut is_new_folder = |found: Metadata| self.folders.insert((found.dev(), found.ino()));
+        let is_wanted = |entry: &DirEntry| {
+            (entry.depth() == 0 || !is_ignored(entry.path()))
+                && (entry.file_type().is_file() || fs::metadata(entry.path()).is_ok_and(&mut is_new_folder))
+        };
+        let entries = WalkDir::new(path).follow_links(true).sort_by_file_name().into_iter().filter_entry(is_wanted);
+        for file in entries.flatten().filter(|entry| entry.file_type().is_file()) {
+            self.found.extend(fs::metadata(file.path()).ok().map(|found| (file.into_path(), found)));
         }
     }
 

@@ -13,6 +13,7 @@ use std::path::{Path, PathBuf};
 
 use crate::adapters::build::tool;
 use crate::adapters::name;
+use crate::os::walk::{self, Links, WalkError};
 use crate::sort::Sort;
 use crate::text::plain;
 
@@ -68,16 +69,8 @@ pub(super) fn libraries(typed: &str) -> Result<Vec<Library>, String> {
 
 /// The files in a folder and below it, sorted, without hidden ones.
 pub(in crate::adapters) fn files_below(folder: &Path) -> Result<Vec<PathBuf>, String> {
-    let mut files = Vec::new();
-    for entry in fs::read_dir(folder).map_err(tool::at(folder))? {
-        match entry.map_err(tool::at(folder))?.path() {
-            path if file_name(&path).starts_with('.') => {}
-            path if path.is_dir() => files.extend(files_below(&path)?),
-            path => files.push(path),
-        }
-    }
-    files.sort_stable();
-    Ok(files)
+    walk::files_below(folder, Links::Followed, &|path| !file_name(path).starts_with('.'))
+        .map_err(|WalkError { path, error }| tool::at(&path)(error))
 }
 
 /// The error says what the checkout lacks.

@@ -171,8 +171,13 @@ fn pom(folder: &str) -> &'static str {
     found.expect("invariant: the adapter has a pom.xml").1
 }
 
+/// The XML inside each element `dependency`.
 fn dependencies_in(pom: &str) -> impl Iterator<Item = &str> {
-    pom.split("<dependency>").filter_map(|rest| Some(rest.split_once("</dependency>")?.0))
+    let document = roxmltree::Document::parse(pom);
+    let elements = document.iter().flat_map(|it| it.descendants()).filter(|node| node.has_tag_name("dependency"));
+    let inside =
+        |node: roxmltree::Node<'_, '_>| Some(node.first_child()?.range().start..node.last_child()?.range().end);
+    Vec::from_iter(elements.filter_map(inside)).into_iter().map(|range| &pom[range])
 }
 
 fn pom_of<'a>(dependencies: impl IntoIterator<Item = &'a str>) -> String {

@@ -1,6 +1,9 @@
 //! A page of the manual, prepared for a terminal: split into sections, and with commands in place of links to other pages.
 
+use pulldown_cmark::{Event, OffsetIter, Options, Parser, Tag};
+
 use crate::embedded::{self, TOPICS};
+use crate::sort::Sort;
 
 /// A page with its sections in their order. The first section has the page's title.
 pub(super) struct Page {
@@ -27,21 +30,12 @@ impl Page {
     }
 
     fn parse(topic: &'static str, path: &str, markdown: &str) -> Page {
-        let mut sections: Vec<Section> = Vec::new();
-        let mut is_code = false;
-        for line in markdown.lines().filter(|line| !line.starts_with("<!--")) {
-            is_code ^= line.trim_start().starts_with("```");
-            let line = if is_code { line.to_owned() } else { without_links(line, path) };
-            let heading = line.split_once(' ').filter(|(marks, _)| !is_code && is_heading_mark(marks));
-            if heading.is_some() || sections.is_empty() {
-                let (marks, heading) = heading.unwrap_or_default();
-                let (anchor, level) = (anchor_of(heading), marks.len());
-                sections.push(Section { heading: heading.to_owned(), anchor, level, text: String::new() });
-            }
-            let section = sections.last_mut().expect("invariant: the first line begins a section");
-            section.text += &line;
-            section.text.push('\n');
-        }
+        let text = for_terminal(markdown, path);
+        let is_heading = |(event, _): &(Event<'_>, _)| matches!(event, Event::Start(Tag::Heading { .. }));
+        let headings = events(&text).filter(is_heading).map(|(_, range)| range.start);
+        let mut bounds = Vec::from_iter([0].into_iter().chain(headings).chain([text.len()]));
+        bounds.dedup();
+        let sections = bounds.windows(2).map(|pair| Section::new(&text[pair[0]..pair[1]])).collect();
         Page { topic, sections }
     }
 
@@ -59,8 +53,17 @@ impl Page {
     }
 }
 
-fn is_heading_mark(word: &str) -> bool {
-    !word.is_empty() && word.bytes().all(|byte| byte == b'#')
+impl Section {
+    fn new(text: &str) -> Section {
+        let line = text.lines().next().filter(|line| line.starts_with('#'));
+        let (marks, heading) = line.and_then(|line| line.split_once(' ')).unwrap_or_default();
+        Section { heading: heading.to_owned(), anchor: anchor_of(heading), level: marks.len(), text: text.to_owned() }
+    }
+}
+
+/// The parts of a text, each with its place.
+fn events(markdown: &str) -> OffsetIter<'_> {
+    Parser::new_ext(markdown, Options::ENABLE_TABLES).into_offset_iter()
 }
 
 fn anchor_of(heading: &str) -> String {
@@ -68,21 +71,27 @@ fn anchor_of(heading: &str) -> String {
     heading.to_lowercase().replace(is_dropped, "").replace(' ', "-")
 }
 
-/// Replaces each link or picture, `[words](target)`, by its words and the place of its target.
-fn without_links(line: &str, page: &str) -> String {
-    let mut line = line.to_owned();
-    let mut from = 0;
-    while let Some(middle) = line[from..].find("](").map(|found| from + found) {
-        let start = line[..middle].rfind('[');
-        let end = line[middle..].find(')').map(|found| middle + found);
-        let (Some(start), Some(end)) = (start, end) else { break };
-        let (words, target) = (&line[start + 1..middle], &line[middle + 2..end]);
-        let replacement = format!("{words} ({})", place_of(target, page));
-        let start = if line[..start].ends_with('!') { start - 1 } else { start };
-        line.replace_range(start..=end, &replacement);
-        from = start + replacement.len();
+/// Removes the comments, and replaces each link or picture, `[words](target)`, by its words and the place of its target.
+fn for_terminal(markdown: &str, page: &str) -> String {
+    let mut edits = Vec::new();
+    for (event, range) in events(markdown) {
+        let source = &markdown[range.clone()];
+        match event {
+            Event::Html(_) if source.starts_with("<!--") => edits.push((range, String::new())),
+            Event::Start(Tag::Link { dest_url, .. } | Tag::Image { dest_url, .. }) => {
+                let (Some(opening), Some(closing)) = (source.find('['), source.rfind("](")) else { continue };
+                edits.push((range.start..range.start + opening + 1, String::new()));
+                edits.push((range.start + closing..range.end, format!(" ({})", place_of(&dest_url, page))));
+            }
+            _ => {}
+        }
     }
-    line
+    edits.sort_stable_by_key(|(range, _)| range.start);
+    let mut text = markdown.to_owned();
+    for (range, replacement) in edits.into_iter().rev() {
+        text.replace_range(range, &replacement);
+    }
+    text
 }
 
 /// The command that prints the target of a link on this page; for another target, its address or its path in the repository.
@@ -120,7 +129,7 @@ mod tests {
             ("[![a](../a.png)](KEYS.md)", "a (a.png in the repository) (kraftbed help scenario-keys)"),
             ("a](b", "a](b"),
         ] {
-            assert_eq!(without_links(line, "scenarios/README.md"), expected);
+            assert_eq!(for_terminal(line, "scenarios/README.md"), expected);
         }
     }
 
