@@ -194,7 +194,10 @@ fn every_shipped_finding_names_its_circumstances() {
 fn the_file_of_one_version_gives_its_findings_to_any_core() {
     let file = |name: &str| Path::new(ROOT).join("src/cores/kafka/known").join(name);
     let entries = |known: Result<FindingList, String>| -> Vec<String> {
-        known.expect("a list").findings.iter().map(|it| format!("{} {:?}", it.name, it.violations)).collect()
+        let mut findings = known.expect("a list").findings;
+        // Only the file of all versions has ranges, and both have been narrowed to the core's version.
+        findings.iter_mut().flat_map(|it| &mut it.violations).for_each(|listed| listed.versions = Default::default());
+        findings.iter().map(|it| format!("{} {:?}", it.name, it.violations)).collect()
     };
     let shipped = |core: &str| entries(FindingList::choose(None, [core]));
     assert_ne!(shipped("kafka:3.9.0"), shipped("kafka:4.3.1"));
