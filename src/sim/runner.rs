@@ -87,7 +87,7 @@ impl<'r> Runner<'r> {
     }
 
     async fn play(&mut self, mut world: World<'_>) -> Played {
-        world.cluster.monitor_mut().add_properties(std::mem::take(&mut self.properties));
+        world.cluster.monitor_mut().run_judge_mut().add_properties(std::mem::take(&mut self.properties));
         if self.packs_events {
             world.cluster.monitor_mut().pack_events();
         }
@@ -112,7 +112,7 @@ impl<'r> Runner<'r> {
         }
         world.cluster.end_foreign().await;
         let (is_spent, actions) = (world.events() >= most, world.cluster.faults().enacted.actions().to_vec());
-        let (warnings, missed_steps) = (world.cluster.monitor().warnings(), world.missed_steps());
+        let (warnings, missed_steps) = (world.cluster.monitor().run_judge().warnings(), world.missed_steps());
         let (mut timeline, plan) = (world.cluster.take_timeline(), Rc::clone(world.cluster.plan()));
         let (mut finished, earlier, states) = world.finish_packed();
         if let Some(measured) = states.availability.as_ref().filter(|_| self.options.trace == Trace::Recorded) {
@@ -155,7 +155,7 @@ impl Played {
     /// The result of a run that could not begin because of its cores.
     pub fn not_begun(plan: &Plan, error: CoreError) -> Played {
         let mut world = World::of(plan, Trace::Digest, ForeignNodes::none());
-        world.cluster.monitor_mut().on_core_error(Instant::ZERO, None, error);
+        world.cluster.monitor_mut().run_judge_mut().on_core_error(Instant::ZERO, None, error);
         let (finished, earlier, states) = world.finish_packed();
         let (actions, prevented, warnings, missed_steps, timeline) = Default::default();
         Played { finished, actions, earlier, states, prevented, warnings, missed_steps, timeline }

@@ -71,7 +71,7 @@ impl Cluster<'_> {
                 Ok(Ok(decision)) => Box::new(decision),
             };
             self.hosts[host].repairs_damage = has_seen_damage && self.reveal_damage(host, &decision);
-            self.monitor.show_start_cleaning(view_of!(self), host, &decision.repairs.cleaning, wall);
+            self.monitor.run_judge_mut().show_start_cleaning(view_of!(self), host, &decision.repairs.cleaning, wall);
             operations.clone_from(&decision.repairs.cleaning);
             operations.append(&mut decision.repairs.operations);
             self.hosts[host].decision = Some(decision);
@@ -129,8 +129,8 @@ impl Cluster<'_> {
         let (shown, discarded) = (ready.recovered.clone(), repairs.discarded);
         state.state = State::Down;
         state.identity.starts_with(&shown.meta);
-        self.monitor.count(Situation::Recovered(&shown.cuts));
-        self.monitor.show_start(view_of!(self), host, now, &ready.config);
+        self.monitor.coverage_mut().count_situation(Situation::Recovered(&shown.cuts));
+        self.monitor.run_judge_mut().show_start(view_of!(self), host, now, &ready.config);
         let node = catch_unwind(AssertUnwindSafe(|| ready.into_node(now, &mut self.outputs)));
         match node {
             Err(panic) => return self.node_panicked(hooks, host, &panic_message(&*panic)),
@@ -143,10 +143,10 @@ impl Cluster<'_> {
         state.marks.on_recovered(&state.disk);
         self.monitor.on_started(view_of!(self), host, shown.end.0, || phrase::start(shown.end));
         self.monitor.read_initial_voters(view_of!(self), host);
-        self.monitor.read_queued_voters(view_of!(self), host, &self.outputs);
+        self.monitor.run_judge_mut().read_queued_voters(view_of!(self), host, &self.outputs);
         if let Some(view) = self.hosts[host].view() {
             let what = ObservedEvent::Started { view: &view, recovered: &shown };
-            self.monitor.show(view_of!(self), Some(host), what);
+            self.monitor.run_judge_mut().show(view_of!(self), Some(host), what);
         }
         self.execute_leading_notes(hooks, host);
         self.execute(hooks, host);

@@ -107,7 +107,7 @@ impl<'p> Cluster<'p> {
             let includes_clients = cluster.has_streams(HostId(0));
             cluster.network.hold_packets(odds, cluster.plan.settings.election_timeout, includes_clients);
         }
-        cluster.monitor.prepare(view_of!(cluster));
+        cluster.monitor.run_judge_mut().prepare(view_of!(cluster));
         if cluster.plan.datagram && !cluster.foreign_nodes.evidence.has(Evidence::WIRE) {
             cluster.network.hold_copies(cluster.plan.settings.election_timeout * ELECTIONS_HELD);
         }

@@ -38,7 +38,7 @@ impl Cluster<'_> {
         let (of_messages, of_history) = (self.network.bytes_under_way(), self.history().bytes);
         if of_files + of_messages + of_history > bytes_max {
             self.data_limit.is_exceeded = true;
-            self.monitor.give_up(format!(
+            self.monitor.run_judge_mut().give_up(format!(
                 "the run exceeds its limit of {bytes_max} bytes of data, with {of_files} in files, {of_messages} in \
                  messages and {of_history} in the history; raise the limit with the scenario's key data_bytes_max"
             ));

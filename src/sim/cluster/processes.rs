@@ -52,7 +52,7 @@ impl Cluster<'_> {
         let crash_model = crash_model(&self.plan);
         let state = &mut self.hosts[host];
         state.state = State::Dark;
-        let before = state.disk.tree.as_ref().filter(|_| self.monitor.is_recording()).cloned();
+        let before = state.disk.tree.as_ref().filter(|_| self.monitor.recorder().is_on()).cloned();
         let loss = lose_power(&mut state.disk, crash_model, &mut state.stream);
         state.marks.shown.iter_mut().for_each(|shown| shown.lose_power());
         state.marks.reread(&state.disk, self.monitor.ledger().committed());
@@ -71,10 +71,10 @@ impl Cluster<'_> {
     pub(super) fn count_process(&mut self, host: HostId) {
         let task = self.hosts[host].task.take();
         if let Some(task) = task.filter(|_| !self.hosts[host].disk.is_idle()) {
-            self.monitor.count(Situation::StoppedIn(task));
+            self.monitor.coverage_mut().count_situation(Situation::StoppedIn(task));
         }
         if let Some(node) = self.hosts[host].node() {
-            self.monitor.count(Situation::Ended(node));
+            self.monitor.coverage_mut().count_situation(Situation::Ended(node));
         }
     }
 

@@ -38,7 +38,7 @@ impl Cluster<'_> {
             SnapshotNote::DamagedSnapshot { .. } => E::DamagedSnapshot,
             SnapshotNote::IndexesRebuilt { .. } => E::IndexesRebuilt,
         };
-        self.monitor.count(Situation::Snapshot(event));
+        self.monitor.coverage_mut().count_situation(Situation::Snapshot(event));
         match event {
             // Our node notes this while its last chunk is still to be written.
             E::Installing if self.foreign_nodes.hello(host).is_some() => self.hosts[host].task = Some(Task::Install),

@@ -36,7 +36,7 @@ impl Cluster<'_> {
             return self.outsider_step(hooks, host, Input::Tick);
         }
         let ticks = self.hosts[host].work.ticks(self.now);
-        if self.monitor.limit_idle_ticks(view_of!(self), host, ticks) {
+        if self.monitor.run_judge_mut().limit_idle_ticks(view_of!(self), host, ticks) {
             return;
         }
         self.monitor.on_tick(view_of!(self), host);
@@ -63,10 +63,10 @@ impl Cluster<'_> {
         self.hosts[host].work.holds(unflushed.unwrap_or(0));
         self.count_step(host, self.outputs.len() - leading_notes(&self.outputs));
         self.execute_leading_notes(hooks, host);
-        self.monitor.read_queued_voters(view_of!(self), host, &self.outputs);
+        self.monitor.run_judge_mut().read_queued_voters(view_of!(self), host, &self.outputs);
         if let Some(view) = self.hosts[host].view() {
             let reached = NodeEvent::reached(&view);
-            self.monitor.show(view_of!(self), Some(host), ObservedEvent::Stepped { view: &view });
+            self.monitor.run_judge_mut().show(view_of!(self), Some(host), ObservedEvent::Stepped { view: &view });
             hooks.on_node_event(self, host, reached);
         }
         self.execute(hooks, host);
@@ -79,7 +79,7 @@ impl Cluster<'_> {
         self.outputs.clear();
         let what = ObservedEvent::Panicked { message };
         self.show(Some(host), what);
-        if !self.monitor.is_over() {
+        if !self.monitor.run_judge().is_over() {
             // The scenario waives the panic, and the run goes on. The kernel closes the connections of the process.
             // The node starts again as after any other crash. After the faults, nothing else would start it.
             self.kill(hooks, host);
@@ -113,23 +113,23 @@ impl Cluster<'_> {
                 self.node_connects(host, connection, &endpoint, purpose)
             }
             Output::Adopted { connection, replica } => {
-                self.monitor.on_adopted(view_of!(self), host, connection, HostId(replica.0))
+                self.monitor.run_judge_mut().on_adopted(view_of!(self), host, connection, HostId(replica.0))
             }
             Output::Frame { connection, frame } => self.node_sends(hooks, host, connection, frame),
             Output::Close { connection } => {
                 self.monitor.on_closed(view_of!(self), host, connection);
-                self.monitor.show_inbound(view_of!(self), host, connection, Inbound::Closed);
+                self.monitor.run_judge_mut().show_inbound(view_of!(self), host, connection, Inbound::Closed);
                 self.network.close(context!(self), host, connection);
             }
             Output::Hold { connection } => {
-                self.monitor.show_inbound(view_of!(self), host, connection, Inbound::Held);
+                self.monitor.run_judge_mut().show_inbound(view_of!(self), host, connection, Inbound::Held);
                 self.network.hold(context!(self), host, connection, FlowControl::Hold);
             }
             Output::Resume { connection } => {
-                self.monitor.show_inbound(view_of!(self), host, connection, Inbound::Resumed);
+                self.monitor.run_judge_mut().show_inbound(view_of!(self), host, connection, Inbound::Resumed);
                 self.network.hold(context!(self), host, connection, FlowControl::Resume);
             }
-            Output::File(op) => self.hosts[host].disk.push(op, self.monitor.cause()),
+            Output::File(op) => self.hosts[host].disk.push(op, self.monitor.recorder().cause()),
             Output::RaiseRecoveryPoint(ops) => self.raise_recovery_point(host, ops),
             Output::Load { load, range } => self.begin_load(host, load, range),
             Output::Applied { batches, end, machine } => {

@@ -130,11 +130,11 @@ impl Cluster<'_> {
     }
 
     pub(super) fn carry_out(&mut self, hooks: &mut impl Hooks, host: HostId, op: &FileOp) {
-        self.monitor.show_file_operation(view_of!(self), host, op);
+        self.monitor.run_judge_mut().show_file_operation(view_of!(self), host, op);
         let state = &mut self.hosts[host];
-        self.monitor.count(Situation::FileOperation(op, &state.disk));
+        self.monitor.coverage_mut().count_situation(Situation::FileOperation(op, &state.disk));
         let remark =
-            if self.monitor.is_recording() && state.disk.is_cleaning(op) { phrase::BELOW_SNAPSHOT } else { "" };
+            if self.monitor.recorder().is_on() && state.disk.is_cleaning(op) { phrase::BELOW_SNAPSHOT } else { "" };
         match (op, state.foreign_mut().and_then(|node| node.background_syncs.next_covers())) {
             (&FileOp::Sync { file }, Some(bytes)) => state.disk.sync_first(bytes, file),
             _ => state.disk.carry_out(op),
@@ -203,7 +203,7 @@ impl Cluster<'_> {
         let early = state.loads.take_early(load);
         let (load, range) = state.loads.end(load);
         let bytes = early.unwrap_or_else(|| state.load(range));
-        self.monitor.on_loaded(self.now, host, range.at);
+        self.monitor.digest_mut().on_loaded(self.now, host, range.at);
         self.node_step(hooks, host, Input::Loaded { load, bytes });
     }
 }

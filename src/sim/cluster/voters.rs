@@ -18,7 +18,7 @@ impl Cluster<'_> {
         let name = format!("list {} {}", host.0, self.hosts[host].starts);
         if self.all_voters_have_upgraded() && Prng::new(self.plan.seed, Digest::of(name.as_bytes())).chance(1, 2) {
             self.hosts[host].identity.has_list = false;
-            self.monitor.count(Situation::Voters(VoterMark::ListRemoved));
+            self.monitor.coverage_mut().count_situation(Situation::Voters(VoterMark::ListRemoved));
             self.note(|| format!("n{} gets bootstrap servers in place of its static list", host.0));
         }
     }
@@ -43,7 +43,7 @@ impl Cluster<'_> {
             VoterNote::Changed { offset, .. } => {
                 let earlier = std::mem::replace(&mut self.hosts[host].identity.voters_offset, offset);
                 if offset < earlier {
-                    self.monitor.count(Situation::Voters(VoterMark::Reverted));
+                    self.monitor.coverage_mut().count_situation(Situation::Voters(VoterMark::Reverted));
                 }
             }
             VoterNote::NewKey { former, key } => {
@@ -51,9 +51,11 @@ impl Cluster<'_> {
                 identity.directory = key.directory.expect("invariant: a node knows its own directory id");
                 (identity.has_former_key, identity.replaces_key) = (true, true);
                 identity.given_up.push(former);
-                self.monitor.count(Situation::Voters(VoterMark::NewKey));
+                self.monitor.coverage_mut().count_situation(Situation::Voters(VoterMark::NewKey));
             }
-            VoterNote::Joining { .. } => self.monitor.count(Situation::Voters(VoterMark::Joining)),
+            VoterNote::Joining { .. } => {
+                self.monitor.coverage_mut().count_situation(Situation::Voters(VoterMark::Joining))
+            }
             _ => {}
         }
         if let Some(what) = what {
@@ -78,9 +80,12 @@ impl Cluster<'_> {
             (!self.membership.is_dynamic() && !self.membership.changes_members(), VoterMark::Upgraded),
             (keys.len() > before.len(), VoterMark::Added),
             (keys.len() < before.len(), VoterMark::Removed),
-            (self.monitor.last_leader().is_some_and(is_gone), VoterMark::LeaderRemoved),
+            (self.monitor.leaders().last().is_some_and(is_gone), VoterMark::LeaderRemoved),
         ];
-        marks.into_iter().filter(|(is_so, _)| *is_so).for_each(|(_, mark)| self.monitor.count(Situation::Voters(mark)));
+        marks
+            .into_iter()
+            .filter(|(is_so, _)| *is_so)
+            .for_each(|(_, mark)| self.monitor.coverage_mut().count_situation(Situation::Voters(mark)));
         self.roster.follow(&keys);
         self.membership.committed = keys;
     }

@@ -18,7 +18,7 @@ impl Cluster<'_> {
     /// Shows the judge what happened on a host, or on none.
     #[inline]
     pub(crate) fn show(&mut self, host: Option<HostId>, what: ObservedEvent<'_>) {
-        self.monitor.show(view_of!(self), host, what);
+        self.monitor.run_judge_mut().show(view_of!(self), host, what);
     }
 
     /// The same for an event of a whole server.
@@ -28,7 +28,7 @@ impl Cluster<'_> {
 
     /// Shows the judge the files of all idle nodes.
     pub(crate) fn show_files(&mut self) {
-        self.monitor.show_files(view_of!(self));
+        self.monitor.run_judge_mut().show_files(view_of!(self));
     }
 
     /// Enters an operation into the history. `serial` names it among those of this client.
@@ -43,7 +43,7 @@ impl Cluster<'_> {
 
     /// Adds a tick of a client to the digest.
     pub(crate) fn count_client_tick(&mut self, client: usize) {
-        self.monitor.on_client_tick(self.now, client);
+        self.monitor.digest_mut().on_client_tick(self.now, client);
     }
 
     /// Records an act of the simulator that is no fault, as the cause of the next events.
@@ -64,7 +64,7 @@ impl Cluster<'_> {
     /// Lets the judge check the end of a run. `end` has what the drivers know, and gets the nodes and the disks here.
     pub(crate) fn judge_end(&mut self, end: End<'_>) {
         self.finish_topics();
-        self.monitor.judge_end(view_of!(self), end);
+        self.monitor.run_judge_mut().judge_end(view_of!(self), end);
     }
 
     /// Tells the monitor that the run is over.
@@ -111,7 +111,7 @@ impl Cluster<'_> {
     /// Shows the judge the result of a recovery.
     pub(super) fn show_recovered(&mut self, host: HostId, start: Offset, discarded: &[Discarded]) {
         self.show_snapshot_files(host);
-        self.monitor.show_recovery(view_of!(self), host, start, discarded);
+        self.monitor.run_judge_mut().show_recovery(view_of!(self), host, start, discarded);
     }
 
     /// Shows the judge what has changed about the snapshots in a node's files.

@@ -32,7 +32,7 @@ impl Drivers {
         for host in cluster.roster().nodes() {
             cluster.start(self, host);
         }
-        cluster.monitor_mut().course_mut().waits_for_set_up = cluster.cores().evidence.is_of_server();
+        cluster.monitor_mut().attempts_mut().course_mut().waits_for_set_up = cluster.cores().evidence.is_of_server();
         self.workload.start(cluster);
         self.authored.iter_mut().for_each(|clients| clients.start(cluster));
         if self.operator.is_some() {
@@ -161,7 +161,7 @@ impl Drivers {
         cluster.note(|| "the faults are over".to_owned());
         cluster.add_end_of_faults();
         self.ending.judge_leader_changes(cluster, &self.script);
-        cluster.monitor_mut().course_mut().end_heals = has_endless_fault_of_step(cluster);
+        cluster.monitor_mut().attempts_mut().course_mut().end_heals = has_endless_fault_of_step(cluster);
         self.nemesis.stop();
         self.script.missed.on_end_of_faults(cluster);
         cluster.roster().nodes().for_each(|node| self.spot_checks.close(cluster, node));
@@ -182,7 +182,7 @@ impl Drivers {
         }
         self.ending.settle.begin(cluster);
         let Some(outage) = outage else {
-            cluster.monitor_mut().course_mut().load_end = Some(cluster.now());
+            cluster.monitor_mut().attempts_mut().course_mut().load_end = Some(cluster.now());
             return self.workload.finish(cluster);
         };
         cluster.inject(self, Source::LastPhase(outage.fault()), outage.effect(cluster));

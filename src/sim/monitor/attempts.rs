@@ -52,24 +52,10 @@ impl Attempts {
         let preferred = [&self.producers, &self.of_workload].into_iter().find(|clients| !clients.load.is_empty());
         preferred.unwrap_or(&self.of_author)
     }
-}
-
-impl Monitor {
-    /// The operation that has just been invoked belongs to the load of a client with this pace.
-    pub(crate) fn measure_last_operation(&mut self, pace: Pace) {
-        let index = self.history.operations().len() - 1;
-        let operation = &self.history.operations()[index];
-        let clients = match operation.ask {
-            Invocation::Authored { .. } => &mut self.attempts.of_author,
-            _ => &mut self.attempts.of_workload,
-        };
-        let (origin, is_write) = (Origin::Client(operation.client.0), operation.ask.is_write());
-        clients.load.on_invoked(operation.invoked, index as u64, Invoked { origin, is_write, pace: Some(pace) });
-    }
 
     /// Notes the beginning or the end of a producer's record.
     pub(crate) fn measure_record(&mut self, now: Instant, event: TopicEvent<'_>) {
-        let (load, course) = (&mut self.attempts.producers.load, &self.attempts.course);
+        let (load, course) = (&mut self.producers.load, &self.course);
         match event {
             // After the load, the records are those of the last checks.
             TopicEvent::Sending(record) if !record.may_fail && course.load_end.is_none() => {
@@ -90,7 +76,21 @@ impl Monitor {
 
     /// The faults and the end of the load, which the drivers note.
     pub(crate) fn course_mut(&mut self) -> &mut Course {
-        &mut self.attempts.course
+        &mut self.course
+    }
+}
+
+impl Monitor {
+    /// The operation that has just been invoked belongs to the load of a client with this pace.
+    pub(crate) fn measure_last_operation(&mut self, pace: Pace) {
+        let index = self.history.operations().len() - 1;
+        let operation = &self.history.operations()[index];
+        let clients = match operation.ask {
+            Invocation::Authored { .. } => &mut self.attempts.of_author,
+            _ => &mut self.attempts.of_workload,
+        };
+        let (origin, is_write) = (Origin::Client(operation.client.0), operation.ask.is_write());
+        clients.load.on_invoked(operation.invoked, index as u64, Invoked { origin, is_write, pace: Some(pace) });
     }
 
     /// The service that the clients have seen so far; `None` if they have had no operation.

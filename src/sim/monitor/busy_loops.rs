@@ -31,6 +31,7 @@ use crate::ids::Offset;
 use crate::node::Input;
 use crate::raft::View;
 use crate::sim::HostId;
+use crate::sim::monitor::run_judge::RunJudge;
 use crate::sim::monitor::{ClusterView, Monitor};
 
 /// The state of one node in the search for busy loops.
@@ -177,7 +178,11 @@ impl Monitor {
         let nodes = cluster.hosts.len() as u64;
         let allowed = MESSAGES_MAX.saturating_add(records.saturating_add(nodes).saturating_mul(2 * nodes));
         if messages > allowed || exchange.repeats_too_often((from, to), message) {
-            self.on_busy_loop(cluster.now, from, &Kind::MessagesWithoutProgress { messages, peer: to.index() });
+            self.run_judge.on_busy_loop(
+                cluster.now,
+                from,
+                &Kind::MessagesWithoutProgress { messages, peer: to.index() },
+            );
         }
     }
 
@@ -186,7 +191,7 @@ impl Monitor {
         self.nodes[host.index()].activity.spins += 1;
         let ticks = self.nodes[host.index()].activity.spins;
         if ticks > SPINS_MAX {
-            self.on_busy_loop(cluster.now, host, &Kind::TicksWithoutProgress { ticks });
+            self.run_judge.on_busy_loop(cluster.now, host, &Kind::TicksWithoutProgress { ticks });
         }
     }
 
@@ -195,10 +200,12 @@ impl Monitor {
         let steps = cluster.hosts[host].work.done.steps_in_busiest_second;
         let work = || self.history.operations().len() + self.run_judge.ledger().committed().len();
         if steps > steps_max(0, 0) && steps > steps_max(work() as u64, cluster.hosts.len()) {
-            self.on_busy_loop(cluster.now, host, &Kind::TooManySteps { steps });
+            self.run_judge.on_busy_loop(cluster.now, host, &Kind::TooManySteps { steps });
         }
     }
+}
 
+impl RunJudge {
     /// Ends the run if a node has ticked so often without effect that it would go on for ever at the same instant. Returns whether
     /// it does.
     pub(crate) fn limit_idle_ticks(&mut self, cluster: &ClusterView<'_>, host: HostId, ticks: u64) -> bool {

@@ -36,18 +36,8 @@ impl Monitor {
     pub(crate) fn open_changes(&self, cluster: &ClusterView<'_>) -> Vec<VoterChange> {
         let names = &self.peer_requests.names;
         let under_way = cluster.network.requests_under_way().filter_map(|frame| Some(read(frame, names)?.2));
-        let arrived = self.arrived_changes.iter().filter(|arrived| self.is_open(cluster, arrived));
+        let arrived = self.arrived_changes.iter().filter(|arrived| is_open(cluster, arrived));
         under_way.chain(arrived.map(|arrived| arrived.change.clone())).collect()
-    }
-
-    /// A node still works on a request for a while after its connection is lost.
-    fn is_open(&self, cluster: &ClusterView<'_>, arrived: &ArrivedChange) -> bool {
-        let (node, starts) = arrived.process;
-        let host = &cluster.hosts[node];
-        let is_recent = cluster.now.since(arrived.at) < cluster.plan.settings.request_timeout * 3;
-        host.is_up()
-            && host.starts == starts
-            && (is_recent || host.is_paused || cluster.network.peer(node, arrived.connection).is_some())
     }
 
     /// Notes a frame that reaches a node, if it asks for a change.
@@ -63,14 +53,14 @@ impl Monitor {
             return;
         };
         let mut open = std::mem::take(&mut self.arrived_changes);
-        open.retain(|arrived| self.is_open(cluster, arrived));
+        open.retain(|arrived| is_open(cluster, arrived));
         let host = &cluster.hosts[node];
         let mut alone_in = host.view().filter(|view| view.role == RoleKind::Leader).map(|view| view.epoch);
         for other in open.iter_mut().filter(|other| other.process.0 == node) {
             (other.alone_in, alone_in) = (None, None);
         }
         let (process, records) = ((node, host.starts), self.run_judge.ledger().voter_records().len());
-        self.show(cluster, Some(node), ObservedEvent::ChangeArrived { change: &change });
+        self.run_judge.show(cluster, Some(node), ObservedEvent::ChangeArrived { change: &change });
         open.push(ArrivedChange { process, connection, api, start, change, at: cluster.now, records, alone_in });
         self.arrived_changes = open;
     }
@@ -82,7 +72,7 @@ impl Monitor {
                 read(frame, &self.peer_requests.names)
             && key.id.0 == node.0
         {
-            self.show(cluster, Some(node), ObservedEvent::AsksToJoin);
+            self.run_judge.show(cluster, Some(node), ObservedEvent::AsksToJoin);
         }
     }
 
@@ -102,9 +92,19 @@ impl Monitor {
         let ArrivedChange { api, start, change, records, alone_in, .. } = self.arrived_changes.remove(place);
         let error = voter_changes::read_response(api, start.version, frame.slice(4..)).ok()?.error;
         let what = ObservedEvent::ChangeAnswered { change: &change, error, records_at_arrival: records, alone_in };
-        self.show(cluster, Some(node), what);
+        self.run_judge.show(cluster, Some(node), what);
         Some((api, error))
     }
+}
+
+/// A node still works on a request for a while after its connection is lost.
+fn is_open(cluster: &ClusterView<'_>, arrived: &ArrivedChange) -> bool {
+    let (node, starts) = arrived.process;
+    let host = &cluster.hosts[node];
+    let is_recent = cluster.now.since(arrived.at) < cluster.plan.settings.request_timeout * 3;
+    host.is_up()
+        && host.starts == starts
+        && (is_recent || host.is_paused || cluster.network.peer(node, arrived.connection).is_some())
 }
 
 impl PeerRequests {

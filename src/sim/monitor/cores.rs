@@ -9,46 +9,9 @@ use crate::sim::HostId;
 use crate::sim::hosts::Host;
 use crate::sim::monitor::Monitor;
 use crate::sim::monitor::marks::StaleTail;
-use crate::sim::monitor::run_digest::EventClass;
-use crate::time::Instant;
+use crate::sim::monitor::run_judge::RunJudge;
 
 impl Monitor {
-    /// A process starts, with the allowances and promises of its core.
-    pub(crate) fn on_core_started(&mut self, host: HostId, allowances: Allowances, promises: Promises) {
-        self.run_judge.judge.note_foreign(host.index(), allowances, promises);
-    }
-
-    /// A node has the core of the upgrade from now on.
-    pub(crate) fn on_upgraded(&mut self, host: HostId) {
-        self.run_judge.note_upgrade(host);
-    }
-
-    /// A core has answered a message to this node or client.
-    pub(crate) fn on_core_answer(&mut self, now: Instant, host: HostId, checksum: u64) {
-        self.digest.mark(now, u64::from(host.0), EventClass::AnswerOfCore, checksum);
-    }
-
-    /// The present process of a node has got an error from its disk, so it may end.
-    pub(crate) fn on_disk_error(&mut self, host: HostId) {
-        self.run_judge.judge.note_disk_error(host.index());
-    }
-
-    /// A node stores an entry before its first view. The entry is part of the initial state if it continues that in one epoch.
-    pub(crate) fn on_initial_entry(&mut self, entry: BatchMark) {
-        let initial = &mut self.run_judge.judge.ledger_mut().initial_entries;
-        if initial.len() as u64 == entry.base.0 && initial.last().is_none_or(|last| last.epoch == entry.epoch) {
-            initial.push(entry);
-        }
-    }
-
-    /// A node has stored entries. `records` are those that change the members.
-    pub(crate) fn on_entries_stored(&mut self, host: &Host, records: Vec<WrittenVoters>) {
-        let ledger = self.run_judge.judge.ledger_mut();
-        if !records.is_empty() || !ledger.voter_records().is_empty() {
-            ledger.enter_entries(host.id.index(), host.marks.view().log, records);
-        }
-    }
-
     /// A node has replaced its entries from this offset on.
     pub(crate) fn on_entries_replaced(&mut self, host: HostId, first: Offset) {
         self.run_judge.judge.ledger_mut().enter_replaced(host.index(), first);
@@ -59,9 +22,37 @@ impl Monitor {
     pub(crate) fn on_stale_tail(&mut self, host: HostId, tail: StaleTail) {
         self.logs[host.index()].on_conflict(tail);
     }
+}
+
+impl RunJudge {
+    /// A process starts, with the allowances and promises of its core.
+    pub(crate) fn on_core_started(&mut self, host: HostId, allowances: Allowances, promises: Promises) {
+        self.judge.note_foreign(host.index(), allowances, promises);
+    }
+
+    /// The present process of a node has got an error from its disk, so it may end.
+    pub(crate) fn on_disk_error(&mut self, host: HostId) {
+        self.judge.note_disk_error(host.index());
+    }
+
+    /// A node stores an entry before its first view. The entry is part of the initial state if it continues that in one epoch.
+    pub(crate) fn on_initial_entry(&mut self, entry: BatchMark) {
+        let initial = &mut self.judge.ledger_mut().initial_entries;
+        if initial.len() as u64 == entry.base.0 && initial.last().is_none_or(|last| last.epoch == entry.epoch) {
+            initial.push(entry);
+        }
+    }
+
+    /// A node has stored entries. `records` are those that change the members.
+    pub(crate) fn on_entries_stored(&mut self, host: &Host, records: Vec<WrittenVoters>) {
+        let ledger = self.judge.ledger_mut();
+        if !records.is_empty() || !ledger.voter_records().is_empty() {
+            ledger.enter_entries(host.id.index(), host.marks.view().log, records);
+        }
+    }
 
     /// A node whose members follow its state machine has applied its log up to this offset.
     pub(crate) fn on_members_applied(&mut self, host: HostId, end: Offset) {
-        self.run_judge.judge.ledger_mut().enter_applied(host.index(), end);
+        self.judge.ledger_mut().enter_applied(host.index(), end);
     }
 }

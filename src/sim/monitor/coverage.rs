@@ -15,7 +15,6 @@ use crate::raft::RoleKind;
 use crate::scenario::Fault;
 use crate::scenario::script::moment::{Operation, Task};
 use crate::sim::disk::Disk;
-use crate::sim::monitor::Monitor;
 use crate::trace::phrase::SnapshotEvent;
 
 /// A run reaches this mark once if its nodes have saved a snapshot, and fetched a whole one.
@@ -177,28 +176,25 @@ impl Coverage {
     fn count(&mut self, counter: Counter, name: &'static str) {
         *self.counts.entry((counter, name)).or_default() += 1;
     }
-}
 
-impl Monitor {
     /// Counts the marks of a situation.
     #[inline]
-    pub(crate) fn count(&mut self, situation: Situation<'_>) {
-        let coverage = &mut self.coverage;
+    pub(crate) fn count_situation(&mut self, situation: Situation<'_>) {
         match situation {
-            Situation::Hit(kind, role) => coverage.hit_by(kind, role),
-            Situation::StoppedBefore(operation) => coverage.count(Counter::StoppedBefore, operation.name()),
-            Situation::StoppedIn(task) => coverage.count(Counter::StoppedIn, Operation::Of(task).name()),
-            Situation::Ended(node) => coverage.ended(node),
-            Situation::Recovered(cuts) => coverage.recovered(cuts),
-            Situation::FileOperation(op, disk) => coverage.carries_out(op, disk),
-            Situation::Snapshot(event) => coverage.count(Counter::Snapshot, event.name()),
-            Situation::Voters(mark) => coverage.count(Counter::Voters, mark.name()),
+            Situation::Hit(kind, role) => self.hit_by(kind, role),
+            Situation::StoppedBefore(operation) => self.count(Counter::StoppedBefore, operation.name()),
+            Situation::StoppedIn(task) => self.count(Counter::StoppedIn, Operation::Of(task).name()),
+            Situation::Ended(node) => self.ended(node),
+            Situation::Recovered(cuts) => self.recovered(cuts),
+            Situation::FileOperation(op, disk) => self.carries_out(op, disk),
+            Situation::Snapshot(event) => self.count(Counter::Snapshot, event.name()),
+            Situation::Voters(mark) => self.count(Counter::Voters, mark.name()),
         }
     }
 
     /// A count of 0 makes the mark known, so that a sweep can say that no run has reached it.
     pub(crate) fn count_authored(&mut self, counter: Counter, name: &str, count: u64) {
-        let counts = self.coverage.authored.entry(counter).or_default();
+        let counts = self.authored.entry(counter).or_default();
         match counts.get_mut(name) {
             Some(sum) => *sum += count,
             None => _ = counts.insert(name.to_owned(), count),
@@ -207,6 +203,6 @@ impl Monitor {
 
     /// The number of names that the author's marks have.
     pub(crate) fn authored_marks(&self) -> usize {
-        self.coverage.authored.values().map(BTreeMap::len).sum()
+        self.authored.values().map(BTreeMap::len).sum()
     }
 }

@@ -14,6 +14,7 @@ use crate::protocol::{Api, ConnectionId, errors};
 use crate::raft::message::{ErrorCode, FetchRequest, Fetched, Request, Response, ResponseBody};
 use crate::sim::HostId;
 use crate::sim::monitor::client_frames::{self, ToClient};
+use crate::sim::monitor::run_judge::RunJudge;
 use crate::sim::monitor::snapshot_frames::SnapshotFrame;
 use crate::sim::monitor::{ClusterView, Monitor};
 use crate::sim::net::Arrival;
@@ -69,15 +70,7 @@ impl Monitor {
             _ => cluster.cores.labels.delivery((from, host), frame),
         };
         if let Some(delivery) = &delivery {
-            self.show(cluster, Some(host), ObservedEvent::Delivered(delivery));
-        }
-    }
-
-    /// Shows that a response to another node's Fetch leaves, which cannot be decoded.
-    pub(super) fn show_unreadable_fetch_answer(&mut self, cluster: &ClusterView<'_>, sender: HostId, follower: HostId) {
-        if follower.index() < cluster.hosts.len() {
-            let what = ObservedEvent::AnsweredUnreadably { follower: follower.index() };
-            self.show(cluster, Some(sender), what);
+            self.run_judge.show(cluster, Some(host), ObservedEvent::Delivered(delivery));
         }
     }
 
@@ -98,7 +91,7 @@ impl Monitor {
             }
             _ => return,
         };
-        self.show(cluster, Some(node), what);
+        self.run_judge.show(cluster, Some(node), what);
     }
 
     /// Shows a frame that leaves for a client, if it answers one of those requests.
@@ -111,7 +104,7 @@ impl Monitor {
     ) {
         if cluster.clients.is_operator(client) {
             let quorum = quorum_info::read_quorum(Versions::WITH_DIRECTORIES, frame.clone()).ok();
-            return self.show_after_look(cluster, node, ObservedEvent::Described(quorum.as_ref()));
+            return self.run_judge.show_after_look(cluster, node, ObservedEvent::Described(quorum.as_ref()));
         }
         let reads = &mut self.frame_times.reads;
         let Some(&(correlation, arrived_at)) = reads.get(&(node, connection)) else { return };
@@ -121,7 +114,17 @@ impl Monitor {
         reads.remove(&(node, connection));
         if ToClient(frame).read(&ClientRequest::ListOffsets { epoch: None }).is_some_and(|it| it.error == errors::NONE)
         {
-            self.show(cluster, Some(node), ObservedEvent::ReadAnswered { arrived_at });
+            self.run_judge.show(cluster, Some(node), ObservedEvent::ReadAnswered { arrived_at });
+        }
+    }
+}
+
+impl RunJudge {
+    /// Shows that a response to another node's Fetch leaves, which cannot be decoded.
+    pub(super) fn show_unreadable_fetch_answer(&mut self, cluster: &ClusterView<'_>, sender: HostId, follower: HostId) {
+        if follower.index() < cluster.hosts.len() {
+            let what = ObservedEvent::AnsweredUnreadably { follower: follower.index() };
+            self.show(cluster, Some(sender), what);
         }
     }
 }

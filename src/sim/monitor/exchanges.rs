@@ -109,22 +109,6 @@ impl Exchanges {
         let found = all.filter(|(_, sent)| sent.correlation == Some(correlation)).max_by_key(|(_, sent)| sent.at);
         found.map(|(route, sent)| (route.clone(), sent))
     }
-}
-
-impl Monitor {
-    /// Follows a node's attempt to connect.
-    pub(crate) fn follow_connect(
-        &mut self,
-        cluster: &ClusterView<'_>,
-        from: HostId,
-        to: Option<HostId>,
-        address: impl FnOnce() -> String,
-    ) {
-        if self.recorder.is_on() {
-            let route = Route { from, to, purpose: Purpose::Connection, name: address() };
-            self.exchanges.on_request(route.clone(), cluster.now, &route.name, None);
-        }
-    }
 
     /// Follows a request of Kafka's protocol, and returns its text for the trace.
     pub(super) fn follow_request(
@@ -136,7 +120,7 @@ impl Monitor {
         text: String,
     ) -> String {
         let (Ok(start), Some(_)) = (RequestStart::parse(frame), to) else { return text };
-        let name = self.request_name(cluster, start.key);
+        let name = request_name(cluster, start.key);
         let request = if let PeerMessage::Asked(asked) = heard { Some(&asked.request) } else { None };
         let (purpose, ballot) = match request {
             Some(Request::Vote(vote)) => {
@@ -145,11 +129,11 @@ impl Monitor {
             }
             _ => (Purpose::Other, None),
         };
-        let text = if self.speaks_kafka(cluster) { text } else { phrase::client_request(name, start.correlation) };
+        let text = if speaks_kafka(cluster) { text } else { phrase::client_request(name, start.correlation) };
         let of_client = (from.index() >= cluster.hosts.len()).then(|| client_frames::request(frame)).flatten();
         let sent = Sent { at: cluster.now, correlation: Some(start.correlation), of_client };
         let shown = if phrase::request_correlation(&text).is_some() { name } else { &text };
-        self.exchanges.enter(Route { from, to, purpose, name: name.to_owned() }, sent, shown, ballot);
+        self.enter(Route { from, to, purpose, name: name.to_owned() }, sent, shown, ballot);
         text
     }
 
@@ -163,14 +147,13 @@ impl Monitor {
         text: Option<String>,
     ) -> String {
         let correlation = frame.first_chunk().map(|number| i32::from_be_bytes(*number));
-        let asked = to.zip(correlation).and_then(|(to, number)| self.exchanges.find(to, from, number));
+        let asked = to.zip(correlation).and_then(|(to, number)| self.find(to, from, number));
         let (Some((route, sent)), Some(correlation)) = (asked, correlation) else {
             return text.unwrap_or_else(|| describe_answer(frame));
         };
         let error = sent.of_client.and_then(|request| ToClient(frame).read(&request)).map(|response| response.error);
         let error = error.filter(|error| *error != errors::NONE);
-        let error =
-            error.map(|error| if self.speaks_kafka(cluster) { errors::name(error) } else { "an error".to_owned() });
+        let error = error.map(|error| if speaks_kafka(cluster) { errors::name(error) } else { "an error".to_owned() });
         let decoded = if let PeerMessage::Answered(_, it) = heard { Some((&it.body, it.error)) } else { None };
         let answer = match (decoded, &text, &error) {
             (Some((ResponseBody::Vote { granted }, ErrorCode::None)), ..) => {
@@ -179,7 +162,7 @@ impl Monitor {
             (_, Some(answer), _) | (.., Some(answer)) => Answer::Reaction(format!("answers {answer}")),
             _ => Answer::Served,
         };
-        self.exchanges.on_answer(&route, cluster.now, answer);
+        self.on_answer(&route, cluster.now, answer);
         text.unwrap_or_else(|| phrase::named_response(&route.name, correlation, error))
     }
 
@@ -214,7 +197,7 @@ impl Monitor {
                 (cluster.hosts.place(route.from), route.to.map_or(Place::World, |to| cluster.hosts.place(to)));
             Some(Wait { from, to, purpose: route.purpose, request: exchange.text.clone(), sent_at, every, reaction })
         };
-        self.exchanges.0.iter().filter_map(wait).collect()
+        self.0.iter().filter_map(wait).collect()
     }
 
     /// The reaction of a receiver that has sent no answer.
@@ -237,7 +220,7 @@ impl Monitor {
 
     /// The first reason in the receiver's state to refuse the last request for a vote on this route.
     fn reason_to_refuse(&self, cluster: &ClusterView<'_>, route: &Route) -> Option<String> {
-        let Ballot { epoch, log } = self.exchanges.0.get(route)?.ballot?;
+        let Ballot { epoch, log } = self.0.get(route)?.ballot?;
         let host = cluster.hosts.get(route.to?.index())?;
         let view = host.view()?;
         let own = host.marks.view().log.last().map(|mark| (mark.epoch, mark.end)).unwrap_or_default();
@@ -253,22 +236,38 @@ impl Monitor {
             _ => return None,
         })
     }
+}
 
-    /// The clients of a core with its own protocol speak Kafka's only with the simulator, so its user must not see these names.
-    fn request_name(&self, cluster: &ClusterView<'_>, key: i16) -> &'static str {
-        let api = Api::find(key);
-        match api {
-            _ if self.speaks_kafka(cluster) => api.map_or("an unknown request", |api| api.offer().name),
-            Some(Api::Produce) => "append",
-            Some(Api::Fetch) => "read",
-            Some(Api::ListOffsets) => "read of the log's end",
-            Some(Api::Metadata) => "query for the leader",
-            _ => "handshake",
+impl Monitor {
+    /// Follows a node's attempt to connect.
+    pub(crate) fn follow_connect(
+        &mut self,
+        cluster: &ClusterView<'_>,
+        from: HostId,
+        to: Option<HostId>,
+        address: impl FnOnce() -> String,
+    ) {
+        if self.recorder.is_on() {
+            let route = Route { from, to, purpose: Purpose::Connection, name: address() };
+            self.exchanges.on_request(route.clone(), cluster.now, &route.name, None);
         }
     }
+}
 
-    fn speaks_kafka(&self, cluster: &ClusterView<'_>) -> bool {
-        cluster.cores.evidence.has(Evidence::WIRE)
+fn speaks_kafka(cluster: &ClusterView<'_>) -> bool {
+    cluster.cores.evidence.has(Evidence::WIRE)
+}
+
+/// The clients of a core with its own protocol speak Kafka's only with the simulator, so its user must not see these names.
+fn request_name(cluster: &ClusterView<'_>, key: i16) -> &'static str {
+    let api = Api::find(key);
+    match api {
+        _ if speaks_kafka(cluster) => api.map_or("an unknown request", |api| api.offer().name),
+        Some(Api::Produce) => "append",
+        Some(Api::Fetch) => "read",
+        Some(Api::ListOffsets) => "read of the log's end",
+        Some(Api::Metadata) => "query for the leader",
+        _ => "handshake",
     }
 }
 

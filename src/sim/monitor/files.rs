@@ -11,11 +11,27 @@ use crate::sim::HostId;
 use crate::sim::disk::{Disk, EntryChange};
 use crate::sim::hosts::State;
 use crate::sim::monitor::run_digest::EventClass;
+use crate::sim::monitor::run_judge::RunJudge;
 use crate::sim::monitor::{ClusterView, Monitor};
 use crate::time::Timestamp;
 use crate::trace::{EventKind, phrase};
 
 impl Monitor {
+    /// Adds an operation to the digest and the trace.
+    #[inline]
+    pub(crate) fn record_file_op(&mut self, cluster: &ClusterView<'_>, host: HostId, op: &FileOp, remark: &str) {
+        self.digest.mark(cluster.now, u64::from(host.0), EventClass::FileOperation, op_digest(op));
+        let place = cluster.hosts.place(host);
+        let (foreign_nodes, recorder) = (cluster.cores, &mut self.recorder);
+        let what = || match op {
+            FileOp::SyncDirectory(_) if !foreign_nodes.evidence.has(Evidence::FILES) => phrase::SYNC_NAMES.to_owned(),
+            _ => phrase::file_op(op, |file| foreign_nodes.path(host, file)),
+        };
+        recorder.begin(cluster.now, place, || EventKind::Disk { what: what() + remark });
+    }
+}
+
+impl RunJudge {
     /// A sync depends on nothing, so it is not shown.
     pub(crate) fn show_file_operation(&mut self, cluster: &ClusterView<'_>, host: HostId, op: &FileOp) {
         let state = &cluster.hosts[host];
@@ -39,19 +55,6 @@ impl Monitor {
                 self.show(cluster, Some(host), what);
             }
         }
-    }
-
-    /// Adds an operation to the digest and the trace.
-    #[inline]
-    pub(crate) fn record_file_op(&mut self, cluster: &ClusterView<'_>, host: HostId, op: &FileOp, remark: &str) {
-        self.digest.mark(cluster.now, u64::from(host.0), EventClass::FileOperation, op_digest(op));
-        let place = cluster.hosts.place(host);
-        let (foreign_nodes, recorder) = (cluster.cores, &mut self.recorder);
-        let what = || match op {
-            FileOp::SyncDirectory(_) if !foreign_nodes.evidence.has(Evidence::FILES) => phrase::SYNC_NAMES.to_owned(),
-            _ => phrase::file_op(op, |file| foreign_nodes.path(host, file)),
-        };
-        recorder.begin(cluster.now, place, || EventKind::Disk { what: what() + remark });
     }
 }
 

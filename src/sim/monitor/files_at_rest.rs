@@ -5,9 +5,30 @@ use crate::check::{FilesAtRest, IdleReason};
 use crate::ids::{Offset, uuid_to_text};
 use crate::log::{FileName, FileRange};
 use crate::sim::HostId;
+use crate::sim::monitor::run_judge::RunJudge;
 use crate::sim::monitor::{ClusterView, Monitor};
 
 impl Monitor {
+    /// Shows the judge a node's files. The larger they are, the more of these chances pass, so that the cost of each is bounded.
+    pub(crate) fn maybe_show_files_of(&mut self, cluster: &ClusterView<'_>, host: HostId, rest: IdleReason) {
+        let bytes: u64 = cluster.hosts[host].disk.listing().iter().map(|(_, length)| length).sum();
+        let allowed = &mut self.nodes[host.index()].look_bytes;
+        *allowed += LOOK_BYTES;
+        if *allowed >= bytes {
+            *allowed = 0;
+            self.run_judge.show_files_of(cluster, host, rest);
+        }
+    }
+
+    /// The same after one start in a few, because the judge must read all files.
+    pub(crate) fn maybe_show_recovered_files(&mut self, cluster: &ClusterView<'_>, host: HostId) {
+        if self.audits.chance(1, STARTS_BETWEEN_LOOKS) {
+            self.maybe_show_files_of(cluster, host, IdleReason::Calm);
+        }
+    }
+}
+
+impl RunJudge {
     /// Shows the judge every node's files, except those of nodes with a file operation under way.
     pub(crate) fn show_files(&mut self, cluster: &ClusterView<'_>) {
         for host in cluster.roster.nodes() {
@@ -44,24 +65,6 @@ impl Monitor {
             ],
         };
         self.show(cluster, Some(host), ObservedEvent::Shelved(&files_at_rest));
-    }
-
-    /// Shows the judge a node's files. The larger they are, the more of these chances pass, so that the cost of each is bounded.
-    pub(crate) fn maybe_show_files_of(&mut self, cluster: &ClusterView<'_>, host: HostId, rest: IdleReason) {
-        let bytes: u64 = cluster.hosts[host].disk.listing().iter().map(|(_, length)| length).sum();
-        let allowed = &mut self.nodes[host.index()].look_bytes;
-        *allowed += LOOK_BYTES;
-        if *allowed >= bytes {
-            *allowed = 0;
-            self.show_files_of(cluster, host, rest);
-        }
-    }
-
-    /// The same after one start in a few, because the judge must read all files.
-    pub(crate) fn maybe_show_recovered_files(&mut self, cluster: &ClusterView<'_>, host: HostId) {
-        if self.audits.chance(1, STARTS_BETWEEN_LOOKS) {
-            self.maybe_show_files_of(cluster, host, IdleReason::Calm);
-        }
     }
 }
 

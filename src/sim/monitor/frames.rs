@@ -20,7 +20,7 @@ use crate::sim::HostId;
 use crate::sim::monitor::change_frames::describe_outcome;
 use crate::sim::monitor::client_frames::ToClient;
 use crate::sim::monitor::peer_requests::{PeerMessage, describe_answer};
-use crate::sim::monitor::run_digest::EventClass;
+use crate::sim::monitor::run_judge::RunJudge;
 use crate::sim::monitor::snapshot_frames::{ChunkRequest, SnapshotFrame, answer_of};
 use crate::sim::monitor::{ClusterView, Monitor};
 use crate::sim::net::{Arrival, Packet};
@@ -30,7 +30,7 @@ impl Monitor {
     /// Follows a packet that reaches a node or a client.
     pub(crate) fn on_arrival(&mut self, cluster: &ClusterView<'_>, arrival: &Arrival) {
         let Arrival { host, from, connection, .. } = *arrival;
-        self.mark_arrival(cluster, arrival);
+        self.digest.on_arrival(cluster.now, arrival);
         match &arrival.parcel {
             Packet::Frame { bytes, sent, decoded } => {
                 self.frame_arrives(cluster, arrival, bytes, *sent, decoded.as_ref())
@@ -44,7 +44,7 @@ impl Monitor {
 
     /// The same for a packet of a stream, whose bytes only its core understands.
     pub(crate) fn on_stream_arrival(&mut self, cluster: &ClusterView<'_>, arrival: &Arrival) {
-        self.mark_arrival(cluster, arrival);
+        self.digest.on_arrival(cluster.now, arrival);
         if let Packet::Frame { sent, .. } | Packet::Window { sent, .. } = arrival.parcel {
             let (to, from) = (cluster.hosts.place(arrival.host), cluster.hosts.place(arrival.from));
             self.recorder.caused_by(sent);
@@ -61,16 +61,10 @@ impl Monitor {
         }
     }
 
-    #[inline]
-    fn mark_arrival(&mut self, cluster: &ClusterView<'_>, arrival: &Arrival) {
-        let checksum = arrival.parcel.frame().map_or(0, |bytes| u64::from(crc32c::crc32c(bytes)));
-        self.digest.mark(cluster.now, u64::from(arrival.host.0), EventClass::Packet, checksum);
-    }
-
     /// A connection of a node is closed.
     pub(crate) fn on_closed(&mut self, cluster: &ClusterView<'_>, host: HostId, connection: ConnectionId) {
         self.forget_requests(host, connection);
-        self.show_outbound(cluster, host, connection, Outbound::Closed);
+        self.run_judge.show_outbound(cluster, host, connection, Outbound::Closed);
     }
 
     /// Forgets the requests that a node has not answered on a connection that it has closed.
@@ -111,7 +105,7 @@ impl Monitor {
                 self.peer_requests.delivered(arrival.host, arrival.connection, Rc::clone(asked));
             }
             Some(DecodedFrame::Response(response)) => {
-                self.show_outbound(cluster, arrival.host, arrival.connection, Outbound::Received { response })
+                self.run_judge.show_outbound(cluster, arrival.host, arrival.connection, Outbound::Received { response })
             }
             None => self.change_arrives(cluster, arrival.host, arrival.connection, bytes),
         }
@@ -137,7 +131,12 @@ impl Monitor {
         };
         if let Some(peer) = peer {
             let is_bootstrap = matches!(purpose, Purpose::Bootstrap);
-            self.show_outbound(cluster, host, connection, Outbound::Opened { peer: peer.index(), is_bootstrap });
+            self.run_judge.show_outbound(
+                cluster,
+                host,
+                connection,
+                Outbound::Opened { peer: peer.index(), is_bootstrap },
+            );
         }
     }
 
@@ -161,7 +160,7 @@ impl Monitor {
         };
         self.show_message(cluster, (host, peer), connection, &heard);
         if let (true, PeerMessage::Nothing, Some(follower)) = (answers_fetch, &heard, peer) {
-            self.show_unreadable_fetch_answer(cluster, host, follower);
+            self.run_judge.show_unreadable_fetch_answer(cluster, host, follower);
         }
         if connection.is_outbound() && matches!(heard, PeerMessage::Nothing) {
             self.change_leaves(cluster, host, &bytes);
@@ -169,7 +168,7 @@ impl Monitor {
         let outcome = self.change_is_answered(cluster, host, connection, &bytes);
         match peer {
             Some(client) if is_to_client => {
-                self.show_inbound(cluster, host, connection, Inbound::Responded(&ToClient(&bytes)));
+                self.run_judge.show_inbound(cluster, host, connection, Inbound::Responded(&ToClient(&bytes)));
                 self.show_response(cluster, (host, client), connection, &bytes);
             }
             Some(peer) if cluster.cores.has_any() => self.continue_exchange(cluster, host, peer, &bytes),
@@ -223,11 +222,11 @@ impl Monitor {
         let Arrival { host, connection, .. } = *arrival;
         match frame {
             SnapshotFrame::Request(asked) => {
-                self.follow_download(cluster, arrival.from, asked.place());
+                self.upkeep.follow_download(cluster, arrival.from, asked.place());
                 self.peer_requests.snapshot_delivered(host, connection, asked);
             }
             SnapshotFrame::Response { chunk, .. } => {
-                self.show_outbound(
+                self.run_judge.show_outbound(
                     cluster,
                     host,
                     connection,
@@ -235,17 +234,6 @@ impl Monitor {
                 );
             }
         }
-    }
-
-    /// Shows the judge a connection that it has not followed while it carried a probe.
-    pub(crate) fn on_adopted(
-        &mut self,
-        cluster: &ClusterView<'_>,
-        host: HostId,
-        connection: ConnectionId,
-        peer: HostId,
-    ) {
-        self.show_outbound(cluster, host, connection, Outbound::Opened { peer: peer.index(), is_bootstrap: false });
     }
 
     /// Records a frame of Kafka's protocol that leaves a node or a client. `text` is its content, if that was decoded.
@@ -262,9 +250,9 @@ impl Monitor {
         let peer = cluster.network.peer(host, connection);
         let what = if connection.is_outbound() {
             let text = text.unwrap_or_else(|| self.peer_requests.describe_request(frame));
-            self.follow_request(cluster, (host, peer), frame, heard, text)
+            self.exchanges.follow_request(cluster, (host, peer), frame, heard, text)
         } else {
-            self.follow_response(cluster, (host, peer), frame, heard, text)
+            self.exchanges.follow_response(cluster, (host, peer), frame, heard, text)
         };
         let to = peer.map_or(Place::World, |peer| cluster.hosts.place(peer));
         self.recorder.record(cluster.now, cluster.hosts.place(host), || EventKind::Sent { to, what })
@@ -283,11 +271,11 @@ impl Monitor {
             SnapshotFrame::Request(asked) => {
                 let (request, pause) = (&asked.fetch(), shortest_pause(&cluster.plan.shortest_settings()));
                 if is_to_other {
-                    self.show(cluster, Some(host), ObservedEvent::AskedFetchSnapshot { request });
+                    self.run_judge.show(cluster, Some(host), ObservedEvent::AskedFetchSnapshot { request });
                 }
                 let sent = Outbound::SentFetchSnapshot { request, version: asked.start.version, pause };
-                self.show_outbound(cluster, host, connection, sent);
-                self.show_download(cluster, host, asked);
+                self.run_judge.show_outbound(cluster, host, connection, sent);
+                self.run_judge.show_download(cluster, host, asked);
             }
             SnapshotFrame::Response { correlation, chunk } => {
                 let Some(request) = &self.peer_requests.snapshot_answered(host, connection, *correlation) else {
@@ -296,23 +284,12 @@ impl Monitor {
                 let response = &answer_of(chunk);
                 if is_to_other {
                     let what = ObservedEvent::AnsweredFetchSnapshot { request, response };
-                    self.show(cluster, Some(host), what);
+                    self.run_judge.show(cluster, Some(host), what);
                 }
                 if response.fetch_error() == ErrorCode::NotLeaderOrFollower {
                     self.nodes[host.index()].activity.end_exchange();
                 }
             }
-        }
-    }
-
-    /// Shows the judge how much of a snapshot kraftbed's own node has written when it asks for more.
-    fn show_download(&mut self, cluster: &ClusterView<'_>, host: HostId, asked: &ChunkRequest) {
-        let state = &cluster.hosts[host];
-        if state.node().is_some() {
-            let file = state.disk.listing().into_iter().find(|(file, _)| *file == FileName::FetchedSnapshot);
-            let (position, written_bytes) = (asked.place().1.unsigned_abs(), file.map_or(0, |(_, length)| length));
-            let what = ObservedEvent::ChunkRequested { position, written_bytes };
-            self.show(cluster, Some(host), what);
         }
     }
 
@@ -344,14 +321,14 @@ impl Monitor {
             PeerMessage::Nothing => None,
         };
         if let Some(what) = what {
-            self.show(cluster, Some(host), what);
+            self.run_judge.show(cluster, Some(host), what);
         }
         if let PeerMessage::Asked(asked) = heard {
             if let Request::Fetch(_) = asked.request {
                 self.frame_times.fetches.insert(host, cluster.now);
             }
             let pause = shortest_pause(&cluster.plan.shortest_settings());
-            self.show_outbound(
+            self.run_judge.show_outbound(
                 cluster,
                 host,
                 connection,
@@ -364,6 +341,30 @@ impl Monitor {
         {
             // Kafka fetches again without a backoff until a leader is elected. The limit of steps bounds that search.
             self.nodes[host.index()].activity.end_exchange();
+        }
+    }
+}
+
+impl RunJudge {
+    /// Shows the judge a connection that it has not followed while it carried a probe.
+    pub(crate) fn on_adopted(
+        &mut self,
+        cluster: &ClusterView<'_>,
+        host: HostId,
+        connection: ConnectionId,
+        peer: HostId,
+    ) {
+        self.show_outbound(cluster, host, connection, Outbound::Opened { peer: peer.index(), is_bootstrap: false });
+    }
+
+    /// Shows the judge how much of a snapshot kraftbed's own node has written when it asks for more.
+    fn show_download(&mut self, cluster: &ClusterView<'_>, host: HostId, asked: &ChunkRequest) {
+        let state = &cluster.hosts[host];
+        if state.node().is_some() {
+            let file = state.disk.listing().into_iter().find(|(file, _)| *file == FileName::FetchedSnapshot);
+            let (position, written_bytes) = (asked.place().1.unsigned_abs(), file.map_or(0, |(_, length)| length));
+            let what = ObservedEvent::ChunkRequested { position, written_bytes };
+            self.show(cluster, Some(host), what);
         }
     }
 

@@ -3,7 +3,6 @@
 use crate::check::event::ObservedEvent;
 use crate::history::operation::{Completion, Invocation, Operation, Outcome};
 use crate::history::{ClientId, Recorder};
-use crate::sim::monitor::run_digest::EventClass;
 use crate::sim::monitor::{ClusterView, Monitor};
 use crate::time::Instant;
 
@@ -33,6 +32,22 @@ impl History {
     pub fn running(&self) -> usize {
         self.recorded.running()
     }
+
+    /// Gives an author's operation the description that comes with its end.
+    pub(crate) fn describe_operation(&mut self, index: usize, description: String) {
+        self.recorded.describe(index, description);
+    }
+
+    /// The success of an author's operation counts like an acknowledged write.
+    pub(crate) fn count_acknowledgement(&mut self, now: Instant) {
+        self.acknowledged_writes += 1;
+        self.answered_at = now;
+    }
+
+    /// Takes all operations out at the end of a run.
+    pub(crate) fn take_operations(&mut self) -> Vec<Operation> {
+        self.recorded.take_operations()
+    }
 }
 
 impl Monitor {
@@ -41,19 +56,8 @@ impl Monitor {
         self.history.bytes += OPERATION_BYTES;
         let index = self.history.recorded.invoked(cluster.now, client, serial, ask);
         let operation = &self.history.operations()[index];
-        self.run_judge.show(cluster.hosts, cluster.now, None, ObservedEvent::Invoked { index, operation });
+        self.run_judge.show(cluster, None, ObservedEvent::Invoked { index, operation });
         self.recorder.operation(cluster.now, index, operation);
-    }
-
-    /// Gives an author's operation the description that comes with its end.
-    pub(crate) fn describe_operation(&mut self, index: usize, description: String) {
-        self.history.recorded.describe(index, description);
-    }
-
-    /// The success of an author's operation counts like an acknowledged write.
-    pub(crate) fn count_acknowledgement(&mut self, now: Instant) {
-        self.history.acknowledged_writes += 1;
-        self.history.answered_at = now;
     }
 
     /// An operation has ended.
@@ -71,18 +75,8 @@ impl Monitor {
         let index = self.history.recorded.returned(cluster.now, client, serial, outcome);
         let operation = &self.history.operations()[index];
         self.attempts.on_returned(cluster.now, index, &operation.outcome);
-        self.run_judge.show(cluster.hosts, cluster.now, None, ObservedEvent::Returned { index, operation });
+        self.run_judge.show(cluster, None, ObservedEvent::Returned { index, operation });
         self.recorder.operation(cluster.now, index, operation);
-    }
-
-    /// Takes all operations out at the end of a run.
-    pub(crate) fn take_history(&mut self) -> Vec<Operation> {
-        self.history.recorded.take_operations()
-    }
-
-    /// The timer of a client fires.
-    pub(crate) fn on_client_tick(&mut self, now: Instant, client: usize) {
-        self.digest.mark(now, CLIENT_PLACE + client as u64, EventClass::Tick, 0);
     }
 }
 
@@ -91,6 +85,3 @@ const OPERATION_BYTES: u64 = 256;
 
 /// The size of each value that a read returns.
 const READ_VALUE_BYTES: u64 = 32;
-
-/// Added to the number of a client in the digest, to tell it from a node.
-const CLIENT_PLACE: u64 = 1 << 32;

@@ -13,6 +13,7 @@ use crate::protocol::codec::client_id_bytes;
 use crate::raft::RoleKind;
 use crate::sim::HostId;
 use crate::sim::hosts::Host;
+use crate::sim::monitor::run_judge::RunJudge;
 use crate::sim::monitor::snapshot_frames::{SnapshotFrame, answer_of};
 use crate::sim::monitor::{ClusterView, Monitor, client_frames};
 use crate::time::Now;
@@ -26,6 +27,39 @@ impl Host {
 }
 
 impl Monitor {
+    /// Shows the input that a node is about to handle.
+    pub(crate) fn show_input(&mut self, cluster: &ClusterView<'_>, host: HostId, now: Now, input: &Input) {
+        let state = &cluster.hosts[host];
+        let (request, response);
+        let shown = match snapshot_frame(cluster, host, input) {
+            Some((connection, SnapshotFrame::Request(asked))) if asked.fetch().replica.is_some() => {
+                request = asked.fetch();
+                cluster.hosts[host].if_served(StepInput::PeerFetchSnapshot { connection, request: &request })
+            }
+            Some((connection, SnapshotFrame::Response { chunk, .. })) => {
+                response = answer_of(&chunk);
+                StepInput::PeerFetchSnapshotResponse { connection, response: &response }
+            }
+            _ => read_input(cluster, host, input),
+        };
+        let ended = if let Input::Loaded { load, .. } = input { Some(*load) } else { None };
+        let step = Step {
+            now,
+            input: shown,
+            was_paused: state.is_paused || state.work.has_just_continued(cluster.now),
+            is_writing: !state.disk.is_idle(),
+            is_reading: state.loads.ids().chain(ended).any(|load| !state.is_verifying(load)),
+        };
+        self.run_judge.show(cluster, Some(host), ObservedEvent::Step(&step));
+        let shows_progress = matches!(input, Input::Tick) && self.digest.events.is_multiple_of(TICKS_BETWEEN_LOOKS);
+        if let Some(leader) = state.node().filter(|node| shows_progress && node.replica().role() == RoleKind::Leader) {
+            let rows = leader.replica().progress();
+            self.run_judge.show(cluster, Some(host), ObservedEvent::Progress(&rows));
+        }
+    }
+}
+
+impl RunJudge {
     /// Shows that a process starts with this configuration.
     pub(crate) fn show_start(&mut self, cluster: &ClusterView<'_>, host: HostId, now: Now, config: &node::Config) {
         let raft = &config.raft;
@@ -49,37 +83,6 @@ impl Monitor {
         self.show(cluster, Some(host), ObservedEvent::Step(&step));
     }
 
-    /// Shows the input that a node is about to handle.
-    pub(crate) fn show_input(&mut self, cluster: &ClusterView<'_>, host: HostId, now: Now, input: &Input) {
-        let state = &cluster.hosts[host];
-        let (request, response);
-        let shown = match self.snapshot_frame(cluster, host, input) {
-            Some((connection, SnapshotFrame::Request(asked))) if asked.fetch().replica.is_some() => {
-                request = asked.fetch();
-                cluster.hosts[host].if_served(StepInput::PeerFetchSnapshot { connection, request: &request })
-            }
-            Some((connection, SnapshotFrame::Response { chunk, .. })) => {
-                response = answer_of(&chunk);
-                StepInput::PeerFetchSnapshotResponse { connection, response: &response }
-            }
-            _ => self.read_input(cluster, host, input),
-        };
-        let ended = if let Input::Loaded { load, .. } = input { Some(*load) } else { None };
-        let step = Step {
-            now,
-            input: shown,
-            was_paused: state.is_paused || state.work.has_just_continued(cluster.now),
-            is_writing: !state.disk.is_idle(),
-            is_reading: state.loads.ids().chain(ended).any(|load| !state.is_verifying(load)),
-        };
-        self.show(cluster, Some(host), ObservedEvent::Step(&step));
-        let shows_progress = matches!(input, Input::Tick) && self.digest.events.is_multiple_of(TICKS_BETWEEN_LOOKS);
-        if let Some(leader) = state.node().filter(|node| shows_progress && node.replica().role() == RoleKind::Leader) {
-            let rows = leader.replica().progress();
-            self.show(cluster, Some(host), ObservedEvent::Progress(&rows));
-        }
-    }
-
     /// Shows an action of a node on a connection that another host has opened.
     pub(crate) fn show_inbound(
         &mut self,
@@ -93,48 +96,48 @@ impl Monitor {
             self.show(cluster, Some(host), what);
         }
     }
+}
 
-    /// Whether the judge decodes this frame: only requests of workload clients and of a flood. The examiner judges its other requests
-    /// itself. With `datagram` no request is judged, because frames arrive even on a held connection.
-    fn is_judged(&self, cluster: &ClusterView<'_>, from: HostId, frame: &[u8]) -> bool {
-        let Some(client) = from.index().checked_sub(cluster.hosts.len()).filter(|_| !cluster.plan.datagram) else {
-            return false;
-        };
-        client < cluster.clients.len() || client_id_bytes(frame) == FLOOD_CLIENT.as_bytes()
-    }
-
-    /// The connection and the frame of this input, if it is a FetchSnapshot between nodes or its response.
-    fn snapshot_frame(&self, cluster: &ClusterView<'_>, host: HostId, input: &Input) -> Option<(u64, SnapshotFrame)> {
-        let &Input::Frame { connection, ref frame } = input else { return None };
-        let frame = SnapshotFrame::received(connection, frame)?;
-        let is_client = cluster.network.peer(host, connection).is_some_and(|peer| peer.index() >= cluster.hosts.len());
-        (!is_client).then_some((connection.0, frame))
-    }
-
-    fn read_input<'a>(&self, cluster: &ClusterView<'_>, host: HostId, input: &'a Input) -> StepInput<'a> {
-        match *input {
-            Input::Tick => StepInput::Tick,
-            Input::DiskDone { .. } => StepInput::DiskDone,
-            Input::Resign => StepInput::Resign,
-            Input::Shutdown { deadline } => StepInput::Shutdown { deadline },
-            Input::Closed { connection } => StepInput::Closed { connection: connection.0 },
-            Input::PeerFrame { connection, decoded: DecodedFrame::Response(ref response), .. } => {
-                StepInput::PeerResponse { connection: connection.0, response }
-            }
-            Input::PeerFrame { connection, decoded: DecodedFrame::Request(ref asked), .. } => cluster.hosts[host]
-                .if_served(StepInput::PeerRequest { connection: connection.0, request: &asked.request }),
-            Input::Opened { connection, .. } if !connection.is_outbound() => {
-                StepInput::Accepted { connection: connection.0 }
-            }
-            Input::Frame { connection, ref frame } if !connection.is_outbound() => {
-                let is_read =
-                    cluster.network.peer(host, connection).is_some_and(|peer| self.is_judged(cluster, peer, frame));
-                let request = is_read.then(|| client_frames::request(frame)).flatten();
-                StepInput::ClientRequest { connection: connection.0, request }
-            }
-            Input::Opened { .. } | Input::Frame { .. } | Input::Loaded { .. } => StepInput::Other,
+fn read_input<'a>(cluster: &ClusterView<'_>, host: HostId, input: &'a Input) -> StepInput<'a> {
+    match *input {
+        Input::Tick => StepInput::Tick,
+        Input::DiskDone { .. } => StepInput::DiskDone,
+        Input::Resign => StepInput::Resign,
+        Input::Shutdown { deadline } => StepInput::Shutdown { deadline },
+        Input::Closed { connection } => StepInput::Closed { connection: connection.0 },
+        Input::PeerFrame { connection, decoded: DecodedFrame::Response(ref response), .. } => {
+            StepInput::PeerResponse { connection: connection.0, response }
         }
+        Input::PeerFrame { connection, decoded: DecodedFrame::Request(ref asked), .. } => {
+            cluster.hosts[host].if_served(StepInput::PeerRequest { connection: connection.0, request: &asked.request })
+        }
+        Input::Opened { connection, .. } if !connection.is_outbound() => {
+            StepInput::Accepted { connection: connection.0 }
+        }
+        Input::Frame { connection, ref frame } if !connection.is_outbound() => {
+            let is_read = cluster.network.peer(host, connection).is_some_and(|peer| is_judged(cluster, peer, frame));
+            let request = is_read.then(|| client_frames::request(frame)).flatten();
+            StepInput::ClientRequest { connection: connection.0, request }
+        }
+        Input::Opened { .. } | Input::Frame { .. } | Input::Loaded { .. } => StepInput::Other,
     }
+}
+
+/// The connection and the frame of this input, if it is a FetchSnapshot between nodes or its response.
+fn snapshot_frame(cluster: &ClusterView<'_>, host: HostId, input: &Input) -> Option<(u64, SnapshotFrame)> {
+    let &Input::Frame { connection, ref frame } = input else { return None };
+    let frame = SnapshotFrame::received(connection, frame)?;
+    let is_client = cluster.network.peer(host, connection).is_some_and(|peer| peer.index() >= cluster.hosts.len());
+    (!is_client).then_some((connection.0, frame))
+}
+
+/// Whether the judge decodes this frame: only requests of workload clients and of a flood. The examiner judges its other requests
+/// itself. With `datagram` no request is judged, because frames arrive even on a held connection.
+fn is_judged(cluster: &ClusterView<'_>, from: HostId, frame: &[u8]) -> bool {
+    let Some(client) = from.index().checked_sub(cluster.hosts.len()).filter(|_| !cluster.plan.datagram) else {
+        return false;
+    };
+    client < cluster.clients.len() || client_id_bytes(frame) == FLOOD_CLIENT.as_bytes()
 }
 
 /// The judge sees the progress of a leader's replicas at about one tick in this many, because the rows must be sorted.

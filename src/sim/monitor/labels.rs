@@ -15,8 +15,9 @@ use crate::sim::HostId;
 use crate::sim::adapter_protocol::entries::checked_epoch;
 use crate::sim::adapter_protocol::host::Breach;
 use crate::sim::adapter_protocol::labels::Label;
-use crate::sim::monitor::exchanges::{Answer, Ballot, Route};
+use crate::sim::monitor::exchanges::{Answer, Ballot, Exchanges, Route};
 use crate::sim::monitor::peer_requests::describe_opaque;
+use crate::sim::monitor::run_judge::RunJudge;
 use crate::sim::monitor::{ClusterView, Monitor};
 use crate::time::Instant;
 use crate::trace::states::Purpose;
@@ -33,14 +34,14 @@ impl Monitor {
         label: &Label,
     ) -> Result<(), Breach> {
         if self.recorder.is_on() {
-            self.follow_label(cluster, (host, to), label);
+            self.exchanges.follow_label(cluster, (host, to), label);
         }
         if !cluster.cores.evidence.has(Evidence::MESSAGES) {
             return Ok(());
         }
-        self.show_replication(cluster, (host, to), label);
+        self.run_judge.show_replication(cluster, (host, to), label);
         if label.kind == "timeout_now" {
-            self.show(cluster, Some(host), ObservedEvent::OrdersCampaign { successor: to.index() });
+            self.run_judge.show(cluster, Some(host), ObservedEvent::OrdersCampaign { successor: to.index() });
         }
         if !["vote_request", "vote_response", "append_request", "append_response"].contains(&&*label.kind) {
             return Ok(());
@@ -52,7 +53,7 @@ impl Monitor {
                 let log = (last_epoch, Offset(label.require("end", label.end)?));
                 self.claims.insert((host, epoch), log);
                 let what = ObservedEvent::Asked { request: &vote_request(host, epoch, log) };
-                self.show(cluster, Some(host), what);
+                self.run_judge.show(cluster, Some(host), what);
                 return Ok(());
             }
             "vote_response" => {
@@ -61,11 +62,11 @@ impl Monitor {
                 let body = ResponseBody::Vote { granted: label.require("ok", label.ok)? };
                 let response = &Response { error: ErrorCode::None, epoch, leader: None, endpoint: None, body };
                 let what = ObservedEvent::Answered { request: &vote_request(to, epoch, log), response };
-                self.show(cluster, Some(host), what);
+                self.run_judge.show(cluster, Some(host), what);
                 return Ok(());
             }
             "append_request" => {
-                self.show(cluster, Some(host), ObservedEvent::ActsAsLeader { follower: to.index(), epoch });
+                self.run_judge.show(cluster, Some(host), ObservedEvent::ActsAsLeader { follower: to.index(), epoch });
                 None
             }
             "append_response" if label.require("ok", label.ok)? => {
@@ -73,22 +74,20 @@ impl Monitor {
             }
             _ => None,
         };
-        self.show(cluster, Some(host), ObservedEvent::Labelled { epoch, acknowledged });
+        self.run_judge.show(cluster, Some(host), ObservedEvent::Labelled { epoch, acknowledged });
         Ok(())
     }
 
-    fn show_replication(&mut self, cluster: &ClusterView<'_>, (host, to): (HostId, HostId), label: &Label) {
-        let (Content::Entries(entries), Some(epoch)) = (&label.content(), label.epoch.map(Epoch)) else { return };
-        let what = match label.from {
-            Some(_) if label.kind == "append_request" => {
-                ObservedEvent::SendsAppend { follower: to.index(), epoch, entries }
-            }
-            None if entries.end > Offset::ZERO => ObservedEvent::SendsSnapshot { follower: to.index() },
-            _ => return,
-        };
-        self.show(cluster, Some(host), what);
+    /// A message leaves without a label, so an answer cannot be told from a request.
+    pub(crate) fn on_unlabelled(&mut self, now: Instant, (from, to): (HostId, HostId), bytes: &Bytes) {
+        if self.recorder.is_on() {
+            let route = Route { from, to: Some(to), purpose: Purpose::Message, name: String::new() };
+            self.exchanges.on_request(route, now, &describe_opaque(bytes), None);
+        }
     }
+}
 
+impl Exchanges {
     /// Pairs requests and responses by their kinds: `append_request` and `append_response`, or `Heartbeat` and `HeartbeatResp`.
     fn follow_label(&mut self, cluster: &ClusterView<'_>, (host, to): (HostId, HostId), label: &Label) {
         let answered = ["_response", "Response", "Resp", "Reply"].iter().find_map(|end| label.kind.strip_suffix(end));
@@ -103,22 +102,28 @@ impl Monitor {
             let log = label.last_epoch.map(Epoch).zip(label.end.map(Offset));
             let ballot = label.epoch.zip(log).map(|(epoch, log)| Ballot { epoch: Epoch(epoch), log });
             let route = Route { from: host, to: Some(to), purpose, name };
-            return self.exchanges.on_request(route, cluster.now, &label.text(), ballot);
+            return self.on_request(route, cluster.now, &label.text(), ballot);
         }
         let route = Route { from: to, to: Some(host), purpose, name };
         let answer = match (purpose, label.ok) {
             (Purpose::PreVote | Purpose::Vote, Some(is_granted)) => self.vote_answer(cluster, &route, is_granted),
             _ => Answer::Reaction(format!("answers {}", label.text())),
         };
-        self.exchanges.on_answer(&route, cluster.now, answer);
+        self.on_answer(&route, cluster.now, answer);
     }
+}
 
-    /// A message leaves without a label, so an answer cannot be told from a request.
-    pub(crate) fn on_unlabelled(&mut self, now: Instant, (from, to): (HostId, HostId), bytes: &Bytes) {
-        if self.recorder.is_on() {
-            let route = Route { from, to: Some(to), purpose: Purpose::Message, name: String::new() };
-            self.exchanges.on_request(route, now, &describe_opaque(bytes), None);
-        }
+impl RunJudge {
+    fn show_replication(&mut self, cluster: &ClusterView<'_>, (host, to): (HostId, HostId), label: &Label) {
+        let (Content::Entries(entries), Some(epoch)) = (&label.content(), label.epoch.map(Epoch)) else { return };
+        let what = match label.from {
+            Some(_) if label.kind == "append_request" => {
+                ObservedEvent::SendsAppend { follower: to.index(), epoch, entries }
+            }
+            None if entries.end > Offset::ZERO => ObservedEvent::SendsSnapshot { follower: to.index() },
+            _ => return,
+        };
+        self.show(cluster, Some(host), what);
     }
 }
 

@@ -19,7 +19,7 @@ impl Monitor {
         };
         node.measure(cluster.network.open_at(host), state.loads.count(), &mut tell);
         if let Some(what) = found {
-            self.show(cluster, Some(host), what);
+            self.run_judge.show(cluster, Some(host), what);
         }
     }
 }

@@ -28,7 +28,6 @@
 //! | [`circumstances`] | what was true when another core violated a property |
 //! | `logs`, `exchanges` | for reports: the changes of each log, and the requests that are repeated |
 //! | `connections` | for reports: the connections of a node that asks for too many |
-//! | `leaders` | the elections of a run |
 //! | `cores` | the promises, disk errors and entries of a node with another core |
 //! | `results` | the end of a run, and its outcome |
 //! | `tracing`, `run_digest` | the trace, and the digest of all events |
@@ -50,7 +49,6 @@ mod frames;
 pub(crate) mod history;
 mod inputs;
 mod labels;
-mod leaders;
 mod logs;
 pub(crate) mod marks;
 mod memory;

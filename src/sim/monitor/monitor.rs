@@ -1,15 +1,13 @@
 //! The state of the monitor.
 
 use crate::check::event::ObservedEvent;
-use crate::check::property::Property;
 use crate::check::server_event::ServerEvent;
-use crate::check::{Detailed, End, Evidence, Ledger};
+use crate::check::{Detailed, Ledger};
 use crate::interpreter::demands::Leaders;
 use crate::node::wire::names::Names;
 use crate::scenario::drawn::Plan;
 use crate::sim::HostId;
 use crate::sim::decide::{Decider, Stream};
-use crate::sim::hosts::Host;
 use crate::sim::hosts::config::node_config;
 use crate::sim::monitor::ClusterView;
 use crate::sim::monitor::attempts::Attempts;
@@ -85,42 +83,10 @@ impl Monitor {
         }
     }
 
-    /// Tells the judge the settings of snapshots and the evidence of the cores, before the first event.
-    pub fn prepare(&mut self, cluster: &ClusterView<'_>) {
-        let ledger = self.run_judge.judge.ledger_mut();
-        (ledger.snapshots, ledger.evidence) = (Some(*cluster.snapshots), Some(cluster.cores.evidence));
-    }
-
-    /// Judges these properties as well, after the built-in ones. Call it before the first event.
-    pub fn add_properties(&mut self, properties: Vec<Box<dyn Property>>) {
-        self.run_judge.judge.add(properties);
-    }
-
-    /// Shows the judge what happened on a host, or on none.
-    #[inline]
-    pub fn show(&mut self, cluster: &ClusterView<'_>, host: Option<HostId>, what: ObservedEvent<'_>) {
-        self.run_judge.show(cluster.hosts, cluster.now, host, what);
-    }
-
-    /// Shows the judge a look at a node, and then an output of its core. A node without a view is not shown.
-    pub fn show_after_look(&mut self, cluster: &ClusterView<'_>, host: HostId, what: ObservedEvent<'_>) {
-        let Some(view) = &cluster.hosts[host].view() else { return };
-        self.show(cluster, Some(host), ObservedEvent::Stepped { view });
-        self.show(cluster, Some(host), what);
-    }
-
     /// Shows the judge an event of a whole server, with the history so far.
     pub fn show_server(&mut self, cluster: &ClusterView<'_>, host: Option<HostId>, event: ServerEvent<'_>) {
         let what = ObservedEvent::Server { event: &event, history: self.history.operations() };
-        self.run_judge.show(cluster.hosts, cluster.now, host, what);
-    }
-
-    /// Adds the nodes and their disks to the final state, and lets the judge check it.
-    pub fn judge_end(&mut self, cluster: &ClusterView<'_>, end: End<'_>) {
-        let views: Vec<_> = cluster.hosts.iter().map(Host::view).collect();
-        let disks: Vec<_> = cluster.hosts.iter().map(|host| host.marks.view()).collect();
-        let disks = if cluster.cores.evidence.has(Evidence::LOG) { &disks[..] } else { &[] };
-        self.run_judge.close(&End { views: &views, disks, ..end });
+        self.run_judge.show(cluster, host, what);
     }
 
     /// The state of a node in the search for busy loops.
@@ -148,8 +114,58 @@ impl Monitor {
         self.peer_requests.waiting()
     }
 
-    /// The number of entries that the properties keep beyond the ledger.
-    pub fn property_entries(&self) -> usize {
-        self.run_judge.judge().entries()
+    /// The judge, and its verdict so far.
+    pub fn run_judge(&self) -> &RunJudge {
+        &self.run_judge
+    }
+
+    /// The judge, to show it an event or to end the run.
+    pub fn run_judge_mut(&mut self) -> &mut RunJudge {
+        &mut self.run_judge
+    }
+
+    /// The trace so far.
+    pub fn recorder(&self) -> &Recorder {
+        &self.recorder
+    }
+
+    /// The digest of the events so far.
+    pub fn digest(&self) -> &RunDigest {
+        &self.digest
+    }
+
+    /// The digest, to add an event.
+    pub fn digest_mut(&mut self) -> &mut RunDigest {
+        &mut self.digest
+    }
+
+    /// The marks that the run has reached.
+    pub fn coverage(&self) -> &Coverage {
+        &self.coverage
+    }
+
+    /// The marks, to count one.
+    pub fn coverage_mut(&mut self) -> &mut Coverage {
+        &mut self.coverage
+    }
+
+    /// The leaders so far.
+    pub fn leaders(&self) -> &Leaders {
+        &self.leaders
+    }
+
+    /// The leaders, to end the count of elections.
+    pub fn leaders_mut(&mut self) -> &mut Leaders {
+        &mut self.leaders
+    }
+
+    /// The history, to add facts about its operations.
+    pub fn history_mut(&mut self) -> &mut History {
+        &mut self.history
+    }
+
+    /// The times that the clients saw, to add one.
+    pub fn attempts_mut(&mut self) -> &mut Attempts {
+        &mut self.attempts
     }
 }

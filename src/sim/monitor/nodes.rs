@@ -10,7 +10,6 @@ use crate::sim::monitor::connections::Attempts;
 use crate::sim::monitor::run_digest::EventClass;
 use crate::sim::monitor::{ClusterView, Monitor};
 use crate::sim::net::HostState;
-use crate::time::Instant;
 use crate::trace::EventKind;
 use crate::trace::phrase::{self, DownCause};
 
@@ -72,7 +71,7 @@ impl Monitor {
         let cause = if power { DownCause::PowerLost } else { DownCause::ProcessEnded };
         self.recorder
             .record(cluster.now, cluster.hosts.place(host), || EventKind::Down { what: cause.text().to_owned() });
-        self.show(cluster, Some(host), ObservedEvent::Down { power });
+        self.run_judge.show(cluster, Some(host), ObservedEvent::Down { power });
     }
 
     /// Forgets the connections of a process that has ended.
@@ -97,14 +96,9 @@ impl Monitor {
         self.recorder.begin(cluster.now, cluster.hosts.place(host), || EventKind::Tick);
     }
 
-    /// A node gets the bytes that it has read from this position of a file.
-    pub(crate) fn on_loaded(&mut self, now: Instant, host: HostId, position: u64) {
-        self.digest.mark(now, u64::from(host.0), EventClass::Load, position);
-    }
-
     /// Counts a note of a replica, and shows it to the judge.
     pub(crate) fn on_note(&mut self, cluster: &ClusterView<'_>, host: HostId, note: &Note) {
         self.coverage.noted(note.name());
-        self.show(cluster, Some(host), ObservedEvent::Noted(note));
+        self.run_judge.show(cluster, Some(host), ObservedEvent::Noted(note));
     }
 }

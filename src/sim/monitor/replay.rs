@@ -22,6 +22,7 @@ use crate::sim::hosts::Host;
 use crate::sim::hosts::config::machine_kind;
 use crate::sim::limits::fetch_timeout_max;
 use crate::sim::monitor::marks::Finding;
+use crate::sim::monitor::run_judge::RunJudge;
 use crate::sim::monitor::{ClusterView, Monitor};
 use crate::time::Timestamp;
 
@@ -86,7 +87,7 @@ impl Monitor {
                 Finding::Start { start, covered } => ObservedEvent::LogStart { start, covered },
                 Finding::Hole { end, next } => ObservedEvent::Hole { end, next },
             };
-            self.show(cluster, Some(host), what);
+            self.run_judge.show(cluster, Some(host), what);
         }
     }
 
@@ -102,16 +103,18 @@ impl Monitor {
                 Some(ObservedEvent::KeptLogCleaned { start })
             }
             SnapshotNote::Saved { .. } => {
-                stored = self.stored_bytes(cluster, host);
+                stored = stored_bytes(cluster, host);
                 stored.as_ref().map(ObservedEvent::Stored)
             }
             _ => None,
         };
         for what in state.into_iter().chain([ObservedEvent::SnapshotNoted(note)]) {
-            self.show(cluster, Some(host), what);
+            self.run_judge.show(cluster, Some(host), what);
         }
     }
+}
 
+impl RunJudge {
     /// Shows the judge a recovery's result: the start of the log, and damage that no fault has caused.
     pub(crate) fn show_recovery(
         &mut self,
@@ -128,34 +131,34 @@ impl Monitor {
             self.show(cluster, Some(host), what);
         }
     }
+}
 
-    fn stored_bytes(&self, cluster: &ClusterView<'_>, host: HostId) -> Option<StoredBytes> {
-        let (state, settings) = (&cluster.hosts[host], cluster.snapshots);
-        let node = state.node()?;
-        let covered = state.marks.covered();
-        let (mut snapshots, mut bytes, mut segment_bytes) = (Vec::new(), 0, 0);
-        for (file, length) in state.disk.listing() {
-            match file {
-                FileName::Snapshot(id) if id != SnapshotId::BOOTSTRAP => {
-                    snapshots.push(id);
-                    bytes += length;
-                }
-                // Only the segments before this one are certainly not truncated, and have no reserved space.
-                FileName::Segment(base) if base <= covered => bytes += std::mem::replace(&mut segment_bytes, length),
-                _ => {}
+fn stored_bytes(cluster: &ClusterView<'_>, host: HostId) -> Option<StoredBytes> {
+    let (state, settings) = (&cluster.hosts[host], cluster.snapshots);
+    let node = state.node()?;
+    let covered = state.marks.covered();
+    let (mut snapshots, mut bytes, mut segment_bytes) = (Vec::new(), 0, 0);
+    for (file, length) in state.disk.listing() {
+        match file {
+            FileName::Snapshot(id) if id != SnapshotId::BOOTSTRAP => {
+                snapshots.push(id);
+                bytes += length;
             }
+            // Only the segments before this one are certainly not truncated, and have no reserved space.
+            FileName::Segment(base) if base <= covered => bytes += std::mem::replace(&mut segment_bytes, length),
+            _ => {}
         }
-        let now = state.clock.read(cluster.now);
-        let age_ms = |id: &SnapshotId| Some(now.wall.0 - state.disk.written(*id)?.0);
-        let is_expired = |most: Duration| snapshots.get(1).and_then(age_ms) > Some(most.as_millis() as i64);
-        Some(StoredBytes {
-            is_second_expired: settings.retention.is_some_and(is_expired),
-            snapshots,
-            start: state.disk.log_start(),
-            bytes,
-            bytes_max: settings.retention_bytes.filter(|_| settings.cleanup == Cleanup::Delete),
-            now: now.monotonic,
-            needed_until: node.replica().snapshot_requested_at().map(|at| at + 2 * fetch_timeout_max(cluster.plan)),
-        })
     }
+    let now = state.clock.read(cluster.now);
+    let age_ms = |id: &SnapshotId| Some(now.wall.0 - state.disk.written(*id)?.0);
+    let is_expired = |most: Duration| snapshots.get(1).and_then(age_ms) > Some(most.as_millis() as i64);
+    Some(StoredBytes {
+        is_second_expired: settings.retention.is_some_and(is_expired),
+        snapshots,
+        start: state.disk.log_start(),
+        bytes,
+        bytes_max: settings.retention_bytes.filter(|_| settings.cleanup == Cleanup::Delete),
+        now: now.monotonic,
+        needed_until: node.replica().snapshot_requested_at().map(|at| at + 2 * fetch_timeout_max(cluster.plan)),
+    })
 }

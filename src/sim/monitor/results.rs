@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use crate::check::counter::Counter;
-use crate::check::{self, Detailed, Details};
+use crate::check::{self, Details};
 use crate::outcome::Verdict;
 use crate::sim::hosts::Host;
 use crate::sim::monitor::{ClusterView, Monitor};
@@ -22,11 +22,6 @@ pub(crate) struct Results {
 }
 
 impl Monitor {
-    /// Ends the run as undecided.
-    pub(crate) fn give_up(&mut self, why: String) {
-        self.run_judge.give_up(why);
-    }
-
     /// Records the threads of a node or a client, unless the run has too many dumps already.
     pub(crate) fn record_thread_dump(&mut self, dump: PlacedDump) {
         if self.recorder.is_on() && self.recorder.states.dumps.len() < DUMPS_MAX {
@@ -45,7 +40,7 @@ impl Monitor {
         self.recorder.states.dumps.retain(|it| it.dump.is_blamed || check::is_liveness(violation.property));
         let place = violation.node.map_or(Place::World, |node| Place::Node(node as u32));
         let (property, message) = (violation.property, violation.message.clone());
-        self.recorder.states.waits = self.waits(cluster);
+        self.recorder.states.waits = self.exchanges.waits(cluster);
         self.recorder.states.waits.extend(blocked_tasks);
         self.recorder.record(cluster.now, place, || EventKind::Violated { property, message });
     }
@@ -53,26 +48,6 @@ impl Monitor {
     /// Gives up the trace.
     pub(crate) fn into_recorder(self) -> Recorder {
         self.recorder
-    }
-
-    /// Whether the run is decided, so that later events are not judged.
-    pub(crate) fn is_over(&self) -> bool {
-        self.run_judge.is_over()
-    }
-
-    /// Whether a violation has ended the run.
-    pub(crate) fn has_violation(&self) -> bool {
-        self.run_judge.violation().is_some()
-    }
-
-    /// The violations that did not count.
-    pub(crate) fn warnings(&self) -> Vec<Detailed> {
-        self.run_judge.warnings()
-    }
-
-    /// The number of events that the digest covers so far.
-    pub(crate) fn events(&self) -> u64 {
-        self.digest.events
     }
 
     /// The results so far.

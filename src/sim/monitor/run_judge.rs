@@ -9,8 +9,8 @@ use crate::prng::Prng;
 use crate::scenario::drawn::Plan;
 use crate::sim::HostId;
 use crate::sim::hosts::Host;
+use crate::sim::monitor::ClusterView;
 use crate::sim::monitor::circumstances::{self, Circumstances};
-use crate::time::Instant;
 
 /// The judge, and the first violation it found.
 #[derive(Debug)]
@@ -43,10 +43,11 @@ impl RunJudge {
     }
 
     /// Shows the judge what happened on a host, or on none.
-    pub(crate) fn show(&mut self, hosts: &[Host], at: Instant, host: Option<HostId>, what: ObservedEvent<'_>) {
+    pub(crate) fn show(&mut self, cluster: &ClusterView<'_>, host: Option<HostId>, what: ObservedEvent<'_>) {
         if self.found.is_some() {
             return;
         }
+        let (hosts, at) = (cluster.hosts, cluster.now);
         let node = host.map_or(Observation::NO_NODE, HostId::index);
         let host = hosts.get(node);
         let incarnation = host.map_or(0, |host| host.starts.saturating_sub(1));
@@ -142,6 +143,37 @@ impl RunJudge {
     /// The judge.
     pub fn judge(&self) -> &Judge {
         &self.judge
+    }
+
+    /// Tells the judge the settings of snapshots and the evidence of the cores, before the first event.
+    pub fn prepare(&mut self, cluster: &ClusterView<'_>) {
+        let ledger = self.judge.ledger_mut();
+        (ledger.snapshots, ledger.evidence) = (Some(*cluster.snapshots), Some(cluster.cores.evidence));
+    }
+
+    /// Judges these properties as well, after the built-in ones. Call it before the first event.
+    pub fn add_properties(&mut self, properties: Vec<Box<dyn Property>>) {
+        self.judge.add(properties);
+    }
+
+    /// Shows the judge a look at a node, and then an output of its core. A node without a view is not shown.
+    pub fn show_after_look(&mut self, cluster: &ClusterView<'_>, host: HostId, what: ObservedEvent<'_>) {
+        let Some(view) = &cluster.hosts[host].view() else { return };
+        self.show(cluster, Some(host), ObservedEvent::Stepped { view });
+        self.show(cluster, Some(host), what);
+    }
+
+    /// Adds the nodes and their disks to the final state, and lets the judge check it.
+    pub fn judge_end(&mut self, cluster: &ClusterView<'_>, end: End<'_>) {
+        let views: Vec<_> = cluster.hosts.iter().map(Host::view).collect();
+        let disks: Vec<_> = cluster.hosts.iter().map(|host| host.marks.view()).collect();
+        let disks = if cluster.cores.evidence.has(Evidence::LOG) { &disks[..] } else { &[] };
+        self.close(&End { views: &views, disks, ..end });
+    }
+
+    /// Whether a violation has ended the run.
+    pub(crate) fn has_violation(&self) -> bool {
+        self.violation().is_some()
     }
 }
 

@@ -12,7 +12,7 @@ use crate::time::Instant;
 use crate::trace::brokers::{BrokerEvent, BrokerEventKind, PlacedBrokerEvent};
 use crate::trace::packed::PackedEvents;
 use crate::trace::states::Course;
-use crate::trace::{Event, EventId, EventKind, Place};
+use crate::trace::{EventId, EventKind, Place};
 
 impl Monitor {
     /// Lets the recorder pack the earlier events of a long run.
@@ -122,25 +122,5 @@ impl Monitor {
         let course = &mut self.recorder.states.courses[number];
         course.ended_at = Some(now);
         course.event
-    }
-
-    /// Whether the run has a trace.
-    pub(crate) fn is_recording(&self) -> bool {
-        self.recorder.is_on()
-    }
-
-    /// The cause of the next events; `None` if the run is not recorded.
-    pub(crate) fn cause(&self) -> Option<EventId> {
-        self.recorder.cause()
-    }
-
-    /// `None` if the run is not recorded.
-    pub(crate) fn last_event(&self) -> Option<EventId> {
-        self.recorder.last_event()
-    }
-
-    /// The events so far, without the packed ones.
-    pub(crate) fn trace(&self) -> &[Event] {
-        self.recorder.events()
     }
 }

@@ -21,14 +21,6 @@ pub(crate) struct Upkeep {
 }
 
 impl Monitor {
-    /// Notes whether a node's download has come further than any before it. A download that begins again is no progress.
-    pub(super) fn follow_download(&mut self, cluster: &ClusterView<'_>, node: HostId, place: (SnapshotId, i64)) {
-        if cluster.is_healed && self.upkeep.downloads.get(&node) < Some(&place) {
-            self.upkeep.downloads.insert(node, place);
-            self.upkeep.downloaded_at = cluster.now;
-        }
-    }
-
     /// Notes a file operation that extends the limits of a quiet cluster. A node syncs the indexes of each segment before it names a
     /// snapshot, and the directory after it removes a segment (R14). Appends and votes wait behind these syncs (R1).
     pub(crate) fn follow_segment_syncs(&mut self, cluster: &ClusterView<'_>, host: HostId, op: &FileOp) {
@@ -42,7 +34,17 @@ impl Monitor {
         if is_upkeep && cluster.is_healed {
             self.upkeep.segment_syncs.push(cluster.now);
             let what = ObservedEvent::SegmentSync { within: cluster.plan.settings.sync.1 };
-            self.show(cluster, Some(host), what);
+            self.run_judge.show(cluster, Some(host), what);
+        }
+    }
+}
+
+impl Upkeep {
+    /// Notes whether a node's download has come further than any before it. A download that begins again is no progress.
+    pub(super) fn follow_download(&mut self, cluster: &ClusterView<'_>, node: HostId, place: (SnapshotId, i64)) {
+        if cluster.is_healed && self.downloads.get(&node) < Some(&place) {
+            self.downloads.insert(node, place);
+            self.downloaded_at = cluster.now;
         }
     }
 }

@@ -17,6 +17,8 @@ use crate::sim::HostId;
 use crate::sim::adapter_protocol::declared::Promise;
 use crate::sim::adapter_protocol::host::CRASH_CHARS_MAX;
 use crate::sim::adapter_protocol::{CoreError, Rule};
+use crate::sim::monitor::history::History;
+use crate::sim::monitor::run_judge::RunJudge;
 use crate::sim::monitor::{ClusterView, Monitor};
 use crate::time::Instant;
 
@@ -61,29 +63,6 @@ impl Monitor {
         }
     }
 
-    /// Ends the run because of a core.
-    pub(crate) fn on_core_error(&mut self, now: Instant, host: Option<HostId>, error: CoreError) {
-        let trouble = error.to_string();
-        let kind = match error {
-            CoreError::Silent(why) => return self.run_judge.give_up(why),
-            CoreError::Broken(rule, _) => Kind::CoreBroken { rule: rule.demand(), trouble },
-            CoreError::Ended(_) => Kind::CoreEnded { rule: Rule::SpeakWhenAsked.demand(), trouble },
-        };
-        self.run_judge.accuse(kind.violation(CORE, now, host.map(HostId::index)));
-    }
-
-    /// A node works without progress. Returns whether the run fails.
-    pub(crate) fn on_busy_loop(&mut self, now: Instant, host: HostId, kind: &process::Kind) -> bool {
-        self.run_judge.violate(kind.violation(NO_BUSY_LOOP, now, Some(host.index())))
-    }
-
-    /// A client in the workload of a whole server has crashed. It stays down if the scenario waives this.
-    pub(crate) fn on_client_crashed(&mut self, cluster: &ClusterView<'_>, host: HostId, text: &str) {
-        let (client, panic) = (cluster.clients.number(host), String::from_iter(text.chars().take(CRASH_CHARS_MAX)));
-        let kind = servers::Kind::ClientPanicked { client, assertion: before_numbers(&panic), panic };
-        self.run_judge.violate(kind.violation(NEVER_PANICS, cluster.now, None));
-    }
-
     /// The upper limit rests on the promise.
     fn judge_leader_changes(
         &mut self,
@@ -97,20 +76,22 @@ impl Monitor {
             false => self.ledger().committed_in(0),
         };
         let Some(kind) = self.leaders.unexpected_changes(limits, first) else { return false };
-        let are_too_many = self.leader_changes() >= limits.0;
+        let are_too_many = self.leaders.changes_since(Epoch::ZERO) >= limits.0;
         self.miss_demand(cluster, check::LEADER_CHANGES, &kind, are_too_many.then_some(promise))
     }
 
     /// The limit is the user's own, so it holds for every core.
     fn judge_outages(&mut self, now: Instant, limit: Duration) -> bool {
-        let measured = self.availability(now).filter(|_| !self.has_violation());
+        let measured = self.availability(now).filter(|_| !self.run_judge.has_violation());
         let found = measured.and_then(|measured| outage_over(limit, &measured));
         found.is_some_and(|kind| self.run_judge.violate(kind.violation(check::LONGEST_OUTAGE, now, None)))
     }
 
     fn judge_outages_of_whole_run(&mut self, now: Instant, limit: Duration) -> bool {
         let fails = self.judge_outages(now, limit);
-        if let Some(why) = outage_unjudged(limit, self.availability(now).as_ref()).filter(|_| !self.has_violation()) {
+        if let Some(why) =
+            outage_unjudged(limit, self.availability(now).as_ref()).filter(|_| !self.run_judge.has_violation())
+        {
             self.run_judge.give_up(why);
         }
         fails
@@ -124,7 +105,7 @@ impl Monitor {
         if slow.is_some()
             && cluster.cores.has_any()
             && !cluster.cores.all_promise(cluster.plan, Promise::SlowDisks)
-            && self.takes_writes(cluster)
+            && self.history.takes_writes(cluster)
         {
             // The followers of this leader commit for it, so Raft needs no other leader.
             let found = kind.violation(check::UNTIL, cluster.now, None);
@@ -153,11 +134,38 @@ impl Monitor {
             false => self.run_judge.warn(found),
         }
     }
+}
 
+impl History {
     /// Whether a write that was invoked within the last few election timeouts has succeeded.
     fn takes_writes(&self, cluster: &ClusterView<'_>) -> bool {
         let is_recent = |it: &&Operation| cluster.now.since(it.invoked) < cluster.plan.settings.election_timeout * 5;
-        let mut recent = self.history.operations().iter().rev().take_while(is_recent);
+        let mut recent = self.operations().iter().rev().take_while(is_recent);
         recent.any(|it| matches!(&it.outcome, Outcome::Ok(told) if told.is_of_write()))
+    }
+}
+
+impl RunJudge {
+    /// Ends the run because of a core.
+    pub(crate) fn on_core_error(&mut self, now: Instant, host: Option<HostId>, error: CoreError) {
+        let trouble = error.to_string();
+        let kind = match error {
+            CoreError::Silent(why) => return self.give_up(why),
+            CoreError::Broken(rule, _) => Kind::CoreBroken { rule: rule.demand(), trouble },
+            CoreError::Ended(_) => Kind::CoreEnded { rule: Rule::SpeakWhenAsked.demand(), trouble },
+        };
+        self.accuse(kind.violation(CORE, now, host.map(HostId::index)));
+    }
+
+    /// A node works without progress. Returns whether the run fails.
+    pub(crate) fn on_busy_loop(&mut self, now: Instant, host: HostId, kind: &process::Kind) -> bool {
+        self.violate(kind.violation(NO_BUSY_LOOP, now, Some(host.index())))
+    }
+
+    /// A client in the workload of a whole server has crashed. It stays down if the scenario waives this.
+    pub(crate) fn on_client_crashed(&mut self, cluster: &ClusterView<'_>, host: HostId, text: &str) {
+        let (client, panic) = (cluster.clients.number(host), String::from_iter(text.chars().take(CRASH_CHARS_MAX)));
+        let kind = servers::Kind::ClientPanicked { client, assertion: before_numbers(&panic), panic };
+        self.violate(kind.violation(NEVER_PANICS, cluster.now, None));
     }
 }

@@ -14,6 +14,7 @@ use crate::raft::VoterSet;
 use crate::record::{BatchHeader, ControlRecord, RecordBatch};
 use crate::sim::HostId;
 use crate::sim::hosts::Host;
+use crate::sim::monitor::run_judge::RunJudge;
 use crate::sim::monitor::{ClusterView, Monitor};
 use crate::trace::{EventKind, Place, phrase};
 
@@ -34,6 +35,28 @@ impl Monitor {
         self.run_judge.judge.ledger_mut().enter_initial_voters(host.index(), voters, level);
     }
 
+    /// Records the voters in a node's view if they have changed, after a look at it.
+    pub(super) fn record_voters(&mut self, cluster: &ClusterView<'_>, host: HostId) {
+        let Some(view) = Some(&cluster.hosts[host]).filter(|_| cluster.membership.may_change()).and_then(Host::view)
+        else {
+            return;
+        };
+        let shown = &self.nodes[host.index()].shown_voters;
+        if shown.as_ref().is_some_and(|shown| view.voters.keys().eq(shown.iter().copied())) {
+            return;
+        }
+        let offset = self.run_judge.ledger().offset_of(host.index(), view.voters);
+        let is_former = |key: ReplicaKey| !key.admits(cluster.hosts.present_key(key));
+        let what = || phrase::voters::voters(view.voters.keys().map(|key| (key.id, is_former(key))), offset);
+        self.nodes[host.index()].shown_voters = Some(view.voters.keys().collect());
+        self.recorder.record(cluster.now, Place::Node(host.0), || EventKind::State { what: what() });
+        if let Some(level) = cluster.hosts[host].node().map(|node| node.replica().kraft_version()) {
+            self.run_judge.show(cluster, Some(host), ObservedEvent::KraftVersion(level));
+        }
+    }
+}
+
+impl RunJudge {
     /// Reads the writes of a step of our node, before the judge looks at the node.
     pub(crate) fn read_queued_voters(&mut self, cluster: &ClusterView<'_>, host: HostId, outputs: &[Output]) {
         if !cluster.membership.may_change() {
@@ -65,27 +88,7 @@ impl Monitor {
             at += header.batch_bytes();
         }
         let Some(from) = from else { return };
-        self.run_judge.judge.ledger_mut().enter_write(host.index(), from, records);
-    }
-
-    /// Records the voters in a node's view if they have changed, after a look at it.
-    pub(super) fn record_voters(&mut self, cluster: &ClusterView<'_>, host: HostId) {
-        let Some(view) = Some(&cluster.hosts[host]).filter(|_| cluster.membership.may_change()).and_then(Host::view)
-        else {
-            return;
-        };
-        let shown = &self.nodes[host.index()].shown_voters;
-        if shown.as_ref().is_some_and(|shown| view.voters.keys().eq(shown.iter().copied())) {
-            return;
-        }
-        let offset = self.run_judge.ledger().offset_of(host.index(), view.voters);
-        let is_former = |key: ReplicaKey| !key.admits(cluster.hosts.present_key(key));
-        let what = || phrase::voters::voters(view.voters.keys().map(|key| (key.id, is_former(key))), offset);
-        self.nodes[host.index()].shown_voters = Some(view.voters.keys().collect());
-        self.recorder.record(cluster.now, Place::Node(host.0), || EventKind::State { what: what() });
-        if let Some(level) = cluster.hosts[host].node().map(|node| node.replica().kraft_version()) {
-            self.show(cluster, Some(host), ObservedEvent::KraftVersion(level));
-        }
+        self.judge.ledger_mut().enter_write(host.index(), from, records);
     }
 }
 

@@ -37,13 +37,13 @@ impl World<'_> {
 
     /// The same, with the events that the recorder has packed, and the states. The trace of the outcome follows these events.
     pub(crate) fn finish_packed(mut self) -> (Finished, PackedEvents, NodeStates) {
-        let is_sound = !self.cluster.monitor().has_violation();
-        let history = self.cluster.monitor_mut().take_history();
+        let is_sound = !self.cluster.monitor().run_judge().has_violation();
+        let history = self.cluster.monitor_mut().history_mut().take_operations();
         if is_sound && self.drivers.settle().is_over() {
             self.drivers.judge_end(&mut self.cluster, &history);
             self.cluster.judge_demand(Demand::LongestOutage);
         }
-        if self.cluster.monitor().has_violation() {
+        if self.cluster.monitor().run_judge().has_violation() {
             self.cluster.count_drill();
         }
         self.cluster.record_end();
@@ -82,7 +82,7 @@ impl World<'_> {
             verdict,
             details,
             digest,
-            events: monitor.events(),
+            events: monitor.digest().events,
             messages: cluster.network().delivered,
             operations: cluster.history().ended(),
             virtual_time: Duration::from_nanos(cluster.now().0),

@@ -48,7 +48,7 @@ impl World<'_> {
             faults: self.drivers.delayed_faults() + self.cluster.faults().cuts.under_way(),
             marks: self.cluster.hosts().iter().map(|host| host.marks.unshared()).sum::<usize>()
                 + self.cluster.ledger().unshared(),
-            entries: self.cluster.monitor().property_entries(),
+            entries: self.cluster.monitor().run_judge().judge().entries(),
         }
     }
 }

@@ -22,11 +22,11 @@ impl Cluster<'_> {
         let Some(core) = self.foreign_nodes.core(host).filter(|_| self.servers.is_some()) else { return };
         let DeclaredAssertions { always, sometimes, checklists } = &core.declared.assertions;
         for (counter, names) in [(Counter::Always, always), (Counter::Sometimes, sometimes)] {
-            names.iter().for_each(|name| self.monitor.count_authored(counter, name, 0));
+            names.iter().for_each(|name| self.monitor.coverage_mut().count_authored(counter, name, 0));
         }
         for (list, names) in checklists {
             for name in names {
-                self.monitor.count_authored(Counter::Used, &ChecklistItem { list, name }.to_string(), 0);
+                self.monitor.coverage_mut().count_authored(Counter::Used, &ChecklistItem { list, name }.to_string(), 0);
             }
         }
     }
@@ -39,21 +39,25 @@ impl Cluster<'_> {
         }
         match output {
             Output::Held { name, count } => {
-                self.monitor.count_authored(Counter::Always, &name, count.into());
+                self.monitor.coverage_mut().count_authored(Counter::Always, &name, count.into());
                 self.show_server(None, ServerEvent::AssertionHeld { count: count.into() });
             }
             Output::Happened { name, count } => {
-                self.monitor.count_authored(Counter::Sometimes, &name, count.into());
+                self.monitor.coverage_mut().count_authored(Counter::Sometimes, &name, count.into());
                 self.record_text(host, || format!("sometimes: {}", plain::line(&name)));
             }
             Output::Used { list, name } => {
-                self.monitor.count_authored(Counter::Used, &ChecklistItem { list: &list, name: &name }.to_string(), 1);
+                self.monitor.coverage_mut().count_authored(
+                    Counter::Used,
+                    &ChecklistItem { list: &list, name: &name }.to_string(),
+                    1,
+                );
             }
             Output::StoryEvent { number, text } => self.record_text(host, || phrase::story_event(number, &text)),
             Output::Broken(broken) => self.on_broken(host, &broken)?,
             _ => unreachable!("the caller passes only these outputs"),
         }
-        if self.monitor.authored_marks() > MARKS_MAX {
+        if self.monitor.coverage().authored_marks() > MARKS_MAX {
             let what = format!("a run has more than {MARKS_MAX} names of assertions, expected names without values");
             return Err((Rule::ValidJson, what));
         }

@@ -13,7 +13,7 @@ use crate::trace::threads::{PlacedDump, ThreadDump};
 impl Cluster<'_> {
     /// Asks at the end of every recorded run, because progress is judged only when the cores have forgotten it.
     pub(super) async fn record_blocked_tasks(&mut self) {
-        if !self.monitor.is_recording() {
+        if !self.monitor.recorder().is_on() {
             return;
         }
         for host in Vec::from_iter(self.roster.nodes().chain(self.client_machines())) {

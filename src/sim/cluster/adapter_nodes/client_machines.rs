@@ -112,7 +112,7 @@ impl Cluster<'_> {
             self.foreign_nodes.send_roles(&plan);
         }
         for (name, _) in &workload.weights {
-            self.monitor.count_authored(Counter::Succeeded, name, 0);
+            self.monitor.coverage_mut().count_authored(Counter::Succeeded, name, 0);
         }
         count
     }
@@ -159,7 +159,7 @@ impl Cluster<'_> {
         let timeout_ms = self.pace(host).to_core(timeout.as_nanos() as u64);
         let ask = Invocation::Authored { name: request.name().to_owned(), text: String::new() };
         self.operation_invoked(client, SERIAL, ask);
-        self.monitor.caused_by(self.monitor.last_event());
+        self.monitor.caused_by(self.monitor.recorder().last_event());
         // The client's own timeout comes first, and has an error to show.
         let deadline = self.now + timeout * 5 / 4;
         let earlier = self.machine_mut(host).open.replace(OpenRequest { index, request, deadline });
@@ -255,7 +255,7 @@ impl Cluster<'_> {
             Output::BrokerEvent { text, event } => self.on_broker_event(host, text, *event),
             Output::Log { level, text } => self.monitor.record_log_line(view_of!(self), host, level, text),
             Output::Crashed { text } | Output::Spins { text } => {
-                self.monitor.on_client_crashed(view_of!(self), host, &text)
+                self.monitor.run_judge_mut().on_client_crashed(view_of!(self), host, &text)
             }
             Output::BeginSync { id, .. } => self.notify(host, Notice::Synced { id }),
             Output::Label(_)
@@ -297,12 +297,14 @@ impl Cluster<'_> {
             Reply::Unknown(_) => Outcome::Open,
         };
         if let (WorkloadRequest::Operation { name }, Reply::Done) = (&request, &reply) {
-            self.monitor.count_authored(Counter::Succeeded, name, 1);
+            self.monitor.coverage_mut().count_authored(Counter::Succeeded, name, 1);
         }
         if reply == Reply::Done && !self.foreign_nodes.evidence.has(Evidence::KEYS) {
             self.count_as_served(&request);
         }
-        self.monitor.describe_operation(index, plain::line(String::from_iter(text.chars().take(TEXT_CHARS_MAX))));
+        self.monitor
+            .history_mut()
+            .describe_operation(index, plain::line(String::from_iter(text.chars().take(TEXT_CHARS_MAX))));
         self.operation_returned(client, SERIAL, outcome);
         hooks.on_answer(self, Answer::OfWorkload { client, request, reply });
     }
@@ -310,7 +312,7 @@ impl Cluster<'_> {
     /// Without keys, only the workload can show that the cluster serves.
     fn count_as_served(&mut self, request: &WorkloadRequest) {
         self.roster.members().for_each(|node| self.foreign_nodes.note_judged(node));
-        self.monitor.count_acknowledgement(self.now);
+        self.monitor.history_mut().count_acknowledgement(self.now);
         if *request == WorkloadRequest::Check {
             self.show_server(None, ServerEvent::Served);
         }

@@ -37,7 +37,9 @@ impl Cluster<'_> {
         });
         // Only the limits of `file_limits` have this rule here. Real storage may pass them without any mistake.
         if let Err((Rule::ValidJson, limit)) = &admitted {
-            self.monitor.give_up(format!("the files of node {} pass a limit of the simulator: {limit}", host.0));
+            self.monitor
+                .run_judge_mut()
+                .give_up(format!("the files of node {} pass a limit of the simulator: {limit}", host.0));
             return Ok(Next::Nothing);
         }
         let (kind, op) = admitted?;

@@ -51,7 +51,7 @@ impl Cluster<'_> {
         if let Some(epoch) = stored.epoch {
             self.store_vote(host, file, (checked_epoch(epoch)?, stored.vote.map(ReplicaId)));
         }
-        self.monitor.on_entries_stored(&self.hosts[host], records);
+        self.monitor.run_judge_mut().on_entries_stored(&self.hosts[host], records);
         if let Some(start) = stored.start.or(from.filter(|_| file.is_none())).filter(|start| *start > 0) {
             // A node that starts has only the snapshot that it names.
             let of_disk =
@@ -119,7 +119,7 @@ impl Cluster<'_> {
             self.foreign_nodes.contents.learn(&mark)?;
             marks.push(mark);
             if is_initial {
-                self.monitor.on_initial_entry(mark);
+                self.monitor.run_judge_mut().on_initial_entry(mark);
             }
             if self.monitor.ledger().initial_entries.contains(&mark) {
                 continue;
@@ -152,7 +152,7 @@ impl Cluster<'_> {
         }
         let holder = Holder { file, disk: &state.disk };
         state.marks.shown.iter_mut().for_each(|shown| shown.vote(election(epoch, candidate), holder));
-        if file.is_some() && self.monitor.is_recording() && durable != Some((epoch, candidate.is_some())) {
+        if file.is_some() && self.monitor.recorder().is_on() && durable != Some((epoch, candidate.is_some())) {
             self.record_text(host, || phrase::entries::vote(epoch, candidate));
         }
     }

@@ -94,7 +94,7 @@ impl Cluster<'_> {
         node.has_facts = hello.is_none_or(|hello| hello.view.is_empty());
         node.told = hello.filter(|hello| hello.records == Records::New).map(|_| ToldRecords::default());
         node.quorum_at_start = QuorumState::parse(&content(&state.disk, FileName::QuorumState)).ok();
-        self.monitor.on_core_started(host, self.foreign_nodes.allowances(host), promises);
+        self.monitor.run_judge_mut().on_core_started(host, self.foreign_nodes.allowances(host), promises);
         state.state = State::Foreign(Box::new(node));
         let contents = state.disk.names.iter().map(|(&file, &number)| {
             (self.foreign_nodes.name(host, file), Blob(Bytes::copy_from_slice(&state.disk.files[number].cache)))
@@ -248,7 +248,7 @@ impl Cluster<'_> {
         if !answer.thread_dumps.is_empty() {
             self.record_thread_dumps(host, now, std::mem::take(&mut answer.thread_dumps));
         }
-        self.monitor.on_core_answer(self.now, host, answer.checksum());
+        self.monitor.digest_mut().on_core_answer(self.now, host, answer.checksum());
         if self.is_client_machine(host) {
             return self.on_client_answer(hooks, &question, answer);
         }
@@ -311,7 +311,7 @@ impl Cluster<'_> {
     /// The settings that ask for outputs which explain a run, and do not change it.
     pub(super) fn wanted_explanations(&self, host: HostId) -> Vec<(&'static str, Setting)> {
         let all =
-            [(Feature::Log, self.monitor.is_recording()), (Feature::ThreadSteps, self.foreign_nodes.is_compared())];
+            [(Feature::Log, self.monitor.recorder().is_on()), (Feature::ThreadSteps, self.foreign_nodes.is_compared())];
         let wanted = all.into_iter().filter(|&(it, is_wanted)| is_wanted && self.foreign_nodes.has_feature(host, it));
         wanted.map(|(feature, _)| (feature.name(), Setting::Switch(true))).collect()
     }
@@ -503,7 +503,7 @@ impl Cluster<'_> {
             if self.stops_before(hooks, host, &op) {
                 return Ok(Next::Nothing);
             }
-            self.monitor.read_voters(view_of!(self), host, &op);
+            self.monitor.run_judge_mut().read_voters(view_of!(self), host, &op);
             self.carry_out(hooks, host, &op);
             return Ok(Next::Output);
         }
@@ -534,7 +534,7 @@ impl Cluster<'_> {
         };
         node.syncs += 1;
         let seq = DiskSeq(node.syncs);
-        disk.push(QueuedOp { op: op.clone(), completes: Some(seq) }, self.monitor.cause());
+        disk.push(QueuedOp { op: op.clone(), completes: Some(seq) }, self.monitor.recorder().cause());
         let Some(id) = background_id else {
             node.is_blocked = true;
             return Next::Disk;
@@ -555,7 +555,7 @@ impl Cluster<'_> {
     pub(crate) async fn end_foreign(&mut self) {
         self.record_blocked_tasks().await;
         if let Err(error) = self.foreign_nodes.end().await {
-            self.monitor.on_core_error(self.now, None, error);
+            self.monitor.run_judge_mut().on_core_error(self.now, None, error);
         }
     }
 }

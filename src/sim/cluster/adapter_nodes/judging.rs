@@ -77,7 +77,7 @@ impl Cluster<'_> {
             Some(recovered) => ObservedEvent::Started { view: &view, recovered },
             None => ObservedEvent::Stepped { view: &view },
         };
-        self.monitor.show(view_of!(self), Some(host), what);
+        self.monitor.run_judge_mut().show(view_of!(self), Some(host), what);
         hooks.on_node_event(self, host, reached);
         self.after_step(hooks, host);
     }
@@ -119,14 +119,18 @@ impl Cluster<'_> {
 
     /// Ends the run because of the core of a node or of a client's machine.
     pub(super) fn accuse_core_of(&mut self, host: HostId, error: CoreError) {
-        self.monitor.on_core_error(self.now, Some(host).filter(|it| it.index() < self.hosts.len()), error);
+        self.monitor.run_judge_mut().on_core_error(
+            self.now,
+            Some(host).filter(|it| it.index() < self.hosts.len()),
+            error,
+        );
     }
 
     /// Handles the output `spins`. If the scenario waives that, the node starts again as after a crash.
     pub(super) fn node_spins(&mut self, hooks: &mut impl Hooks, host: HostId, text: &str) {
         let spins = process::Kind::TaskSpins { place: text.chars().take(CRASH_CHARS_MAX).collect() };
-        self.monitor.on_busy_loop(self.now, host, &spins);
-        if !self.monitor.is_over() {
+        self.monitor.run_judge_mut().on_busy_loop(self.now, host, &spins);
+        if !self.monitor.run_judge().is_over() {
             self.kill(hooks, host);
             self.restart_unless_kept_down(hooks, host);
         }

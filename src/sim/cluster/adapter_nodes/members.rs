@@ -29,7 +29,7 @@ impl Cluster<'_> {
         if !self.membership.changes_members() || !self.foreign_nodes.has_feature(host, Feature::MembersWhenApplied) {
             return;
         }
-        self.monitor.on_members_applied(host, applied);
+        self.monitor.run_judge_mut().on_members_applied(host, applied);
         if let Some(node) = self.hosts[host].foreign_mut() {
             node.has_unjudged_voters = true;
         }

@@ -36,7 +36,7 @@ impl Cluster<'_> {
         let Some(notice) = node.notices.pop_front() else { return };
         node.write_faults.follow(&notice);
         if let Notice::SyncFailed { .. } = notice {
-            self.monitor.on_disk_error(host);
+            self.monitor.run_judge_mut().on_disk_error(host);
         }
         let (kind, fields) = notice.message();
         self.send_to_core(host, kind, Fields::Nothing {});

@@ -38,7 +38,7 @@ impl Cluster<'_> {
                 self.send_to_core(host, "read", Fields::Read { msg_id, offset: 0, limit: 0 })
             }
             OwnRequest::Append => {
-                self.send_append(host, msg_id, value::foreign(self.monitor.events() << 8 | u64::from(host.0)))
+                self.send_append(host, msg_id, value::foreign(self.monitor.digest().events << 8 | u64::from(host.0)))
             }
             OwnRequest::RecordedAppend { value } => self.send_append(host, msg_id, value),
             OwnRequest::OfServer { request, .. } => {

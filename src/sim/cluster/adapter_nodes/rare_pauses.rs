@@ -47,7 +47,7 @@ impl Cluster<'_> {
         let lasting = self.pace(host).to_node(ms).since(Instant::ZERO).min(LASTING_MAX);
         let place = plain::line(String::from_iter(text.chars().take(PLACE_CHARS_MAX)));
         // The other tasks go on with the input of this step.
-        let step = self.monitor.cause();
+        let step = self.monitor.recorder().cause();
         self.inject(hooks, Source::Machine, Effect::PauseTask { host, lasting, place });
         self.monitor.caused_by(step);
         Ok(())

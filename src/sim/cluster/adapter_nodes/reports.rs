@@ -23,7 +23,11 @@ impl Cluster<'_> {
         let begins_epoch = |&index: &usize| index == 0 || log[index - 1].epoch != log[index].epoch;
         let firsts = state.marks.indexes(offsets).filter(begins_epoch);
         let firsts: Vec<_> = firsts.filter_map(|index| state.marks.batch(&state.disk, index)).collect();
-        self.monitor.show_after_look(view_of!(self), host, ObservedEvent::ToldApplied { end, firsts: &firsts });
+        self.monitor.run_judge_mut().show_after_look(
+            view_of!(self),
+            host,
+            ObservedEvent::ToldApplied { end, firsts: &firsts },
+        );
     }
 
     /// The core answers the read of this number. A read for the end of the log alone is not reported.
@@ -33,7 +37,7 @@ impl Cluster<'_> {
         };
         let stored = self.foreign_nodes.contents.stored_batches(&self.hosts[host], range.clone());
         let what = ObservedEvent::ToldRead { from: range.start, end: range.end, records, stored: &stored };
-        self.monitor.show_after_look(view_of!(self), host, what);
+        self.monitor.run_judge_mut().show_after_look(view_of!(self), host, what);
     }
 
     pub(super) fn report_leadership(&mut self, host: HostId, epoch: Epoch, leader: Option<ReplicaId>) {
@@ -41,7 +45,11 @@ impl Cluster<'_> {
             node.leads_in = Some(epoch);
         }
         if self.reporting(host).is_some() {
-            self.monitor.show_after_look(view_of!(self), host, ObservedEvent::ToldLeadership { epoch, leader });
+            self.monitor.run_judge_mut().show_after_look(
+                view_of!(self),
+                host,
+                ObservedEvent::ToldLeadership { epoch, leader },
+            );
         }
     }
 

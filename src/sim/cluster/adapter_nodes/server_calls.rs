@@ -90,7 +90,7 @@ impl Cluster<'_> {
             self.monitor.activity(host).makes_progress();
         }
         let Some(call) = self.servers_mut().calls.remove(&call) else { return Ok(()) };
-        let step = self.monitor.cause();
+        let step = self.monitor.recorder().cause();
         self.monitor.record_message(self.now, Place::Node(host.0), self.place_of(call.caller), || match &reply {
             Reply::Found(value) => format!("{request} finds {}", word(*value)),
             other => format!("{request}: {}", other.error().as_deref().unwrap_or("ok")),

@@ -236,7 +236,7 @@ impl Cluster<'_> {
     pub(super) fn server_has_started(&mut self, host: HostId) {
         let Some(servers) = &self.servers else { return };
         if servers.node(host).is_damaged {
-            self.monitor.on_disk_error(host);
+            self.monitor.run_judge_mut().on_disk_error(host);
         }
         if self.roster.observers().any(|node| node == host) && !self.foreign_nodes.has_fixed_observers() {
             self.record_text(host, || phrase::IDLE.to_owned());

@@ -26,7 +26,7 @@ impl Cluster<'_> {
         let number = self.servers_mut().topics.events();
         self.record_text(host, || phrase::topics::text(number, event));
         self.monitor.record_subjects(view_of!(self), host, event);
-        self.monitor.measure_record(self.now, event);
+        self.monitor.attempts_mut().measure_record(self.now, event);
         self.servers_mut().topics.observe(event, number).map_err(|what| breach(Rule::ReferencesExist, what))?;
         if let TopicEvent::Polled { records: [_, ..], .. } | TopicEvent::Fetched { .. } | TopicEvent::ReadAll { .. } =
             event

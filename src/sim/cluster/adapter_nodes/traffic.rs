@@ -77,7 +77,7 @@ impl Cluster<'_> {
         }
         self.monitor.continue_exchange(view_of!(self), host, to, bytes);
         if let Some(label) = label {
-            if self.monitor.is_recording() {
+            if self.monitor.recorder().is_on() {
                 self.foreign_nodes.labels.remember_text(bytes, &label);
             }
             if self.foreign_nodes.evidence.has(Evidence::MESSAGES) {

@@ -15,7 +15,7 @@ impl Cluster<'_> {
         let is_due = self.plan.upgrade.as_ref().is_some_and(|upgrade| self.now >= Instant::ZERO + upgrade.after);
         let is_new = is_restart && is_due && self.foreign_nodes.upgrade(host);
         if is_new {
-            self.monitor.on_upgraded(host);
+            self.monitor.run_judge_mut().note_upgrade(host);
         }
         match self.foreign_nodes.hello(host) {
             Some(Hello { name, version, .. }) if is_new => format!("upgraded to {name} {version}, "),

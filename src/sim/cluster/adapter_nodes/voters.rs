@@ -61,7 +61,7 @@ impl Cluster<'_> {
             true => ObservedEvent::ToldMembers(&node.members),
             false => ObservedEvent::ToldVoters { voters: node.view().voters, kraft_version: node.keys.kraft_version },
         };
-        self.monitor.show_after_look(view_of!(self), host, what);
+        self.monitor.run_judge_mut().show_after_look(view_of!(self), host, what);
     }
 
     /// Gives the core a request of the operator. The core hears of a connection only before its first such request.

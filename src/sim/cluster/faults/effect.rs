@@ -148,7 +148,7 @@ impl Cluster<'_> {
     /// Counts a fault, records it in the trace, carries it out, and notes the step that repeats it.
     pub(crate) fn inject(&mut self, hooks: &mut impl Hooks, source: Source, effect: Effect) {
         if effect.disturbs(&self.plan) {
-            self.monitor.course_mut().on_fault(self.now);
+            self.monitor.attempts_mut().course_mut().on_fault(self.now);
         }
         if let Source::LastPhase(what) | Source::Drill(what) = &source {
             match effect.kind() {
@@ -162,7 +162,7 @@ impl Cluster<'_> {
                 None => self.note(|| what.clone()),
             }
             self.add_last_phase(what);
-            let event = self.monitor.last_event();
+            let event = self.monitor.recorder().last_event();
             self.carry_out_fault(hooks, &source, &effect);
             event.into_iter().for_each(|event| self.begin_courses(&effect, event));
             return;
@@ -172,11 +172,11 @@ impl Cluster<'_> {
         if let Some(kind) = kind.filter(|_| effect.is_counted()) {
             self.faults.counts.add(kind);
         }
-        let is_recorded = self.monitor.is_recording();
+        let is_recorded = self.monitor.recorder().is_on();
         if is_recorded && let Some(what) = effect.sentence(&source, &self.hosts) {
             self.monitor.record_fault(self.now, kind, || what);
         }
-        let event = self.monitor.last_event();
+        let event = self.monitor.recorder().last_event();
         self.add_to_timeline(&source, &effect);
         let down_for = self.carry_out_fault(hooks, &source, &effect);
         if is_recorded {
@@ -197,9 +197,9 @@ impl Cluster<'_> {
     fn prepare_fault(&mut self, hooks: &mut impl Hooks, effect: &Effect) {
         match *effect {
             Effect::Stop(ref stop) => {
-                self.monitor.count(Situation::StoppedBefore(stop.next));
+                self.monitor.coverage_mut().count_situation(Situation::StoppedBefore(stop.next));
                 if let Some(task) = self.hosts[stop.host].task.take() {
-                    self.monitor.count(Situation::StoppedIn(task));
+                    self.monitor.coverage_mut().count_situation(Situation::StoppedIn(task));
                 }
                 // The judge has not yet seen what another core has reported in this step.
                 self.show_foreign(hooks, stop.host);
@@ -259,7 +259,7 @@ impl Cluster<'_> {
                 self.restart_unless_kept_down(hooks, host);
             }
             Effect::SyncError { host, id, .. } => self.notify(host, Notice::SyncFailed { id }),
-            Effect::WriteError { host, .. } => self.monitor.on_disk_error(host),
+            Effect::WriteError { host, .. } => self.monitor.run_judge_mut().on_disk_error(host),
             Effect::Cut { ref links, lasting, .. } => {
                 self.cut(links);
                 self.end_cut_after(source, links, lasting);

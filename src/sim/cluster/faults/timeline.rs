@@ -92,7 +92,8 @@ impl Cluster<'_> {
 
     /// Adds an effect that is about to be carried out.
     pub(super) fn add_to_timeline(&mut self, source: &Source, effect: &Effect) {
-        let Some((verb, object, lasts)) = self.monitor.is_recording().then(|| self.describe(effect)).flatten() else {
+        let Some((verb, object, lasts)) = self.monitor.recorder().is_on().then(|| self.describe(effect)).flatten()
+        else {
             return;
         };
         let kind = match source {
@@ -117,7 +118,7 @@ impl Cluster<'_> {
     /// Returns the place of the entry, if the run is recorded.
     fn add_entry(&mut self, kind: impl FnOnce() -> EntryKind) -> Option<usize> {
         let entries = &mut self.faults.timeline.entries;
-        self.monitor.is_recording().then(|| {
+        self.monitor.recorder().is_on().then(|| {
             entries.push(Entry { at: self.now, kind: kind(), acts: Vec::new() });
             entries.len() - 1
         })

@@ -130,7 +130,7 @@ impl Ending {
     /// Draws a drill, tells the judge of it, and returns its fault. A single voter has no other node to cut off or to lead next.
     pub(crate) fn draw_drill(&mut self, cluster: &mut Cluster<'_>, leader: HostId) -> Option<DrillFault> {
         self.drills.stage = Stage::Over { since: cluster.now() };
-        cluster.monitor_mut().stop_counting_elections();
+        cluster.monitor_mut().leaders_mut().stop_counting();
         let epoch = cluster.hosts()[leader].view().filter(|_| cluster.cores().evidence.has(Evidence::VIEW))?.epoch;
         let kinds: &[Kind] = match cluster.roster().voters().len() {
             1 => return None,

@@ -161,7 +161,7 @@ impl Ending {
             is_behind: behind.is_some(),
         };
         cluster.show(Some(behind.unwrap_or(outage.absent)), ObservedEvent::OutageEnded(&end));
-        let goes_on = !cluster.monitor().is_over();
+        let goes_on = !cluster.monitor().run_judge().is_over();
         if goes_on {
             cluster.note(|| format!("the outage of n{} is over", outage.absent.0));
         }

@@ -57,7 +57,7 @@ impl Chooser<'_, '_> {
     pub(super) fn victim(&mut self, kind: Fault) -> Option<HostId> {
         let victim = self.victim.or_else(|| self.draw_victim())?;
         if let Some(role) = self.cluster.hosts()[victim].role() {
-            self.cluster.monitor_mut().count(Situation::Hit(kind, role));
+            self.cluster.monitor_mut().coverage_mut().count_situation(Situation::Hit(kind, role));
         }
         Some(victim)
     }
