@@ -113,7 +113,7 @@ impl<'r> Runner<'r> {
         world.cluster.end_foreign().await;
         let (is_spent, actions) = (world.events() >= most, world.cluster.faults().enacted.actions().to_vec());
         let (warnings, missed_steps) = (world.cluster.monitor().run_judge().warnings(), world.missed_steps());
-        let (mut timeline, plan) = (world.cluster.take_timeline(), Rc::clone(world.cluster.plan()));
+        let (mut timeline, plan) = (world.cluster.timeline_mut().take_entries(), Rc::clone(world.cluster.plan()));
         let (mut finished, earlier, states) = world.finish_packed();
         if let Some(measured) = states.availability.as_ref().filter(|_| self.options.trace == Trace::Recorded) {
             run_timeline::add_outages(&mut timeline, measured);

@@ -86,6 +86,15 @@ impl ForeignNodes<'_> {
     pub(crate) fn is_server_with(&self, host: HostId, feature: Feature) -> bool {
         self.evidence.is_of_server() && self.has_feature(host, feature)
     }
+
+    /// Whether the core of this node or client has the feature.
+    pub(crate) fn has_streams(&self, host: HostId) -> bool {
+        self.is_server_with(host, Feature::Streams)
+    }
+
+    pub(crate) fn have_flow_control(&self, ends: [HostId; 2]) -> bool {
+        ends.into_iter().all(|host| self.has_feature(host, Feature::FlowControl))
+    }
 }
 
 /// The evidence that a core provides, from its description of itself.

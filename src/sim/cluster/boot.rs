@@ -122,7 +122,7 @@ impl Cluster<'_> {
     }
 
     fn boot_finished(&mut self, hooks: &mut impl Hooks, host: HostId) {
-        self.remove_missing_orphan(host);
+        self.hosts[host].remove_missing_orphan();
         let now = self.hosts[host].clock.read(self.now);
         let state = &mut self.hosts[host];
         let Decision { repairs, ready } = *state.decision.take().expect("invariant: the start has decided");

@@ -104,7 +104,7 @@ impl<'p> Cluster<'p> {
             roster,
         };
         if let Some(odds) = cluster.plan.dense.held {
-            let includes_clients = cluster.has_streams(HostId(0));
+            let includes_clients = cluster.foreign_nodes.has_streams(HostId(0));
             cluster.network.hold_packets(odds, cluster.plan.settings.election_timeout, includes_clients);
         }
         cluster.monitor.run_judge_mut().prepare(view_of!(cluster));
@@ -132,6 +132,11 @@ impl<'p> Cluster<'p> {
     /// The settings of snapshots with which every node starts.
     pub fn snapshots(&self) -> SnapshotSettings {
         self.snapshots
+    }
+
+    /// The events to come.
+    pub fn queue(&self) -> &Queue<Scheduled> {
+        &self.queue
     }
 
     /// The source of the run's random choices.

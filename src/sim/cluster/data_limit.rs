@@ -28,14 +28,14 @@ impl Cluster<'_> {
     /// Whether the run stays within its limit with so many further bytes. Otherwise it ends.
     pub(super) fn admits_data(&mut self, further_bytes: u64) -> bool {
         let bytes_max = self.plan.data_bytes_max.unwrap_or(DATA_BYTES_MAX);
-        let produced = self.data_limit.grown_bytes + self.network.sent_bytes + self.history().bytes;
+        let produced = self.data_limit.grown_bytes + self.network.sent_bytes + self.monitor.history().bytes;
         if produced - self.data_limit.produced_bytes_measured < bytes_max / MEASUREMENTS {
             return !self.data_limit.is_exceeded;
         }
         self.data_limit.produced_bytes_measured = produced;
         let own_nodes = self.hosts.iter().filter(|host| self.foreign_nodes.hello(host.id).is_none());
         let of_files = own_nodes.map(|host| host.disk.files.bytes()).sum::<u64>() + further_bytes;
-        let (of_messages, of_history) = (self.network.bytes_under_way(), self.history().bytes);
+        let (of_messages, of_history) = (self.network.bytes_under_way(), self.monitor.history().bytes);
         if of_files + of_messages + of_history > bytes_max {
             self.data_limit.is_exceeded = true;
             self.monitor.run_judge_mut().give_up(format!(

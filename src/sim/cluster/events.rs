@@ -68,14 +68,4 @@ impl Cluster<'_> {
         self.end_timeline_faults();
         self.admits_data(0);
     }
-
-    /// The earliest event, which stays in the queue.
-    pub(crate) fn next_event(&self) -> Option<(Instant, Scheduled)> {
-        self.queue.peek().map(|(at, event)| (at, *event))
-    }
-
-    /// The number of events in the queue.
-    pub(crate) fn scheduled_events(&self) -> usize {
-        self.queue.len()
-    }
 }

@@ -74,7 +74,7 @@ impl Cluster<'_> {
             return self.deliver_to_machine(arrival);
         }
         let is_answer = matches!(arrival.parcel, Packet::Frame { .. });
-        if is_answer && arrival.host != self.clients.examiner() && self.answer_is_lost() {
+        if is_answer && arrival.host != self.clients.examiner() && self.faults.answer_is_lost(&self.plan) {
             // The connection is reset while the answer is on its way, so the client cannot know the outcome.
             self.network.close(context!(self), arrival.host, arrival.connection);
             let client = self.clients.number(arrival.host);
@@ -83,12 +83,6 @@ impl Cluster<'_> {
             arrival.parcel = Packet::Closed;
         }
         hooks.on_answer(self, Answer::Packet(arrival));
-    }
-
-    /// Whether a connection is reset just before it delivers an answer to a client.
-    fn answer_is_lost(&mut self) -> bool {
-        let strength = u64::from(self.plan.faults.get(&Fault::Reset).copied().unwrap_or(0));
-        strength > 0 && !self.is_healed() && self.faults.lost_answers.chance(strength, 60)
     }
 
     /// Begins a node's attempt to connect.

@@ -45,7 +45,7 @@ impl Cluster<'_> {
             E::Installed | E::Abandoned => self.hosts[host].task = None,
             _ => {}
         }
-        self.follow_damage_note(host, event);
+        self.hosts[host].follow_damage_note(event);
         self.record_text(host, || event.text(&details(&note)));
         self.monitor.show_snapshot_note(view_of!(self), host, &note);
     }

@@ -130,7 +130,7 @@ impl Cluster<'_> {
                 self.network.hold(context!(self), host, connection, FlowControl::Resume);
             }
             Output::File(op) => self.hosts[host].disk.push(op, self.monitor.recorder().cause()),
-            Output::RaiseRecoveryPoint(ops) => self.raise_recovery_point(host, ops),
+            Output::RaiseRecoveryPoint(ops) => self.hosts[host].raise_recovery_point(ops, self.plan.plants),
             Output::Load { load, range } => self.begin_load(host, load, range),
             Output::Applied { batches, end, machine } => {
                 let what = ObservedEvent::Applied { batches: &batches, end, machine };

@@ -5,13 +5,13 @@ use std::time::Duration;
 use crate::check::{Damage, IdleReason};
 use crate::log::{DiskSeq, FileName, FileOp, FileRange, LoadId, QueuedOp};
 use crate::node::Input;
-use crate::plant::Plant;
+use crate::plant::{Plant, Plants};
 use crate::scenario::Fault;
 use crate::sim::HostId;
 use crate::sim::cluster::cluster::view_of;
 use crate::sim::cluster::faults::{Effect, Source};
 use crate::sim::cluster::{Cluster, Hooks, NodeEvent};
-use crate::sim::hosts::Deferred;
+use crate::sim::hosts::{Deferred, Host};
 use crate::sim::limits::{SLOW_READ, delay_max};
 use crate::sim::monitor::audit::{TRUNCATIONS_BETWEEN_AUDITS, audited_once_in};
 use crate::sim::monitor::coverage::Situation;
@@ -36,14 +36,6 @@ impl Cluster<'_> {
         state.disk_due = self.now + takes;
         let incarnation = state.incarnation;
         self.queue.schedule(self.now + takes, ClusterEvent::Disk { host, incarnation });
-    }
-
-    /// Adds a raise of the recovery point. The plant carries it out again after the next truncation, as if it had been late.
-    pub(super) fn raise_recovery_point(&mut self, host: HostId, raise: Vec<FileOp>) {
-        if self.plan.plants.contains(Plant::RaiseOvertakesLowering) {
-            self.hosts[host].planted_raise.clone_from(&raise);
-        }
-        self.hosts[host].background.push(raise);
     }
 
     /// The duration of a disk operation.
@@ -143,7 +135,7 @@ impl Cluster<'_> {
         let committed = self.monitor.ledger().committed();
         state.marks.follow_snapshots(&state.disk, committed);
         state.marks.share(committed);
-        self.follow_damage(host, op);
+        self.hosts[host].follow_damage(op);
         self.monitor.record_file_op(view_of!(self), host, op, remark);
         self.follow_entries(host, op);
         self.monitor.record_log(view_of!(self), host);
@@ -205,6 +197,16 @@ impl Cluster<'_> {
         let bytes = early.unwrap_or_else(|| state.load(range));
         self.monitor.digest_mut().on_loaded(self.now, host, range.at);
         self.node_step(hooks, host, Input::Loaded { load, bytes });
+    }
+}
+
+impl Host {
+    /// Adds a raise of the recovery point. The plant carries it out again after the next truncation, as if it had been late.
+    pub(super) fn raise_recovery_point(&mut self, raise: Vec<FileOp>, plants: Plants) {
+        if plants.contains(Plant::RaiseOvertakesLowering) {
+            self.planted_raise.clone_from(&raise);
+        }
+        self.background.push(raise);
     }
 }
 

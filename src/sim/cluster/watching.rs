@@ -1,8 +1,8 @@
 //! The calls from the cluster and the drivers to the monitor.
 
+use crate::check::End;
 use crate::check::event::ObservedEvent;
 use crate::check::server_event::ServerEvent;
-use crate::check::{End, Ledger};
 use crate::history::ClientId;
 use crate::history::operation::{Invocation, Outcome};
 use crate::ids::Offset;
@@ -11,7 +11,6 @@ use crate::raft::message::VoterChange;
 use crate::sim::HostId;
 use crate::sim::cluster::cluster::view_of;
 use crate::sim::cluster::{Cluster, Hooks};
-use crate::sim::monitor::history::History;
 use crate::sim::monitor::{Demand, Monitor};
 
 impl Cluster<'_> {
@@ -41,11 +40,6 @@ impl Cluster<'_> {
         self.monitor.on_returned(view_of!(self), ClientId(client as u32), serial, outcome);
     }
 
-    /// Adds a tick of a client to the digest.
-    pub(crate) fn count_client_tick(&mut self, client: usize) {
-        self.monitor.digest_mut().on_client_tick(self.now, client);
-    }
-
     /// Records an act of the simulator that is no fault, as the cause of the next events.
     pub(crate) fn note(&mut self, what: impl FnOnce() -> String) {
         self.monitor.record_fault(self.now, None, what);
@@ -71,16 +65,6 @@ impl Cluster<'_> {
     pub(crate) fn record_end(&mut self) {
         let blocked_tasks = std::mem::take(&mut self.foreign_nodes.blocked);
         self.monitor.record_end(view_of!(self), blocked_tasks);
-    }
-
-    /// The records that the judge knows to be committed, and the voters of each node.
-    pub(crate) fn ledger(&self) -> &Ledger {
-        self.monitor.ledger()
-    }
-
-    /// The operations of all clients so far.
-    pub(crate) fn history(&self) -> &History {
-        self.monitor.history()
     }
 
     /// The requests on the network and in the nodes that may still append a voter record.

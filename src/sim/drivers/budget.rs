@@ -81,7 +81,7 @@ impl Budget<'_> {
     /// 2. Node 2 leads the next epoch, only node 4 gets its first record, and node 2 stays away or loses data.
     /// 3. Node 4 refuses its vote to node 1, which refuses it to node 3. Node 4 is no voter by its own log, and never campaigns.
     fn is_open_set_outvoted(&self) -> bool {
-        let ledger = self.cluster.ledger();
+        let ledger = self.cluster.monitor().ledger();
         ledger.voter_records().iter().filter(|record| record.offset >= ledger.committed_end()).any(|record| {
             record.voters.keys().filter_map(|key| self.cluster.hosts().get(key.id.0 as usize)).any(|host| {
                 let log = host.marks.view().log;
@@ -142,7 +142,7 @@ impl Budget<'_> {
 
     /// The committed voter set, and the sets in records that may still be committed.
     pub(super) fn written_sets(&self) -> Vec<Vec<ReplicaKey>> {
-        let ledger = self.cluster.ledger();
+        let ledger = self.cluster.monitor().ledger();
         let last_epoch = ledger.committed().last().map_or(Epoch::ZERO, |mark| mark.epoch);
         let later = ledger.voter_records().iter().filter(|record| record.offset >= ledger.committed_end());
         let open = later.filter(|record| record.epoch >= last_epoch).map(|record| &record.voters);

@@ -93,7 +93,7 @@ impl Drivers {
             disks: &[],
             history,
             settle: settle.for_judge(),
-            unfinished: cluster.history().running().max(self.workload.unfinished()) as u64,
+            unfinished: cluster.monitor().history().running().max(self.workload.unfinished()) as u64,
             efforts: &efforts,
             unanswered: self.ending.examiner.as_ref().and_then(Examiner::unanswered),
         };
@@ -101,7 +101,7 @@ impl Drivers {
     }
 
     fn follow_settling(&mut self, cluster: &mut Cluster<'_>) {
-        if cluster.has_hidden_damage() {
+        if cluster.hosts().has_hidden_damage() {
             cluster.tend_damage(self);
             self.ending.settle.begin_anew(cluster);
         }
@@ -159,7 +159,8 @@ impl Drivers {
     /// Ends all faults: heals the links, makes links and disks fast, starts all nodes, and lets the clients finish.
     fn heal_cluster(&mut self, cluster: &mut Cluster<'_>) {
         cluster.note(|| "the faults are over".to_owned());
-        cluster.add_end_of_faults();
+        let now = cluster.now();
+        cluster.timeline_mut().add_end_of_faults(now);
         self.ending.judge_leader_changes(cluster, &self.script);
         cluster.monitor_mut().attempts_mut().course_mut().end_heals = has_endless_fault_of_step(cluster);
         self.nemesis.stop();

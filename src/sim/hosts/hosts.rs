@@ -78,6 +78,11 @@ impl Hosts {
     pub fn listener_for(&self, plan: &Plan, from: HostId) -> usize {
         if from.index() >= self.len() { plan.settings.listeners - 1 } else { 0 }
     }
+
+    /// Whether a disk has damage that no start has seen.
+    pub(crate) fn has_hidden_damage(&self) -> bool {
+        self.iter().any(|host| host.hidden_damage.is_some())
+    }
 }
 
 impl Deref for Hosts {

@@ -1,7 +1,10 @@
 //! Passes the events of a run to the judge, with the state of the disks at that time.
 
 use crate::check::event::{Observation, ObservedEvent};
-use crate::check::{self, Canary, Detailed, Details, DiskView, Disks, End, Judge, Ledger, Options, Violation};
+use crate::check::property::Property;
+use crate::check::{
+    self, Canary, Detailed, Details, DiskView, Disks, End, Evidence, Judge, Ledger, Options, Violation,
+};
 use crate::digest::Digest;
 use crate::outcome::Verdict;
 use crate::plant::Plant;

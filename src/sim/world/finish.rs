@@ -84,7 +84,7 @@ impl World<'_> {
             digest,
             events: monitor.digest().events,
             messages: cluster.network().delivered,
-            operations: cluster.history().ended(),
+            operations: cluster.monitor().history().ended(),
             virtual_time: Duration::from_nanos(cluster.now().0),
             doses: cluster.faults().counts.to_map(),
             exercised,

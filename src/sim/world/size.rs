@@ -40,14 +40,14 @@ impl World<'_> {
     pub fn holdings(&self) -> WorldSize {
         let disks = self.cluster.hosts().iter().map(|host| &host.disk);
         WorldSize {
-            happenings: self.cluster.scheduled_events(),
+            happenings: self.cluster.queue().len(),
             connections: self.cluster.network().connections(),
             requests: self.cluster.monitor().waiting_requests(),
             loads: self.cluster.hosts().iter().map(|host| host.loads.count()).sum(),
             nameless_files: disks.map(|disk| disk.files.count().saturating_sub(disk.names.len())).sum(),
             faults: self.drivers.delayed_faults() + self.cluster.faults().cuts.under_way(),
             marks: self.cluster.hosts().iter().map(|host| host.marks.unshared()).sum::<usize>()
-                + self.cluster.ledger().unshared(),
+                + self.cluster.monitor().ledger().unshared(),
             entries: self.cluster.monitor().run_judge().judge().entries(),
         }
     }

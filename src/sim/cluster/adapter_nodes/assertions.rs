@@ -66,7 +66,7 @@ impl Cluster<'_> {
 
     fn on_broken(&mut self, host: HostId, broken: &Broken) -> Result<(), Breach> {
         let Broken { name, details, origin, operations, story, about } = broken;
-        if let Some(unknown) = operations.iter().find(|&&index| index >= self.history().operations().len()) {
+        if let Some(unknown) = operations.iter().find(|&&index| index >= self.monitor.history().operations().len()) {
             return Err((
                 Rule::ReferencesExist,
                 format!("`broken` names the operation {unknown}, which no client has"),

@@ -142,14 +142,9 @@ impl Cluster<'_> {
         (0..machines).map(|client| self.clients.host(client)).collect()
     }
 
-    /// Whether a client waits for the end of a request.
-    pub(crate) fn has_open_workload_requests(&self) -> bool {
-        self.servers().machines.iter().any(|machine| machine.open.is_some())
-    }
-
     /// Lets an idle client run a part of the workload. Its end reaches the drivers as an [`Answer::OfWorkload`].
     pub(crate) fn request_of_client(&mut self, client: usize, request: WorkloadRequest) {
-        let (host, index) = (self.clients.host(client), self.history().operations().len());
+        let (host, index) = (self.clients.host(client), self.monitor.history().operations().len());
         let (short, long) = (self.plan.settings.request_timeout, self.machine_mut(host).long_timeout);
         let (kind, timeout, operation) = match &request {
             WorkloadRequest::SetUp => ("set_up", long, String::new()),

@@ -323,7 +323,9 @@ impl Cluster<'_> {
             Output::Listen { .. } | Output::Describe { .. } | Output::Window { .. } => {
                 self.stream_output(host, output)?
             }
-            Output::Connect { .. } | Output::Frame { .. } | Output::Close { .. } if self.has_streams(host) => {
+            Output::Connect { .. } | Output::Frame { .. } | Output::Close { .. }
+                if self.foreign_nodes.has_streams(host) =>
+            {
                 self.stream_output(host, output)?
             }
             Output::Connect { connection, address } => self.core_connects(host, connection, &address)?,

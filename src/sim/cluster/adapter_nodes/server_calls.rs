@@ -14,6 +14,7 @@ use crate::sim::adapter_protocol::blob::Blob;
 use crate::sim::adapter_protocol::host::Breach;
 use crate::sim::adapter_protocol::own_requests::OwnRequest;
 use crate::sim::adapter_protocol::server_calls::{Reply, Request};
+use crate::sim::client_hosts::ClientHosts;
 use crate::sim::cluster::adapter_nodes::servers::Servers;
 use crate::sim::cluster::adapter_nodes::traffic::not_open;
 use crate::sim::cluster::{Answer, Cluster, Hooks};
@@ -69,7 +70,7 @@ impl Cluster<'_> {
         servers.calls_made += 1;
         let call = servers.calls_made;
         servers.calls.insert(call, Call { to, caller, deadline });
-        self.monitor.record_message(self.now, self.place_of(caller), Place::Node(to.0), || request.to_string());
+        self.monitor.record_message(self.now, caller.place(self.clients), Place::Node(to.0), || request.to_string());
         self.request_of_core(to, OwnRequest::OfServer { call, request });
     }
 
@@ -91,7 +92,7 @@ impl Cluster<'_> {
         }
         let Some(call) = self.servers_mut().calls.remove(&call) else { return Ok(()) };
         let step = self.monitor.recorder().cause();
-        self.monitor.record_message(self.now, Place::Node(host.0), self.place_of(call.caller), || match &reply {
+        self.monitor.record_message(self.now, Place::Node(host.0), call.caller.place(self.clients), || match &reply {
             Reply::Found(value) => format!("{request} finds {}", word(*value)),
             other => format!("{request}: {}", other.error().as_deref().unwrap_or("ok")),
         });
@@ -118,12 +119,14 @@ impl Cluster<'_> {
         self.servers_mut().is_set_up |= call.caller == Caller::SetUp && reply == Reply::Done;
         hooks.on_answer(self, Answer::OfServer { from: call.to, caller: call.caller, reply });
     }
+}
 
-    fn place_of(&self, caller: Caller) -> Place {
-        Place::Client(match caller {
+impl Caller {
+    fn place(self, clients: ClientHosts) -> Place {
+        Place::Client(match self {
             Caller::Client(client) => client,
-            Caller::Operator => self.clients.operator_number(),
-            Caller::SetUp | Caller::AuditWrite | Caller::AuditGet { .. } => self.clients.len(),
+            Caller::Operator => clients.operator_number(),
+            Caller::SetUp | Caller::AuditWrite | Caller::AuditGet { .. } => clients.len(),
         } as u32)
     }
 }

@@ -91,6 +91,15 @@ impl Servers {
     pub(crate) fn has_open_calls(&self) -> bool {
         !self.calls.is_empty()
     }
+
+    /// Whether a client waits for the end of a request.
+    pub(crate) fn has_open_workload_requests(&self) -> bool {
+        self.machines.iter().any(|machine| machine.open.is_some())
+    }
+
+    pub(in crate::sim::cluster) fn note_damage(&mut self, host: HostId) {
+        self.nodes[host.index()].is_damaged = true;
+    }
 }
 
 impl Cluster<'_> {
@@ -99,7 +108,7 @@ impl Cluster<'_> {
         self.servers.as_ref().expect("invariant: the run has whole servers")
     }
 
-    pub(super) fn servers_mut(&mut self) -> &mut Servers {
+    pub(in crate::sim::cluster) fn servers_mut(&mut self) -> &mut Servers {
         self.servers.as_mut().expect("invariant: the run has whole servers")
     }
 
@@ -226,10 +235,6 @@ impl Cluster<'_> {
     pub(crate) fn needs_set_up(&self) -> bool {
         !self.servers().is_set_up
             && self.roster.members().any(|node| self.foreign_nodes.has_feature(node, Feature::SetUp))
-    }
-
-    pub(in crate::sim::cluster) fn note_damaged_server(&mut self, host: HostId) {
-        self.servers_mut().nodes[host.index()].is_damaged = true;
     }
 
     /// Lets the new process of a damaged node end, records the start of a node that is no member, and notes its assertions.

@@ -21,14 +21,9 @@ use crate::text::plain;
 use crate::trace::brokers::{BrokerEvent, BrokerEventKind};
 
 impl Cluster<'_> {
-    /// Whether the core of this node or client has the feature.
-    pub(in crate::sim::cluster) fn has_streams(&self, host: HostId) -> bool {
-        self.foreign_nodes.is_server_with(host, Feature::Streams)
-    }
-
     /// Carries out `listen`, `connect`, `describe`, `frame`, `window` or `close`.
     pub(super) fn stream_output(&mut self, host: HostId, output: Output) -> Result<(), Breach> {
-        let Some(streams) = self.has_streams(host).then(|| self.streams_mut(host)).flatten() else {
+        let Some(streams) = self.foreign_nodes.has_streams(host).then(|| self.streams_mut(host)).flatten() else {
             let what = "an output about a stream, but `features` lacks `streams`, or the core is no whole server";
             return Err((Rule::ValidJson, what.to_owned()));
         };
@@ -71,7 +66,7 @@ impl Cluster<'_> {
         let Some(arrival) = self.network.arrive(context!(self), number, lane, presence) else { return };
         self.monitor.on_stream_arrival(view_of!(self), &arrival);
         let connection = number_of(arrival.connection);
-        let has_flow_control = self.have_flow_control([host, arrival.from]);
+        let has_flow_control = self.foreign_nodes.have_flow_control([host, arrival.from]);
         let notice = match arrival.parcel {
             Packet::Syn => Notice::Accepted { connection, peer: arrival.from, port, has_flow_control },
             Packet::Accepted => Notice::Connected { connection, has_flow_control },
@@ -127,10 +122,6 @@ impl Cluster<'_> {
         let sent = self.monitor.record_sent(view_of!(self), (host, peer), || format!("a TCP window up to byte {end}"));
         self.network.send(context!(self), host, connection, Packet::Window { end, sent });
         Ok(())
-    }
-
-    fn have_flow_control(&self, ends: [HostId; 2]) -> bool {
-        ends.into_iter().all(|host| self.foreign_nodes.has_feature(host, Feature::FlowControl))
     }
 
     /// `None` while the node is down.

@@ -30,7 +30,7 @@ impl Cluster<'_> {
         };
         let advice = refusal.advice();
         self.note(|| format!("n{} refuses to start: {refusal}", host.0));
-        self.add_consequence("refused start", || {
+        self.faults.timeline.add_consequence(self.now, "refused start", || {
             format!("of n{}: {}", host.0, damage_in_words(std::slice::from_ref(&harm)))
         });
         let event = DamageEvent::Refuses { file: harm.file, is_derived: harm.is_derived(), advice: &advice };
@@ -48,7 +48,7 @@ impl Cluster<'_> {
         let has_nothing_else = self.roster.is_only_voter(host) && !self.plan.dense.backup;
         if advice.contains(&Advice::Delete(harm.file)) {
             self.note_operator(host, &format!("deletes {}", harm.file));
-            self.hide_damage(host, vec![Harm { file: harm.file, kind: HarmKind::Missing }]);
+            self.hosts[host].hide_damage(vec![Harm { file: harm.file, kind: HarmKind::Missing }]);
         } else if may_copy && self.hosts.iter().all(is_sound) || has_nothing_else {
             return self.inject(hooks, Source::Machine, Effect::ReplaceDisk { host });
         } else {
@@ -60,12 +60,7 @@ impl Cluster<'_> {
 
     fn note_operator(&mut self, host: HostId, deed: &str) {
         self.note(|| format!("the operator of n{} {deed}", host.0));
-        self.add_consequence("the operator", || format!("of n{} {deed}", host.0));
-    }
-
-    /// Whether a disk has damage that no start has seen.
-    pub(crate) fn has_hidden_damage(&self) -> bool {
-        self.hosts.iter().any(|host| host.hidden_damage.is_some())
+        self.faults.timeline.add_consequence(self.now, "the operator", || format!("of n{} {deed}", host.0));
     }
 
     /// After the faults, restarts one node whose damage only a start repairs, while all other nodes run.

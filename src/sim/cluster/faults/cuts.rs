@@ -10,6 +10,7 @@ use crate::sim::cluster::faults::Source;
 use crate::sim::cluster::faults::held::Link;
 use crate::sim::context::context;
 use crate::sim::hosts::Hosts;
+use crate::sim::net::Network;
 use crate::sim::scheduled::ClusterEvent;
 use crate::time::Instant;
 
@@ -68,10 +69,6 @@ impl Cluster<'_> {
         }
     }
 
-    pub(super) fn cut(&mut self, links: &[Link]) {
-        links.iter().for_each(|&(from, to)| self.network.cut(from, to));
-    }
-
     /// Notes links that were just cut, and schedules their healing. The last phases heal their own cuts.
     pub(super) fn end_cut_after(&mut self, source: &Source, links: &[Link], lasting: Option<Duration>) {
         let (number, is_of_step) = (self.faults.cuts.begun, *source == Source::Step);
@@ -105,8 +102,14 @@ impl Cluster<'_> {
     pub(super) fn connect_only(&mut self, groups: &[Vec<HostId>], lasting: Option<Duration>) {
         let (hosts, links) = connect_only(groups, self.hosts.len(), self.clients.len());
         self.heal_links(|from, to| hosts.contains(&from) && hosts.contains(&to));
-        self.cut(&links);
+        self.network.cut_links(&links);
         self.end_cut_after(&Source::Step, &links, lasting);
+    }
+}
+
+impl Network {
+    pub(super) fn cut_links(&mut self, links: &[Link]) {
+        links.iter().for_each(|&(from, to)| self.cut(from, to));
     }
 }
 

@@ -161,7 +161,7 @@ impl Cluster<'_> {
                 }
                 None => self.note(|| what.clone()),
             }
-            self.add_last_phase(what);
+            self.faults.timeline.add_last_phase(self.now, what);
             let event = self.monitor.recorder().last_event();
             self.carry_out_fault(hooks, &source, &effect);
             event.into_iter().for_each(|event| self.begin_courses(&effect, event));
@@ -248,8 +248,8 @@ impl Cluster<'_> {
                 return self.plan_restart(hooks, host, restart);
             }
             Effect::RotWhileRunning { host } => self.rot_while_running(hooks, host),
-            Effect::Corrupt { host, ref harms } => self.hide_damage(host, harms.clone()),
-            Effect::DamageFile { host, .. } => self.note_damaged_server(host),
+            Effect::Corrupt { host, ref harms } => self.hosts[host].hide_damage(harms.clone()),
+            Effect::DamageFile { host, .. } => self.servers_mut().note_damage(host),
             Effect::FailSync { host } => {
                 self.power_off(hooks, host);
                 self.restart_unless_kept_down(hooks, host);
@@ -261,10 +261,10 @@ impl Cluster<'_> {
             Effect::SyncError { host, id, .. } => self.notify(host, Notice::SyncFailed { id }),
             Effect::WriteError { host, .. } => self.monitor.run_judge_mut().on_disk_error(host),
             Effect::Cut { ref links, lasting, .. } => {
-                self.cut(links);
+                self.network.cut_links(links);
                 self.end_cut_after(source, links, lasting);
             }
-            Effect::CutBetween { ref links, .. } => self.cut(links),
+            Effect::CutBetween { ref links, .. } => self.network.cut_links(links),
             Effect::CutLasts { ref links, lasting } => self.end_cut_after(source, links, lasting),
             Effect::ConnectOnly { ref groups, lasting } => self.connect_only(groups, lasting),
             Effect::PauseTask { .. } => {}
@@ -281,7 +281,9 @@ impl Cluster<'_> {
             Effect::MoveWallClock { host, by_ms, .. } => self.hosts[host].clock.jump(by_ms),
             Effect::Impair { impairment, ref hosts } => self.impair(hooks, source, impairment, hosts),
             Effect::ImpairNode { impairment, number, host } => self.impair_node(source, impairment, number, host),
-            Effect::ImpairLinks { impairment, number, ref links, .. } => self.impair_links(impairment, number, links),
+            Effect::ImpairLinks { impairment, number, ref links, .. } => {
+                self.network.impair_links(impairment, number, links)
+            }
         }
         None
     }

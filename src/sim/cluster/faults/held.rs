@@ -44,6 +44,11 @@ impl<T: Copy + PartialEq> Impaired<T> {
         held.map(|held| held.impairment)
     }
 
+    /// The number that the next impairment gets.
+    pub(crate) fn next_number(&self) -> u32 {
+        self.begun
+    }
+
     /// Whether a node or link has an impairment of any kind.
     pub(crate) fn has_any(&self, on: T) -> bool {
         self.all.iter().any(|held| held.on == on)

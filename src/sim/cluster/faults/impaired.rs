@@ -61,11 +61,6 @@ impl Cluster<'_> {
         number
     }
 
-    /// The number that the next impairment gets.
-    pub(crate) fn next_impairment(&self) -> u32 {
-        self.faults.impaired.begun
-    }
-
     /// Whether the impairment of a step has hit a frame or an operation.
     pub(crate) fn impairment_has_hit(&self, number: u32) -> bool {
         self.faults.impaired.has_hit(number) || self.network.impaired.has_hit(number)
@@ -87,14 +82,6 @@ impl Cluster<'_> {
             Fault::TaskStall => self.stall_tasks(host),
             Fault::DiskFull => self.fill_disk(host),
             _ => {}
-        }
-    }
-
-    pub(super) fn impair_links(&mut self, impairment: Impairment, number: u32, links: &[Link]) {
-        for &on in links {
-            // The list may name a link twice.
-            self.network.impaired.take(|held| held.impairment.kind == impairment.kind && held.on == on);
-            self.network.impaired.all.push(Held { number, on, impairment, is_of_step: true, drift_ppm_before: 0 });
         }
     }
 
@@ -195,6 +182,14 @@ impl Network {
             self.impaired.note_hit(kind, link);
         }
         hits
+    }
+
+    pub(super) fn impair_links(&mut self, impairment: Impairment, number: u32, links: &[Link]) {
+        for &on in links {
+            // The list may name a link twice.
+            self.impaired.take(|held| held.impairment.kind == impairment.kind && held.on == on);
+            self.impaired.all.push(Held { number, on, impairment, is_of_step: true, drift_ppm_before: 0 });
+        }
     }
 }
 

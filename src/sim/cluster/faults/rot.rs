@@ -22,6 +22,7 @@ use crate::sim::disk::Disk;
 use crate::sim::hosts::Host;
 use crate::sim::hosts::hidden_damage::{Harm, HarmKind, HiddenDamage};
 use crate::sim::monitor::marks::{DamagePoint, Marks};
+use crate::time::Instant;
 use crate::trace::phrase::SnapshotEvent;
 
 impl Cluster<'_> {
@@ -32,7 +33,10 @@ impl Cluster<'_> {
         }
         let state = &self.hosts[host];
         let is_sound = state.marks.damage == Damage::None && !state.marks.has_rot && state.hidden_damage.is_none();
-        self.may_vote_later(host) && state.is_started() && is_sound && can_rot(state, self.promised_end(host))
+        self.may_vote_later(host)
+            && state.is_started()
+            && is_sound
+            && can_rot(state, self.hosts[host].promised_end(self.now))
     }
 
     /// Whether `rot` may leave the process of such a node running.
@@ -41,19 +45,9 @@ impl Cluster<'_> {
         self.plan.dense.rot_while_running && self.hosts[host].node().is_some() && !is_installing
     }
 
-    /// The end of the records that the node synced a second ago, by its own clock. The promise does not hold while the disk has
-    /// not completed the node's operations, or while the process is paused.
-    fn promised_end(&self, host: HostId) -> Offset {
-        let state = &self.hosts[host];
-        match state.node().is_some() && state.is_disk_idle() && !state.is_paused {
-            true => state.synced_ends.promised(state.clock.read(self.now).monotonic),
-            false => Offset::ZERO,
-        }
-    }
-
     /// Cuts the power of a node and damages its synced bytes.
     pub(super) fn rot(&mut self, hooks: &mut impl Hooks, host: HostId) {
-        let promised = self.promised_end(host);
+        let promised = self.hosts[host].promised_end(self.now);
         self.power_off(hooks, host);
         if self.servers.is_some() {
             return self.damage_server(hooks, host);
@@ -84,38 +78,6 @@ impl Cluster<'_> {
         let harms = victim.draw(stream);
         if !harms.is_empty() {
             self.inject(hooks, Source::Machine, Effect::Corrupt { host, harms });
-        }
-    }
-
-    pub(super) fn hide_damage(&mut self, host: HostId, harms: Vec<Harm>) {
-        self.hosts[host].hidden_damage = Some(HiddenDamage { harms, is_reported: false });
-    }
-
-    /// Follows a file operation of the node, which may remove or replace a damaged file.
-    pub(in crate::sim::cluster) fn follow_damage(&mut self, host: HostId, op: &FileOp) {
-        let state = &mut self.hosts[host];
-        let Some(first) = state.harms().first().cloned() else { return };
-        state.follow_harms(op);
-        // No node reads the content of a snapshot once it has a later one, unless that is lost too.
-        if let FileName::Snapshot(id) = first.file
-            && (Offset(1)..state.marks.covered()).contains(&id.end)
-            && state.hidden_damage.take().is_some()
-        {
-            state.marks.distrust(id);
-            // The file keeps the size that the node counts for its retention.
-            let bytes = vec![0; state.disk.read(FileRange { file: first.file, at: 0, length: u64::MAX }).len()];
-            Harm { kind: HarmKind::Overwritten { at: 0, bytes }, ..first }.write_to(&mut state.disk);
-        }
-    }
-
-    /// Follows a note of the node about its log.
-    pub(in crate::sim::cluster) fn follow_damage_note(&mut self, host: HostId, event: SnapshotEvent) {
-        let state = &mut self.hosts[host];
-        match event {
-            SnapshotEvent::Damaged => state.hidden_damage.iter_mut().for_each(|damage| damage.is_reported = true),
-            // The install lowers the recovery point, after which damage would look like a torn write, and removes all segments.
-            SnapshotEvent::Installing => state.retain_harms(|harm| !matches!(harm.file, FileName::Segment(_))),
-            _ => {}
         }
     }
 
@@ -166,18 +128,6 @@ impl Cluster<'_> {
         point.is_some()
     }
 
-    /// Ends the damage of a missing index whose segment is gone. A start removes such an index, but cannot see this one.
-    pub(in crate::sim::cluster) fn remove_missing_orphan(&mut self, host: HostId) {
-        let state = &mut self.hosts[host];
-        let Some(&Harm { file, kind: HarmKind::Missing }) = state.harms().first() else { return };
-        let (FileName::Index(base) | FileName::TimeIndex(base)) = file else { return };
-        if !state.disk.names.contains_key(&FileName::Segment(base)) {
-            let removal = FileOp::Remove { file };
-            state.disk.carry_out(&removal);
-            state.follow_harms(&removal);
-        }
-    }
-
     /// Shows the judge a repair that takes intact records out of a damaged log. Cleaning is no repair: the retention must allow it.
     pub(in crate::sim::cluster) fn show_removal(&mut self, host: HostId, op: &FileOp) {
         let state = &self.hosts[host];
@@ -205,6 +155,58 @@ impl Cluster<'_> {
     /// Whether the node is a voter, or may become one. Only then it must notice damage.
     pub(crate) fn may_vote_later(&self, host: HostId) -> bool {
         self.roster.is_voter(host) || self.membership.is_dynamic()
+    }
+}
+
+impl Host {
+    pub(super) fn hide_damage(&mut self, harms: Vec<Harm>) {
+        self.hidden_damage = Some(HiddenDamage { harms, is_reported: false });
+    }
+
+    /// Follows a file operation of the node, which may remove or replace a damaged file.
+    pub(in crate::sim::cluster) fn follow_damage(&mut self, op: &FileOp) {
+        let Some(first) = self.harms().first().cloned() else { return };
+        self.follow_harms(op);
+        // No node reads the content of a snapshot once it has a later one, unless that is lost too.
+        if let FileName::Snapshot(id) = first.file
+            && (Offset(1)..self.marks.covered()).contains(&id.end)
+            && self.hidden_damage.take().is_some()
+        {
+            self.marks.distrust(id);
+            // The file keeps the size that the node counts for its retention.
+            let bytes = vec![0; self.disk.read(FileRange { file: first.file, at: 0, length: u64::MAX }).len()];
+            Harm { kind: HarmKind::Overwritten { at: 0, bytes }, ..first }.write_to(&mut self.disk);
+        }
+    }
+
+    /// Follows a note of the node about its log.
+    pub(in crate::sim::cluster) fn follow_damage_note(&mut self, event: SnapshotEvent) {
+        match event {
+            SnapshotEvent::Damaged => self.hidden_damage.iter_mut().for_each(|damage| damage.is_reported = true),
+            // The install lowers the recovery point, after which damage would look like a torn write, and removes all segments.
+            SnapshotEvent::Installing => self.retain_harms(|harm| !matches!(harm.file, FileName::Segment(_))),
+            _ => {}
+        }
+    }
+
+    /// Ends the damage of a missing index whose segment is gone. A start removes such an index, but cannot see this one.
+    pub(in crate::sim::cluster) fn remove_missing_orphan(&mut self) {
+        let Some(&Harm { file, kind: HarmKind::Missing }) = self.harms().first() else { return };
+        let (FileName::Index(base) | FileName::TimeIndex(base)) = file else { return };
+        if !self.disk.names.contains_key(&FileName::Segment(base)) {
+            let removal = FileOp::Remove { file };
+            self.disk.carry_out(&removal);
+            self.follow_harms(&removal);
+        }
+    }
+
+    /// The end of the records that the node synced a second ago, by its own clock. The promise does not hold while the disk has
+    /// not completed the node's operations, or while the process is paused.
+    fn promised_end(&self, now: Instant) -> Offset {
+        match self.node().is_some() && self.is_disk_idle() && !self.is_paused {
+            true => self.synced_ends.promised(self.clock.read(now).monotonic),
+            false => Offset::ZERO,
+        }
     }
 }
 

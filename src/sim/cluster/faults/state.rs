@@ -1,6 +1,7 @@
 //! The faults of one cluster.
 
 use crate::scenario::Fault;
+use crate::scenario::drawn::Plan;
 use crate::sim::HostId;
 use crate::sim::cluster::faults::{courses, cuts, enacted, fault_counts, held, timeline};
 use crate::sim::decide::{Decider, Stream};
@@ -16,7 +17,7 @@ pub(crate) struct Faults {
     /// Those of links are in the network.
     pub impaired: held::Impaired<HostId>,
     /// Draws which answers to clients are lost.
-    pub(in crate::sim::cluster) lost_answers: Stream,
+    lost_answers: Stream,
     /// When the last slow read ends.
     pub slow_reads_until: Instant,
     /// Whether every read is slow, for the examiner's very last request.
@@ -37,7 +38,7 @@ impl Faults {
         Faults {
             cuts: cuts::Cuts::default(),
             courses: courses::OpenCourses::default(),
-            timeline: timeline::Timeline::default(),
+            timeline: timeline::Timeline::new(trace),
             impaired: held::Impaired::default(),
             lost_answers: decider.stream("answers"),
             slow_reads_until: Instant::ZERO,
@@ -48,5 +49,11 @@ impl Faults {
             enacted: enacted::Enacted::new(trace),
             counts: fault_counts::FaultCounts::new(trace == Trace::Recorded),
         }
+    }
+
+    /// Whether a connection is reset just before it delivers an answer to a client.
+    pub(in crate::sim::cluster) fn answer_is_lost(&mut self, plan: &Plan) -> bool {
+        let strength = u64::from(plan.faults.get(&Fault::Reset).copied().unwrap_or(0));
+        strength > 0 && self.healed_at.is_none() && self.lost_answers.chance(strength, 60)
     }
 }

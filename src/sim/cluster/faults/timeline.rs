@@ -13,16 +13,27 @@ use crate::sim::cluster::Cluster;
 use crate::sim::cluster::faults::held::Link;
 use crate::sim::cluster::faults::{Effect, Source};
 use crate::sim::hosts::{Downtime, Hosts};
+use crate::time::Instant;
+use crate::trace::recorder::Trace;
 use crate::trace::run_timeline::{Act, End, Entry, EntryKind, Reach};
 
 /// The entries so far.
-#[derive(Debug, Default)]
+#[derive(Debug)]
 pub(crate) struct Timeline {
+    is_recorded: bool,
     entries: Vec<Entry>,
     /// The place of the step that is acting.
     step: Option<usize>,
-    /// The faults in force, each with the place of its entry and of its act.
-    open: Vec<(usize, usize, Lasts)>,
+    open: Vec<OpenFault>,
+}
+
+/// A fault in force.
+#[derive(Debug)]
+struct OpenFault {
+    /// The place of its entry, and that of its act in the entry.
+    entry: usize,
+    act: usize,
+    lasts: Lasts,
 }
 
 /// The state that keeps a fault in force.
@@ -35,28 +46,92 @@ enum Lasts {
     Impairment(u32),
 }
 
-impl Cluster<'_> {
+impl Timeline {
+    /// A timeline without entries.
+    pub(super) fn new(trace: Trace) -> Timeline {
+        Timeline { is_recorded: trace == Trace::Recorded, entries: Vec::new(), step: None, open: Vec::new() }
+    }
+
     /// The step with this index begins to act.
-    pub(crate) fn begin_step(&mut self, step: usize) {
-        self.faults.timeline.step = self.add_entry(|| EntryKind::Step { step, reach: Reach::default() });
+    pub(crate) fn begin_step(&mut self, now: Instant, step: usize) {
+        self.step = self.add_entry(now, || EntryKind::Step { step, reach: Reach::default() });
     }
 
     /// Adds to that step a deed that is no effect.
-    pub(crate) fn add_act(&mut self, verb: &'static str, object: impl FnOnce(&Hosts) -> String) {
-        let Some(step) = self.faults.timeline.step else { return };
-        self.faults.timeline.entries[step].acts.push(Act { verb, object: object(&self.hosts), end: End::None });
+    pub(crate) fn add_act(&mut self, verb: &'static str, object: String) {
+        let Some(step) = self.step else { return };
+        self.entries[step].acts.push(Act { verb, object, end: End::None });
     }
 
     /// Adds why that step has missed, unless it has a reason already.
     pub(crate) fn add_miss(&mut self, why: &str) {
         const VERB: &str = "missed:";
-        let Timeline { entries, step, .. } = &self.faults.timeline;
-        if step.is_some_and(|step| entries[step].acts.iter().all(|act| act.verb != VERB)) {
-            self.add_act(VERB, |_| why.to_owned());
+        if self.step.is_some_and(|step| self.entries[step].acts.iter().all(|act| act.verb != VERB)) {
+            self.add_act(VERB, why.to_owned());
         }
     }
 
-    /// That step has acted.
+    /// The faults are over.
+    pub(crate) fn add_end_of_faults(&mut self, now: Instant) {
+        self.add_entry(now, || EntryKind::EndOfFaults);
+    }
+
+    /// Gives up the entries, at the end of a run.
+    pub(crate) fn take_entries(&mut self) -> Vec<Entry> {
+        self.step = None;
+        self.open.clear();
+        std::mem::take(&mut self.entries)
+    }
+
+    pub(super) fn add_last_phase(&mut self, now: Instant, sentence: &str) {
+        self.add_entry(now, || EntryKind::LastPhase(sentence.to_owned()));
+    }
+
+    /// Adds a result of an earlier fault.
+    pub(super) fn add_consequence(&mut self, now: Instant, verb: &'static str, object: impl FnOnce() -> String) {
+        let Some(entry) = self.add_entry(now, || EntryKind::Consequence) else { return };
+        self.entries[entry].acts.push(Act { verb, object: object(), end: End::None });
+    }
+
+    /// Adds an effect to the step that is acting, or else as an entry of its own.
+    fn add_effect(&mut self, now: Instant, source: &Source, verb: &'static str, object: String, lasts: Option<Lasts>) {
+        let kind = match source {
+            Source::Step => EntryKind::PlannedCrash,
+            Source::Nemesis => EntryKind::RandomFault,
+            _ => EntryKind::Consequence,
+        };
+        let Some(entry) = self.step.or_else(|| self.add_entry(now, || kind)) else { return };
+        let acts = &mut self.entries[entry].acts;
+        if let Some(lasts) = lasts {
+            self.open.push(OpenFault { entry, act: acts.len(), lasts });
+        }
+        let end = if lasts.is_some() { End::Open } else { End::None };
+        acts.push(Act { verb, object, end });
+    }
+
+    /// Ends the fault at this place among the open ones.
+    fn end_fault(&mut self, now: Instant, place: usize) {
+        let OpenFault { entry, act, .. } = self.open.swap_remove(place);
+        self.entries[entry].acts[act].end = End::At(now);
+    }
+
+    /// Returns the place of the entry, if the run is recorded.
+    fn add_entry(&mut self, at: Instant, kind: impl FnOnce() -> EntryKind) -> Option<usize> {
+        if !self.is_recorded {
+            return None;
+        }
+        self.entries.push(Entry { at, kind: kind(), acts: Vec::new() });
+        Some(self.entries.len() - 1)
+    }
+}
+
+impl Cluster<'_> {
+    /// The timeline, to add the steps of the script and the end of the faults.
+    pub(crate) fn timeline_mut(&mut self) -> &mut Timeline {
+        &mut self.faults.timeline
+    }
+
+    /// The step of the timeline has acted. Its entry gets the state of the nodes and links.
     pub(crate) fn end_step(&mut self) {
         let Some(step) = self.faults.timeline.step.take() else { return };
         let found = self.reach();
@@ -65,63 +140,25 @@ impl Cluster<'_> {
         }
     }
 
-    /// The faults are over.
-    pub(crate) fn add_end_of_faults(&mut self) {
-        self.add_entry(|| EntryKind::EndOfFaults);
-    }
-
-    /// Gives up the entries, at the end of a run.
-    pub(crate) fn take_timeline(&mut self) -> Vec<Entry> {
-        std::mem::take(&mut self.faults.timeline).entries
-    }
-
     pub(in crate::sim::cluster) fn add_election(&mut self, host: HostId) {
         let epoch = self.hosts[host].view().filter(|_| !self.foreign_nodes.evidence.is_of_server()).map(|it| it.epoch);
-        self.add_entry(|| EntryKind::Election { node: host.0, epoch });
-    }
-
-    pub(super) fn add_last_phase(&mut self, sentence: &str) {
-        self.add_entry(|| EntryKind::LastPhase(sentence.to_owned()));
-    }
-
-    /// Adds a result of an earlier fault to the timeline.
-    pub(super) fn add_consequence(&mut self, verb: &'static str, object: impl FnOnce() -> String) {
-        let Some(entry) = self.add_entry(|| EntryKind::Consequence) else { return };
-        self.faults.timeline.entries[entry].acts.push(Act { verb, object: object(), end: End::None });
+        self.faults.timeline.add_entry(self.now, || EntryKind::Election { node: host.0, epoch });
     }
 
     /// Adds an effect that is about to be carried out.
     pub(super) fn add_to_timeline(&mut self, source: &Source, effect: &Effect) {
-        let Some((verb, object, lasts)) = self.monitor.recorder().is_on().then(|| self.describe(effect)).flatten()
-        else {
-            return;
-        };
-        let kind = match source {
-            Source::Step => EntryKind::PlannedCrash,
-            Source::Nemesis => EntryKind::RandomFault,
-            _ => EntryKind::Consequence,
-        };
-        let Some(entry) = self.faults.timeline.step.or_else(|| self.add_entry(|| kind)) else { return };
-        let Timeline { entries, open, .. } = &mut self.faults.timeline;
-        open.extend(lasts.map(|lasts| (entry, entries[entry].acts.len(), lasts)));
-        entries[entry].acts.push(Act { verb, object, end: if lasts.is_some() { End::Open } else { End::None } });
+        if self.faults.timeline.is_recorded
+            && let Some((verb, object, lasts)) = self.describe(effect)
+        {
+            self.faults.timeline.add_effect(self.now, source, verb, object, lasts);
+        }
     }
 
     /// Gives the faults that the last event has ended their time.
     pub(in crate::sim::cluster) fn end_timeline_faults(&mut self) {
-        while let Some(at) = self.faults.timeline.open.iter().position(|(.., lasts)| !self.still_lasts(*lasts)) {
-            let (entry, act, _) = self.faults.timeline.open.swap_remove(at);
-            self.faults.timeline.entries[entry].acts[act].end = End::At(self.now);
+        while let Some(place) = self.faults.timeline.open.iter().position(|fault| !self.still_lasts(fault.lasts)) {
+            self.faults.timeline.end_fault(self.now, place);
         }
-    }
-
-    /// Returns the place of the entry, if the run is recorded.
-    fn add_entry(&mut self, kind: impl FnOnce() -> EntryKind) -> Option<usize> {
-        let entries = &mut self.faults.timeline.entries;
-        self.monitor.recorder().is_on().then(|| {
-            entries.push(Entry { at: self.now, kind: kind(), acts: Vec::new() });
-            entries.len() - 1
-        })
     }
 
     fn still_lasts(&self, lasts: Lasts) -> bool {
@@ -155,12 +192,12 @@ impl Cluster<'_> {
             Effect::Pause { host, .. } => ("pause", node(host), Some(Lasts::Paused(host))),
             Effect::RotWhileRunning { host } => ("rot", node(host), None),
             Effect::Resign { host } => ("resign", node(host), None),
-            Effect::Cut { kind, ref links, .. } => (kind.name(), self.links_in_words(kind, links), cut),
+            Effect::Cut { kind, ref links, .. } => (kind.name(), links_in_words(&self.hosts, kind, links), cut),
             Effect::CutBetween { kind: Fault::Isolate, groups: [ref one, _], .. } => {
                 ("isolate", self.hosts.named(one), cut)
             }
             Effect::CutBetween { kind: Fault::Cut, groups: ref ends, .. } => ("cut", groups(ends), cut),
-            Effect::CutBetween { kind, ref links, .. } => (kind.name(), self.links_in_words(kind, links), cut),
+            Effect::CutBetween { kind, ref links, .. } => (kind.name(), links_in_words(&self.hosts, kind, links), cut),
             Effect::ConnectOnly { groups: ref all, .. } => ("connect_only", groups(all), cut),
             Effect::Reset { .. } => ("reset", "a connection".to_owned(), None),
             Effect::Heal { ref hosts } => {
@@ -184,18 +221,6 @@ impl Cluster<'_> {
         })
     }
 
-    /// The two sides of a cut: `n0 | n1 n2`, or in one direction `n0 → n1 n2`.
-    fn links_in_words(&self, kind: Fault, links: &[Link]) -> String {
-        let ends = |hosts: &mut dyn Iterator<Item = HostId>| Vec::from_iter(BTreeSet::from_iter(hosts));
-        let opposite_of = |host: HostId| ends(&mut links.iter().filter(|link| link.0 == host).map(|link| link.1));
-        let (senders, receivers) = match (kind, links.first()) {
-            (Fault::Cut | Fault::Isolate, Some(&(from, to))) => (opposite_of(to), opposite_of(from)),
-            _ => (ends(&mut links.iter().map(|link| link.0)), ends(&mut links.iter().map(|link| link.1))),
-        };
-        let sign = if kind == Fault::CutOneWay { "→" } else { "|" };
-        format!("{} {sign} {}", self.hosts.named(&senders), self.hosts.named(&receivers))
-    }
-
     fn reach(&self) -> Reach {
         let ids =
             |is_meant: &dyn Fn(HostId) -> bool| self.roster.nodes().filter(|&it| is_meant(it)).map(|it| it.0).collect();
@@ -212,4 +237,16 @@ impl Cluster<'_> {
             cut: cut.map(|(from, to)| (from.0, to.0)).collect(),
         }
     }
+}
+
+/// The two sides of a cut: `n0 | n1 n2`, or in one direction `n0 → n1 n2`.
+fn links_in_words(hosts: &Hosts, kind: Fault, links: &[Link]) -> String {
+    let ends = |hosts: &mut dyn Iterator<Item = HostId>| Vec::from_iter(BTreeSet::from_iter(hosts));
+    let opposite_of = |host: HostId| ends(&mut links.iter().filter(|link| link.0 == host).map(|link| link.1));
+    let (senders, receivers) = match (kind, links.first()) {
+        (Fault::Cut | Fault::Isolate, Some(&(from, to))) => (opposite_of(to), opposite_of(from)),
+        _ => (ends(&mut links.iter().map(|link| link.0)), ends(&mut links.iter().map(|link| link.1))),
+    };
+    let sign = if kind == Fault::CutOneWay { "→" } else { "|" };
+    format!("{} {sign} {}", hosts.named(&senders), hosts.named(&receivers))
 }

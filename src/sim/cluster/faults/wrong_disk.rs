@@ -49,7 +49,7 @@ impl Cluster<'_> {
         let what =
             format!("n{} runs on the disk of another quorum: offsets 0..{} of epoch {}", host.0, log.end, log.epoch);
         self.note(|| what.clone());
-        self.add_consequence("wrong disk", || what);
+        self.faults.timeline.add_consequence(self.now, "wrong disk", || what);
         self.hosts.configure_addresses(host);
         let (state, mut outputs) = (&mut self.hosts[host], Vec::new());
         (state.state, state.timer) = (State::Down, None);

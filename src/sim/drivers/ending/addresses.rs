@@ -30,7 +30,7 @@ impl Budget<'_> {
     /// Whether the configuration or the log of a node has the present address of another. A node that is down will read it.
     fn knows_address(&self, from: HostId, to: HostId) -> bool {
         let (host, present) = (&self.cluster.hosts()[from], &self.cluster.hosts()[to].addresses.listens_at);
-        let voters = self.cluster.ledger().voters(from.index()).filter(|_| host.is_up());
+        let voters = self.cluster.monitor().ledger().voters(from.index()).filter(|_| host.is_up());
         let recorded = voters.and_then(|voters| voters.endpoint(ReplicaId(to.0)));
         !host.is_started()
             || self.cluster.plan().quorum.bootstrap_name

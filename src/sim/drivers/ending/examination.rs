@@ -38,7 +38,7 @@ impl Ending {
             let what = ObservedEvent::Examined { finding: None, prompt: self.drills.answer_limit(cluster.plan()) };
             return cluster.show(None, what);
         }
-        let Some(voters) = cluster.ledger().voters(leader.index()) else { return };
+        let Some(voters) = cluster.monitor().ledger().voters(leader.index()) else { return };
         let truth = Truth {
             nodes: cluster
                 .hosts()
@@ -50,7 +50,7 @@ impl Ending {
             voters: voters.iter().map(|voter| voter.key).collect(),
             leader: leader.index(),
             epoch: view.epoch.as_i32(),
-            end: cluster.ledger().committed_end(),
+            end: cluster.monitor().ledger().committed_end(),
             topic: config.topic.to_string().into(),
             topic_id: config.topic_id,
             cluster: config.cluster_id.to_string().into(),
@@ -111,7 +111,7 @@ impl Ending {
         let (host, settings) = (&cluster.hosts()[node], cluster.snapshots());
         let replica = host.node()?.replica();
         let start = replica.view().log_start;
-        let before = start.0.checked_sub(1).and_then(|last| cluster.ledger().committed_at(Offset(last)));
+        let before = start.0.checked_sub(1).and_then(|last| cluster.monitor().ledger().committed_at(Offset(last)));
         let first = host.marks.view().log.find(start).and_then(|index| host.marks.batch(&host.disk, index));
         let stored = |(id, length)| {
             let file = host.disk.load(FileRange { file: FileName::Snapshot(id), at: 0, length }).unwrap_or_default();

@@ -28,7 +28,7 @@ impl Ending {
                 let leader = if lacks_leader { "; no node leads" } else { "" };
                 Kind::UntilNotTrue {
                     owed,
-                    status: script.progress.words(cluster.history().acknowledged_writes) + leader,
+                    status: script.progress.words(cluster.monitor().history().acknowledged_writes) + leader,
                 }
             }),
         };

@@ -45,7 +45,7 @@ impl Ending {
 
 /// Enters an append of the simulator into the history, as that of a further client with an unknown outcome. Returns its value.
 fn record_own_append(cluster: &mut Cluster<'_>) -> u64 {
-    let (client, serial) = (cluster.clients().len(), cluster.history().operations().len() as u64);
+    let (client, serial) = (cluster.clients().len(), cluster.monitor().history().operations().len() as u64);
     let value = value::number(ClientId(client as u32), serial as u32);
     cluster.operation_invoked(client, serial, Invocation::Append { values: vec![value] });
     cluster.operation_returned(client, serial, Outcome::Open);

@@ -281,7 +281,7 @@ impl Ending {
         if cluster.network().has_late_packets(cluster.now()) || cluster.now() < cluster.faults().slow_reads_until {
             return false;
         }
-        if cluster.has_hidden_damage() {
+        if cluster.hosts().has_hidden_damage() {
             return false;
         }
         let evidence = cluster.cores().evidence;

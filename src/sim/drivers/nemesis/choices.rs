@@ -171,7 +171,7 @@ impl Chooser<'_, '_> {
     /// The records that a node must copy again if it loses its log; `None` if random faults have made nodes copy too many. Without
     /// this limit, the cost of a run whose nodes keep their logs would grow with the square of its duration.
     fn affordable_loss(&self, victim: HostId) -> Option<u64> {
-        let committed = self.cluster.ledger().committed_end().0;
+        let committed = self.cluster.monitor().ledger().committed_end().0;
         // A snapshot replaces the cleaned records, but the judge compares them again.
         let cleaned = self.cluster.hosts()[victim].disk.log_start().0.min(committed);
         let records = committed - cleaned + cleaned / 4;

@@ -179,7 +179,7 @@ impl Operator {
         // A removed leader must resign first.
         let is_led_by_voter = cluster.hosts().leader().is_none_or(|leader| cluster.roster().is_voter(leader));
         let all_vote = is_led_by_voter && (!joins || cluster.roster().observers().next().is_none());
-        let is_joint = cluster.ledger().committed_voter_record().is_some_and(|it| it.joint.is_some());
+        let is_joint = cluster.monitor().ledger().committed_voter_record().is_some_and(|it| it.joint.is_some());
         self.wishes.is_empty()
             && all_vote
             && !is_joint
@@ -212,7 +212,7 @@ fn keys_to_replace(cluster: &Cluster<'_>) -> impl Iterator<Item = ReplicaKey> {
 
 /// Whether the committed voter record has the present address of every voter.
 fn addresses_are_recorded(cluster: &Cluster<'_>) -> bool {
-    let voters = cluster.ledger().committed_voters();
+    let voters = cluster.monitor().ledger().committed_voters();
     voters.iter().flat_map(|voters| voters.iter()).all(|voter| {
         let present = &cluster.hosts()[HostId(voter.key.id.0)].addresses.listens_at;
         voter.endpoints.iter().all(|recorded| recorded.endpoint.host == *present)
@@ -221,7 +221,7 @@ fn addresses_are_recorded(cluster: &Cluster<'_>) -> bool {
 
 /// When a client last had a successful operation, or the operator last reached a goal.
 pub(crate) fn last_progress(cluster: &Cluster<'_>, operator: Option<&Operator>) -> Instant {
-    cluster.history().answered_at.max(operator.map_or(Instant::ZERO, |operator| operator.progressed_at))
+    cluster.monitor().history().answered_at.max(operator.map_or(Instant::ZERO, |operator| operator.progressed_at))
 }
 
 #[cfg(test)]

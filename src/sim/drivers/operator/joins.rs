@@ -61,7 +61,7 @@ impl Operator {
         if !cluster.membership().has_joins() {
             return None;
         }
-        let (node, records) = (goal.node()?, cluster.ledger().voter_records().len());
+        let (node, records) = (goal.node()?, cluster.monitor().ledger().voter_records().len());
         // A script that waits for a number of voters must find the removed node outside.
         let is_direct = cluster.plan().quorum.joins.is_some() || self.receivers.chance(1, 2);
         match (goal, voters.contains(&node.index())) {

@@ -19,7 +19,7 @@ impl Operator {
         let wishes = &self.wishes;
         let Some(first) = wishes.front().map(|wish| wish.goal) else { return };
         let second = wishes.get(1).map(|wish| wish.goal).filter(|second| second.node() != first.node());
-        let committed = match cluster.ledger().committed_voter_record() {
+        let committed = match cluster.monitor().ledger().committed_voter_record() {
             Some(record) => nodes(&record.majorities()[0]),
             None => cluster.roster().voters().iter().map(|voter| voter.index()).collect(),
         };
@@ -70,7 +70,7 @@ impl Operator {
     }
 
     fn ask_leader(&mut self, cluster: &mut Cluster<'_>, leader: HostId, first: Goal, second: Option<Goal>) {
-        let (ledger, state) = (cluster.ledger(), &cluster.hosts()[leader]);
+        let (ledger, state) = (cluster.monitor().ledger(), &cluster.hosts()[leader]);
         let log = state.marks.view().log;
         let mut uncommitted = ledger.voter_records().iter().filter(|record| !ledger.is_committed(record));
         let is_changing = uncommitted.any(|record| log.at(record.offset) == Some(record.batch));

@@ -76,7 +76,7 @@ pub(in crate::sim::drivers) fn move_node(cluster: &Cluster<'_>, host: HostId, to
 
 /// Whether nodes may get other addresses.
 pub(in crate::sim::drivers) fn may_move(cluster: &Cluster<'_>) -> bool {
-    !cluster.plan().quorum.founders_ask || !cluster.ledger().committed().is_empty()
+    !cluster.plan().quorum.founders_ask || !cluster.monitor().ledger().committed().is_empty()
 }
 
 impl Timing<'_> {

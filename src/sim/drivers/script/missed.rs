@@ -38,7 +38,7 @@ impl Missed {
             Action::Impair { impairment, .. } | Action::ImpairLinks { impairment, .. }
                 if impairment.entry().odds.is_some() =>
             {
-                self.impairments.push((step, impairment.kind, cluster.next_impairment()));
+                self.impairments.push((step, impairment.kind, cluster.faults().impaired.next_number()));
             }
             Action::Restart(_) | Action::Heal | Action::HealNodes(_) | Action::HealLinks(_) => self.open_ended = None,
             _ => {}

@@ -63,11 +63,13 @@ impl Driver for Acting<'_, '_> {
     }
 
     fn on_step(&mut self, step: usize) {
-        self.cluster.begin_step(step);
+        let now = self.cluster.now();
+        self.cluster.timeline_mut().begin_step(now, step);
     }
 
     fn on_name(&mut self, name: &str, hosts: &[HostId]) {
-        self.cluster.add_act("let", |all| format!("{name} = {}", all.named(hosts)));
+        let named = self.cluster.hosts().named(hosts);
+        self.cluster.timeline_mut().add_act("let", format!("{name} = {named}"));
     }
 
     fn on_action(&mut self, action: &Action) {
@@ -114,7 +116,7 @@ impl Driver for Acting<'_, '_> {
     fn miss(&mut self, cause: MissCause, why: String) {
         self.cluster.note(|| why.clone());
         if cause == MissCause::StateOfRun {
-            self.cluster.add_miss(&why);
+            self.cluster.timeline_mut().add_miss(&why);
         }
         let step = self.step();
         self.drivers.script.missed.add(step, cause, why);
@@ -146,7 +148,8 @@ impl Acting<'_, '_> {
 
     fn await_moment(&mut self, action: &Action, host: HostId, moment: &Moment) {
         let verb = if let Action::Kill(_) = action { "plan to kill" } else { "plan to crash" };
-        self.cluster.add_act(verb, |hosts| hosts.named(&[host]));
+        let named = self.cluster.hosts().named(&[host]);
+        self.cluster.timeline_mut().add_act(verb, named);
         if let Moment::File(FileMoment { at_most: Some(at_most), .. }) = *moment {
             let overdue = Cluster::now(self.cluster) + at_most;
             self.cluster.set_timer(overdue, Timer::OverdueCrash);
@@ -161,7 +164,7 @@ impl Acting<'_, '_> {
     /// A step about voters is recorded even in a world without an operator.
     fn give_goal(&mut self, goal: Goal, refused: Option<i16>) {
         self.cluster.record_step(goal.step(refused));
-        self.cluster.add_act("ask the operator to", |_| goal.to_string());
+        self.cluster.timeline_mut().add_act("ask the operator to", goal.to_string());
         let step = self.step();
         match &mut self.drivers.operator {
             Some(operator) => operator.add_goal_of_step(self.cluster, step, goal, refused),

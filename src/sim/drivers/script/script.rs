@@ -52,12 +52,13 @@ impl Script {
         let awaits_writes = condition.is_some_and(|condition| condition.acknowledged.is_some());
         // A whole server that has stopped answering is dear to run, and the audit says more about it than a longer wait.
         let owed = match awaits_writes && cluster.cores().evidence.is_of_server() {
-            true => (cluster.history().answered_at.max(could_act).since(could_act) + patience_with_servers(cluster))
-                .min(STEP_PATIENCE),
+            true => (cluster.monitor().history().answered_at.max(could_act).since(could_act)
+                + patience_with_servers(cluster))
+            .min(STEP_PATIENCE),
             false => STEP_PATIENCE,
         };
         let is_late = cluster.now() >= could_act + owed;
-        let status = || self.progress.words(cluster.history().acknowledged_writes);
+        let status = || self.progress.words(cluster.monitor().history().acknowledged_writes);
         is_late.then(|| Kind::StepStuck { step: index + 1, owed, status: status() })
     }
 }

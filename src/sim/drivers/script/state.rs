@@ -75,7 +75,7 @@ impl ClusterState for Cluster<'_> {
     }
 
     fn acknowledged_writes(&self) -> u64 {
-        self.history().acknowledged_writes
+        self.monitor().history().acknowledged_writes
     }
 
     fn is_cut_by_step(&self, link: Link) -> bool {

@@ -70,7 +70,8 @@ impl Workload for KafkaClients {
 
     fn on_timer(&mut self, cluster: &mut Cluster<'_>, client: usize) {
         if self.timers[client].take_if(|at| *at == cluster.now()).is_some() {
-            cluster.count_client_tick(client);
+            let now = cluster.now();
+            cluster.monitor_mut().digest_mut().on_client_tick(now, client);
             self.step(cluster, client, client::Input::Tick);
         }
     }

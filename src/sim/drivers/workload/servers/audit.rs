@@ -130,7 +130,7 @@ impl Audit {
     fn send_requests(&mut self, cluster: &mut Cluster<'_>, key: u32) {
         let members = cluster.roster().voters().iter().copied().filter(|&node| cluster.servers().node(node).is_ready);
         let (members, kind) = (Vec::from_iter(members), if self.reads_locally(cluster) { "get_local" } else { "get" });
-        let (client, sequence) = (cluster.clients().len(), cluster.history().operations().len());
+        let (client, sequence) = (cluster.clients().len(), cluster.monitor().history().operations().len());
         let value = value::number(ClientId(client as u32), sequence as u32);
         let write = match self.stage {
             Stage::Put => Some(Command::Put { value }.on(key)),
@@ -155,7 +155,7 @@ impl Audit {
     }
 
     pub(super) fn on_write_ended(&mut self, cluster: &mut Cluster<'_>, reply: &Reply) {
-        let write = cluster.history().operations().last().and_then(|write| write.ask.on_key());
+        let write = cluster.monitor().history().operations().last().and_then(|write| write.ask.on_key());
         let command = write.expect("invariant: the write is in the history").command;
         cluster.operation_returned(cluster.clients().len(), SERIAL, outcome(command, reply));
         self.write = Some(reply.clone());

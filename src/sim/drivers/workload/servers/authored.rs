@@ -109,7 +109,7 @@ impl AuthoredClients {
     /// Goes on with the check. It is called again and again after the audit.
     pub(crate) fn check(&mut self, cluster: &mut Cluster<'_>) -> Check {
         let waited = cluster.now().since(*self.progressed_at.get_or_insert(cluster.now()));
-        if cluster.has_open_workload_requests() {
+        if cluster.servers().has_open_workload_requests() {
             return Check::Running;
         }
         let request = match self.is_set_up {
