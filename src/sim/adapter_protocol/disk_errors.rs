@@ -85,7 +85,7 @@ impl Host {
 
     /// Whether the node's present process has got an error from its disk.
     pub(crate) fn has_got_disk_error(&self) -> bool {
-        matches!(&self.state, State::Foreign(node) if node.write_faults.has_failed)
+        matches!(&self.state, State::Foreign(node) if node.disk.write_faults.has_failed)
     }
 }
 

@@ -75,7 +75,7 @@ impl Application {
 
 impl Host {
     pub(crate) fn application(&mut self) -> Option<&mut Application> {
-        self.foreign_mut()?.application.as_deref_mut()
+        self.foreign_mut()?.state_machine.application.as_deref_mut()
     }
 }
 

@@ -127,7 +127,7 @@ impl Cluster<'_> {
         self.monitor.coverage_mut().count_situation(Situation::FileOperation(op, &state.disk));
         let remark =
             if self.monitor.recorder().is_on() && state.disk.is_cleaning(op) { phrase::BELOW_SNAPSHOT } else { "" };
-        match (op, state.foreign_mut().and_then(|node| node.background_syncs.next_covers())) {
+        match (op, state.foreign_mut().and_then(|node| node.disk.background_syncs.next_covers())) {
             (&FileOp::Sync { file }, Some(bytes)) => state.disk.sync_first(bytes, file),
             _ => state.disk.carry_out(op),
         }

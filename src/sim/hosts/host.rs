@@ -273,7 +273,7 @@ impl Host {
     pub fn view(&self) -> Option<View<'_>> {
         match &self.state {
             State::Up(node) => Some(node.replica().view()),
-            State::Foreign(node) if node.has_facts => Some(node.view()),
+            State::Foreign(node) if node.startup.has_facts => Some(node.view()),
             _ => None,
         }
     }

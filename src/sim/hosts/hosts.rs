@@ -35,14 +35,14 @@ impl Hosts {
         let leaders = leaders.filter(|(_, view)| view.role == RoleKind::Leader);
         leaders.max_by_key(|(_, view)| view.epoch).map(|(id, _)| id).or_else(|| {
             let leads_since =
-                |host: &Host| if let State::Foreign(node) = &host.state { node.leads_since } else { None };
+                |host: &Host| if let State::Foreign(node) = &host.state { node.leadership.leads_since } else { None };
             self.iter().filter_map(|host| Some((leads_since(host)?, host.id))).max().map(|(_, id)| id)
         })
     }
 
     /// Of the whole servers that say they lead this partition, the one that began last.
     pub fn leader_of(&self, partition: &str) -> Option<HostId> {
-        let since = |host: &Host| Some((*host.foreign()?.partitions.get(partition)?, host.id));
+        let since = |host: &Host| Some((*host.foreign()?.leadership.partitions.get(partition)?, host.id));
         self.iter().filter_map(since).max().map(|(_, id)| id)
     }
 

@@ -48,7 +48,7 @@ impl Monitor {
 
     #[cold]
     fn record_changes(&mut self, cluster: &ClusterView<'_>, host: HostId) {
-        let joint = cluster.hosts[host].foreign().map(|node| configuration(&node.members));
+        let joint = cluster.hosts[host].foreign().map(|node| configuration(&node.voters.members));
         let joint = joint.filter(|told| told.outgoing.is_some());
         let (state, ledger) = (&cluster.hosts[host], self.run_judge.ledger());
         let (recorded, mut changes) = (&mut self.logs[host.index()], Vec::new());

@@ -29,6 +29,7 @@ use crate::sim::adapter_protocol::notices::Notice;
 use crate::sim::adapter_protocol::server_calls::Reply;
 use crate::sim::adapter_protocol::streams::Streams;
 use crate::sim::adapter_protocol::workload::DrawnWorkload;
+use crate::sim::cluster::adapter_nodes::servers::Servers;
 use crate::sim::cluster::adapter_nodes::traffic::not_open;
 use crate::sim::cluster::cluster::view_of;
 use crate::sim::cluster::{Answer, Cluster, Hooks};
@@ -311,6 +312,13 @@ impl Cluster<'_> {
         if *request == WorkloadRequest::Check {
             self.show_server(None, ServerEvent::Served);
         }
+    }
+}
+
+impl Servers {
+    /// Whether a client waits for the end of a request.
+    pub(crate) fn has_open_workload_requests(&self) -> bool {
+        self.machines.iter().any(|machine| machine.open.is_some())
     }
 }
 

@@ -24,7 +24,7 @@ impl Cluster<'_> {
     /// Adds the field `disk_full` to the message `start`, while that fault lasts.
     pub(super) fn start_with_full_disk(&mut self, host: HostId) {
         if let Some((one_in, node)) = self.full_one_in(host).zip(self.hosts[host].foreign_mut()) {
-            node.write_faults.start_full();
+            node.disk.write_faults.start_full();
             self.foreign_nodes.extend_question(format!(r#","disk_full":{one_in}"#).as_bytes());
         }
     }
@@ -33,7 +33,7 @@ impl Cluster<'_> {
     pub(in crate::sim::cluster) fn end_write_faults(&mut self, host: HostId) {
         let Some(node) = self.hosts[host].foreign_mut() else { return };
         node.notices.retain(|notice| !matches!(notice, Notice::DiskFull { .. } | Notice::FailWrite));
-        if node.write_faults.are_announced() {
+        if node.disk.write_faults.are_announced() {
             self.notify(host, Notice::DiskOk);
         }
     }
@@ -46,7 +46,7 @@ impl Cluster<'_> {
         error: WriteError,
     ) -> Result<(), Breach> {
         let node = self.hosts[host].foreign_mut().expect("invariant: only a process has outputs");
-        node.write_faults.on_failed(file, error)?;
+        node.disk.write_faults.on_failed(file, error)?;
         if let WriteError::NoSpace = error {
             self.faults.impaired.note_hit(Fault::DiskFull, host);
         }
@@ -75,7 +75,8 @@ impl Cluster<'_> {
             state.foreign_mut().into_iter().for_each(|node| node.notices.push_back(Notice::FailWrite));
             return false;
         }
-        let Some(id) = state.foreign_mut().and_then(|node| node.background_syncs.finish(seq)).filter(|_| has_errors)
+        let Some(id) =
+            state.foreign_mut().and_then(|node| node.disk.background_syncs.finish(seq)).filter(|_| has_errors)
         else {
             self.inject(hooks, Source::Machine, Effect::FailSync { host });
             return true;

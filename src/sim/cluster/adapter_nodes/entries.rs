@@ -28,7 +28,7 @@ impl Cluster<'_> {
         stored: &Stored,
     ) -> Result<(), Breach> {
         let has_recovered =
-            self.hosts[host].foreign_mut().is_some_and(|node| std::mem::replace(&mut node.has_recovered, true));
+            self.hosts[host].foreign_mut().is_some_and(|node| std::mem::replace(&mut node.startup.has_recovered, true));
         if has_recovered == file.is_none() {
             let found = if has_recovered { "a second `recovered`" } else { "`stored` before `recovered`" };
             return Err((Rule::ValidJson, format!("{found}; expected one `recovered` before all `stored`")));
@@ -85,7 +85,7 @@ impl Cluster<'_> {
         let what = ObservedEvent::SnapshotStored { id, machine: told.digest, replayed, values_end };
         self.show(Some(host), what);
         let state = &mut self.hosts[host];
-        state.foreign_mut().into_iter().for_each(|node| node.snapshot_end = id.end);
+        state.foreign_mut().into_iter().for_each(|node| node.state_machine.snapshot_end = id.end);
         if let Some(tail) =
             state.marks.shown.as_ref().and_then(|shown| shown.stale_tail(id.end, self.monitor.ledger().committed()))
         {
@@ -109,10 +109,10 @@ impl Cluster<'_> {
         }
         let node = self.hosts[host].foreign_mut().expect("invariant: only a process has outputs");
         // The snapshot stands for the entries below its end, whatever the log still has there.
-        let covered = node.snapshot_end.0.saturating_sub(from);
+        let covered = node.state_machine.snapshot_end.0.saturating_sub(from);
         let (from, entries) = (from + covered, entries.get(covered as usize..).unwrap_or_default());
         let is_initial =
-            file.is_some() && !node.has_facts && self.foreign_nodes.has_feature(host, Feature::InitialState);
+            file.is_some() && !node.startup.has_facts && self.foreign_nodes.has_feature(host, Feature::InitialState);
         let (mut marks, mut records) = (Vec::with_capacity(entries.len()), Vec::new());
         for (at, Entry(epoch, crc, members)) in (from..).zip(entries) {
             let mark = BatchMark { base: Offset(at), end: Offset(at + 1), epoch: checked_epoch(*epoch)?, crc: *crc };

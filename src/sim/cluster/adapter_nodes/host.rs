@@ -65,7 +65,7 @@ impl Cluster<'_> {
         let mut gateway = Gateway::new(config.raft.id, nodes, &config.topic);
         gateway.changes_voters = self.membership.may_change();
         let mut node = Foreign::new(&config, gateway);
-        node.application = self.new_application(host, &config);
+        node.state_machine.application = self.new_application(host, &config);
         let drawn = self.foreign_nodes.core(host).map(|it| it.declared.draw(plan, &core)).unwrap_or_default();
         let mut settings = settings_for(&plan.settings_of(host.0), &core, &drawn);
         add_snapshot_settings(&self.snapshots, &mut settings);
@@ -80,7 +80,8 @@ impl Cluster<'_> {
         if self.foreign_nodes.hello(host).is_some_and(|hello| hello.wire == Format::Kafka) {
             add_wire_settings(plan, &mut settings);
         }
-        node.directory = key.directory.filter(|_| self.membership.may_change() && !self.membership.changes_members());
+        node.voters.directory =
+            key.directory.filter(|_| self.membership.may_change() && !self.membership.changes_members());
         self.members_follow(host, Offset::ZERO);
         let is_listed = |node: &u32| match self.later_members(host) {
             Some(members) => members.is_voter(HostId(*node)),
@@ -91,9 +92,9 @@ impl Cluster<'_> {
         let explanations = self.wanted_explanations(host);
         let state = &mut self.hosts[host];
         let hello = self.foreign_nodes.hello(host);
-        node.has_facts = hello.is_none_or(|hello| hello.view.is_empty());
+        node.startup.has_facts = hello.is_none_or(|hello| hello.view.is_empty());
         node.told = hello.filter(|hello| hello.records == Records::New).map(|_| ToldRecords::default());
-        node.quorum_at_start = QuorumState::parse(&content(&state.disk, FileName::QuorumState)).ok();
+        node.startup.quorum_at_start = QuorumState::parse(&content(&state.disk, FileName::QuorumState)).ok();
         self.monitor.run_judge_mut().on_core_started(host, self.foreign_nodes.allowances(host), promises);
         state.state = State::Foreign(Box::new(node));
         let contents = state.disk.names.iter().map(|(&file, &number)| {
@@ -145,13 +146,13 @@ impl Cluster<'_> {
     /// After a blocking sync, the outputs behind it are carried out, and then the inputs that arrived meanwhile.
     fn on_synced(&mut self, hooks: &mut impl Hooks, host: HostId, seq: DiskSeq) {
         let Some(node) = self.hosts[host].foreign_mut() else { return };
-        if let Some(id) = node.background_syncs.finish(seq) {
+        if let Some(id) = node.disk.background_syncs.finish(seq) {
             self.show_foreign(hooks, host);
             self.notify(host, Notice::Synced { id });
             return self.kick_disk(hooks, host);
         }
-        node.is_blocked = false;
-        let behind = std::mem::take(&mut node.after_sync);
+        node.disk.is_blocked = false;
+        let behind = std::mem::take(&mut node.disk.after_sync);
         self.execute_foreign(hooks, host, behind);
         self.drain_inbox(hooks, host);
     }
@@ -291,7 +292,7 @@ impl Cluster<'_> {
                 Ok(Next::Disk) => {
                     self.show_foreign(hooks, host);
                     if let Some(node) = self.hosts[host].foreign_mut() {
-                        node.after_sync = outputs;
+                        node.disk.after_sync = outputs;
                     }
                     return self.kick_disk(hooks, host);
                 }
@@ -300,7 +301,7 @@ impl Cluster<'_> {
             }
         }
         if let Some(node) = self.hosts[host].foreign_mut() {
-            node.is_recovering = false;
+            node.startup.is_recovering = false;
         }
         self.show_foreign(hooks, host);
         self.report_voters(host);
@@ -501,7 +502,7 @@ impl Cluster<'_> {
             unreachable!("only a process has outputs")
         };
         if !matches!(op, FileOp::Sync { .. } | FileOp::SyncDirectory(_)) {
-            node.background_syncs.follow(&op, disk)?;
+            node.disk.background_syncs.follow(&op, disk)?;
             if self.stops_before(hooks, host, &op) {
                 return Ok(Next::Nothing);
             }
@@ -516,7 +517,7 @@ impl Cluster<'_> {
     pub(super) fn dies_in_recovery(&mut self, hooks: &mut impl Hooks, host: HostId) -> bool {
         // A whole server needs many steps to start, and its first step may touch no file.
         let is_starting = self.servers.as_ref().is_some_and(|servers| !servers.node(host).is_ready);
-        if !matches!(&self.hosts[host].state, State::Foreign(node) if node.is_recovering || is_starting) {
+        if !matches!(&self.hosts[host].state, State::Foreign(node) if node.startup.is_recovering || is_starting) {
             return false;
         }
         let Some(kind) = self.hosts[host].dies_in_recovery() else { return false };
@@ -534,14 +535,14 @@ impl Cluster<'_> {
         let Host { state: State::Foreign(node), disk, .. } = &mut self.hosts[host] else {
             unreachable!("only a process has outputs")
         };
-        node.syncs += 1;
-        let seq = DiskSeq(node.syncs);
+        node.disk.syncs += 1;
+        let seq = DiskSeq(node.disk.syncs);
         disk.push(QueuedOp { op: op.clone(), completes: Some(seq) }, self.monitor.recorder().cause());
         let Some(id) = background_id else {
-            node.is_blocked = true;
+            node.disk.is_blocked = true;
             return Next::Disk;
         };
-        node.background_syncs.begin(id, seq, op, disk);
+        node.disk.background_syncs.begin(id, seq, op, disk);
         self.kick_disk(hooks, host);
         Next::Output
     }

@@ -25,7 +25,7 @@ use crate::sim::disk::Disk;
 impl Cluster<'_> {
     pub(super) fn learn(&mut self, hooks: &mut impl Hooks, host: HostId, facts: Facts) -> Result<(), Breach> {
         let node = self.hosts[host].foreign_mut().expect("invariant: only a process has outputs");
-        if !node.has_facts
+        if !node.startup.has_facts
             && let Some(hello) = self.foreign_nodes.hello(host)
             && let Some(missing) = hello.view.iter().find(|fact| !facts.tell(**fact))
         {
@@ -36,7 +36,7 @@ impl Cluster<'_> {
         }
         let has_entries = self.foreign_nodes.evidence.has_entries();
         let node = self.hosts[host].foreign_mut().expect("invariant: only a process has outputs");
-        if has_entries && !node.has_recovered {
+        if has_entries && !node.startup.has_recovered {
             return Err((
                 Rule::ValidJson,
                 "a core with the feature `entries` writes `recovered` before its first view".to_owned(),
@@ -65,8 +65,8 @@ impl Cluster<'_> {
 
     /// Shows the judge and the drivers how the node looks. A process that has told nothing yet is not shown.
     pub(in crate::sim::cluster) fn show_foreign(&mut self, hooks: &mut impl Hooks, host: HostId) {
-        let Some(node) = self.hosts[host].foreign_mut().filter(|node| node.has_facts) else { return };
-        let is_first = !std::mem::replace(&mut node.is_announced, true);
+        let Some(node) = self.hosts[host].foreign_mut().filter(|node| node.startup.has_facts) else { return };
+        let is_first = !std::mem::replace(&mut node.startup.is_announced, true);
         let recovered = is_first.then(|| self.recovered_by(host));
         if is_first {
             self.monitor.read_initial_voters(view_of!(self), host);
@@ -102,7 +102,7 @@ impl Cluster<'_> {
         }
         let is_complete = self.foreign_nodes.has_feature(host, Feature::Recovery);
         let Some(node) = self.hosts[host].foreign_mut().filter(|_| is_complete) else { return nothing };
-        let (quorum, end) = (node.quorum_at_start.take(), node.view().log_end);
+        let (quorum, end) = (node.startup.quorum_at_start.take(), node.view().log_end);
         let state = &mut self.hosts[host];
         state.marks.read_all(&state.disk);
         let mut epochs = read_epochs(&content(&state.disk, FileName::LeaderEpochCheckpoint)).unwrap_or_default();

@@ -18,8 +18,8 @@ impl Cluster<'_> {
         let sets = if has_none { Some(Sets::default()) } else { members.checked(&self.membership, &self.roster)? };
         let Some((all, joint)) = sets else { return Ok(()) };
         if let Some(node) = self.hosts[host].foreign_mut() {
-            node.members = joint.map_or_else(|| vec![all.clone()], Vec::from);
-            (node.keys.voters, node.has_unjudged_voters) = (all, true);
+            node.voters.members = joint.map_or_else(|| vec![all.clone()], Vec::from);
+            (node.voters.keys.voters, node.voters.has_unjudged_voters) = (all, true);
         }
         Ok(())
     }
@@ -31,7 +31,7 @@ impl Cluster<'_> {
         }
         self.monitor.run_judge_mut().on_members_applied(host, applied);
         if let Some(node) = self.hosts[host].foreign_mut() {
-            node.has_unjudged_voters = true;
+            node.voters.has_unjudged_voters = true;
         }
     }
 

@@ -34,7 +34,7 @@ impl Cluster<'_> {
         let is_paused = self.hosts[host].is_paused;
         let Some(node) = self.hosts[host].foreign_mut().filter(|node| !node.is_busy() && !is_paused) else { return };
         let Some(notice) = node.notices.pop_front() else { return };
-        node.write_faults.follow(&notice);
+        node.disk.write_faults.follow(&notice);
         if let Notice::SyncFailed { .. } = notice {
             self.monitor.run_judge_mut().on_disk_error(host);
         }

@@ -22,7 +22,7 @@ impl Cluster<'_> {
     /// Gives a node a request when the step that it is in is over.
     pub(crate) fn request_after_step(&mut self, host: HostId, request: OwnRequest) {
         if let Some(node) = self.hosts[host].foreign_mut() {
-            node.unsent.push_back(request);
+            node.own_requests.unsent.push_back(request);
         }
     }
 
@@ -30,9 +30,9 @@ impl Cluster<'_> {
     pub(super) fn send_own_request(&mut self, host: HostId) {
         let is_paused = self.hosts[host].is_paused;
         let Some(node) = self.hosts[host].foreign_mut().filter(|node| !node.is_busy() && !is_paused) else { return };
-        let Some(request) = node.unsent.pop_front() else { return };
+        let Some(request) = node.own_requests.unsent.pop_front() else { return };
         let msg_id = node.gateway.next_number();
-        node.unanswered.insert(msg_id, request.clone());
+        node.own_requests.unanswered.insert(msg_id, request.clone());
         match request {
             OwnRequest::Read | OwnRequest::AimedRead { .. } => {
                 self.send_to_core(host, "read", Fields::Read { msg_id, offset: 0, limit: 0 })
@@ -74,7 +74,9 @@ impl Cluster<'_> {
         number: u64,
         done: Option<&Done>,
     ) -> bool {
-        let Some(request) = self.hosts[host].foreign_mut().and_then(|node| node.unanswered.remove(&number)) else {
+        let Some(request) =
+            self.hosts[host].foreign_mut().and_then(|node| node.own_requests.unanswered.remove(&number))
+        else {
             return false;
         };
         let fits = matches!(

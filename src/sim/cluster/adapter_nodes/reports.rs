@@ -42,7 +42,7 @@ impl Cluster<'_> {
 
     pub(super) fn report_leadership(&mut self, host: HostId, epoch: Epoch, leader: Option<ReplicaId>) {
         if let Some(node) = self.hosts[host].foreign_mut().filter(|_| leader == Some(ReplicaId(host.0))) {
-            node.leads_in = Some(epoch);
+            node.state_machine.leads_in = Some(epoch);
         }
         if self.reporting(host).is_some() {
             self.monitor.run_judge_mut().show_after_look(
@@ -56,6 +56,6 @@ impl Cluster<'_> {
     /// The node, if the judge can use its reports.
     fn reporting(&mut self, host: HostId) -> Option<&mut Foreign> {
         let is_judged = self.foreign_nodes.evidence.has(Evidence::LISTENER | Evidence::LOG);
-        self.hosts[host].foreign_mut().filter(|node| is_judged && node.is_announced)
+        self.hosts[host].foreign_mut().filter(|node| is_judged && node.startup.is_announced)
     }
 }

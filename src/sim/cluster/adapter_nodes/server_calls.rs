@@ -81,7 +81,7 @@ impl Cluster<'_> {
         msg_id: u64,
         reply: Reply,
     ) -> Result<(), Breach> {
-        let asked = self.hosts[host].foreign_mut().and_then(|node| node.unanswered.remove(&msg_id));
+        let asked = self.hosts[host].foreign_mut().and_then(|node| node.own_requests.unanswered.remove(&msg_id));
         let Some(OwnRequest::OfServer { call, request }) = asked else { return Err(not_open(msg_id)) };
         if reply.error().is_none() {
             if matches!(reply, Reply::Found(_)) != request.finds_value {

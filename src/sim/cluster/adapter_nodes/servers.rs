@@ -92,11 +92,6 @@ impl Servers {
         !self.calls.is_empty()
     }
 
-    /// Whether a client waits for the end of a request.
-    pub(crate) fn has_open_workload_requests(&self) -> bool {
-        self.machines.iter().any(|machine| machine.open.is_some())
-    }
-
     pub(in crate::sim::cluster) fn note_damage(&mut self, host: HostId) {
         self.nodes[host.index()].is_damaged = true;
     }
@@ -207,9 +202,9 @@ impl Cluster<'_> {
         }
         let process = self.hosts[host].foreign_mut().expect("invariant: only a process has outputs");
         match (partition, since) {
-            (None, _) => process.leads_since = since,
-            (Some(name), Some(since)) => _ = process.partitions.insert(name, since),
-            (Some(name), None) => _ = process.partitions.remove(&name),
+            (None, _) => process.leadership.leads_since = since,
+            (Some(name), Some(since)) => _ = process.leadership.partitions.insert(name, since),
+            (Some(name), None) => _ = process.leadership.partitions.remove(&name),
         }
     }
 

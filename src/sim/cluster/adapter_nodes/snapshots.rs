@@ -29,7 +29,8 @@ impl Cluster<'_> {
     /// Handles the output `applied`. An application gets the new batches from the node's segments.
     pub(super) fn on_applied(&mut self, host: HostId, end: Offset, digest: u64) {
         let Some(node) = self.hosts[host].foreign_mut() else { return };
-        let (from, has_application) = (std::mem::replace(&mut node.applied, end), node.application.is_some());
+        let (from, has_application) =
+            (std::mem::replace(&mut node.state_machine.applied, end), node.state_machine.application.is_some());
         self.report_applied(host, from..end);
         self.members_follow(host, end);
         let has_entries = self.foreign_nodes.evidence.has_entries();
@@ -64,7 +65,7 @@ impl Cluster<'_> {
     /// Gives the core a snapshot that is due.
     pub(super) fn ask_for_snapshot(&mut self, host: HostId) {
         let idle = self.hosts[host].foreign_mut().filter(|node| !node.is_busy());
-        let Some(snapshot) = idle.and_then(|node| node.application.as_mut()?.take_due()) else { return };
+        let Some(snapshot) = idle.and_then(|node| node.state_machine.application.as_mut()?.take_due()) else { return };
         self.send_to_core(host, "snapshot", Fields::Nothing {});
         self.foreign_nodes.extend_question(&snapshot_fields(snapshot.id, snapshot.values(self.snapshots.piece_bytes)));
     }
@@ -74,7 +75,7 @@ impl Cluster<'_> {
         let (values, now): (Vec<Bytes>, _) = (values.into_iter().map(|value| value.0).collect(), self.now);
         let machine = self.hosts[host].application().map(|application| application.restore(id, &values, now));
         if let Some(node) = self.hosts[host].foreign_mut() {
-            node.applied = id.end;
+            node.state_machine.applied = id.end;
         }
         self.members_follow(host, id.end);
         self.raise_start(hooks, host, id.end);

@@ -33,7 +33,7 @@ impl Cluster<'_> {
         };
         let Some(node) = self.hosts[host].foreign_mut() else { return };
         // A node may ignore a sender that is outside its cluster, and it shows only its voters.
-        let is_known = |sender| node.keys.voters.find(ReplicaId(sender as u32)).is_some();
+        let is_known = |sender| node.voters.keys.voters.find(ReplicaId(sender as u32)).is_some();
         let told = told.filter(|&(sender, _)| !self.membership.has_joins() || is_known(sender));
         let idle_until = (!is_held_up).then(|| node.next.map_or(clock, |next| next.min(clock)));
         let running = node.steps.begin(fields, now, idle_until);
@@ -71,7 +71,7 @@ impl Cluster<'_> {
             (Some(Operation::Read { arrived_at }), Done::Read { .. }) => ObservedEvent::ReadAnswered { arrived_at },
             (Some(Operation::Read { arrived_at }), _) => ObservedEvent::ReadRefused { arrived_at },
             (Some(Operation::Append), Done::Failed { code: NOT_LEADER }) => {
-                ObservedEvent::AppendRefused { applied: node.applied }
+                ObservedEvent::AppendRefused { applied: node.state_machine.applied }
             }
             _ => return,
         };

@@ -60,6 +60,6 @@ impl Cluster<'_> {
     pub(super) fn has_waiting_tasks(&mut self, host: HostId) -> bool {
         let may_stall = self.faults.impaired.of(Fault::TaskStall, host).is_some();
         let node = self.hosts[host].foreign_mut();
-        may_stall || node.is_some_and(|node| !node.background_syncs.is_empty() || !node.notices.is_empty())
+        may_stall || node.is_some_and(|node| !node.disk.background_syncs.is_empty() || !node.notices.is_empty())
     }
 }

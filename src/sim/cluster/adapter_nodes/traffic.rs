@@ -96,7 +96,7 @@ impl Cluster<'_> {
             let machine = self.machine_mut(host);
             return Some((&mut machine.peers, &mut machine.opened));
         }
-        self.hosts[host].foreign_mut().map(|node| (&mut node.peers, &mut node.opened))
+        self.hosts[host].foreign_mut().map(|node| (&mut node.links.peers, &mut node.links.opened))
     }
 
     /// Closes the connections that carry such messages, at the end of the faults. A core cannot see that one is stalled, or that
@@ -152,7 +152,7 @@ impl Cluster<'_> {
         let leader = node.leader(&told);
         // A new leader tells its application when that has all records of earlier epochs. Without a listener, its view shows it.
         let is_behind = |epoch| match has_listener {
-            true => told.contains(&Fact::Leader) && node.leads_in != Some(epoch),
+            true => told.contains(&Fact::Leader) && node.state_machine.leads_in != Some(epoch),
             false => node.view().high_watermark.is_some_and(|known| known < committed),
         };
         let is_follower = leader.is_none_or(|(leader, epoch)| leader.0 != host.0 || is_behind(epoch));

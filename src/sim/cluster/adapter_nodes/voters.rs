@@ -41,7 +41,7 @@ impl Cluster<'_> {
         }
         let keys = Keys::parse(told, self.hosts.len()).map_err(|what| (Rule::ValidJson, what))?;
         if let Some(node) = self.hosts[host].foreign_mut() {
-            node.next_keys = Some(keys);
+            node.voters.next_keys = Some(keys);
         }
         Ok(())
     }
@@ -52,14 +52,18 @@ impl Cluster<'_> {
         if self.has_waiting_tasks(host) {
             return;
         }
-        let Some(node) = self.hosts[host].foreign_mut().filter(|node| may_change && node.is_announced) else { return };
-        if !std::mem::take(&mut node.has_unjudged_voters) {
+        let Some(node) = self.hosts[host].foreign_mut().filter(|node| may_change && node.startup.is_announced) else {
+            return;
+        };
+        if !std::mem::take(&mut node.voters.has_unjudged_voters) {
             return;
         }
         let State::Foreign(node) = &self.hosts[host].state else { return };
         let what = match has_members {
-            true => ObservedEvent::ToldMembers(&node.members),
-            false => ObservedEvent::ToldVoters { voters: node.view().voters, kraft_version: node.keys.kraft_version },
+            true => ObservedEvent::ToldMembers(&node.voters.members),
+            false => {
+                ObservedEvent::ToldVoters { voters: node.view().voters, kraft_version: node.voters.keys.kraft_version }
+            }
         };
         self.monitor.run_judge_mut().show_after_look(view_of!(self), host, what);
     }

@@ -77,10 +77,10 @@ impl Operator {
         let (records, is_joint) =
             (ledger.voter_records().len(), cluster.cores().has_feature(leader, Feature::JointChanges));
         let is_paused = state.is_paused;
-        let Some(node) = state.foreign().filter(|node| node.unsent.is_empty() && !is_paused) else {
+        let Some(node) = state.foreign().filter(|node| node.own_requests.unsent.is_empty() && !is_paused) else {
             return;
         };
-        let present = nodes(&node.members[0]);
+        let present = nodes(&node.voters.members[0]);
         if !is_changing && let Some(change) = self.draw_member_change(cluster, first, &present) {
             return self.ask_for_member(cluster, leader, change);
         }
